@@ -1,4 +1,4 @@
-// The program that copies databases, run with a database that only says what it is told to: what it keeps, and what it refuses.
+// Runs the backup script against a fake database, and checks which backups it keeps and what it refuses.
 
 import {execFile} from 'node:child_process';
 import {existsSync} from 'node:fs';
@@ -16,7 +16,7 @@ let place = '';
 beforeEach(async () => {
   place = await mkdtemp(join(tmpdir(), 'backup-'));
   const data = {
-    // As people name a shared folder.
+    // Administrators often give a shared directory such a name.
     path: join(place, copiesName),
     index: join(place, 'index'),
     proof: 'proof',
@@ -65,12 +65,12 @@ function backup(words: readonly string[], env: Readonly<Record<string, string>> 
 const copies = async (): Promise<readonly string[]> =>
   (await readdir(join(place, copiesName))).filter((name) => !name.startsWith('.'));
 
-/** Older copies, complete as far as their names go. */
+/** Older backups whose names mark them as complete. */
 async function older(...names: readonly string[]): Promise<void> {
   for (const name of names) await mkdir(join(place, copiesName, name), {recursive: true});
 }
 
-it('makes a whole copy under its time, and tells the console its name', async () => {
+it('makes a complete backup named after its time, and prints that name', async () => {
   const {stdout} = await backup(['take']);
   const [name = ''] = await copies();
   expect(name).toMatch(/^\d{8}T\d{6}Z$/);
@@ -80,7 +80,7 @@ it('makes a whole copy under its time, and tells the console its name', async ()
   expect(await readdir(join(place, copiesName, name))).toEqual(files);
 });
 
-it('keeps the newest ones, and the one that is about to be brought back, and touches nothing else there', async () => {
+it('rotates out old backups, but keeps the one being restored and unrelated files', async () => {
   await older('20260101T000000Z', '20260102T000000Z', '20260103T000000Z', 'mine');
   await backup(['take', '20260101T000000Z']);
   const left = await copies();
@@ -92,13 +92,13 @@ it.each([
   ['a database that receives a copy itself', {STATE: 'Joining'}, 'is Joining, not Synced'],
   ['a disk on which there is no room', {BYTES: String(2 ** 60)}, 'a copy is only made where'],
   ['a dump that broke off', {CUT: 'yes'}, 'the copy of auth_db is not complete'],
-])('makes no copy of %s, and loses none for it', async (_what, env, why) => {
+])('makes no backup of %s, and deletes no old one', async (_what, env, why) => {
   await older('20260101T000000Z', '20260102T000000Z');
   await expect(backup(['take'], env)).rejects.toMatchObject({stderr: expect.stringContaining(why)});
   expect(await copies()).toEqual(['20260101T000000Z', '20260102T000000Z']);
 });
 
-it('brings back what was asked for, and nothing of a copy that is damaged', async () => {
+it('restores only what was requested, and nothing from a damaged backup', async () => {
   await backup(['take']);
   const [name = ''] = await copies();
   await expect(backup(['restore', name, 'auth'])).rejects.toMatchObject({

@@ -1,4 +1,4 @@
-// What `backup` and `restore` promise: up-to-date databases only, nothing brought back without a copy of what is there.
+// `backup` and `restore` use only Synced databases, and a restore always backs up the current data first.
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
@@ -14,7 +14,7 @@ function ask(action: string, input: ActionInput, snapshot: Snapshot = healthy())
   return plannerOf(action).plan({snapshot, config, input, overrides: []});
 }
 
-/** Names of copies on controllers. */
+/** The names of the backups on each controller. */
 function withCopies(copies: Readonly<Record<string, readonly string[]>>, snapshot = healthy()): Snapshot {
   const readings = Object.entries(copies).map(([host, backups]) => [host, seen(hostFacts(host, {backups}))] as const);
   return withReadings(snapshot, 'host', Object.fromEntries(readings));
@@ -24,7 +24,7 @@ const older = '20261216T023000Z';
 const newer = '20261217T023000Z';
 
 describe('backup', () => {
-  it('copies on every controller, one after the other, with the program that does it at night', () => {
+  it('backs up every controller in turn with the nightly script', () => {
     const plan = planOf(ask('backup', {}));
     expect(plan.danger).toBe('safe');
     const taken = plan.steps.filter(({stage}) => stage === 'backup-take');
@@ -33,7 +33,7 @@ describe('backup', () => {
     expect(plan.stages.find(({id}) => id === 'backup-take')?.mode).toBe('rolling');
   });
 
-  it('leaves out a database that may be old, and says so; with no other one it refuses', () => {
+  it('skips a database that may be stale with a warning, and refuses if none is left', () => {
     const one = withReadings(healthy(), 'mariadb', {server2: seen(rested(7n, false)), server3: lost('no route')});
     const plan = planOf(ask('backup', {}, one));
     expect(plan.steps.map(({on}) => on)).not.toContain('server2');
@@ -48,7 +48,7 @@ describe('backup', () => {
 });
 
 describe('restore', () => {
-  it('looks at the copy, keeps what is there now, and only then brings the databases back', () => {
+  it('verifies the backup and backs up the current data before it restores', () => {
     const plan = planOf(ask('restore', {}, withCopies({server1: [older], server3: [newer, older]})));
     expect(plan).toMatchObject({danger: 'destructive', target: config.cluster.name});
     const acts = plan.steps.flatMap(({on, operation}) => {
@@ -58,7 +58,7 @@ describe('restore', () => {
       }
       return [];
     });
-    // The spared one may be the oldest that is kept: it must not make room for the copy of now.
+    // The backup being restored may be the oldest one, so the new backup must not rotate it out.
     expect(acts).toEqual([`server3 check ${newer}`, `server3 take ${newer}`, `server3 restore ${newer}`]);
     expect(plan.evidence?.rows).toEqual([
       ['server1', older],
@@ -67,7 +67,7 @@ describe('restore', () => {
     ]);
   });
 
-  it('takes slurmdbd away from its database meanwhile, whatever happens, and only where it ran', () => {
+  it('stops slurmdbd during the restore and always restarts it, only where it was running', () => {
     const unit = controller().slurmdbd;
     const copies = withCopies({server1: [newer]});
     const snapshot = withReadings(copies, 'slurm', {
@@ -86,7 +86,7 @@ describe('restore', () => {
     ).not.toContain('stop slurmdbd');
   });
 
-  it('refuses a copy that nobody has, and believes whoever put one there by hand and names the controller', () => {
+  it('refuses an unknown backup unless the operator also names the controller', () => {
     const snapshot = withCopies({server1: [older]});
     expect(codesOf(ask('restore', {}, healthy()))).toEqual(['RestoreNoCopy@cluster']);
     const refused = ask('restore', {from: newer}, snapshot);
@@ -98,14 +98,14 @@ describe('restore', () => {
     expect(planOf(ask('restore', {from: newer, host: 'server2'}, snapshot)).steps[0]?.on).toBe('server2');
   });
 
-  it('brings nothing back into a database that is in no serving cluster', () => {
+  it('refuses to restore into a database outside the Primary component', () => {
     const down = withReadings(withCopies({server1: [older]}), 'mariadb', {server1: seen(rested(7n, false))});
     expect(codesOf(ask('restore', {host: 'server1'}, down))).toEqual(['RestoreNowhere@cluster']);
   });
 
-  it('lets no other word reach the script that runs as root', () => {
+  it('rejects invalid backup and database names before they reach the root script', () => {
     for (const from of ['../../etc', '20261218', '$(id)'])
-      expect(() => ask('restore', {from}, withCopies({}))).toThrow('no name of a copy');
+      expect(() => ask('restore', {from}, withCopies({}))).toThrow('not a valid backup name');
     expect(() => ask('restore', {database: 'a b'}, withCopies({}))).toThrow('letters, digits, _ and -');
   });
 });

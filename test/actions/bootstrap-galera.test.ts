@@ -1,4 +1,4 @@
-// Bringing Galera back: the decision table of a bootstrap, row by row, and what each plan promises before it is confirmed.
+// Tests the decision table of `bootstrap-galera` row by row, and what each plan shows before it is confirmed.
 
 import {describe, expect, it} from 'vitest';
 import {planBootstrap} from '../../src/actions/mariadb/bootstrap-galera.ts';
@@ -29,7 +29,7 @@ const view = {id: '3 abc 7', members: ['a', 'b', 'c']};
 
 type Node = {readonly facts: GaleraFacts | 'bare' | 'unseen'; readonly more?: Partial<GaleraRecoveryFacts>};
 
-/** Servers at rest do not answer each other; servers that run do. */
+/** Only running servers respond to each other. */
 function ask(
   nodes: readonly Node[],
   overrides: readonly string[] = [],
@@ -88,19 +88,19 @@ describe('B1: with a Primary component nothing is bootstrapped', () => {
     expect(codesOf(ask([up, up, up]))).toEqual(['GaleraPrimaryExists@cluster']);
   });
 
-  it('starts a stopped node into it, and says that nothing is bootstrapped', () => {
+  it('joins a stopped node, and states that no node is bootstrapped', () => {
     const plan = planOf(ask([up, up, at(7n)]));
     expect(plan).toMatchObject({danger: 'safe', decidedBy: {row: 'B1'}});
     expect(stepTitles(plan.steps)).toEqual([
-      'remove what an aborted bootstrap left',
-      'name all members in the settings',
-      'let mariadb start and join',
-      'write a row and read it on every node',
-      'drop the row again',
+      'remove leftovers of an aborted bootstrap',
+      'list all members in wsrep_cluster_address',
+      'start mariadb and join the cluster',
+      'write a test row and read it on every node',
+      'drop the test database',
     ]);
   });
 
-  it('does not start what the cluster lacks, what another history has, or what would be a second cluster', () => {
+  it('does not start a node that is ahead, has another state UUID, or would form a second cluster', () => {
     expect(codesOf(ask([up, up, at(900n, true)]))).toContain('GaleraAheadOfCluster@server3');
     expect(codesOf(ask([up, up, crashed(900n)]))).toContain('GaleraAheadOfCluster@server3');
     expect(codesOf(ask([up, up, at(7n, false, historyB)]))).toContain('GaleraOtherHistory@server3');
@@ -108,7 +108,7 @@ describe('B1: with a Primary component nothing is bootstrapped', () => {
     expect(codesOf(ask([up, up, {facts: leftover}]))).toContain('GaleraBootstrapLeftover@server3');
   });
 
-  it('starts it also while a third controller is dead: whoever joins a living Primary cannot split it', () => {
+  it('joins a stopped node while a third controller is down, because a join cannot split the cluster', () => {
     const plan = planOf(ask([up, at(7n), unseen]));
     expect(plan.notes.map(({code, level, where}) => `${level} ${code}@${where}`)).toEqual([
       'warning GaleraUnseenWithPrimary@server3',
@@ -116,7 +116,7 @@ describe('B1: with a Primary component nothing is bootstrapped', () => {
     expect(plan.without).toBeUndefined();
   });
 
-  it('wants the word that they are off where those that are not seen are too many for the lock', () => {
+  it('requires confirmation that unread nodes are off if the lock has no majority without them', () => {
     const nodes = [up, at(7n), unseen, unseen];
     expect(codesOf(ask(nodes))).toEqual([
       'GaleraPrimaryExists@cluster',
@@ -129,7 +129,7 @@ describe('B1: with a Primary component nothing is bootstrapped', () => {
     ]);
   });
 
-  it('refuses when one controller is unreachable, however it may be, and says to repair the way to it', () => {
+  it('refuses while a controller is unreachable, and advises repairing the connection', () => {
     const result = ask([up, up, unseen], ['GaleraUnseen:server3', 'GaleraUnseenWithPrimary:server3']);
     expect(codesOf(result)).toEqual(['GaleraPrimaryExists@cluster', 'GaleraUnseenWithPrimary@server3']);
   });
@@ -140,13 +140,13 @@ describe('B2: a split brain', () => {
     expect(codesOf(ask([up, {facts: running({}, historyB)}, up]))).toEqual(['GaleraBootstrapSplit@cluster']);
   });
 
-  it('is one too where both were bootstrapped from the same history: nobody is started into either', () => {
+  it('is detected even if both sides have the same state UUID, and no node joins either', () => {
     const alone = (address: string): Node => ({facts: running({wsrep_incoming_addresses: `${address}:0`})});
     expect(codesOf(ask([alone('10.0.0.101'), alone('10.0.0.102'), at(7n)]))).toEqual(['GaleraBootstrapSplit@cluster']);
   });
 });
 
-describe('B3: a server that is on its way', () => {
+describe('B3: a server that is still starting', () => {
   it('is waited for', () => {
     const silent = {...running(), status: null, sqlError: 'timeout'};
     expect(codesOf(ask([{facts: silent}, at(9n, true), unseen]))).toEqual([
@@ -157,13 +157,13 @@ describe('B3: a server that is on its way', () => {
     expect(codesOf(ask([{facts: starting}, at(9n, true), at(9n)]))).toEqual(['GaleraBootstrapBusy@server1']);
   });
 
-  it('waits in vain for a member that is off: then it is stopped, so that the positions can decide', () => {
+  it('is killed if it waits for a member that is off, so that the seqnos can decide', () => {
     const starting = {...rested(-1n, false), process: 'running' as const, unit: unit('mariadb.service', 'activating')};
     const waits: Node = {facts: starting, more: {savedView: view}};
     expect(codesOf(ask([waits, waits, unseen]))).toEqual(['GaleraUnseen@server3']);
     const plan = evidenceOf(ask([waits, waits, unseen], ['GaleraUnseen:server3']));
     expect(plan).toMatchObject({without: ['server3'], decidedBy: {row: 'B3', on: 'server1 server2'}});
-    const title = 'end mariadb, which waits in vain';
+    const title = 'kill mariadb, which is stuck starting';
     expect(stepTitles(plan.steps)).toEqual([title, title]);
     // All three may still find each other.
     expect(ask([waits, waits, waits]).kind).toBe('refusal');
@@ -180,32 +180,32 @@ describe('B4: servers that run without a Primary', () => {
     expect(plan.steps.some(({operation}) => operation.kind === 'unit' && operation.state === 'stopped')).toBe(false);
   });
 
-  it('first gives Galera the time in which it re-forms by itself', () => {
+  it('first waits for Galera to become Primary automatically', () => {
     const plan = evidenceOf(ask([lonely(9n, 2, {waited: null}), lonely(9n), at(5n)]));
     expect(plan).toMatchObject({danger: 'safe'});
-    expect(stepTitles(plan.steps)).toContain('wait whether Galera becomes Primary by itself');
+    expect(stepTitles(plan.steps)).toContain('wait for Galera to become Primary');
   });
 
-  it('waits anew when the component has changed since, or the wait was long ago', () => {
+  it('waits again if the component has changed or the last wait is old', () => {
     const other = {component: '3 10.0.0.101:0', agoSeconds: 5};
     const old = {component: '2 10.0.0.101:0,unspecified', agoSeconds: 5000};
     expect(ask([lonely(9n, 2, {waited: other}), lonely(9n), at(5n)]).kind).toBe('needs-evidence');
     expect(ask([lonely(9n, 2, {waited: old}), lonely(9n), at(5n)]).kind).toBe('needs-evidence');
   });
 
-  it('refuses servers that do not see each other, and names a member that gets no answer', () => {
+  it('refuses servers that do not see each other, and names the unresponsive member', () => {
     expect(codesOf(ask([lonely(9n, 1), lonely(9n, 1), at(5n)]))).toEqual(['GaleraComponentsApart@cluster']);
     const deaf = lonely(9n, 2, {answers: {server2: false}});
     expect(codesOf(ask([deaf, lonely(9n), at(5n)]))).toEqual(['GaleraMemberDeaf@server1']);
   });
 
-  it('refuses a component that somebody unseen is in', () => {
+  it('refuses a component that includes an unread node', () => {
     expect(codesOf(ask([lonely(9n, 3), lonely(9n, 3), unseen], ['GaleraUnseen:server3']))).toEqual([
       'GaleraComponentsApart@cluster',
     ]);
   });
 
-  it('stops them where a stopped node came further: that one leads, and nothing is thrown away', () => {
+  it('stops them if a stopped node has a higher seqno, so that no commit is lost', () => {
     const nodes = [lonely(9n, 1), at(20n), at(20n, true)];
     const plan = evidenceOf(ask(nodes));
     expect(plan).toMatchObject({danger: 'disruptive', decidedBy: {row: 'B4', on: 'server1'}});
@@ -215,11 +215,13 @@ describe('B4: servers that run without a Primary', () => {
     expect(codesOf(ask([lonely(9n, 1), at(20n), unseen]))).toEqual(['GaleraUnseen@server3']);
   });
 
-  it('asks a stopped node how far it came if that is not known', () => {
-    expect(stepTitles(evidenceOf(ask([lonely(9n), lonely(9n), crashed()])).steps)).toEqual(['recover the position']);
+  it('recovers the seqno of a stopped node if it is unknown', () => {
+    expect(stepTitles(evidenceOf(ask([lonely(9n), lonely(9n), crashed()])).steps)).toEqual([
+      'recover the seqno (galera_recovery)',
+    ]);
   });
 
-  it('wants an unseen member attested to be off, and then stops the others for a new history', () => {
+  it('requires confirmation that an unread member is off, then stops the others for a new state UUID', () => {
     expect(codesOf(ask([lonely(9n), lonely(9n), unseen]))).toEqual(['GaleraUnseen@server3']);
     const plan = evidenceOf(ask([lonely(9n), lonely(9n), unseen], ['GaleraUnseen:server3']));
     expect(stepTitles(plan.steps)).toEqual(['stop mariadb', 'stop mariadb']);
@@ -228,7 +230,7 @@ describe('B4: servers that run without a Primary', () => {
 });
 
 describe('an arbitrator', () => {
-  it('counts as a member: a recovery that it has joined already is no failure', () => {
+  it('counts as a member, so a recovery succeeds if it has already joined', () => {
     const config = configOf(3, {}, [{}, {}, {mariadb: false}]);
     const sizes = (result: PlanResult) =>
       planOf(result)
@@ -239,17 +241,17 @@ describe('an arbitrator', () => {
     const again = crashed(undefined, {savedView: view});
     expect(sizes(ask([lonely(9n, 3), lonely(9n, 3)], [], config))).toEqual([two, two]);
     expect(sizes(ask([at(9n, true), at(9n)], [], config))).toEqual([one]);
-    // It may have forgotten who it was, so the saved view is not waited for.
-    expect(String(evidenceOf(ask([again, again], [], config)).title)).toMatch(/^recover the positions/);
+    // The arbitrator may have a new identity, so the plan does not wait for the saved view.
+    expect(String(evidenceOf(ask([again, again], [], config)).title)).toMatch(/^recover the seqno/);
   });
 });
 
-describe('B5: a controller that cannot be seen', () => {
-  it('is taken for alive and ahead, even beside a flag of a last one out', () => {
+describe('B5: a controller that cannot be read', () => {
+  it('is assumed to be running and ahead, even if another node has safe_to_bootstrap', () => {
     expect(codesOf(ask([at(9n, true), at(8n), unseen]))).toEqual(['GaleraUnseen@server3']);
   });
 
-  it('cannot be attested away while its database answers a peer', () => {
+  it('cannot be overridden while its database responds to a peer', () => {
     const hears = (node: Node): Node => ({...node, more: {answers: {server3: true}}});
     const result = ask(
       [hears(at(9n, true)), hears(at(8n)), unseen],
@@ -258,49 +260,49 @@ describe('B5: a controller that cannot be seen', () => {
     expect(codesOf(result)).toEqual(['GaleraUnseenAlive@server3']);
   });
 
-  it('attested, leaves the choice among the others, without counting on it for the lock', () => {
+  it('is excluded from the choice and from the lock once it is confirmed to be off', () => {
     const plan = planOf(ask([at(8n), at(9n, true), unseen], ['GaleraUnseen:server3']));
     expect(plan).toMatchObject({without: ['server3'], decidedBy: {row: 'B9', on: 'server2', attested: 'server3'}});
     expect(plan.notes.map(({code, level}) => `${level} ${code}`)).toEqual(['warning GaleraUnseen']);
   });
 
-  it('below a majority wants a second word', () => {
+  it('requires a second override if the remaining nodes are not a majority', () => {
     const first = ask([at(9n, true), unseen, unseen], ['GaleraUnseen:server2', 'GaleraUnseen:server3']);
     expect(codesOf(first)).toEqual(['GaleraBelowMajority@cluster']);
     const all = ['GaleraUnseen:server2', 'GaleraUnseen:server3', 'GaleraBelowMajority'];
     expect(planOf(ask([at(9n, true), unseen, unseen], all)).decidedBy).toMatchObject({on: 'server1'});
   });
 
-  it('is not attested by a code without its name: another one may have fallen silent since', () => {
+  it('is not overridden by a code without a host name, because another node may have failed since', () => {
     const four = [at(500n), at(490n), at(480n), unseen, unseen];
     expect(codesOf(ask(four, ['GaleraUnseen']))).toEqual(['GaleraUnseen@server4', 'GaleraUnseen@server5']);
     expect(codesOf(ask(four, ['GaleraUnseen:server5']))).toEqual(['GaleraUnseen@server4']);
   });
 
-  it('attested, is not wanted for the lock of the plans that only collect evidence either', () => {
+  it('is also excluded from the lock of evidence-only plans once it is confirmed to be off', () => {
     const all = ['GaleraUnseen:server2', 'GaleraUnseen:server3', 'GaleraBelowMajority'];
     expect(evidenceOf(ask([crashed(), unseen, unseen], all)).without).toEqual(['server2', 'server3']);
     const waits = evidenceOf(ask([lonely(9n, 1, {waited: null}), unseen, unseen], all));
     expect(waits).toMatchObject({without: ['server2', 'server3'], decidedBy: {row: 'B4'}});
   });
 
-  it('attested, can only come back by a full copy: the cluster begins a new history, and the plan says so', () => {
+  it('must rejoin by SST once it is confirmed to be off, and the plan announces the new state UUID', () => {
     const plan = planOf(ask([crashed(90n), crashed(90n), unseen], ['GaleraUnseen:server3']));
-    const forgets = plan.steps.filter(({title}) => String(title) === 'forget the old history in grastate.dat');
+    const forgets = plan.steps.filter(({title}) => String(title) === 'reset the state UUID in grastate.dat');
     expect(forgets.map(({on}) => on)).toEqual(['server1', 'server2']);
-    // Should the run end before server2 has joined, the next one takes it in.
+    // If the run is interrupted before server2 has joined, the next run joins it.
     const forgotten: Node = {facts: rested(-1n, false, zero)};
     const cluster: Node = {facts: running({}, historyB)};
-    expect(String(planOf(ask([cluster, forgotten, unseen])).title)).toBe('start server2 into the running cluster');
+    expect(String(planOf(ask([cluster, forgotten, unseen])).title)).toBe('join server2 to the running cluster');
     expect(stepTitles(plan.steps)).not.toContain('set safe_to_bootstrap in grastate.dat');
-    const first = plan.steps.find(({title}) => String(title) === 'bootstrap the cluster from here');
+    const first = plan.steps.find(({title}) => String(title) === 'bootstrap the cluster from this node');
     expect(first?.after).toContainEqual({name: 'galera-new-history', args: {old: historyA}});
     expect(String(plan.mayLose)).toBe(
-      'Commits after 90 that only server3 may hold. The cluster begins a new history: every other node takes a full copy, and whoever comes back later takes one too or shows up as a split brain.',
+      'Commits after seqno 90 that may exist only on server3. The cluster gets a new state UUID, so every other node needs an SST. A node that returns later either receives an SST too or is reported as a split brain.',
     );
   });
 
-  it('is named together with everything else that stands against it', () => {
+  it('is reported together with all other blockers', () => {
     const foreign = {facts: {...rested(8n, false), configuredName: 'production'}};
     expect(codesOf(ask([at(9n, true), foreign, unseen]))).toEqual([
       'GaleraUnseen@server3',
@@ -309,8 +311,8 @@ describe('B5: a controller that cannot be seen', () => {
   });
 });
 
-describe('B6 and B6a: histories and settings that must be right first', () => {
-  it('refuses different histories without an override, and shows both sides', () => {
+describe('B6 and B6a: state UUIDs and settings that must be fixed first', () => {
+  it('refuses different state UUIDs, allows no override, and shows both sides', () => {
     const result = ask([at(9n, true), at(8n, false, historyB), at(7n)], ['GaleraHistoriesApart']);
     expect(codesOf(result)).toEqual(['GaleraHistoriesApart@cluster']);
     expect(result.kind === 'refusal' && findingText(result.findings[0] ?? failing())).toContain(
@@ -318,7 +320,7 @@ describe('B6 and B6a: histories and settings that must be right first', () => {
     );
   });
 
-  it('sees a different history that only a recovery tells', () => {
+  it('detects a different state UUID that only galera_recovery reports', () => {
     const other: Node = {
       facts: rested(-1n, false, zero),
       more: {recovered: {kind: 'position', uuid: historyB, seqno: 3n}},
@@ -326,7 +328,7 @@ describe('B6 and B6a: histories and settings that must be right first', () => {
     expect(codesOf(ask([at(9n, true), at(8n), other]))).toEqual(['GaleraHistoriesApart@cluster']);
   });
 
-  it('refuses what would make every start a bootstrap, another cluster, and a file that cannot be read', () => {
+  it('refuses a bootstrap setting, another cluster, and an unreadable file', () => {
     const leftover = {...rested(9n, true), bootstrapLeftovers: ['/etc/mysql/conf.d/x.cnf: wsrep_new_cluster=ON']};
     const foreign = {...rested(8n, false), configuredName: 'production'};
     const torn = {...rested(7n, false), grastate: 'malformed' as const};
@@ -334,38 +336,38 @@ describe('B6 and B6a: histories and settings that must be right first', () => {
     expect(codesOf(result)).toEqual(['GaleraBootstrapLeftover@server1', 'GaleraOtherCluster@server2']);
   });
 
-  it('clears what an aborted bootstrap left at run time by a step of the plan', () => {
+  it('removes the runtime leftovers of an aborted bootstrap in a step of the plan', () => {
     const left = {...rested(9n, true), bootstrapLeftovers: ['/run/mariadb-wsrep-new-cluster']};
     expect(stepTitles(planOf(ask([{facts: left}, at(8n), at(8n)])).steps, 'server1')).toContain(
-      'remove what an aborted bootstrap left',
+      'remove leftovers of an aborted bootstrap',
     );
   });
 });
 
-describe('B7: nobody has data', () => {
-  it('is a matter of setup', () => {
+describe('B7: no node has data', () => {
+  it('refers the operator to setup', () => {
     expect(codesOf(ask([{facts: stopped()}, {facts: 'bare'}, {facts: stopped()}]))).toEqual([
       'GaleraNothingToLead@cluster',
     ]);
   });
 });
 
-describe('B8: several flags', () => {
-  it('prove nothing: the positions decide', () => {
+describe('B8: several nodes have safe_to_bootstrap', () => {
+  it('ignores the flags and decides by seqno', () => {
     const nodes = [at(8n, true), at(9n, true), at(7n)];
     expect(planOf(ask(nodes))).toMatchObject({decidedBy: {on: 'server2'}, notes: [{code: 'GaleraFlagsContradict'}]});
     expect(planOf(ask(nodes, ['GaleraFlagsContradict'])).decidedBy).toMatchObject({on: 'server2'});
   });
 });
 
-describe('B9: one flag', () => {
-  it('is believed when nobody is ahead, and the loss is said to be nothing', () => {
+describe('B9: one node has safe_to_bootstrap', () => {
+  it('trusts the flag if no node is ahead, and states that nothing is lost', () => {
     const plan = planOf(ask([at(8n), at(9n, true), at(9n)]));
     expect(plan).toMatchObject({danger: 'destructive', decidedBy: {row: 'B9', on: 'server2', seqno: '9'}});
-    expect(String(plan.mayLose)).toMatch(/^Nothing:/);
+    expect(String(plan.mayLose)).toMatch(/^Nothing\./);
   });
 
-  it('is stale when somebody is ahead: that one leads, and the plan says why', () => {
+  it('treats the flag as stale if another node is ahead, and explains why', () => {
     const plan = planOf(ask([at(6n, true), at(9n), at(6n)]));
     expect(plan).toMatchObject({decidedBy: {on: 'server2'}, notes: [{code: 'GaleraFlagStale', where: 'server2'}]});
     expect(plan.notes[0]?.params).toEqual({
@@ -375,24 +377,24 @@ describe('B9: one flag', () => {
     });
   });
 
-  it('overridden starts from the furthest, never from the stale one', () => {
+  it('with the override, bootstraps from the highest seqno and not from the stale flag', () => {
     expect(planOf(ask([at(6n, true), at(9n), at(6n)], ['GaleraFlagStale:server2'])).decidedBy).toMatchObject({
       on: 'server2',
     });
   });
 
-  it('is not believed while a position is unknown: that is recovered first', () => {
+  it('recovers an unknown seqno before it trusts the flag', () => {
     expect(evidenceOf(ask([at(9n, true), crashed(), at(8n)])).steps.map(({on}) => on)).toEqual(['server2']);
     expect(planOf(ask([at(9n, true), crashed(11n), at(8n)])).decidedBy).toMatchObject({on: 'server2'});
   });
 
-  it('compares positions of any size as whole numbers', () => {
+  it('compares seqnos of any size exactly', () => {
     const huge = 9007199254740993n;
     expect(planOf(ask([at(huge, true), at(huge + 1n), at(1n)])).decidedBy).toMatchObject({on: 'server2'});
   });
 });
 
-describe('B10: all of one saved view', () => {
+describe('B10: all nodes have the same saved view', () => {
   const all = [
     crashed(undefined, {savedView: view}),
     crashed(undefined, {savedView: view}),
@@ -405,12 +407,12 @@ describe('B10: all of one saved view', () => {
     expect(plan.steps.some(({operation}) => operation.kind === 'line')).toBe(false);
   });
 
-  it('once tried in vain, it goes on with the positions', () => {
+  it('decides by seqno after one failed attempt', () => {
     const tried = all.map((node) => ({...node, more: {...node.more, viewTried: view.id}}));
     expect(evidenceOf(ask(tried)).steps).toHaveLength(3);
   });
 
-  it('not with different views, not with a missing one, not with somebody unseen', () => {
+  it('does not apply if a view differs or is missing, or if a node was not read', () => {
     const other = crashed(undefined, {savedView: {...view, id: '3 abc 8'}});
     expect(ask([...all.slice(1), other]).kind).toBe('needs-evidence');
     expect(ask([...all.slice(1), crashed()]).kind).toBe('needs-evidence');
@@ -418,30 +420,33 @@ describe('B10: all of one saved view', () => {
   });
 });
 
-describe('B11 to B15: a crash of all', () => {
-  it('B11: asks the data of every node whose position is not known, while all of them are at rest', () => {
+describe('B11 to B15: all nodes have crashed', () => {
+  it('B11: recovers every unknown seqno while all nodes are stopped', () => {
     const plan = evidenceOf(ask([crashed(), crashed(), crashed(5n)]));
     expect(plan.steps.map(({on}) => on)).toEqual(['server1', 'server2']);
     for (const {before} of plan.steps) expect(before.map(({name}) => name)).toEqual(['galera-at-rest']);
   });
 
-  it('B11: a recovery that failed is like a node that cannot be seen; taken upon, its data are left out', () => {
+  it('B11: treats a failed recovery like an unread node, and discards its data if overridden', () => {
     const failed = crashed(undefined, {recovered: {kind: 'error', why: 'corrupt page'}});
     expect(codesOf(ask([crashed(7n), failed, crashed(6n)]))).toEqual(['GaleraRecoveryFailed@server2']);
     const plan = planOf(ask([crashed(7n), failed, crashed(6n)], ['GaleraRecoveryFailed:server2']));
     expect(plan.decidedBy).toMatchObject({on: 'server1'});
-    expect(String(plan.mayLose)).toBe('Commits after 7 that only server2 may hold.');
-    // As the refusal has promised: it receives a full copy, after its own data were put aside.
+    expect(String(plan.mayLose)).toBe('Commits after seqno 7 that may exist only on server2.');
+    // As the refusal announced, its data is moved aside and it receives an SST.
     const titles = plan.steps.filter(({stage}) => stage === 'bootstrap-join').map(({on, title}) => `${on} ${title}`);
-    expect(titles.slice(1)).toEqual(['server2 put the data directory aside', 'server2 let mariadb start and join']);
+    expect(titles.slice(1)).toEqual([
+      'server2 move the data to /var/lib/hpcha-aside',
+      'server2 start mariadb and join the cluster',
+    ]);
   });
 
-  it('B11: a clean stop wins over what a recovery says', () => {
+  it('B11: prefers the seqno of a clean stop to a recovered one', () => {
     const clean: Node = {facts: rested(9n, false), more: {recovered: {kind: 'position', uuid: historyA, seqno: 3n}}};
     expect(planOf(ask([clean, crashed(8n), crashed(8n)])).decidedBy).toMatchObject({on: 'server1', seqno: '9'});
   });
 
-  it('B12: starts from the furthest; the next join in the order of how far they came', () => {
+  it('B12: bootstraps from the highest seqno, and joins the others in seqno order', () => {
     const plan = planOf(ask([crashed(5n), crashed(9n), crashed(8n)]));
     expect(plan.decidedBy).toMatchObject({row: 'B12', on: 'server2', gap: '1'});
     expect(plan.steps.filter(({stage}) => stage === 'bootstrap-join').map(({on}) => on)).toEqual([
@@ -450,13 +455,13 @@ describe('B11 to B15: a crash of all', () => {
     ]);
   });
 
-  it('B13: equals are decided the same way every time: its own record, then column order', () => {
+  it('B13: breaks a tie deterministically, by the recorded last node and then by column order', () => {
     expect(planOf(ask([crashed(9n), crashed(9n), crashed(9n)])).decidedBy).toMatchObject({row: 'B13', on: 'server1'});
     const recorded = crashed(9n, {lastOut: 'server3'});
     expect(planOf(ask([crashed(9n), crashed(9n), recorded])).decidedBy).toMatchObject({on: 'server3'});
   });
 
-  it('never starts from a node without a history, however it is flagged', () => {
+  it('never bootstraps from a node without a state UUID, even if it is flagged', () => {
     const empty = {
       facts: rested(-1n, true, zero),
       more: {recovered: {kind: 'position' as const, uuid: zero, seqno: -1n}},
@@ -470,9 +475,9 @@ describe('a bootstrap', () => {
   const stageOf = (title: string) =>
     plan.stages.findIndex(({id}) => plan.steps.some((step) => step.stage === id && String(step.title) === title));
 
-  it('holds all others down before the candidate is touched, and edits one line only', () => {
-    expect(stageOf('stop mariadb and mask it')).toBeLessThan(stageOf('set safe_to_bootstrap in grastate.dat'));
-    expect(stageOf('copy grastate.dat and gvwstate.dat aside')).toBeLessThan(
+  it('masks all other nodes before it changes the bootstrap node, and edits only one line', () => {
+    expect(stageOf('stop and mask mariadb')).toBeLessThan(stageOf('set safe_to_bootstrap in grastate.dat'));
+    expect(stageOf('back up grastate.dat and gvwstate.dat')).toBeLessThan(
       stageOf('set safe_to_bootstrap in grastate.dat'),
     );
     const edits = plan.steps.filter(({operation}) => 'path' in operation && operation.path.includes('grastate'));
@@ -481,8 +486,8 @@ describe('a bootstrap', () => {
     ]);
   });
 
-  it('looks again at that moment whether everybody is at rest, and proves history and position by SQL', () => {
-    const first = plan.steps.find(({title}) => String(title) === 'bootstrap the cluster from here');
+  it('checks again that all nodes are stopped, and verifies the UUID and seqno by SQL', () => {
+    const first = plan.steps.find(({title}) => String(title) === 'bootstrap the cluster from this node');
     expect(first?.before.map(({name, on}) => `${name}@${on ?? first.on}`)).toEqual([
       'galera-at-rest@server1',
       'galera-at-rest@server3',
@@ -492,12 +497,12 @@ describe('a bootstrap', () => {
     expect(first?.after).toContainEqual({name: 'galera-reached', args: {uuid: historyA, seqno: '9'}});
   });
 
-  it('joins the others one by one, and bootstraps nobody else', () => {
+  it('joins the other nodes one at a time, and bootstraps only one', () => {
     expect(plan.stages.find(({id}) => id === 'bootstrap-join')?.mode).toBe('rolling');
-    expect(plan.steps.filter(({title}) => String(title) === 'bootstrap the cluster from here')).toHaveLength(1);
+    expect(plan.steps.filter(({title}) => String(title) === 'bootstrap the cluster from this node')).toHaveLength(1);
   });
 
-  it('is another plan as soon as a position, a flag or a sight changes', () => {
+  it('changes its hash when a seqno, a flag or the reachability of a node changes', () => {
     const again = planOf(ask([crashed(5n), crashed(9n), crashed(8n)]));
     const moved = planOf(ask([crashed(5n), crashed(10n), crashed(8n)]));
     const flagged = planOf(ask([crashed(5n), at(9n, true), crashed(8n)]));
@@ -506,14 +511,14 @@ describe('a bootstrap', () => {
     expect(planHash(flagged)).not.toBe(planHash(plan));
   });
 
-  it('shows node, history, position, flag, recovered position and reach of every node before anything is asked', () => {
+  it('shows the UUID, seqno, flag, recovered position and reachability of every node', () => {
     const result = ask([at(6n, true), crashed(9n), unseen]);
     expect(result.kind === 'refusal' && result.evidence).toEqual({
-      head: ['', 'node', 'server', 'uuid', 'seqno', 'safe', 'recovered', 'reach'],
+      head: ['', 'node', 'server', 'uuid', 'seqno', 'safe flag', 'recovered', 'probe'],
       rows: [
-        ['', 'server1', 'inactive', 'd612cea9', '6', 'yes', '-', 'seen'],
-        ['', 'server2', 'inactive', 'd612cea9', '-1', 'no', 'd612cea9:9', 'seen'],
-        ['', 'server3', '?', '?', '?', '?', '?', 'NOT SEEN: no answer'],
+        ['', 'server1', 'inactive', 'd612cea9', '6', 'yes', '-', 'read'],
+        ['', 'server2', 'inactive', 'd612cea9', '-1', 'no', 'd612cea9:9', 'read'],
+        ['', 'server3', '?', '?', '?', '?', '?', 'NOT READ: no answer'],
       ],
     });
   });

@@ -1,4 +1,5 @@
-// Phase 1: replica 3 in one command, quorum before start, and refusals that name what is and what is wanted.
+// Phase 1 creates replica 3 in one command and sets quorum before the start. Refusals name the actual and expected
+// state.
 
 import {describe, expect, it} from 'vitest';
 import {volumeSteps} from '../../src/actions/glusterfs/deploy-volume.ts';
@@ -47,7 +48,7 @@ describe('a new volume', () => {
   const config = configOf();
   const made = planOf(plan(bareSnapshot(config), config));
 
-  it('is created with all three replicas in one command, after everybody is connected and every brick seen empty', () => {
+  it('is created with all three replicas in one command, once all peers are connected and all bricks are empty', () => {
     expect(execTitled(made, 'create the volume')?.argv).toEqual([
       ...['gluster', '--mode=script', 'volume', 'create', 'data_volume', 'replica', '3', ...three, 'force'],
     ]);
@@ -86,7 +87,7 @@ describe('a new volume', () => {
     );
   });
 
-  it('is mounted on a compute node from any controller, let in by the bricks, and again when it was late', () => {
+  it('is mounted on a compute node from any controller, which the bricks allow, and remounted after a failure', () => {
     const on = made.steps.filter((each) => each.on === 'node001');
     expect(on.find(({operation}) => operation.kind === 'mount')?.operation).toEqual({
       kind: 'mount',
@@ -104,7 +105,7 @@ describe('a new volume', () => {
     expect(stages.indexOf('glusterfs-nodes')).toBeGreaterThan(stages.indexOf('glusterfs-volume'));
   });
 
-  it('holds slurmd back on compute nodes, also on one that is a controller, without tying it to the mount', () => {
+  it('delays slurmd on compute nodes, including controllers, without binding it to the mount', () => {
     const dropIns = ({steps}: Plan) =>
       steps.flatMap(({on, operation}) =>
         operation.kind === 'file' && operation.path.endsWith('slurmd.service.d/hpcha-mounts.conf')
@@ -122,19 +123,19 @@ describe('a new volume', () => {
     expect(dropIns(planOf(plan(bareSnapshot(both), both))).map(({on}) => on)).toEqual(['server2']);
   });
 
-  it('leaves out a compute node that was not seen', () => {
+  it('skips a compute node that was not read', () => {
     const without = withReadings(bareSnapshot(config), 'survey', {node001: lost('it is off')});
     expect(planOf(plan(without, config)).steps.filter(({on}) => on === 'node001')).toEqual([]);
   });
 
-  it('has mount points that nothing can be written to while it is away', () => {
+  it('has mount points that are immutable while it is not mounted', () => {
     expect(made.steps.map(({operation}) => operation)).toContainEqual(
       expect.objectContaining({kind: 'directory', path: '/mnt/glusterfs', immutableWhenUnmounted: true}),
     );
   });
 });
 
-describe('what says that there is nothing to do', () => {
+describe('a step is skipped', () => {
   const config = configOf();
   const made = planOf(plan(bareSnapshot(config), config));
   const output = (stdout: string) => ({exitCode: 0, stdout, stderr: '', tookMs: 1, truncated: false});
@@ -169,33 +170,35 @@ cluster.server-quorum-ratio: 51%
     return operation === undefined ? null : asExpected(output(stdout), operation.unless.expect);
   };
 
-  it('is every option as wanted, in any order', () => {
+  it('if every option has the required value, in any order', () => {
     expect(holdsFor('set quorum and options', info)).toBe(true);
     expect(holdsFor('set quorum and options', info.replace('quorum-type: auto', 'quorum-type: none'))).toBe(false);
     expect(holdsFor('set quorum and options', info.replace('ping-timeout: 3', 'ping-timeout: 30'))).toBe(false);
   });
 
-  it('is a volume that is started', () => {
+  it('if the volume is started', () => {
     expect(holdsFor('start the volume', info)).toBe(true);
     expect(holdsFor('start the volume', info.replace('Status: Started', 'Status: Stopped'))).toBe(false);
   });
 
-  it('is every brick online: one that is not is started, wherever in the answer it stands', () => {
+  it('only if every brick is online, wherever it is listed in the output', () => {
     const status = (...states: readonly number[]) =>
       `<cliOutput>\n<opRet>0</opRet>\n${states.map((state) => `<node>\n<status>${state}</status>\n</node>`).join('\n')}</cliOutput>`;
-    expect(holdsFor('start what the volume lacks', status(1, 1, 1))).toBe(true);
-    expect(holdsFor('start what the volume lacks', status(0, 1, 1, 1))).toBe(false);
-    expect(holdsFor('start what the volume lacks', status(1, 1, 1, 0))).toBe(false);
-    expect(holdsFor('start what the volume lacks', status(1, 1))).toBe(false);
-    expect(holdsFor('start what the volume lacks', status(1, 1, 1).replace('<opRet>0', '<opRet>-1'))).toBe(false);
+    expect(holdsFor('start offline bricks and self-heal daemons', status(1, 1, 1))).toBe(true);
+    expect(holdsFor('start offline bricks and self-heal daemons', status(0, 1, 1, 1))).toBe(false);
+    expect(holdsFor('start offline bricks and self-heal daemons', status(1, 1, 1, 0))).toBe(false);
+    expect(holdsFor('start offline bricks and self-heal daemons', status(1, 1))).toBe(false);
+    expect(
+      holdsFor('start offline bricks and self-heal daemons', status(1, 1, 1).replace('<opRet>0', '<opRet>-1')),
+    ).toBe(false);
   });
 
-  it('is a member of the pool, by name or by address', () => {
+  it('if the peer is in the pool by name or by IP address', () => {
     const pool = 'UUID\t\tHostname \tState\nabc\tserver2  \tConnected \ndef\tlocalhost\tConnected \n';
-    expect(holdsFor('probe server2', pool)).toBe(true);
-    expect(holdsFor('probe server2', pool.replace('server2', '10.0.0.102'))).toBe(true);
-    expect(holdsFor('probe server3', pool)).toBe(false);
-    expect(holdsFor('probe server2', pool.replace('server2', 'server22'))).toBe(false);
+    expect(holdsFor('add server2 as a peer', pool)).toBe(true);
+    expect(holdsFor('add server2 as a peer', pool.replace('server2', '10.0.0.102'))).toBe(true);
+    expect(holdsFor('add server3 as a peer', pool)).toBe(false);
+    expect(holdsFor('add server2 as a peer', pool.replace('server2', 'server22'))).toBe(false);
   });
 });
 
@@ -219,11 +222,11 @@ describe('an existing volume', () => {
     expect(plan(withVolume(bare, onDisk, 3), config).kind).toBe('plan');
   });
 
-  it('is started by force only where every brick is known, since an empty directory would count as a full copy', () => {
+  it('is force-started only if no brick is blank, because an empty directory would count as complete', () => {
     const again = planOf(plan(withVolume(bare, three, 3), config));
-    expect(again.steps.find(({title}) => String(title) === 'start what the volume lacks')?.before).toEqual(
-      ['server1', 'server2', 'server3'].map((on) => ({on, name: 'gluster-brick-known', args: {path: brick}})),
-    );
+    expect(
+      again.steps.find(({title}) => String(title) === 'start offline bricks and self-heal daemons')?.before,
+    ).toEqual(['server1', 'server2', 'server3'].map((on) => ({on, name: 'gluster-brick-known', args: {path: brick}})));
     expect(again.notes).toEqual([]);
   });
 
@@ -234,7 +237,7 @@ describe('an existing volume', () => {
       const server3 = seen(survey('10.0.0.103', {glusterVolumes: volumes, brick: found}));
       const result = plan(withReadings(withVolume(bare, three, 3), 'survey', {server3}), config);
       const made = planOf(result);
-      expect(execTitled(made, 'start what the volume lacks')).toBeUndefined();
+      expect(execTitled(made, 'start offline bricks and self-heal daemons')).toBeUndefined();
       expect(made.steps.find(({title}) => String(title) === 'start the volume')).toMatchObject({
         operation: {argv: ['gluster', '--mode=script', 'volume', 'start', 'data_volume', 'force']},
         before: [{on: 'server1'}, {on: 'server2'}, {on: 'server3', name: 'gluster-brick-known'}],
@@ -277,7 +280,7 @@ describe('refusals before anything exists', () => {
     expect(codesOf(plan(silent, config))).toEqual(['GlusterUnobserved@server2']);
   });
 
-  it('two replicas without an arbiter and without a word of acceptance', () => {
+  it('two replicas without an arbiter and without accept_replica_2', () => {
     const two = withGluster({replica_count: 2});
     expect(codesOf(plan(bareSnapshot(two), two))).toEqual(['GlusterReplica2@cluster']);
     const accepted = withGluster({replica_count: 2, accept_replica_2: true});
@@ -314,7 +317,7 @@ describe('other shapes that are possible', () => {
 });
 
 describe('options of a volume that serves', () => {
-  it('are set without the one that GlusterFS refuses to set there, which would take all others along', () => {
+  it('omit granular-entry-heal, which would make GlusterFS refuse the whole command', () => {
     const steps = volumeSteps('volume', 'server1', configOf(), {exists: true, blank: false, granular: 'on'});
     const argvOf = (title: string): readonly string[] => {
       const operation = steps.find((step) => String(step.title) === title)?.operation;
@@ -322,6 +325,6 @@ describe('options of a volume that serves', () => {
     };
     expect(argvOf('set quorum and options')).toContain('cluster.server-quorum-type');
     expect(argvOf('set quorum and options')).not.toContain('cluster.granular-entry-heal');
-    expect(argvOf('heal directories by their entries').slice(-2)).toEqual(['granular-entry-heal', 'enable']);
+    expect(argvOf('enable granular-entry-heal').slice(-2)).toEqual(['granular-entry-heal', 'enable']);
   });
 });

@@ -1,4 +1,4 @@
-// Phase 2: who is bootstrapped, who joins, in which order things restart, and which rights accounts get.
+// Phase 2: which node is bootstrapped, which nodes join, the order of restarts, and the privileges of the accounts.
 
 import {describe, expect, it} from 'vitest';
 import {accountsOf} from '../../src/actions/mariadb/deploy-accounts.ts';
@@ -37,10 +37,10 @@ function settingsOn(of: Plan, host: string): string {
   return file?.kind === 'file' ? maskContent(file.content) : '';
 }
 
-describe('bare machines', () => {
+describe('freshly installed hosts', () => {
   const made = planOf(plan(bare));
 
-  it('bootstrap the first controller, and every database controller is looked at again just before', () => {
+  it('bootstrap the first controller after checking every database controller again', () => {
     const [bootstrap] = made.steps.filter(({stage}) => stage === 'mariadb-bootstrap');
     expect(bootstrap?.on).toBe('server1');
     expect(bootstrap?.operation).toMatchObject({
@@ -55,9 +55,9 @@ describe('bare machines', () => {
     expect(bootstrap?.after.map(({name}) => name)).toEqual(['galera-primary', 'galera-synced', 'galera-size']);
   });
 
-  it('join one by one, each proven Synced and in the same cluster', () => {
-    // rsync for the first copy of an unused database only, and never left behind.
-    const steps = ['let the first transfer use rsync', 'join the cluster', 'go back to the configured transfer method'];
+  it('join one at a time, each verified to be Synced and in the same cluster', () => {
+    // rsync is used only for the first SST of an unused database, and the setting is always removed.
+    const steps = ['use rsync for the first SST', 'join the cluster', 'restore the configured SST method'];
     expect(titles(made, 'mariadb-join')).toEqual(
       ['server2', 'server3'].flatMap((on) => steps.map((title) => `${on}: ${title}`)),
     );
@@ -76,7 +76,7 @@ describe('bare machines', () => {
     }
   });
 
-  it('commit durably and give a silent member up soon, by default', () => {
+  it('commit durably and evict an unresponsive member quickly by default', () => {
     const settings = settingsOn(made, 'server1');
     expect(settings).toContain('innodb_flush_log_at_trx_commit = 1\n');
     expect(settings).toContain('evs.suspect_timeout=PT1.5S');
@@ -111,31 +111,31 @@ describe('a running cluster', () => {
     ]);
   });
 
-  it('lets a server that was alone before a loss of power ask the others first whether they serve', () => {
-    const title = 'let it join a cluster that serves before it makes one of its own';
+  it('makes a server that was alone before a power failure check for a running cluster first', () => {
+    const title = 'write the systemd drop-in for mariadb';
     const file = made.steps.find((step) => step.on === 'server2' && String(step.title) === title)?.operation;
     expect(file?.kind === 'file' && file.content.join('')).toContain('for peer in 10.0.0.101 10.0.0.103; do');
   });
 
-  it('leaves a mark where settings change under a running server', () => {
+  it('sets a restart marker when the settings of a running server change', () => {
     const file = made.steps.find(({title}) => String(title) === 'write the server settings')?.operation;
     expect(file).toMatchObject({marks: ['mariadb']});
   });
 });
 
 describe('after an orderly stop', () => {
-  it('starts the last one out, checked again, then the others', () => {
+  it('checks and starts the node that stopped last, then the others', () => {
     const down = withReadings(bare, 'mariadb', {
       server1: seen(rested(4n, false)),
       server2: seen(rested(6n, true)),
       server3: seen(rested(5n, false)),
     });
     const made = planOf(plan(down));
-    expect(titles(made, 'mariadb-bootstrap')[0]).toBe('server2: start the last node out as the first');
+    expect(titles(made, 'mariadb-bootstrap')[0]).toBe('server2: bootstrap from the node that stopped last');
     expect(made.steps.find(({stage}) => stage === 'mariadb-bootstrap')?.before.map(({name}) => name)).toContain(
       'galera-safe-to-bootstrap',
     );
-    const steps = ['join the cluster', 'go back to the configured transfer method'];
+    const steps = ['join the cluster', 'restore the configured SST method'];
     expect(titles(made, 'mariadb-join')).toEqual(
       ['server1', 'server3'].flatMap((on) => steps.map((title) => `${on}: ${title}`)),
     );
@@ -148,13 +148,13 @@ describe('leftovers', () => {
       bootstrapLeftovers: ['/run/mariadb-wsrep-new-cluster', 'systemd environment: _WSREP_NEW_CLUSTER'],
     });
     const made = planOf(plan(withReadings(bare, 'mariadb', {server2: seen(left)})));
-    expect(titles(made, 'mariadb-server').filter((title) => title.includes('aborted'))).toEqual([
+    expect(titles(made, 'mariadb-server').filter((title) => /aborted|_WSREP_NEW_CLUSTER/.test(title))).toEqual([
       'server2: remove the flag of an aborted bootstrap',
-      'server2: remove the environment of an aborted bootstrap',
+      'server2: unset _WSREP_NEW_CLUSTER in systemd',
     ]);
   });
 
-  it('a server of no cluster that a package started is stopped, once it is seen to hold nothing', () => {
+  it('a standalone server that the package started is stopped after checking that it has no databases', () => {
     const standalone = stopped({
       unit: unit('mariadb.service', 'active'),
       process: 'running',
@@ -162,11 +162,11 @@ describe('leftovers', () => {
       variables: {wsrep_on: 'OFF'},
     });
     const made = planOf(plan(withReadings(bare, 'mariadb', {server1: seen(standalone)})));
-    const stop = made.steps.find(({title}) => String(title) === 'stop the server that is in no cluster');
+    const stop = made.steps.find(({title}) => String(title) === 'stop the standalone MariaDB server');
     expect(stop?.before.map(({name}) => name)).toEqual(['galera-not-primary', 'galera-no-foreign-data']);
   });
 
-  it('databases that were in no cluster stop the phase, and their names are told', () => {
+  it('databases of a standalone server block the phase, and the refusal names them', () => {
     const foreign = stopped({datadir: 'data', databases: ['shop']});
     expect(codesOf(plan(withReadings(bare, 'mariadb', {server2: seen(foreign)})))).toEqual([
       'GaleraForeignData@server2',
@@ -183,7 +183,7 @@ describe('the arbitrator', () => {
     expect(titles(made, 'mariadb-arbitrator')).toContain('server3: start the arbitrator');
   });
 
-  it('is not needed with three, and its absence is told when it cannot be placed', () => {
+  it('is not needed with three servers, and a warning appears if it is needed but has no host', () => {
     expect(arbitratorOf(config)).toBeUndefined();
     const two = configOf(2, {storage: {gluster: {replica_count: 2, accept_replica_2: true}}});
     expect(planOf(plan(bareSnapshot(two), two)).notes.map(({code}) => code)).toContain('GaleraEvenWithoutArbitrator');
@@ -191,16 +191,16 @@ describe('the arbitrator', () => {
 });
 
 describe('accounts', () => {
-  it('exist for the administrator, the monitor, slurmdbd and auth, each with its own rights', () => {
-    expect(accountsOf(config).map(({user, rights}) => `${user} ${rights.kind}`)).toEqual([
+  it('exist for the administrator, the monitor, slurmdbd and auth, each with its own privileges', () => {
+    expect(accountsOf(config).map(({user, privileges}) => `${user} ${privileges.kind}`)).toEqual([
       'admin all',
-      'hpcha_monitor watch',
-      'slurm owns',
-      'auth owns',
+      'hpcha_monitor monitor',
+      'slurm owner',
+      'auth owner',
     ]);
   });
 
-  it('are bound to the addresses of the controllers: nobody may log in from anywhere', () => {
+  it('accept logins only from the addresses of the controllers', () => {
     for (const {hosts} of accountsOf(config)) expect(hosts).not.toContain('%');
     expect(accountsOf(config)[1]?.hosts).toEqual(['localhost', '127.0.0.1']);
   });
@@ -215,7 +215,7 @@ describe('accounts', () => {
     expect(new Set(refs.map(({form}) => form))).toEqual(new Set(['mysql-native']));
   });
 
-  it('cannot be called like an account that means something else', () => {
+  it('cannot use a reserved name', () => {
     const root = configOf(3, {database: {user: 'root', password: 'x'}});
     expect(codesOf(plan(bareSnapshot(root), root))).toEqual(['DatabaseUserReserved@cluster']);
   });

@@ -1,4 +1,4 @@
-// Moving the address, Redis and Slurm, and taking a controller out: who is chosen, and every reason against every candidate.
+// Moving the VIP, Redis and Slurm, and taking a controller out: which target is chosen, and the blockers of each.
 
 import {describe, expect, it} from 'vitest';
 import {planAlign} from '../../src/actions/align-primary.ts';
@@ -36,7 +36,7 @@ function failover(snapshot: Snapshot, to?: string, overrides: readonly string[] 
 }
 
 describe('failover-vip', () => {
-  it('goes to whoever the election would choose, and holds nobody back', () => {
+  it('chooses the winner of the election by default, and excludes no controller', () => {
     const plan = planOf(failover(healthy()));
     expect(plan).toMatchObject({
       danger: 'disruptive',
@@ -45,14 +45,14 @@ describe('failover-vip', () => {
     });
   });
 
-  it('holds back who would win instead of the target, before the owner lets go', () => {
+  it('excludes higher-priority controllers before the owner releases the VIP', () => {
     const plan = planOf(failover(healthy(), 'server3'));
     expect(plan.decidedBy).toMatchObject({to: 'server3', held: 'server2'});
     const stages = plan.stages.map(({id}) => id);
     expect(stages.indexOf('vip-hold')).toBeLessThan(stages.indexOf('vip-move'));
   });
 
-  it('takes every flag away again whatever happens, and proves the owner in three samples from everywhere', () => {
+  it('always clears the flags, and verifies the owner three times from every controller', () => {
     const plan = planOf(failover(healthy(), 'server3'));
     expect(plan.stages.find(({id}) => id === 'vip-clear')?.when).toBe('always');
     expect(
@@ -89,12 +89,12 @@ describe('failover-vip', () => {
     ]);
     expect(result.kind === 'refusal' && result.evidence?.rows.map((row) => row.at(-1))).toEqual([
       '',
-      'nothing',
+      'none',
       'VipTargetMaintenance VipTargetCheck VipTargetDatabase VipTargetMount',
     ]);
   });
 
-  it('refuses without one owner, to the owner itself, to a stranger, to one that is not seen', () => {
+  it('refuses without exactly one owner, and if the target is the owner, unknown or unread', () => {
     const both = withReadings(healthy(), 'keepalived', {server2: seen(owner)});
     expect(codesOf(failover(both, 'server3'))).toEqual(['VipMoveTwoOwners@cluster']);
     const nobody = withReadings(healthy(), 'keepalived', {server1: seen(vrrp())});
@@ -106,7 +106,7 @@ describe('failover-vip', () => {
     expect(planOf(failover(dark)).notes.map(({code}) => code)).toEqual(['VipUnseenBystander']);
   });
 
-  it('refuses a second move within the cooldown, unless it is meant', () => {
+  it('refuses a second move within the cooldown unless it is overridden', () => {
     const just = withReadings(healthy(), 'keepalived', {
       server1: seen({...owner, lastTransitionAt: owner.now - 5_000}),
     });
@@ -114,7 +114,7 @@ describe('failover-vip', () => {
     expect(planOf(failover(just, undefined, ['VipMovedJustNow:server1'])).target).toBe('server2');
   });
 
-  it('predicts the gap of a planned move from priority and advert interval', () => {
+  it('predicts the downtime from the priority and the advert interval', () => {
     expect(predictedDowntimeMs({priority: 90}, 0.2)).toBe(130);
   });
 });
@@ -122,14 +122,14 @@ describe('failover-vip', () => {
 describe('repair-vip', () => {
   const repair = (snapshot: Snapshot) => planRepairVip({snapshot, config, input: {}, overrides: []});
 
-  it('takes the address off a dead daemon’s interface, and keeps it where a daemon is MASTER', () => {
+  it('removes the VIP where keepalived is stopped, and keeps it on the MASTER', () => {
     const dead = {...owner, unit: unit('keepalived.service', 'failed')};
     const plan = planOf(repair(withReadings(healthy(), 'keepalived', {server1: seen(dead), server2: seen(owner)})));
     expect(plan.decidedBy).toMatchObject({survivor: 'server2', surplus: 'server1'});
-    expect(stepTitles(plan.steps, 'server1')).toContain('take 10.0.0.100 off eth0');
+    expect(stepTitles(plan.steps, 'server1')).toContain('remove 10.0.0.100 from eth0');
   });
 
-  it('lets one of two living owners go by its flag, the one with more against it', () => {
+  it('of two running owners, releases the VIP on the one with more blockers', () => {
     let snapshot = withReadings(healthy(), 'keepalived', {server2: seen(owner)});
     snapshot = withReadings(snapshot, 'mariadb', {server1: seen(running({wsrep_cluster_status: 'non-Primary'}))});
     const plan = planOf(repair(snapshot));
@@ -153,14 +153,14 @@ describe('repair-vip', () => {
     },
   );
 
-  it('starts one that is only stopped, without a word about masks', () => {
+  it('starts a stopped keepalived without a warning about masks', () => {
     const stopped = vrrp({unit: unit('keepalived.service', 'inactive')});
     const result = repair(withReadings(healthy(), 'keepalived', {server3: seen(stopped)}));
     expect(stepTitles(planOf(result).steps, 'server3')).toContain('start keepalived');
     expect(saidBy(result)).toEqual([]);
   });
 
-  it('refuses where a machine outside of the cluster answers', () => {
+  it('refuses if a host outside the cluster replies for the VIP', () => {
     const fooled = vrrp({neighbourMac: 'ff:ff:00:00:00:09', neighbourState: 'REACHABLE'});
     expect(codesOf(repair(withReadings(healthy(), 'keepalived', {server3: seen(fooled)})))).toEqual([
       'VipForeignMachine@cluster',
@@ -172,18 +172,18 @@ describe('switch-redis', () => {
   const move = (snapshot: Snapshot, to?: string) =>
     planSwitchRedis({snapshot, config, input: to === undefined ? {} : {to}, overrides: []});
 
-  it('leaves the target the place among the replicas that it had, also after a switch that was cut short', () => {
+  it('restores the original priority of the target, also after an interrupted switchover', () => {
     const left = (slave_priority: string): string => {
       const snapshot = withReadings(healthy(), 'redis', {server2: seen(redis({...replica, slave_priority}))});
       const plan = planOf(move(snapshot, 'server2'));
-      const back = plan.steps.findLast(({title}) => String(title) === 'be a replica like the others again');
+      const back = plan.steps.findLast(({title}) => String(title) === 'reset replica-priority');
       return JSON.stringify(back?.operation);
     };
     expect(left('70')).toContain('"replica-priority","70"');
     expect(left('1')).toContain('"replica-priority","100"');
   });
 
-  it('goes to the first that could, whoever is some bytes further at that look: what is confirmed is what was shown', () => {
+  it('chooses the first eligible replica regardless of small offset differences, so that the plan is stable', () => {
     const look = (server2: string, server3: string) =>
       planOf(
         move(
@@ -197,11 +197,11 @@ describe('switch-redis', () => {
     const [shown, confirmed] = [look('4999000', '4999014'), look('5000028', '4999000')];
     expect([shown.target, confirmed.target]).toEqual(['server2', 'server2']);
     expect(planHash(confirmed)).toBe(planHash(shown));
-    // Really behind: more than a million bytes, as configured.
+    // This replica lags by more than the configured million bytes.
     expect(look('3999999', '4999000').target).toBe('server3');
   });
 
-  it('lets writes wait before the sentinels move the master, and lets them go on whatever happens', () => {
+  it('pauses writes before the sentinels move the master, and always resumes them', () => {
     const plan = planOf(move(healthy(), 'server3'));
     const stages = plan.stages.map(({id}) => id);
     expect(stages.indexOf('redis-pause')).toBeLessThan(stages.indexOf('redis-move'));
@@ -212,7 +212,7 @@ describe('switch-redis', () => {
     });
   });
 
-  it('names what speaks against each replica', () => {
+  it('names the blockers of each replica', () => {
     let snapshot = withReadings(healthy(), 'redis', {
       server2: seen(redis({...replica, master_link_status: 'down', slave_priority: '0'})),
     });
@@ -224,7 +224,7 @@ describe('switch-redis', () => {
     ]);
   });
 
-  it('refuses before anything is moved where the master cannot hold writes back, also for maintenance', () => {
+  it('refuses before any change if the master cannot pause writes, also for maintenance', () => {
     const of = (redis_version: string) =>
       withReadings(healthy(), 'redis', {server1: seen(redis({...master, redis_version}))});
     const leave = (snapshot: Snapshot, host: string) =>
@@ -247,20 +247,18 @@ describe('takeover-slurm', () => {
   const take = (snapshot: Snapshot, to?: string) =>
     planTakeover({snapshot, config, input: to === undefined ? {} : {to}, overrides: []});
 
-  it('goes to the next in the order of succession, by its index', () => {
+  it('chooses the next standby in failover order, by its index', () => {
     const plan = planOf(take(healthy()));
     expect(plan.target).toBe('server2');
-    const step = plan.steps.find(({title}) => String(title) === 'take control');
+    const step = plan.steps.find(({title}) => String(title) === 'become the active controller');
     expect(step?.operation).toMatchObject({argv: ['scontrol', 'takeover', '1']});
   });
 
-  it('ends a slurmctld that runs and answers nobody beside the one in control, which keeps it', () => {
+  it('kills an unresponsive standby slurmctld and keeps the active one', () => {
     const ping = hosts.map((host, index) => ({role: `${index}`, host, up: host !== 'server2'}));
     const readings = Object.fromEntries(hosts.map((host) => [host, seen(controller({ping}))]));
     const plan = planOf(take(withReadings(healthy(), 'slurm', readings)));
-    expect(String(plan.title)).toBe(
-      'end the slurmctld of server2, which answers nobody, and keep control of Slurm on server1',
-    );
+    expect(String(plan.title)).toBe('kill slurmctld on server2 (unresponsive) and keep server1 active');
     expect(plan.steps.map(({on, stage}) => `${stage} ${on}`)).toEqual([
       'slurm-count server1',
       'slurm-end server2',
@@ -271,19 +269,19 @@ describe('takeover-slurm', () => {
     expect(plan.steps[1]?.operation).toMatchObject({argv: ['systemctl', 'kill', '--signal=KILL', 'slurmctld.service']});
   });
 
-  it('leaves alone the one in control that answers nobody yet: it may just be taking over', () => {
+  it('does not kill an unresponsive active slurmctld first, because it may be taking over', () => {
     const ping = hosts.map((host, index) => ({role: `${index}`, host, up: host !== 'server1'}));
     const readings = Object.fromEntries(hosts.map((host) => [host, seen(controller({ping}))]));
     const plan = planOf(take(withReadings(healthy(), 'slurm', readings)));
     expect(plan.steps.some(({stage}) => stage === 'slurm-end')).toBe(false);
-    expect(String(plan.title)).toBe('give control of Slurm from server1, which answers nobody, to server2');
+    expect(String(plan.title)).toBe('switch the active slurmctld from server1 (unresponsive) to server2');
     expectWords(findingOf({kind: 'plan', plan}, 'SlurmWriterSilent'), {
       en: [/server1 writes the heartbeat.*answers nobody/, /Look again after a minute/],
       ko: [/server1.*응답하지 않습니다/, /1분 뒤 다시 확인/],
     });
   });
 
-  it('keeps control where another writes the heartbeat too and answers, and ends the silent one once that is seen', () => {
+  it('prefers a responsive second heartbeat writer, and kills the unresponsive one after the takeover', () => {
     const ping = hosts.map((host, index) => ({role: `${index}`, host, up: host !== 'server1'}));
     const beat = (index: number, ageSeconds: number) => ({index, writtenAt: 100 - ageSeconds, ageSeconds, digest: 'x'});
     const readings = {
@@ -295,12 +293,12 @@ describe('takeover-slurm', () => {
     expect(plan).toMatchObject({target: 'server3', decidedBy: {from: 'server1', silent: 'server1'}});
     const titles = plan.steps.filter(({on}) => on === 'server1').map(({title}) => title);
     expect(titles).toEqual([
-      'mask slurmctld until it is called back',
-      'end slurmctld if it does not end by itself',
-      'see slurmctld stay away',
+      'mask slurmctld until failback',
+      'kill slurmctld if it does not exit',
+      'verify that slurmctld stays stopped',
     ]);
-    expect(plan.steps.findIndex(({title}) => String(title) === 'take control')).toBeLessThan(
-      plan.steps.findIndex(({title}) => String(title) === 'end slurmctld if it does not end by itself'),
+    expect(plan.steps.findIndex(({title}) => String(title) === 'become the active controller')).toBeLessThan(
+      plan.steps.findIndex(({title}) => String(title) === 'kill slurmctld if it does not exit'),
     );
     expect(findingOf({kind: 'plan', plan}, 'SlurmWriterSilentBeside')).toMatchObject({
       where: 'server1',
@@ -308,7 +306,7 @@ describe('takeover-slurm', () => {
     });
   });
 
-  it('takes no heartbeat that is older than a takeover for one that is written beside', () => {
+  it('does not count a heartbeat from before a takeover as a second writer', () => {
     const ping = hosts.map((host, index) => ({role: `${index}`, host, up: host !== 'server1'}));
     const old = {index: 2, writtenAt: 1, ageSeconds: 600, digest: 'x'};
     const readings = Object.fromEntries(
@@ -337,7 +335,7 @@ describe('takeover-slurm', () => {
     ]);
   });
 
-  it('does not take over from nobody', () => {
+  it('refuses if no controller is active', () => {
     const silent = Object.fromEntries(
       hosts.map((host) => [
         host,
@@ -354,7 +352,7 @@ describe('taking a controller out', () => {
   const maintain = (snapshot: Snapshot, host: string, mode: 'on' | 'off' = 'on') =>
     planMaintenance({snapshot, config, input: {host, mode, hours: 2}, overrides: []});
 
-  it('says beforehand what would move, and that nothing else may fail', () => {
+  it('announces what would move, and that no fault tolerance would remain', () => {
     const codes = drainEffects(healthy(), config, 'server1').map(({code, level}) => `${level} ${code}`);
     expect(codes).toContain('info PartMovesAddress');
     expect(codes).toContain('info PartMovesRedis');
@@ -362,7 +360,7 @@ describe('taking a controller out', () => {
     expect(codes.some((code) => code.startsWith('critical'))).toBe(false);
   });
 
-  it('moves the address, Slurm and Redis away first, then stops Slurm, Redis, Galera and Gluster in that order', () => {
+  it('moves the VIP, Slurm and Redis first, then stops Slurm, Redis, Galera and Gluster in that order', () => {
     const plan = planOf(maintain(healthy(), 'server1'));
     const stages = plan.stages.map(({id}) => id);
     const order = [
@@ -416,7 +414,7 @@ describe('taking a controller out', () => {
     expect(codes([4])).toEqual(['PartNoSpare']);
   });
 
-  it('does not let the last database go that serves, whatever majority stays', () => {
+  it('refuses to stop the last serving database, even if a majority remains', () => {
     const joined = seen(running({wsrep_local_state: '3', wsrep_local_state_comment: 'Joined'}));
     const snapshot = withReadings(healthy(), 'mariadb', {server1: joined, server3: joined});
     expect(drainEffects(snapshot, config, 'server2')).toContainEqual(
@@ -425,7 +423,7 @@ describe('taking a controller out', () => {
     expect(drainEffects(snapshot, config, 'server1').map(({code}) => code)).not.toContain('PartLastServer');
   });
 
-  it('takes no silence for "nothing to heal": a long backlog is what takes too long to count', () => {
+  it('does not treat an unknown heal count as zero', () => {
     const uncounted = withVolume(healthy(), {bricks: hosts.map(() => ({healPending: null}))});
     const unread = {...healthy(), shared: {...healthy().shared, glusterVolume: lost('timeout')}};
     for (const snapshot of [uncounted, unread]) {
@@ -438,21 +436,21 @@ describe('taking a controller out', () => {
     }
   });
 
-  it('asks in every try whether all is healed, before anything of GlusterFS is stopped', () => {
+  it('checks in every attempt that self-heal has finished before it stops GlusterFS', () => {
     const [first, ...rest] = planOf(maintain(healthy(), 'server2')).steps.filter(
       ({stage}) => stage === 'leave-gluster',
     );
-    // What proves something is never skipped as done already.
+    // A verify step is never skipped as already done.
     expect(first).toMatchObject({operation: {kind: 'verify'}, after: [{name: 'gluster-brick-spare', on: 'server1'}]});
     expect(rest.map(({title}) => title)).toEqual([
-      'stop hpcha-gluster-write-check and mask it',
+      'stop and mask hpcha-gluster-write-check',
       'unmount the volume',
-      'stop glusterd and mask it',
-      'end the brick and the self-heal daemon',
+      'stop and mask glusterd',
+      'stop the brick and the self-heal daemon',
     ]);
   });
 
-  it('lets a controller go whose own brick is dead, whatever waits for it: nothing heals before its disk is replaced', () => {
+  it('allows a controller whose brick is down to leave, even with pending heals', () => {
     const waiting = (over: object) => withVolume(healthy(), {bricks: [{healPending: 9}, {healPending: 9}, over]});
     for (const over of [
       {online: false, healPending: null},
@@ -461,14 +459,14 @@ describe('taking a controller out', () => {
       expect(maintain(waiting(over), 'server3').kind).toBe('plan');
       expect(codesOf(maintain(waiting(over), 'server2'))).toEqual(['PartVolume@server2', 'PartHealing@server2']);
     }
-    // glusterd does not know of it, and it serves all the same.
+    // glusterd does not know about the brick process, but it still serves.
     const runs = withReadings(waiting({online: false, untold: true, healPending: null}), 'glusterfs', {
       server3: seen({...gluster(), brickProcesses: ['/brick']}),
     });
     expect(codesOf(maintain(runs, 'server3'))).toEqual(['PartHealing@server3']);
   });
 
-  it('counts a database that does not answer as a member, unless the component is complete without it', () => {
+  it('counts an unresponsive database as a member, unless the component is complete without it', () => {
     const silent = seen({...running(), status: null, variables: null, sqlError: 'Too many connections'});
     const two = seen(running({wsrep_cluster_size: '2'}));
     const codes = (server1: typeof two, server3: typeof two) =>
@@ -480,7 +478,7 @@ describe('taking a controller out', () => {
     expect(codes(silent, silent)).toEqual(['critical PartServiceUnknown']);
   });
 
-  it('stops a database that was voted out as Inconsistent only beside Synced ones, and starts it again (GaleraPartitionMinority)', () => {
+  it('stops an Inconsistent database only while the others are Synced, and starts it again (GaleraPartitionMinority)', () => {
     const votedOut = {wsrep_cluster_status: 'Disconnected', wsrep_local_state_comment: 'Inconsistent'};
     const two = running({wsrep_cluster_size: '2'});
     const snapshot = withReadings(healthy(), 'mariadb', {
@@ -505,7 +503,7 @@ describe('taking a controller out', () => {
   });
 });
 
-describe('every condition that can stand against a move is provoked, and named with its place', () => {
+describe('every blocker of a move is reported with its host', () => {
   const on = (snapshot: Snapshot, host: string, over: Partial<HostFacts>) =>
     withReadings(snapshot, 'host', {
       [host]: seen({disks: [], clockOffsetMs: 0, ...over} as Partial<HostFacts> as HostFacts),
@@ -597,7 +595,7 @@ describe('every condition that can stand against a move is provoked, and named w
     for (const language of ['en', 'ko'] as const) expect(findingText(finding, language)).not.toMatch(/\{\w+\}/);
   });
 
-  it('a takeover from the first controller says beforehand that it stays away', () => {
+  it('a switchover from the primary warns that it stays masked', () => {
     expect(planOf(moveSlurm('server2')(healthy())).notes.map(({code}) => code)).toEqual(['SlurmFirstStaysAway']);
   });
 });

@@ -1,4 +1,4 @@
-// Redis in cluster mode: which masters move, what a loss would leave, and taking a controller out; on recorded clusters.
+// Redis in Cluster mode, on recorded clusters: which masters move, the effect of a failure, and maintenance.
 
 import {describe, expect, it} from 'vitest';
 import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
@@ -21,7 +21,7 @@ function effects({snapshot, config}: RecordedCluster, host: string) {
   return found.map(({level, code}) => `${level} ${code}`);
 }
 
-/** A node of a made-up cluster: `master` says whom it follows. */
+/** A node of a synthetic cluster. `master` is the node that it replicates. */
 function node(
   id: string,
   host: string,
@@ -46,7 +46,7 @@ function node(
 }
 
 describe('spreading Redis masters', () => {
-  it('gives a master to the controller without one, and says where every node stands', async () => {
+  it('moves a master to the controller that has none, and lists every node', async () => {
     const plan = planOf(move(await scene('cluster-colocated')));
     expect(plan.steps).toHaveLength(1);
     expect(plan.danger).toBe('disruptive');
@@ -77,14 +77,14 @@ describe('spreading Redis masters', () => {
     expect(apart(placed)).toHaveLength(1);
   });
 
-  it('says that masters share a machine where none of them can be moved, and nothing where no node finds the cluster whole', async () => {
+  it('reports masters that share a host and cannot move, and refuses if no node reports a complete cluster', async () => {
     const colocated = await scene('cluster-colocated');
     const nobodyElse = withoutReplicas(colocated);
     expect(codesOf(move(nobodyElse))).toEqual(['RedisCannotSpread@cluster']);
     expect(codesOf(move(await scene('cluster-down')))).toContain('RedisClusterNotWhole@cluster');
   });
 
-  it('refuses while one controller is not seen, and towards one that it does not know', async () => {
+  it('refuses while a controller is unread, and if the target is unknown', async () => {
     const healthy = await scene('cluster-healthy');
     const dark = {...healthy, snapshot: withReadings(healthy.snapshot, 'redis', {server2: lost('no answer')})};
     expect(codesOf(move(dark, 'server3'))).toContain('RedisTargetUnseen@server2');
@@ -109,17 +109,17 @@ describe('the loss of a controller of a Redis cluster', () => {
       ]);
   });
 
-  it('stops Redis where it takes the majority of the masters along', async () => {
+  it('stops Redis if the controller has the majority of the masters', async () => {
     const colocated = await scene('cluster-colocated');
     const stops = ['server1', 'server2', 'server3'].map((host) => effects(colocated, host));
     expect(stops.filter((codes) => codes.includes('critical PartRedisVotes'))).toHaveLength(1);
   });
 
-  it('takes keys along where no replica elsewhere is in step', async () => {
+  it('makes keys unavailable if no other controller has an in-sync replica', async () => {
     expect(effects(withoutReplicas(await scene('cluster-healthy')), 'server1')).toEqual(['critical PartRedisAlone']);
   });
 
-  it('is not known while no node finds the cluster whole', async () => {
+  it('is unknown while no node reports a complete cluster', async () => {
     expect(effects(await scene('cluster-down'), 'server1')).toEqual(['critical PartRedisUnknown']);
   });
 
@@ -170,18 +170,18 @@ describe('maintenance of a controller of a Redis cluster', () => {
     expect(plan.steps.filter(({stage}) => stage === 'redis-swap')).toHaveLength(2);
   });
 
-  it('gives it a master again when it comes back, so that no other machine holds the majority', async () => {
+  it('moves a master back when the controller returns, so that no host holds the majority', async () => {
     const colocated = await scene('cluster-colocated');
     const placed = servingNodes(colocated) ?? [];
     const masters = new Set(mastersOf(placed).map(({host}) => host));
     const free = ['server1', 'server2', 'server3'].find((host) => !masters.has(host)) ?? '';
     const plan = planOf(maintain(colocated, free, 'off'));
     expect(plan.steps.filter(({stage}) => stage === 'return-masters').map(({on}) => on)).toEqual([free]);
-    // Both run before either is waited for: the master of one may be dead.
+    // Both instances start before either is awaited, because the master of one may be down.
     expect(plan.steps.filter(({stage}) => stage === 'return-redis').map(({title}) => title)).toEqual([
-      'unmask redis-server and start it',
-      'unmask redis-server@6380 and start it',
-      'see Redis in step again',
+      'unmask and start redis-server',
+      'unmask and start redis-server@6380',
+      'wait until Redis is in sync',
     ]);
   });
 });

@@ -1,4 +1,4 @@
-// Orders for jobs in every form of id: the command that Slurm is given, and what counts as done, against an answer of squeue.
+// Job commands for every form of job ID: what Slurm is given, and which output of squeue counts as done.
 
 import {execFileSync} from 'node:child_process';
 import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -9,7 +9,10 @@ import {type JobCommand, jobOperation} from '../../src/actions/slurm/job-operati
 
 let bin: string;
 
-/** Prints `rows` (id, task, state, priority) in the format asked for, only those that wait where that is asked; the others note their words. */
+/**
+ * A fake squeue prints `rows` (ID, task, state, priority) in the requested format. The other fakes record their
+ * arguments.
+ */
 const squeue = `#!/bin/sh
 exec awk -v words="$*" '
   BEGIN { waiting = words ~ /--states=PENDING/; job = words; sub(/.*--jobs=/, "", job); sub(/ .*/, "", job); gsub(/,/, "|", job)
@@ -82,7 +85,7 @@ it.each([
   expect(ordered(job, order)).toBe(command);
 });
 
-it('an array is held when what waits of it is held, and a list of tasks when those are', () => {
+it('an array counts as held when its pending tasks are, and a task list when those tasks are', () => {
   has(array.replaceAll('PENDING 5', 'PENDING 0'));
   for (const job of ['16', '16_[3-7%1]', '16_4', '16_[3,...]']) {
     expect([job, isDone(job, 'hold'), isDone(job, 'release')]).toEqual([job, true, false]);
@@ -92,7 +95,7 @@ it('an array is held when what waits of it is held, and a list of tasks when tho
   expect(['16', '16_3', '16_[4-7]'].map((job) => isDone(job, 'release'))).toEqual([false, false, true]);
 });
 
-it('tasks are cancelled when they have ended, whatever else of the array goes on', () => {
+it('tasks count as cancelled once they have finished, even if the rest of the array runs', () => {
   has(array.replaceAll('PENDING', 'CANCELLED'));
   expect(['16_[3-7%1]', '16_[3,...]', '16_3', '16'].map((job) => isDone(job, 'cancel'))).toEqual([
     true,
@@ -104,7 +107,7 @@ it('tasks are cancelled when they have ended, whatever else of the array goes on
   expect(['16_[3-7%1]', '16_[3,...]', '16_1'].map((job) => isDone(job, 'cancel'))).toEqual([false, false, true]);
 });
 
-it('a component counts by itself, and a job that nobody knows is gone', () => {
+it('a component is checked separately, and a job that Slurm does not know counts as finished', () => {
   has('21+0 N/A RUNNING 5\n21+1 N/A CANCELLED 5\n21+11 N/A RUNNING 5\n');
   expect(['21+1', '21+0', '21', '99'].map((job) => isDone(job, 'cancel'))).toEqual([true, false, false, true]);
   expect(isDone('99', 'hold')).toBe(false);

@@ -89,7 +89,7 @@ describe('restore-slurm-state', () => {
   test('goes back to the save before the one that fails, and says what that loses', () => {
     const plan = planOf(planRestoreState(context(leased({supervisor: down}))));
     expect(commandsOf(plan)).toEqual(['server1: restore 3-4']);
-    expect(`${plan.mayLose}`).toContain('after 2027-01-15 08:00:05 UTC (from ID 40 on)');
+    expect(`${plan.mayLose}`).toContain('after 2027-01-15 08:00:05 UTC (ID 40 and higher)');
     expect(plan.danger).toBe('destructive');
   });
 

@@ -1,4 +1,4 @@
-// Choosing a database history, restarting Galera node by node, and Gluster's operations: what they do, and what they refuse.
+// The plans and refusals of resolve-split-brain, restart-galera and the Gluster operations.
 
 import {describe, expect, it} from 'vitest';
 import {planHeal} from '../../src/actions/glusterfs/heal-gluster.ts';
@@ -44,7 +44,7 @@ describe('resolve-split-brain', () => {
     planResolve({snapshot, config, input: keep === undefined ? {} : {keep}, overrides});
   const split = withDatabases(running({}, historyA), running({}, historyB), running({}, historyA));
 
-  it('chooses nothing by itself: it shows both histories and asks', () => {
+  it('without --keep, refuses and shows both sides', () => {
     const result = resolve(split);
     expect(codesOf(result)).toEqual(['GaleraChooseHistory@cluster']);
     expect(result.kind === 'refusal' && result.evidence?.rows.map(([history, node]) => `${history} ${node}`)).toEqual([
@@ -55,19 +55,19 @@ describe('resolve-split-brain', () => {
     expect(codesOf(resolve(split, 'd6'))).toEqual(['GaleraChooseHistory@cluster']);
   });
 
-  it('stops the losers before their data are moved aside, deletes nothing, and joins them one by one', () => {
+  it('stops the discarded nodes, moves their data aside without deleting it, and rejoins them one at a time', () => {
     const plan = planOf(resolve(split, historyA.slice(0, 8)));
     expect(plan).toMatchObject({danger: 'destructive', decidedBy: {keep: historyA, losers: 'server2'}});
     expect(stepTitles(plan.steps)).toEqual([
-      'stop mariadb and mask it',
-      'put the data directory aside',
-      'let mariadb start and join',
+      'stop and mask mariadb',
+      'move the data to /var/lib/hpcha-aside',
+      'start mariadb and join the cluster',
     ]);
     expect(String(plan.mayLose)).toContain('/var/lib/hpcha-aside');
     expect(JSON.stringify(plan.steps)).not.toMatch(/rm -rf/);
   });
 
-  it('of stopped servers leaves the start to bootstrap-galera, and says so', () => {
+  it('refers the operator to bootstrap-galera if the kept side is stopped', () => {
     const plan = planOf(
       resolve(withDatabases(rested(5n, true), rested(9n, true, historyB), rested(5n, false)), historyB),
     );
@@ -75,7 +75,7 @@ describe('resolve-split-brain', () => {
     expect(plan.notes.map(({code}) => code)).toEqual(['GaleraThenBootstrap']);
   });
 
-  it('tells two clusters of one history apart by their members, and lets a controller name the side that lives', () => {
+  it('distinguishes two clusters with one state UUID by their members, and selects a side by host name', () => {
     const alone = (address: string) => running({wsrep_incoming_addresses: `${address}:0`, wsrep_cluster_size: '1'});
     const torn = withDatabases(alone('10.0.0.101'), alone('10.0.0.102'), rested(50n, false));
     expect(codesOf(resolve(torn))).toEqual(['GaleraChooseHistory@cluster']);
@@ -83,10 +83,10 @@ describe('resolve-split-brain', () => {
     const plan = planOf(resolve(torn, 'server2'));
     // The stopped node may hold rows of either side.
     expect(plan.decidedBy).toMatchObject({losers: 'server1 server3', primary: 'server2'});
-    expect(String(plan.title)).toBe('keep the data of server2 and put aside those of server1, server3');
+    expect(String(plan.title)).toBe('keep the data of server2 and replace the data of server1, server3');
   });
 
-  it('takes a stopped node with commits that the cluster lacks for a side of its own: that is its way back', () => {
+  it('treats a stopped node with commits that the cluster lacks as a separate side, so that it can rejoin', () => {
     const ahead = withDatabases(running(), running(), rested(900n, true));
     expect(planOf(resolve(ahead, 'server1')).decidedBy).toMatchObject({losers: 'server3', primary: 'server1 server2'});
     expect(codesOf(resolve(withDatabases(running(), running(), rested(100n, true)), 'server1'))).toEqual([
@@ -94,7 +94,7 @@ describe('resolve-split-brain', () => {
     ]);
   });
 
-  it('is refused while somebody is not seen, and where there is only one history', () => {
+  it('is refused while a node is unread, and if there is only one side', () => {
     expect(codesOf(resolve(withDatabases(running(), running({}, historyB), 'unseen'), historyA))).toEqual([
       'GaleraSplitUnseen@server3',
     ]);
@@ -111,7 +111,7 @@ describe('resolve-split-brain', () => {
 describe('restart-galera', () => {
   const restart = (snapshot: Snapshot) => planRestartGalera({snapshot, config, input: {}, overrides: []});
 
-  it('takes one node at a time, the first controller last, each behind a complete cluster', () => {
+  it('restarts one node at a time while the cluster is complete, the first controller last', () => {
     const plan = planOf(restart(withDatabases(running(), running(), running())));
     expect(plan.decidedBy).toEqual({order: 'server3 server2 server1'});
     expect(plan.stages[0]?.mode).toBe('rolling');
@@ -133,17 +133,17 @@ describe('restart-galera', () => {
 describe('heal-gluster', () => {
   const heal = (snapshot: Snapshot) => planHeal({snapshot, config, input: {}, overrides: []});
 
-  it('starts what lacks a process before it heals, and waits until nothing is pending', () => {
+  it('starts offline bricks before the heal, and waits until nothing is pending', () => {
     const plan = planOf(heal(withBricks({online: false, healPending: null})));
     expect(stepTitles(plan.steps)).toEqual([
       'start the bricks of server1',
-      'heal what is pending',
+      'heal pending entries',
       'confirm that nothing is left to heal',
     ]);
     expect(plan.steps.at(-1)?.after).toMatchObject([{name: 'gluster-heal-zero'}]);
   });
 
-  it('starts by force only bricks that are known, and does not wait for a controller that nobody reaches', () => {
+  it('force-starts only bricks that are not blank, and does not wait for an unreachable controller', () => {
     const stopped = withBricks({online: false}, {online: false}, {online: false});
     const asked = (snapshot: Snapshot) => planOf(heal(snapshot)).steps[0]?.before.map(({name, on}) => `${name} ${on}`);
     expect(asked(stopped)).toEqual(hosts.map((host) => `gluster-brick-known ${host}`));
@@ -176,13 +176,13 @@ describe('settle-gluster-entry', () => {
   const settle = (snapshot: Snapshot, keep: string) =>
     planSettleEntry({snapshot, config, input: {path: '/a b', keep}, overrides: []});
 
-  it('takes one controller’s brick as the source, and the path as one word', () => {
+  it('uses the named brick as the source, and passes the path as one argument', () => {
     const plan = planOf(settle(withBricks({splitBrain: 1}), 'server3'));
     expect(plan.danger).toBe('destructive');
     expect(plan.steps[0]?.operation).toMatchObject({act: {argv: expect.arrayContaining(['server3:/brick', '/a b'])}});
   });
 
-  it('names the brick as the volume has it, also where that is an address', () => {
+  it('names the brick as it is registered, even by IP address', () => {
     const plan = planOf(settle(withBricks({splitBrain: 1, registeredAs: '10.0.0.101:/brick'}), 'server1'));
     expect(plan.steps[0]?.operation).toMatchObject({act: {argv: expect.arrayContaining(['10.0.0.101:/brick'])}});
   });
@@ -191,7 +191,7 @@ describe('settle-gluster-entry', () => {
     expect(settle(withBricks({healPending: 1}), 'server3').kind).toBe('plan');
   });
 
-  it('names a copy that would be left out, and a controller without one', () => {
+  it('refuses if a brick is offline, or if the named controller has no brick', () => {
     expect(codesOf(settle(withBricks({splitBrain: 1, online: false}), 'server3'))).toEqual([
       'GlusterBrickAway@server1',
     ]);
@@ -206,7 +206,7 @@ describe('replace-brick', () => {
   const replace = (snapshot: Snapshot, host = 'server1') =>
     planReplaceBrick({snapshot, config, input: {host}, overrides: []});
 
-  it('fills an empty disk from the others, and looks again whether it is empty and mounted', () => {
+  it('heals an empty disk from the other bricks, after checking again that it is empty and mounted', () => {
     const plan = planOf(replace(withBricks({online: false})));
     expect(plan.steps[0]?.before).toMatchObject([
       {name: 'gluster-brick-unused', on: 'server1'},
@@ -215,7 +215,7 @@ describe('replace-brick', () => {
     expect(plan.steps.at(-1)?.after).toMatchObject([{name: 'gluster-heal-zero'}]);
   });
 
-  it('does not touch a brick that serves, nor the last good copies', () => {
+  it('refuses if the brick is online or the other bricks are unhealthy', () => {
     expect(codesOf(replace(withBricks()))).toEqual(['GlusterBrickServes@server1']);
     expect(codesOf(replace(withBricks({online: false}, {online: false})))).toEqual(['GlusterBrickAway@server2']);
   });

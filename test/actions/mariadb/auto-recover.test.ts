@@ -159,7 +159,7 @@ describe('the automatic recovery does nothing', () => {
 
 describe('a server that has failed', () => {
   const context = contextOf([primary, primary, {facts: withUnit(rested(7n, false, historyA), 'failed')}]);
-  const expected = {on: 'server3', title: 'keep the automatic recovery from starting mariadb'};
+  const expected = {on: 'server3', title: 'prevent automatic recovery of mariadb'};
 
   it('is marked as stopped on purpose by stop', () => {
     expect(stopMariadb(context).steps.at(-1)).toMatchObject(expected);

@@ -1,4 +1,4 @@
-// The decision table of a bootstrap, row by row: a wrong bootstrap costs data.
+// Tests how phase 2 decides to start Galera, row by row. A wrong bootstrap loses data.
 
 import {describe, expect, it} from 'vitest';
 import {decideGalera, type GaleraDecision} from '../../../src/actions/mariadb/deploy-decide.ts';
@@ -25,7 +25,7 @@ function refusal(decision: GaleraDecision): string {
   return `${decision.row} ${decision.findings.map(({code, where}) => `${code}@${where}`).join(' ')}`;
 }
 
-describe('B1: where a Primary component exists, nobody is bootstrapped', () => {
+describe('B1: if a Primary component exists, no node is bootstrapped', () => {
   it('has nothing to start when all are up', () => {
     expect(decide(running(), running(), running())).toEqual({
       kind: 'join',
@@ -35,14 +35,14 @@ describe('B1: where a Primary component exists, nobody is bootstrapped', () => {
     });
   });
 
-  it('starts the stopped and the new ones into it', () => {
+  it('joins the stopped and the new nodes to it', () => {
     expect(decide(running(), rested(41n, false), 'bare')).toMatchObject({
       kind: 'join',
       missing: ['server2', 'server3'],
     });
   });
 
-  it('even when a stopped node carries the flag of a last one out', () => {
+  it('joins a stopped node even if it has safe_to_bootstrap', () => {
     expect(decide(rested(41n, true), running(), running())).toMatchObject({
       kind: 'join',
       primary: ['server2', 'server3'],
@@ -53,12 +53,12 @@ describe('B1: where a Primary component exists, nobody is bootstrapped', () => {
     expect(refusal(decide(rested(9999n, true), running(), running()))).toBe('B3 GaleraAheadOfCluster@server1');
   });
 
-  it('does not let a server without a history, but with databases of its own, be overwritten by a join', () => {
+  it('does not overwrite the databases of a standalone server by joining it', () => {
     const own = {...rested(-1n, false, zero), databases: ['payroll']};
     expect(refusal(decide(running(), running(), own))).toBe('B3 GaleraForeignData@server3');
   });
 
-  it('lets a node whose transfer had failed come back, because its data is worth nothing', () => {
+  it('lets a node rejoin after a failed state transfer, because its data is unusable', () => {
     expect(decide(running(), running(), rested(-1n, false, zero))).toMatchObject({kind: 'join', missing: ['server3']});
   });
 
@@ -72,11 +72,11 @@ describe('B1: where a Primary component exists, nobody is bootstrapped', () => {
     expect(decide(running(), running(), standalone)).toMatchObject({kind: 'join', missing: ['server3']});
   });
 
-  it('refuses to let a node of another history join', () => {
+  it('refuses to join a node with another state UUID', () => {
     expect(refusal(decide(running(), running(), rested(5n, false, historyB)))).toBe('B3 GaleraOtherHistory@server3');
   });
 
-  it('refuses while one server is on its way or outside of the component (B3)', () => {
+  it('refuses while a server is starting or is outside the component (B3)', () => {
     const joining = {...rested(-1n, false, zero), process: 'sst' as const, unit: unit('mariadb.service', 'activating')};
     expect(refusal(decide(running(), running(), joining))).toBe('B3 GaleraStartBusy@server3');
     const outside = running({wsrep_cluster_status: 'non-Primary'});
@@ -90,17 +90,17 @@ describe('B1: where a Primary component exists, nobody is bootstrapped', () => {
   });
 });
 
-describe('B2: two histories that serve writes', () => {
-  it('are never resolved by a program', () => {
+describe('B2: two Primary components that accept writes', () => {
+  it('are never resolved automatically', () => {
     expect(refusal(decide(running({}, historyA), running({}, historyB), running({}, historyB)))).toBe(
       'B2 GaleraStartSplitBrain@cluster',
     );
   });
 
-  it('are seen by their members where both were bootstrapped from one history', () => {
+  it('are detected by their members if both have the same state UUID', () => {
     const of = (...members: readonly string[]) => running({wsrep_incoming_addresses: members.join(',')});
     expect(refusal(decide(of('a:0'), of('b:0'), rested(5n, false)))).toBe('B2 GaleraStartSplitBrain@cluster');
-    // Somebody is just joining: the one that was there does not list it yet.
+    // A node is joining, and the existing member does not list it yet.
     expect(decide(of('a:0'), of('a:0', 'b:0'), rested(5n, false))).toMatchObject({kind: 'join'});
     expect(decide(of('a:0', 'AUTO'), of('b:0', 'AUTO'), rested(5n, false))).toMatchObject({kind: 'join'});
   });
@@ -116,7 +116,7 @@ describe('B3 and B4: servers that run without a Primary component', () => {
     expect(refusal(decide(stopped({process: 'unknown'}), 'bare', 'bare'))).toBe('B3 GaleraStartBusy@server1');
   });
 
-  it('leaves non-Primary servers to the operation that knows how', () => {
+  it('leaves non-Primary servers to bootstrap-galera', () => {
     const alone = running({wsrep_cluster_status: 'non-Primary'});
     expect(refusal(decide(alone, alone, rested(7n, false)))).toBe(
       'B4 GaleraStartNonPrimary@server1 GaleraStartNonPrimary@server2',
@@ -124,7 +124,7 @@ describe('B3 and B4: servers that run without a Primary component', () => {
   });
 });
 
-describe('B5: a controller that cannot be seen may be alive', () => {
+describe('B5: a controller that cannot be read may be running', () => {
   it('refuses the first bootstrap', () => {
     expect(refusal(decide('bare', 'bare', 'unseen'))).toBe('B5 GaleraStartUnseen@server3');
   });
@@ -134,7 +134,7 @@ describe('B5: a controller that cannot be seen may be alive', () => {
   });
 });
 
-describe('B6: stopped servers of two histories', () => {
+describe('B6: stopped servers with different state UUIDs', () => {
   it('refuses and names both', () => {
     expect(refusal(decide(rested(9n, true), rested(9n, false, historyB)))).toBe('B6 GaleraTwoHistories@cluster');
   });
@@ -146,7 +146,7 @@ describe('B6a: what would make every start a bootstrap', () => {
     expect(refusal(decide(leftover, 'bare', 'bare'))).toBe('B6a GaleraBootstrapLeftover@server1');
   });
 
-  it('goes on where only the run-time flag is left, which a step removes', () => {
+  it('continues if only the runtime flag is left, which a step removes', () => {
     expect(decide(stopped({bootstrapLeftovers: ['/run/mariadb-wsrep-new-cluster']}), 'bare')).toMatchObject({
       row: 'B7',
     });
@@ -159,7 +159,7 @@ describe('B6a: what would make every start a bootstrap', () => {
 });
 
 describe('B7: the first bootstrap', () => {
-  it('happens on the first controller when everybody is empty', () => {
+  it('happens on the first controller if no node has data', () => {
     expect(decide('bare', stopped(), stopped({datadir: 'absent', databases: null}))).toEqual({
       kind: 'first-bootstrap',
       row: 'B7',
@@ -174,19 +174,19 @@ describe('B7: the first bootstrap', () => {
     expect(decision).toMatchObject({findings: [{params: {databases: 'shop, wiki'}}]});
   });
 
-  it('does not happen beside data that nobody leads', () => {
+  it('does not happen if any node has cluster data', () => {
     expect(refusal(decide('bare', rested(-1n, false), 'bare'))).toBe('B10 GaleraNoSafeNode@cluster');
   });
 });
 
-describe('B8 to B13: everybody is at rest and somebody has data', () => {
+describe('B8 to B13: all nodes are stopped and some have data', () => {
   it('B8: refuses two nodes that both claim to have left last', () => {
     expect(refusal(decide(rested(9n, true), rested(9n, true), rested(8n, false)))).toBe(
       'B8 GaleraSeveralSafeFlags@cluster',
     );
   });
 
-  it('B9: starts the last one out, with others behind it or as far', () => {
+  it('B9: starts the node that stopped last if no other node is ahead', () => {
     expect(decide(rested(8n, false), rested(9n, true), rested(9n, false))).toEqual({
       kind: 'cold-start',
       row: 'B9',
@@ -198,27 +198,27 @@ describe('B8 to B13: everybody is at rest and somebody has data', () => {
     expect(decide(rested(9n, true), rested(9n, false), 'bare')).toMatchObject({row: 'B9', on: 'server1'});
   });
 
-  it('B9: refuses a stale flag when somebody is ahead', () => {
+  it('B9: refuses a stale flag if another node is ahead', () => {
     expect(refusal(decide(rested(6n, true), rested(9n, false), rested(6n, false)))).toBe(
       'B9 GaleraStaleSafeFlag@server2',
     );
   });
 
-  it('B9: compares positions as whole numbers of any size', () => {
+  it('B9: compares seqnos of any size exactly', () => {
     const huge = 9007199254740993n;
     expect(refusal(decide(rested(huge, true), rested(huge + 1n, false)))).toBe('B9 GaleraStaleSafeFlag@server2');
   });
 
-  it('B9: refuses while a position is not known', () => {
+  it('B9: refuses while a seqno is unknown', () => {
     expect(refusal(decide(rested(9n, true), rested(-1n, false)))).toBe('B9 GaleraPositionUnknown@server2');
     expect(refusal(decide(rested(-1n, true), rested(5n, false)))).toContain('GaleraPositionUnknown@server1');
   });
 
-  it('B9: the flag of a node without a history is nothing', () => {
+  it('B9: ignores the flag of a node without a state UUID', () => {
     expect(refusal(decide(rested(-1n, true, zero), rested(5n, false)))).toBe('B10 GaleraNoSafeNode@cluster');
   });
 
-  it('B10 to B13: a crash of all needs the positions recovered first', () => {
+  it('B10 to B13: requires the seqnos to be recovered after all nodes have crashed', () => {
     const decision = decide(rested(-1n, false), rested(-1n, false), rested(-1n, false));
     expect(refusal(decision)).toBe('B10 GaleraNoSafeNode@cluster');
     expect(decision).toMatchObject({findings: [{remedy: 'bootstrap-galera'}]});

@@ -1,4 +1,5 @@
-// Numbers of the accounts slurm and munge: the site's own before the packages bring theirs, and never another for one that exists.
+// The IDs of the slurm and munge accounts: the site's own are created before the packages, and existing ones never
+// change.
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
@@ -34,7 +35,7 @@ function accountsOn(host: string, result: ReturnType<typeof planned>) {
 }
 
 describe('the accounts of Slurm', () => {
-  it('have the usual numbers where nobody says anything else', () => {
+  it('have the default IDs if none are configured', () => {
     for (const result of [
       planned(configOf()),
       planned(configOf(), {server1: {slurm: usual, munge: {uid: 105, gid: 110}}}),
@@ -42,7 +43,7 @@ describe('the accounts of Slurm', () => {
       expect(accountsOn('node001', result)).toEqual(['slurm 64030:64030 after the packages']);
   });
 
-  it('have those of the configuration, made before the packages bring theirs', () => {
+  it('have the configured IDs, and are created before the packages are installed', () => {
     const config = configOf(3, {accounts: {slurm: {uid: 64001}, munge: {uid: 64002, gid: 64003}}});
     for (const host of ['server1', 'node001']) {
       const accounts = accountsOn(host, planned(config));
@@ -56,7 +57,7 @@ describe('the accounts of Slurm', () => {
     ]);
   });
 
-  it('have those of the machines that exist already', () => {
+  it('have the IDs that existing hosts already use', () => {
     const result = planned(configOf(), {server1: {slurm: old}, server2: {slurm: old, munge: {uid: 64002, gid: 64002}}});
     expect(accountsOn('node001', result).slice(0, 2)).toEqual([
       'slurm 64001:64001 before the packages',
@@ -77,7 +78,7 @@ describe('the accounts of Slurm', () => {
     });
   });
 
-  it('are refused where a machine has others than the configuration wants', () => {
+  it('are refused if a host has other IDs than the configured ones', () => {
     const config = configOf(3, {accounts: {munge: {uid: 64002}}});
     const result = planned(config, {
       server2: {munge: {uid: 105, gid: 64002}},

@@ -1,4 +1,4 @@
-// How long Galera's members are given to agree on who is left.
+// How long Galera's members are given to agree on a new view.
 
 import {expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';

@@ -1,4 +1,4 @@
-// What phase 5 promises: nobody is rendered as master, peers know each other, the configured owner is first.
+// Phase 5: no controller is configured as MASTER, all peers are listed, and the configured owner starts first.
 
 import {expect, test} from 'vitest';
 import {keepalivedPhase} from '../../../src/actions/keepalived/deploy.ts';

@@ -1,4 +1,4 @@
-// What keeps two slurmctld from being in control at once: the gate as a shell runs it, and where gate and watch are installed.
+// The gate and the watchdog that prevent two active slurmctld: how their scripts behave, and where they are installed.
 
 import {type ChildProcess, execFileSync, spawn} from 'node:child_process';
 import {once} from 'node:events';
@@ -13,11 +13,14 @@ import {bareSnapshot, configOf} from '../support/cluster.ts';
 import {fileOn, partOf} from '../support/parts.ts';
 
 const gate = renderPlain('slurm/slurmctld-gate', {});
-/** Loopback addresses on which nobody listens unless the test does. */
+/** Loopback addresses on which only this test listens. */
 const standby = '127.66.17.1';
 const other = '127.66.17.2';
 let state: string;
-/** The second of the test's last heartbeat, or of its start: the watch's made-up clock counts from it, however long a shell takes to start. */
+/**
+ * The time of the test's last heartbeat, or of its start. The watchdog's fake clock counts from it, however slowly the
+ * shell starts.
+ */
 let began = 0;
 let servers: Server[] = [];
 let running: ChildProcess[] = [];
@@ -73,24 +76,24 @@ function start(): Gate {
 }
 
 describe('the gate before the first slurmctld', () => {
-  it('is open in a new cluster, and where nobody has been in control for long', async () => {
+  it('is open in a new cluster, and if no controller has been active for a long time', async () => {
     expect(await start().ended).toBe(0);
     beat(1, 40);
     expect(await start().ended).toBe(0);
   });
 
-  it('is open for a slurmctld that comes back before a standby can have lost patience', async () => {
+  it('is open for a slurmctld that restarts before a standby can time out', async () => {
     beat(0, 3);
     expect(await start().ended).toBe(0);
   });
 
-  it('is open while the standby in control can hear that it is asked to hand over', async () => {
+  it('is open while the active standby can respond to the request to step down', async () => {
     await listen(standby);
     beat(1, 1);
     expect(await start().ended).toBe(0);
   });
 
-  it('stays shut while the one in control hears nobody, and opens when it does', async () => {
+  it('stays closed while the active controller is unresponsive, and opens when it responds', async () => {
     beat(1, 1);
     const shut = start();
     await shut.untilSays(/number 1 is in control and does not answer/);
@@ -99,7 +102,7 @@ describe('the gate before the first slurmctld', () => {
     expect(await shut.ended).toBe(0);
   });
 
-  it('stays shut while a standby may be reading the state, until that one is in control and hears', async () => {
+  it('stays closed while a standby may be reading the state, until it is active and responsive', async () => {
     beat(0, 11);
     const shut = start();
     await shut.untilSays(/a standby may be taking over/);
@@ -110,7 +113,7 @@ describe('the gate before the first slurmctld', () => {
   });
 });
 
-describe('the watch beside a slurmctld', () => {
+describe('the watchdog of a slurmctld', () => {
   const watch = renderPlain('slurm/slurmctld-watch', {timeout: 8, others: ['another']});
 
   /** Its own functions, with the account of the lab's machines left out. */
@@ -129,16 +132,19 @@ describe('the watch beside a slurmctld', () => {
     expect(bytes.readBigUInt64BE(8)).toBe(2n);
   });
 
-  it('tells the age and the writer of what another has written', () => {
+  it('reports the age and the writer of a heartbeat', () => {
     beat(1, 7);
     expect(run('look && echo $age $index')).toMatch(/^[78] 1\n$/);
   });
 
-  it('finds none where there is none', () => {
+  it('reports no heartbeat if the file is missing', () => {
     expect(run('look || echo none')).toBe('none\n');
   });
 
-  /** Two minutes of the second controller's watch, two seconds a turn: what was killed, in which turn; '' where nothing was. */
+  /**
+   * Simulates two minutes of the second controller's watchdog, 2 s per turn. Returns what was killed in which turn, or
+   * ''.
+   */
   function watched(listensUntilTurn: number, turns = 60, whenSilent = ':', eachTurn = ':'): string {
     const loop = watch
       .replace(/^state=\$1\nown=\$2\n/m, '')
@@ -163,11 +169,11 @@ describe('the watch beside a slurmctld', () => {
   const anotherWrites = '(own=0; beat)';
   const kill = 'kill --signal=KILL slurmctld.service';
 
-  it('kills one that hangs while it hands over, where two writers keep taking the heartbeat from each other', () => {
+  it('kills a slurmctld that hangs while stepping down, if two writers alternate on the heartbeat', () => {
     expect(watched(3)).toBe(`turn 24: ${kill}`);
   });
 
-  it('keeps the heartbeat of one that hands over and is silent, so that no standby takes control beside the one it hands over to', () => {
+  it('keeps writing the heartbeat while an unresponsive slurmctld steps down, so that no third one takes over', () => {
     for (const whenSilent of [':', `rm ${state}/heartbeat`]) {
       beat(1, 0);
       expect(watched(3, 12, whenSilent)).toBe('');
@@ -178,17 +184,17 @@ describe('the watch beside a slurmctld', () => {
     }
   });
 
-  it('leaves the heartbeat to the one that has taken control from it', () => {
+  it('leaves the heartbeat to the controller that has taken over', () => {
     beat(1, 0);
     expect(watched(3, 12, anotherWrites)).toBe('');
     expect(run('look && echo $index')).toBe('0\n');
   });
 
-  it('kills one that hangs while another is seen to be in control', () => {
+  it('kills a hung slurmctld while another one is active', () => {
     expect(watched(3, 60, ':', anotherWrites)).toBe(`turn 24: ${kill}`);
   });
 
-  it('lets one take its time that takes control from a dead one, and writes the heartbeat meanwhile', () => {
+  it('waits for a slurmctld that is taking over from a failed one, and writes the heartbeat meanwhile', () => {
     beat(0, 60);
     expect(watched(3)).toBe('');
     expect(run('look && echo $index')).toBe('1\n');
@@ -200,11 +206,11 @@ describe('the watch beside a slurmctld', () => {
     ['in control, beside a dead standby', 'beat', 'cut=1; beat', ''],
     ['in control, between two heartbeats', 'beat', 'cut=1; rm -f $state/heartbeat', ''],
     ['standing by, cut off', anotherWrites, 'state=/nonexistent cut=1', ''],
-  ])('kills only whoever would come back with an old queue: %s', (_, before, after, killed) => {
+  ])('kills only a slurmctld that would resume with a stale queue: %s', (_, before, after, killed) => {
     expect(watched(30, 30, ':', `if [ $turn -le 20 ]; then ${before}; else ${after}; fi`)).toBe(killed);
   });
 
-  it('lets one be that has only been started, for two minutes', () => {
+  it('does not kill a slurmctld within two minutes of its start', () => {
     expect(watched(0, 60, ':', anotherWrites)).toBe('');
     expect(watched(0, 80, ':', anotherWrites)).toBe(`turn 61: ${kill}`);
   });
@@ -215,14 +221,14 @@ describe('phase 4 on two controllers', () => {
   const steps = partOf(slurmPhase.plan(bareSnapshot(config), config)).steps;
   const dropIn = '/etc/systemd/system/slurmctld.service.d/hpcha.conf';
 
-  it('puts the gate before the first slurmctld alone: only that one takes control by being started', () => {
+  it('installs the gate only for the primary, which alone becomes active by starting', () => {
     expect(fileOn(steps, 'server1', dropIn)).toContain(
       'ExecStartPre=/bin/sh /usr/local/lib/hpcha/slurmctld-gate /mnt/glusterfs/slurm/state 8 1:10.0.0.102\n',
     );
     expect(fileOn(steps, 'server2', dropIn)).not.toContain('slurmctld-gate');
   });
 
-  it('has every slurmctld watched under its own number', () => {
+  it('installs a watchdog for every slurmctld with its own index', () => {
     for (const [index, host] of ['server1', 'server2'].entries()) {
       expect(fileOn(steps, host, dropIn)).toContain('Wants=hpcha-slurmctld-watch.service\n');
       const unit = fileOn(steps, host, '/etc/systemd/system/hpcha-slurmctld-watch.service');

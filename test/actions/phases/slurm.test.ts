@@ -1,4 +1,5 @@
-// What phase 4 promises: shared state or none, one key for ever, controllers in order, nodes that are down left out.
+// Phase 4: the state is always shared, the munge key never changes, controllers start in order, and down nodes are
+// skipped.
 
 import {describe, expect, test} from 'vitest';
 import {slurmPhase} from '../../../src/actions/slurm/deploy.ts';
@@ -182,14 +183,14 @@ test('an installation under slurm.prefix gets units of its own and no packages o
   expect(fileOn(steps, 'server1', '/usr/local/lib/systemd/system/slurmctld.service')).toContain(
     'ExecStart=/usr/local/slurm/sbin/slurmctld -D -f /usr/local/slurm/etc/slurm.conf\n',
   );
-  // A mask in /run hides no unit under /etc: neither ours nor one of before may lie there.
+  // A mask in /run does not override a unit in /etc, so neither our unit nor an older one may be there.
   expect(() => fileOn(steps, 'server1', '/etc/systemd/system/slurmctld.service')).toThrow('no step writes');
   const aside = steps
-    .filter(({on, title}) => on === 'server1' && title.toString().endsWith(' aside'))
+    .filter(({on, title}) => on === 'server1' && title.toString().endsWith('.replaced'))
     .map(({title}) => title);
   expect(aside).toEqual([
-    'put /etc/systemd/system/slurmctld.service aside',
-    'put /etc/systemd/system/slurmdbd.service aside',
+    'rename /etc/systemd/system/slurmctld.service to *.replaced',
+    'rename /etc/systemd/system/slurmdbd.service to *.replaced',
   ]);
   expect(refusedCodes(slurmPhase.plan(installed, own)).length).toBe(3);
 });
@@ -201,7 +202,7 @@ test('restarts roll from the last standby to the controller in front', () => {
   expect(stages.find(({id}) => id === 'slurm-restart')?.mode).toBe('rolling');
 });
 
-describe('the first controller after a takeover, masked until it is called back', () => {
+describe('the primary controller, masked after a switchover until failback', () => {
   const masked = {...unit('slurmctld.service', 'inactive'), enabled: 'masked-runtime'};
   const heartbeat = {index: 1, writtenAt: 100, ageSeconds: 1, digest: 'x'};
   const standby = (active: string) =>

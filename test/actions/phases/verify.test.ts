@@ -32,11 +32,11 @@ test('whatever is written is taken away in the last stage', () => {
     .filter(({stage}) => stage === 'verify-clean')
     .map(({title}) => title);
   expect(cleaned).toEqual([
-    'remove the file',
-    'drop the database of the row',
-    'remove the counter from redis:6379',
-    'remove the counter from redis:6379',
-    'remove the counter from redis:6379',
+    'delete the test file',
+    'drop the test database',
+    'delete the test counter from redis:6379',
+    'delete the test counter from redis:6379',
+    'delete the test counter from redis:6379',
   ]);
 });
 

@@ -1,4 +1,4 @@
-// What the phases write by version: Ubuntu 22.04 gets what its programs understand, Debian 12 what it always had.
+// What the phases write for each version: Ubuntu 22.04 gets only settings that its programs support.
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
@@ -30,7 +30,7 @@ const bookworm = {};
 const keepalivedConf = '/etc/keepalived/keepalived.conf';
 
 describe('keepalived', () => {
-  it('speaks VRRP 2 in whole seconds on all members while one of them computes wrong checksums', () => {
+  it('uses VRRP 2 with whole seconds on all members if one of them computes wrong checksums', () => {
     const plan = planOn(jammy);
     const text = fileOn(plan, 'server1', keepalivedConf);
     expect(text).toMatch(/vrrp_version 2\n[\s\S]*advert_int 1\n/);
@@ -44,7 +44,7 @@ describe('keepalived', () => {
     expect(plan.notes.map(({code}) => code)).not.toContain('VipSlowAdverts');
   });
 
-  it('finds its scripts where only root can write, or it would switch its checks off', () => {
+  it('installs its scripts where only root can write, because it would otherwise disable its checks', () => {
     const plan = planOn({...jammy, groupWritable: ['/usr/local', '/usr/local/lib']});
     expect(fileOn(plan, 'server1', keepalivedConf)).toContain('"/etc/keepalived/vrrp-check galera');
     expect(fileOn(plan, 'server1', keepalivedConf)).not.toContain('/usr/local');
@@ -56,7 +56,7 @@ describe('keepalived', () => {
   it.each([
     [undefined, 'static'],
     [true as const, 'yes'],
-  ])('has the address left alone by systemd-networkd (by DHCP: %s)', (leased, keep) => {
+  ])('prevents systemd-networkd from removing the VIP (DHCP: %s)', (leased, keep) => {
     const link = {name: 'eth0', networkFile: '/run/systemd/network/10-netplan-eth0.network', ...(leased && {leased})};
     const interfaces = [{...link, addresses: ['10.0.0.101/24', '10.0.0.102/24', '10.0.0.103/24', '10.0.0.201/24']}];
     const dropIn = '/etc/systemd/network/10-netplan-eth0.network.d/hpcha.conf';
@@ -66,19 +66,19 @@ describe('keepalived', () => {
 });
 
 describe('Slurm', () => {
-  it('follows jobs by their processes where it cannot use the control groups, and says so where they were asked for', () => {
+  it('tracks jobs by process tree if it cannot use cgroups, and warns if cgroups were requested', () => {
     expect(fileOn(planOn(jammy), 'server1', '/etc/slurm/slurm.conf')).toContain('proctrack/linuxproc');
     expect(planOn(jammy).notes.map(({code}) => code)).not.toContain('SlurmJobsNotConfined');
     const asked = configOf(3, {slurm: {db_password: 'p-slurm', process_tracking: 'cgroup'}});
     expect(fileOn(planOn(jammy, asked), 'server1', '/etc/slurm/slurm.conf')).toContain('proctrack/linuxproc');
     expect(planOn(jammy, asked).notes.map(({code}) => code)).toContain('SlurmJobsNotConfined');
-    // Control groups of version 1 are no difficulty for it.
+    // This version does support cgroup v1.
     const first = planOn({...jammy, cgroupControllersDelegated: false}, asked);
     expect(fileOn(first, 'server1', '/etc/slurm/slurm.conf')).toContain('proctrack/cgroup');
     expect(fileOn(planOn(bookworm), 'server1', '/etc/slurm/slurm.conf')).toContain('proctrack/cgroup');
   });
 
-  it('has a watch beside the standby slurmdbd that would not notice a power loss', () => {
+  it('installs a watchdog for a standby slurmdbd that would not notice a power failure', () => {
     const unit = '/etc/systemd/system/hpcha-slurmdbd-watch.service';
     // The second controller's is the active one.
     expect(fileOn(planOn(jammy), 'server1', unit)).toContain('slurmdbd-watch 10.0.0.102\n');
@@ -88,7 +88,7 @@ describe('Slurm', () => {
 });
 
 describe('the firewall', () => {
-  it('is in no circle with cloud-init, which comes before sysinit.target and after the network', () => {
+  it('creates no dependency cycle with cloud-init, which runs before sysinit.target and after the network', () => {
     const unit = '/etc/systemd/system/hpcha-firewall.service';
     expect(fileOn(planOn({...jammy, packages: {'cloud-init': '22.1'}}), 'server1', unit)).not.toMatch(
       /^After=sysinit/m,
@@ -111,7 +111,7 @@ describe('Redis, GlusterFS', () => {
     expect(fileOn(planOn(bookworm), 'server1', script)).not.toContain('unreachable');
   });
 
-  it('glusterd waits for its own address, up to the version that does so by itself', () => {
+  it('glusterd waits for its IP address in versions that do not do so automatically', () => {
     const unit = '/etc/systemd/system/glusterd.service.d/hpcha.conf';
     const addresses = ['10.0.0.101/24', '10.0.0.102/24', '10.0.0.103/24', '10.0.0.201/24'];
     const interfaces = [{name: 'eth0', addresses, networkFile: '/run/systemd/network/10-netplan-eth0.network'}];

@@ -1,4 +1,4 @@
-// The functional check: a fault of this machine alone gives the address away, a fault that all have does not.
+// The health check: a fault on only this host releases the VIP, and a fault on all hosts does not.
 
 import {spawn} from 'node:child_process';
 import {
@@ -97,7 +97,7 @@ test.each([
   ['does not answer', null],
   ['is joining', rows(1, 'Primary')],
   ['is outside the primary component', rows(4, 'non-Primary')],
-])('a database that %s gives the address away while a peer is in service', async (_word, database) => {
+])('a database that %s releases the VIP while a peer is in service', async (_word, database) => {
   expect(await check(database)).toEqual({exit: 1, result: 'fail'});
 });
 
