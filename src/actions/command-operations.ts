@@ -29,6 +29,9 @@ export function converge(name: string, verb: string, ...args: readonly string[])
   };
 }
 
+/** The operation of a step that only waits for its `after` checks. */
+export const waitOnly: Operation = act(['true']);
+
 /** A command that is run every time, and whose last lines are shown. */
 export function act(argv: Argv): Operation {
   return {kind: 'verify', act: {via: 'exec', argv}};

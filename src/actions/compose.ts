@@ -27,16 +27,12 @@ export function part(
   };
 }
 
+export const noStages: Part = {stages: [], steps: []};
+
+/** The stage of a step that is passed to `part`, which assigns the real one. */
+export const unassignedStage = '';
+
+/** Concatenates fragments: their stages run in the given order. */
 export function inOrder(...parts: readonly Part[]): Part {
   return {stages: parts.flatMap(({stages}) => stages), steps: parts.flatMap(({steps}) => steps)};
-}
-
-/** `whole` with the parts before the first stage whose id matches; at its end where none does. */
-export function insertBefore(whole: Part, id: RegExp, ...parts: readonly Part[]): Part {
-  const index = whole.stages.findIndex((stage) => id.test(stage.id));
-  const added = inOrder(...parts);
-  return {
-    stages: whole.stages.toSpliced(index < 0 ? whole.stages.length : index, 0, ...added.stages),
-    steps: [...whole.steps, ...added.steps],
-  };
 }

@@ -27,8 +27,8 @@ import {backupNeeds, planRestore, restoreNeeds} from './mariadb/backup.ts';
 import {bootstrapNeeds, planBootstrap} from './mariadb/bootstrap-galera.ts';
 import {planResolve, resolveNeeds} from './mariadb/resolve-split-brain.ts';
 import {planRestartGalera, restartGaleraNeeds} from './mariadb/restart-galera.ts';
-import {readMembers} from './members/change.ts';
-import {planMembers} from './members/plan.ts';
+import {readMembershipInput} from './members/change.ts';
+import {planMembershipChange} from './members/plan.ts';
 import {guarded} from './past-runs.ts';
 import {
   readDrill,
@@ -126,7 +126,7 @@ const planners: Readonly<
         : planRestore({...context, input: readRestore(context.input)}),
   },
   'restore-cluster': {needs: setupNeeds, plan: planClusterRestore},
-  node: planner([...setupNeeds, 'slurmCluster'], readMembers, planMembers),
+  node: planner([...setupNeeds, 'slurmCluster'], readMembershipInput, planMembershipChange),
   upgrade: planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
 };
 

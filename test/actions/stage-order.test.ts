@@ -40,8 +40,9 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
   'node remove, without accounting and with the primary slurmctld masked': `
     leave-vip leave-slurm leave-redis leave-gluster members-retire prepare members-bricks members-heal ${glusterfs}
     redis-files redis-start redis-sentinels redis-settings members-redis redis-restart slurm-ground slurm-munge
-    slurm-state slurm-standbys slurm-nodes slurm-restart slurm-restart-nodes slurm-nodes-ready vip-files vip-first
-    vip-others vip-reload ${verify} members-garb members-slurmctld members-slurmdbd`,
+    slurm-state
+    members-slurmctld members-slurmdbd slurm-standbys slurm-nodes slurm-restart slurm-restart-nodes slurm-nodes-ready vip-files vip-first
+    vip-others vip-reload ${verify} members-garb`,
   adopt: `
     adopt-begin adopt-mariadb prepare ${glusterfs} vip-files adopt-vip-standbys adopt-vip-owner vip-first vip-others
     vip-reload ${mariadb} adopt-redis redis-files redis-start redis-meet redis-gossip redis-ring redis-settings

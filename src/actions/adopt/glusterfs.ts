@@ -1,11 +1,13 @@
 // The stage that adds missing bricks to an adopted volume.
 
 import {t} from '../../text/phrases.ts';
+import {noStages, type Part, part} from '../compose.ts';
 import {knownVolume, wantedShape} from '../glusterfs/deploy-volume.ts';
 import {surveyOf} from '../platform.ts';
 import {check} from '../step.ts';
-import {timeouts} from '../timeouts.ts';
-import {hostsWith, type Insertion, insertion, once, type Takeover} from './takeover.ts';
+import {hostsWith, once, type Takeover} from './takeover.ts';
+
+const newBrickHealTimeoutMs = 1_800_000;
 
 /** Bricks that would give one replica set the wanted number of copies; none where the volume has another shape, or their places are in use. */
 export function missingBricks({snapshot, config}: Takeover): readonly string[] {
@@ -23,35 +25,21 @@ export function missingBricks({snapshot, config}: Takeover): readonly string[] {
     : [];
 }
 
-export function volume(takeover: Takeover): readonly Insertion[] {
+export function addMissingBricks(takeover: Takeover): Part {
   const missing = missingBricks(takeover);
   const [on] = hostsWith(takeover, 'glusterfs');
-  if (on === undefined || missing.length === 0) return [];
+  if (on === undefined || missing.length === 0) return noStages;
   const {volume_name: name, arbiter} = takeover.config.storage.gluster;
   const {replica} = wantedShape(takeover.config);
-  const shape = ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];
-  return [
-    insertion(
-      'glusterfs-volume',
-      {id: 'adopt-glusterfs', title: t('GlusterFS: add the missing bricks'), mode: 'parallel'},
-      [
-        {
-          on,
-          title: t('add the bricks {bricks}', {bricks: missing.join(', ')}),
-          operation: once(`replica-${replica}`, [
-            'gluster',
-            '--mode=script',
-            'volume',
-            'add-brick',
-            name,
-            ...shape,
-            ...missing,
-            'force',
-          ]),
-          after: [check('gluster-heal-zero', {volume: name})],
-          timeoutMs: timeouts.packages,
-        },
-      ],
-    ),
-  ];
+  const layout = ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];
+  const addBrick = ['gluster', '--mode=script', 'volume', 'add-brick', name, ...layout, ...missing, 'force'] as const;
+  return part('adopt-glusterfs', t('GlusterFS: add the missing bricks'), [
+    {
+      on,
+      title: t('add the bricks {bricks}', {bricks: missing.join(', ')}),
+      operation: once(`replica-${replica}`, addBrick),
+      after: [check('gluster-heal-zero', {volume: name})],
+      timeoutMs: newBrickHealTimeoutMs,
+    },
+  ]);
 }

@@ -3,33 +3,30 @@
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {takeoverFolder} from '../../core/facts/host.ts';
 import {t} from '../../text/phrases.ts';
+import {inOrder, type Part, part} from '../compose.ts';
 import {check} from '../step.ts';
-import {hostsWith, type Insertion, insertion, once, program, type Takeover} from './takeover.ts';
+import {hostsWith, once, program, type Takeover} from './takeover.ts';
 
 /** Old and new do not hear each other (another version, password, multicast), so they never run at the same time. */
-export function address(takeover: Takeover): readonly Insertion[] {
+export function replaceKeepalived(takeover: Takeover): Part {
   const {vip} = takeover.config.network;
   const hosts = hostsWith(takeover, 'keepalived');
   const [owner] = vipOwners(takeover);
-  const others = hosts.filter((host) => host !== owner);
-  return [
-    insertion(
-      'vip-first',
-      {id: 'adopt-vip-standbys', title: t('keepalived: stop the standbys'), mode: 'parallel'},
-      others.map((on) => ({
+  const standbys = hosts.filter((host) => host !== owner);
+  return inOrder(
+    part(
+      'adopt-vip-standbys',
+      t('keepalived: stop the standbys'),
+      standbys.map((on) => ({
         on,
         title: t('stop {unit}', {unit: 'keepalived'}),
         operation: once('keepalived', ['systemctl', 'stop', 'keepalived']),
         before: [check('vip-not-here', {vip})],
       })),
     ),
-    insertion(
-      'vip-first',
-      {
-        id: 'adopt-vip-owner',
-        title: t('keepalived: reconfigure the VIP owner without releasing the VIP'),
-        mode: 'parallel',
-      },
+    part(
+      'adopt-vip-owner',
+      t('keepalived: reconfigure the VIP owner without releasing the VIP'),
       owner === undefined
         ? []
         : [
@@ -42,5 +39,5 @@ export function address(takeover: Takeover): readonly Insertion[] {
             },
           ],
     ),
-  ];
+  );
 }

@@ -4,63 +4,72 @@ import {controllersOf} from '../../config/order.ts';
 import type {Content} from '../../core/secret.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
+import {noStages, type Part, part} from '../compose.ts';
 import {text} from '../render.ts';
 import {databasePassword} from '../secret-refs.ts';
 import {accountingHosts} from '../slurm/paths.ts';
-import {hostsWith, type Insertion, insertion, type Takeover, type Work} from './takeover.ts';
+import {hostsWith, type Takeover, type Work} from './takeover.ts';
 
-export function database(takeover: Takeover): readonly Insertion[] {
+/** This runs before anything else, because a server that restarts with an empty gcomm:// bootstraps a second cluster. */
+export function makeGaleraRestartSafe(takeover: Takeover): Part {
   const {config} = takeover;
   const hosts = hostsWith(takeover, 'mariadb');
-  const [on] = hosts;
-  if (on === undefined) return [];
+  const [firstHost] = hosts;
+  if (firstHost === undefined) return noStages;
   const members = controllersOf(config, 'mariadb')
     .map(({ip_address}) => ip_address)
     .join(',');
-  const count = (where: string): Content => [`SELECT COUNT(*) AS n FROM mysql.global_priv WHERE ${where}`];
-  const old = [['sstuser', 'localhost'], ...(accountingHosts(config).length > 0 ? [['slurm', '%']] : [])];
-  return [
-    insertion('first', {id: 'adopt-mariadb', title: t('MariaDB: prepare for a safe restart'), mode: 'parallel'}, [
-      // Before anything else: a server with an empty gcomm:// that restarts now would begin a second cluster.
-      ...hosts.map(
-        (host): Work => ({
-          on: host,
-          title: t('list all members in wsrep_cluster_address'),
-          operation: {
-            kind: 'file',
-            path: serverSettingsFile,
-            seed: true,
-            content: [`[mariadb]\nwsrep_cluster_address = gcomm://${members}\n`],
-            mode: '0644',
-            owner: 'root',
-            group: 'root',
-          },
-        }),
-      ),
-      {
+  return part('adopt-mariadb', t('MariaDB: prepare for a safe restart'), [
+    ...hosts.map(
+      (on): Work => ({
         on,
-        title: t('enable unix_socket authentication for root'),
+        title: t('list all members in wsrep_cluster_address'),
         operation: {
-          kind: 'sql',
-          look: {query: count("User='root' AND Host='localhost' AND Priv LIKE '%unix_socket%'"), expect: ['1']},
-          statements: [
-            text`ALTER USER root@localhost IDENTIFIED VIA unix_socket OR mysql_native_password USING '${databasePassword(config, 'mysql-native')}'`,
-          ],
+          kind: 'file',
+          path: serverSettingsFile,
+          seed: true,
+          content: [`[mariadb]\nwsrep_cluster_address = gcomm://${members}\n`],
+          mode: '0644',
+          owner: 'root',
+          group: 'root',
         },
-      },
-    ]),
-    insertion(
-      'last',
-      {id: 'adopt-accounts', title: t('MariaDB: drop obsolete accounts'), mode: 'parallel'},
-      old.map(([user, host]) => ({
-        on,
-        title: t('drop the account {user}@{host}', {user: String(user), host: String(host)}),
-        operation: {
-          kind: 'sql',
-          look: {query: count(`User='${user}' AND Host='${host}'`), expect: ['0']},
-          statements: [[`DROP USER IF EXISTS '${user}'@'${host}'`]],
-        },
-      })),
+      }),
     ),
-  ];
+    {
+      on: firstHost,
+      title: t('enable unix_socket authentication for root'),
+      operation: {
+        kind: 'sql',
+        look: {query: countAccounts("User='root' AND Host='localhost' AND Priv LIKE '%unix_socket%'"), expect: ['1']},
+        statements: [
+          text`ALTER USER root@localhost IDENTIFIED VIA unix_socket OR mysql_native_password USING '${databasePassword(config, 'mysql-native')}'`,
+        ],
+      },
+    },
+  ]);
+}
+
+/** Drops the accounts that `setup` has replaced with its own. */
+export function dropObsoleteAccounts(takeover: Takeover): Part {
+  const [on] = hostsWith(takeover, 'mariadb');
+  if (on === undefined) return noStages;
+  const hasAccounting = accountingHosts(takeover.config).length > 0;
+  const accounts = [{user: 'sstuser', host: 'localhost'}, ...(hasAccounting ? [{user: 'slurm', host: '%'}] : [])];
+  return part(
+    'adopt-accounts',
+    t('MariaDB: drop obsolete accounts'),
+    accounts.map(({user, host}) => ({
+      on,
+      title: t('drop the account {user}@{host}', {user, host}),
+      operation: {
+        kind: 'sql',
+        look: {query: countAccounts(`User='${user}' AND Host='${host}'`), expect: ['0']},
+        statements: [[`DROP USER IF EXISTS '${user}'@'${host}'`]],
+      },
+    })),
+  );
+}
+
+function countAccounts(condition: string): Content {
+  return [`SELECT COUNT(*) AS n FROM mysql.global_priv WHERE ${condition}`];
 }

@@ -3,18 +3,32 @@
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
 import {takeoverFolder} from '../../core/facts/host.ts';
 import {applyOverrides, type Finding, sortFindings} from '../../core/finding.ts';
-import type {Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
+import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
+import {inOrder, noStages, type Part} from '../compose.ts';
+import {extendSetup} from '../extension-points.ts';
 import {surveyOf} from '../platform.ts';
 import {firstInstance} from '../redis/deploy-files.ts';
 import {planPhases, setupNeeds} from '../setup.ts';
+import {addMissingBricks} from './glusterfs.ts';
+import {beginAdoption, finishAdoption} from './hosts.ts';
+import {replaceKeepalived} from './keepalived.ts';
 import {takeoverBlockers, takeoverNotes} from './losses.ts';
+import {dropObsoleteAccounts, makeGaleraRestartSafe} from './mariadb.ts';
 import {afterMoves} from './predicted-snapshot.ts';
-import {insertionsOf} from './services.ts';
-import {hasFile, hostsWith, type Insertion, type Takeover} from './takeover.ts';
+import {keepRedisRunning} from './redis.ts';
+import {
+  copySlurmState,
+  misplacedSlurmState,
+  stopOldSlurmctld,
+  stopOldSlurmdbd,
+  usePackagedSlurmUnits,
+} from './slurm.ts';
+import {hasFile, hostsWith, type Takeover} from './takeover.ts';
+import {disableOldPortal} from './web.ts';
 
 export const adoptNeeds: readonly ProbeId[] = [...setupNeeds, 'inventory'];
 
@@ -48,7 +62,7 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
     kind: 'plan',
     plan: {
       ...named,
-      ...interleaved(setup.plan, insertionsOf(takeover)),
+      ...orderedStages(takeover, setup.plan),
       danger: accepted.length > 0 ? 'destructive' : 'disruptive',
       mayLose: t(
         'No data or jobs. Connections to each database node are dropped once, and Slurm accepts no commands for several seconds.',
@@ -70,16 +84,36 @@ function isDue(takeover: Takeover, host: HostName): boolean {
   );
 }
 
-function interleaved(plan: Plan, insertions: readonly Insertion[]): Pick<Plan, 'stages' | 'steps'> {
-  const own = plan.stages.toSorted((a, b) => phaseOrder.indexOf(a.phase ?? 0) - phaseOrder.indexOf(b.phase ?? 0));
-  // Without accounting, what would come before it comes before the first slurmctld.
-  const locationOf = (before: string): string =>
-    own.find(({id}) => id.startsWith(before))?.id ?? (before === 'slurm-accounting' ? 'slurm-primary' : before);
-  const at = (location: string): readonly Stage[] =>
-    insertions.filter(({before, steps}) => steps.length > 0 && locationOf(before) === location).map(({stage}) => stage);
-  const stages = [...at('first'), ...own.flatMap(({lane: _lane, ...stage}) => [...at(stage.id), stage]), ...at('last')];
-  const steps = [...plan.steps.map(withoutRedisRestart), ...insertions.flatMap((each) => each.steps)];
-  return {stages, steps: stages.flatMap(({id}) => steps.filter(({stage}) => stage === id))};
+function orderedStages(takeover: Takeover, setup: Part): Part {
+  // The old slurmctld daemons must stop before their state is copied, or else before the new daemons start.
+  const movesSlurmState = misplacedSlurmState(takeover) !== undefined;
+  const stopOldControllers = stopOldSlurmctld(takeover);
+  const {stages, steps} = inOrder(
+    beginAdoption(takeover),
+    makeGaleraRestartSafe(takeover),
+    extendSetup(adaptedSetup(setup), takeover.config, {
+      beforeGlusterVolume: addMissingBricks(takeover),
+      beforeKeepalivedStart: replaceKeepalived(takeover),
+      beforeRedisPhase: keepRedisRunning(takeover),
+      beforeSlurmFiles: movesSlurmState ? inOrder(stopOldControllers, copySlurmState(takeover)) : noStages,
+      beforeMunge: usePackagedSlurmUnits(takeover),
+      beforeSlurmDaemons: inOrder(movesSlurmState ? noStages : stopOldControllers, stopOldSlurmdbd(takeover)),
+      beforeWebPhase: disableOldPortal(takeover),
+    }),
+    dropObsoleteAccounts(takeover),
+    finishAdoption(takeover),
+  );
+  const stepsByStage = Map.groupBy(steps, ({stage}) => stage);
+  return {stages, steps: stages.flatMap(({id}) => stepsByStage.get(id) ?? [])};
+}
+
+/** The plan of `setup` with its phases in `phaseOrder`, one after another. */
+function adaptedSetup({stages, steps}: Part): Part {
+  const position = ({phase = 0}: Stage): number => phaseOrder.indexOf(phase);
+  return {
+    stages: stages.toSorted((a, b) => position(a) - position(b)).map(({lane: _lane, ...stage}) => stage),
+    steps: steps.map(withoutRedisRestart),
+  };
 }
 
 /** The new unit names the same file as the old one, so no master has to go down for it. */

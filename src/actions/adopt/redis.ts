@@ -1,12 +1,13 @@
 // The stage that adopts running Redis servers and sentinels.
 
 import {t} from '../../text/phrases.ts';
+import {type Part, part} from '../compose.ts';
 import {firstInstance, sentinelFile} from '../redis/deploy-files.ts';
 import {redisPassword} from '../secret-refs.ts';
-import {hostsWith, type Insertion, insertion, type Takeover, unlessWell, type Work} from './takeover.ts';
+import {hostsWith, type Takeover, unlessWell, type Work} from './takeover.ts';
 
 /** The daemons run on with their own files, which also get our names; settings then change by protocol. */
-export function redis(takeover: Takeover): readonly Insertion[] {
+export function keepRedisRunning(takeover: Takeover): Part {
   const work = hostsWith(takeover, 'redis').flatMap((on): readonly Work[] => {
     const {redis: server, sentinel} = takeover.inventories.get(on) ?? {};
     const link = (theirs: string, ours: string): Work => ({
@@ -30,11 +31,5 @@ export function redis(takeover: Takeover): readonly Insertion[] {
     };
     return [link(server.path, firstInstance.file), ...(sentinel ? [link(sentinel.path, sentinelFile)] : []), login];
   });
-  return [
-    insertion(
-      'redis-files',
-      {id: 'adopt-redis', title: t('Redis: keep the existing data and roles'), mode: 'parallel'},
-      work,
-    ),
-  ];
+  return part('adopt-redis', t('Redis: keep the existing data and roles'), work);
 }

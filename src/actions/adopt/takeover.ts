@@ -5,11 +5,10 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import {type InventoryFacts, takeoverFolder} from '../../core/facts/host.ts';
 import type {ExecOperation} from '../../core/operation.ts';
-import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {shellProgram} from '../command-operations.ts';
-import {type StepSpec, step} from '../step.ts';
+import type {StepSpec} from '../step.ts';
 
 export type Takeover = {
   readonly snapshot: Snapshot;
@@ -17,14 +16,7 @@ export type Takeover = {
   readonly inventories: ReadonlyMap<HostName, InventoryFacts>;
 };
 
-/** A stage of the takeover, and how the id of the stage of setup begins before which it comes; `first` and `last` stand for both ends. */
-export type Insertion = {readonly before: string; readonly stage: Stage; readonly steps: readonly Step[]};
-
 export type Work = Omit<StepSpec, 'stage'>;
-
-export function insertion(before: string, stage: Stage, work: readonly Work[]): Insertion {
-  return {before, stage, steps: work.map((each) => step({...each, stage: stage.id}))};
-}
 
 export function program(name: string, ...args: readonly string[]): Argv {
   return shellProgram(`adopt/${name}`, ...args);

@@ -2,19 +2,10 @@
 
 import type {Operation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
-import {
-  hasFile,
-  hostsWith,
-  type Insertion,
-  insertion,
-  oldSites,
-  oldWebUnitsOn,
-  type Takeover,
-  unlessWell,
-  type Work,
-} from './takeover.ts';
+import {type Part, part} from '../compose.ts';
+import {hasFile, hostsWith, oldSites, oldWebUnitsOn, type Takeover, unlessWell, type Work} from './takeover.ts';
 
-export function web(takeover: Takeover): readonly Insertion[] {
+export function disableOldPortal(takeover: Takeover): Part {
   const move = (from: string, to: string): Operation => unlessWell(['mv', from, to], ['test', '!', '-e', from]);
   const work = hostsWith(takeover, 'web').flatMap((on): readonly Work[] => [
     ...oldWebUnitsOn(takeover, on).map((name): Work => {
@@ -35,5 +26,5 @@ export function web(takeover: Takeover): readonly Insertion[] {
         undo: move(`${path}.replaced`, path),
       })),
   ]);
-  return [insertion('web-', {id: 'adopt-web', title: t('Web: disable the old portal'), mode: 'parallel'}, work)];
+  return part('adopt-web', t('Web: disable the old portal'), work);
 }

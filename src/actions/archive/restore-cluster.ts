@@ -7,7 +7,8 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {everyTime} from '../command-operations.ts';
 import {objection} from '../common-findings.ts';
-import {inOrder, insertBefore, part} from '../compose.ts';
+import {inOrder, part} from '../compose.ts';
+import {extendSetup} from '../extension-points.ts';
 import {knownVolume} from '../glusterfs/deploy-volume.ts';
 import {backupProgram} from '../mariadb/backup.ts';
 import {fromBundle} from '../offline-bundle.ts';
@@ -53,7 +54,7 @@ export function planClusterRestore(context: Context): PlanResult {
       kind: 'plan',
       plan: {
         ...head,
-        ...inOrder(insertBefore(setup.plan, /^(slurm-state|vip-|web-administrator)/, data), marksCleared(hosts)),
+        ...inOrder(extendSetup(setup.plan, config, {beforeClientsStart: data}), marksCleared(hosts)),
       },
     };
   }

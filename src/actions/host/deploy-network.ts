@@ -1,5 +1,7 @@
 // Steps for a host's network: the firewall's table for the services' ports, and every machine's name in /etc/hosts.
 
+export {siteFirewallCommands} from './deploy-site-firewall.ts'; // FORWARD
+
 import {hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {recoveryPeerPort} from '../../core/galera-recovery.ts';

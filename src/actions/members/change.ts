@@ -1,15 +1,46 @@
-// The input of the `node` action.
+// The input of the `node` action, and the facts that its stages derive from it.
 
+import {isController, withoutHosts} from '../../config/order.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {HostName} from '../../core/service.ts';
 import {expandHosts} from '../../core/slurm-conf.ts';
 import type {ActionContext} from '../action.ts';
+import {hostnames} from '../hostnames.ts';
 
-/** `comes` are in the configuration and bare. `goes` are in it too, but for a dead one whose entry has become that of its successor. */
-export type MembersInput = {readonly comes: readonly HostName[]; readonly goes: readonly HostName[]};
+export type MembershipInput = {
+  /** Hosts to add. They are listed in the configuration, and not yet installed. */
+  readonly added: readonly HostName[];
+  /** Hosts to remove. They are still listed, except for a replaced controller, whose entry its successor has taken. */
+  readonly removed: readonly HostName[];
+};
 
-export type Context = ActionContext<MembersInput>;
+export type MembershipChange = ActionContext<MembershipInput> & {
+  /** The configuration as it will be afterwards, without the removed hosts. */
+  readonly target: ClusterConfig;
+  /** A run adds at most one controller and removes at most one. A replacement under the same name only adds. */
+  readonly addedController: HostName | undefined;
+  readonly removedController: HostName | undefined;
+  readonly changesControllers: boolean;
+  readonly removedComputeNodes: readonly HostName[];
+};
 
-export function readMembers({comes = '', goes = ''}: ActionInput): MembersInput {
-  return {comes: expandHosts(String(comes)), goes: expandHosts(String(goes))};
+/** `comes` and `goes` are the stored names of the two host lists. */
+export function readMembershipInput({comes = '', goes = ''}: ActionInput): MembershipInput {
+  return {added: expandHosts(String(comes)), removed: expandHosts(String(goes))};
+}
+
+export function describeChange(context: ActionContext<MembershipInput>): MembershipChange {
+  const {config, input} = context;
+  const computeOnly = new Set(hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))));
+  const addedController = input.added.find((host) => !computeOnly.has(host));
+  const removedController = input.removed.find((host) => !computeOnly.has(host));
+  return {
+    ...context,
+    target: withoutHosts(config, input.removed),
+    addedController,
+    removedController,
+    changesControllers: addedController !== undefined || removedController !== undefined,
+    removedComputeNodes: input.removed.filter((host) => computeOnly.has(host)),
+  };
 }

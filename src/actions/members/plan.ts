@@ -1,112 +1,107 @@
-import {controllerNamed, isController, withoutHosts} from '../../config/order.ts';
-import type {Finding} from '../../core/finding.ts';
-import {applyOverrides} from '../../core/finding.ts';
+// Plans `node add`, `node replace` and `node remove`. Each is the plan of `setup` for the new list of hosts, plus the
+// stages that `setup` never runs on its own. The command (cli/node.ts) edits the configuration file, and passes
+// `node replace OLD --with NEW` as "add NEW, remove OLD".
+//
+// `orderedStages` below is the whole order. It refers to three files:
+//   ../extension-points.ts   the phases of `setup`, and the positions in between
+//   stages.ts                the added stages for Galera, Redis, Slurm and the removed hosts
+//   volume.ts                the added stages for GlusterFS
+
+import {applyOverrides, type Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import {t} from '../../text/phrases.ts';
+import type {ActionContext} from '../action.ts';
 import {objection} from '../common-findings.ts';
-import {inOrder, insertBefore} from '../compose.ts';
-import {hostnames} from '../hostnames.ts';
-import {planMaintenance} from '../maintenance.ts';
+import {inOrder, noStages, type Part} from '../compose.ts';
+import {extendSetup} from '../extension-points.ts';
 import {distributionOn, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {allPhases, planSetup} from '../setup.ts';
-import type {Context} from './change.ts';
-import {objections} from './refusals.ts';
+import {describeChange, type MembershipChange, type MembershipInput} from './change.ts';
+import {membershipBlockers} from './refusals.ts';
 import {
-  drained,
-  forgetSentinels,
-  idleArbitrators,
-  pauseSlurm,
-  retired,
-  shiftsSlurm,
-  stillServes,
-  timeToAgree,
-  withoutRestart,
+  disableRemovedHosts,
+  drainRemovedComputeNodes,
+  planMaintenanceOfRemovedController,
+  raiseGaleraTimeouts,
+  resetSentinels,
+  stopFormerArbitrator,
+  stopSlurmControllers,
+  withoutGaleraRestart,
 } from './stages.ts';
-import {reshapeVolume} from './volume.ts';
+import {planVolumeChange} from './volume.ts';
 
-/** Asked again after a failure it plans what is still missing. */
-export function planMembers(context: Context): PlanResult {
-  const {
-    snapshot,
-    config,
-    input: {comes, goes},
-  } = context;
-  const target = withoutHosts(config, goes);
-  const nodes = new Set(hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))));
-  const [newcomer, leaver] = [comes, goes].map((hosts) => hosts.find((host) => !nodes.has(host)));
-  const isOfControllers = newcomer !== undefined || leaver !== undefined;
-  const volume = isOfControllers
-    ? reshapeVolume(
-        snapshot,
-        target,
-        goes.flatMap((host) => [host, controllerNamed(config, host)?.ip_address ?? host]),
-      )
-    : {part: inOrder(), snapshot, blockers: []};
-  const away =
-    leaver !== undefined && stillServes(snapshot, leaver)
-      ? planMaintenance({...context, input: {host: leaver, mode: 'on', hours: 720}})
-      : undefined;
-  const phased = planSetup({...context, snapshot: volume.snapshot, config: target, input: allPhases});
-  const {blockers, accepted} = applyOverrides(
-    [...volume.blockers, ...(isOfControllers ? objections(context, target, newcomer, leaver) : [])],
-    context.overrides,
+/** The parts that can refuse, and are therefore planned before the stages are put together. */
+type PlannedParts = {readonly maintenance: Part; readonly volumeChange: Part; readonly setup: Part};
+
+/** An entry that does not apply to this change contributes no stages. */
+function orderedStages(change: MembershipChange, {maintenance, volumeChange, setup}: PlannedParts): Part {
+  return inOrder(
+    // 1. Let the jobs on removed compute nodes finish.
+    drainRemovedComputeNodes(change),
+    // 2. With more than three Galera members, give them more time to agree on a new membership.
+    raiseGaleraTimeouts(change),
+    // 3. If the removed controller still runs services: move the VIP, slurmctld and the Redis master away from it,
+    //    and stop its services, exactly as `maintenance on` does. A dead controller is never contacted.
+    maintenance,
+    // 4. Disable the services and the mount on every removed host that is reachable.
+    disableRemovedHosts(change),
+    // 5. Run `setup` for the new list of hosts. This installs the new host and joins it to every service.
+    extendSetup(withoutGaleraRestart(change, setup), change.target, {
+      // 5a. Join the new host to the pool, add, replace or remove its brick, and wait for the heal.
+      beforeGlusterfsPhase: volumeChange,
+      // 5b. Stop garbd on a controller that is no longer the arbitrator.
+      beforeMariadbRestart: stopFormerArbitrator(change),
+      // 5c. Make the sentinels forget the removed controller.
+      beforeRedisRestart: resetSentinels(change),
+      // 5d. Stop every slurmctld and slurmdbd before any starts with the new controller list.
+      beforeSlurmDaemons: stopSlurmControllers(change),
+    }),
   );
+}
+
+/** After a failed run, the same command plans whatever is still missing. */
+export function planMembershipChange(context: ActionContext<MembershipInput>): PlanResult {
+  const change = describeChange(context);
+  const {snapshot, config, input, target, removedController} = change;
+  const volume = planVolumeChange(change);
+  const {blockers, accepted} = applyOverrides([...volume.blockers, ...membershipBlockers(change)], context.overrides);
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
-  if (away?.kind === 'refusal') return away;
-  if (phased.kind !== 'plan') return phased;
-  if (comes.length > 0 && comes.every((host) => distributionOn(snapshot, host) === undefined))
+  const maintenance = planMaintenanceOfRemovedController(change);
+  if (maintenance?.kind === 'refusal') return maintenance;
+  const setup = planSetup({...context, snapshot: volume.snapshot, config: target, input: allPhases});
+  if (setup.kind !== 'plan') return setup;
+  const hasUsableAddedHost = input.added.some((host) => distributionOn(snapshot, host) !== undefined);
+  if (input.added.length > 0 && !hasUsableAddedHost)
     return {kind: 'refusal', findings: platformNotes(snapshot, config)};
 
-  let whole = insertBefore(
-    {...phased.plan, steps: phased.plan.steps.map(isOfControllers ? withoutRestart : (each) => each)},
-    /^(?!prepare)/,
-    volume.part,
-  );
-  if (isOfControllers) {
-    whole = insertBefore(whole, /^mariadb-restart/, idleArbitrators(target));
-    whole = insertBefore(whole, /^redis-restart/, forgetSentinels(target));
-  }
-  if (leaver !== undefined || (newcomer !== undefined && shiftsSlurm(snapshot, target)))
-    whole = insertBefore(whole, /^slurm-(accounting|primary)/, pauseSlurm(context, target));
-  const dead = leaver !== undefined && surveyOf(snapshot, leaver) === undefined ? [leaver] : [];
-  const [added, removed] = [foldHosts(comes), foldHosts(goes)];
+  const isRemovedUnreachable = removedController !== undefined && surveyOf(snapshot, removedController) === undefined;
+  const deadControllers = isRemovedUnreachable ? [removedController] : [];
+  const warnings = [...accepted, ...deadControllers.map((host) => objection('MembersKeepOff', {}, host))];
+  const parts = {maintenance: maintenance?.plan ?? noStages, volumeChange: volume.part, setup: setup.plan};
   return {
     kind: 'plan',
     plan: {
-      ...phased.plan,
-      ...inOrder(
-        drained(
-          context,
-          target,
-          goes.filter((host) => nodes.has(host)),
-        ),
-        isOfControllers ? timeToAgree(snapshot, target) : inOrder(),
-        away?.plan ?? inOrder(),
-        retired(context),
-        whole,
-      ),
+      ...setup.plan,
+      ...orderedStages(change, parts),
       action: 'node',
-      title:
-        removed === ''
-          ? t('add {hosts} to the cluster', {hosts: added})
-          : added === ''
-            ? t('remove {hosts} from the cluster', {hosts: removed})
-            : t('replace {old} with {host}', {host: added, old: removed}),
-      danger: leaver === undefined ? 'disruptive' : 'destructive',
-      mayLose: isOfControllers
+      title: planTitle(input),
+      danger: removedController === undefined ? 'disruptive' : 'destructive',
+      mayLose: change.changesControllers
         ? t(
             'No data. The cluster cannot tolerate another controller failure until the run finishes. Slurm accepts no new jobs for several seconds; running jobs continue.',
           )
-        : phased.plan.mayLose,
-      notes: [
-        ...[...accepted, ...dead.map((host) => objection('MembersKeepOff', {}, host))].map(
-          (each): Finding => ({...each, level: 'warning'}),
-        ),
-        ...phased.plan.notes,
-      ],
-      without: dead,
+        : setup.plan.mayLose,
+      notes: [...warnings.map((finding): Finding => ({...finding, level: 'warning'})), ...setup.plan.notes],
+      without: deadControllers,
     },
   };
+}
+
+function planTitle({added, removed}: MembershipInput): Text {
+  if (removed.length === 0) return t('add {hosts} to the cluster', {hosts: foldHosts(added)});
+  if (added.length === 0) return t('remove {hosts} from the cluster', {hosts: foldHosts(removed)});
+  return t('replace {old} with {host}', {host: foldHosts(added), old: foldHosts(removed)});
 }

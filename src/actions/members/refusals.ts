@@ -3,54 +3,77 @@
 import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import {controllerNamed, controllersOf} from '../../config/order.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import {seenValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
 import {objection} from '../common-findings.ts';
 import {surveyOf} from '../platform.ts';
 import {masterOf, redisNodes} from '../redis/masters.ts';
-import type {Context} from './change.ts';
+import type {MembershipChange} from './change.ts';
 
-export function objections(
-  {snapshot, config}: Context,
-  target: ClusterConfig,
-  newcomer: HostName | undefined,
-  leaver: HostName | undefined,
-): readonly Finding[] {
-  const found: Finding[] = [];
-  const database = galeraEvidence(snapshot, target);
-  const primary = database.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each.facts] : []));
-  if (database.length > 0 && primary.length === 0) found.push(objection('MembersNotServing', {service: 'MariaDB'}));
-  // Replicas that still follow the address would copy the emptiness of the new machine.
-  if (
-    config.redis.mode === 'sentinel' &&
-    controllersOf(config, 'redis').length > 0 &&
-    masterOf(redisNodes(snapshot, config)).master === undefined
-  )
-    found.push(objection('MembersNotServing', {service: 'Redis'}));
-  const peers = Object.values(snapshot.hosts.glusterfs).flatMap((reading) => seenValue(reading)?.peers ?? []);
-  const isRebuilt = leaver === undefined && peers.some(({hostname}) => hostname === newcomer);
-  if (
-    config.redis.mode === 'cluster' &&
-    !isRebuilt &&
-    controllerNamed(config, newcomer ?? leaver ?? '')?.services.redis
-  )
-    found.push(objection('MembersRedisCluster', {}));
-  if (leaver !== undefined && surveyOf(snapshot, leaver) === undefined) {
-    const isReceived = Object.values(snapshot.hosts.reach).some((reading) => seenValue(reading)?.hears?.[leaver]);
-    const votes = primary.length + (arbitratorOf(config) === undefined ? 0 : 1);
-    if (
-      isReceived ||
-      peers.some(({hostname, connected}) => hostname === leaver && connected) ||
-      Number(primary[0]?.status?.['wsrep_cluster_size']) > votes
-    )
-      found.push(objection('MembersStillAlive', {}, leaver));
-  }
-  for (const service of ['glusterfs', 'mariadb', 'redis'] as const) {
+const minimumForQuorum = 3;
+
+/** Changes that concern only compute nodes have no blockers. */
+export function membershipBlockers(change: MembershipChange): readonly Finding[] {
+  if (!change.changesControllers) return [];
+  return [
+    ...servicesDown(change),
+    ...redisClusterReshaped(change),
+    ...removedControllerStillAlive(change),
+    ...tooFewControllersLeft(change),
+  ];
+}
+
+function primaryGaleraNodes({snapshot, target}: MembershipChange) {
+  return galeraEvidence(snapshot, target).flatMap((node) =>
+    node.kind === 'seen' && isPrimary(node.facts) ? [node.facts] : [],
+  );
+}
+
+function glusterPeers({snapshot}: MembershipChange) {
+  return Object.values(snapshot.hosts.glusterfs).flatMap((reading) => seenValue(reading)?.peers ?? []);
+}
+
+function servicesDown(change: MembershipChange): readonly Finding[] {
+  const {snapshot, config, target} = change;
+  const isGaleraDown = galeraEvidence(snapshot, target).length > 0 && primaryGaleraNodes(change).length === 0;
+  // Without a master, replicas that still follow the old IP address would replicate the new host's empty data set.
+  const usesSentinels = config.redis.mode === 'sentinel' && controllersOf(config, 'redis').length > 0;
+  const lacksRedisMaster = usesSentinels && masterOf(redisNodes(snapshot, config)).master === undefined;
+  return [
+    ...(isGaleraDown ? [objection('MembersNotServing', {service: 'MariaDB'})] : []),
+    ...(lacksRedisMaster ? [objection('MembersNotServing', {service: 'Redis'})] : []),
+  ];
+}
+
+/** In cluster mode, a controller with Redis can only be rebuilt under its old name. */
+function redisClusterReshaped(change: MembershipChange): readonly Finding[] {
+  const {config, addedController, removedController} = change;
+  const isRebuilt =
+    removedController === undefined && glusterPeers(change).some(({hostname}) => hostname === addedController);
+  const runsRedis = controllerNamed(config, addedController ?? removedController ?? '')?.services.redis === true;
+  return config.redis.mode === 'cluster' && runsRedis && !isRebuilt ? [objection('MembersRedisCluster', {})] : [];
+}
+
+/** A controller that only the console cannot reach is not dead, and must not be treated as dead. */
+function removedControllerStillAlive(change: MembershipChange): readonly Finding[] {
+  const {snapshot, config, removedController: host} = change;
+  if (host === undefined || surveyOf(snapshot, host) !== undefined) return [];
+  const primaryNodes = primaryGaleraNodes(change);
+  const knownGaleraMembers = primaryNodes.length + (arbitratorOf(config) === undefined ? 0 : 1);
+  const isReachableFromPeer = Object.values(snapshot.hosts.reach).some((reading) => seenValue(reading)?.hears?.[host]);
+  const isConnectedToPool = glusterPeers(change).some(({hostname, connected}) => hostname === host && connected);
+  const isCountedByGalera = Number(primaryNodes[0]?.status?.['wsrep_cluster_size']) > knownGaleraMembers;
+  return isReachableFromPeer || isConnectedToPool || isCountedByGalera
+    ? [objection('MembersStillAlive', {}, host)]
+    : [];
+}
+
+function tooFewControllersLeft({config, target}: MembershipChange): readonly Finding[] {
+  return (['glusterfs', 'mariadb', 'redis'] as const).flatMap((service) => {
     const left = controllersOf(target, service).length;
-    if (left < 3 && left < controllersOf(config, service).length)
-      found.push({...objection('MembersTooFew', {service, left}), overridable: left > 0});
-  }
-  return found;
+    const shrinks = left < controllersOf(config, service).length;
+    return shrinks && left < minimumForQuorum
+      ? [{...objection('MembersTooFew', {service, left}), overridable: left > 0}]
+      : [];
+  });
 }

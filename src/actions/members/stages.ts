@@ -4,9 +4,9 @@
 import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import {controllerNamed, controllersOf} from '../../config/order.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
+import type {Text} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
-import type {Step} from '../../core/plan.ts';
+import type {PlanResult, Step} from '../../core/plan.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
@@ -17,40 +17,60 @@ import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import {converge} from '../command-operations.ts';
 import type {Part} from '../compose.ts';
-import {inOrder, part} from '../compose.ts';
+import {inOrder, noStages, part} from '../compose.ts';
 import {hostnames} from '../hostnames.ts';
+import {planMaintenance} from '../maintenance.ts';
 import {agreementOptions} from '../mariadb/deploy-server.ts';
 import {surveyOf} from '../platform.ts';
 import {drainSteps, stopSlurm} from '../slurm/leave.ts';
 import {accountingHosts} from '../slurm/paths.ts';
+import type {StepSpec} from '../step.ts';
 import {check} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
-import type {Context} from './change.ts';
+import type {MembershipChange} from './change.ts';
 
-/** Galera reads its list of members only to find them at a start, and each restart is one more change of the quorum. */
-export function withoutRestart(each: Step): Step {
-  const {operation} = each;
-  return operation.kind === 'file' && operation.path === serverSettingsFile
-    ? {...each, operation: {...operation, marks: []}}
-    : each;
+/** The longest time that `maintenance on` accepts. The removed controller never returns from it. */
+const maintenanceHours = 720;
+
+/** Stops the matching units and keeps them from starting at boot. No data is touched. */
+function disableUnits(...patterns: readonly string[]): Operation {
+  return converge('members/retire', 'retire', ...patterns);
 }
 
-/** Before the members change, and without a restart. */
-export function timeToAgree(snapshot: Snapshot, config: ClusterConfig): Part {
-  const options = agreementOptions(config);
+export function drainRemovedComputeNodes({snapshot, config, target, removedComputeNodes}: MembershipChange): Part {
+  const [on] = hostnames(controllersOf(target, 'slurm'));
+  // After a run that failed late, Slurm no longer knows the removed nodes.
+  const isStillInSlurm = seenValue(snapshot.shared.slurmCluster)?.nodesTotal !== target.nodes.compute_nodes.length;
+  if (on === undefined || removedComputeNodes.length === 0 || !isStillInSlurm) return noStages;
+  return part(
+    'members-drain',
+    t('drain the nodes and wait for their jobs'),
+    drainSteps(on, foldHosts(removedComputeNodes), 'is taken out for good', config),
+  );
+}
+
+/** Sets the EVS timeouts on the running nodes, without a restart, before the membership changes. */
+export function raiseGaleraTimeouts({snapshot, target, changesControllers}: MembershipChange): Part {
+  const options = agreementOptions(target);
+  if (!changesControllers || options === undefined) return noStages;
   const title = t('set the Galera membership timeouts');
   return part(
     'members-galera',
     title,
-    galeraEvidence(snapshot, config).flatMap((each) =>
-      options && each.kind === 'seen' && isPrimary(each.facts)
-        ? {on: each.host, title, operation: converge('mariadb/provider-options', 'set', ...options)}
-        : [],
-    ),
+    galeraEvidence(snapshot, target)
+      .filter((node) => node.kind === 'seen' && isPrimary(node.facts))
+      .map(({host}) => ({on: host, title, operation: converge('mariadb/provider-options', 'set', ...options)})),
   );
 }
 
-export function stillServes(snapshot: Snapshot, host: HostName): boolean {
+/** Returns undefined if no controller is removed, or if it is dead or already stopped. */
+export function planMaintenanceOfRemovedController(change: MembershipChange): PlanResult | undefined {
+  const {snapshot, removedController: host} = change;
+  if (host === undefined || !runsAnyService(snapshot, host)) return undefined;
+  return planMaintenance({...change, input: {host, mode: 'on', hours: maintenanceHours}});
+}
+
+function runsAnyService(snapshot: Snapshot, host: HostName): boolean {
   return [
     seenValue(readingOf(snapshot, 'glusterfs', host))?.unit,
     seenValue(readingOf(snapshot, 'mariadb', host))?.unit,
@@ -59,104 +79,104 @@ export function stillServes(snapshot: Snapshot, host: HostName): boolean {
   ].some(isRunning);
 }
 
-export function drained({snapshot, config}: Context, target: ClusterConfig, nodes: readonly HostName[]): Part {
-  const [on] = hostnames(controllersOf(target, 'slurm'));
-  // After a run that failed late, Slurm no longer knows them.
-  const isKnown = seenValue(snapshot.shared.slurmCluster)?.nodesTotal !== target.nodes.compute_nodes.length;
-  return part(
-    'members-drain',
-    t('drain the nodes and wait for their jobs'),
-    on === undefined || nodes.length === 0 || !isKnown
-      ? []
-      : drainSteps(on, foldHosts(nodes), 'is taken out for good', config),
-  );
-}
-
-export function retired({snapshot, config, input}: Context): Part {
+/** Keeps a removed host from rejoining after a reboot. */
+export function disableRemovedHosts({snapshot, config, input}: MembershipChange): Part {
+  const controllerUnits = ['keepalived*', 'nginx*', 'redis*', 'mariadb*', 'garb*', 'glusterd*'];
   return part(
     'members-retire',
     t('prevent the removed hosts from rejoining'),
-    input.goes
+    input.removed
       .filter((host) => surveyOf(snapshot, host) !== undefined)
-      .flatMap((on) => {
-        const own =
-          controllerNamed(config, on) === undefined
-            ? []
-            : ['keepalived*', 'nginx*', 'redis*', 'mariadb*', 'garb*', 'glusterd*'];
-        return [
-          {
-            on,
-            title: t('stop and disable the cluster services'),
-            operation: converge('members/retire', 'retire', ...own, 'slurm*.service', 'hpcha-*'),
-          },
-          {
-            on,
-            title: t('unmount the volume'),
-            operation: converge('members/forget-mount', 'forget', config.storage.gluster.mount_point),
-          },
-        ];
-      }),
+      .flatMap((on) => [
+        {
+          on,
+          title: t('stop and disable the cluster services'),
+          operation: disableUnits(
+            ...(controllerNamed(config, on) === undefined ? [] : controllerUnits),
+            'slurm*.service',
+            'hpcha-*',
+          ),
+        },
+        {
+          on,
+          title: t('unmount the volume'),
+          operation: converge('members/forget-mount', 'forget', config.storage.gluster.mount_point),
+        },
+      ]),
   );
 }
 
-export function idleArbitrators(config: ClusterConfig): Part {
+/**
+ * Writes the new member list without restarting MariaDB. Galera reads the list only at startup, to find its peers, and
+ * each restart would be one more change of the quorum.
+ */
+export function withoutGaleraRestart({changesControllers}: MembershipChange, setup: Part): Part {
+  if (!changesControllers) return setup;
+  const steps = setup.steps.map((step): Step => {
+    const {operation} = step;
+    const writesServerSettings = operation.kind === 'file' && operation.path === serverSettingsFile;
+    return writesServerSettings ? {...step, operation: {...operation, marks: []}} : step;
+  });
+  return {stages: setup.stages, steps};
+}
+
+/** Whether Galera needs an arbitrator, and which controller runs it, depends on the list of controllers. */
+export function stopFormerArbitrator({target, changesControllers}: MembershipChange): Part {
+  if (!changesControllers) return noStages;
   const hosts = hostnames(
-    config.nodes.controllers.filter((each) => !each.services.mariadb && each !== arbitratorOf(config)),
+    target.nodes.controllers.filter(
+      (controller) => !controller.services.mariadb && controller !== arbitratorOf(target),
+    ),
   );
+  const title = t('stop the arbitrator');
   return part(
     'members-garb',
-    t('stop the arbitrator'),
-    hosts.map((on) => ({
-      on,
-      title: t('stop the arbitrator'),
-      operation: converge('members/retire', 'retire', 'garb.service'),
-    })),
+    title,
+    hosts.map((on) => ({on, title, operation: disableUnits('garb.service')})),
   );
 }
 
-/** A sentinel never forgets another one by itself, and counts it for the majority. Counts do not tell: one may have gone and one come. */
-export function forgetSentinels(config: ClusterConfig): Part {
-  const hosts = config.redis.mode === 'sentinel' ? hostnames(controllersOf(config, 'redis')) : [];
-  const [name, others] = [config.redis.sentinel.master_name, hosts.length - 1];
-  const title = t('Redis: remove departed members from the sentinels');
-  const nobodyDown = String.raw`(?<![\s\S])(?![\s\S]*s_down)`;
-  const reset = (list: string): Operation => ({
-    kind: 'redis',
-    port: 26379,
-    look: {command: ['SENTINEL', list, name], matches: nobodyDown},
-    commands: [['SENTINEL', 'RESET', name]],
+/**
+ * A sentinel never forgets another sentinel on its own, and keeps counting it for the majority. The reset is triggered
+ * by an entry that is down, not by the number of entries, which a replacement leaves unchanged.
+ */
+export function resetSentinels({target, changesControllers}: MembershipChange): Part {
+  if (!changesControllers || target.redis.mode !== 'sentinel') return noStages;
+  const hosts = hostnames(controllersOf(target, 'redis'));
+  const name = target.redis.sentinel.master_name;
+  const noEntryIsDown = String.raw`(?<![\s\S])(?![\s\S]*s_down)`;
+  const resetStep = (on: HostName, list: 'SENTINELS' | 'REPLICAS', title: Text): Omit<StepSpec, 'stage'> => ({
+    on,
+    title,
+    operation: {
+      kind: 'redis',
+      port: 26379,
+      look: {command: ['SENTINEL', list, name], matches: noEntryIsDown},
+      commands: [['SENTINEL', 'RESET', name]],
+    },
+    after: [check('sentinel-agrees', {name, others: hosts.length - 1})],
+    timeoutMs: timeouts.unit,
   });
   return part(
     'members-redis',
-    title,
-    hosts.flatMap((on) =>
-      ['SENTINELS', 'REPLICAS'].map((list) => ({
-        on,
-        title: t(
-          list === 'SENTINELS'
-            ? 'reset the sentinel if it lists a sentinel that is down'
-            : 'reset the sentinel if it lists a replica that is down',
-        ),
-        operation: reset(list),
-        after: [check('sentinel-agrees', {name, others})],
-        timeoutMs: timeouts.unit,
-      })),
-    ),
+    t('Redis: remove departed members from the sentinels'),
+    hosts.flatMap((on) => [
+      resetStep(on, 'SENTINELS', t('reset the sentinel if it lists a sentinel that is down')),
+      resetStep(on, 'REPLICAS', t('reset the sentinel if it lists a replica that is down')),
+    ]),
     {mode: 'rolling'},
   );
 }
 
-export function shiftsSlurm(snapshot: Snapshot, config: ClusterConfig): boolean {
-  const runs = hostnames(controllersOf(config, 'slurm')).map((host) =>
-    isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmctld),
-  );
-  return runs.slice(0, -1).includes(false);
-}
-
-/** Controllers know each other by their places in the list: with two lists at once, two could take control. */
-export function pauseSlurm(context: Context, config: ClusterConfig): Part {
-  const idle = hostnames(controllersOf(config, 'slurm').filter((each) => !accountingHosts(config).includes(each)));
-  const {steps} = stopSlurm({...context, config, input: {}});
+/**
+ * Slurm's controllers identify each other by their position in the SlurmctldHost list. If two different lists were in
+ * use at the same time, two controllers could become active. The Slurm phase starts the daemons again.
+ */
+export function stopSlurmControllers(change: MembershipChange): Part {
+  if (!shiftsSlurmControllerList(change)) return noStages;
+  const {target} = change;
+  const withoutAccounting = controllersOf(target, 'slurm').filter((each) => !accountingHosts(target).includes(each));
+  const {steps} = stopSlurm({...change, config: target, input: {}});
   return inOrder(
     part(
       'members-slurmctld',
@@ -166,11 +186,19 @@ export function pauseSlurm(context: Context, config: ClusterConfig): Part {
     ),
     part('members-slurmdbd', t('stop accounting'), [
       ...steps.filter(({stage}) => stage === 'stop-slurmdbd'),
-      ...idle.map((on) => ({
+      ...hostnames(withoutAccounting).map((on) => ({
         on,
         title: t('stop and disable slurmdbd'),
-        operation: converge('members/retire', 'retire', 'slurmdbd.service'),
+        operation: disableUnits('slurmdbd.service'),
       })),
     ]),
   );
+}
+
+/** A controller that is appended to the list shifts no other. An added controller is one that runs no slurmctld yet. */
+function shiftsSlurmControllerList({snapshot, target, addedController, removedController}: MembershipChange): boolean {
+  if (removedController !== undefined) return true;
+  if (addedController === undefined) return false;
+  const allButLast = hostnames(controllersOf(target, 'slurm')).slice(0, -1);
+  return allButLast.some((host) => !isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmctld));
 }

@@ -1,196 +1,146 @@
-// Brings Gluster's pool and bricks to a changed list of controllers, while the volume serves. A brick's files are never deleted.
+// Adapts the Gluster pool and the bricks to a changed list of controllers, while the volume stays online. The files of
+// a removed brick are never deleted. `orderedStages` lists the stages.
 
 import {controllerNamed, controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GlusterFacts} from '../../core/facts/services.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Check} from '../../core/operation.ts';
 import {seenValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {act, converge, everyTime, shellProgram} from '../command-operations.ts';
+import {converge, everyTime, shellProgram, waitOnly} from '../command-operations.ts';
 import {objection} from '../common-findings.ts';
 import type {Part} from '../compose.ts';
-import {inOrder, part} from '../compose.ts';
+import {inOrder, noStages, part, unassignedStage} from '../compose.ts';
 import {brickOwners, brickSteps, optionStep} from '../glusterfs/deploy-volume.ts';
 import type {Volume} from '../glusterfs/volume.ts';
 import {brickName, healTimeoutMs, seenVolume} from '../glusterfs/volume.ts';
 import {hostnames} from '../hostnames.ts';
 import {surveyOf} from '../platform.ts';
+import type {StepSpec} from '../step.ts';
 import {check, checkOn} from '../step.ts';
 import {back} from '../unit-steps.ts';
+import type {MembershipChange} from './change.ts';
 
-/** `snapshot`: as it will be afterwards, for the phases that follow. */
-export type Reshaped = {readonly part: Part; readonly snapshot: Snapshot; readonly blockers: readonly Finding[]};
+export type VolumeChange = {
+  readonly part: Part;
+  /** The snapshot as it will be after these stages, for planning the phases that follow. */
+  readonly snapshot: Snapshot;
+  readonly blockers: readonly Finding[];
+};
 
 type Pool = {
   readonly snapshot: Snapshot;
+  /** The configuration as it will be afterwards. */
   readonly config: ClusterConfig;
   readonly volume: Volume;
-  readonly helper: HostName;
-  readonly facts: GlusterFacts;
+  /** A controller that keeps its brick. It runs the gluster commands. */
+  readonly coordinator: HostName;
+  readonly coordinatorFacts: GlusterFacts;
+  /** The host names and IP addresses of removed hosts. Gluster may know a peer by either. */
+  readonly removedPeers: readonly string[];
+  /** Bricks that leave the volume. */
+  readonly removedBricks: Volume['bricks'];
+  /** Bricks that stay in the volume, and whose host was reinstalled and has lost the data. */
+  readonly emptiedBricks: Volume['bricks'];
+  /** Hosts that keep their brick with its data. */
+  readonly remainingHosts: readonly HostName[];
+  /** Hosts that get their first brick. */
+  readonly addedHosts: readonly HostName[];
 };
 
-/** `config` is the one that shall hold; `gone`: the name and address of a controller that it no longer has. */
-export function reshapeVolume(snapshot: Snapshot, config: ClusterConfig, gone: readonly string[]): Reshaped {
-  const hosts = hostnames(controllersOf(config, 'glusterfs'));
-  const refuse = (...blockers: readonly Finding[]): Reshaped => ({part: inOrder(), snapshot, blockers});
-  if (hosts.length === 0) return refuse();
+function orderedStages(pool: Pool): Part {
+  return inOrder(
+    joinPool(pool),
+    healBeforeLiveBrickLeaves(pool),
+    createBrickDirectories(pool),
+    restartGlusterdOnEmptiedBricks(pool),
+    changeBricksAndDetachPeers(pool),
+    waitForHeal(pool),
+  );
+}
+
+export function planVolumeChange(change: MembershipChange): VolumeChange {
+  const {snapshot, target: config} = change;
+  const unchanged = (...blockers: readonly Finding[]): VolumeChange => ({part: noStages, snapshot, blockers});
+  if (!change.changesControllers || controllersOf(config, 'glusterfs').length === 0) return unchanged();
   const seen = seenVolume({snapshot});
-  if ('code' in seen) return refuse(seen);
+  if ('code' in seen) return unchanged(seen);
   const {volume} = seen;
   const owners = hostnames(brickOwners(config));
-  const isBlank = (host: HostName): boolean => ['absent', 'empty'].includes(surveyOf(snapshot, host)?.brick ?? '');
-  const knows = (host: HostName): boolean =>
-    surveyOf(snapshot, host)?.glusterVolumes.some(({name}) => name === volume.name) === true;
-  const staying = volume.bricks.filter(({host}) => owners.includes(host) && knows(host) && !isBlank(host));
-  const helper = staying[0]?.host ?? '';
-  const facts = seenValue(readingOf(snapshot, 'glusterfs', helper));
-  const leaving = volume.bricks.filter(({host}) => !owners.includes(host));
-  const coming = owners.filter((host) => !volume.bricks.some((brick) => brick.host === host));
-  const whole = staying.filter(({online, splitBrain}) => online && (splitBrain ?? 0) === 0).length;
-  if (facts === undefined || whole < staying.length || whole < majorityOf(volume.bricks.length) || leaving.length > 1)
-    return refuse(objection('MembersVolumeUnfit', {whole, count: volume.bricks.length}));
+  const isEmpty = (host: HostName): boolean => ['absent', 'empty'].includes(surveyOf(snapshot, host)?.brick ?? '');
+  const keptBricks = volume.bricks.filter(({host}) => owners.includes(host));
+  const remainingBricks = keptBricks.filter(({host}) => knowsVolume(snapshot, host, volume) && !isEmpty(host));
+  const removedBricks = volume.bricks.filter(({host}) => !owners.includes(host));
+  const coordinator = remainingBricks[0]?.host ?? '';
+  const coordinatorFacts = seenValue(readingOf(snapshot, 'glusterfs', coordinator));
+
+  const healthyCount = remainingBricks.filter(({online, splitBrain}) => online && (splitBrain ?? 0) === 0).length;
+  const allRemainingHealthy = healthyCount === remainingBricks.length;
+  const keepsQuorum = healthyCount >= majorityOf(volume.bricks.length);
+  const removesAtMostOne = removedBricks.length <= 1;
+  if (coordinatorFacts === undefined || !allRemainingHealthy || !keepsQuorum || !removesAtMostOne)
+    return unchanged(objection('MembersVolumeUnfit', {whole: healthyCount, count: volume.bricks.length}));
+
   const path = config.storage.gluster.brick_path;
-  const used = coming.filter((host) => !isBlank(host));
-  if (used.length > 0)
-    return refuse(...used.map((host) => objection('GlusterBrickUsed', {path, brick: t('used')}, host)));
+  const addedHosts = owners.filter((host) => !volume.bricks.some((brick) => brick.host === host));
+  const occupiedHosts = addedHosts.filter((host) => !isEmpty(host));
+  if (occupiedHosts.length > 0)
+    return unchanged(...occupiedHosts.map((host) => objection('GlusterBrickUsed', {path, brick: t('used')}, host)));
 
-  const pool = {snapshot, config, volume, helper, facts};
-  const blank = volume.bricks.filter(({host}) => owners.includes(host) && isBlank(host));
-  const filled = [...coming, ...blank.map(({host}) => host)];
-  const changes = [
-    ...blank.map(brickName).flatMap((name) => [
-      ['reset-brick', name, 'start'],
-      ['reset-brick', name, name, 'commit', 'force'],
+  const pool: Pool = {
+    ...{snapshot, config, volume, coordinator, coordinatorFacts, removedBricks, addedHosts},
+    removedPeers: change.input.removed.flatMap((host) => [
+      host,
+      controllerNamed(change.config, host)?.ip_address ?? host,
     ]),
-    ...brickChanges(
-      leaving.map(brickName),
-      coming.map((host) => `${host}:${path}`),
-      owners.length,
-      config.storage.gluster.arbiter,
-    ),
-  ];
-  const before = [
-    ...filled.map((host) => checkOn(host, 'gluster-brick-disk', {path, others: staying.map((each) => each.host)})),
-  ];
-  const healed = {
-    on: helper,
-    title: t('wait until no heal entries are pending'),
-    operation: act(['true']),
-    timeoutMs: 24 * healTimeoutMs,
-    after: [
-      check('gluster-bricks-online', {volume: volume.name, bricks: owners.length}),
-      check('gluster-heal-zero', {volume: volume.name}),
-    ],
+    emptiedBricks: keptBricks.filter(({host}) => isEmpty(host)),
+    remainingHosts: remainingBricks.map(({host}) => host),
   };
-  const isLive = leaving.some(({host}) => !gone.includes(host));
-  return {
-    blockers: [],
-    snapshot: asReshaped(pool),
-    part: inOrder(
-      joinPool(
-        pool,
-        hosts.filter((host) => !knows(host)),
-      ),
-      part(
-        'members-spare',
-        t('wait for the volume to heal'),
-        isLive ? [{...healed, after: healed.after.slice(1)}] : [],
-      ),
-      part(
-        'members-brick-place',
-        t('create the brick directory'),
-        brickSteps('', config)
-          .filter(({on}) => filled.includes(on))
-          .map((each) => ({...each, before})),
-      ),
-      // A glusterd that learnt of its brick before the folder was there calls the brick new (GlusterFS 10.3), until it starts again.
-      part(
-        'members-brick-path',
-        t('restart glusterd so that it detects the brick'),
-        blank.map(({host: on}) => ({
-          on,
-          title: t('restart glusterd so that it detects the brick'),
-          ...everyTime(['systemctl', 'restart', 'glusterd.service']),
-          after: [check('gluster-volume-started', {volume: volume.name})],
-        })),
-      ),
-      part('members-bricks', t('update the bricks of the volume'), [
-        optionStep('', helper, config),
-        ...changes.map(([verb = '', ...args]) => ({
-          on: helper,
-          title: t('gluster {verb} {any}', {verb, any: args.join(' ')}),
-          before,
-          ...everyTime(shellProgram('members/gluster', 'volume', verb, volume.name, ...args)),
-        })),
-        ...facts.peers
-          .filter(({hostname}) => gone.includes(hostname))
-          .map(({hostname}) => ({
-            on: helper,
-            title: t('gluster peer detach {host}', {host: hostname}),
-            ...everyTime(shellProgram('members/gluster', 'peer', 'detach', hostname, 'force')),
-          })),
-      ]),
-      part('members-heal', t('wait for the volume to heal'), owners.length > 1 ? [healed] : []),
-    ),
-  };
+  return {part: orderedStages(pool), snapshot: snapshotAfterChange(pool), blockers: []};
 }
 
-/** A replacement takes the old brick's place, so the number of copies, and what is an arbiter, stay. */
-function brickChanges(
-  [old]: readonly string[],
-  coming: readonly string[],
-  replica: number,
-  arbiter: boolean,
-): readonly (readonly string[])[] {
-  const add = (bricks: readonly string[]) =>
-    bricks.length === 0
-      ? []
-      : [['add-brick', 'replica', String(replica), ...(arbiter ? ['arbiter', '1'] : []), ...bricks, 'force']];
-  const [first, ...rest] = coming;
-  if (old === undefined) return add(coming);
-  return first === undefined
-    ? [['remove-brick', 'replica', String(replica), old, 'force']]
-    : [['replace-brick', old, first, 'commit', 'force'], ...add(rest)];
+function knowsVolume(snapshot: Snapshot, host: HostName, volume: Volume): boolean {
+  return surveyOf(snapshot, host)?.glusterVolumes.some(({name}) => name === volume.name) === true;
 }
 
-/** Whom the pool knows already would be rejected under a new identity (docs/services.md#replaced-controller). */
-function joinPool({snapshot, config, volume, helper, facts}: Pool, strangers: readonly HostName[]): Part {
-  const members = [{uuid: facts.uuid, hostname: helper}, ...facts.peers].toSorted((a, b) =>
+/**
+ * Starts glusterd on the hosts that do not know the volume, and probes them. A reinstalled host gets its old UUID back
+ * first, because the pool would reject a known peer that has a new one (docs/services.md#replaced-controller).
+ */
+function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Pool): Part {
+  const joiningHosts = hostnames(controllersOf(config, 'glusterfs')).filter(
+    (host) => !knowsVolume(snapshot, host, volume),
+  );
+  const members = [{uuid: coordinatorFacts.uuid, hostname: coordinator}, ...coordinatorFacts.peers].toSorted((a, b) =>
     a.hostname.localeCompare(b.hostname),
   );
-  const identity = (host: HostName) =>
-    members.find(({hostname}) => controllerNamed(config, hostname)?.hostname === host)?.uuid;
-  const version = surveyOf(snapshot, helper)?.glusterOpVersion ?? '';
+  const opVersion = surveyOf(snapshot, coordinator)?.glusterOpVersion ?? '';
+  const restoreUuid = (on: HostName): readonly Omit<StepSpec, 'stage'>[] => {
+    const ownUuid = members.find(({hostname}) => controllerNamed(config, hostname)?.hostname === on)?.uuid;
+    if (ownUuid == null) return [];
+    const peers = members.filter(({uuid}) => uuid !== ownUuid).map(({uuid, hostname}) => `${uuid}=${hostname}`);
+    const operation = converge('members/identity', 'give', ownUuid, opVersion, ...peers);
+    return [{on, title: t('restore the previous UUID of glusterd'), operation}];
+  };
   return inOrder(
     part(
       'members-glusterd',
       t('install and start glusterd'),
-      strangers.flatMap((on) => {
-        const own = identity(on);
-        const peers = members.filter(({uuid}) => uuid !== own).map(({uuid, hostname}) => `${uuid}=${hostname}`);
-        return [
-          ...(own == null
-            ? []
-            : [
-                {
-                  on,
-                  title: t('restore the previous UUID of glusterd'),
-                  operation: converge('members/identity', 'give', own, version, ...peers),
-                },
-              ]),
-          back('', on, 'glusterd.service', [check('port-open', {port: 24007})]),
-        ];
-      }),
+      joiningHosts.flatMap((on) => [
+        ...restoreUuid(on),
+        back(unassignedStage, on, 'glusterd.service', [check('port-open', {port: 24007})]),
+      ]),
     ),
     part(
       'members-gluster-pool',
       t('form the trusted storage pool'),
-      strangers.map((host) => ({
-        on: helper,
+      joiningHosts.map((host) => ({
+        on: coordinator,
         title: t('probe the peer {host}', {host}),
         ...everyTime(shellProgram('members/gluster', 'peer', 'probe', host)),
         after: [checkOn(host, 'gluster-volume-started', {volume: volume.name})],
@@ -199,7 +149,107 @@ function joinPool({snapshot, config, volume, helper, facts}: Pool, strangers: re
   );
 }
 
-function asReshaped({snapshot, config, volume, helper}: Pool): Snapshot {
+/** A brick can move away from a controller that stays in the cluster. It may hold the only good copy of a file. */
+function healBeforeLiveBrickLeaves(pool: Pool): Part {
+  const isLiveBrickRemoved = pool.removedBricks.some(({host}) => !pool.removedPeers.includes(host));
+  return isLiveBrickRemoved ? healStage('members-spare', pool, []) : noStages;
+}
+
+function createBrickDirectories(pool: Pool): Part {
+  return part(
+    'members-brick-place',
+    t('create the brick directory'),
+    brickSteps(unassignedStage, pool.config)
+      .filter(({on}) => hostsToFill(pool).includes(on))
+      .map((step) => ({...step, before: brickDiskChecks(pool)})),
+  );
+}
+
+/** If glusterd learned of its brick before the directory existed, it treats the brick as new until restarted (10.3). */
+function restartGlusterdOnEmptiedBricks({emptiedBricks, volume}: Pool): Part {
+  const title = t('restart glusterd so that it detects the brick');
+  return part(
+    'members-brick-path',
+    title,
+    emptiedBricks.map(({host: on}) => ({
+      on,
+      title,
+      ...everyTime(['systemctl', 'restart', 'glusterd.service']),
+      after: [check('gluster-volume-started', {volume: volume.name})],
+    })),
+  );
+}
+
+function changeBricksAndDetachPeers(pool: Pool): Part {
+  const {config, volume, coordinator: on} = pool;
+  return part('members-bricks', t('update the bricks of the volume'), [
+    optionStep(unassignedStage, on, config),
+    ...brickCommands(pool).map(([verb = '', ...args]) => ({
+      on,
+      title: t('gluster {verb} {any}', {verb, any: args.join(' ')}),
+      before: brickDiskChecks(pool),
+      ...everyTime(shellProgram('members/gluster', 'volume', verb, volume.name, ...args)),
+    })),
+    ...pool.coordinatorFacts.peers
+      .filter(({hostname}) => pool.removedPeers.includes(hostname))
+      .map(({hostname}) => ({
+        on,
+        title: t('gluster peer detach {host}', {host: hostname}),
+        ...everyTime(shellProgram('members/gluster', 'peer', 'detach', hostname, 'force')),
+      })),
+  ]);
+}
+
+function waitForHeal(pool: Pool): Part {
+  const bricks = brickOwners(pool.config).length;
+  const allOnline = check('gluster-bricks-online', {volume: pool.volume.name, bricks});
+  return bricks > 1 ? healStage('members-heal', pool, [allOnline]) : noStages;
+}
+
+function healStage(id: string, {coordinator, volume}: Pool, checks: readonly Check[]): Part {
+  return part(id, t('wait for the volume to heal'), [
+    {
+      on: coordinator,
+      title: t('wait until no heal entries are pending'),
+      operation: waitOnly,
+      timeoutMs: 24 * healTimeoutMs,
+      after: [...checks, check('gluster-heal-zero', {volume: volume.name})],
+    },
+  ]);
+}
+
+/** The hosts whose brick the heal will fill from empty. */
+function hostsToFill({addedHosts, emptiedBricks}: Pool): readonly HostName[] {
+  return [...addedHosts, ...emptiedBricks.map(({host}) => host)];
+}
+
+function brickDiskChecks(pool: Pool): readonly Check[] {
+  const path = pool.config.storage.gluster.brick_path;
+  return hostsToFill(pool).map((host) => checkOn(host, 'gluster-brick-disk', {path, others: pool.remainingHosts}));
+}
+
+/**
+ * The `gluster volume` commands, without the volume's name. A replacement takes the position of the old brick, so the
+ * replica count and the arbiter's position stay the same.
+ */
+function brickCommands({config, emptiedBricks, removedBricks, addedHosts}: Pool): readonly (readonly string[])[] {
+  const {brick_path, arbiter} = config.storage.gluster;
+  const replica = ['replica', String(brickOwners(config).length)];
+  const add = (bricks: readonly string[]) =>
+    bricks.length === 0 ? [] : [['add-brick', ...replica, ...(arbiter ? ['arbiter', '1'] : []), ...bricks, 'force']];
+  const resets = emptiedBricks.map(brickName).flatMap((name) => [
+    ['reset-brick', name, 'start'],
+    ['reset-brick', name, name, 'commit', 'force'],
+  ]);
+  const added = addedHosts.map((host) => `${host}:${brick_path}`);
+  const [removed] = removedBricks.map(brickName);
+  const [replacement, ...further] = added;
+  if (removed === undefined) return [...resets, ...add(added)];
+  if (replacement === undefined) return [...resets, ['remove-brick', ...replica, removed, 'force']];
+  return [...resets, ['replace-brick', removed, replacement, 'commit', 'force'], ...add(further)];
+}
+
+function snapshotAfterChange({snapshot, config, volume, coordinator}: Pool): Snapshot {
   const {glusterVolume} = snapshot.shared;
   const [model] = volume.bricks;
   if (glusterVolume.kind !== 'seen' || model === undefined) return snapshot;
@@ -214,7 +264,11 @@ function asReshaped({snapshot, config, volume, helper}: Pool): Snapshot {
     if (reading?.kind === 'seen')
       survey[host] = {
         ...reading,
-        value: {...reading.value, brick: 'volume', glusterVolumes: surveyOf(snapshot, helper)?.glusterVolumes ?? []},
+        value: {
+          ...reading.value,
+          brick: 'volume',
+          glusterVolumes: surveyOf(snapshot, coordinator)?.glusterVolumes ?? [],
+        },
       };
   }
   const value = {...glusterVolume.value, volume: {...volume, bricks, replicaCount: bricks.length}};

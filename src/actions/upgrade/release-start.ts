@@ -7,7 +7,8 @@ import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {shellProgram} from '../command-operations.ts';
-import {inOrder, insertBefore, type Part, part} from '../compose.ts';
+import {inOrder, noStages, type Part, part} from '../compose.ts';
+import {extendSetup} from '../extension-points.ts';
 import {hostnames} from '../hostnames.ts';
 import {copyTimeoutMs} from '../mariadb/backup.ts';
 import {marksCleared, marksOn, once} from '../progress-markers.ts';
@@ -17,72 +18,75 @@ import {accountingHosts} from '../slurm/paths.ts';
 import type {Context} from './release-context.ts';
 import {accounting, keeperOf} from './release-context.ts';
 
-export function planStart(context: Context, hosts: readonly HostName[]): PlanResult {
-  const {
-    snapshot,
-    config,
-    input: {to, mark, emptyQueue},
-  } = context;
-  const start = planSetup({...context, input: allPhases}, mark);
-  if (start.kind !== 'plan') return start;
-  const marked = hosts.filter((host) => marksOn(snapshot, host).includes(mark));
-  const slurmStep = (title: Text, verb: string): Part =>
-    part(
-      `upgrade-${verb}`,
-      title,
-      marked
-        .filter((on) => emptyQueue && on === keeperOf(config))
-        .map((on) => ({on, title, operation: once(verb, accounting(context, verb)), timeoutMs: copyTimeoutMs})),
-    );
-  const tables = hostnames(controllersOf(config, 'mariadb'))
-    .filter((on) => marked.includes(on))
-    .map((on) => ({
-      on,
-      title: t('upgrade the MariaDB system tables'),
-      operation: once('tables', ['mariadb-upgrade', '--skip-write-binlog', '--silent', '--silent']),
-      timeoutMs: copyTimeoutMs,
-    }));
-  // slurmdbd answers when it has converted its database.
-  let whole: Part = {
-    ...start.plan,
-    steps: start.plan.steps.map((each) =>
-      each.stage === 'slurm-accounting' ? {...each, timeoutMs: copyTimeoutMs} : each,
-    ),
-  };
-  whole = insertBefore(
-    whole,
-    /^slurm-state/,
-    part('upgrade-tables', t('upgrade the MariaDB system tables'), tables, {mode: 'rolling'}),
-    slurmStep(t('archive the old Slurm state and accounting database'), 'empty'),
-  );
-  if (emptyQueue && hasSlurmLease(config))
-    whole = insertBefore(
-      whole,
-      /^slurm-(accounting|primary)/,
-      emptyStores(marked.filter((on) => on === keeperOf(config))),
-    );
-  if (accountingHosts(config).length > 0)
-    whole = insertBefore(whole, /^slurm-primary/, slurmStep(t('import the Slurm accounts and QOS'), 'import'));
-  const release = part(
-    'upgrade-release',
-    t('allow the services to start again'),
-    marked.map((on) => ({
-      on,
-      title: t('allow the services to start again'),
-      operation: once('released', shellProgram('upgrade/hold', 'release')),
-    })),
-  );
+export function planStartOnNewRelease(context: Context, hosts: readonly HostName[]): PlanResult {
+  const {snapshot, config, input} = context;
+  const setup = planSetup({...context, input: allPhases}, input.mark);
+  if (setup.kind !== 'plan') return setup;
+  const upgradedHosts = hosts.filter((host) => marksOn(snapshot, host).includes(input.mark));
   return {
     kind: 'plan',
     plan: {
-      ...start.plan,
-      ...inOrder(release, whole, marksCleared(marked)),
+      ...setup.plan,
+      ...orderedStages(context, upgradedHosts, setup.plan),
       action: 'upgrade',
-      title: t('start {cluster} on {to}', {cluster: config.cluster.name, to}),
+      title: t('start {cluster} on {to}', {cluster: config.cluster.name, to: input.to}),
       danger: 'destructive',
       mayLose: t(
         'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time.',
       ),
     },
   };
+}
+
+function orderedStages(context: Context, upgradedHosts: readonly HostName[], setup: Part): Part {
+  const {config, input} = context;
+  // With --empty-queue, one host discards the old Slurm state and database, and imports the exported accounts.
+  const resetHosts = upgradedHosts.filter((host) => input.emptyQueue && host === keeperOf(config));
+  const accountingStage = (verb: 'empty' | 'import', title: Text): Part =>
+    part(
+      `upgrade-${verb}`,
+      title,
+      resetHosts.map((on) => ({on, title, operation: once(verb, accounting(context, verb)), timeoutMs: copyTimeoutMs})),
+    );
+  return inOrder(
+    unblockServices(upgradedHosts),
+    extendSetup(withTimeForAccountingConversion(setup), config, {
+      beforeSlurmState: inOrder(
+        upgradeSystemTables(context, upgradedHosts),
+        accountingStage('empty', t('archive the old Slurm state and accounting database')),
+      ),
+      beforeSlurmDaemons: hasSlurmLease(config) ? emptyStores(resetHosts) : noStages,
+      beforeSlurmctld:
+        accountingHosts(config).length > 0
+          ? accountingStage('import', t('import the Slurm accounts and QOS'))
+          : noStages,
+    }),
+    marksCleared(upgradedHosts),
+  );
+}
+
+function unblockServices(hosts: readonly HostName[]): Part {
+  const title = t('allow the services to start again');
+  const operation = once('released', shellProgram('upgrade/hold', 'release'));
+  return part(
+    'upgrade-release',
+    title,
+    hosts.map((on) => ({on, title, operation})),
+  );
+}
+
+/** slurmdbd responds only after it has converted its database. */
+function withTimeForAccountingConversion({stages, steps}: Part): Part {
+  return {
+    stages,
+    steps: steps.map((step) => (step.stage === 'slurm-accounting' ? {...step, timeoutMs: copyTimeoutMs} : step)),
+  };
+}
+
+function upgradeSystemTables({config}: Context, upgradedHosts: readonly HostName[]): Part {
+  const title = t('upgrade the MariaDB system tables');
+  const operation = once('tables', ['mariadb-upgrade', '--skip-write-binlog', '--silent', '--silent']);
+  const hosts = hostnames(controllersOf(config, 'mariadb')).filter((host) => upgradedHosts.includes(host));
+  const steps = hosts.map((on) => ({on, title, operation, timeoutMs: copyTimeoutMs}));
+  return part('upgrade-tables', title, steps, {mode: 'rolling'});
 }

@@ -3,13 +3,14 @@
 import {controllerNamed} from '../../config/order.ts';
 import {slurmSuccessors} from '../../core/capabilities.ts';
 import {releaseBefore} from '../../core/distribution.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import {t} from '../../text/phrases.ts';
 import {converge, shellProgram} from '../command-operations.ts';
 import {objection, untried} from '../common-findings.ts';
-import {inOrder, part} from '../compose.ts';
+import {inOrder, noStages, type Part, part} from '../compose.ts';
 import {unmountStep} from '../glusterfs/leave.ts';
 import {hostnames} from '../hostnames.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
@@ -21,10 +22,10 @@ import type {Context} from './release-context.ts';
 import {exportFolder, keeperOf, versionsNow, versionsTable} from './release-context.ts';
 import {preparation} from './release-preparation.ts';
 import {objections} from './release-refusals.ts';
-import {planStart} from './release-start.ts';
+import {planStartOnNewRelease} from './release-start.ts';
 import {fetchStep, upgradeStep} from './steps.ts';
 
-const heldUnits = [
+const blockedUnits = [
   'glusterd',
   'mariadb',
   'garb',
@@ -40,35 +41,41 @@ const heldUnits = [
   'hpcha-gluster-keep-mounted',
 ].map((name) => `${name}.service`);
 
+/** Each call plans the next run: first the installation, and, when no host is left to upgrade, the start. */
 export function planRelease(context: Context): PlanResult {
-  const {
-    snapshot,
-    config,
-    input: {to, mark},
-  } = context;
+  const {snapshot, config, input} = context;
+  const {to, mark} = input;
   const hosts = hostnames(plannedHosts(snapshot, config));
-  const has = (name: string) => (host: HostName) => marksOn(snapshot, host).includes(name);
-  const old = hosts.filter((host) =>
-    has(mark)(host) ? !has('installed')(host) : surveyOf(snapshot, host)?.os.codename !== to,
+  const hasStarted = (host: HostName): boolean => hasMarker(context, host, mark);
+  const pendingHosts = hosts.filter((host) =>
+    hasStarted(host) ? !hasMarker(context, host, 'installed') : surveyOf(snapshot, host)?.os.codename !== to,
   );
-  if (old.length === 0)
-    return hosts.some(has(mark))
-      ? planStart(context, hosts)
+  if (pendingHosts.length === 0)
+    return hosts.some(hasStarted)
+      ? planStartOnNewRelease(context, hosts)
       : {kind: 'refusal', findings: [objection('UpgradeThere', {to})]};
-  const controllers = old.filter((host) => controllerNamed(config, host) !== undefined);
-  const isBegun = controllers.length === 0 || hosts.some(has(mark));
+
+  const pendingControllers = pendingHosts.filter((host) => controllerNamed(config, host) !== undefined);
+  const isUnderWay = pendingControllers.length === 0 || hosts.some(hasStarted);
   const from = releaseBefore(to) ?? '';
-  const far = old.filter((host) => !has(mark)(host) && surveyOf(snapshot, host)?.os.codename !== from);
-  const findings =
-    far.length > 0
-      ? [objection('UpgradeSkipsRelease', {hosts: foldHosts(far), from, to})]
-      : isBegun
-        ? []
-        : objections(context);
-  if (findings.length > 0) return {kind: 'refusal', findings, evidence: versionsTable(context)};
-  const stop = controllers.every(has('held')) ? undefined : planStop({...context, input: {}});
+  const refuse = (findings: readonly Finding[]): PlanResult => ({
+    kind: 'refusal',
+    findings,
+    evidence: versionsTable(context),
+  });
+  const tooOld = pendingHosts.filter((host) => !hasStarted(host) && surveyOf(snapshot, host)?.os.codename !== from);
+  if (tooOld.length > 0) return refuse([objection('UpgradeSkipsRelease', {hosts: foldHosts(tooOld), from, to})]);
+  const blockers = isUnderWay ? [] : objections(context);
+  if (blockers.length > 0) return refuse(blockers);
+  const isBlocked = (host: HostName): boolean => hasMarker(context, host, 'held');
+  const stop = pendingControllers.every(isBlocked) ? undefined : planStop({...context, input: {}});
   if (stop?.kind === 'refusal') return stop;
-  const nodes = old.filter((host) => !controllers.includes(host) && !has('held')(host));
+
+  const runningNodes = pendingHosts.filter((host) => !pendingControllers.includes(host) && !isBlocked(host));
+  const acceptedSlurmSeries = isUnderWay || input.emptyQueue ? [] : slurmSuccessors(versionsNow(context)?.slurm ?? '');
+  const downloads = pendingHosts
+    .filter((host) => !hasStarted(host))
+    .map((on) => fetchStep(on, from, to, acceptedSlurmSeries));
   return {
     kind: 'plan',
     plan: {
@@ -78,85 +85,77 @@ export function planRelease(context: Context): PlanResult {
       target: config.cluster.name,
       continues: true,
       ...inOrder(
-        part(
-          'upgrade-fetch',
-          t('download the packages'),
-          old
-            .filter((host) => !has(mark)(host))
-            .map((on) =>
-              fetchStep(
-                on,
-                from,
-                to,
-                isBegun || context.input.emptyQueue ? [] : slurmSuccessors(versionsNow(context)?.slurm ?? ''),
-              ),
-            ),
-        ),
-        isBegun ? inOrder() : preparation(context),
-        part(
-          'upgrade-nodes',
-          t('stop slurmd and unmount the volume on the compute nodes'),
-          nodes.flatMap((on) => [
-            {
-              on,
-              title: t('stop {unit}', {unit: 'slurmd'}),
-              operation: converge('members/retire', 'retire', 'slurmd.service', 'hpcha-gluster-keep-mounted.service'),
-            },
-            unmountStep(on, config),
-          ]),
-        ),
-        stop?.plan ?? inOrder(),
-        part(
-          'upgrade-hold',
-          t('block all services from starting (before this stage, roll back with start)'),
-          old.flatMap((on) => [
-            {on, title: t('record the progress'), operation: once(mark)},
-            {
-              on,
-              title: t('block the services from starting, even after a reboot'),
-              operation: once(
-                'held',
-                shellProgram('upgrade/hold', 'hold', config.storage.gluster.mount_point, ...heldUnits),
-              ),
-            },
-          ]),
-        ),
-        part(
-          'upgrade-packages',
-          t('upgrade the packages (to roll back, restore the backup on the old release)'),
-          old.flatMap((on) => [
-            {
-              on,
-              title: t('switch the APT sources to {to}', {to}),
-              operation: once('switched', shellProgram('upgrade/sources', 'switch', from, to)),
-              timeoutMs: timeouts.packages,
-            },
-            upgradeStep(on),
-            {
-              on,
-              title: t('restart services that still run the old version'),
-              operation: once('installed', ['systemctl', 'try-restart', 'munge*.service', 'chrony*.service']),
-            },
-          ]),
-        ),
+        part('upgrade-fetch', t('download the packages'), downloads),
+        isUnderWay ? noStages : preparation(context),
+        stopComputeNodes(context, runningNodes),
+        stop?.plan ?? noStages,
+        blockServices(context, pendingHosts),
+        installPackages(from, to, pendingHosts),
       ),
       mayLose: t(
         'All services are down for 10 to 30 minutes, or longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.',
       ),
-      notes: [
-        ...platformNotes(snapshot, config),
-        ...(hosts.some((host) => surveyOf(snapshot, host)?.os.id === 'ubuntu') ? [untried] : []),
-        ...(context.input.emptyQueue
-          ? [
-              {
-                ...objection('UpgradeForgets', {folder: exportFolder(context)}, keeperOf(config)),
-                level: 'warning' as const,
-              },
-            ]
-          : []),
-      ],
+      notes: releaseNotes(context, hosts),
       evidence: versionsTable(context),
       decidedBy: {to},
     },
   };
+}
+
+function hasMarker({snapshot}: Context, host: HostName, marker: string): boolean {
+  return marksOn(snapshot, host).includes(marker);
+}
+
+function stopComputeNodes({config}: Context, nodes: readonly HostName[]): Part {
+  const operation = converge('members/retire', 'retire', 'slurmd.service', 'hpcha-gluster-keep-mounted.service');
+  return part(
+    'upgrade-nodes',
+    t('stop slurmd and unmount the volume on the compute nodes'),
+    nodes.flatMap((on) => [{on, title: t('stop {unit}', {unit: 'slurmd'}), operation}, unmountStep(on, config)]),
+  );
+}
+
+/** A daemon that is half upgraded must not open its data, even if the host reboots. */
+function blockServices({config, input}: Context, hosts: readonly HostName[]): Part {
+  const block = shellProgram('upgrade/hold', 'hold', config.storage.gluster.mount_point, ...blockedUnits);
+  return part(
+    'upgrade-hold',
+    t('block all services from starting (before this stage, roll back with start)'),
+    hosts.flatMap((on) => [
+      {on, title: t('record the progress'), operation: once(input.mark)},
+      {on, title: t('block the services from starting, even after a reboot'), operation: once('held', block)},
+    ]),
+  );
+}
+
+function installPackages(from: string, to: string, hosts: readonly HostName[]): Part {
+  return part(
+    'upgrade-packages',
+    t('upgrade the packages (to roll back, restore the backup on the old release)'),
+    hosts.flatMap((on) => [
+      {
+        on,
+        title: t('switch the APT sources to {to}', {to}),
+        operation: once('switched', shellProgram('upgrade/sources', 'switch', from, to)),
+        timeoutMs: timeouts.packages,
+      },
+      upgradeStep(on),
+      {
+        on,
+        title: t('restart services that still run the old version'),
+        operation: once('installed', ['systemctl', 'try-restart', 'munge*.service', 'chrony*.service']),
+      },
+    ]),
+  );
+}
+
+function releaseNotes(context: Context, hosts: readonly HostName[]): readonly Finding[] {
+  const {snapshot, config, input} = context;
+  const hasUbuntu = hosts.some((host) => surveyOf(snapshot, host)?.os.id === 'ubuntu');
+  const historyIsLost = objection('UpgradeForgets', {folder: exportFolder(context)}, keeperOf(config));
+  return [
+    ...platformNotes(snapshot, config),
+    ...(hasUbuntu ? [untried] : []),
+    ...(input.emptyQueue ? [{...historyIsLost, level: 'warning' as const}] : []),
+  ];
 }

@@ -1,0 +1,48 @@
+// The first and the last stage of an adoption, which run on every host.
+
+import {takeoverFolder} from '../../core/facts/host.ts';
+import {t} from '../../text/phrases.ts';
+import {type Part, part} from '../compose.ts';
+import {slurmPaths} from '../slurm/paths.ts';
+import {once, program, type Takeover, unlessWell} from './takeover.ts';
+
+const archivedPaths = [
+  'fstab',
+  'hosts',
+  'keepalived',
+  'mysql',
+  'nginx',
+  'redis',
+  'slurm',
+  'chrony',
+  'systemd/system',
+].map((name) => `/etc/${name}`);
+
+export function beginAdoption({config, inventories}: Takeover): Part {
+  const paths = new Set([...archivedPaths, slurmPaths(config).etc]);
+  return part(
+    'adopt-begin',
+    t('back up the existing configuration'),
+    [...inventories.keys()].flatMap((on) => [
+      {
+        on,
+        title: t('archive the configuration files'),
+        operation: once('begun', program('begin', takeoverFolder, ...paths)),
+      },
+      {
+        on,
+        title: t('disable APT sources whose directory is missing'),
+        operation: unlessWell(program('dead-sources', 'mend'), program('dead-sources', 'look')),
+      },
+    ]),
+  );
+}
+
+export function finishAdoption({inventories}: Takeover): Part {
+  const title = t('mark the adoption as complete');
+  return part(
+    'adopt-end',
+    title,
+    [...inventories.keys()].map((on) => ({on, title, operation: once('ended', ['true'])})),
+  );
+}
