@@ -1,11 +1,5 @@
-// How many bricks may still go: quorum of each replica set and of the pool (docs/services.md#gluster-quorum).
-
-import type {ControllerConfig} from '../config/schema.ts';
-import type {GlusterBrickFacts, GlusterFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../core/facts/services.ts';
-import type {Text} from '../core/message.ts';
-import {type HostName, isRunning, majorityOf} from '../core/service.ts';
-import {readingOf, type Snapshot} from '../core/snapshot.ts';
-import {t} from '../text/phrases.ts';
+import type {GlusterBrickFacts, GlusterVolumeFacts} from '../core/facts/services.ts';
+import {type HostName, majorityOf} from '../core/service.ts';
 
 /** Bricks in replica sets as gluster groups them: each `replica` bricks in the order of creation. */
 export function replicaSets(
@@ -34,77 +28,6 @@ export function setSlack(set: readonly GlusterBrickFacts[], quorum: string | und
 /** Members of the pool that may vanish before glusterd stops its bricks (server quorum above 50 %). */
 export function poolSlack(connected: number, members: number): number {
   return connected - majorityOf(members);
-}
-
-// The pool as all its members see each other: N×N, judged from every vantage point (docs/services.md#gluster-thresholds).
-
-export type Sight = 'connected' | 'disconnected' | 'absent';
-
-export type PeerMatrix = {
-  /** Controllers whose glusterd runs and was heard. */
-  readonly voices: readonly HostName[];
-  /** How `from` sees `to`; undefined where `from` was not heard. */
-  see(from: HostName, to: HostName): Sight | undefined;
-};
-
-export function peerMatrix(snapshot: Snapshot, members: readonly ControllerConfig[]): PeerMatrix {
-  const views = new Map<HostName, GlusterFacts>();
-  for (const {hostname} of members) {
-    const reading = readingOf(snapshot, 'glusterfs', hostname);
-    if (reading.kind === 'seen' && isRunning(reading.value.unit)) views.set(hostname, reading.value);
-  }
-  return {
-    voices: [...views.keys()],
-    see: (from, to) => {
-      const view = views.get(from);
-      const target = members.find((member) => member.hostname === to);
-      if (view === undefined || target === undefined) return undefined;
-      const entry = entryOf(view.peers, target, views.get(to)?.uuid ?? null);
-      if (entry === undefined) return 'absent';
-      return entry.connected ? 'connected' : 'disconnected';
-    },
-  };
-}
-
-export type Pair = readonly [HostName, HostName];
-
-/** Each unordered pair of heard members once. */
-export function pairsOf(voices: readonly HostName[]): readonly Pair[] {
-  return voices.flatMap((a, index) => voices.slice(index + 1).map((b): Pair => [a, b]));
-}
-
-export function isAsymmetric(matrix: PeerMatrix, [a, b]: Pair): boolean {
-  const there = matrix.see(a, b) === 'connected';
-  const back = matrix.see(b, a) === 'connected';
-  return there !== back;
-}
-
-/** Both run, both were heard, and neither is connected to the other. */
-export function areApart(matrix: PeerMatrix, [a, b]: Pair): boolean {
-  return matrix.see(a, b) === 'disconnected' && matrix.see(b, a) === 'disconnected';
-}
-
-/** What keeps a controller's mount of the volume from taking writes; null: nothing that is known. */
-export type MountFault =
-  | {readonly kind: 'missing'}
-  | {readonly kind: 'foreign'; readonly fstype: string}
-  | {readonly kind: 'hangs'; readonly error: Text}
-  /** Seconds since a write there last succeeded. */
-  | {readonly kind: 'refuses-writes'; readonly seconds: number};
-
-/** The write check runs every 10 s and may take 5: this long without success is no late check any more. */
-const oldestWriteSeconds = 60;
-
-export function mountFault({
-  mount,
-  mountAnswers,
-  mountError,
-  writeCheckAgeSeconds: age,
-}: GlusterFacts): MountFault | null {
-  if (mount === null) return {kind: 'missing'};
-  if (mount.fstype !== 'fuse.glusterfs') return {kind: 'foreign', fstype: mount.fstype};
-  if (mountAnswers === false) return {kind: 'hangs', error: mountError ?? t('no response')};
-  return age !== null && age >= oldestWriteSeconds ? {kind: 'refuses-writes', seconds: Math.round(age)} : null;
 }
 
 type Layout = Pick<NonNullable<GlusterVolumeFacts['volume']>, 'replicaCount' | 'disperse' | 'options'>;
@@ -164,19 +87,6 @@ export function volumeWithout(
   return sets.toSorted((a, b) => a.spare - b.spare)[0];
 }
 
-// Finding a controller among the peers that a glusterd lists.
-
-/** By uuid where the other told its own, else by name: a pool may know its members by address. */
-export function entryOf(
-  peers: readonly GlusterPeerFacts[],
-  target: {readonly hostname: HostName; readonly ip_address: string},
-  uuid: string | null,
-): GlusterPeerFacts | undefined {
-  return (
-    peers.find((peer) => uuid !== null && peer.uuid === uuid) ??
-    peers.find(
-      (peer) =>
-        [target.hostname, target.ip_address].includes(peer.hostname) || peer.hostname.startsWith(`${target.hostname}.`),
-    )
-  );
-}
+export {mountFault} from './gluster-mount.ts'; // FORWARD
+export type {Pair, PeerMatrix} from './gluster-peers.ts'; // FORWARD
+export {areApart, entryOf, isAsymmetric, pairsOf, peerMatrix} from './gluster-peers.ts'; // FORWARD

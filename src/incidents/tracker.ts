@@ -17,28 +17,11 @@ import type {Instant} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {
-  type Cause,
-  causesOf,
-  consequences,
-  followsFrom,
-  isDisturbedBy,
-  isSideOf,
-  passingSeconds,
-  returning,
-  sidesOf,
-} from './causes.ts';
-import {
-  courseWith,
-  holdersOf,
-  lastSeen,
-  levelOverTime,
-  outagesAfter,
-  type Roles,
-  takenAt,
-  wayBackStage,
-  withFindings,
-} from './course.ts';
+import {type Cause, causesOf, returning} from './causes.ts';
+import {consequences, followsFrom, isDisturbedBy, isSideOf, passingSeconds, sidesOf} from './consequences.ts';
+import {courseWith, outagesAfter, wayBackStage} from './course.ts';
+import {levelOverTime, withFindings} from './levels.ts';
+import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
 import {isSuspicion, needsAllSides} from './suspicions.ts';
 
 /** A finding that comes back within this time has not been away. */

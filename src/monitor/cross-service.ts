@@ -1,10 +1,13 @@
 // What only shows across services: lost, unreachable or partitioned controllers, the VIP on an unhealthy node
 // (docs/services.md#cross-service-rules).
 
-import {brickSets, hasQuorum, mountFault, peerMatrix} from '../cluster/glusterfs.ts';
+import {mountFault} from '../cluster/gluster-mount.ts';
+import {peerMatrix} from '../cluster/gluster-peers.ts';
+import {brickSets, hasQuorum} from '../cluster/glusterfs.ts';
 import {vipOwners} from '../cluster/keepalived.ts';
 import {galeraView, serves} from '../cluster/mariadb.ts';
-import {redisVotes, witnessOf} from '../cluster/presence.ts';
+import {witnessOf} from '../cluster/presence.ts';
+import {redisVotes} from '../cluster/redis-votes.ts';
 import {slurmView} from '../cluster/slurm.ts';
 import {controllersOf} from '../config/order.ts';
 import type {GlusterFacts} from '../core/facts/services.ts';

@@ -3,30 +3,15 @@
 import {vipOwners} from '../cluster/keepalived.ts';
 import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {witnessOf} from '../cluster/presence.ts';
-import type {ClusterConfig} from '../config/schema.ts';
 import {type Finding, type Level, rollUp, sortFindings} from '../core/finding.ts';
-import {seenValue} from '../core/reading.ts';
 import {type HostName, mapServices, type ServiceId} from '../core/service.ts';
-import {emptySnapshot, type PerHostProbe, readingOf, type Snapshot} from '../core/snapshot.ts';
+import {type PerHostProbe, readingOf} from '../core/snapshot.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
-import {IncidentTracker} from '../incidents/tracker.ts';
 import {clusterTolerance, type JudgeInput, type JudgePart, noneCell} from '../probes/judge-kit.ts';
 import {watchedServices} from '../probes/services.ts';
 import {word} from '../text/cells.ts';
 import {judgeCrossService} from './cross-service.ts';
-import {keepHistory, priorHistory} from './snapshot-history.ts';
-
-// What helps on a controller in maintenance: its services are down on purpose, and it is brought back as a whole.
-
-/** `start` would bring up what somebody has taken out, perhaps to change its disk: `maintenance off` takes its place. */
-export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Finding[]): readonly Finding[] {
-  return findings.map((finding) => {
-    const {where, remedy, code} = finding;
-    if (where === 'cluster' || (remedy !== 'start' && code !== 'VipMaintenance')) return finding;
-    const flag = seenValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
-    return flag === null ? finding : {...finding, remedy: `maintenance off ${where}`};
-  });
-}
+import {withMaintenanceRemedy, withoutSetup} from './remedies.ts';
 
 /**
  * The verdict on a snapshot. The level is the worst of all services and findings (critical > unknown > warning > ok); a
@@ -111,16 +96,6 @@ function controllersOfJudgement(input: JudgeInput): Judgement['controllers'] {
   return Object.fromEntries(entries);
 }
 
-/** `start` and `setup` refuse a cluster that others built. Its settings are mended by a takeover, a database by its own action. */
-function withoutSetup(finding: Finding): Finding {
-  const {remedy, ...rest} = finding;
-  if (finding.code === 'RedisMasterWithoutReplica') return {...rest, remedy: 'adopt'};
-  if (!/^(start|setup)/.test(remedy ?? '')) return finding;
-  if (!/(Down|Missing|Absent|Stopped|Failed|Masked|NoController|NoMaster)$/.test(finding.code))
-    return {...rest, remedy: 'adopt'};
-  return finding.service === 'mariadb' ? {...rest, remedy: 'bootstrap-galera'} : rest;
-}
-
 /** A cell that is missing reads as one that is still being asked for. */
 function withOffCells({config}: JudgeInput, id: ServiceId, verdict: ServiceVerdict): ServiceVerdict {
   const off = config.nodes.controllers.filter(
@@ -137,16 +112,4 @@ function withOffCells({config}: JudgeInput, id: ServiceId, verdict: ServiceVerdi
       };
 }
 
-// Judges recorded readings by today's rules, moment by moment, as the poller would have.
-
-export function rejudge(snapshots: readonly Snapshot[], config: ClusterConfig): readonly Judgement[] {
-  const tracker = new IncidentTracker(config);
-  let history: readonly Snapshot[] = [];
-  return snapshots.map((recorded) => {
-    // An older build has no column for a probe that came later.
-    const snapshot = {...recorded, hosts: {...emptySnapshot(recorded.cluster, recorded.at).hosts, ...recorded.hosts}};
-    const raw = judge({snapshot, config, history: priorHistory(snapshot, history)});
-    history = keepHistory(history, snapshot);
-    return tracker.follow(raw, snapshot);
-  });
-}
+export {rejudge} from './rejudge.ts'; // FORWARD

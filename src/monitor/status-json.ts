@@ -6,7 +6,8 @@ import {storedJson} from '../core/json.ts';
 import {asPhrase, type Language, type Message} from '../core/message.ts';
 import {managedServices} from '../core/service.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
-import {incidentJson, storyLine} from '../incidents/story.ts';
+import {incidentJson} from '../incidents/report.ts';
+import {storyLine} from '../incidents/story.ts';
 import {findingText} from '../text/findings.ts';
 
 /** Programs read it: its words are English whatever the operator speaks. */

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {bootstrapSteps} from '../../src/actions/mariadb/bootstrap-steps.ts';
+import {type BootstrapCase, caseOf} from '../../src/cluster/galera-bootstrap/bootstrap-case.ts';
 import {decideBootstrap} from '../../src/cluster/galera-bootstrap/decide.ts';
-import {type BootstrapCase, caseOf} from '../../src/cluster/galera-bootstrap/evidence.ts';
 import {zeroUuid} from '../../src/cluster/mariadb.ts';
 import type {GaleraFacts} from '../../src/core/facts/services.ts';
 import {configOf, galera, uuidA, uuidB} from '../probes/support/readings.ts';

@@ -8,8 +8,9 @@ import {incidentLog} from '../../src/cli/console/console-memory.ts';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {judgeRecording, verdictsOf} from '../../src/cli/replay.ts';
 import {isOrdered} from '../../src/core/incident.ts';
-import {majorityAnswers} from '../../src/incidents/course.ts';
-import {headlines, incidentMarkdown} from '../../src/incidents/story.ts';
+import {majorityAnswers} from '../../src/incidents/levels.ts';
+import {incidentMarkdown} from '../../src/incidents/report.ts';
+import {headlines} from '../../src/incidents/story.ts';
 
 const folder = join(import.meta.dirname, 'recorded');
 /** `changes`: of the verdict, at most; `critical`: the codes that were truly so. */

@@ -5,23 +5,11 @@ import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {addressMembers} from '../mariadb.ts';
-import type {BootstrapDecision} from './decide.ts';
-import {
-  type BootstrapCase,
-  claimsLastOut,
-  galeraFinding,
-  historyOf,
-  holdsForeignData,
-  isDamaged,
-  isStandalone,
-  lacksState,
-  overridable,
-  type Position,
-  positionOf,
-  type SeenNode,
-  shortUuid,
-  unseenFindings,
-} from './evidence.ts';
+import type {BootstrapCase} from './bootstrap-case.ts';
+import type {BootstrapDecision} from './decision.ts';
+import {historyOf, holdsForeignData, isStandalone, type SeenNode, shortUuid} from './evidence.ts';
+import {galeraFinding, overridable, unseenFindings} from './findings.ts';
+import {claimsLastOut, isDamaged, lacksState, type Position, positionOf} from './position.ts';
 
 type Located = {readonly node: SeenNode; readonly host: HostName; readonly position: Position};
 type Known = Located & {readonly position: Extract<Position, {kind: 'known'}>};

@@ -5,8 +5,12 @@ import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {type BootstrapDecision, decideBootstrap} from './decide.ts';
-import {type BootstrapCase, galeraFinding, positionOf, type SeenNode} from './evidence.ts';
+import type {BootstrapCase} from './bootstrap-case.ts';
+import {decideBootstrap} from './decide.ts';
+import type {BootstrapDecision} from './decision.ts';
+import type {SeenNode} from './evidence.ts';
+import {galeraFinding} from './findings.ts';
+import {positionOf} from './position.ts';
 
 /** Servers that boot a few seconds apart may still restore their component, which is faster than a bootstrap. */
 const restoreWindowSeconds = 15;

@@ -1,6 +1,8 @@
 // The command line that brings a Galera without a Primary component back, as `status` and `start` print it.
 
-import {caseOf, type GaleraEvidence, unseenFindings} from './evidence.ts';
+import {caseOf} from './bootstrap-case.ts';
+import type {GaleraEvidence} from './evidence.ts';
+import {unseenFindings} from './findings.ts';
 
 /** `bootstrap-galera`, with each override that it needs for the controllers that were not seen. */
 export function recoveryCommand(evidence: readonly GaleraEvidence[]): string {

@@ -2,16 +2,10 @@
 
 import {applyOverrides} from '../../core/finding.ts';
 import {t} from '../../text/phrases.ts';
-import type {BootstrapDecision} from './decide.ts';
-import {
-  type BootstrapCase,
-  galeraFinding,
-  isStarting,
-  isUp,
-  type SeenNode,
-  stateOf,
-  unseenFindings,
-} from './evidence.ts';
+import type {BootstrapCase} from './bootstrap-case.ts';
+import type {BootstrapDecision} from './decision.ts';
+import {isStarting, isUp, type SeenNode, stateOf} from './evidence.ts';
+import {galeraFinding, unseenFindings} from './findings.ts';
 
 /** A server without a saved view gives up after 30 s (pc.wait_prim_timeout). Servers with the same view meet within seconds. */
 export const startWindowSeconds = 60;

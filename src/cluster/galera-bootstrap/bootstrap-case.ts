@@ -1,0 +1,68 @@
+// Collects every input of a bootstrap decision in one value.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
+import type {Text} from '../../core/message.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {galeraName} from '../galera-name.ts';
+import {arbitratorOf} from '../mariadb.ts';
+import type {GaleraEvidence, SeenNode} from './evidence.ts';
+import {galeraEvidence} from './evidence.ts';
+import {recoveryOf} from './position.ts';
+
+export type Unseen = {
+  readonly host: HostName;
+  readonly why: Text;
+  /** A controller that was seen gets an answer from its database port: it runs, whatever ssh says. */
+  readonly answersTo: readonly HostName[];
+};
+
+export type BootstrapCase = {
+  readonly clusterName: string;
+  /** All database controllers in column order; the first is where accounting writes. */
+  readonly hosts: readonly HostName[];
+  /** Votes without data that a component may count beside its servers: 0 or 1. */
+  readonly arbitrators: number;
+  /** The arbitrator's controller, where it was seen to have one. */
+  readonly arbitrator?: HostName;
+  readonly seen: readonly SeenNode[];
+  readonly unseen: readonly Unseen[];
+  /** Not deployed: no data. */
+  readonly bare: readonly HostName[];
+  readonly recovery: Readonly<Record<HostName, GaleraRecoveryFacts | undefined>>;
+  readonly overrides: readonly string[];
+};
+
+export function bootstrapCase(snapshot: Snapshot, config: ClusterConfig, overrides: readonly string[]): BootstrapCase {
+  const evidence = galeraEvidence(snapshot, config);
+  const recovery = Object.fromEntries(evidence.map(({host}) => [host, recoveryOf(snapshot, host)]));
+  const given = {...caseOf(evidence, galeraName(config), recovery), overrides};
+  const arbitrator = arbitratorOf(config)?.hostname;
+  if (arbitrator === undefined) return given;
+  const isThere = (seenValue(readingOf(snapshot, 'mariadb', arbitrator))?.arbitrator ?? null) !== null;
+  return {...given, arbitrators: 1, ...(isThere ? {arbitrator} : {})};
+}
+
+/** The case without anybody's word; without `recovery` also without what only `bootstrap-galera` collects. */
+export function caseOf(
+  evidence: readonly GaleraEvidence[],
+  clusterName: string,
+  recovery: BootstrapCase['recovery'] = {},
+): BootstrapCase {
+  const hosts = evidence.map(({host}) => host);
+  const answersTo = (target: HostName) => hosts.filter((host) => recovery[host]?.answers[target] === true);
+  return {
+    clusterName,
+    hosts,
+    arbitrators: 0,
+    seen: evidence.filter((each): each is SeenNode => each.kind === 'seen'),
+    unseen: evidence.flatMap((each) =>
+      each.kind === 'unseen' ? [{host: each.host, why: each.why, answersTo: answersTo(each.host)}] : [],
+    ),
+    bare: evidence.filter(({kind}) => kind === 'bare').map(({host}) => host),
+    recovery,
+    overrides: [],
+  };
+}

@@ -1,0 +1,64 @@
+// Row B1 of docs/services.md#galera-bootstrap: a Primary component exists, so the stopped servers simply join it.
+
+import {applyOverrides, type Finding} from '../../core/finding.ts';
+import {settingsBlockers} from './at-rest.ts';
+import type {BootstrapCase} from './bootstrap-case.ts';
+import type {BootstrapDecision} from './decision.ts';
+import {isPrimary, isUp, type SeenNode, stateOf} from './evidence.ts';
+import {galeraFinding, unseenFindings} from './findings.ts';
+import {joinBlockers} from './join-blockers.ts';
+import {lacksState, positionOf} from './position.ts';
+
+export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined {
+  const primary = given.seen.filter(({facts}) => isPrimary(facts));
+  if (primary.length === 0) return undefined;
+  const names = primary.map(({host}) => host);
+  const outside = given.seen.filter((each) => !primary.includes(each));
+  const missing = outside.filter(({facts}) => !isUp(facts)).map(({host}) => host);
+  const notSeen = given.unseen.map(({host, why}) =>
+    galeraFinding('GaleraUnseenWithPrimary', host, {why, names: names.join(', ')}),
+  );
+  const {blockers, accepted} = applyOverrides(wantedForLock(given), given.overrides);
+  const findings = [
+    ...outside.flatMap((node) => startBlockers(node, primary, given)),
+    ...(missing.length === 0 ? notSeen : blockers),
+  ];
+  if (missing.length === 0 || findings.length > 0) {
+    const exists = galeraFinding('GaleraPrimaryExists', 'cluster', {names: names.join(', ')});
+    return {kind: 'refuse', row: 'B1', findings: [exists, ...findings]};
+  }
+  const nameless = outside.filter(
+    (node) => lacksState(node) && positionOf(node, given.recovery[node.host]).kind === 'unknown',
+  );
+  if (nameless.length > 0) return {kind: 'recover', row: 'B11', on: nameless.map(({host}) => host)};
+  // Whoever joins a living Primary cannot split it: a controller that is not seen keeps nobody else from coming back.
+  return {
+    kind: 'join',
+    row: 'B1',
+    primary: names,
+    missing,
+    without: accepted.map(({where}) => where),
+    accepted: notSeen,
+  };
+}
+
+function startBlockers(node: SeenNode, primary: readonly SeenNode[], given: BootstrapCase): readonly Finding[] {
+  const {host, facts} = node;
+  if (isUp(facts)) return [galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)})];
+  const settings = settingsBlockers(node, given);
+  if (settings.length > 0) return settings;
+  const position = positionOf(node, given.recovery[host]);
+  const reached = position.kind === 'known' ? position.seqno : -1n;
+  if (!lacksState(node)) return joinBlockers(node, reached, primary);
+  if (position.kind === 'failed') return [galeraFinding('GaleraGrastateUnreadable', host, {})];
+  if (position.kind !== 'known') return [];
+  const grastate = {uuid: position.uuid, seqno: reached, safeToBootstrap: null};
+  return joinBlockers({...node, facts: {...facts, grastate}}, reached, primary);
+}
+
+/** A minority gets the lock only without the others (`Plan.without`), and that takes the operator's word that they are off. */
+function wantedForLock(given: BootstrapCase): readonly Finding[] {
+  const findings = unseenFindings(given);
+  const isMinority = findings.some(({where}) => where === 'cluster');
+  return isMinority ? findings.filter(({where}) => where !== 'cluster') : [];
+}

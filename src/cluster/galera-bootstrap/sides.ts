@@ -1,0 +1,34 @@
+// Groups the Primary servers into the sides of a split-brain, by state UUID and by member list.
+
+import type {SeenNode} from './evidence.ts';
+import {historyOf, isPrimary} from './evidence.ts';
+
+export type Side = {readonly uuid: string; readonly nodes: readonly SeenNode[]};
+
+/**
+ * The clusters that serve writes. Two that were bootstrapped from one history have the same uuid and different rows
+ * (TwoPrimariesSameHistory, docs/services.md#galera-thresholds): only their lists of members tell them apart.
+ */
+export function primarySides(seen: readonly SeenNode[]): readonly Side[] {
+  return seen
+    .filter(({facts}) => isPrimary(facts))
+    .reduce<readonly Side[]>((sides, node) => {
+      const own = sides.filter((side) => side.nodes.some((other) => areTogether(node, other)));
+      const merged = {uuid: historyOf(node.facts) ?? '', nodes: [...own.flatMap(({nodes}) => nodes), node]};
+      return [...sides.filter((side) => !own.includes(side)), merged];
+    }, []);
+}
+
+/** One shared member is enough: while somebody joins or leaves, the lists differ for a moment. A list that is not complete tells nothing. */
+function areTogether(a: SeenNode, b: SeenNode): boolean {
+  if ((historyOf(a.facts) ?? '') !== (historyOf(b.facts) ?? '')) return false;
+  const [ours, theirs] = [membersOf(a), membersOf(b)];
+  return ours === undefined || theirs === undefined || ours.some((member) => theirs.includes(member));
+}
+
+/** An arbitrator's entry is empty; `AUTO` is a member that has not told its address yet. */
+function membersOf({facts}: SeenNode): readonly string[] | undefined {
+  const members = (facts.status?.['wsrep_incoming_addresses'] ?? '').split(',').map((entry) => entry.trim());
+  const named = members.filter((entry) => entry !== '');
+  return named.length === 0 || named.includes('AUTO') ? undefined : named;
+}

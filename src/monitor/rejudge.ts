@@ -1,0 +1,20 @@
+// Judges recorded snapshots by the current rules, one after another, as the poller would.
+
+import type {ClusterConfig} from '../config/schema.ts';
+import {emptySnapshot, type Snapshot} from '../core/snapshot.ts';
+import type {Judgement} from '../core/verdict.ts';
+import {IncidentTracker} from '../incidents/tracker.ts';
+import {judge} from './judge.ts';
+import {keepHistory, priorHistory} from './snapshot-history.ts';
+
+export function rejudge(snapshots: readonly Snapshot[], config: ClusterConfig): readonly Judgement[] {
+  const tracker = new IncidentTracker(config);
+  let history: readonly Snapshot[] = [];
+  return snapshots.map((recorded) => {
+    // An older build has no column for a probe that came later.
+    const snapshot = {...recorded, hosts: {...emptySnapshot(recorded.cluster, recorded.at).hosts, ...recorded.hosts}};
+    const raw = judge({snapshot, config, history: priorHistory(snapshot, history)});
+    history = keepHistory(history, snapshot);
+    return tracker.follow(raw, snapshot);
+  });
+}

@@ -1,0 +1,25 @@
+// Replaces the remedy of a finding where `start` is wrong: in maintenance, and on a cluster that is not adopted yet.
+
+import type {Finding} from '../core/finding.ts';
+import {seenValue} from '../core/reading.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
+
+/** `start` would bring up what somebody has taken out, perhaps to change its disk: `maintenance off` takes its place. */
+export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Finding[]): readonly Finding[] {
+  return findings.map((finding) => {
+    const {where, remedy, code} = finding;
+    if (where === 'cluster' || (remedy !== 'start' && code !== 'VipMaintenance')) return finding;
+    const flag = seenValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
+    return flag === null ? finding : {...finding, remedy: `maintenance off ${where}`};
+  });
+}
+
+/** `start` and `setup` refuse a cluster that others built. Its settings are mended by a takeover, a database by its own action. */
+export function withoutSetup(finding: Finding): Finding {
+  const {remedy, ...rest} = finding;
+  if (finding.code === 'RedisMasterWithoutReplica') return {...rest, remedy: 'adopt'};
+  if (!/^(start|setup)/.test(remedy ?? '')) return finding;
+  if (!/(Down|Missing|Absent|Stopped|Failed|Masked|NoController|NoMaster)$/.test(finding.code))
+    return {...rest, remedy: 'adopt'};
+  return finding.service === 'mariadb' ? {...rest, remedy: 'bootstrap-galera'} : rest;
+}
