@@ -14,7 +14,7 @@ async function run(): Promise<number> {
     // Connections and timers of the services would keep the process alive.
     process.exit(await (await import('./supervisor/commands.ts')).runSupervisorCommand(argv.slice(1)));
   }
-  const io = (await import('./cli/io.ts')).processIo();
+  const io = (await import('./cli/process-io.ts')).processIo();
   const keptExit = argv.includes('--keep') ? await (await import('./cli/kept-status.ts')).askKeeper(argv, io) : null;
   // systemd starts a helper for each connection.
   return (

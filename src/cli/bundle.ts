@@ -23,7 +23,8 @@ import {digestOf} from '../runner/send-file.ts';
 import {bundleText} from '../text/commands.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
-import {type CommandOptions, languageOf} from './options.ts';
+import {languageOf} from './language.ts';
+import type {CommandOptions} from './options.ts';
 import {freshProgram} from './own-program.ts';
 
 const flagsSchema = z.object({

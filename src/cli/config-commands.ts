@@ -1,7 +1,8 @@
 // The words of `config` on the command line.
 
 import type {Command} from 'commander';
-import {type Bind, languageOf, oneConfig} from './options.ts';
+import {languageOf} from './language.ts';
+import {type Bind, oneConfig} from './options.ts';
 
 export function addConfigCommands(program: Command, bind: Bind): void {
   addDiscover(program, bind);
@@ -18,11 +19,11 @@ export function addConfigCommands(program: Command, bind: Bind): void {
   const config = program.command('config');
 
   bind(config.command('init [file]'), async (io, options, args) => {
-    const {runConfigInit} = await import('./config.ts');
+    const {runConfigInit} = await import('./config/init.ts');
     return runConfigInit(io, args[0], languageOf(options, io.env));
   });
   bind(config.command('check').option('--all'), async (io, options) => {
-    const {runConfigCheck} = await import('./config.ts');
+    const {runConfigCheck} = await import('./config/check.ts');
     const file = oneConfig(options);
     return runConfigCheck(io, {
       ...(file === undefined ? {} : {config: file}),
@@ -32,7 +33,7 @@ export function addConfigCommands(program: Command, bind: Bind): void {
     });
   });
   bind(config.command('import <old>').option('--output <new>').option('--force'), async (io, options, args) => {
-    const {runConfigImport} = await import('./config.ts');
+    const {runConfigImport} = await import('./config/import.ts');
     const {output, force} = options;
     return runConfigImport(io, args[0] ?? '', {
       output: typeof output === 'string' ? output : undefined,
@@ -41,7 +42,7 @@ export function addConfigCommands(program: Command, bind: Bind): void {
     });
   });
   bind(config.command('get <key>').option('--reveal'), async (io, options, args) => {
-    const {runConfigGet} = await import('./config.ts');
+    const {runConfigGet} = await import('./config/get.ts');
     const reveal = options['reveal'] === true;
     return runConfigGet(io, args[0] ?? '', {
       config: oneConfig(options),
@@ -51,18 +52,18 @@ export function addConfigCommands(program: Command, bind: Bind): void {
     });
   });
   bind(config.command('absorb').option('--dry-run'), async (io, options) =>
-    (await import('./edit-config.ts')).runConfigAbsorb(io, options),
+    (await import('./config/absorb.ts')).runConfigAbsorb(io, options),
   );
   bind(config.command('schema'), async (io) => {
-    const {runConfigSchema} = await import('./config.ts');
+    const {runConfigSchema} = await import('./config/print.ts');
     return runConfigSchema(io);
   });
   bind(config.command('sudoers [user]'), async (io, options, args) => {
-    const {runConfigSudoers} = await import('./config.ts');
+    const {runConfigSudoers} = await import('./config/sudoers.ts');
     return runConfigSudoers(io, oneConfig(options), args[0]);
   });
   bind(config.command('path'), async (io, options) => {
-    const {runConfigPath} = await import('./config.ts');
+    const {runConfigPath} = await import('./config/print.ts');
     return runConfigPath(io, oneConfig(options));
   });
 }

@@ -2,12 +2,12 @@
 
 import {randomBytes} from 'node:crypto';
 import {resolve} from 'node:path';
+import {configText} from '../config/config-text.ts';
 import {configFileName} from '../config/find-config.ts';
 import {reviewFile} from '../config/load.ts';
 import {secretValues} from '../config/public-config.ts';
 import {resolveConfig} from '../config/resolve.ts';
 import {clusterSchema, type SshConfig} from '../config/schema.ts';
-import {configText} from '../config/yaml-source.ts';
 import {HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import {type Language, mapText, type Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
@@ -18,9 +18,9 @@ import {addressOf, type Machine, readMachine} from '../discover/machine.ts';
 import {discoverText} from '../text/commands.ts';
 import type {HostReader} from '../transport/host.ts';
 import {openTransport} from '../transport/open-transport.ts';
-import {writePrivate} from './config.ts';
+import {writePrivate} from './config/write-private.ts';
 import type {CliIo} from './io.ts';
-import {sudoAnswer} from './loaded-config.ts';
+import {sudoAnswer} from './sudo-answer.ts';
 
 export type DiscoverOptions = Readonly<
   Record<'output' | 'identity' | 'knownHosts' | 'vip' | 'volume', string | undefined>

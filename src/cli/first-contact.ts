@@ -1,80 +1,31 @@
-// Before `setup` or `start` can look at machines that take no key yet: the password once, the key there, and from then on keys alone.
+// The first login to hosts that accept none of our SSH keys: asks for the password once, installs the key, and uses
+// only the key from then on.
 
-import {setTimeout as delay} from 'node:timers/promises';
 import {hostnames} from '../actions/compose.ts';
-import {sshPasswordOf} from '../config/legacy/old-file.ts';
+import {sshPasswordOf} from '../config/legacy/ssh-password.ts';
 import {hostsOf} from '../config/order.ts';
-import {type HpchaError as Failure, HpchaError, isHpchaError} from '../core/error.ts';
-import {fewAtATime, hostsAtOnce} from '../core/many.ts';
-import {type Language, translate} from '../core/message.ts';
+import type {HpchaError as Failure} from '../core/error.ts';
+import {HpchaError} from '../core/error.ts';
+import {hostsAtOnce} from '../core/many.ts';
+import type {Language} from '../core/message.ts';
+import {translate} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {narrowed} from '../operate/plan-action.ts';
 import {loginText} from '../text/commands.ts';
 import {t} from '../text/phrases.ts';
 import {isFirstSight} from '../transport/host-keys.ts';
-import {type OwnKey, ownKey} from '../transport/identities.ts';
+import type {OwnKey} from '../transport/identities.ts';
+import {ownKey} from '../transport/identities.ts';
 import {takesNoPassword} from '../transport/ssh-connect.ts';
 import type {CliIo} from './io.ts';
-import {type CommandOptions, languageOf} from './options.ts';
-import {carryOut, runPlan, type Wish} from './run/plan-and-run.ts';
-import {type Known, type Session, withSession} from './run/session.ts';
-
-// Finds the machines that answer and let us in by none of our keys.
-
-/** Resolves where somebody may log in. */
-type Ping = (host: HostName) => Promise<unknown>;
-
-/** Who refuses a key says so about as soon as others let us in; a machine that is off would hold up every setup by seconds. */
-const laterMs = 1500;
-/** sshd answers a wrong password late (PAM's delay), so that one look may end without an answer: each waits for the same attempt. */
-const reads = 4;
-
-/** Why machines do not let us log in. One that is off, or on the way to which a jump host refuses us, is none of ours to solve. */
-export async function refusals(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
-  const found: HpchaError[] = [];
-  const isIn = Promise.withResolvers<void>();
-  const asked = hosts.map(async (host) => {
-    const error = await loginError(host, ping);
-    if (error === null) isIn.resolve();
-    else if (isRefusal(error) && error.where === host) found.push(error);
-  });
-  const done = new AbortController();
-  const late = isIn.promise.then(() => delay(laterMs, undefined, {signal: done.signal}));
-  // Ended by `done`, which is no failure.
-  late.catch(() => undefined);
-  await Promise.race([Promise.all(asked), late]);
-  done.abort();
-  return [...found];
-}
-
-/** The same of machines that have refused us before: whether they do now. Throws where one gives no answer at all. */
-export async function stillRefusing(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
-  const errors = await fewAtATime(hosts, async (host) => {
-    let error = await loginError(host, ping);
-    for (let round = 1; round < reads && error !== null && !isRefusal(error); round += 1)
-      error = await loginError(host, ping);
-    return error;
-  });
-  const found = errors.filter((error) => error !== null);
-  const unresponsive = found.find((error) => !isRefusal(error));
-  if (unresponsive !== undefined) throw unresponsive;
-  return found;
-}
-
-function isRefusal({code}: HpchaError): boolean {
-  return code === 'auth' || code === 'host-key';
-}
-
-async function loginError(host: HostName, ping: Ping): Promise<HpchaError | null> {
-  try {
-    await ping(host);
-    return null;
-  } catch (thrown) {
-    if (isHpchaError(thrown) && thrown.code !== 'bug') return thrown;
-    throw thrown;
-  }
-}
+import {languageOf} from './language.ts';
+import {refusals, stillRefusing} from './login-refusals.ts';
+import type {CommandOptions} from './options.ts';
+import type {Wish} from './run/plan-and-run.ts';
+import {carryOut, runPlan} from './run/plan-and-run.ts';
+import type {Known, Session} from './run/session.ts';
+import {withSession} from './run/session.ts';
 
 /** As often as ssh itself asks; more could lock the account (pam_faillock). */
 const tries = 3;

@@ -15,7 +15,8 @@ import {probesOf} from '../probes/services.ts';
 import {healthText, levelText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
-import {compactHealth, oldHealthJson, secondsOf} from './old-lines/json-shapes.ts';
+import {compactHealth, oldHealthJson} from './old-lines/health-shapes.ts';
+import {secondsOf} from './old-lines/json-shapes.ts';
 import {padTo} from './run/plan-text.ts';
 import type {StatusDeps} from './status.ts';
 

@@ -10,8 +10,9 @@ import {incidentText} from '../text/incidents.ts';
 import {t} from '../text/phrases.ts';
 import {incidentLog} from './console/console-memory.ts';
 import type {CliIo} from './io.ts';
+import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
-import {languageOf, oneConfig} from './options.ts';
+import {oneConfig} from './options.ts';
 
 /** Rejects with HpchaError `usage` where `id` names no incident, or several. */
 export async function runIncidents(io: CliIo, options: CommandOptions, id: string | undefined): Promise<number> {

@@ -9,7 +9,8 @@ import {stateDirectory} from '../runner/record/run-directory.ts';
 import {phraseOf, t} from '../text/phrases.ts';
 import {recognized} from '../text/stored.ts';
 import type {CliIo} from './io.ts';
-import {type CommandOptions, languageOf} from './options.ts';
+import {languageOf} from './language.ts';
+import type {CommandOptions} from './options.ts';
 import {tableLines} from './run/plan-text.ts';
 import {withSession} from './run/session.ts';
 

@@ -1,80 +1,28 @@
-// `hpcha-tui logs`: the journals of all controllers as one, by time; for a pipe, a ticket or a second window.
+// `logs`: prints the systemd journals of all controllers, merged by time.
 
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
-import {type LogLine, priorityNames} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/host.ts';
+import {priorityNames} from '../core/facts/host.ts';
 import type {Language, Text} from '../core/message.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {HostName} from '../core/service.ts';
 import {logCommand, logSpans, parseLogLine} from '../probes/streams.ts';
-import type {Stop} from '../state/console-deps.ts';
-import {type LogFilter, type LogSpan, matcherOf, logSpans as spanNames} from '../state/logs.ts';
+import type {LogFilter, LogSpan} from '../state/logs.ts';
+import {matcherOf, logSpans as spanNames} from '../state/logs.ts';
 import {t} from '../text/phrases.ts';
-import type {StreamState, Transport} from '../transport/host.ts';
+import type {Transport} from '../transport/host.ts';
 import {openTransport} from '../transport/open-transport.ts';
+import {followLogs} from './follow-logs.ts';
 import type {CliIo} from './io.ts';
-import {sudoAnswer} from './loaded-config.ts';
-import {type CommandOptions, languageOf, oneConfig} from './options.ts';
+import {languageOf} from './language.ts';
+import type {CommandOptions} from './options.ts';
+import {oneConfig} from './options.ts';
 import {describeError} from './print-error.ts';
+import {sudoAnswer} from './sudo-answer.ts';
 
-// Follows the journals of all controllers and hands on what came, in batches: a thousand lines a second are four events.
-
-const batchMs = 250;
-
-export type LogListener = {
-  onLines(lines: readonly LogLine[]): void;
-  readonly onSource: (host: HostName, open: boolean, why: Text | null) => void;
-};
-
-export function followLogs(
-  transport: Pick<Transport, 'connection'>,
-  hosts: readonly HostName[],
-  span: LogSpan,
-  listener: LogListener,
-): Stop {
-  const abort = new AbortController();
-  let batch: LogLine[] = [];
-  let timer: NodeJS.Timeout | undefined;
-  const flush = (): void => {
-    timer = undefined;
-    const lines = batch;
-    batch = [];
-    listener.onLines(lines);
-  };
-  for (const host of hosts) {
-    const isNew = newLines();
-    const sink = {
-      onLine(text: string) {
-        const read = parseLogLine(text, host);
-        if (read === null || !isNew(read)) return;
-        batch.push(read.line);
-        timer ??= setTimeout(flush, batchMs);
-      },
-      onState(state: StreamState) {
-        listener.onSource(host, state.kind === 'open', state.kind === 'open' ? null : state.error.what);
-      },
-    };
-    transport.connection(host).follow(logCommand(span, true), sink, abort.signal);
-  }
-  return () => {
-    abort.abort();
-    clearTimeout(timer);
-  };
-}
-
-/** A stream that is begun again tells its last lines again: each is taken once. */
-export function newLines(): (read: {readonly micros: number; readonly cursor: string}) => boolean {
-  let latest = 0;
-  let cursors = new Set<string>();
-  return ({micros, cursor}) => {
-    if (micros < latest || (micros === latest && cursors.has(cursor))) return false;
-    if (micros > latest) cursors = new Set();
-    latest = micros;
-    cursors.add(cursor);
-    return true;
-  };
-}
+export {newLines} from './follow-logs.ts'; // FORWARD
 
 /** One line of text or of JSON a line of log. Exit code 0; 69 where not every controller could be asked (those that could are printed). */
 export async function runLogs(io: CliIo, options: CommandOptions): Promise<number> {

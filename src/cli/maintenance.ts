@@ -1,16 +1,11 @@
-// The command `maintenance on|off HOST`: takes a controller out of service and brings it back.
+// `maintenance on|off HOST`: takes a controller out of service, or returns it.
 
-import {drainEffects, maintenanceNeeds} from '../actions/maintenance.ts';
 import {HpchaError} from '../core/error.ts';
-import {collect} from '../monitor/collect.ts';
-import {verdictText} from '../text/commands.ts';
-import {findingText} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
-import {type CommandOptions, languageOf} from './options.ts';
+import type {CommandOptions} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
-import {withSession} from './run/session.ts';
 
 export async function runMaintenance(io: CliIo, options: CommandOptions, args: readonly string[]): Promise<number> {
   const [mode, host] = args;
@@ -29,29 +24,5 @@ export async function runMaintenance(io: CliIo, options: CommandOptions, args: r
     options,
     flags,
     rolling: false,
-  });
-}
-
-// The command `can-stop HOST`: what would break, and what would only move, if that controller went down now.
-
-/** Exit code 0: nothing but moves; 1: something would be left without a spare; 2: something would stop, or it cannot be known. */
-export async function runCanStop(io: CliIo, options: CommandOptions, host: string): Promise<number> {
-  return withSession(io, options, async ({loaded, transport}) => {
-    const {config} = loaded;
-    const snapshot = await collect(maintenanceNeeds, {config, transport, now: () => Date.now()}, io.signal);
-    const effects = drainEffects(snapshot, config, host);
-    const stops = effects.filter(({level}) => level === 'critical');
-    const bare = effects.filter(({level}) => level === 'warning');
-    const exitCode = stops.length > 0 ? 2 : bare.length > 0 ? 1 : 0;
-    if (options.json) {
-      const verdict = (['ok', 'warning', 'critical'] as const)[exitCode];
-      io.stdout(`${JSON.stringify({schema: 1, host, verdict, effects})}\n`);
-      return exitCode;
-    }
-    const language = languageOf(options, io.env);
-    const marks = {critical: '✘', unknown: '?', warning: '▲', ok: '✔', info: '·'} as const;
-    for (const effect of effects) io.stdout(`${marks[effect.level]} ${findingText(effect, language)}\n`);
-    io.stdout(`${verdictText(language, `canStop.${exitCode}`, {host})}\n`);
-    return exitCode;
   });
 }

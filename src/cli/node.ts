@@ -14,8 +14,9 @@ import {t} from '../text/phrases.ts';
 import {editableConfig} from './edit-config.ts';
 import {runWithFirstContact} from './first-contact.ts';
 import type {CliIo} from './io.ts';
+import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
-import {languageOf, oneConfig} from './options.ts';
+import {oneConfig} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
 

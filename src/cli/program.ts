@@ -10,21 +10,16 @@ import {version} from '../version.ts';
 import {addActionCommands} from './action-commands.ts';
 import {addCompletionCommand} from './completion.ts';
 import {addConfigCommands} from './config-commands.ts';
+import {addReplayCommands} from './history-commands.ts';
 import type {CliIo} from './io.ts';
+import {languageOfArguments} from './language.ts';
 import {exitCodeFor, translateLine} from './old-lines/translate.ts';
-import {
-  type Bind,
-  languageOfArguments,
-  makeBind,
-  refuseChangesInWatch,
-  refuseRepeatedValues,
-  refuseSpareArgs,
-  repeatableOption,
-} from './options.ts';
+import {type Bind, makeBind, repeatableOption} from './options.ts';
 import {HelpRequest, ParseFailure, Parser} from './parser.ts';
-import {addReadCommands, addReplayCommands} from './read-commands.ts';
+import {addReadCommands} from './read-commands.ts';
 import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
+import {refuseChangesInWatch, refuseRepeatedValues, refuseSpareArgs} from './usage-guards.ts';
 import {addAdministratorCommand, addServeCommand, addWebRoundTripCommand} from './web-commands.ts';
 
 /** Runs one command line and returns its exit code. Never throws. */

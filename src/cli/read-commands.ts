@@ -1,12 +1,13 @@
-// The words of the looks on the command line: `status`, and the console, which without a terminal behaves as `status`.
+// Defines `status`, `health` and the default command, which opens the console or, without a terminal, runs `status`.
 
 import {setTimeout as sleep} from 'node:timers/promises';
-import {type Command, InvalidArgumentError, Option} from 'commander';
+import type {Command} from 'commander';
+import {Option} from 'commander';
 import {findConfig} from '../config/find-config.ts';
-
 import type {CliIo} from './io.ts';
-import type {RunCommand} from './options.ts';
-import {type Bind, type CommandOptions, languageOf, oneConfig} from './options.ts';
+import {languageOf} from './language.ts';
+import type {Bind, CommandOptions} from './options.ts';
+import {oneConfig} from './options.ts';
 import type {StatusDeps} from './status.ts';
 
 export function addReadCommands(program: Command, bind: Bind): void {
@@ -56,7 +57,7 @@ async function withStatusDeps(
   const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   printWarnings(io, loaded.warnings, languageOf(options, io.env));
   const {openTransport} = await import('../transport/open-transport.ts');
-  const {sudoAnswer} = await import('./loaded-config.ts');
+  const {sudoAnswer} = await import('./sudo-answer.ts');
   const transport = openTransport(loaded.config, {
     secrets: loaded.secrets,
     signal: io.signal,
@@ -118,41 +119,4 @@ async function readHealth(io: CliIo, options: CommandOptions): Promise<number> {
     ...(options.timeout === undefined ? {} : {timeout: options.timeout}),
   };
   return withStatusDeps(io, options, (deps) => runHealth(deps, wanted));
-}
-
-// The words of `replay` and `logs` on the command line.
-
-export function addReplayCommands(program: Command, bind: Bind): void {
-  bind(
-    program
-      .command('replay [file]')
-      .addOption(new Option('--speed <n>').argParser(parseSpeed).default(1))
-      .option('--judge'),
-    async (io, options, args) => {
-      const {listRecordings, runReplay} = await import('./replay.ts');
-      return args[0] === undefined ? listRecordings(io, options) : runReplay(io, options, args[0]);
-    },
-  );
-  const incidents = program.command('incidents').option('--markdown');
-  const report: RunCommand = async (io, options, [id]) =>
-    (await import('./incidents.ts')).runIncidents(io, options, id);
-  bind(incidents, report);
-  bind(incidents.command('show <id>'), report);
-  bind(
-    program
-      .command('logs')
-      .option('--unit <unit>')
-      .option('--host <controller>')
-      .option('--since <time>')
-      .option('--priority <severity>')
-      .option('--grep <words>')
-      .option('--follow'),
-    async (io, options) => (await import('./logs.ts')).runLogs(io, options),
-  );
-}
-
-function parseSpeed(text: string): number {
-  const value = Number(text);
-  if (value >= 0.25 && value <= 64) return value;
-  throw new InvalidArgumentError('expected a number from 0.25 to 64');
 }

@@ -40,7 +40,7 @@ export function addRunCommands(program: Command, bind: Bind): void {
     (await import('./maintenance.ts')).runMaintenance(io, options, args),
   );
   bind(program.command('can-stop <host>'), async (io, options, args) =>
-    (await import('./maintenance.ts')).runCanStop(io, options, args[0] ?? ''),
+    (await import('./can-stop.ts')).runCanStop(io, options, args[0] ?? ''),
   );
   // Not for people: what a run is carried out by. Its input comes through a pipe.
   bind(program.command('__runner <id>', {hidden: true}), async () => {
@@ -57,10 +57,10 @@ function addDrills(program: Command, bind: Bind): void {
     (await import('./drill.ts')).runDrillRun(io, options, args[0] ?? ''),
   );
   bind(drill.command('report [run]'), async (io, options, args) => {
-    return (await import('./drill.ts')).runDrillReport(io, options, args[0]);
+    return (await import('./drill-reports.ts')).runDrillReport(io, options, args[0]);
   });
   bind(drill.command('history [id]'), async (io, options, args) => {
-    return (await import('./drill.ts')).runDrillHistory(io, options, args[0]);
+    return (await import('./drill-reports.ts')).runDrillHistory(io, options, args[0]);
   });
   // Not for people: the second vantage of a drill, started on a controller with its order on stdin.
   bind(program.command('__vantage', {hidden: true}), async (io) => {
@@ -89,6 +89,6 @@ function addRuns(program: Command, bind: Bind): void {
     return (await import('./runs.ts')).runRunsCancel(io, options, args[0]);
   });
   bind(runs.command('release [id]').option('--yes'), async (io, options, args) =>
-    (await import('./runs.ts')).runRunsRelease(io, options, args[0]),
+    (await import('./runs-release.ts')).runRunsRelease(io, options, args[0]),
   );
 }

@@ -1,21 +1,18 @@
-// The commands `runs list|show|attach|cancel|release`: what was run, watching it, asking it to stop, letting go of its lock.
+// `runs list`, `runs show`, `runs attach` and `runs cancel`.
 
-import {findConfig} from '../config/find-config.ts';
-import {loadConfig} from '../config/load.ts';
 import {HpchaError} from '../core/error.ts';
-import {joinTexts, type Language, translate} from '../core/message.ts';
+import type {Language} from '../core/message.ts';
+import {translate} from '../core/message.ts';
 import type {Plan} from '../core/plan.ts';
-import {foldRunEvent, noProgress, type RunProgress, runJson} from '../core/run-event.ts';
+import type {RunProgress} from '../core/run-event.ts';
+import {foldRunEvent, noProgress, runJson} from '../core/run-event.ts';
 import {systemClock} from '../runner/clock.ts';
-import {recordOrphan, releaseOrphan} from '../runner/lock/cluster-lock.ts';
-import {type Holder, holders, holderText, seeLocks} from '../runner/lock/see-locks.ts';
 import {followJournal} from '../runner/record/journal.ts';
+import type {RunMeta} from '../runner/record/run-directory.ts';
 import {
   damagedRuns,
   findRun,
   listMetas,
-  type RunMeta,
-  readMeta,
   requestCancel,
   runState,
   stateDirectory,
@@ -23,12 +20,11 @@ import {
 import {actorText, currentActor} from '../runner/run-request.ts';
 import {runText} from '../text/commands.ts';
 import {t} from '../text/phrases.ts';
-import {openTransport} from '../transport/open-transport.ts';
 import type {CliIo} from './io.ts';
-import {sudoAnswer} from './loaded-config.ts';
-import {type CommandOptions, languageOf, oneConfig} from './options.ts';
-import {attachRun, linesOf} from './run/follow-run.ts';
-import {runFlags} from './run/run-flags.ts';
+import {languageOf} from './language.ts';
+import type {CommandOptions} from './options.ts';
+import {linesOf} from './run/event-lines.ts';
+import {attachRun} from './run/follow-run.ts';
 
 export async function runRunsList(io: CliIo, options: CommandOptions): Promise<number> {
   const metas = await listMetas(stateDirectory(io.env));
@@ -106,75 +102,4 @@ export async function runRunsCancel(io: CliIo, options: CommandOptions, given: s
   });
   io.stdout(`${translate(asked, languageOf(options, io.env))}\n`);
   return 0;
-}
-
-// The command `runs release`: shows who held the lock and how far it came, and lets go of it on purpose.
-
-export async function runRunsRelease(io: CliIo, options: CommandOptions, given: string | undefined): Promise<number> {
-  const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
-  const {config, secrets} = loaded;
-  const language = languageOf(options, io.env);
-  const askPassword = sudoAnswer(io, language, loaded);
-  const transport = openTransport(config, {secrets, signal: io.signal, askPassword});
-  try {
-    const connections = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
-    const sights = await seeLocks(
-      connections.map(({inspector}) => inspector),
-      io.signal,
-    );
-    for (const {host, seen} of sights) {
-      if (seen.kind === 'lost')
-        io.stderr(`${runText(language, 'lock.unseen', {host, why: translate(seen.error.what, language)})}\n`);
-    }
-    const found = holders(sights);
-    if (found.length === 0) {
-      io.stdout(`${runText(language, 'lock.none')}\n`);
-      return 0;
-    }
-    const holder = chosen(found, given);
-    await refuseRunning(io, holder);
-    await confirm(io, options, holder);
-    const hosts = await releaseOrphan(holder, connections, io.signal);
-    await recordOrphan(holder, {cluster: config.cluster.name, state: stateDirectory(io.env), env: io.env}, connections);
-    io.stdout(`${runText(language, 'lock.released', {hosts: hosts.join(', ')})}\n`);
-    return 0;
-  } finally {
-    await transport.close();
-  }
-}
-
-function chosen(found: readonly Holder[], given: string | undefined): Holder {
-  const matching = given === undefined ? found : found.filter(({lock}) => lock.record?.opId.startsWith(given) ?? false);
-  const [only, ...others] = matching;
-  if (only !== undefined && others.length === 0) return only;
-  throw new HpchaError({
-    code: 'usage',
-    where: 'runs release',
-    what: t('the lock is held by {who}', {who: joinTexts(found.map(holderText), '; and by ')}),
-    hint: `hpcha-tui runs release ${found[0]?.lock.record?.opId ?? ''}`.trim(),
-  });
-}
-
-/** On the machine that started it the process itself can be asked for, which is better than any clock. */
-async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
-  const id = holder.lock.record?.opId;
-  const meta = id === undefined ? null : await readMeta(stateDirectory(io.env), id);
-  if (meta === null || (await runState(meta)) !== 'running') return;
-  throw new HpchaError({
-    code: 'refused',
-    where: 'runs release',
-    what: t('run {run} is still running on this host (pid {pid})', {run: meta.runId, pid: meta.pid}),
-    hint: `hpcha-tui runs attach ${meta.runId}, or: hpcha-tui runs cancel ${meta.runId}`,
-  });
-}
-
-async function confirm(io: CliIo, options: CommandOptions, holder: Holder): Promise<void> {
-  const language = languageOf(options, io.env);
-  io.stderr(
-    `${runText(language, holder.orphaned ? 'lock.orphaned' : 'lock.held', {holder: translate(holderText(holder), language)})}\n`,
-  );
-  if (runFlags(options).yes || !holder.orphaned) return;
-  const answer = await io.ask(runText(language, 'lock.ask'));
-  if (/^y(es)?$/i.test(answer.trim())) return;
-  throw new HpchaError({code: 'refused', where: 'runs release', what: t('not confirmed; the lock was not released')});
 }

@@ -27,8 +27,9 @@ import {ownCommand} from '../runner/spawn-runner.ts';
 import type {CliIo} from './io.ts';
 import type {KeeperQuestion} from './kept-status.ts';
 import {keeperFolder, keeperSocket} from './kept-status.ts';
+import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
-import {languageOf, oneConfig} from './options.ts';
+import {oneConfig} from './options.ts';
 import type {StatusDeps, StatusOptions} from './status.ts';
 import {statusOutput} from './status.ts';
 

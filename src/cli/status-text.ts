@@ -1,91 +1,27 @@
-// `status` as text: the verdict first, then services × controllers, then the findings, worst first, each with its remedy.
+// Renders `status` as text: the overall status, a table of services and controllers, and the findings with their
+// remedies, worst first.
 
 import stringWidth from 'string-width';
 import type {CellLevel, Finding, FindingLevel} from '../core/finding.ts';
 import {remedyCommand} from '../core/finding.ts';
 import type {Language} from '../core/message.ts';
 import {formatDateTime} from '../core/quantity.ts';
-import {services as allServices, type ServiceId} from '../core/service.ts';
-import {type Judgement, type ServiceVerdict, vipLocationOf} from '../core/verdict.ts';
+import type {ServiceId} from '../core/service.ts';
+import {services as allServices} from '../core/service.ts';
+import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
+import {vipLocationOf} from '../core/verdict.ts';
 import {consequencesOf, headlines, storyLine} from '../incidents/story.ts';
 import {levelText, runText, verdictText} from '../text/commands.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
-
-// The facts of one service as a small table: a line a fact, a column a controller.
-
-type Fact = string | number | boolean | null;
-
-/** Nothing for a service that has no facts anywhere. */
-export function factLines(service: string, verdict: ServiceVerdict, paint: Paint): readonly string[] {
-  const hosts = Object.keys(verdict.controllers);
-  const names = [...new Set(hosts.flatMap((host) => Object.keys(verdict.controllers[host]?.facts ?? {})))];
-  const shared = Object.entries(verdict.facts);
-  if (names.length === 0 && shared.length === 0) return [];
-  const rows = names.map((name) => [
-    name,
-    ...hosts.map((host) => textOf(verdict.controllers[host]?.facts[name] ?? null)),
-  ]);
-  const table = [['', ...hosts], ...rows];
-  const widths =
-    table[0]?.map((_each, column) => Math.max(...table.map((row) => stringWidth(row[column] ?? '')))) ?? [];
-  return [
-    '',
-    `${paint.bold(service)}  ${shared.map(([name, value]) => `${name} ${textOf(value)}`).join(' · ')}`.trimEnd(),
-    ...(rows.length === 0 ? [] : table.map((row) => lineOf(row, widths))),
-  ];
-}
-
-function lineOf(row: readonly string[], widths: readonly number[]): string {
-  const cells = row.map((text, column) => text + ' '.repeat(Math.max(0, (widths[column] ?? 0) - stringWidth(text))));
-  return `  ${cells.join('  ')}`.trimEnd();
-}
-
-/** What is not known is a dash, never an empty place. */
-function textOf(value: Fact): string {
-  if (value === null || value === '') return '–';
-  return typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value);
-}
+import {factLines} from './fact-table.ts';
+import type {Paint} from './paint.ts';
 
 /** null: not known, which must not read like a number. */
 function mayLoseText(language: Language, count: number | null): string {
   if (count === null || count === 0 || count === 1) return verdictText(language, `mayLose.${count ?? 'unknown'}`);
   return verdictText(language, 'mayLose.several', {count});
-}
-
-// Colour for plain text output: only on a terminal, never alone (a glyph and a word say the same), off by NO_COLOR.
-
-export type Paint = {
-  level(level: FindingLevel | CellLevel, text: string): string;
-  dim(text: string): string;
-  bold(text: string): string;
-};
-
-const plain: Paint = {level: (_level, text) => text, dim: (text) => text, bold: (text) => text};
-
-const codes: Readonly<Record<FindingLevel | CellLevel, string>> = {
-  ok: '32',
-  warning: '33',
-  critical: '1;31',
-  unknown: '35',
-  info: '36',
-  none: '2',
-};
-
-/** https://no-color.org: any non-empty NO_COLOR turns colour off. */
-export function makePaint(options: {
-  readonly tty: boolean;
-  readonly color: boolean;
-  readonly noColor: string | undefined;
-}): Paint {
-  if (!options.tty || !options.color || (options.noColor ?? '') !== '') return plain;
-  const wrap = (code: string, text: string): string => `\u001b[${code}m${text}\u001b[0m`;
-  return {
-    level: (level, text) => wrap(codes[level], text),
-    dim: (text) => wrap('2', text),
-    bold: (text) => wrap('1', text),
-  };
 }
 
 /** One cell wide each, so that columns stay columns. */

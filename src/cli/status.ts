@@ -18,7 +18,8 @@ import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
 import {isLocalAddress} from '../transport/local-link.ts';
 import {oldStatusJson} from './old-lines/json-shapes.ts';
-import {makePaint, statusText} from './status-text.ts';
+import {makePaint} from './paint.ts';
+import {statusText} from './status-text.ts';
 
 export type StatusDeps = {
   readonly config: ClusterConfig;

@@ -10,7 +10,8 @@ import type {RunProgress} from '../core/run-event.ts';
 import {findingText} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
-import {type CommandOptions, languageOf} from './options.ts';
+import {languageOf} from './language.ts';
+import type {CommandOptions} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
 

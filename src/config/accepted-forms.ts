@@ -1,42 +1,13 @@
-// Values as people write them, made what the schema wants: `yes`, numbers in quotation marks, an address with its prefix.
+// Normalises values before validation: `yes` for true, quoted numbers, and a VIP with its prefix.
 
 import type * as z from 'zod';
 import {t} from '../text/phrases.ts';
 import {property} from './known-keys.ts';
 import type {ConfigMessage, KeyPath} from './message.ts';
+import {romanized} from './romanize.ts';
 import {clusterSchema} from './schema.ts';
-import {messageAt, type YamlSource} from './yaml-source.ts';
-
-// Hangul in Latin letters, for names that a service has to have in ASCII.
-
-/** Revised Romanization of Korean, syllable by syllable: the letters of Unicode's table, in its order. */
-const initials = 'g kk n d tt r m b pp s ss  j jj ch k t p h'.split(' ');
-const vowels = 'a ae ya yae eo e yeo ye o wa wae oe yo u wo we wi yu eu ui i'.split(' ');
-const finals = ' k k k n n n t l k m l l l p l m p p t t ng t t k t p t'.split(' ');
-
-const firstSyllable = 0xac00;
-const lastSyllable = 0xd7a3;
-
-/** Small letters, digits and `_`, at most 40; undefined where nothing of the name has a Latin form. */
-export function romanized(name: string): string | undefined {
-  const text = [...name.normalize('NFC')]
-    .map((letter) => {
-      const code = letter.codePointAt(0) ?? 0;
-      if (code < firstSyllable || code > lastSyllable) return letter;
-      const index = code - firstSyllable;
-      return (
-        (initials[Math.floor(index / 588)] ?? '') +
-        (vowels[Math.floor((index % 588) / 28)] ?? '') +
-        (finals[index % 28] ?? '')
-      );
-    })
-    .join('')
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, '_')
-    .replaceAll(/^_+|_+$/g, '')
-    .slice(0, 40);
-  return text === '' ? undefined : text;
-}
+import type {YamlSource} from './yaml-source.ts';
+import {messageAt} from './yaml-source.ts';
 
 export type Accepted = {readonly value: unknown; readonly messages: readonly ConfigMessage[]};
 

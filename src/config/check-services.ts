@@ -1,13 +1,10 @@
-// Checks of the data services: copies and quorums that the controllers can really hold.
+// Checks GlusterFS, MariaDB and Redis: the configured controllers must be able to provide their replicas and quorums.
 
-import {concat, type Text} from '../core/message.ts';
-import {fewOf} from '../core/quantity.ts';
-import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusableInSlurm} from '../core/quoting.ts';
+import type {Text} from '../core/message.ts';
+import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel} from '../core/quoting.ts';
 import {majorityOf} from '../core/service.ts';
-import {expandHosts} from '../core/slurm-conf.ts';
 import {t} from '../text/phrases.ts';
-import type {Locations, Report} from './message.ts';
-import {nearestWord} from './nearest.ts';
+import type {Report} from './message.ts';
 import {controllersOf} from './order.ts';
 import type {ClusterConfig} from './schema.ts';
 
@@ -145,149 +142,5 @@ function checkRedis(config: ClusterConfig, report: Report): void {
       }),
       t('enable redis on at least three controllers, or add nodes.witness'),
     );
-  }
-}
-
-// Checks of Slurm: what it needs of other services, and the nodes that its partitions name.
-
-export function checkSlurm(config: ClusterConfig, locations: Locations, report: Report): void {
-  const members = controllersOf(config, 'slurm');
-  if (members.length === 0) return;
-  for (const controller of members.filter((candidate) => !candidate.services.glusterfs)) {
-    report(
-      'error',
-      ['nodes', 'controllers'],
-      t('{host} has slurm enabled but not glusterfs, which stores the slurmctld state', {host: controller.hostname}),
-      t('enable glusterfs on {host}, or set slurm: false there', {host: controller.hostname}),
-    );
-  }
-  if (config.slurm.accounting && !members.some((controller) => controller.services.mariadb)) {
-    report(
-      'error',
-      ['slurm', 'accounting'],
-      t('slurmdbd requires a controller with both slurm and mariadb enabled'),
-      t('enable mariadb on one of them, or set accounting: false'),
-    );
-  }
-  if (config.slurm.accounting && isUnusableInSlurm(config.slurm.db_password?.reveal() ?? '')) {
-    report(
-      'error',
-      ['slurm', 'db_password'],
-      t('the password contains a space, a quote, # or a backslash, which cannot be used in slurmdbd.conf'),
-      t('choose another password; all other characters are allowed'),
-    );
-  }
-  const {slurm, munge} = config.accounts ?? {};
-  for (const key of ['uid', 'gid'] as const) {
-    if (slurm?.[key] === undefined || slurm[key] !== munge?.[key]) continue;
-    const what = t('the slurm and munge accounts have the same {key}, {number}', {key, number: slurm[key]});
-    report('error', ['accounts', 'munge', key], what, t('give each account a unique ID'));
-  }
-  const nodes = config.nodes.compute_nodes.map((node) => node.hostname);
-  nodes.forEach((name) => {
-    if (!/^(default|all)$/i.test(name)) return;
-    const path = [...locations.compute(name), 'hostname'];
-    report(
-      'error',
-      path,
-      t('{name} is a reserved word in Slurm', {name: `"${name}"`}),
-      t('give the node another name'),
-    );
-  });
-  if (nodes.length === 0) {
-    report(
-      'warning',
-      ['nodes', 'compute_nodes'],
-      t('slurmctld cannot start without a compute node, so phase 4 will be refused'),
-      t('add at least one node under nodes.compute_nodes, or set slurm: false on every controller'),
-    );
-  }
-  config.slurm.partitions.forEach((partition, index) => {
-    if (config.slurm.partitions.findIndex(({name}) => name === partition.name) < index) {
-      const path = ['slurm', 'partitions', index, 'name'];
-      report(
-        'error',
-        path,
-        t('duplicate partition name {name}', {name: `"${partition.name}"`}),
-        t('give every partition a unique name'),
-      );
-    }
-    if (partition.nodes === 'ALL') return;
-    const known = new Set(nodes);
-    partition.nodes.forEach((range, position) => {
-      const name = expandHosts(range).find((each) => !known.has(each));
-      if (name === undefined) return;
-      const near = nearestWord(name, nodes);
-      const list = t('compute nodes: {names}', {names: fewOf(nodes, 20) || '-'});
-      report(
-        'error',
-        ['slurm', 'partitions', index, 'nodes', position],
-        t('unknown compute node {name}', {name: `"${name}"`}),
-        near === undefined ? list : concat`${t('did you mean {word}?', {word: `"${near}"`})} (${list})`,
-      );
-    });
-  });
-  if (config.slurm.partitions.filter((partition) => partition.default).length > 1) {
-    report(
-      'error',
-      ['slurm', 'partitions'],
-      t('more than one partition is the default'),
-      t('set default: true on only one partition'),
-    );
-  }
-}
-
-// Checks of the web services: what they need of other services, and what each kind of certificate needs.
-
-export function checkWeb(config: ClusterConfig, locations: Locations, report: Report): void {
-  const members = controllersOf(config, 'web');
-  if (members.length === 0) return;
-  for (const service of ['mariadb', 'redis'] as const) {
-    if (controllersOf(config, service).length > 0) continue;
-    report(
-      'error',
-      ['nodes', 'controllers'],
-      t('the web services store users and sessions in MariaDB and Redis, but no controller has {service} enabled', {
-        service,
-      }),
-      t('enable {service} on a controller, or set web: false on every controller', {service}),
-    );
-  }
-  checkDoors(config, locations, report);
-  checkTls(config, report);
-}
-
-/** The address goes to every controller with keepalived; where no nginx is, nobody answers browsers there. */
-function checkDoors({nodes}: ClusterConfig, locations: Locations, report: Report): void {
-  for (const {hostname, services} of nodes.controllers) {
-    if (services.web || !services.keepalived) continue;
-    const what = t(
-      '{host} can hold the VIP but runs no web services, so the portal is unreachable while it holds the VIP',
-      {host: hostname},
-    );
-    const hint = t(
-      'set web: true or keepalived: false for {host}, or accept the risk and give it the lowest priority',
-      {
-        host: hostname,
-      },
-    );
-    report('warning', [...locations.controller(hostname), 'services', 'web'], what, hint);
-  }
-}
-
-function checkTls(config: ClusterConfig, report: Report): void {
-  const {tls, domain} = config.web;
-  if (tls.mode === 'files') {
-    for (const key of ['cert_file', 'key_file'] as const) {
-      if (tls[key] !== undefined) continue;
-      const hint = t('set {key} to the path of the file, which must exist on every controller with web enabled', {
-        key: `web.tls.${key}`,
-      });
-      report('error', ['web', 'tls', 'mode'], t('TLS mode files requires {key}', {key: `web.tls.${key}`}), hint);
-    }
-  }
-  if (tls.mode === 'acme' && domain?.includes('.') !== true) {
-    const what = t('TLS mode acme requires web.domain, a name that the CA can resolve');
-    report('error', ['web', 'tls', 'mode'], what, t('set web.domain, or use mode self-signed or files'));
   }
 }

@@ -1,16 +1,18 @@
-// Turns what zod says about the shape of the file into messages with line, key, expectation and the nearest known key.
+// Turns zod's issues into messages with the line, the key, the expected value and, for an unknown key, the valid keys.
 
 import type * as z from 'zod';
-import {concat, type Text} from '../core/message.ts';
-import type {ServiceId} from '../core/service.ts';
-import {type PhraseId, phraseOf, t} from '../text/phrases.ts';
-import {knownKeys, property} from './known-keys.ts';
-import {type ConfigMessage, holdsSecret, type KeyPath, keyName} from './message.ts';
-import {nearestVariable, nearestWord} from './nearest.ts';
+import type {Text} from '../core/message.ts';
+import {concat} from '../core/message.ts';
+import type {PhraseId} from '../text/phrases.ts';
+import {phraseOf, t} from '../text/phrases.ts';
+import {knownKeys} from './known-keys.ts';
+import type {ConfigMessage, KeyPath} from './message.ts';
+import {holdsSecret} from './message.ts';
+import {nearestWord} from './nearest.ts';
 import {disablesBackupScheduling} from './slurm-options.ts';
-import type {UndefinedVariable} from './substitute.ts';
 import {rejectedSettingIssue, settingName} from './value-schemas.ts';
-import {messageAt, type YamlSource} from './yaml-source.ts';
+import type {YamlSource} from './yaml-source.ts';
+import {messageAt} from './yaml-source.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -132,132 +134,4 @@ function valueAt(tree: unknown, path: KeyPath): unknown {
     if (Array.isArray(node)) return typeof part === 'number' ? node[part] : undefined;
     return typeof node === 'object' && node !== null ? Reflect.get(node, part) : undefined;
   }, tree);
-}
-
-// Judges variables that nothing defines: an error where an enabled service needs them, else a warning.
-
-const serviceOfSection: Readonly<Record<string, ServiceId>> = {
-  database: 'mariadb',
-  redis: 'redis',
-  web: 'web',
-  slurm: 'slurm',
-  storage: 'glusterfs',
-};
-
-/** Each names the variable, the key that wants it, and the defined variable that it may have been meant to be. */
-export function undefinedVariableMessages(
-  missing: readonly UndefinedVariable[],
-  unreadable: readonly KeyPath[],
-  source: YamlSource,
-): readonly ConfigMessage[] {
-  // Those have a line of their own that says what is wrong.
-  const faulty = new Set([...missing.map(({path}) => path), ...unreadable].map(keyName));
-  const section = at(source.value, 'environment');
-  const defined = typeof section === 'object' && section !== null ? Object.keys(section) : [];
-  return missing.flatMap(({path, name}) => {
-    if (path[0] === 'environment') {
-      const hint = t('the environment section can refer only to shell variables: export {name}, or use {default}', {
-        name,
-        default: `\${${name}:-default}`,
-      });
-      return [messageAt(source, path, 'error', t('the variable {name} is not defined', {name}), hint)];
-    }
-    const own = ['environment', name];
-    if (faulty.has(keyName(own))) return [];
-    const service = serviceOfSection[String(path[0])];
-    const wanted = service === undefined || isEnabledAnywhere(source.value, service);
-    if (defined.includes(name)) {
-      const hint = t('set a value for {name} here, or export it in the shell', {name});
-      return [messageAt(source, own, wanted ? 'error' : 'warning', t('the variable {name} is empty', {name}), hint)];
-    }
-    const near = nearestVariable(name, defined);
-    const hint =
-      near !== undefined
-        ? t('define {name} under environment:, or use {near}, which is defined', {name, near: `\${${near}}`})
-        : defined.length === 0
-          ? t('define {name} under environment: (the file has no environment: section)', {name})
-          : t('define {name} under environment: (currently defined: {names})', {name, names: defined.join(', ')});
-    const what = wanted
-      ? t('the variable {name} is not defined', {name})
-      : t('the variable {name} is not defined; it is not needed while {service} is disabled', {name, service});
-    return [messageAt(source, path, wanted ? 'error' : 'warning', what, hint)];
-  });
-}
-
-/** What stands there is not shown: it may be a password with a dollar sign. */
-export function unreadableVariableMessages(paths: readonly KeyPath[], source: YamlSource): readonly ConfigMessage[] {
-  const what = t('invalid variable reference');
-  const hint = t('use {plain} or {withDefault}; write $$ for a literal dollar sign', {
-    plain: '${NAME}',
-    withDefault: '${NAME:-default}',
-  });
-  return paths.map((path) => messageAt(source, path, 'error', what, hint));
-}
-
-/** Read from the raw tree, because the file may not be valid yet. A service that is not mentioned is enabled by default. */
-function isEnabledAnywhere(tree: unknown, service: ServiceId): boolean {
-  const controllers = at(at(tree, 'nodes'), 'controllers');
-  if (!Array.isArray(controllers)) return true;
-  return controllers.some((controller: unknown) => at(at(controller, 'services'), service) !== false);
-}
-
-function at(node: unknown, key: string): unknown {
-  return typeof node === 'object' && node !== null ? Reflect.get(node, key) : undefined;
-}
-
-// The same message for many machines as one, with the lines of the others.
-
-/** Two of a kind are read as quickly as one with a count. */
-const fewest = 3;
-const mostLines = 5;
-
-/**
- * In the order of the file. What differs by names of machines, numbers and quoted values only is the same message.
- * `source`: the file, which has the names; undefined for what is no YAML.
- */
-export function groupMessages(
-  messages: readonly ConfigMessage[],
-  source: YamlSource | undefined,
-): readonly ConfigMessage[] {
-  const machines = namesOfMachines(source?.value);
-  const groups = new Map<string, ConfigMessage[]>();
-  for (const message of messages.toSorted((a, b) => a.line - b.line)) {
-    const kind = [message.level, message.key, message.what, message.hint ?? '']
-      .map((text) => withoutNames(String(text), machines))
-      .join('\n');
-    const group = groups.get(kind);
-    if (group === undefined) groups.set(kind, [message]);
-    else group.push(message);
-  }
-  return [...groups.values()].flatMap((group) => {
-    const [first] = group;
-    if (first === undefined || group.length < fewest) return group;
-    return [
-      {
-        ...first,
-        what: t('{what} (and {count} more like it: lines {lines})', {
-          what: first.what,
-          count: group.length - 1,
-          lines: linesOf(group.slice(1)),
-        }),
-      },
-    ];
-  });
-}
-
-function withoutNames(text: string, machines: ReadonlySet<unknown>): string {
-  return text
-    .replaceAll(/"[^"]*"/g, '#')
-    .replaceAll(/[\w./-]+/g, (word) => (/\d/.test(word) || machines.has(word) ? '#' : word));
-}
-
-function namesOfMachines(tree: unknown): ReadonlySet<unknown> {
-  const nodes = property(tree, 'nodes');
-  const machines = [property(nodes, 'controllers'), property(nodes, 'compute_nodes')].flat();
-  return new Set(machines.map((machine) => property(machine, 'hostname')));
-}
-
-function linesOf(messages: readonly ConfigMessage[]): string {
-  const lines = [...new Set(messages.map(({line}) => line))];
-  return `${lines.slice(0, mostLines).join(', ')}${lines.length > mostLines ? ' …' : ''}`;
 }

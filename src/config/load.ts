@@ -1,24 +1,36 @@
-// Loads my_multihead_cluster.yaml: reads, checks who else can read it, substitutes, validates, fills in defaults.
+// Loads my_multihead_cluster.yaml: checks its permissions, substitutes variables, validates it and fills in the
+// defaults.
 
 import {constants} from 'node:fs';
 import {access, readFile, stat} from 'node:fs/promises';
-import {dirname, resolve} from 'node:path';
+import {dirname} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import {joinTexts} from '../core/message.ts';
 import type {Secret, SecretValues} from '../core/secret.ts';
-import type {Snapshot} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import {acceptForms} from './accepted-forms.ts';
 import {checkCluster} from './check-cluster.ts';
-import {groupMessages, shapeMessages, undefinedVariableMessages, unreadableVariableMessages} from './fault-messages.ts';
-import {readSshPassword} from './legacy/old-file.ts';
-import {isOldFile, type Translation, translateOldFile} from './legacy/translate.ts';
-import {type ConfigMessage, fileMessage, formatMessage, type KeyPath, keyName} from './message.ts';
+import {shapeMessages} from './fault-messages.ts';
+import type {FileText} from './file-text.ts';
+import {decodeFile} from './file-text.ts';
+import {groupMessages} from './group-messages.ts';
+import {readSshPassword} from './legacy/ssh-password.ts';
+import type {Translation} from './legacy/translate.ts';
+import {isOldFile, translateOldFile} from './legacy/translate.ts';
+import type {ConfigMessage, KeyPath} from './message.ts';
+import {fileMessage, formatMessage, keyName} from './message.ts';
 import {secretValues} from './public-config.ts';
 import {environmentDefaults, resolveConfig} from './resolve.ts';
-import {type ClusterConfig, clusterSchema} from './schema.ts';
-import {substitute, type Variables} from './substitute.ts';
-import {decodeFile, type FileText, messageAt, parseYaml, unixText, type YamlSource} from './yaml-source.ts';
+import type {ClusterConfig} from './schema.ts';
+import {clusterSchema} from './schema.ts';
+import {withLocalPaths} from './site-files.ts';
+import type {Variables} from './substitute.ts';
+import {substitute} from './substitute.ts';
+import {undefinedVariableMessages, unreadableVariableMessages} from './variable-messages.ts';
+import type {YamlSource} from './yaml-source.ts';
+import {messageAt, parseYaml} from './yaml-source.ts';
+
+export {readSiteFiles} from './site-files.ts'; // FORWARD
 
 export type LoadedConfig = {
   readonly path: string;
@@ -208,46 +220,4 @@ async function readPrivateFile(path: string): Promise<FileText> {
     });
   });
   return decodeFile(await readFile(path));
-}
-
-// Files on this machine that the configuration names: where they are, and their texts when a plan needs them.
-
-const slurmKeys = ['prolog', 'epilog', 'job_submit', 'topology'] as const;
-
-/** Their paths count from the configuration file, wherever the command is typed. */
-function withLocalPaths(config: ClusterConfig, folder: string): ClusterConfig {
-  const {packages, slurm, web, files} = config;
-  const whole = (path: string): string => resolve(folder, path);
-  return {
-    ...config,
-    ...(packages?.offline && {packages: {...packages, offline: whole(packages.offline)}}),
-    ...(files && {files: files.map((rule) => ({...rule, source: whole(rule.source)}))}),
-    ...(web.nginx_include && {web: {...web, nginx_include: whole(web.nginx_include)}}),
-    slurm: {
-      ...slurm,
-      ...(slurm.include && {include: slurm.include.map(whole)}),
-      ...Object.fromEntries(slurmKeys.flatMap((key) => (slurm[key] === undefined ? [] : [[key, whole(slurm[key])]]))),
-    },
-  };
-}
-
-/** Read only for plans: a look must not fail for them. Line ends become those of Unix, or a prolog would not start. */
-export async function readSiteFiles({slurm, web}: ClusterConfig): Promise<NonNullable<Snapshot['siteFiles']>> {
-  const read = async (path: string) => {
-    if ((await stat(path)).size > 1024 * 1024) return {unreadable: '> 1 MiB'};
-    return {
-      text: unixText(await readFile(path)).replace(/(?<=[^\n])$/, '\n'),
-    };
-  };
-  const paths = [...(slurm.include ?? []), ...slurmKeys.map((key) => slurm[key]), web.nginx_include].filter(
-    (path) => path !== undefined,
-  );
-  return Object.fromEntries(
-    await Promise.all(
-      paths.map(async (path) => [
-        path,
-        await read(path).catch((error: NodeJS.ErrnoException) => ({unreadable: error.code ?? error.message})),
-      ]),
-    ),
-  );
 }

@@ -2,7 +2,8 @@
 
 import {Secret} from '../core/secret.ts';
 import {knownKeys, schemaAt} from './known-keys.ts';
-import {matchPath, targetPath, valueAt} from './legacy/old-file.ts';
+import {matchPath, targetPath} from './legacy/key-pattern.ts';
+import {valueAt} from './legacy/old-file.ts';
 import {rules} from './legacy/rules.ts';
 import {holdsValue} from './legacy/values.ts';
 import type {GoodReview} from './load.ts';

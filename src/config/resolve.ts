@@ -5,8 +5,9 @@ import {addressAfter} from '../core/many.ts';
 import {Secret} from '../core/secret.ts';
 import {managedServices} from '../core/service.ts';
 import {expandHosts} from '../core/slurm-conf.ts';
+import {servicesSchema} from './nodes-schema.ts';
 import {isSameMachine} from './order.ts';
-import {type ClusterConfig, type clusterSchema, type SshConfig, servicesSchema} from './schema.ts';
+import type {ClusterConfig, clusterSchema, SshConfig} from './schema.ts';
 import {firstFilled} from './substitute.ts';
 
 type Parsed = z.output<typeof clusterSchema>;

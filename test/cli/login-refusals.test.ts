@@ -1,7 +1,7 @@
 // Who lets nobody in, found without waiting for machines that are off.
 
 import {describe, expect, it} from 'vitest';
-import {refusals, stillRefusing} from '../../src/cli/first-contact.ts';
+import {refusals, stillRefusing} from '../../src/cli/login-refusals.ts';
 import {type ErrorCode, HpchaError} from '../../src/core/error.ts';
 
 const refuse = (host: string, code: ErrorCode, where = host): Promise<never> =>

@@ -1,7 +1,7 @@
 // What sudo is answered: a known password once, and a person for everything after it.
 
 import {expect, it} from 'vitest';
-import {sudoAnswer} from '../../src/cli/loaded-config.ts';
+import {sudoAnswer} from '../../src/cli/sudo-answer.ts';
 import {Secret} from '../../src/core/secret.ts';
 import {SudoPasswords} from '../../src/transport/root-rights.ts';
 import {fakeIo} from './fake-io.ts';

@@ -1,27 +1,31 @@
-// Reads what was typed after `:` with the very table of the command line, so that both know the same words and flags.
+// Parses the console's `:` command line with the definitions of the real command line, so that both accept the same
+// commands and options.
 
 import {Command, CommanderError} from 'commander';
 import {nearestWord} from '../../config/nearest.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
-import {concat, type Text} from '../../core/message.ts';
+import type {Text} from '../../core/message.ts';
+import {concat} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
-import type {Completion, ConsoleSummary} from '../../state/console-deps.ts';
+import type {ConsoleSummary} from '../../state/console-deps.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
-import {type PageWord, pageNames} from '../../state/reduce-pages.ts';
+import type {PageWord} from '../../state/reduce-pages.ts';
+import {pageNames} from '../../state/reduce-pages.ts';
 import {formOf} from '../../text/action-forms.ts';
 import {t} from '../../text/phrases.ts';
 import {recognized} from '../../text/stored.ts';
 import {addActionCommands, inputOf} from '../action-commands.ts';
-import {nextWords} from '../completion.ts';
 import {addConfigCommands} from '../config-commands.ts';
-import {type Bind, type CommandOptions, readOptions, refuseRepeatedValues, refuseSpareArgs} from '../options.ts';
+import type {Bind, CommandOptions} from '../options.ts';
+import {readOptions} from '../options.ts';
 import {commandPath} from '../parser.ts';
 import {addReadCommands} from '../read-commands.ts';
 import {runFlags} from '../run/run-flags.ts';
 import {addRunCommands} from '../run-commands.ts';
 import {setupRange, startRange, stopInput} from '../setup.ts';
+import {refuseRepeatedValues, refuseSpareArgs} from '../usage-guards.ts';
 
-// Words of a typed line: separated by spaces, kept together by quotes. Nothing is expanded; this is no shell.
+export {completeLine} from './complete-line.ts'; // FORWARD
 
 /** Throws HpchaError `usage` for a quote that is not closed. */
 export function splitWords(line: string): readonly string[] {
@@ -217,43 +221,4 @@ function helpMeaning(word: string): LineMeaning {
 /** Commander's own complaint without its prefix and its second line. */
 function plainMessage({message}: CommanderError): Text {
   return recognized((message.split('\n')[0] ?? message).replace(/^error: /, ''));
-}
-
-// Tab after `:`: what the last word could become, from the command table, the actions' fields and the names of the cluster.
-
-/** More than this is not shown; typing one more letter narrows it down. */
-const mostCandidates = 60;
-
-export function completeLine(line: string, summary: ConsoleSummary): Completion {
-  const words = line.trimStart().split(/\s+/);
-  const last = words.at(-1) ?? '';
-  const before = words.slice(0, -1);
-  const candidates = followers(before, last, summary).filter((word) => word.startsWith(last));
-  const stem = line.slice(0, line.length - last.length);
-  const [only] = candidates;
-  if (only === undefined) return {text: line, candidates: []};
-  if (candidates.length === 1) return {text: `${stem}${only} `, candidates: []};
-  return {text: `${stem}${commonStart(candidates)}`, candidates: candidates.slice(0, mostCandidates)};
-}
-
-/** What may stand after these words: pages and names may stand first here, beside the words of the command line. */
-function followers(before: readonly string[], last: string, summary: ConsoleSummary): readonly string[] {
-  const program = commandTree(() => undefined);
-  const [first] = before;
-  if (first === undefined) return firstWords(program, summary);
-  if (first === 'service') return services;
-  if (first === 'controller') return summary.controllers;
-  if (program.commands.every((command) => command.name() !== first)) return [];
-  return nextWords(program, before, last, summary).filter((word) => !confirming.has(word));
-}
-
-/** The console shows the plan and asks by itself, whatever the line says. */
-const confirming: ReadonlySet<string> = new Set(['--yes', '--confirm', '--reason', '--dry-run']);
-
-function commonStart(args: readonly string[]): string {
-  return args.reduce((start, word) => {
-    let length = 0;
-    while (length < start.length && start[length] === word[length]) length += 1;
-    return start.slice(0, length);
-  });
 }

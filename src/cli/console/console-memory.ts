@@ -1,66 +1,22 @@
-// What a console remembers beyond its own life: command lines, incidents, and alerts with who acknowledged them.
+// What the console stores between sessions: the command history, incidents, and alerts with their acknowledgements.
 
-import {appendFile, mkdir, readFile, rename, writeFile} from 'node:fs/promises';
-import {dirname, join} from 'node:path';
+import {join} from 'node:path';
 import * as z from 'zod';
 import {toHpchaError} from '../../core/error.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
 import {causeKinds, incidentStages, retainedIncidents, withIncidents} from '../../core/incident.ts';
 import {jsonOrUndefined, storedJson} from '../../core/json.ts';
-import {isText, type Text} from '../../core/message.ts';
+import type {Text} from '../../core/message.ts';
+import {isText} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
-import {type Alert, type AlertRecord, alertLimit, foldAlerts} from '../../state/alerts.ts';
+import type {Alert, AlertRecord} from '../../state/alerts.ts';
+import {alertLimit, foldAlerts} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {historyLimit} from '../../state/reduce-text.ts';
 import {parseAnyStored} from '../../text/stored.ts';
-
-// Files of JSON or text lines in the state directory that only grow by appending, readable by their owner alone, bounded.
-
-export type StoredLines = {
-  /** The newest lines, oldest first; [] where there is no file yet. */
-  read(): Promise<readonly string[]>;
-  append(line: string): Promise<void>;
-};
-
-/** At most twice `limit` lines lie in the file: then the newest `limit` are written anew. Consoles side by side only append. */
-export function storedLines(path: string, limit: number): StoredLines {
-  let written = Promise.resolve();
-  const read = async (): Promise<readonly string[]> => {
-    const text = await readIfThere(path);
-    return text
-      .split('\n')
-      .filter((line) => line !== '')
-      .slice(-limit);
-  };
-  const append = async (line: string): Promise<void> => {
-    await mkdir(dirname(path), {recursive: true, mode: 0o700});
-    await appendFile(path, `${line.replaceAll('\n', ' ')}\n`, {mode: 0o600});
-    const text = await readIfThere(path);
-    if (text.split('\n').length <= limit * 2) return;
-    await writeFile(`${path}.new`, `${(await read()).join('\n')}\n`, {mode: 0o600});
-    await rename(`${path}.new`, path);
-  };
-  return {
-    read,
-    append(line) {
-      // One after the other: two lines at once must not be mixed with a rewriting of the file.
-      const next = written.then(() => append(line));
-      written = next.catch(() => undefined);
-      return next;
-    },
-  };
-}
-
-async function readIfThere(path: string): Promise<string> {
-  try {
-    return await readFile(path, 'utf8');
-  } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return '';
-    throw thrown;
-  }
-}
+import {storedLines} from './stored-lines.ts';
 
 const levels = z.enum(['ok', 'warning', 'critical', 'unknown']);
 const params = z.record(z.string(), z.union([z.custom<Text>(isText), z.number()]));

@@ -1,39 +1,26 @@
-// One cluster of a console before it opens: its configuration, its connections, its passwords, its recorder.
+// Prepares one cluster before the console opens: its configuration, connections, passwords and recorder.
 
 import {phases} from '../../actions/setup.ts';
 import {findConfig} from '../../config/find-config.ts';
-import {type LoadedConfig, loadConfig} from '../../config/load.ts';
+import type {LoadedConfig} from '../../config/load.ts';
+import {loadConfig} from '../../config/load.ts';
 import {recordedConfig} from '../../config/public-config.ts';
-import {HpchaError, toHpchaError} from '../../core/error.ts';
-import {type Language, mapText, type Text, translate} from '../../core/message.ts';
-import type {RunEvent} from '../../core/run-event.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Language, Text} from '../../core/message.ts';
+import {mapText, translate} from '../../core/message.ts';
 import {Secret} from '../../core/secret.ts';
 import {hostTablesCommand} from '../../probes/host/commands.ts';
-import {systemClock} from '../../runner/clock.ts';
-import {followJournal} from '../../runner/record/journal.ts';
-import {
-  listMetas,
-  type RunMeta,
-  readMeta,
-  requestCancel,
-  runState,
-  stateDirectory,
-} from '../../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../../runner/run-request.ts';
-import {
-  type ConsoleDeps,
-  type ConsoleSummary,
-  nodeNameLimit,
-  type RunSummary,
-  type Stop,
-} from '../../state/console-deps.ts';
+import type {ConsoleDeps, ConsoleSummary} from '../../state/console-deps.ts';
+import {nodeNameLimit} from '../../state/console-deps.ts';
 import {forms} from '../../text/action-forms.ts';
 import {t} from '../../text/phrases.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
 import {printWarnings} from '../loaded-config.ts';
-import {type FlightRecorder, startFlightRecorder} from './flight-recorder.ts';
+import type {FlightRecorder} from './flight-recorder.ts';
+import {startFlightRecorder} from './flight-recorder.ts';
 
 /** One configuration with its connections. Passwords are asked for before the console has the keyboard, never afterwards. */
 export type OpenCluster = {
@@ -147,82 +134,4 @@ export function summaryOf({config}: LoadedConfig, actor: string): ConsoleSummary
     actions: forms,
     phases: phases.map(({number, name, title}) => ({number, name, title})),
   };
-}
-
-// The runs of this machine as the console sees them: listing, following a journal, asking one to stop.
-
-type Environment = Readonly<Record<string, string | undefined>>;
-
-export type RunsOfCluster = {readonly cluster: string; readonly env: Environment};
-
-/** Runs of that cluster, newest first. */
-export async function listRuns({cluster, env}: RunsOfCluster): Promise<readonly RunSummary[]> {
-  const metas = await listMetas(stateDirectory(env));
-  return Promise.all(metas.filter((meta) => meta.cluster === cluster).map(summarise));
-}
-
-async function summarise(meta: RunMeta): Promise<RunSummary> {
-  const alive = await runState(meta);
-  return {
-    runId: meta.runId,
-    title: meta.title,
-    actor: `${meta.user}@${meta.console}`,
-    startedAt: meta.startedAt,
-    reason: meta.reason ?? null,
-    tookMs: meta.endedAt === undefined ? null : meta.endedAt - meta.startedAt,
-    state: alive === 'running' ? 'running' : alive === 'gone' ? 'orphaned' : (meta.result ?? 'unknown'),
-    counts: null,
-  };
-}
-
-/**
- * Replays the journal and follows it. Letting go does nothing to the run. The history of `:` is shared by all clusters: a run
- * of another one is not shown under this one's name.
- */
-export function attachRun(
-  runId: string,
-  {cluster, env}: RunsOfCluster,
-  listener: (event: RunEvent) => void,
-  failed: (error: HpchaError) => void,
-): Stop {
-  const abort = new AbortController();
-  const follow = async (): Promise<void> => {
-    for await (const followed of followJournal(stateDirectory(env), runId, systemClock, abort.signal)) {
-      if (abort.signal.aborted) return;
-      if (followed.kind === 'gone') return failed(runnerGone(runId));
-      const {event} = followed;
-      if (event.type === 'run-started' && event.cluster !== cluster) return failed(ofAnother(runId, event.cluster));
-      listener(event);
-    }
-  };
-  follow().catch((thrown: unknown) => {
-    if (!abort.signal.aborted) failed(toHpchaError(thrown, `run ${runId}`));
-  });
-  return () => abort.abort();
-}
-
-function ofAnother(runId: string, cluster: string): HpchaError {
-  return new HpchaError({
-    code: 'refused',
-    where: `run ${runId}`,
-    what: t('run {run} belongs to the cluster {cluster}', {run: runId, cluster}),
-    hint: t('open the console with the configuration of {cluster}', {cluster}),
-  });
-}
-
-function runnerGone(runId: string): HpchaError {
-  return new HpchaError({
-    code: 'missing',
-    where: `run ${runId}`,
-    what: t('the Runner exited without recording a result, so the outcome of the last step is unknown'),
-    hint: t('release the lock with hpcha-tui runs release, then repeat the operation'),
-  });
-}
-
-/** Never asks a run of another cluster: what is about to stop would not be what the screen shows. */
-export async function cancelRun(runId: string, {cluster, env}: RunsOfCluster): Promise<void> {
-  const state = stateDirectory(env);
-  const meta = await readMeta(state, runId);
-  if (meta !== null && meta.cluster !== cluster) throw ofAnother(runId, meta.cluster);
-  await requestCancel(state, runId, actorText(currentActor(env)));
 }

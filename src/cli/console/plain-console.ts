@@ -7,9 +7,10 @@ import type {Language} from '../../core/message.ts';
 import type {Plan} from '../../core/plan.ts';
 import {type ConsoleState, topLayer} from '../../state/console-state.ts';
 import type {Layer} from '../../state/layers.ts';
-import {linesOf} from '../run/follow-run.ts';
+import {linesOf} from '../run/event-lines.ts';
+import {feedSite, openSite, type SiteTargets, tickMs} from './open-site.ts';
 import {type ConsoleSite, onSignals, type RunConsoleOptions} from './run-console.ts';
-import {feedSite, openSite, type SiteTargets, siteFront, tickMs} from './sites.ts';
+import {siteFront} from './sites.ts';
 
 export type PlainConsoleOptions = Pick<RunConsoleOptions, 'sites' | 'mode' | 'choice'> & {
   readonly input: Readable;

@@ -1,43 +1,18 @@
-// The life of a console: opens it, feeds it with time, size, judgements and signals, and closes it so that the terminal is whole.
+// Runs the full-screen console: feeds it ticks, terminal sizes, judgements and signals, and restores the terminal on
+// exit.
 
-import {flushCompileCache} from 'node:module';
-import {setFlagsFromString} from 'node:v8';
 import type {Incident} from '../../core/incident.ts';
 import type {Alert} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {runGoingOn} from '../../state/reduce-pages.ts';
 import type {Store} from '../../state/store.ts';
-import {feedSite, type OpenSite, openSite, type SiteFront, type SiteTargets, siteFront, tickMs} from './sites.ts';
-import {ringOn, type ScreenChoice} from './terminal.ts';
-
-// Keeps the console small: it lives for weeks on a head node whose memory belongs to others.
-
-/**
- * Lets the collector run often rather than grow the young generation. Trading code speed for memory as well
- * (`--optimize-for-size`) saved another 40 MiB and cost a third of the processor time of each key and each poll.
- */
-export function keepHeapSmall(): void {
-  // Node holds the compiled code of every file until it has written it.
-  flushCompileCache();
-  setFlagsFromString('--semi-space-growth-factor=1');
-}
-
-// Keeps a terminal that does not read (Ctrl-S, a frozen ssh) from stopping the whole program.
-
-/**
- * Node writes to a terminal synchronously; this makes it queue instead. The handle is private, so every step is guarded:
- * without it only this protection is lost. Returns whether the terminal has yet to take what was written.
- */
-export function unblockTerminal(stdout: NodeJS.WriteStream, stderr: NodeJS.WriteStream): () => boolean {
-  // stderr is the same terminal: one last escape sequence on it would hang a console that is told to leave.
-  for (const stream of [stdout, stderr]) setNonBlocking(Reflect.get(stream, '_handle'));
-  return () => stdout.writableNeedDrain;
-}
-
-function setNonBlocking(handle: unknown): void {
-  if (typeof handle !== 'object' || handle === null || !('setBlocking' in handle)) return;
-  if (typeof handle.setBlocking === 'function') handle.setBlocking(false);
-}
+import {ringOn} from './bell.ts';
+import type {OpenSite, SiteTargets} from './open-site.ts';
+import {feedSite, openSite, tickMs} from './open-site.ts';
+import {keepHeapSmall, unblockTerminal} from './process-tuning.ts';
+import type {SiteFront} from './sites.ts';
+import {siteFront} from './sites.ts';
+import type {ScreenChoice} from './terminal.ts';
 
 export type ConsoleTerminal = {
   readonly stdin: NodeJS.ReadStream;

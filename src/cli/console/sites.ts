@@ -1,18 +1,14 @@
-// The clusters of one console: each has its own state, polling and mode; one of them is shown, and all of them are heard.
+// Switches between the clusters (sites) of one console. Each has its own state, polling and mode. One is shown, and all
+// are monitored.
 
 import {vipLocationOf} from '../../core/verdict.ts';
 import {openAlerts} from '../../state/alerts.ts';
-import type {ConsoleDeps} from '../../state/console-deps.ts';
-import {type ConsoleState, initialState, type SiteSummary, topLayer} from '../../state/console-state.ts';
+import type {ConsoleState, SiteSummary} from '../../state/console-state.ts';
+import {topLayer} from '../../state/console-state.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
-import {type EffectPerformer, type EffectTargets, performEffects, readError} from '../../state/perform-effects.ts';
-import {createStore, type Store, sameValue} from '../../state/store.ts';
-import type {ConsoleSite, RunConsoleOptions} from './run-console.ts';
-
-export type OpenSite = {readonly deps: ConsoleDeps; readonly store: Store; readonly effects: EffectPerformer};
-
-/** What the reducer of a site may want of the console as a whole. */
-export type SiteTargets = Omit<EffectTargets, 'deps' | 'dispatch'>;
+import type {Store} from '../../state/store.ts';
+import {sameValue} from '../../state/store.ts';
+import type {OpenSite} from './open-site.ts';
 
 export type SiteFront = {
   /** The store of whichever site is shown. */
@@ -82,59 +78,5 @@ function summarise({summary, judgement, alerts, runs, mode, ...rest}: ConsoleSta
     openAlerts: openAlerts({summary, judgement, alerts, runs, mode, ...rest}),
     runId: runs?.find((run) => run.state === 'running')?.runId ?? null,
     operating: mode.kind === 'operate',
-  };
-}
-
-// The life of one cluster in a console, whatever its face: its state, its hands, and what feeds it.
-
-export const tickMs = 5000;
-
-export type SiteLife = Pick<RunConsoleOptions, 'choice' | 'mode'> & {
-  readonly size: {readonly columns: number; readonly rows: number};
-  isStalled(): boolean;
-};
-
-export function openSite(
-  {deps, history = [], alerts = [], incidents = []}: ConsoleSite,
-  life: SiteLife,
-  targets: SiteTargets,
-): OpenSite {
-  const {at, zoneOffsetMinutes} = deps.now();
-  const store: Store = createStore({
-    initial: initialState({
-      summary: deps.summary,
-      language: life.choice.language,
-      size: life.size,
-      now: at,
-      zoneOffsetMinutes,
-      mode: life.mode,
-      history,
-      alerts,
-      incidents,
-    }),
-    perform: (effect) => effects.perform(effect),
-    observe: (event) => deps.record?.(event),
-    isStalled: life.isStalled,
-  });
-  const effects = performEffects({deps, dispatch: (event) => store.dispatch(event), ...targets});
-  return {deps, store, effects};
-}
-
-/** Time and judgements as events, until the returned function is called. */
-export function feedSite({store, deps}: OpenSite): () => void {
-  const tick = (): void => store.dispatch({type: 'tick', ...deps.now()});
-  const ticking = setInterval(tick, tickMs);
-  const stopWatching = deps.watch(
-    (judgement, snapshot) =>
-      store.dispatch(snapshot === undefined ? {type: 'judged', judgement} : {type: 'judged', judgement, snapshot}),
-    (thrown) => store.dispatch({type: 'failed', error: readError(thrown)}),
-    (host, open, why) => store.dispatch({type: 'heard', at: deps.now().at, host, open, why}),
-  );
-  const stopReplay = deps.replay?.start((event) => store.dispatch(event));
-  tick();
-  return () => {
-    stopReplay?.();
-    clearInterval(ticking);
-    stopWatching();
   };
 }

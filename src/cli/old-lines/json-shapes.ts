@@ -1,14 +1,13 @@
-// The JSON that `status_multihead.sh --format json` printed: one machine, its services as `running` or `stopped`.
+// The output of the legacy `status_multihead.sh --format json`: one host, with each service as `running` or `stopped`.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
-import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
-import type {WebService} from '../../core/web/services.ts';
-import {oldValues} from './aliases.ts';
 
 /** `here`: the controller that this program runs on, where it runs on one; otherwise whoever holds the virtual address is described. */
 export function oldStatusJson(
@@ -82,64 +81,4 @@ export function uptimeText(seconds: number): string {
     return count === 0 ? [] : [`${count} ${name}${count === 1 ? '' : 's'}`];
   });
   return `up ${parts.length === 0 ? '0 minutes' : parts.join(', ')}`;
-}
-
-// What `web_health_check.sh` printed: `--format json`, a check a service and controller; `--format compact`, a line each.
-
-type OldCheck = {
-  readonly node: string;
-  readonly service: string;
-  readonly type: 'frontend' | 'backend';
-  readonly port: number;
-  readonly status: 'healthy' | 'unhealthy';
-  /** 0: no answer. */
-  readonly http_code: number;
-  /** Seconds. */
-  readonly response_time: number;
-  readonly systemd_status: 'running' | 'stopped' | 'unknown';
-  readonly message: string;
-};
-
-export function oldHealthJson(snapshot: Snapshot, config: ClusterConfig, wanted: readonly WebService[]): string {
-  return JSON.stringify({timestamp: secondsOf(snapshot.at), checks: checksOf(snapshot, config, wanted)}, null, 2);
-}
-
-/** `✓ server1 auth_service`, `✗ server2 auth_service: no answer`. */
-export function compactHealth(snapshot: Snapshot, config: ClusterConfig, wanted: readonly WebService[]): string {
-  return checksOf(snapshot, config, wanted)
-    .map(({status, node, service, message}) =>
-      status === 'healthy' ? `✓ ${node} ${service}` : `✗ ${node} ${service}: ${message}`,
-    )
-    .join('\n');
-}
-
-function checksOf(snapshot: Snapshot, config: ClusterConfig, wanted: readonly WebService[]): readonly OldCheck[] {
-  const hosts = config.nodes.controllers.filter(({services}) => services.web).map(({hostname}) => hostname);
-  return hosts.flatMap((host) => wanted.map((service) => checkOf(snapshot, host, service)));
-}
-
-function checkOf(snapshot: Snapshot, node: string, {name, port, kind}: WebService): OldCheck {
-  const about = {node, service: oldName(name), type: kind === 'pages' ? 'frontend' : 'backend', port} as const;
-  const none = {...about, status: 'unhealthy', http_code: 0, response_time: 0} as const;
-  const reading = readingOf(snapshot, 'web', node);
-  if (reading.kind === 'lost') return {...none, systemd_status: 'unknown', message: String(reading.error.what)};
-  const facts = reading.kind === 'seen' ? reading.value.services[name] : undefined;
-  if (facts === undefined) return {...none, systemd_status: 'stopped', message: 'not deployed'};
-  const systemd_status = unitWord(facts.unit);
-  if (facts.http === null) return {...none, systemd_status, message: String(facts.error ?? 'no answer')};
-  const healthy = facts.http === 200 && (facts.status ?? 'ok') === 'ok';
-  return {
-    ...about,
-    status: healthy ? 'healthy' : 'unhealthy',
-    http_code: facts.http,
-    response_time: (facts.latencyMs ?? 0) / 1000,
-    systemd_status,
-    message: healthy ? 'OK' : [facts.status ?? `HTTP ${facts.http}`, ...facts.failing].join(' '),
-  };
-}
-
-/** The other way round in the table of names; the dashboard has kept its own. */
-function oldName(name: string): string {
-  const names = Object.entries(oldValues['health']?.['--service'] ?? {});
-  return names.find(([, today]) => today === name)?.[0] ?? name;
 }

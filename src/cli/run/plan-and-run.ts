@@ -1,115 +1,30 @@
-// The way of every command that changes something: evidence, plan, dry run or confirmation, Runner, and following it.
+// The flow of every command that changes the cluster: collect evidence, make a plan, preview or confirm it, start the
+// Runner and follow the run.
 
-import {HpchaError} from '../../core/error.ts';
-import type {Finding} from '../../core/finding.ts';
-import {concat, joinTexts, type Language, type Text, translate} from '../../core/message.ts';
-import {type Danger, operationJson, type Plan, type PlanResult, planHash} from '../../core/plan.ts';
-import {countsLine, type RunProgress} from '../../core/run-event.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {Language} from '../../core/message.ts';
+import {translate} from '../../core/message.ts';
+import type {Plan, PlanResult} from '../../core/plan.ts';
+import type {RunProgress} from '../../core/run-event.ts';
 import type {ActionRequest} from '../../operate/plan-action.ts';
 import {startRun} from '../../operate/start-run.ts';
 import {lockedError} from '../../runner/lock/see-locks.ts';
-import {previewPlan} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
-import {t} from '../../text/phrases.ts';
 import {pauseUnlessAborted} from '../../transport/errors.ts';
 import type {CliIo} from '../io.ts';
-import {type CommandOptions, languageOf} from '../options.ts';
+import {languageOf} from '../language.ts';
+import type {CommandOptions} from '../options.ts';
 import {freshProgram} from '../own-program.ts';
+import {confirmPlan} from './confirm-plan.ts';
+import {dryRun} from './dry-run.ts';
 import {firstPasswordText} from './first-password.ts';
-import {attachRun, type RunSummary} from './follow-run.ts';
-import {evidenceLines, lossText, noteText, planText, previewCounts, previewText, refusalText} from './plan-text.ts';
+import type {RunSummary} from './follow-run.ts';
+import {attachRun} from './follow-run.ts';
+import {evidenceLines, lossText, noteText, planText, refusalText} from './plan-text.ts';
+import {refuseUnreachable} from './refuse-unreachable.ts';
 import type {RunFlags} from './run-flags.ts';
-import {type Session, withSession} from './session.ts';
-
-// Confirmation by danger: y, the target's name, or the cluster's name and a reason; by flags without a terminal.
-
-export type ConfirmFlags = {
-  readonly yes: boolean;
-  readonly confirm?: string;
-  readonly reason?: string;
-  /** setup and start roll behind health gates: for them a disruptive plan needs no more than --yes. */
-  readonly rolling: boolean;
-  readonly language: Language;
-};
-
-/** Resolves to the reason, if one was given. Rejects with `refused` where the answer is not the one that is wanted. */
-export async function confirmPlan(io: CliIo, plan: Plan, flags: ConfirmFlags): Promise<string | undefined> {
-  const tier: Danger = plan.danger === 'disruptive' && flags.rolling ? 'safe' : plan.danger;
-  const language = flags.language;
-  if (flags.yes) return confirmByFlags(plan, tier, flags);
-  refuseWithoutTerminal(io, plan, tier);
-  if (tier === 'safe') {
-    const answer = await io.ask(runText(language, 'carryOut'));
-    if (!/^y(es)?$/i.test(answer.trim())) throw notConfirmed(t('nothing was changed'));
-    return flags.reason;
-  }
-  const reason =
-    tier === 'destructive' ? (flags.reason ?? (await io.ask(runText(language, 'reason'))).trim()) : flags.reason;
-  if (tier === 'destructive' && reason === '') throw notConfirmed(t('a reason is required; nothing was changed'));
-  const typed = await io.ask(runText(language, 'type', {name: plan.target}));
-  if (typed.trim() !== plan.target)
-    throw notConfirmed(t('the name you entered does not match {target}; nothing was changed', {target: plan.target}));
-  return reason;
-}
-
-function confirmByFlags(plan: Plan, tier: Danger, {confirm, reason}: ConfirmFlags): string | undefined {
-  if (tier === 'safe') return reason;
-  if (confirm !== plan.target) {
-    throw notConfirmed(
-      confirm === undefined
-        ? t(`this operation is ${tier}, so --yes alone is not enough`)
-        : t('--confirm {given} does not match the target, {target}', {given: confirm, target: plan.target}),
-      `--yes --confirm ${plan.target} --reason "why"`,
-    );
-  }
-  if (reason === undefined || reason.trim() === '') {
-    throw notConfirmed(
-      t(`this operation is ${tier}, so a reason is required`),
-      `--yes --confirm ${plan.target} --reason "why"`,
-    );
-  }
-  return reason;
-}
-
-function refuseWithoutTerminal(io: CliIo, plan: Plan, tier: Danger): void {
-  if (io.stdinIsTty) return;
-  const flags = tier === 'safe' ? '--yes' : `--yes --confirm ${plan.target} --reason "why"`;
-  throw new HpchaError({
-    code: 'usage',
-    where: plan.action,
-    what: t('confirmation is required, but no terminal is attached; nothing was changed'),
-    hint: t('add {flags}, or use --dry-run to preview the changes', {flags}),
-  });
-}
-
-function notConfirmed(what: Text, hint?: Text): HpchaError {
-  return new HpchaError({code: 'refused', where: 'confirmation', what, ...(hint === undefined ? {} : {hint})});
-}
-
-// A refusal that is only about machines that do not let us in is an error of reaching them, with ssh's own reason.
-
-const waysToFail = ['unreachable', 'auth', 'host-key', 'timeout'] as const;
-
-/** Throws (exit code 69) when every finding is about a host whose login failed; otherwise the refusal speaks for itself. */
-export function refuseUnreachable(findings: readonly Finding[], snapshot: Snapshot): void {
-  const failed = Object.entries(snapshot.hosts.reach).flatMap(([host, reading]) =>
-    reading.kind === 'lost' && waysToFail.some((code) => code === reading.error.code)
-      ? [{host, error: reading.error}]
-      : [],
-  );
-  const [first] = failed;
-  const explained = findings.every((finding) => failed.some(({host}) => host === finding.where));
-  if (first === undefined || !explained) return;
-  const what = failed.map(({host, error}) => concat`${host}: ${error.what}`);
-  throw new HpchaError({
-    code: first.error.code,
-    where: failed.map(({host}) => host).join(', '),
-    what: failed.length === 1 ? first.error.what : joinTexts([t('cannot be reached'), ...what], '\n'),
-    hint: first.error.hint ?? t('restore SSH access to these hosts, then run the command again; nothing was changed'),
-  });
-}
+import type {Session} from './session.ts';
+import {withSession} from './session.ts';
 
 export type Wish = {
   readonly request: ActionRequest;
@@ -193,51 +108,8 @@ function refusalJson({findings, evidence}: Extract<PlanResult, {kind: 'refusal'}
   return {schema: 1, refused: true, findings, ...(evidence === undefined ? {} : {evidence})};
 }
 
-type Planned = Exclude<PlanResult, {kind: 'refusal'}>;
+export type Planned = Exclude<PlanResult, {kind: 'refusal'}>;
 type NeedsEvidence = Extract<PlanResult, {kind: 'needs-evidence'}>;
-
-/** Shows exactly what would change, and changes nothing: there is no writer anywhere in here. */
-async function dryRun(session: Session, answer: Planned, wish: Wish, language: Language): Promise<number> {
-  const {io, loaded, transport} = session;
-  const {plan} = answer;
-  const controllers = loaded.config.nodes.controllers.map(({hostname}) => hostname);
-  const inspector = (host: string) => transport.connection(host).inspector;
-  const previews = await previewPlan(
-    plan,
-    {secrets: loaded.secrets, controllers, inspector, program: () => freshProgram(io.stderr)},
-    io.signal,
-  );
-  const counts = previewCounts(previews);
-  if (wish.options.json) {
-    const steps = previews.map(({step, would, diff, why}, index) => {
-      const {id, on, title, stage} = step;
-      const operation = operationJson(plan, step, index);
-      return {id, on, title, stage, operation, would, diff: diff ?? null, why: why ?? null};
-    });
-    const {action, title, danger, target, stages, mayLose, notes, evidence} = plan;
-    const head = {
-      schema: 1,
-      dryRun: true,
-      action,
-      title,
-      danger,
-      target,
-      planHash: planHash(plan),
-      mayLose,
-      notes,
-      stages,
-      ...(evidence === undefined ? {} : {evidence}),
-    };
-    io.stdout(`${JSON.stringify({...head, steps, counts})}\n`);
-    return counts.failed > 0 ? 1 : 0;
-  }
-  io.stdout(planText(plan, language));
-  if (answer.kind === 'needs-evidence')
-    io.stdout(`${runText(language, 'evidence', {why: translate(answer.why, language)})}\n`);
-  io.stdout(previewText(plan, previews, language));
-  io.stdout(`${runText(language, 'dryRun')}\n${countsLine(counts)}\n`);
-  return counts.failed > 0 ? 1 : 0;
-}
 
 export async function runPlan(session: Session, answer: Planned, wish: Wish, language: Language): Promise<number> {
   const {io, loaded, answers, login} = session;

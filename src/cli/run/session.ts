@@ -11,8 +11,10 @@ import {t} from '../../text/phrases.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport, type PasswordLogin, type TransportOptions} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
-import {printWarnings, sudoAnswer} from '../loaded-config.ts';
-import {type CommandOptions, languageOf, oneConfig} from '../options.ts';
+import {languageOf} from '../language.ts';
+import {printWarnings} from '../loaded-config.ts';
+import {type CommandOptions, oneConfig} from '../options.ts';
+import {sudoAnswer} from '../sudo-answer.ts';
 
 export type Session = {
   readonly io: CliIo;

@@ -1,7 +1,7 @@
 // Every key of the replaced scripts' files and what becomes of it: the one table of the translation.
 
-import {type KeyPattern, keyPattern} from './old-file.ts';
-import * as site from './values.ts';
+import {type KeyPattern, keyPattern} from './key-pattern.ts';
+import * as site from './site-values.ts';
 import * as to from './values.ts';
 
 /** Why a key has no effect. */

@@ -1,152 +1,24 @@
-// Translates a file of the replaced scripts into today's format, in memory and before the schema sees it.
+// Translates a legacy configuration file to the current format, in memory and before validation.
 
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {schemaAt} from '../known-keys.ts';
-import {type ConfigMessage, type KeyPath, keyName} from '../message.ts';
+import type {ConfigMessage, KeyPath} from '../message.ts';
+import {keyName} from '../message.ts';
 import {nearestWord} from '../nearest.ts';
 import type {Variables} from '../substitute.ts';
-import {messageAt, type YamlSource} from '../yaml-source.ts';
-import {
-  matchPath,
-  missingValues,
-  OldFile,
-  patternName,
-  targetPath,
-  type UsualNames,
-  usualNames,
-  valueAt,
-} from './old-file.ts';
-import {type Fate, type Rule, rules} from './rules.ts';
+import type {YamlSource} from '../yaml-source.ts';
+import {messageAt} from '../yaml-source.ts';
+import {matchPath, patternName, targetPath} from './key-pattern.ts';
+import {missingValues} from './missing-values.ts';
+import {OldFile, valueAt} from './old-file.ts';
+import type {Fate, Rule} from './rules.ts';
+import {rules} from './rules.ts';
+import type {UsualNames} from './section-aliases.ts';
+import {usualNames} from './section-aliases.ts';
+import {TargetTree} from './target-tree.ts';
+import {translatedSource} from './translated-source.ts';
 import type {Context} from './values.ts';
-
-// Today's configuration while it is put together from an old file: each value remembers the key that it came from.
-
-type Entry = {readonly path: KeyPath; readonly value: unknown; readonly from: KeyPath; readonly own: boolean};
-
-export type Built = {
-  readonly value: unknown;
-  /** Today's path of each value to the old one. */
-  readonly origins: ReadonlyMap<string, KeyPath>;
-};
-
-export class TargetTree {
-  readonly #entries = new Map<string, Entry>();
-  readonly #leftOut = new Set<string>();
-
-  /** `own`: the file has the key under today's name, which wins. Returns the entry that stands there with another value. */
-  write(entry: Entry): Entry | undefined {
-    const name = keyName(entry.path);
-    const before = this.#entries.get(name);
-    if (before === undefined || (entry.own && !before.own)) this.#entries.set(name, entry);
-    return before !== undefined && before.value !== entry.value ? before : undefined;
-  }
-
-  has(path: KeyPath): boolean {
-    return this.#entries.has(keyName(path));
-  }
-
-  /** An element of a list that is not to be: those behind it move up. */
-  leaveOut(element: KeyPath): void {
-    this.#leftOut.add(keyName(element));
-  }
-
-  build(): Built {
-    const root: Node = {children: new Map()};
-    for (const entry of this.#entries.values()) {
-      if (entry.path.some((part, index) => this.#isLeftOut(part, entry.path.slice(0, index + 1)))) continue;
-      let node = root;
-      for (const part of entry.path) {
-        const next = node.children.get(part) ?? {children: new Map()};
-        node.children.set(part, next);
-        node = next;
-      }
-      node.entry = entry;
-    }
-    const origins = new Map<string, KeyPath>();
-    return {value: plain(root, [], origins), origins};
-  }
-
-  #isLeftOut(part: string | number, path: KeyPath): boolean {
-    return typeof part === 'number' && this.#leftOut.has(keyName(path));
-  }
-}
-
-type Node = {readonly children: Map<string | number, Node>; entry?: Entry};
-
-function plain(node: Node, path: KeyPath, origins: Map<string, KeyPath>): unknown {
-  if (node.entry !== undefined) {
-    origins.set(keyName(path), node.entry.from);
-    return node.entry.value;
-  }
-  const parts = [...node.children];
-  if (typeof parts[0]?.[0] !== 'number') {
-    return Object.fromEntries(parts.map(([key, child]) => [key, plain(child, [...path, key], origins)]));
-  }
-  return parts
-    .toSorted(([a], [b]) => Number(a) - Number(b))
-    .map(([, child], index) => plain(child, [...path, index], origins));
-}
-
-// A translated file that still knows the lines and names of the old one.
-
-/**
- * `value` is the file in today's format, `origins` the old path of each value in it, `written` the path as the file itself has it.
- * Messages about today's keys then name the old ones, at their lines.
- */
-export function translatedSource(
-  source: YamlSource,
-  value: unknown,
-  origins: ReadonlyMap<string, KeyPath>,
-  written: UsualNames['written'],
-): YamlSource {
-  /** Sections of today, by the old place of the first value in them. */
-  const sections = new Map<string, KeyPath>();
-  /** The old path of a value, or of the nearest one around it, with what is left of the path. */
-  const exact = (path: KeyPath): KeyPath | undefined => {
-    for (let length = path.length; length > 0; length--) {
-      const from = origins.get(keyName(path.slice(0, length)));
-      if (from !== undefined) return written([...from, ...path.slice(length)]);
-    }
-    return undefined;
-  };
-  const around = (path: KeyPath): KeyPath => {
-    if (sections.size === 0) addSections(sections, value, [], origins);
-    for (let length = path.length; length > 0; length--) {
-      const from = sections.get(keyName(path.slice(0, length)));
-      if (from !== undefined) return written([...from, ...path.slice(length)]);
-    }
-    return path;
-  };
-  return {
-    ...source,
-    value,
-    position: (path) => source.position(exact(path) ?? around(path)),
-    keyPosition: (path) => source.keyPosition(exact(path) ?? around(path)),
-    nameOf: (path) => keyName(exact(path) ?? path),
-    written: (path) => source.written(exact(path) ?? path),
-  };
-}
-
-/** Returns the old path of the section, or of the value, that stands at `path`. */
-function addSections(
-  sections: Map<string, KeyPath>,
-  node: unknown,
-  path: KeyPath,
-  origins: ReadonlyMap<string, KeyPath>,
-): KeyPath | undefined {
-  const own = origins.get(keyName(path));
-  if (own !== undefined) return own;
-  if (typeof node !== 'object' || node === null) return undefined;
-  let first: KeyPath | undefined;
-  for (const [key, inner] of Object.entries(node)) {
-    const below = addSections(sections, inner, [...path, Array.isArray(node) ? Number(key) : key], origins);
-    first ??= below;
-  }
-  const above = first?.slice(0, -1);
-  if (above !== undefined && above.length > 0) sections.set(keyName(path), above);
-  return above;
-}
 
 export type Translation = {
   /** Looks like a file of today; positions and names are those of the old one. */

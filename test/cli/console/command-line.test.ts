@@ -1,7 +1,8 @@
 // What is typed after `:`: the words and flags of the command line, the console's own short words, and what Tab makes of them.
 
 import {describe, expect, it} from 'vitest';
-import {completeLine, readLine, splitWords} from '../../../src/cli/console/command-line.ts';
+import {readLine, splitWords} from '../../../src/cli/console/command-line.ts';
+import {completeLine} from '../../../src/cli/console/complete-line.ts';
 import {buildSummary} from '../../state/builders/state.ts';
 
 const summary = buildSummary();

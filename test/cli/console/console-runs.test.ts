@@ -4,7 +4,7 @@ import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {attachRun, cancelRun, listRuns} from '../../../src/cli/console/open-cluster.ts';
+import {attachRun, cancelRun, listRuns} from '../../../src/cli/console/cluster-runs.ts';
 import type {HpchaError} from '../../../src/core/error.ts';
 import type {RunEvent} from '../../../src/core/run-event.ts';
 import {

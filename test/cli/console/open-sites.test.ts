@@ -1,7 +1,8 @@
 // Several clusters in one console: one is shown, all are heard, and a mode entered in one is entered in that one alone.
 
 import {describe, expect, it} from 'vitest';
-import {type OpenSite, siteFront} from '../../../src/cli/console/sites.ts';
+import type {OpenSite} from '../../../src/cli/console/open-site.ts';
+import {siteFront} from '../../../src/cli/console/sites.ts';
 import type {ConsoleDeps} from '../../../src/state/console-deps.ts';
 import {type ConsoleEvent, type Effect, topLayer} from '../../../src/state/console-state.ts';
 import {createStore} from '../../../src/state/store.ts';

@@ -2,7 +2,8 @@
 
 import {PassThrough} from 'node:stream';
 import {describe, expect, it} from 'vitest';
-import {completeLine, readLine} from '../../../src/cli/console/command-line.ts';
+import {readLine} from '../../../src/cli/console/command-line.ts';
+import {completeLine} from '../../../src/cli/console/complete-line.ts';
 import {runPlainConsole} from '../../../src/cli/console/plain-console.ts';
 import type {Judgement} from '../../../src/core/verdict.ts';
 import type {ConsoleDeps} from '../../../src/state/console-deps.ts';

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {nextWords} from '../../../src/cli/completion.ts';
+import {nextWords} from '../../../src/cli/next-words.ts';
 import {type Meaning, oldScripts, oldWords} from '../../../src/cli/old-lines/aliases.ts';
 import {translateLine} from '../../../src/cli/old-lines/translate.ts';
 import {buildProgram, runProgram} from '../../../src/cli/program.ts';

@@ -1,7 +1,8 @@
 // The JSON that other programs read from the replaced scripts: the same names, the same words.
 
 import {describe, expect, it} from 'vitest';
-import {compactHealth, oldHealthJson, oldStatusJson, uptimeText} from '../../../src/cli/old-lines/json-shapes.ts';
+import {compactHealth, oldHealthJson} from '../../../src/cli/old-lines/health-shapes.ts';
+import {oldStatusJson, uptimeText} from '../../../src/cli/old-lines/json-shapes.ts';
 import type {WebFacts, WebServiceFacts} from '../../../src/core/facts/services.ts';
 import {webServices} from '../../../src/core/web/services.ts';
 import {judge} from '../../../src/monitor/judge.ts';

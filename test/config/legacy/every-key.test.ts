@@ -1,7 +1,8 @@
 // Every key that the replaced scripts' files have, row by row: what becomes of it, and what stands in today's format then.
 
 import {describe, expect, it} from 'vitest';
-import {patternName, valueAt} from '../../../src/config/legacy/old-file.ts';
+import {patternName} from '../../../src/config/legacy/key-pattern.ts';
+import {valueAt} from '../../../src/config/legacy/old-file.ts';
 import {translateOldFile} from '../../../src/config/legacy/translate.ts';
 import {keyPathOf} from '../../../src/config/read-key.ts';
 import {parseYaml} from '../../../src/config/yaml-source.ts';

@@ -1,8 +1,8 @@
 // An old file as a whole: the cluster that it describes, the decisions that are asked for, and the lines that messages name.
 
 import {describe, expect, it} from 'vitest';
-import {sshPasswordOf} from '../../../src/config/legacy/old-file.ts';
-import {expandNodes} from '../../../src/config/legacy/values.ts';
+import {expandNodes} from '../../../src/config/legacy/partition-nodes.ts';
+import {sshPasswordOf} from '../../../src/config/legacy/ssh-password.ts';
 import {reviewConfig} from '../../../src/config/load.ts';
 import {oldSample} from './old-sample.ts';
 

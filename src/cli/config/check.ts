@@ -1,0 +1,101 @@
+// `config check`: validates the configuration file without contacting any host.
+
+import {findConfig} from '../../config/find-config.ts';
+import {groupMessages} from '../../config/group-messages.ts';
+import type {Fate} from '../../config/legacy/rules.ts';
+import type {Translation} from '../../config/legacy/translate.ts';
+import {reviewFile} from '../../config/load.ts';
+import type {ConfigMessage} from '../../config/message.ts';
+import type {Language, Text} from '../../core/message.ts';
+import {concat, translate} from '../../core/message.ts';
+import {oldFileText} from '../../text/commands.ts';
+import {t} from '../../text/phrases.ts';
+import type {CliIo} from '../io.ts';
+import {languageOf} from '../language.ts';
+import {printWarnings} from '../loaded-config.ts';
+
+/**
+ * Validates without touching the network; warnings on stderr, the answer on stdout, exit 78 on errors.
+ * `all`: messages that are alike one by one, and every key of an old file by its name.
+ */
+export async function runConfigCheck(
+  io: CliIo,
+  options: {
+    readonly config?: string;
+    readonly json: boolean;
+    readonly all?: boolean;
+    readonly lang?: Language | undefined;
+  },
+): Promise<number> {
+  const path = findConfig(options.config, io.env, io.cwd);
+  const all = options.all ?? false;
+  const {config, messages, source, translation} = await reviewFile(path, io.env, all);
+  if (options.json) {
+    const keys = translation === undefined ? {} : {keys: Object.fromEntries(translation.fates)};
+    io.stdout(`${JSON.stringify({schema: 1, path, valid: true, warnings: messages, ...keys})}\n`);
+    return 0;
+  }
+  const language = languageOf(options, io.env);
+  const shown = (some: readonly ConfigMessage[]): readonly ConfigMessage[] =>
+    all ? some : groupMessages(some, source);
+  const decisions = translation?.messages ?? [];
+  if (translation !== undefined) {
+    const toDecide = shown(decisions);
+    const report = translationReport(translation.fates, toDecide.length, language, all);
+    io.stdout(`${path}: ${report.join('\n')}\n`);
+    for (const message of toDecide) io.stdout(`${translate(formatDecision(message), language)}\n`);
+  }
+  printWarnings(io, shown(messages.filter((message) => !decisions.includes(message))), language);
+  const nodes = config.nodes.compute_nodes.length;
+  const about = {
+    path,
+    cluster: config.cluster.name,
+    controllers: config.nodes.controllers.length,
+    vip: config.network.vip,
+  };
+  const good =
+    nodes === 1
+      ? t('{path}: valid. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}', about)
+      : t('{path}: valid. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}', {...about, nodes});
+  io.stdout(`${translate(good, language)}\n`);
+  if (translation !== undefined) io.stdout(`${oldFileText(language, 'next')}\n`);
+  return 0;
+}
+
+/** The file stands in the line above. */
+function formatDecision({line, key, what, hint}: ConfigMessage): Text {
+  const decision = concat`    ${t('line {line}, {key}: {what}', {line, key, what})}`;
+  return hint === undefined ? decision : concat`${decision}\n      ${t('do: {hint}', {hint})}`;
+}
+
+/** Lines of the report; those to decide follow it. `all`: with the name of every key. */
+function translationReport(
+  fates: Translation['fates'],
+  decisions: number,
+  language: Language,
+  all: boolean,
+): readonly string[] {
+  const keysOf = (fate: Fate): readonly string[] => [...fates].filter(([, each]) => each === fate).map(([key]) => key);
+  const named = (keys: readonly string[]): readonly string[] => (all ? keys.map((key) => `      ${key}`) : []);
+  const reasons = (['unread', 'fixed', 'seen', 'site', 'own-words'] as const)
+    .map((fate) => ({fate, keys: keysOf(fate)}))
+    .filter(({keys}) => keys.length > 0)
+    .toSorted((a, b) => b.keys.length - a.keys.length);
+  const count = (list: readonly {readonly keys: readonly string[]}[]): number =>
+    list.reduce((sum, {keys}) => sum + keys.length, 0);
+
+  const [taken, translated, unknown] = [keysOf('taken'), keysOf('translated'), keysOf('unknown')];
+
+  return [
+    oldFileText(language, 'head', {keys: fates.size}),
+    `  ${oldFileText(language, 'used', {used: taken.length + translated.length, translated: translated.length})}`,
+    ...named([...taken, ...translated]),
+    ...(reasons.length === 0 ? [] : [`  ${oldFileText(language, 'without', {count: count(reasons)})}`]),
+    ...reasons.flatMap(({fate, keys}) => [`    ${oldFileText(language, fate, {count: keys.length})}`, ...named(keys)]),
+
+    ...(unknown.length === 0
+      ? []
+      : [`  ${oldFileText(language, 'unknown', {count: unknown.length})}`, ...named(unknown)]),
+    ...(decisions === 0 ? [] : [`  ${oldFileText(language, 'decisions', {count: decisions})}:`]),
+  ];
+}

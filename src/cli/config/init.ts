@@ -1,0 +1,46 @@
+// `config init`: creates an example configuration file.
+
+import {randomBytes} from 'node:crypto';
+import {open} from 'node:fs/promises';
+import {configFileName} from '../../config/find-config.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Language} from '../../core/message.ts';
+import {t} from '../../text/phrases.ts';
+import type {CliIo} from '../io.ts';
+
+/** Of the template: known to everybody, so that every file gets secrets of its own (144 bits, in letters that nothing has to quote). */
+const placeholder = 'change-me';
+
+/** The templates differ only in their comments. */
+const templates: Readonly<Record<Language, string>> = {
+  en: 'config/my_multihead_cluster.yaml',
+  ko: 'config/my_multihead_cluster.ko.yaml',
+};
+
+/** Writes the commented example with mode 0600. Never overwrites. */
+export async function runConfigInit(
+  io: CliIo,
+  path: string = configFileName,
+  language: Language = 'en',
+): Promise<number> {
+  const handle = await open(path, 'wx', 0o600).catch((cause: unknown) => {
+    const exists = cause instanceof Error && 'code' in cause && cause.code === 'EEXIST';
+    throw new HpchaError({
+      code: exists ? 'refused' : 'config',
+      where: path,
+      what: exists ? t('the file already exists; nothing was changed') : t('cannot write the file'),
+      hint: exists
+        ? t('check it with hpcha-tui config check, or choose another name: hpcha-tui config init OTHER.yaml')
+        : t('choose a directory for which you have write permission'),
+      cause,
+    });
+  });
+  try {
+    const example = (await import('../../assets.ts')).templateText(templates[language]);
+    await handle.writeFile(example.replaceAll(placeholder, () => randomBytes(18).toString('base64url')));
+  } finally {
+    await handle.close();
+  }
+  io.stdout(`${t('{path} was created with mode 0600. Edit it, then run: hpcha-tui config check', {path})[language]}\n`);
+  return 0;
+}

@@ -1,0 +1,22 @@
+// `config schema` and `config path`: print the schema and the location of the configuration file.
+
+import {readFile} from 'node:fs/promises';
+import {findConfig} from '../../config/find-config.ts';
+import {jsonSchema} from '../../config/known-keys.ts';
+import type {CliIo} from '../io.ts';
+
+export function runConfigSchema(io: CliIo): number {
+  io.stdout(`${JSON.stringify(jsonSchema(), null, 2)}\n`);
+  return 0;
+}
+
+/** Which file would be used. */
+export async function runConfigPath(io: CliIo, given: string | undefined): Promise<number> {
+  const path = findConfig(given, io.env, io.cwd);
+  const exists = await readFile(path).then(
+    () => true,
+    () => false,
+  );
+  io.stdout(`${path}\n`);
+  return exists ? 0 : 78;
+}

@@ -1,0 +1,66 @@
+// Follows the systemd journals of all controllers. Lines are delivered in batches, so a burst causes at most four
+// events per second.
+
+import type {LogLine} from '../core/facts/host.ts';
+import type {Text} from '../core/message.ts';
+import type {HostName} from '../core/service.ts';
+import {logCommand, parseLogLine} from '../probes/streams.ts';
+import type {Stop} from '../state/console-deps.ts';
+import type {LogSpan} from '../state/logs.ts';
+import type {StreamState, Transport} from '../transport/host.ts';
+
+const batchMs = 250;
+
+export type LogListener = {
+  onLines(lines: readonly LogLine[]): void;
+  readonly onSource: (host: HostName, open: boolean, why: Text | null) => void;
+};
+
+export function followLogs(
+  transport: Pick<Transport, 'connection'>,
+  hosts: readonly HostName[],
+  span: LogSpan,
+  listener: LogListener,
+): Stop {
+  const abort = new AbortController();
+  let batch: LogLine[] = [];
+  let timer: NodeJS.Timeout | undefined;
+  const flush = (): void => {
+    timer = undefined;
+    const lines = batch;
+    batch = [];
+    listener.onLines(lines);
+  };
+  for (const host of hosts) {
+    const isNew = newLines();
+    const sink = {
+      onLine(text: string) {
+        const read = parseLogLine(text, host);
+        if (read === null || !isNew(read)) return;
+        batch.push(read.line);
+        timer ??= setTimeout(flush, batchMs);
+      },
+      onState(state: StreamState) {
+        listener.onSource(host, state.kind === 'open', state.kind === 'open' ? null : state.error.what);
+      },
+    };
+    transport.connection(host).follow(logCommand(span, true), sink, abort.signal);
+  }
+  return () => {
+    abort.abort();
+    clearTimeout(timer);
+  };
+}
+
+/** A stream that is begun again tells its last lines again: each is taken once. */
+export function newLines(): (read: {readonly micros: number; readonly cursor: string}) => boolean {
+  let latest = 0;
+  let cursors = new Set<string>();
+  return ({micros, cursor}) => {
+    if (micros < latest || (micros === latest && cursors.has(cursor))) return false;
+    if (micros > latest) cursors = new Set();
+    latest = micros;
+    cursors.add(cursor);
+    return true;
+  };
+}

@@ -1,0 +1,116 @@
+// `replay --judge`: evaluates the recorded readings with the current rules, and shows where the status differs.
+
+import {readPublicConfig} from '../../config/public-config.ts';
+import {HpchaError} from '../../core/error.ts';
+import type {Level} from '../../core/finding.ts';
+import type {Incident} from '../../core/incident.ts';
+import {alarmsBetween, withIncidents} from '../../core/incident.ts';
+import {formatClock} from '../../core/quantity.ts';
+import {seenValue} from '../../core/reading.ts';
+import type {HostName, ServiceId} from '../../core/service.ts';
+import {services} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {readingOf} from '../../core/snapshot.ts';
+import type {Judgement} from '../../core/verdict.ts';
+import type {Voice} from '../../incidents/story.ts';
+import {incidentJson, reportLines} from '../../incidents/story.ts';
+import {rejudge} from '../../monitor/judge.ts';
+import type {Recording} from '../../state/replay-player.ts';
+import {uiText} from '../../text/console.ts';
+import {incidentText} from '../../text/incidents.ts';
+import {t} from '../../text/phrases.ts';
+
+export type Rejudged = {
+  readonly moments: readonly {readonly recorded: Judgement; readonly today: Judgement}[];
+  /** Oldest first. */
+  readonly incidents: readonly Incident[];
+  readonly alarms: number;
+};
+
+/** Throws HpchaError `bad-data` for a recording without readings. */
+export function judgeRecording({head, events}: Recording, path: string): Rejudged {
+  const judged = events.flatMap(({event}) =>
+    event.type === 'judged' && event.snapshot !== undefined
+      ? [{recorded: event.judgement, snapshot: event.snapshot}]
+      : [],
+  );
+  const [first] = judged;
+  if (first === undefined)
+    throw new HpchaError({code: 'bad-data', where: path, what: t('the recording contains no readings to evaluate')});
+  const config = readPublicConfig(head.config ?? JSON.stringify(configBehind(first.recorded, first.snapshot)), path);
+  const today = rejudge(
+    judged.map(({snapshot}) => snapshot),
+    config,
+  );
+  const byMoment = today.map(({incidents = []}) => incidents);
+  return {
+    moments: judged.map(({recorded}, index) => ({recorded, today: today[index] ?? recorded})),
+    incidents: byMoment.reduce(withIncidents, []).toReversed(),
+    alarms: byMoment.flatMap((incidents, index) => alarmsBetween(byMoment[index - 1] ?? incidents, incidents)).length,
+  };
+}
+
+/** Older recordings have no configuration: what their first moment shows of it, and defaults for the rest. */
+function configBehind({cluster, vip, controllers}: Judgement, snapshot: Snapshot): object {
+  const isOn = (service: ServiceId, host: HostName): boolean => {
+    const reading = readingOf(snapshot, service, host);
+    return reading.kind !== 'none' || reading.why === 'not-deployed';
+  };
+  const volume = seenValue(snapshot.shared.glusterVolume)?.volume ?? null;
+  const mount = Object.values(snapshot.hosts.glusterfs).flatMap((each) => seenValue(each)?.mount?.path ?? [])[0];
+  const managed = services.filter((service) => service !== 'host');
+  return {
+    cluster: {name: cluster},
+    network: {vip: vip.address},
+    nodes: {
+      controllers: Object.entries(controllers).map(([hostname, {address}]) => ({
+        hostname,
+        ip_address: address,
+        services: Object.fromEntries(managed.map((service) => [service, isOn(service, hostname)])),
+      })),
+    },
+    redis: {
+      mode: Object.values(snapshot.hosts.redis).some((each) => seenValue(each)?.sentinel === null)
+        ? 'cluster'
+        : 'sentinel',
+    },
+    storage: {
+      gluster:
+        volume === null
+          ? {}
+          : {
+              volume_name: volume.name,
+              replica_count: Math.max(1, volume.replicaCount - volume.arbiterCount),
+              arbiter: volume.arbiterCount > 0,
+              brick_path: volume.bricks[0]?.path,
+              mount_point: mount,
+            },
+    },
+  };
+}
+
+/** The verdicts one after another, each once for as long as it stood. */
+export function verdictsOf({moments}: Rejudged, side: 'recorded' | 'today'): readonly Level[] {
+  return moments.map((moment) => moment[side].level).filter((level, index, all) => level !== all[index - 1]);
+}
+
+export function rejudgedText(result: Rejudged, json: boolean, voice: Voice): string {
+  const turns = result.moments
+    .map(({recorded, today}) => ({at: today.at, recorded: recorded.level, today: today.level}))
+    .filter((turn, index, all) => turn.recorded !== all[index - 1]?.recorded || turn.today !== all[index - 1]?.today);
+  const changes = {recorded: verdictsOf(result, 'recorded').length - 1, today: verdictsOf(result, 'today').length - 1};
+  if (json) {
+    const verdicts = turns.map((turn) => ({...turn, at: new Date(turn.at).toISOString()}));
+    return `${JSON.stringify({schema: 1, changes, alarms: result.alarms, verdicts, incidents: result.incidents.map(incidentJson)})}\n`;
+  }
+  const level = (name: Level): string => uiText(voice.language, `level.${name}`);
+  const lines = turns.map(({at, recorded, today}) => {
+    const verdict =
+      recorded === today
+        ? level(today)
+        : incidentText(voice.language, 'differs', {today: level(today), recorded: level(recorded)});
+    return `${formatClock(at, voice.zoneOffsetMinutes)}  ${verdict}`;
+  });
+  const reports = result.incidents.flatMap((incident) => ['', ...reportLines(incident, voice)]);
+  return `${[...lines, ...reports, '', incidentText(voice.language, 'changes', {...changes, alarms: result.alarms})].join('\n')}\n`;
+}

@@ -1,0 +1,57 @@
+// Gives a drill what the Runner may not import itself: health checks, planning, the executable and the lab's power
+// control.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {IncidentTracker} from '../../incidents/tracker.ts';
+import {judge} from '../../monitor/judge.ts';
+import {readTwice} from '../../monitor/read-twice.ts';
+import {askAction} from '../../operate/plan-action.ts';
+import {statusProbes} from '../../probes/services.ts';
+import type {DrillSupport} from '../../runner/drill/drill-deps.ts';
+import type {Transport} from '../../transport/host.ts';
+import {existingProgram} from '../own-program.ts';
+import {labPower} from './lab-power.ts';
+
+/** Words of a drill's recovery to actions and their input. */
+const recoveries: Readonly<
+  Record<string, {readonly action: string; readonly input: Readonly<Record<string, number>>}>
+> = {
+  start: {action: 'phases', input: {from: 0, to: 7}},
+};
+
+export async function drillSupport(config: ClusterConfig, transport: Transport, state: string): Promise<DrillSupport> {
+  const power = await labPower(config);
+  return {
+    config,
+    power,
+    program: existingProgram,
+    read: rememberingRead(config, transport),
+    ask(word, signal) {
+      const {action, input} = recoveries[word] ?? {action: word, input: {}};
+      return askAction({action, input, overrides: []}, {config, transport, state}, signal);
+    },
+  };
+}
+
+/** So many looks show that two write in turn; one alone cannot (docs/services.md#slurm-control). */
+const rememberedReads = 4;
+
+/** A whole look, judged; what only several looks together show (two slurmctld in control at once) is judged over the last ones. */
+function rememberingRead(config: ClusterConfig, transport: Transport): DrillSupport['read'] {
+  let history: readonly Snapshot[] = [];
+  const tracker = new IncidentTracker(config);
+  return async (signal) => {
+    const {judgement, snapshot} = await readTwice(statusProbes, {config, transport, now: () => Date.now()}, signal);
+    const together = judge({snapshot, config, history}).findings.filter(({code}) => code === 'SlurmDualControl');
+    history = [snapshot, ...history].slice(0, rememberedReads);
+    const known = judgement.findings.some(({code}) => code === 'SlurmDualControl');
+    // A drill ends on the first sign of harm, so its findings are never held back; incidents are for its report.
+    const {incidents = []} = tracker.follow(judgement, snapshot);
+    return {
+      incidents,
+      level: judgement.level,
+      findings: known ? judgement.findings : [...together, ...judgement.findings],
+    };
+  };
+}

@@ -1,0 +1,55 @@
+// `--dry-run`: prints a plan and what each of its steps would change.
+
+import type {Language} from '../../core/message.ts';
+import {translate} from '../../core/message.ts';
+import {operationJson, planHash} from '../../core/plan.ts';
+import {countsLine} from '../../core/run-event.ts';
+import {previewPlan} from '../../runner/preview.ts';
+import {runText} from '../../text/commands.ts';
+import {freshProgram} from '../own-program.ts';
+import type {Planned, Wish} from './plan-and-run.ts';
+import {planText, previewCounts, previewText} from './plan-text.ts';
+import type {Session} from './session.ts';
+
+/** Shows exactly what would change, and changes nothing: there is no writer anywhere in here. */
+export async function dryRun(session: Session, answer: Planned, wish: Wish, language: Language): Promise<number> {
+  const {io, loaded, transport} = session;
+  const {plan} = answer;
+  const controllers = loaded.config.nodes.controllers.map(({hostname}) => hostname);
+  const inspector = (host: string) => transport.connection(host).inspector;
+  const previews = await previewPlan(
+    plan,
+    {secrets: loaded.secrets, controllers, inspector, program: () => freshProgram(io.stderr)},
+    io.signal,
+  );
+  const counts = previewCounts(previews);
+  if (wish.options.json) {
+    const steps = previews.map(({step, would, diff, why}, index) => {
+      const {id, on, title, stage} = step;
+      const operation = operationJson(plan, step, index);
+      return {id, on, title, stage, operation, would, diff: diff ?? null, why: why ?? null};
+    });
+    const {action, title, danger, target, stages, mayLose, notes, evidence} = plan;
+    const head = {
+      schema: 1,
+      dryRun: true,
+      action,
+      title,
+      danger,
+      target,
+      planHash: planHash(plan),
+      mayLose,
+      notes,
+      stages,
+      ...(evidence === undefined ? {} : {evidence}),
+    };
+    io.stdout(`${JSON.stringify({...head, steps, counts})}\n`);
+    return counts.failed > 0 ? 1 : 0;
+  }
+  io.stdout(planText(plan, language));
+  if (answer.kind === 'needs-evidence')
+    io.stdout(`${runText(language, 'evidence', {why: translate(answer.why, language)})}\n`);
+  io.stdout(previewText(plan, previews, language));
+  io.stdout(`${runText(language, 'dryRun')}\n${countsLine(counts)}\n`);
+  return counts.failed > 0 ? 1 : 0;
+}

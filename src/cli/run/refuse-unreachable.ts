@@ -1,0 +1,28 @@
+// Reports a refusal that is caused only by failed SSH logins as a connection error, with the reason that SSH gave.
+
+import {HpchaError} from '../../core/error.ts';
+import type {Finding} from '../../core/finding.ts';
+import {concat, joinTexts} from '../../core/message.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+
+const waysToFail = ['unreachable', 'auth', 'host-key', 'timeout'] as const;
+
+/** Throws (exit code 69) when every finding is about a host whose login failed; otherwise the refusal speaks for itself. */
+export function refuseUnreachable(findings: readonly Finding[], snapshot: Snapshot): void {
+  const failed = Object.entries(snapshot.hosts.reach).flatMap(([host, reading]) =>
+    reading.kind === 'lost' && waysToFail.some((code) => code === reading.error.code)
+      ? [{host, error: reading.error}]
+      : [],
+  );
+  const [first] = failed;
+  const explained = findings.every((finding) => failed.some(({host}) => host === finding.where));
+  if (first === undefined || !explained) return;
+  const what = failed.map(({host, error}) => concat`${host}: ${error.what}`);
+  throw new HpchaError({
+    code: first.error.code,
+    where: failed.map(({host}) => host).join(', '),
+    what: failed.length === 1 ? first.error.what : joinTexts([t('cannot be reached'), ...what], '\n'),
+    hint: first.error.hint ?? t('restore SSH access to these hosts, then run the command again; nothing was changed'),
+  });
+}

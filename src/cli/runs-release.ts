@@ -1,0 +1,88 @@
+// `runs release`: shows who holds the cluster lock, and releases it if its Runner has exited.
+
+import {findConfig} from '../config/find-config.ts';
+import {loadConfig} from '../config/load.ts';
+import {HpchaError} from '../core/error.ts';
+import {joinTexts, translate} from '../core/message.ts';
+import {recordOrphan, releaseOrphan} from '../runner/lock/cluster-lock.ts';
+import type {Holder} from '../runner/lock/see-locks.ts';
+import {holders, holderText, seeLocks} from '../runner/lock/see-locks.ts';
+import {readMeta, runState, stateDirectory} from '../runner/record/run-directory.ts';
+import {runText} from '../text/commands.ts';
+import {t} from '../text/phrases.ts';
+import {openTransport} from '../transport/open-transport.ts';
+import type {CliIo} from './io.ts';
+import {languageOf} from './language.ts';
+import type {CommandOptions} from './options.ts';
+import {oneConfig} from './options.ts';
+import {runFlags} from './run/run-flags.ts';
+import {sudoAnswer} from './sudo-answer.ts';
+
+export async function runRunsRelease(io: CliIo, options: CommandOptions, given: string | undefined): Promise<number> {
+  const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
+  const {config, secrets} = loaded;
+  const language = languageOf(options, io.env);
+  const askPassword = sudoAnswer(io, language, loaded);
+  const transport = openTransport(config, {secrets, signal: io.signal, askPassword});
+  try {
+    const connections = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
+    const sights = await seeLocks(
+      connections.map(({inspector}) => inspector),
+      io.signal,
+    );
+    for (const {host, seen} of sights) {
+      if (seen.kind === 'lost')
+        io.stderr(`${runText(language, 'lock.unseen', {host, why: translate(seen.error.what, language)})}\n`);
+    }
+    const found = holders(sights);
+    if (found.length === 0) {
+      io.stdout(`${runText(language, 'lock.none')}\n`);
+      return 0;
+    }
+    const holder = chosen(found, given);
+    await refuseRunning(io, holder);
+    await confirm(io, options, holder);
+    const hosts = await releaseOrphan(holder, connections, io.signal);
+    await recordOrphan(holder, {cluster: config.cluster.name, state: stateDirectory(io.env), env: io.env}, connections);
+    io.stdout(`${runText(language, 'lock.released', {hosts: hosts.join(', ')})}\n`);
+    return 0;
+  } finally {
+    await transport.close();
+  }
+}
+
+function chosen(found: readonly Holder[], given: string | undefined): Holder {
+  const matching = given === undefined ? found : found.filter(({lock}) => lock.record?.opId.startsWith(given) ?? false);
+  const [only, ...others] = matching;
+  if (only !== undefined && others.length === 0) return only;
+  throw new HpchaError({
+    code: 'usage',
+    where: 'runs release',
+    what: t('the lock is held by {who}', {who: joinTexts(found.map(holderText), '; and by ')}),
+    hint: `hpcha-tui runs release ${found[0]?.lock.record?.opId ?? ''}`.trim(),
+  });
+}
+
+/** On the machine that started it the process itself can be asked for, which is better than any clock. */
+async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
+  const id = holder.lock.record?.opId;
+  const meta = id === undefined ? null : await readMeta(stateDirectory(io.env), id);
+  if (meta === null || (await runState(meta)) !== 'running') return;
+  throw new HpchaError({
+    code: 'refused',
+    where: 'runs release',
+    what: t('run {run} is still running on this host (pid {pid})', {run: meta.runId, pid: meta.pid}),
+    hint: `hpcha-tui runs attach ${meta.runId}, or: hpcha-tui runs cancel ${meta.runId}`,
+  });
+}
+
+async function confirm(io: CliIo, options: CommandOptions, holder: Holder): Promise<void> {
+  const language = languageOf(options, io.env);
+  io.stderr(
+    `${runText(language, holder.orphaned ? 'lock.orphaned' : 'lock.held', {holder: translate(holderText(holder), language)})}\n`,
+  );
+  if (runFlags(options).yes || !holder.orphaned) return;
+  const answer = await io.ask(runText(language, 'lock.ask'));
+  if (/^y(es)?$/i.test(answer.trim())) return;
+  throw new HpchaError({code: 'refused', where: 'runs release', what: t('not confirmed; the lock was not released')});
+}

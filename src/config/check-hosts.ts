@@ -1,0 +1,151 @@
+// Checks the hosts together: unique names and addresses, the VIP and its owner, priorities, and the number of
+// controllers.
+
+import {allOf, t} from '../text/phrases.ts';
+import type {Locations, Report} from './message.ts';
+import {controllersOf, isController} from './order.ts';
+import {defaultPriority} from './resolve.ts';
+import type {ClusterConfig} from './schema.ts';
+
+function toNumber(address: string): number {
+  return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+}
+
+function networkNumber(address: string, prefix: number): number {
+  return Math.floor(toNumber(address) / 2 ** (32 - prefix));
+}
+
+export function sameNetwork(a: string, b: string, prefix: number): boolean {
+  return networkNumber(a, prefix) === networkNumber(b, prefix);
+}
+
+export function networkOf(address: string, prefix: number): string {
+  const first = networkNumber(address, prefix) * 2 ** (32 - prefix);
+  return [24, 16, 8, 0].map((shift) => Math.floor(first / 2 ** shift) % 256).join('.');
+}
+
+export function checkHosts(config: ClusterConfig, locations: Locations, report: Report): void {
+  checkDuplicates(config, locations, report);
+  checkVip(config, locations, report);
+  checkPriorities(config, locations, report);
+}
+
+function checkDuplicates(config: ClusterConfig, locations: Locations, report: Report): void {
+  const hosts = [
+    ...config.nodes.controllers.map((host) => ({host, path: locations.controller(host.hostname)})),
+    ...config.nodes.compute_nodes
+      .filter((node) => !isController(config, node))
+      .map((host) => ({host, path: locations.compute(host.hostname)})),
+  ];
+  const names = new Map<string, string>();
+  const addresses = new Map<string, string>();
+  for (const {host, path} of hosts) {
+    const known = names.get(shortName(host.hostname));
+    if (known !== undefined) {
+      report(
+        'error',
+        [...path, 'hostname'],
+        known === host.hostname
+          ? t('duplicate host name {name}', {name: `"${host.hostname}"`})
+          : t('{name} and {other} are the same host name: they differ only in case or domain', {
+              name: `"${host.hostname}"`,
+              other: `"${known}"`,
+            }),
+        t('give every host a unique name'),
+      );
+    }
+    names.set(shortName(host.hostname), host.hostname);
+    const holder = addresses.get(host.ip_address);
+    if (holder !== undefined) {
+      report(
+        'error',
+        [...path, 'ip_address'],
+        t('{address} is also the IP address of {host}', {address: host.ip_address, host: holder}),
+        t('give every host a unique IP address'),
+      );
+    }
+    addresses.set(host.ip_address, host.hostname);
+  }
+  const holder = addresses.get(config.network.vip);
+  if (holder !== undefined) {
+    report(
+      'error',
+      ['network', 'vip'],
+      t('{address} is the IP address of {host}', {address: config.network.vip, host: holder}),
+      t('choose an unused IP address for the VIP'),
+    );
+  }
+}
+
+/** What /etc/hosts, Slurm and Gluster go by: the first part, in which only Slurm tells capitals from small letters. */
+function shortName(hostname: string): string {
+  return (hostname.split('.')[0] ?? hostname).toLowerCase();
+}
+
+function checkVip(config: ClusterConfig, locations: Locations, report: Report): void {
+  const owners = config.nodes.controllers.filter((controller) => controller.vip_owner);
+  if (owners.length > 1) {
+    const names = allOf(owners.map((owner) => owner.hostname));
+    for (const owner of owners.slice(1)) {
+      report(
+        'error',
+        [...locations.controller(owner.hostname), 'vip_owner'],
+        t('vip_owner is set on more than one controller: {hosts}', {hosts: names}),
+        t('set vip_owner: true on only one controller'),
+      );
+    }
+  }
+  const [owner] = owners;
+  if (owner !== undefined && !owner.services.keepalived) {
+    report(
+      'error',
+      [...locations.controller(owner.hostname), 'vip_owner'],
+      t('{host} is vip_owner but has keepalived: false', {host: owner.hostname}),
+      t('enable keepalived on that controller, or choose another vip_owner'),
+    );
+  }
+  const holders = controllersOf(config, 'keepalived');
+  const {vip, vip_prefix: prefix} = config.network;
+  if (holders.length > 0 && !holders.some((controller) => sameNetwork(controller.ip_address, vip, prefix))) {
+    const networks = [
+      ...new Set(holders.map((controller) => `${networkOf(controller.ip_address, prefix)}/${prefix}`)),
+    ].join(', ');
+    report(
+      'error',
+      ['network', 'vip'],
+      t('{vip} is not in the subnet of any controller ({networks})', {vip, networks}),
+      t('choose an unused address in that subnet, or correct network.vip_prefix'),
+    );
+  }
+}
+
+function checkPriorities(config: ClusterConfig, locations: Locations, report: Report): void {
+  const seen = new Map<number, string>();
+  for (const controller of config.nodes.controllers) {
+    const other = seen.get(controller.priority);
+    if (other !== undefined) {
+      report(
+        'error',
+        [...locations.controller(controller.hostname), 'priority'],
+        t('{hosts} both have priority {priority}', {
+          hosts: allOf([controller.hostname, other]),
+          priority: controller.priority,
+        }),
+        t('use different priorities, for example {priorities}', {
+          priorities: `${defaultPriority(0)}, ${defaultPriority(1)}, ${defaultPriority(2)}`,
+        }),
+      );
+    }
+    seen.set(controller.priority, controller.hostname);
+  }
+  if (config.nodes.controllers.length < 3) {
+    report(
+      'warning',
+      ['nodes', 'controllers'],
+      t('with fewer than 3 controllers ({count} configured), any controller failure breaks quorum', {
+        count: config.nodes.controllers.length,
+      }),
+      t('use three or five controllers, or two controllers and nodes.witness'),
+    );
+  }
+}

@@ -1,0 +1,57 @@
+// Checks that the enabled services have their passwords, and that no secret still has an example value.
+
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
+import type {KeyPath, Report} from './message.ts';
+import {controllersOf} from './order.ts';
+import {secretValues} from './public-config.ts';
+import type {ClusterConfig} from './schema.ts';
+
+export function checkSecrets(config: ClusterConfig, report: Report): void {
+  const need = (missing: boolean, path: KeyPath, what: Text, hint: Text): void => {
+    if (missing) report('error', path, what, hint);
+  };
+  const database = controllersOf(config, 'mariadb').length > 0;
+  const slurmDb = controllersOf(config, 'slurm').length > 0 && config.slurm.accounting;
+  need(
+    database && config.database.password === undefined,
+    ['database', 'password'],
+    t('MariaDB requires an administrator password'),
+    t('set {key}: {variable} and define {name} under environment:', {
+      key: 'database.password',
+      variable: '${DB_ROOT_PASSWORD}',
+      name: 'DB_ROOT_PASSWORD',
+    }),
+  );
+  need(
+    slurmDb && config.slurm.db_password === undefined,
+    ['slurm', 'db_password'],
+    t('slurmdbd requires a database password'),
+    t('define {name} under environment:', {name: 'DB_SLURM_PASSWORD'}),
+  );
+  need(
+    controllersOf(config, 'redis').length > 0 && config.redis.password === undefined,
+    ['redis', 'password'],
+    t('Redis requires a password'),
+    t('set {key}: {variable} and define {name} under environment:', {
+      key: 'redis.password',
+      variable: '${REDIS_PASSWORD}',
+      name: 'REDIS_PASSWORD',
+    }),
+  );
+}
+
+/** What stands in our example and in the reference README's. The web services' signing key comes from such a secret and the cluster's name. */
+const placeholder = /^(change-me|your_\w+)$/;
+
+export function checkPlaceholders(config: ClusterConfig, report: Report): void {
+  const names = [...secretValues(config)].filter(([, value]) => placeholder.test(value.reveal())).map(([name]) => name);
+  if (names.length === 0) return;
+  const hint = t('replace them; anyone who knows these values can gain administrator access');
+  report(
+    'warning',
+    ['environment'],
+    t('these secrets still have the publicly known example value: {names}', {names: names.join(', ')}),
+    hint,
+  );
+}

@@ -1,0 +1,92 @@
+// Checks the optional sections: witness, users and accounts, copied files, alerts, single sign-on and the backup
+// repository.
+
+import {basename} from 'node:path';
+import type {Text} from '../core/message.ts';
+import {sameKey} from '../core/slurm-conf.ts';
+import {t} from '../text/phrases.ts';
+import type {KeyPath, Report} from './message.ts';
+import {keyName} from './message.ts';
+import {hostsOf, observersOf} from './order.ts';
+import type {ClusterConfig} from './schema.ts';
+
+export function checkSite(config: ClusterConfig, report: Report): void {
+  const {nodes, web, backup, files = [], slurm} = config;
+  const reportMissing = (path: KeyPath, what: Text): void =>
+    report(
+      'error',
+      path,
+      what,
+      t('add {key} to {section}', {key: String(path.at(-1)), section: keyName(path.slice(0, -1))}),
+    );
+  const need = (path: KeyPath, value: unknown, cause: string): void => {
+    if (value === undefined)
+      reportMissing(path, t('{key} is required because {cause} is set', {key: String(path.at(-1)), cause}));
+  };
+  if (nodes.witness !== undefined && (nodes.controllers.length !== 3 || !config.database.arbitrator))
+    report(
+      'error',
+      ['nodes', 'witness'],
+      t('a witness requires exactly two controllers and database.arbitrator: true'),
+      t('with three or more controllers, remove nodes.witness'),
+    );
+  for (const [index, channel] of (config.alerts?.channels ?? []).entries()) {
+    const path = ['alerts', 'channels', index];
+    for (const key of channel.type === 'email' ? (['to', 'smtp_host'] as const) : (['url'] as const))
+      need([...path, key], channel[key], `type: ${channel.type}`);
+    if (channel.user !== undefined) need([...path, 'password'], channel.password, 'user');
+    if (channel.url !== undefined && !/^https?:$/.test(URL.parse(channel.url.reveal())?.protocol ?? ''))
+      report('error', [...path, 'url'], t('expected an http:// or https:// URL'));
+    if (observersOf(config).length === 0)
+      report('error', path, t('alerts are sent by the web services, but no controller has web enabled'));
+  }
+  if (web.saml !== undefined && web.oidc !== undefined)
+    report('error', ['web', 'saml'], t('only one identity provider can be configured: oidc or saml'));
+  if (web.saml !== undefined && web.saml.metadata_url === undefined)
+    for (const key of ['sso_url', 'certificate'] as const)
+      if (web.saml[key] === undefined)
+        reportMissing(['web', 'saml', key], t('{key} is required unless {other} is set', {key, other: 'metadata_url'}));
+  if (backup.repository !== undefined) need(['backup', 'password'], backup.password, 'backup.repository');
+  if (`${backup.repository}/`.startsWith(`${config.storage.gluster.mount_point}/`))
+    report('error', ['backup', 'repository'], t('the repository must not be on the Gluster volume that it backs up'));
+  const known = new Set(hostsOf(config).map(({hostname}) => hostname));
+  for (const [index, rule] of files.entries())
+    for (const name of typeof rule.nodes === 'string' ? [] : rule.nodes)
+      if (!known.has(name))
+        report('error', ['files', index, 'nodes'], t('unknown compute node {name}', {name: `"${name}"`}));
+  const included = (slurm.include ?? []).map((path) => basename(path));
+  if (new Set(included).size < included.length)
+    report('error', ['slurm', 'include'], t('two of these files have the same name'));
+  checkPeople(config, report);
+}
+
+function checkPeople({users = [], slurm}: ClusterConfig, report: Report): void {
+  const taken = new Set<string | number>();
+  for (const [index, {name, uid}] of users.entries())
+    for (const each of uid === undefined ? [name] : [name, uid]) {
+      if (taken.has(each))
+        report('error', ['users', index], t('two users have the same name or UID: {value}', {value: each}));
+      taken.add(each);
+    }
+  const accounts = Object.entries(slurm.accounts ?? {});
+  for (const [index, [name, {parent}]] of accounts.entries())
+    if (accounts.findIndex(([other]) => other === parent) >= index)
+      report(
+        'error',
+        ['slurm', 'accounts', name, 'parent'],
+        t('the parent account {parent} must be listed before {name}', {parent: String(parent), name}),
+      );
+  if (accounts.length === 0 && slurm.qos === undefined) return;
+  const isEnforced =
+    slurm.include !== undefined ||
+    Object.keys(slurm.options ?? {}).some((key) => sameKey(key, 'AccountingStorageEnforce'));
+  if (!slurm.accounting)
+    report('error', ['slurm', 'accounting'], t('slurm.accounts and slurm.qos require accounting: true'));
+  else if (!isEnforced)
+    report(
+      'warning',
+      ['slurm'],
+      t('Slurm will record accounts and QOS but will not enforce their limits'),
+      t('set AccountingStorageEnforce: limits,qos under slurm.options'),
+    );
+}

@@ -1,0 +1,98 @@
+// Checks Slurm: the services that it depends on, and the nodes of its partitions.
+
+import {concat} from '../core/message.ts';
+import {fewOf} from '../core/quantity.ts';
+import {isUnusableInSlurm} from '../core/quoting.ts';
+import {expandHosts} from '../core/slurm-conf.ts';
+import {t} from '../text/phrases.ts';
+import type {Locations, Report} from './message.ts';
+import {nearestWord} from './nearest.ts';
+import {controllersOf} from './order.ts';
+import type {ClusterConfig} from './schema.ts';
+
+export function checkSlurm(config: ClusterConfig, locations: Locations, report: Report): void {
+  const members = controllersOf(config, 'slurm');
+  if (members.length === 0) return;
+  for (const controller of members.filter((candidate) => !candidate.services.glusterfs)) {
+    report(
+      'error',
+      ['nodes', 'controllers'],
+      t('{host} has slurm enabled but not glusterfs, which stores the slurmctld state', {host: controller.hostname}),
+      t('enable glusterfs on {host}, or set slurm: false there', {host: controller.hostname}),
+    );
+  }
+  if (config.slurm.accounting && !members.some((controller) => controller.services.mariadb)) {
+    report(
+      'error',
+      ['slurm', 'accounting'],
+      t('slurmdbd requires a controller with both slurm and mariadb enabled'),
+      t('enable mariadb on one of them, or set accounting: false'),
+    );
+  }
+  if (config.slurm.accounting && isUnusableInSlurm(config.slurm.db_password?.reveal() ?? '')) {
+    report(
+      'error',
+      ['slurm', 'db_password'],
+      t('the password contains a space, a quote, # or a backslash, which cannot be used in slurmdbd.conf'),
+      t('choose another password; all other characters are allowed'),
+    );
+  }
+  const {slurm, munge} = config.accounts ?? {};
+  for (const key of ['uid', 'gid'] as const) {
+    if (slurm?.[key] === undefined || slurm[key] !== munge?.[key]) continue;
+    const what = t('the slurm and munge accounts have the same {key}, {number}', {key, number: slurm[key]});
+    report('error', ['accounts', 'munge', key], what, t('give each account a unique ID'));
+  }
+  const nodes = config.nodes.compute_nodes.map((node) => node.hostname);
+  nodes.forEach((name) => {
+    if (!/^(default|all)$/i.test(name)) return;
+    const path = [...locations.compute(name), 'hostname'];
+    report(
+      'error',
+      path,
+      t('{name} is a reserved word in Slurm', {name: `"${name}"`}),
+      t('give the node another name'),
+    );
+  });
+  if (nodes.length === 0) {
+    report(
+      'warning',
+      ['nodes', 'compute_nodes'],
+      t('slurmctld cannot start without a compute node, so phase 4 will be refused'),
+      t('add at least one node under nodes.compute_nodes, or set slurm: false on every controller'),
+    );
+  }
+  config.slurm.partitions.forEach((partition, index) => {
+    if (config.slurm.partitions.findIndex(({name}) => name === partition.name) < index) {
+      const path = ['slurm', 'partitions', index, 'name'];
+      report(
+        'error',
+        path,
+        t('duplicate partition name {name}', {name: `"${partition.name}"`}),
+        t('give every partition a unique name'),
+      );
+    }
+    if (partition.nodes === 'ALL') return;
+    const known = new Set(nodes);
+    partition.nodes.forEach((range, position) => {
+      const name = expandHosts(range).find((each) => !known.has(each));
+      if (name === undefined) return;
+      const near = nearestWord(name, nodes);
+      const list = t('compute nodes: {names}', {names: fewOf(nodes, 20) || '-'});
+      report(
+        'error',
+        ['slurm', 'partitions', index, 'nodes', position],
+        t('unknown compute node {name}', {name: `"${name}"`}),
+        near === undefined ? list : concat`${t('did you mean {word}?', {word: `"${near}"`})} (${list})`,
+      );
+    });
+  });
+  if (config.slurm.partitions.filter((partition) => partition.default).length > 1) {
+    report(
+      'error',
+      ['slurm', 'partitions'],
+      t('more than one partition is the default'),
+      t('set default: true on only one partition'),
+    );
+  }
+}

@@ -1,0 +1,57 @@
+// The `network` section.
+
+import * as z from 'zod';
+import {timeServers} from './spellings.ts';
+import {ipv4} from './value-schemas.ts';
+
+export const networkSchema = z.strictObject({
+  vip: ipv4.describe(
+    "Virtual IP address (VIP) that clients connect to. It must be an unused address in the controllers' subnet.",
+  ),
+  vip_prefix: z
+    .int()
+    .min(8)
+    .max(32)
+    .default(24)
+    .describe("Prefix length of the VIP's subnet. A netmask such as 255.255.255.0 is also accepted."),
+  interface: z
+    .string()
+    .regex(/^[A-Za-z0-9_.:@-]{1,15}$/)
+    .optional()
+    .describe("Network interface for the VIP. Default: the interface that has the controller's ip_address."),
+  vrid: z
+    .int()
+    .min(1)
+    .max(255)
+    .default(51)
+    .describe('VRRP virtual router ID (virtual_router_id). It must be unique in the network segment.'),
+  advert_interval: z
+    .number()
+    .min(0.05)
+    .max(10)
+    .default(0.2)
+    .describe('Seconds between VRRP advertisements. The VIP fails over after about four intervals.'),
+  firewall: z
+    .enum(['managed', 'off'])
+    .default('managed')
+    .describe(
+      'managed loads an nftables table that opens the service ports only to the hosts in this file. off removes that table.',
+    ),
+  ntp_servers: z
+    .union([z.string(), z.array(z.string())])
+    .transform((written, context) =>
+      [written].flat().flatMap((entry) => {
+        const servers = timeServers(entry);
+        if (servers === undefined)
+          context.addIssue({
+            code: 'custom',
+            message: 'time servers such as time.example.org or pool ntp.example.org',
+          });
+        return servers ?? [];
+      }),
+    )
+    .prefault([])
+    .describe(
+      'NTP servers for chrony, by name or address; write "pool NAME" for a pool. An empty list keeps the distribution\'s servers.',
+    ),
+});

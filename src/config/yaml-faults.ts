@@ -1,0 +1,117 @@
+// Explains YAML syntax errors. The messages never quote a value, because it may be part of a password.
+
+import type {Document, Scalar, YAMLError} from 'yaml';
+import {isAlias, isScalar, visit} from 'yaml';
+import type {Text} from '../core/message.ts';
+import {t} from '../text/phrases.ts';
+
+export type YamlFault = {readonly offset: number; readonly what: Text; readonly hint: Text};
+
+const quotes = t("enclose the value in single quotes, and write '' for each ' inside it");
+const unquoted: Pick<YamlFault, 'what' | 'hint'> = {
+  what: t('the value contains a character that has a special meaning in YAML'),
+  hint: quotes,
+};
+const structure: Pick<YamlFault, 'what' | 'hint'> = {
+  what: t('expected a key followed by a colon and a space'),
+  hint: t('write it as key: value'),
+};
+
+/** By the parser's code. Whatever is not here stands in the middle of a value. */
+const byCode: Readonly<Partial<Record<YAMLError['code'], Pick<YamlFault, 'what' | 'hint'>>>> = {
+  TAB_AS_INDENT: {what: t('YAML does not allow tabs for indentation'), hint: t('replace the tab with spaces')},
+  BAD_INDENT: {
+    what: t('the indentation does not match any enclosing section'),
+    hint: t('indent all keys of a section equally'),
+  },
+  DUPLICATE_KEY: {what: t('duplicate key in this section'), hint: t('remove one of the two')},
+  MULTIPLE_DOCS: {what: t('a second YAML document begins here'), hint: t('remove the line with ---')},
+  MULTILINE_IMPLICIT_KEY: structure,
+  KEY_OVER_1024_CHARS: structure,
+  MISSING_CHAR: structure,
+};
+
+/** Syntax errors, the first of each line, and tabs alone: the others follow from them. `text` is what was parsed. */
+export function syntaxFaults(errors: readonly YAMLError[], text: string): readonly YamlFault[] {
+  const lines = new Set<number>();
+  const tabs = errors.filter(({code}) => code === 'TAB_AS_INDENT');
+  return (tabs.length > 0 ? tabs : errors).flatMap((error) => {
+    const offset = beginningOf(error, text);
+    const start = text.lastIndexOf('\n', offset - 1) + 1;
+    if (lines.has(start)) return [];
+    lines.add(start);
+    return [{offset, ...sentenceOf(error, text, start)}];
+  });
+}
+
+/** An open bracket is only missed at the next key: the fault is where it was opened. */
+function beginningOf(error: YAMLError, text: string): number {
+  const offset = error.pos[0];
+  if (!/^Flow/.test(error.message)) return offset;
+  return Math.max(text.lastIndexOf('{', offset), text.lastIndexOf('[', offset), 0);
+}
+
+function sentenceOf(error: YAMLError, text: string, start: number): Pick<YamlFault, 'what' | 'hint'> {
+  if (/closing/.test(error.message)) {
+    return {what: t('a quotation mark is not closed'), hint: quotes};
+  }
+  // `key: {abc`: the parser misses the end of the brackets, at the next line or here.
+  if (/^Flow/.test(error.message))
+    return {
+      what: t('a bracket is not closed'),
+      hint: t('close the bracket; if it is part of the value, enclose the value in single quotes'),
+    };
+  const line = text.slice(start, text.indexOf('\n', start) + 1 || undefined);
+  const hasValue = /^\s*(- +)*[\w.-]+:\s+\S/.test(line);
+  const known = byCode[error.code];
+  if (known === undefined || (known === structure && hasValue)) return unquoted;
+  return known;
+}
+
+/**
+ * What YAML takes without a word and nobody meant: a value that begins with `*`, `&` or `!`, or stands in typographic quotation marks.
+ * `isSecret`: whether a password stands there, which no anchor may shorten.
+ */
+export function misreadValues(document: Document.Parsed, isSecret: (key: unknown) => boolean): readonly YamlFault[] {
+  const faults: YamlFault[] = [];
+  const used = new Set<string>();
+  visit(document, {
+    Alias: (_key, alias) => {
+      used.add(alias.source);
+    },
+  });
+  const fault = (node: Pick<Scalar, 'range'>, sign: string): void => {
+    faults.push({
+      offset: node.range?.[0] ?? 0,
+      what: t('a value that begins with {sign} has a special meaning in YAML', {sign}),
+      hint: quotes,
+    });
+  };
+  visit(document, {
+    Alias: (_key, alias) => {
+      if (alias.resolve(document) === undefined) fault(alias, '*');
+    },
+    Pair: (_key, {key, value}) => {
+      if (!isScalar(value)) return;
+      const lost = value.anchor !== undefined && !used.has(value.anchor);
+      if (lost && (value.value === null || isSecret(isScalar(key) ? key.value : key))) fault(value, '&');
+    },
+    Node: (_key, node) => {
+      if (isAlias(node)) return;
+      if (node.tag !== undefined && !coreTags.has(node.tag)) fault(node, '!');
+      if (isScalar(node) && node.type === 'PLAIN' && /^[“”„‟‘’‚‛«]/.test(String(node.source))) {
+        const hint = t("use {double} or ' instead", {double: '"'});
+        faults.push({
+          offset: node.range?.[0] ?? 0,
+          what: t('the value is enclosed in typographic (curly) quotes'),
+          hint,
+        });
+      }
+    },
+  });
+  return faults;
+}
+
+const coreTags = new Set(
+  ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((name) => `tag:yaml.org,2002:${name}`),
+);
