@@ -1,4 +1,5 @@
-// Connects a web service to Redis behind sentinels or as a cluster: never blocks the start, fails fast, reconnects for ever.
+// Connects a web service to Redis, through Sentinel or in cluster mode. It never blocks the start, fails fast, and
+// keeps reconnecting.
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import {Cluster, Redis, type RedisOptions} from 'ioredis';
@@ -10,24 +11,24 @@ import type {WebSettings} from './settings.ts';
 
 export type RedisConnectionOptions = {
   readonly password: Secret;
-  /** Called when the connection fails and once when it is there again; never with a secret. */
+  /** Called once when the connection fails and once when it is restored. The state never contains a secret. */
   readonly onState: (state: RedisState) => void;
-  /** For blocking reads (XREAD BLOCK): commands are then not cut off after a second. */
+  /** Disables the one-second command timeout, for blocking reads (XREAD BLOCK). */
   readonly blocking?: boolean;
 };
 
 export type RedisState = {readonly up: true} | {readonly up: false; readonly why: string};
 
-/** A request must not wait for a Redis that is away: the client gets 503 and asks again (RTO of Redis: 4–8 s). */
+/** A request must not wait for a Redis that is down. The client gets 503 and retries, and a failover takes 4–8 s. */
 const commandMs = 1000;
 const connectMs = 1500;
-/** A master that was powered off leaves a connection without an end: nothing heard for so long, ask; no answer, connect anew. */
+/** A master that lost power leaves a half-open connection, so it is pinged at this interval. */
 const heartbeatMs = 1000;
 const missedBeats = 2;
 
 const again = (times: number): number => Math.min(100 * times, 1000);
 
-/** Opens the connection in the background. Commands reject at once while it is not there. `end()` closes it. */
+/** Connects in the background. Commands reject immediately while there is no connection. */
 export function connectRedis(
   redis: WebSettings['redis'],
   options: RedisConnectionOptions,
@@ -37,7 +38,7 @@ export function connectRedis(
   reportState(client, (state) => {
     if (!ended) options.onState(state);
   });
-  const stopHeartbeat = client instanceof Redis && options.blocking !== true ? keepHearing(client) : () => undefined;
+  const stopHeartbeat = client instanceof Redis && options.blocking !== true ? startHeartbeat(client) : () => undefined;
   return {
     client,
     end: () => {
@@ -60,17 +61,20 @@ function shared(options: RedisConnectionOptions) {
   } satisfies RedisOptions;
 }
 
-/** Asking the sentinels again helps only when they have a new answer; each time costs the reads that are under way. */
-const askAgainMs = 2000;
+/**
+ * The minimum interval between reconnects after a demotion. Each one fails the reads in progress, and only helps if the
+ * Sentinels know a new master.
+ */
+const recheckMs = 2000;
 
 /**
- * A master that was demoted under us refuses writes: READONLY once it knows, NOREPLICAS while its replicas have left for the new one
- * (it takes sentinel some ten seconds to tell it). The sentinels know the new one before that.
+ * Detects a demoted master. It refuses writes with NOREPLICAS once its replicas have moved to the new master, and with
+ * READONLY once Sentinel has reconfigured it, about ten seconds later. The Sentinels already know the new master.
  */
 export function makeDemotionCheck(now: () => number = Date.now): (error: Error) => boolean {
   let last = Number.NEGATIVE_INFINITY;
   return ({message}) => {
-    if (!/^(?:READONLY|NOREPLICAS)\b/.test(message) || now() - last < askAgainMs) return false;
+    if (!/^(?:READONLY|NOREPLICAS)\b/.test(message) || now() - last < recheckMs) return false;
     last = now();
     return true;
   };
@@ -84,10 +88,10 @@ function throughSentinels(redis: WebSettings['redis'], options: RedisConnectionO
     sentinelPassword: options.password.reveal(),
     sentinelCommandTimeout: commandMs,
     sentinelRetryStrategy: again,
-    // No listener at the sentinels beside: a demoted master closes its clients (sentinel's CLIENT KILL), a dead one misses two pings,
-    // and the listener's own connections complain on stderr about every sentinel that is away.
+    // The failover detector is not needed: Sentinel disconnects the clients of a demoted master (CLIENT KILL), and a
+    // dead one misses two pings. Its own connections would also write to stderr about every Sentinel that is down.
     failoverDetector: false,
-    // The sentinels of the settings are all there are; what they say about others is not taken over.
+    // Use only the configured Sentinels, not those that they report.
     updateSentinels: false,
     enableOfflineQueue: false,
     retryStrategy: again,
@@ -121,8 +125,8 @@ function reportState(client: WebRedis, onState: RedisConnectionOptions['onState'
   client.on('close', () => report({up: false, why: 'the connection was closed'}));
 }
 
-/** Pings while the connection is said to be there; after two that nobody answered it is dropped and made anew. */
-function keepHearing(client: Redis): () => void {
+/** Pings while the connection is ready, and reconnects after two missed responses. */
+function startHeartbeat(client: Redis): () => void {
   let missed = 0;
   const heartbeat = async (): Promise<void> => {
     if (client.status !== 'ready') return;
@@ -130,7 +134,7 @@ function keepHearing(client: Redis): () => void {
       await client.ping();
       missed = 0;
     } catch {
-      // Why it failed does not matter: a ping that is not answered says that nobody hears us.
+      // The reason does not matter. Any failed ping counts as missed.
       missed += 1;
       if (missed < missedBeats) return;
       missed = 0;
@@ -142,11 +146,9 @@ function keepHearing(client: Redis): () => void {
   return () => clearInterval(timer);
 }
 
-// Redis as a service sees it: opened with its start where it was given the password; the pages never connect.
-
 /**
- * The password is read at once (credentials may be gone later), its lack is told with the first use: the pages need no Redis.
- * `open` throws HpchaError `config` where the unit was not given the password.
+ * Opens the Redis connection of a service. The password is read immediately, because credentials may disappear later.
+ * If the unit has none, only `open` throws HpchaError `config`, because the page services do not need Redis.
  */
 export async function serviceRedis(
   redis: WebSettings['redis'],
@@ -160,7 +162,7 @@ export async function serviceRedis(
     };
     return {open, end: () => undefined};
   }
-  // Not with the first question: until a connection is there whoever changes something is refused (seen in the lab).
+  // Connect now, not on first use: every change is refused until the connection is up.
   const opened = connectRedis(redis, {
     password,
     onState: (state) =>
@@ -169,24 +171,23 @@ export async function serviceRedis(
   return {open: () => opened.client, end: opened.end};
 }
 
-// What a web service sees of Redis: the commands, the same for sentinel and cluster mode, and whether it answers.
-
 export type WebRedis = Redis | Cluster;
 
-// Waits for a connection to Redis that was just begun: a process of one errand has no second chance.
-
-/** A connection through sentinels is there within a second, or Redis is away. */
+/** A connection through Sentinel normally takes less than a second. */
 const redisMs = 4_000;
 
-/** Never rejects: commands are rejected until the connection is there; that it is not is told by the command that needs it. */
-export async function untilRedisAnswers(open: () => WebRedis): Promise<void> {
+/**
+ * Waits for a new connection, for one-shot commands that cannot retry. It never rejects: if Redis is down, the command
+ * that needs it reports that.
+ */
+export async function waitForRedis(open: () => WebRedis): Promise<void> {
   const until = performance.now() + redisMs;
   while (performance.now() < until) {
     try {
       await open().exists('hpcha:web:health');
       return;
     } catch (thrown) {
-      // No password for Redis: no use in waiting.
+      // There is no Redis password, so waiting is pointless.
       if (thrown instanceof HpchaError) return;
       await sleep(100);
     }

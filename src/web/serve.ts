@@ -1,4 +1,4 @@
-// Runs one web service in this process until it is told to stop: settings, credentials, app, addresses.
+// Runs one web service in this process until it is stopped.
 
 import {HpchaError} from '../core/error.ts';
 import {type WebService, type WebServiceName, webServices} from '../core/web/services.ts';
@@ -10,7 +10,7 @@ import {errorFields, makeWebLog} from './app/web-log.ts';
 import {serviceRedis} from './redis.ts';
 import {loadWebSettings, readCredentialsFrom} from './settings.ts';
 
-/** The folders of the services. Loaded one a process: Jobs knows nothing of SQL, Auth nothing of uploads. */
+/** Each process loads only its own service, so Jobs has no SQL code and Auth has no upload code. */
 const folders: Readonly<Partial<Record<WebServiceName, () => Promise<RegisterService>>>> = {
   auth: async () => (await import('./auth/register-auth.ts')).registerAuth,
   metrics: async () => (await import('./metrics/register-metrics.ts')).registerMetrics,
@@ -28,20 +28,22 @@ export type ServeIo = {
   readonly signal: AbortSignal;
 };
 
-/** Resolves to 0 after an orderly end. Rejects with `usage` or `config` before it listens, where it cannot work. */
+/**
+ * Resolves to 0 after a graceful stop. If the service cannot work, rejects with `usage` or `config` before it listens.
+ */
 export async function serve(name: string, settingsFile: string, io: ServeIo): Promise<number> {
   const service = serviceNamed(name);
   const settings = await loadWebSettings(settingsFile);
   const register = await folders[service.name]?.();
   if (register === undefined) {
-    throw new HpchaError({code: 'missing', where: `serve ${name}`, what: 'this build does not have that service'});
+    throw new HpchaError({code: 'missing', where: `serve ${name}`, what: 'this build does not include that service'});
   }
   const now = (): number => Date.now();
   const log = makeWebLog(io.stdout, {service: service.name, node: settings.node, now});
   const credential = readCredentialsFrom(io.env['CREDENTIALS_DIRECTORY']);
   const redis = await serviceRedis(settings.redis, credential, log);
   const deps: AppDeps = {now, write: io.stdout, redis: redis.open, credential, signal: io.signal};
-  // What nobody caught is a bug: it is said in the same log, and the unit starts the service anew.
+  // An uncaught exception is a bug. It is logged, and systemd restarts the service.
   process.on('uncaughtException', (error) => {
     log('error', 'bug', errorFields(error));
     process.exit(70);
@@ -66,7 +68,7 @@ function serviceNamed(name: string): WebService {
   throw new HpchaError({
     code: 'usage',
     where: 'serve',
-    what: t('there is no web service {name}', {name}),
+    what: t('unknown web service {name}', {name}),
     hint: t('one of {names}', {names: webServices.map((one) => one.name).join(', ')}),
   });
 }

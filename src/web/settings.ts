@@ -1,4 +1,4 @@
-// What a web service is told at its start: the settings file, /etc/hpcha/web/web.json, without secrets, and the credentials from systemd.
+// The settings of the web services, from /etc/hpcha/web/web.json. The file contains no secrets.
 
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
@@ -17,7 +17,7 @@ export const webSettingsSchema = z.strictObject({
   /** Addresses on which a service listens: 127.0.0.1 and the controller's own. */
   listen: z.array(z.string()).min(1),
   vip: z.string(),
-  /** Names and addresses under which browsers may ask; the first is the canonical one. Ports only where they are not 443. */
+  /** The origins that browsers may use, the canonical one first. A port is included only if it is not 443. */
   origins: z.array(z.string().url()).min(1),
   /** Public key of the access tokens, base64url of the 32 bytes of Ed25519. */
   tokenKey: z.string().regex(/^[\w-]{43}$/),
@@ -30,13 +30,16 @@ export const webSettingsSchema = z.strictObject({
   files: z.strictObject({
     /** The Gluster mount: nothing outside of it is served. */
     mount: z.string(),
-    /** Roots of a user below the mount; `{user}` is the Unix account. The first one is made for a user who has none. */
+    /**
+     * A user's root directories below the mount, where `{user}` is the Unix account. The first is created if it is
+     * missing.
+     */
     roots: z.array(z.string()).min(1),
     maxUploadBytes: z.int().positive(),
   }),
   slurm: z.strictObject({
     enabled: z.boolean(),
-    /** Folder of sbatch, squeue and the others. */
+    /** The directory of sbatch, squeue and the other commands. */
     bin: z.string(),
   }),
   prometheus: z.strictObject({url: z.string().url()}).nullable(),
@@ -51,7 +54,7 @@ export const webSettingsSchema = z.strictObject({
     .default(null),
   saml: webSchema.shape.saml,
   groups: webSchema.shape.groups,
-  /** `nodes`: all compute nodes, folded. */
+  /** `nodes` lists all compute nodes as a Slurm hostlist. */
   apps: appsSchema.extend({nodes: z.string()}).optional(),
 });
 
@@ -59,11 +62,9 @@ export type WebSettings = z.output<typeof webSettingsSchema>;
 
 export const settingsPath = '/etc/hpcha/web/web.json';
 
-// Reads and checks the settings file of the web services, so that a service that cannot work says why before it listens.
+const hint = 'run hpcha-tui start --phase 6 to create it';
 
-const hint = 'phase 6 writes it: hpcha-tui start --phase 6';
-
-/** Rejects with `config`, naming the file and every key that is wrong. */
+/** Rejects with `config`, naming the file and every invalid key. */
 export async function loadWebSettings(file: string): Promise<WebSettings> {
   let text: string;
   try {
@@ -85,11 +86,9 @@ function parseJson(file: string, text: string): unknown {
   }
 }
 
-// Reads the secrets of a service from where systemd puts them ($CREDENTIALS_DIRECTORY, systemd.exec(5)); nowhere else.
-
 /**
- * For a credential that not every cluster has. Resolves to undefined where the unit was not given it; rejects where it was, and it cannot
- * be read: what is broken must not look like what nobody wanted.
+ * For an optional credential. Resolves to undefined if the unit does not have it, but rejects if it exists and cannot
+ * be read, so that a fault does not look like a disabled feature.
  */
 export async function ifGiven(asked: Promise<Secret>): Promise<Secret | undefined> {
   try {
@@ -101,7 +100,7 @@ export async function ifGiven(asked: Promise<Secret>): Promise<Secret | undefine
   }
 }
 
-/** Rejects with `config` where the directory or the file is missing or empty; the value is trimmed of its last newline. */
+/** The reader rejects with `config` if the directory or the file is missing or empty. It removes a trailing newline. */
 export function readCredentialsFrom(directory: string | undefined): (name: CredentialName) => Promise<Secret> {
   return async (name) => {
     if (directory === undefined || directory === '') {
@@ -109,7 +108,7 @@ export function readCredentialsFrom(directory: string | undefined): (name: Crede
         code: 'config',
         where: `credential ${name}`,
         what: 'CREDENTIALS_DIRECTORY is not set',
-        hint: 'start the service by its unit: systemctl start hpcha-web@NAME',
+        hint: 'start the service with systemd: systemctl start hpcha-web@NAME',
       });
     }
     const file = path.join(directory, name);
@@ -121,7 +120,7 @@ export function readCredentialsFrom(directory: string | undefined): (name: Crede
         code: 'config',
         where: file,
         what: 'the credential cannot be read',
-        hint: 'phase 6 writes it: hpcha-tui start --phase 6',
+        hint: 'run hpcha-tui start --phase 6 to create it',
         cause,
       });
     }

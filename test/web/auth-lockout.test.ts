@@ -1,7 +1,7 @@
 // Guessing passwords: it gets slower and slower, tells nothing about who exists, and locks nobody else out.
 
 import {beforeEach, describe, expect, it} from 'vitest';
-import {attemptCounts, longestWaitMs, waitAfter} from '../../src/web/auth/attempts.ts';
+import {attemptCounts, maxWaitMs, waitAfter} from '../../src/web/auth/attempts.ts';
 import {chiefsPassword, kimsPassword, makeTestAuth, type TestAuth} from './support/test-auth.ts';
 
 let auth: TestAuth;
@@ -42,7 +42,7 @@ describe('brute force', () => {
       await browser.login('kim', 'still nothing');
     }
     expect(waits).toEqual([1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 900, 900]);
-    expect(waitAfter(1_000_000, 5)).toBe(longestWaitMs);
+    expect(waitAfter(1_000_000, 5)).toBe(maxWaitMs);
   });
 
   it('looks the same for a name that exists and one that does not', async () => {

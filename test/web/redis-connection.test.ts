@@ -4,7 +4,7 @@ import {type AddressInfo, createServer, type Server} from 'node:net';
 import {afterEach, describe, expect, it} from 'vitest';
 import {Secret} from '../../src/core/secret.ts';
 import {connectRedis, makeDemotionCheck, type RedisState, serviceRedis} from '../../src/web/redis.ts';
-import {trustedStatus} from '../../src/web/session/verify-token.ts';
+import {cachedStatus} from '../../src/web/session/verify-token.ts';
 import {testClaims, testNow} from './support/test-service.ts';
 
 describe('a master that was demoted', () => {
@@ -96,7 +96,7 @@ describe('what is known about a session', () => {
   it('is asked once for requests that come together, trusted for five seconds, and then asked again', async () => {
     let now = testNow;
     let asked = 0;
-    const standing = trustedStatus(
+    const standing = cachedStatus(
       async () => {
         asked += 1;
         return 'valid';
@@ -115,7 +115,7 @@ describe('what is known about a session', () => {
   it('that it was ended stays known while Redis is away; that it was valid does not', async () => {
     let now = testNow;
     let answer: 'valid' | 'ended' | undefined = 'valid';
-    const standing = trustedStatus(
+    const standing = cachedStatus(
       async () => {
         if (answer === undefined) throw new Error('Connection is closed.');
         return answer;

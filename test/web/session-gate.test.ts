@@ -3,12 +3,12 @@
 import {createHmac} from 'node:crypto';
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {RegisterService} from '../../src/web/app/web-app.ts';
-import {askerOf} from '../../src/web/session/gate.ts';
+import {callerOf} from '../../src/web/session/gate.ts';
 import type {Presence} from '../../src/web/session/verify-token.ts';
 import {makeTestKey, makeTestService, signToken, type TestService, testNow} from './support/test-service.ts';
 
 const register: RegisterService = async (app, {gate}) => {
-  app.get('/me', {onRequest: gate.requireUser}, async (request) => ({name: askerOf(request).claims.name}));
+  app.get('/me', {onRequest: gate.requireUser}, async (request) => ({name: callerOf(request).claims.name}));
   app.post('/change', {onRequest: gate.requireUser}, async () => ({done: true}));
   app.post('/operate', {onRequest: gate.requireRole('operator')}, async () => ({done: true}));
   app.get('/unix', {onRequest: gate.requireUnixAccount}, async () => ({done: true}));

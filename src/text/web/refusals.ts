@@ -17,12 +17,12 @@ const inKorean: Readonly<Record<string, string>> = {
   'contains the name': '사용자 이름이 들어 있습니다',
   'too easy to guess': '추측하기 쉽습니다',
   'the same as before': '이전 비밀번호와 같습니다',
-  'no valid account name': '계정 이름 형식이 아닙니다',
+  'invalid account name': '계정 이름 형식이 아닙니다',
   'there is no such account': '없는 계정입니다',
   'its uid cannot be read': 'uid를 확인할 수 없습니다',
-  'it is an account of the system': '시스템 계정입니다',
-  'it is nobody': 'nobody 계정입니다',
-  'it has no shell': '로그인 셸이 없습니다',
+  'it is a system account': '시스템 계정입니다',
+  'it is the nobody account': 'nobody 계정입니다',
+  'it has no login shell': '로그인 셸이 없습니다',
 };
 
 /** A reason without a translation, such as the output of a program, is returned unchanged. */

@@ -1,4 +1,4 @@
-// Hands one alert to a mail server, to Slack or to any webhook.
+// Sends one alert to a mail server, to Slack or to a generic webhook.
 
 import {createTransport} from 'nodemailer';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -6,7 +6,7 @@ import type {Secret} from '../../core/secret.ts';
 
 export type Channel = NonNullable<ClusterConfig['alerts']>['channels'][number];
 
-/** As a webhook gets it (docs/site.md#alerts). `key` is the same for an incident and its end. */
+/** The payload of a webhook (docs/site.md#alerts). `key` is the same for an incident and its resolution. */
 export type Alert = {
   readonly cluster: string;
   readonly sender: string;
@@ -17,12 +17,12 @@ export type Alert = {
   readonly incident?: object;
 };
 
-const patienceMs = 8_000;
+const timeoutMs = 8_000;
 
-/** `secret`: the address, or the mail server's password. Rejects with a reason in which neither stands. */
+/** `secret` is the webhook's URL or the mail server's password. A rejection contains neither. */
 export async function sendAlert(channel: Channel, secret: Secret | undefined, alert: Alert): Promise<void> {
   if (channel.type === 'email') return sendMail(channel, secret, alert);
-  // What controllers said stays text: Slack reads <…> as links and mentions.
+  // Slack interprets <…> as links and mentions, so output from controllers is escaped.
   const escaped = `${alert.subject}\n${alert.text}`
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
@@ -34,7 +34,7 @@ export async function sendAlert(channel: Channel, secret: Secret | undefined, al
   const response = await fetch(url.origin + url.pathname + url.search, {
     method: 'POST',
     redirect: 'manual',
-    signal: AbortSignal.timeout(patienceMs),
+    signal: AbortSignal.timeout(timeoutMs),
     headers: {'content-type': 'application/json', ...login},
     body: JSON.stringify(channel.type === 'slack' ? {text: escaped, mrkdwn: false} : {schema: 1, ...alert}),
   }).catch((error: Error) => {
@@ -53,11 +53,12 @@ async function sendMail(
     host,
     port,
     secure: port === 465,
-    connectionTimeout: patienceMs,
-    greetingTimeout: patienceMs,
-    socketTimeout: patienceMs,
-    dnsTimeout: patienceMs,
-    // A password goes only to a server that proves its name. Without one TLS is taken as it comes, as between mail servers (RFC 7435).
+    connectionTimeout: timeoutMs,
+    greetingTimeout: timeoutMs,
+    socketTimeout: timeoutMs,
+    dnsTimeout: timeoutMs,
+    // A password is sent only to a server with a valid certificate. Without a password, TLS is opportunistic, as
+    // between mail servers (RFC 7435).
     ...(user === undefined
       ? {tls: {rejectUnauthorized: port === 465}}
       : {requireTLS: true, auth: {user, pass: password?.reveal() ?? ''}}),

@@ -1,5 +1,8 @@
-// Tells each incident once and its end once, whichever controller is left to do it. Needs neither Redis nor the volume: they may be the news.
-// Controllers pass on what was told with their readings. The first sends at once; each further one waits a turn, and sends what is still untold.
+// Sends one alert when an incident starts and one when it is resolved, from whichever controller is still up. It
+// depends on neither Redis nor the shared volume, because they may be what failed.
+//
+// Controllers share the list of sent alerts along with their readings. The first controller sends immediately. Each
+// further one waits one more turn, and then sends whatever has still not been sent.
 
 import {statSync} from 'node:fs';
 import {join} from 'node:path';
@@ -23,7 +26,7 @@ import {localController, publicConfig} from '../helpers/this-controller.ts';
 import {ifGiven, readCredentialsFrom} from '../settings.ts';
 import {type Alert, sendAlert} from './channels.ts';
 
-/** `at`: when somebody last saw the incident, or told its end. */
+/** The record of a sent alert. `at` is when a controller last saw the incident, or sent its resolution. */
 export type Notice = {
   readonly channel: number;
   readonly key: string;
@@ -43,21 +46,21 @@ export type NotifierDeps = {
   readonly failed: (channel: number, thrown: unknown) => void;
 };
 
-/** Longer than a channel takes to answer. */
+/** Longer than the timeout of a channel. */
 const turnMs = 10_000;
-/** A controller that starts sees its peers start. */
+/** A controller that has just booted would otherwise alert about peers that are still booting. */
 const warmUpMs = 60_000;
-/** Not knowing wakes somebody only when it lasts. */
+/** An unknown state raises an alert only if it lasts this long. */
 const unseenMs = 300_000;
 const retryMs = 30_000;
 const retainedMs = 24 * 3_600_000;
 
-/** The same on all controllers, unlike an incident's id. */
+/** Identifies an incident in the same way on all controllers, which its ID does not. */
 function keyOf({kind, cause}: Incident): string {
-  // While its peers are asked again, the incident still says that only the path is broken.
+  // Until the peers have been queried again, the incident only says that the management path is down.
   if (cause.code === 'ManagementPathLost') return 'unseen';
   if (kind === 'controller') return cause.where;
-  // What cannot be read on a busy machine is many things at once.
+  // An overloaded host makes many probes fail at the same time, so they share one key.
   if (kind === 'path' || cause.level === 'unknown') return 'unseen';
   return `${kind === 'service' ? cause.service : cause.code}@${cause.where}`;
 }
@@ -66,7 +69,7 @@ export class Notifier {
   readonly #deps: NotifierDeps;
   readonly #startedAt: Instant;
   readonly #notices = new Map<string, Notice>();
-  /** Since when each message is owed. */
+  /** The time since which each unsent alert has been due. */
   #owed = new Map<string, Instant>();
   readonly #notBefore = new Map<number, Instant>();
 
@@ -93,7 +96,7 @@ export class Notifier {
     }
   }
 
-  /** About once a second. `reached`: the observers that answer, in their order. */
+  /** Called about once a second. `reached` lists the reachable observers in priority order. */
   follow(judgement: Judgement, reached: readonly HostName[]): void {
     const {now, node, config} = this.#deps;
     const open = (judgement.incidents ?? []).filter((each) => currentStage(each) !== 'over' && !isOrdered(each));
@@ -101,7 +104,7 @@ export class Notifier {
     this.hear(
       current.filter(({key}) => open.some((each) => keyOf(each) === key)).map((notice) => ({...notice, at: now()})),
     );
-    // A controller on its way back has troubles that the others know the cause of.
+    // A recovering controller does not send: it sees problems whose cause only the others know.
     const speakers = reached.filter((host) => !current.some(({key, at}) => key === host && now() - at < turnMs));
     const turn = speakers.length === 0 ? 0 : speakers.indexOf(node);
     const channels = turn < 0 || now() - this.#startedAt < warmUpMs ? [] : (config.alerts?.channels ?? []);
@@ -134,7 +137,7 @@ export class Notifier {
       if (!isNews || this.#deps.isSilenced(cause.where) || (level !== 'critical' && this.#isQuiet())) return [];
       const what = findingText(cause, voice.language);
       const head = judgement.findings.find(({heads}) => heads === incident.id) ?? cause;
-      // A slow answer soon after a loss opens that incident again, but nobody is gone.
+      // A slow response soon after a controller failure reopens that incident, although no controller is down.
       if (before === undefined && head.code === 'ManagementPathLost' && key !== 'unseen') return [];
       const remedy =
         consequencesOf(incident.id, judgement).find((each) => each.level === 'critical')?.remedy ??
@@ -151,7 +154,7 @@ export class Notifier {
     });
   }
 
-  /** Over when no controller has seen it for a turn. */
+  /** An incident is resolved when no controller has seen it for one turn. */
   #ends(channel: number): readonly (readonly [Notice, Alert])[] {
     const {language} = this.#voice();
     return this.notices()
@@ -215,8 +218,6 @@ export class Notifier {
   }
 }
 
-// Alerts on a controller: the notifier with the real channels, clock and silences, and the test message.
-
 function sender(config: ClusterConfig, credential: WebContext['credential']): NotifierDeps['send'] {
   return async (index, alert) => {
     const channel = config.alerts?.channels[index];
@@ -239,7 +240,7 @@ export function openNotifier(config: ClusterConfig, {settings, now, log, credent
   });
 }
 
-/** As root. A line for each channel; resolves to 1 where one did not take it. */
+/** Runs as root. Reports one line per channel, and resolves to 1 if any channel failed. */
 export async function sendTestAlerts(report: (line: string) => void): Promise<number> {
   const config = await publicConfig();
   const {hostname: host} = localController(config);
@@ -248,7 +249,7 @@ export async function sendTestAlerts(report: (line: string) => void): Promise<nu
     throw new HpchaError({
       code: 'config',
       where: host,
-      what: 'it has no channel of alerts yet',
+      what: 'no alert channel is deployed on this controller',
       hint: 'hpcha-tui start --phase 6',
     });
   const text = alertText(language, 'test', {host});

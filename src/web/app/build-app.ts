@@ -1,4 +1,4 @@
-// Makes the app of a web service: everything that the eight have in common, and the routes that the service adds.
+// Builds the Fastify app of a web service: what all eight services have in common, plus the service's own routes.
 
 import {randomBytes} from 'node:crypto';
 import cookie from '@fastify/cookie';
@@ -11,8 +11,8 @@ import {storedJson} from '../../core/json.ts';
 import type {WebService} from '../../core/web/services.ts';
 import {version} from '../../version.ts';
 import {isSafeMethod} from '../session/cookies.ts';
-import {askerIfAny, decorateAsker, makeGate} from '../session/gate.ts';
-import {makeVerifyToken, statusFromRedis, trustedStatus} from '../session/verify-token.ts';
+import {callerIfAny, decorateCaller, makeGate} from '../session/gate.ts';
+import {cachedStatus, makeVerifyToken, statusFromRedis} from '../session/verify-token.ts';
 import type {WebSettings} from '../settings.ts';
 import {makeErrorHandler} from './error-body.ts';
 import {boundSlowBodies, headersMs, keepAliveMs, limitsOf, slowCheckMs} from './listen.ts';
@@ -30,19 +30,18 @@ import {
 import {errorFields, makeWebLog, type WebLog} from './web-log.ts';
 import {WebRefusal} from './web-refusal.ts';
 
-// The security headers of a service: an API's answers may do nothing in a browser, the pages only what they are built of.
-
-const nothing = {
+/** The content security policy of an API, whose responses may load nothing in a browser. */
+const denyAllPolicy = {
   'default-src': ["'none'"],
   'base-uri': ["'none'"],
   'form-action': ["'none'"],
   'frame-ancestors': ["'none'"],
 };
 
-const pages = {
-  ...nothing,
+const pagePolicy = {
+  ...denyAllPolicy,
   'script-src': ["'self'"],
-  // The component library writes its variables into style elements at run time.
+  // The component library writes its CSS variables into style elements at run time.
   'style-src': ["'self'", "'unsafe-inline'"],
   'img-src': ["'self'", 'data:', 'blob:'],
   'font-src': ["'self'", 'data:'],
@@ -55,22 +54,20 @@ const pages = {
 export function securityHeaders(kind: WebService['kind']): FastifyHelmetOptions {
   return {
     global: true,
-    contentSecurityPolicy: {useDefaults: false, directives: kind === 'pages' ? pages : nothing},
-    // TLS ends at nginx, which says it once for the whole site.
+    contentSecurityPolicy: {useDefaults: false, directives: kind === 'pages' ? pagePolicy : denyAllPolicy},
+    // TLS terminates at nginx, which sets this header for the whole site.
     strictTransportSecurity: false,
     referrerPolicy: {policy: 'same-origin'},
     crossOriginResourcePolicy: {policy: 'same-origin'},
   };
 }
 
-// A line for each request that changes something, fails or is slow: who, what, how long. The route's pattern: paths may name files.
-
 /**
- * A look that succeeds in time says nothing here; nginx keeps its own record of all requests. Two hundred lines a second would push what an
- * administrator looks for out of the journal within minutes (seen under load), and wake everyone who follows it.
+ * Fast, successful reads are not logged, and nginx has its own access log. Under load, 200 lines a second pushed the
+ * useful entries out of the systemd journal within minutes, and woke every process that followed it.
  */
 const slowMs = 1000;
-/** Between the controllers, every second. */
+/** Controllers call these routes on each other every second. */
 const internal = /^\/internal\//;
 
 export function logRequests(app: FastifyInstance, log: WebLog): void {
@@ -79,7 +76,7 @@ export function logRequests(app: FastifyInstance, log: WebLog): void {
     const failed = reply.statusCode >= 400;
     const isRead = isSafeMethod(request.method) && reply.elapsedTime < slowMs;
     if (!failed && (isRead || internal.test(route))) return;
-    const asker = askerIfAny(request);
+    const asker = callerIfAny(request);
     log(reply.statusCode >= 500 ? 'warning' : 'info', 'request', {
       id: request.id,
       method: request.method,
@@ -92,7 +89,7 @@ export function logRequests(app: FastifyInstance, log: WebLog): void {
   });
 }
 
-/** Ready for `listen` or `inject`. Rejects where the service itself could not be set up. */
+/** Returns an app that is ready for `listen` or `inject`. Rejects if the service could not be set up. */
 export async function buildApp(
   service: WebService,
   settings: WebSettings,
@@ -103,16 +100,16 @@ export async function buildApp(
   const log = makeWebLog(deps.write, {service: service.name, node: settings.node, now: deps.now});
   const context = makeContext(app, service, settings, deps, log);
   app.setValidatorCompiler(compileZod);
-  // Answers are ours and typed; checking them again would cost more than it finds.
-  // Plans and runs are the only ones with phrases in them; long lists of jobs and files are spared the search for those.
+  // Responses are typed, so they are not validated again. Only plans and runs contain bilingual phrases, so the long
+  // lists of jobs and files skip the search for them.
   const toJson = service.name === 'metrics' ? storedJson : JSON.stringify;
   app.setSerializerCompiler(() => (data) => toJson(data));
   app.setErrorHandler(makeErrorHandler({service: service.name, node: settings.node, log}));
   app.setNotFoundHandler(() => {
     throw new WebRefusal('not-found');
   });
-  decorateAsker(app);
-  leaveAbandoned(app);
+  decorateCaller(app);
+  skipAbandoned(app);
   await addPlugins(app, service);
   app.addHook('onRequest', async (_request, reply) => void reply.header('x-hpcha-node', settings.node));
   app.addHook('onSend', async (_request, reply) => {
@@ -120,7 +117,7 @@ export async function buildApp(
   });
   boundSlowBodies(app, limitsOf(service.name));
   logRequests(app, log);
-  // `/health` is where monitoring looks that was written for the replaced services.
+  // `/health` is kept for monitoring that was written for the replaced services.
   const names = service.kind === 'pages' ? ['healthz'] : ['healthz', 'health'];
   serveHealth(
     app,
@@ -134,10 +131,10 @@ export async function buildApp(
 }
 
 /**
- * Who went away before the turn came has no address any more and reads no answer: nothing is done. For all others the address is read now,
- * and Node remembers it: the limit of requests asks for it after the session was looked up, and failed where the client had left meanwhile.
+ * Drops a request whose client has already disconnected. For all others, reading the remote address here makes Node
+ * cache it. The rate limiter reads it after the session lookup, and would throw if the client had left in between.
  */
-function leaveAbandoned(app: WebApp): void {
+function skipAbandoned(app: WebApp): void {
   app.addHook('onRequest', async ({raw}, reply) => {
     if (raw.socket.remoteAddress !== undefined) return;
     reply.hijack();
@@ -149,7 +146,7 @@ function bareApp(service: WebService, settings: WebSettings): WebApp {
   const limits = limitsOf(service.name);
   const app = fastify({
     logger: false,
-    // Auth waits for its tables and Redis: after a power failure of all controllers that takes longer than the usual ten seconds.
+    // Auth waits for its tables and for Redis. After a total power outage, that exceeds the default of ten seconds.
     pluginTimeout: 120_000,
     bodyLimit: limits.bodyBytes,
     requestTimeout: limits.requestMs,
@@ -157,10 +154,10 @@ function bareApp(service: WebService, settings: WebSettings): WebApp {
     keepAliveTimeout: keepAliveMs,
     forceCloseConnections: 'idle',
     return503OnClosing: true,
-    // The nginx of this controller and of its peers; what others say about whom they forward is not believed.
+    // Only the nginx on this controller and on its peers may set the forwarding headers.
     trustProxy: ['127.0.0.1', '::1', ...settings.controllers.map(({address}) => address)],
     genReqId: () => randomBytes(8).toString('hex'),
-    // A client's own name for its request would go into our log.
+    // A request ID chosen by the client would end up in our log.
     requestIdHeader: false,
     routerOptions: {maxParamLength: 512, ignoreTrailingSlash: true},
     http: {headersTimeout: headersMs, connectionsCheckingInterval: slowCheckMs, maxHeaderSize: 16 * 1024},
@@ -179,7 +176,7 @@ function makeContext(
   const verify = makeVerifyToken({tokenKey: settings.tokenKey, cluster: settings.cluster, now});
   const status =
     deps.sessionStatus ??
-    trustedStatus(
+    cachedStatus(
       (claims) => statusFromRedis(deps.redis())(claims),
       now,
       (error) => log('warning', 'sessions-not-asked', errorFields(error)),

@@ -1,4 +1,4 @@
-// Turns whatever was thrown in a route into the contract's error body, in the language of the one who asked.
+// Converts anything that a route throws into the API's error body, in the client's language.
 
 import type {FastifyError, FastifyReply, FastifyRequest} from 'fastify';
 import {type ErrorCode, isHpchaError} from '../../core/error.ts';
@@ -14,13 +14,13 @@ export type ErrorBody = {
     readonly where: string;
     readonly what: string;
     readonly hint?: string;
-    /** Of `input-invalid`: the field that is wrong, and what it takes. */
+    /** For `input-invalid`: the invalid field, and what it accepts. */
     readonly field?: string;
     readonly expected?: string;
   };
 };
 
-/** What the core throws (an action's refusal, a helper's failure) as HTTP status. */
+/** The HTTP status for each core error, such as a refused action or a failed helper. */
 const statusOfCore: Readonly<Record<ErrorCode, number>> = {
   usage: 400,
   'bad-data': 422,
@@ -38,7 +38,7 @@ const statusOfCore: Readonly<Record<ErrorCode, number>> = {
   bug: 500,
 };
 
-/** `ko` where the client prefers it (RFC 9110 §12.5.4), else `en`. */
+/** Returns `ko` if the client prefers it (RFC 9110 §12.5.4), otherwise `en`. */
 export function languageOf(request: FastifyRequest): Language {
   const wanted = (request.headers['accept-language'] ?? '')
     .split(',')
@@ -52,7 +52,7 @@ export function languageOf(request: FastifyRequest): Language {
   return wanted[0]?.language === 'ko' ? 'ko' : 'en';
 }
 
-/** The handler of the whole app. A failure of our own is logged with its reason and answered without it. */
+/** The error handler of the whole app. The cause of an internal error is logged, but not sent to the client. */
 export function makeErrorHandler(about: {readonly service: string; readonly node: string; readonly log: WebLog}) {
   return (thrown: unknown, request: FastifyRequest, reply: FastifyReply): void => {
     const refusal = asRefusal(thrown);
@@ -87,7 +87,7 @@ function sendRefusal(refusal: WebRefusal, service: string, request: FastifyReque
   void reply.status(refusal.status).send(errorBody(refusal, service, languageOf(request)));
 }
 
-/** The body of a refusal; also for frames of a WebSocket, which have no status. */
+/** The body of a refusal. It is also used in WebSocket frames, which have no status. */
 export function errorBody(refusal: WebRefusal, service: string, language: Language): ErrorBody {
   const {what, hint} = refusalSentence(refusal.refusal, refusal.params, language);
   const where = refusal.where === 'web' ? service : refusal.where;
@@ -104,7 +104,7 @@ export function errorBody(refusal: WebRefusal, service: string, language: Langua
   };
 }
 
-/** Fastify's own complaints about a request are refusals of ours; everything else is not. */
+/** Converts Fastify's own request errors into refusals. Returns undefined for anything else. */
 function asRefusal(thrown: unknown): WebRefusal | undefined {
   if (thrown instanceof WebRefusal) return thrown;
   if (!isFastifyError(thrown)) return undefined;

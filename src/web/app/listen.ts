@@ -1,4 +1,4 @@
-// The server below an app: listens on every address of the settings, bounds requests and slow bodies, ends in order.
+// Listens on every configured address with one HTTP server, and shuts it down gracefully.
 
 import {createServer, type Server, Socket} from 'node:net';
 import type {FastifyRequest} from 'fastify';
@@ -7,41 +7,43 @@ import type {WebServiceName} from '../../core/web/services.ts';
 import {bodyBytesOf} from '../../core/web/services.ts';
 import type {WebApp} from './web-app.ts';
 
-// How much and how long a request may be, by service: what is not bounded here is bounded by nobody.
-
+/** The size and time limits of a service's requests. */
 export type ServiceLimits = {
-  /** Bytes of a body that is parsed; streams of uploads have limits of their own. */
+  /** The maximum size of a parsed body. Upload streams have their own limits. */
   readonly bodyBytes: number;
-  /** Within this a request has to have arrived in full; 0: no limit (an upload of 50 GB), silence is bounded instead. */
+  /**
+   * The time in which a request must arrive completely. 0 means no limit, for a 50 GB upload, and `silentMs` still
+   * applies.
+   */
   readonly requestMs: number;
-  /** A connection on which nothing moves for so long is ended; 0: never (sockets with pings of their own). */
+  /** An idle connection is closed after this time. 0 means never, for sockets that have their own pings. */
   readonly silentMs: number;
-  /** Requests of one address in ten seconds. nginx limits sooner; this bounds who reaches the port without it. */
+  /** Requests per client address in ten seconds. nginx has a lower limit, so this one is for clients that bypass it. */
   readonly perTenSeconds: number;
 };
 
-const ordinary: Omit<ServiceLimits, 'bodyBytes'> = {requestMs: 10_000, silentMs: 120_000, perTenSeconds: 3000};
+const defaultLimits: Omit<ServiceLimits, 'bodyBytes'> = {requestMs: 10_000, silentMs: 120_000, perTenSeconds: 3000};
 
-const special: Readonly<Partial<Record<WebServiceName, Partial<typeof ordinary>>>> = {
+const limitOverrides: Readonly<Partial<Record<WebServiceName, Partial<typeof defaultLimits>>>> = {
   jobs: {requestMs: 30_000},
   files: {requestMs: 0},
   realtime: {silentMs: 0},
 };
 
 export function limitsOf(service: WebServiceName): ServiceLimits {
-  return {bodyBytes: bodyBytesOf(service), ...ordinary, ...special[service]};
+  return {bodyBytes: bodyBytesOf(service), ...defaultLimits, ...limitOverrides[service]};
 }
 
-/** Until the headers are there: slow-header attacks hold a connection, nothing else. */
+/** The time limit for the headers, against slow-header attacks. */
 export const headersMs = 5000;
-/** Longer than nginx keeps its connections to upstreams (60 s): the side that sends must be the one that closes. */
+/** Longer than nginx keeps its upstream connections (60 s), because the sending side must be the one that closes. */
 export const keepAliveMs = 75_000;
-/** How often Node looks for requests that are too slow. */
+/** How often Node checks for requests that have exceeded their time limit. */
 export const slowCheckMs = 1000;
-/** Requests that are under way when the service is told to stop get this long. */
+/** The grace period for requests in progress when the service stops. */
 export const stopGraceMs = 8000;
 
-/** Resolves once all addresses listen. Rejects with `config` naming the address that cannot be had. */
+/** Resolves once all addresses are listening. Rejects with `config` if one cannot be bound. */
 export async function listenOn(
   app: WebApp,
   addresses: readonly string[],
@@ -57,22 +59,22 @@ export async function listenOn(
   };
   try {
     await app.listen({host: first ?? '127.0.0.1', port});
-    // One HTTP server with several doors: its time limits, upgrades and its end hold for all of them.
-    for (const host of others) doors.push(await openDoor(app, host, port));
+    // All listeners feed one HTTP server, so its timeouts, upgrades and shutdown apply to all of them.
+    for (const host of others) doors.push(await openListener(app, host, port));
   } catch (cause) {
     await stop();
     throw new HpchaError({
       code: 'config',
       where: `port ${port}`,
       what: `cannot listen: ${cause instanceof Error ? cause.message : String(cause)}`,
-      hint: 'another process has the port, or the address is not on this controller',
+      hint: 'check whether another process uses the port, and whether the address is configured on this controller',
       cause,
     });
   }
   return {stop};
 }
 
-function openDoor(app: WebApp, host: string, port: number): Promise<Server> {
+function openListener(app: WebApp, host: string, port: number): Promise<Server> {
   return new Promise((resolve, reject) => {
     const door = createServer((socket) => app.server.emit('connection', socket));
     door.once('error', reject);
@@ -80,43 +82,45 @@ function openDoor(app: WebApp, host: string, port: number): Promise<Server> {
   });
 }
 
-// Bodies that do not come: of requests that were refused already, of services whose uploads may take as long as they take.
-
-/** Long enough to read the refusal; whoever goes on sending after it is cut off. */
+/** The time a client has to read a refusal. If it is still sending its body after that, it is disconnected. */
 const refusedMs = 1000;
-/** A body that is no upload is some kilobytes. */
-const ordinaryMs = 10_000;
-/** An upload that brings less than this in so long is none: it would hold its process and its place for ever (tus goes on later). */
+/** The time limit for a body that is not an upload, which is only a few kilobytes. */
+const bodyTimeoutMs = 10_000;
+/**
+ * An upload slower than `uploadBytes` per window is closed, or it could hold its helper process forever. tus can resume
+ * it later.
+ */
 const uploadWindowMs = 60_000;
 const uploadBytes = 32 * 1024;
 const uploadType = 'application/offset+octet-stream';
 
 /**
- * Ends connections whose body nobody needs any more, and, where the service has no limit of its own for whole requests, those whose body
- * comes too slowly. Node's own limit is one for all routes of a server, so it cannot tell an upload from a form.
+ * Closes connections that keep sending the body of a refused request. If the service has no limit for whole requests,
+ * also closes those whose body arrives too slowly. Node's own limit applies to all routes of a server, so it cannot
+ * distinguish an upload from a form.
  */
 export function boundSlowBodies(app: WebApp, limits: ServiceLimits): void {
   app.addHook('onRequest', async (request) => {
     if (limits.requestMs !== 0 || !hasBody(request)) return;
     if (request.headers['content-type'] === uploadType) watchUpload(request);
-    else endUnlessComplete(request, ordinaryMs);
+    else closeIfIncomplete(request, bodyTimeoutMs);
   });
   app.addHook('onResponse', async (request) => {
-    if (hasBody(request) && !request.raw.complete) endUnlessComplete(request, refusedMs);
+    if (hasBody(request) && !request.raw.complete) closeIfIncomplete(request, refusedMs);
   });
 }
 
-/** Of a request that was injected there is no connection to end. */
+/** An injected request has no connection to close. */
 function hasBody({headers, raw}: FastifyRequest): boolean {
   if (!(raw.socket instanceof Socket)) return false;
   return headers['transfer-encoding'] !== undefined || (headers['content-length'] ?? '0') !== '0';
 }
 
-function endUnlessComplete({raw}: FastifyRequest, ms: number): void {
+function closeIfIncomplete({raw}: FastifyRequest, ms: number): void {
   const timer = setTimeout(() => {
     if (!raw.complete) raw.socket.destroy();
   }, ms);
-  atItsEnd(raw, () => clearTimeout(timer));
+  onFinished(raw, () => clearTimeout(timer));
 }
 
 function watchUpload({raw}: FastifyRequest): void {
@@ -127,11 +131,14 @@ function watchUpload({raw}: FastifyRequest): void {
     else if (socket.bytesRead - before < uploadBytes) socket.destroy();
     before = socket.bytesRead;
   }, uploadWindowMs);
-  atItsEnd(raw, () => clearInterval(timer));
+  onFinished(raw, () => clearInterval(timer));
 }
 
-/** Listens at the request, not at its connection: nginx sends thousands of requests over one, and each would leave its listener there. */
-function atItsEnd(raw: FastifyRequest['raw'], act: () => void): void {
+/**
+ * Listens on the request, not on its connection: nginx sends thousands of requests over one connection, and each would
+ * leave a listener there.
+ */
+function onFinished(raw: FastifyRequest['raw'], act: () => void): void {
   raw.once('end', act);
   raw.once('close', act);
 }

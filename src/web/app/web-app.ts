@@ -1,4 +1,4 @@
-// What a service is made of: the app with its typed routes, the context that it is handed, and its health.
+// The types that every web service is built from: the app with its typed routes, and its context.
 
 import type {IncomingMessage, ServerResponse} from 'node:http';
 import type {
@@ -14,25 +14,25 @@ import type {Secret} from '../../core/secret.ts';
 import type {CredentialName, WebService} from '../../core/web/services.ts';
 import type {WebRedis} from '../redis.ts';
 import type {Gate} from '../session/gate.ts';
-import type {AskSessionStatus, VerifyToken} from '../session/verify-token.ts';
+import type {SessionStatusReader, VerifyToken} from '../session/verify-token.ts';
 import type {WebSettings} from '../settings.ts';
 import type {WebLog} from './web-log.ts';
 import {inputFault} from './web-refusal.ts';
 
 export type WebApp = FastifyInstance<RawServerDefault, IncomingMessage, ServerResponse, FastifyBaseLogger, ZodTypes>;
 
-/** The world around a service, handed in so that tests can replace it. */
+/** The external dependencies of a service, which tests replace. */
 export type AppDeps = {
   /** Milliseconds since 1970. */
   readonly now: () => number;
-  /** One line of the log. */
+  /** Writes one line of the log. */
   readonly write: (line: string) => void;
-  /** Opened with the first call, then the same one. */
+  /** Returns the service's shared connection. */
   readonly redis: () => WebRedis;
-  /** Rejects with HpchaError `config` where the unit was not given it. */
+  /** Rejects with HpchaError `config` if systemd did not pass this credential to the unit. */
   readonly credential: (name: CredentialName) => Promise<Secret>;
-  /** Whether a session was ended; asked of Redis where it is left out. */
-  readonly sessionStatus?: AskSessionStatus;
+  /** Checks whether a session was revoked. The default queries Redis. */
+  readonly sessionStatus?: SessionStatusReader;
   /** Aborts when the service has to stop. */
   readonly signal: AbortSignal;
 };
@@ -43,26 +43,24 @@ export type WebContext = Omit<AppDeps, 'write' | 'standing'> & {
   readonly log: WebLog;
   readonly gate: Gate;
   readonly verify: VerifyToken;
-  readonly sessionStatus: AskSessionStatus;
+  readonly sessionStatus: SessionStatusReader;
   readonly health: Health;
-  /** The app without the service's path: for `/internal/…`, which nginx does not pass on. */
+  /** The app without the service's path prefix, for the `/internal/…` routes that nginx does not forward. */
   readonly root: WebApp;
 };
 
-/** What a service's folder offers: adds its routes below its own path (`app.get('/login')` is `/api/auth/login`). */
+/** Adds a service's routes below its own path: in Auth, `app.get('/login')` is `/api/auth/login`. */
 export type RegisterService = (app: WebApp, context: WebContext) => Promise<void>;
 
-// Routes write their schemas in zod: checked at the door, typed in the route, and shown in the OpenAPI document.
-
-/** Types of body, query, params and headers come from the zod schema of the route. */
+/** Derives the types of body, query, params and headers from the route's zod schema. */
 export interface ZodTypes extends FastifyTypeProvider {
   readonly validator: this['schema'] extends z.ZodType ? z.output<this['schema']> : unknown;
   readonly serializer: unknown;
 }
 
-/** Refuses what does not fit with `input-invalid`, naming the first field that is wrong. */
+/** Rejects invalid input with `input-invalid`, naming the first invalid field. */
 export const compileZod: FastifySchemaCompiler<unknown> = ({schema}) => {
-  if (!(schema instanceof z.ZodType)) throw new Error('schemas of routes are written in zod');
+  if (!(schema instanceof z.ZodType)) throw new Error('route schemas must be zod schemas');
   return (data) => {
     const parsed = schema.safeParse(data, {reportInput: true});
     if (parsed.success) return {value: parsed.data};
@@ -93,16 +91,14 @@ function jsonSchemaOf(schema: z.ZodType): object {
   return rest;
 }
 
-// `/healthz` of a service: what it needs, asked at most once a second however many ask, each check with a time limit.
-
 export type HealthCheck = {
-  /** `true`: without it the service is of no use, and `/healthz` answers 503. */
+  /** If an essential check fails, `/healthz` returns 503. */
   readonly essential: boolean;
-  /** Rejects when what is checked does not work. Cut off after two seconds. */
+  /** Rejects if the dependency does not work. Times out after two seconds. */
   readonly check: () => Promise<void>;
 };
 
-export type HealthAnswer = {
+export type HealthResponse = {
   readonly service: string;
   readonly status: 'ok' | 'degraded' | 'failed';
   readonly version: string;
@@ -112,10 +108,10 @@ export type HealthAnswer = {
 
 export type Health = {
   readonly add: (name: string, check: HealthCheck) => void;
-  readonly ask: () => Promise<HealthAnswer>;
+  readonly ask: () => Promise<HealthResponse>;
 };
 
-const trustMs = 1000;
+const cacheMs = 1000;
 const checkMs = 2000;
 
 export function makeHealth(
@@ -123,9 +119,9 @@ export function makeHealth(
   now: () => number,
 ): Health {
   const checks = new Map<string, HealthCheck>();
-  let last: {readonly at: number; readonly answer: Promise<HealthAnswer>} | undefined;
-  const askNow = async (): Promise<HealthAnswer> => {
-    const results = await Promise.all([...checks].map(async ([name, one]) => ({name, one, ok: await holds(one)})));
+  let last: {readonly at: number; readonly answer: Promise<HealthResponse>} | undefined;
+  const askNow = async (): Promise<HealthResponse> => {
+    const results = await Promise.all([...checks].map(async ([name, one]) => ({name, one, ok: await passes(one)})));
     const failed = results.filter(({ok}) => !ok);
     const status = failed.some(({one}) => one.essential) ? 'failed' : failed.length > 0 ? 'degraded' : 'ok';
     return {...about, status, checks: Object.fromEntries(results.map(({name, ok}) => [name, ok ? 'ok' : 'failed']))};
@@ -133,13 +129,13 @@ export function makeHealth(
   return {
     add: (name, check) => void checks.set(name, check),
     ask: () => {
-      if (last === undefined || now() - last.at >= trustMs) last = {at: now(), answer: askNow()};
+      if (last === undefined || now() - last.at >= cacheMs) last = {at: now(), answer: askNow()};
       return last.answer;
     },
   };
 }
 
-async function holds(one: HealthCheck): Promise<boolean> {
+async function passes(one: HealthCheck): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
   const tooLong = new Promise<boolean>((resolve) => {
     timer = setTimeout(() => resolve(false), checkMs);
@@ -147,14 +143,17 @@ async function holds(one: HealthCheck): Promise<boolean> {
   try {
     return await Promise.race([one.check().then(() => true), tooLong]);
   } catch {
-    // The check says that it does not hold by rejecting; why is in the log of whoever checks.
+    // A check reports failure by rejecting. Logging the reason is up to the check.
     return false;
   } finally {
     clearTimeout(timer);
   }
 }
 
-/** Below the service's path for the browser's side of nginx, and at the root for whoever asks the port itself. */
+/**
+ * Serves the health below the service's path, for requests through nginx, and at the root, for direct requests to the
+ * port.
+ */
 export function serveHealth(app: WebApp, health: Health, paths: readonly string[]): void {
   for (const path of new Set(paths)) {
     app.get(path, {schema: {hide: true}, config: {rateLimit: false}}, async (_request, reply) => {

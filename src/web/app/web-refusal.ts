@@ -1,4 +1,4 @@
-// A web service saying no: the one error type with a code whose words the client gets in its own language, also for a wrong input.
+// The error with which a web service refuses a request. Its code selects a message in the client's language.
 
 import type * as z from 'zod';
 import {type ErrorCode, HpchaError} from '../../core/error.ts';
@@ -8,9 +8,9 @@ import type {RefusalStatus} from '../../text/web/refusal-table.ts';
 import {type RefusalCode, refusalSentence} from '../../text/web/refusals.ts';
 
 export type RefusalOptions = {
-  /** What the refusal is about, for example `jobs`; the service's name where it is left out. */
+  /** What the refusal concerns, for example `jobs`. Defaults to the service's name. */
   readonly where?: string;
-  /** Sent as `Retry-After`, whole seconds. */
+  /** Sent as `Retry-After`, in whole seconds. */
   readonly retryAfterSeconds?: number;
   readonly cause?: unknown;
 };
@@ -30,7 +30,9 @@ const kinds: Readonly<Record<RefusalStatus, ErrorCode>> = {
   503: 'unreachable',
 };
 
-/** Thrown by routes and hooks; the app's error handler turns it into the contract's error body (docs/architecture.md#errors). */
+/**
+ * Thrown by routes and hooks. The error handler converts it into the API's error body (docs/architecture.md#errors).
+ */
 export class WebRefusal extends HpchaError {
   readonly refusal: RefusalCode;
   readonly status: RefusalStatus;
@@ -54,11 +56,12 @@ export class WebRefusal extends HpchaError {
   }
 }
 
-// What a schema found wrong with an input, as a refusal that names the field and says in one sentence what it takes.
-
 type Issue = z.core.$ZodIssue;
 
-/** `input-invalid` for the first field that is wrong; `below`: so many words of its path are not the client's. */
+/**
+ * An `input-invalid` refusal for the first invalid field. The first `below` parts of its path are internal, and are
+ * omitted.
+ */
 export function inputFault({issues}: {readonly issues: readonly Issue[]}, below = 0): WebRefusal {
   const [first] = issues;
   const field = first?.path.slice(below).map(String).join('.') || 'request';

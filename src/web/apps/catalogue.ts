@@ -1,4 +1,5 @@
-// The apps and templates that one user is offered. Files are read with that user's rights, so their group decides who sees them.
+// The apps and templates that are offered to one user. The files are read with that user's permissions, so their group
+// decides who sees them.
 
 import {execFile, spawnSync} from 'node:child_process';
 import {hash, randomUUID} from 'node:crypto';
@@ -15,37 +16,37 @@ import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {errnoOf} from '../helpers/as/files/walk.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
-import {askOwnJob} from '../jobs/ask-jobs.ts';
+import {queryOwnJob} from '../jobs/ask-jobs.ts';
 import {runSlurm, type SlurmCommand} from '../jobs/run-slurm.ts';
 import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
 import type {AppUser} from './requests.ts';
 
-export type Offered = {
+export type OfferedTemplate = {
   readonly id: string;
   readonly version: string;
   readonly app: App;
-  /** Of a template; null: the site's. */
+  /** The uid of a template's owner, or null for an app of the site. */
   readonly owner: number | null;
-  /** With which a template is shared. */
+  /** The group with which a template is shared. */
   readonly gid: number | null;
 };
 
-type Broken = {readonly file: string; readonly fault: string};
+type InvalidTemplate = {readonly file: string; readonly fault: string};
 
-const longestFile = 64 * 1024;
+const maxFileBytes = 64 * 1024;
 const execute = promisify(execFile);
 
-/** For `catch`: null for what is not there, or not for this account. */
+/** For `catch`: returns null if the file does not exist or this account cannot access it. */
 export function ifAbsent(thrown: unknown): null {
   if (['ENOENT', 'ESTALE', 'EACCES', 'ELOOP', 'ENXIO'].includes(errnoOf(thrown) ?? '')) return null;
   throw thrown;
 }
 
-function offered(id: string, app: App, owner: number | null = null, gid: number | null = null): Offered {
+function offered(id: string, app: App, owner: number | null = null, gid: number | null = null): OfferedTemplate {
   return {id, app, owner, gid, version: hash('sha256', JSON.stringify([owner, app])).slice(0, 32)};
 }
 
-/** Anybody can put anything among the templates: links and pipes are passed over. */
+/** Any user can create files among the templates, so symbolic links and pipes are skipped. */
 async function filesIn(folder: string, named: RegExp) {
   const found = [];
   for (const name of ((await readdir(folder).catch(ifAbsent)) ?? []).sort()) {
@@ -60,7 +61,7 @@ async function filesIn(folder: string, named: RegExp) {
           id,
           file,
           facts,
-          app: facts.size > longestFile ? {fault: '> 64 KiB'} : parseApp(await handle.readFile()),
+          app: facts.size > maxFileBytes ? {fault: '> 64 KiB'} : parseApp(await handle.readFile()),
         });
     } finally {
       await handle.close();
@@ -69,16 +70,18 @@ async function filesIn(folder: string, named: RegExp) {
   return found;
 }
 
-/** Of two apps with one name the folder's wins over `web.apps.own`, and that over ours. */
+/**
+ * If two apps have the same name, one in the apps directory overrides `web.apps.own`, which overrides a built-in one.
+ */
 export async function readCatalogue({
   apps,
   settings,
   role,
   account,
-}: AppUser): Promise<{readonly offers: readonly Offered[]; readonly broken: readonly Broken[]}> {
+}: AppUser): Promise<{readonly offers: readonly OfferedTemplate[]; readonly broken: readonly InvalidTemplate[]}> {
   const folders = appFolders(settings.files.mount);
-  const offers = new Map<string, Offered>();
-  const broken: Broken[] = [];
+  const offers = new Map<string, OfferedTemplate>();
+  const broken: InvalidTemplate[] = [];
   for (const {id, file, app} of [
     ...apps.built_in.map((id) => ({id, file: id, app: parseApp(Buffer.from(programText(`apps/${id}.yaml`)))})),
     ...Object.entries(apps.own).map(([id, app]) => ({id, file: id, app})),
@@ -97,7 +100,7 @@ export async function readCatalogue({
     app,
   } of await filesIn(folders.templates, /^([0-9a-f]{16})\.json$/)) {
     if (offers.has(id) || (uid !== account.uid && !process.getgroups?.().includes(gid))) continue;
-    // Whatever its file says, a template is a batch job.
+    // A template is always a batch job, whatever its file says.
     if (!('fault' in app))
       offers.set(id, offered(id, {...app, serve: undefined, on: 'node'}, uid, mode & 0o040 ? gid : null));
     else if (uid === account.uid) broken.push({file, ...app});
@@ -105,7 +108,7 @@ export async function readCatalogue({
   return {offers: [...offers.values()].filter(({app}) => includesRole(role, app.role)), broken};
 }
 
-/** A number without a name stands for itself. */
+/** Resolves uids or gids to names. An ID without a name is returned as its number. */
 export async function namesOf(
   database: 'passwd' | 'group',
   ids: readonly number[],
@@ -168,9 +171,12 @@ export async function removeTemplate(user: AppUser, id: string): Promise<null> {
   return null;
 }
 
-/** slurmctld has a script until MinJobAge, the accounting only where it is told to keep it. Throws `script-gone`, `job-foreign`. */
+/**
+ * Creates a template from a job. slurmctld keeps the script until MinJobAge, and accounting keeps it only if configured
+ * to. Throws `script-gone` or `job-foreign`.
+ */
 export async function templateOfJob({run}: AppUser, id: string): Promise<Pick<App, 'title' | 'slurm' | 'script'>> {
-  const job = await askOwnJob(run, id);
+  const job = await queryOwnJob(run, id);
   const number = parseJobId(id)?.job ?? id;
   const scriptBy = async (command: SlurmCommand, ...args: string[]) =>
     /^#!.*/ms.exec((await runSlurm(run, command, args)).stdout)?.[0];

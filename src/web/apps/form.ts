@@ -1,4 +1,4 @@
-// From an app and what was typed into its form: the values within their limits, the options of sbatch, the script. Pure.
+// Turns an app and its submitted form into validated values, sbatch options and a script. All functions are pure.
 
 import * as z from 'zod';
 import type {App, AppField} from '../../config/web-schema.ts';
@@ -21,7 +21,9 @@ function schemaOf({type, min = -1e15, max = 1e15, choices = []}: AppField): z.Zo
     .regex(type === 'text' ? /^\P{Cc}*$/u : /^\/\P{Cc}*$/u, expects(type === 'text' ? 'one-line' : 'path'));
 }
 
-/** One for every field; empty where an optional one was left so. Throws `input-invalid` with the field's name. */
+/**
+ * One value for every field, empty if an optional field was left empty. Throws `input-invalid` with the field's name.
+ */
 export function valuesOf({fields}: App, typed: Values): Values {
   return Object.fromEntries(
     Object.entries(fields).map(([name, field]) => {
@@ -38,31 +40,37 @@ function faultAt({issues}: z.ZodError, name: string): WebRefusal {
   return inputFault({issues: issues.map((issue) => ({...issue, path: [name]}))});
 }
 
-const hole = /\{(\w+)\}/g;
+const placeholder = /\{(\w+)\}/g;
 
-function holesIn(text: string | number | undefined): readonly string[] {
-  return [...String(text).matchAll(hole)].map(([, name = '']) => name);
+function placeholdersIn(text: string | number | undefined): readonly string[] {
+  return [...String(text).matchAll(placeholder)].map(([, name = '']) => name);
 }
 
-/** An option that names an empty field is left to Slurm. Throws `input-invalid`, at the field where one is to blame. */
+/**
+ * An option that refers to an empty field is omitted, so Slurm's default applies. Throws `input-invalid`, naming the
+ * form field if one caused the error.
+ */
 export function slurmOptionsOf({slurm}: Pick<App, 'slurm'>, values: Values): SubmitOptions {
   const filled = Object.entries(slurm)
-    .filter(([, text]) => holesIn(text).every((name) => values[name] !== ''))
+    .filter(([, text]) => placeholdersIn(text).every((name) => values[name] !== ''))
     .map(([key, text]) => {
-      const value = String(text).replaceAll(hole, (whole, name: string) => values[name] ?? whole);
+      const value = String(text).replaceAll(placeholder, (whole, name: string) => values[name] ?? whole);
       return [key, ['tasks', 'cpusPerTask', 'gpus'].includes(key) ? Number(value) : value];
     });
   const {data, error} = submitOptionsSchema.safeParse(Object.fromEntries(filled), {reportInput: true});
   if (error === undefined) return data;
   const key = String(error.issues[0]?.path[0] ?? 'slurm');
-  throw faultAt(error, holesIn(slurm[key]).find((name) => name in values) ?? key);
+  throw faultAt(error, placeholdersIn(slurm[key]).find((name) => name in values) ?? key);
 }
 
 export function isShellScript(script: string): boolean {
   return !script.startsWith('#!') || /^#!.*\b(ba|da)?sh\b/.test(script);
 }
 
-/** Values become variables, never a part of a command. They stand below the `#SBATCH` lines, which end at the first command. */
+/**
+ * Values are exported as variables and never become part of a command. They are inserted below the `#SBATCH` lines,
+ * which sbatch reads only up to the first command.
+ */
 export function scriptOf({script}: Pick<App, 'script'>, values: Values): string {
   const variables = Object.entries(values).map(([name, value]) => `export ${name}='${value.replaceAll("'", `'\\''`)}'`);
   if (variables.length > 0 && !isShellScript(script)) throw new WebRefusal('template-not-shell');

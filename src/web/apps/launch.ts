@@ -1,4 +1,4 @@
-// Requests about apps as the helper carries them out: what is offered, and the way from a filled form to a job or a session.
+// Handles app requests in the user helper: lists the apps, and turns a submitted form into a job or a session.
 
 import {access, constants, readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
@@ -17,17 +17,20 @@ import {submitArgs} from '../jobs/sbatch-options.ts';
 import {ifAbsent, namesOf, ownGroups, readCatalogue, removeTemplate, saveTemplate, templateOfJob} from './catalogue.ts';
 import {scriptOf, slurmOptionsOf, titleOf, type Values, valuesOf} from './form.ts';
 import type {AppRequest, AppUser} from './requests.ts';
-import {endSession, extendSession, listSessions, routeOf, startSession, unlessSlurmIsAway} from './sessions.ts';
+import {endSession, extendSession, listSessions, routeOf, startSession, unlessSlurmIsDown} from './sessions.ts';
 
-type Given = Pick<AppUser, 'account' | 'role' | 'settings'> & {readonly place: Location; readonly signal: AbortSignal};
+type AppsDeps = Pick<AppUser, 'account' | 'role' | 'settings'> & {
+  readonly place: Location;
+  readonly signal: AbortSignal;
+};
 
-export async function carryOutApps(
+export async function handleAppRequest(
   request: AppRequest,
-  {account, role, settings, place, signal}: Given,
+  {account, role, settings, place, signal}: AppsDeps,
 ): Promise<unknown> {
   const {apps} = settings;
   if (apps === undefined) throw new WebRefusal('apps-off');
-  // Nothing may be written below a volume that is not mounted.
+  // Never write below the mount point while the volume is not mounted.
   await (await openMount(place)).close();
   const user: AppUser = {
     account,
@@ -59,12 +62,12 @@ export async function carryOutApps(
   }
 }
 
-/** A terminal on the controller is offered also while Slurm is away: that is when it is wanted. */
+/** Works while Slurm is down, because that is when a terminal on the controller is needed. */
 async function describeApps(user: AppUser): Promise<object> {
   const [{offers, broken}, groups, inventory] = await Promise.all([
     readCatalogue(user),
     ownGroups(),
-    unlessSlurmIsAway(user, readNodeInventory),
+    unlessSlurmIsDown(user, readNodeInventory),
   ]);
   const owners = await namesOf(
     'passwd',
@@ -118,7 +121,7 @@ async function launch(user: AppUser, asked: AsRequestOf<'app-launch'>): Promise<
   const options = {name: titleOf(app), ...slurmOptionsOf(app, values)};
   const where = await placementArgs(user, app, values, asked.partition ?? options.partition);
   const argsWith = (more: SubmitOptions) => [...submitArgs({...options, ...more}, script, user.home), ...where];
-  // sbatch itself takes a job that can never run, such as one over its partition's time.
+  // A real sbatch would accept a job that can never run, such as one above its partition's time limit.
   const trial = await runSlurm(user.run, 'sbatch', ['--test-only', ...argsWith({})], {stdin: Buffer.from(script)});
   if (trial.code !== 0) throw slurmRefusal(trial);
   if (asked.dryRun) return {};
@@ -140,7 +143,7 @@ async function placementArgs(
   const unfit = [...new Set(all.flatMap((each) => each.unfit))];
   const fit = all.find(({lacks}) => lacks.length === 0);
   if (fit === undefined && all[0] !== undefined) throw new WebRefusal('app-lacks', {lacks: all[0].lacks.join(', ')});
-  // Where the default will do, the script's own line decides.
+  // If the default partition is suitable, the script's own #SBATCH line decides.
   const partition = wanted ?? (fit === all[0] ? undefined : fit?.partition);
   return [
     ...(partition === undefined ? [] : [`--partition=${partition}`]),
@@ -148,12 +151,10 @@ async function placementArgs(
   ];
 }
 
-// Which nodes and partitions can run an app, by the lists that programs/apps/inventory.sh keeps on the volume.
-
 export type NodeInventory = {
-  /** Commands by name and images by path, of each node that has told them. */
+  /** The commands (by name) and images (by path) of each node that has reported them. */
   readonly nodes: ReadonlyMap<HostName, ReadonlySet<string>>;
-  /** The default one first. */
+  /** The default partition comes first. */
   readonly partitions: ReadonlyMap<string, readonly HostName[]>;
 };
 
@@ -181,7 +182,7 @@ export function imagesOf({nodes}: NodeInventory): readonly string[] {
 
 export type Placement = {
   readonly partition: string;
-  /** What the best of its nodes lacks; nothing: the app can run there. */
+  /** What the most suitable node lacks. If it is empty, the app can run in this partition. */
   readonly lacks: readonly string[];
   readonly unfit: readonly HostName[];
 };

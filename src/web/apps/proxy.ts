@@ -1,4 +1,4 @@
-// Carries a browser's traffic to its user's session: terminals and desktops over a WebSocket, an app's own pages over HTTP.
+// Proxies a browser to its user's session: terminals and desktops over a WebSocket, and an app's own pages over HTTP.
 
 import type {EventEmitter} from 'node:events';
 import {Agent, type IncomingMessage} from 'node:http';
@@ -12,28 +12,30 @@ import * as z from 'zod';
 import {heartbeatMs} from '../../core/web/services.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import type {AskAs} from '../helpers/as/as-client.ts';
+import type {AsHelper} from '../helpers/as/as-client.ts';
 import {cookieNames} from '../session/cookies.ts';
-import {askerOf} from '../session/gate.ts';
+import {callerOf} from '../session/gate.ts';
 import type {Claims} from '../session/verify-token.ts';
 import {randomIdSchema} from './requests.ts';
 import {openTunnel, routeSchema, type SessionRoute} from './tunnel.ts';
 
-/** A page of an app is many requests, and a route costs a helper. A route that is out of date opens nothing. */
+/**
+ * Routes are cached, because a page makes many requests and each lookup needs a helper. A stale route grants no access.
+ */
 const routeRetainedMs = 600_000;
 const signOutPollMs = 2000;
-/** Then the browser has to show a token again. */
-const longestMs = 12 * 3_600_000;
-const socketsOfOneUser = 100;
+/** After this time the browser must authenticate again. */
+const maxLifetimeMs = 12 * 3_600_000;
+const maxSocketsPerUser = 100;
 const params = z.object({id: randomIdSchema});
 
-export async function addSessionProxy(app: WebApp, context: WebContext, ask: AskAs, port: number): Promise<void> {
+export async function addSessionProxy(app: WebApp, context: WebContext, ask: AsHelper, port: number): Promise<void> {
   const routes = new Map<string, SessionRoute>();
   const routeFor = async (request: FastifyRequest, isHttp: boolean): Promise<SessionRoute> => {
     const id = params.safeParse(request.params).data?.id;
     if (id === undefined) throw new WebRefusal('session-unknown');
     const whose = ask.change(request);
-    const key = `${whose.unix} ${askerOf(request).claims.role} ${id}`;
+    const key = `${whose.unix} ${callerOf(request).claims.role} ${id}`;
     const route = routes.get(key) ?? (await ask.client.ask(whose, {kind: 'session-route', id}, routeSchema));
     if (!routes.has(key)) setTimeout(() => routes.delete(key), routeRetainedMs).unref();
     routes.set(key, route);
@@ -46,7 +48,7 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: Ask
     '/sessions/:id/socket',
     {websocket: true, onRequest: context.gate.requireSocketUser, schema: {hide: true}},
     async (viewer, request) => {
-      const {claims} = askerOf(request);
+      const {claims} = callerOf(request);
       const heartbeat = setInterval(() => viewer.send(Buffer.alloc(0)), heartbeatMs);
       viewers.set(viewer, claims.sub);
       viewer.once('close', () => {
@@ -54,11 +56,11 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: Ask
         viewers.delete(viewer);
       });
       try {
-        if ([...viewers.values()].filter((each) => each === claims.sub).length > socketsOfOneUser)
+        if ([...viewers.values()].filter((each) => each === claims.sub).length > maxSocketsPerUser)
           throw new WebRefusal('helper-busy');
         const [route] = await Promise.all([routeFor(request, false), untilSignedIn(context, claims, viewer)]);
         const tunnel = await openTunnel(route);
-        endWithSignIn(context, claims, tunnel);
+        closeOnSignOut(context, claims, tunnel);
         bridge(viewer, tunnel);
       } catch (thrown) {
         if (!(thrown instanceof WebRefusal)) throw thrown;
@@ -66,11 +68,11 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: Ask
       }
     },
   );
-  // In a hook: the body and an upgrade go on as they came, before anything here reads them.
+  // Runs as a hook, so that the body and a protocol upgrade are forwarded before Fastify reads them.
   const forward = async (request: FastifyRequest, reply: FastifyReply): Promise<void> => {
     const route = await routeFor(request, true);
     const tunnel = await openTunnel(route);
-    endWithSignIn(context, askerOf(request).claims, tunnel);
+    closeOnSignOut(context, callerOf(request).claims, tunnel);
     request.raw.url = request.url.slice(context.service.path.length);
     if (route.stripPath) request.raw.url = request.url.replace(/^\/app\/\w+/, '');
     proxyRequest(request, reply.hijack(), tunnel);
@@ -79,7 +81,7 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: Ask
     app.all(path, {onRequest: [context.gate.requireAppUser(port), forward], schema: {hide: true}}, () => undefined);
 }
 
-/** A shell is no reading: while Redis changes its master, it waits to hear that nobody has signed out. */
+/** A shell is not read-only access, so during a Redis failover it waits until the session is confirmed to be valid. */
 async function untilSignedIn({sessionStatus}: WebContext, claims: Claims, viewer: WebSocket): Promise<void> {
   for (let now = await sessionStatus(claims); now !== 'valid'; now = await sessionStatus(claims)) {
     if (now === 'ended' || viewer.readyState !== viewer.OPEN) throw new WebRefusal('session-ended');
@@ -87,15 +89,15 @@ async function untilSignedIn({sessionStatus}: WebContext, claims: Claims, viewer
   }
 }
 
-function endWithSignIn({sessionStatus, now, signal}: WebContext, claims: Claims, tunnel: Socket): void {
+function closeOnSignOut({sessionStatus, now, signal}: WebContext, claims: Claims, tunnel: Socket): void {
   const since = now();
   const timer = setInterval(async () => {
-    if (signal.aborted || now() - since > longestMs || (await sessionStatus(claims)) === 'ended') tunnel.destroy();
+    if (signal.aborted || now() - since > maxLifetimeMs || (await sessionStatus(claims)) === 'ended') tunnel.destroy();
   }, signOutPollMs);
   tunnel.once('close', () => clearInterval(timer));
 }
 
-/** Neither side is read faster than the other takes it. */
+/** Connects both sides with backpressure in each direction. */
 function bridge(viewer: WebSocket, tunnel: Socket): void {
   tunnel.on('data', (data: Buffer) => {
     tunnel.pause();
@@ -112,7 +114,7 @@ function bridge(viewer: WebSocket, tunnel: Socket): void {
   if (viewer.readyState !== viewer.OPEN) tunnel.destroy();
 }
 
-/** Cookies know no ports: ours come along, and are none of the app's business. */
+/** Cookies are not scoped by port, so the portal's cookies arrive here too. The app must neither read nor set them. */
 const isApps = (cookie: string): boolean => !Object.values(cookieNames).some((name) => cookie.includes(name));
 
 function confine({headers}: IncomingMessage): void {
@@ -124,9 +126,9 @@ function confine({headers}: IncomingMessage): void {
 function proxyRequest(request: FastifyRequest, {raw: response}: FastifyReply, tunnel: Socket): void {
   const {raw, ws} = request;
   raw.headers.cookie = (raw.headers.cookie ?? '').split(';').filter(isApps).join(';').trim();
-  if (askerOf(request).via === 'bearer') delete raw.headers.authorization;
+  if (callerOf(request).via === 'bearer') delete raw.headers.authorization;
   for (const name of response.getHeaderNames()) response.removeHeader(name);
-  // The peer is our nginx, and an app may think for long.
+  // The peer is our own nginx, and an app may take a long time to respond.
   raw.socket.setTimeout(0);
   const agent = Object.assign(new Agent(), {createConnection: () => tunnel});
   const proxy = createProxyServer({target: 'http://session', agent});

@@ -1,26 +1,26 @@
-// The routes of apps, templates and sessions in the service Jobs: each is one question to the helper.
+// The routes for apps, templates and sessions in the Jobs service. Each is one request to the user helper.
 
 import type {FastifyRequest} from 'fastify';
 import * as z from 'zod';
 import {appNameSchema} from '../../config/web-schema.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import type {AskAs} from '../helpers/as/as-client.ts';
-import {longestRequestLine} from '../helpers/as/protocol.ts';
+import type {AsHelper} from '../helpers/as/as-client.ts';
+import {maxRequestLineBytes} from '../helpers/as/protocol.ts';
 import {jobIdSchema} from '../jobs/job.ts';
 import {type AppRequest, extensionSchema, launchSchema, randomIdSchema, templateSchema} from './requests.ts';
 
-export async function addAppRoutes(app: WebApp, context: WebContext, ask: AskAs): Promise<void> {
+export async function addAppRoutes(app: WebApp, context: WebContext, ask: AsHelper): Promise<void> {
   const about = <Schema extends object>(summary: string, schema: Schema) => ({
     onRequest: context.gate.requireUnixAccount,
     schema: {summary, tags: ['apps'], ...schema},
   });
   const pass = (request: FastifyRequest, question: AppRequest) => {
-    if (JSON.stringify(question).length > longestRequestLine / 3)
+    if (JSON.stringify(question).length > maxRequestLineBytes / 3)
       throw new WebRefusal('input-invalid', {
         field: 'request',
         rule: 'longest',
-        limit: Math.floor(longestRequestLine / 3),
+        limit: Math.floor(maxRequestLineBytes / 3),
       });
     return ask.client.ask(ask.change(request), question, z.unknown());
   };
@@ -43,11 +43,13 @@ export async function addAppRoutes(app: WebApp, context: WebContext, ask: AskAs)
     pass(request, {kind: 'template-of-job', ...request.params}),
   );
   app.get('/sessions', about('Your sessions', {}), (request) => pass(request, {kind: 'sessions'}));
-  app.delete('/sessions/:id', about('End a session, or forget one that has ended', {params}), (request) =>
+  app.delete('/sessions/:id', about('Stop a session, or remove a finished one', {params}), (request) =>
     pass(request, {kind: 'session-end', ...request.params}),
   );
-  app.post('/sessions/:id/extend', about('Ask Slurm for more time', {params, body: extensionSchema}), (request) =>
-    pass(request, {kind: 'session-extend', ...request.params, ...request.body}),
+  app.post(
+    '/sessions/:id/extend',
+    about('Extend the time limit of a session', {params, body: extensionSchema}),
+    (request) => pass(request, {kind: 'session-extend', ...request.params, ...request.body}),
   );
   if (context.settings.apps !== undefined)
     await (await import('./proxy.ts')).addSessionProxy(app, context, ask, context.settings.apps.port);

@@ -1,4 +1,4 @@
-// What may be asked about apps, templates and sessions. The routes and the helper check the same.
+// The schemas of requests about apps, templates and sessions. The routes and the helper both validate with them.
 
 import * as z from 'zod';
 import {appNameSchema, appSchema} from '../../config/web-schema.ts';
@@ -8,15 +8,17 @@ import {jobIdSchema, submitOptionsSchema} from '../jobs/job.ts';
 import type {SlurmRun} from '../jobs/run-slurm.ts';
 import type {WebSettings} from '../settings.ts';
 
-/** Of sessions and templates. It opens nothing. */
+/** The ID of a session or a template. It is not a secret and grants no access. */
 export const randomIdSchema = z.string().regex(/^[0-9a-f]{16}$/);
 
 export const launchSchema = z.strictObject({
-  /** As the catalogue told it: nobody runs a colleague's script that has changed since they read it. */
+  /**
+   * The version from the catalogue, so that a user never runs a colleague's script that has changed since they read it.
+   */
   version: z.string().max(64),
   values: z.record(z.string().max(32), z.string().max(4096)).default({}),
   partition: submitOptionsSchema.shape.partition,
-  /** Checks everything, and queues nothing. */
+  /** Validates everything, but submits nothing. */
   dryRun: z.boolean().default(false),
 });
 
@@ -45,7 +47,7 @@ export function isAppRequest(request: {readonly kind: string}): request is AppRe
   return appRequests.some(({shape}) => shape.kind.value === request.kind);
 }
 
-/** For whom the helper works, with that account's rights alone. */
+/** The user that the helper works for, with only that account's permissions. */
 export type AppUser = {
   readonly run: SlurmRun;
   readonly account: UnixAccount;

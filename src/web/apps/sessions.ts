@@ -1,4 +1,5 @@
-// A user's sessions: one private folder each on the volume, so that every controller finds them, with or without Slurm (docs/formats.md).
+// A user's app sessions. Each has a private directory on the shared volume, so that every controller can find it even
+// while Slurm is down (docs/formats.md).
 
 import {spawn} from 'node:child_process';
 import {randomBytes} from 'node:crypto';
@@ -13,8 +14,8 @@ import {expandHosts} from '../../core/slurm-conf.ts';
 import {includesRole, roles} from '../../core/web/accounts.ts';
 import {isOver, type SessionState, sessionEnds} from '../../core/web/services.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {orderJob, sbatch} from '../helpers/as/jobs.ts';
-import {askActive} from '../jobs/ask-jobs.ts';
+import {controlJob, sbatch} from '../helpers/as/jobs.ts';
+import {queryActiveJobs} from '../jobs/ask-jobs.ts';
 import type {Job, SubmitOptions} from '../jobs/job.ts';
 import {environmentOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
 import {ifAbsent} from './catalogue.ts';
@@ -49,18 +50,18 @@ export type AppSession = SessionRecord & {
   readonly host: string | null;
   readonly job: Job | null;
   readonly log: string;
-  /** Where browsers reach its pages. */
+  /** The port at which browsers reach the session's pages. */
   readonly port: number;
 };
 
 const endedRetained = 5;
-/** Between its folder and its job or process. */
-const beginningMs = 30_000;
-const slurmPatienceMs = 4000;
+/** The time allowed between creating the directory and the start of its job or process. */
+const startupMs = 30_000;
+const slurmTimeoutMs = 4000;
 
 const commentOf = (id: string): string => `hpcha-session:${id}`;
 
-/** Throws `sessions-exposed` where somebody else could put a session there, or read a secret. */
+/** Throws `sessions-exposed` if another user could plant a session there or read a secret. */
 async function sessionsFolder({home, account}: AppUser): Promise<string> {
   const path = join(home, '.hpcha-sessions');
   const facts = await lstat(path).catch(ifAbsent);
@@ -69,7 +70,7 @@ async function sessionsFolder({home, account}: AppUser): Promise<string> {
   return path;
 }
 
-/** The files are the user's: one that is damaged is as one that is missing. */
+/** The user can edit these files, so a damaged one is treated as missing. */
 async function readJson<T>(file: string, schema: z.ZodType<T>): Promise<T | undefined> {
   return schema.safeParse(jsonOrUndefined((await readFile(file, 'utf8').catch(ifAbsent)) ?? '')).data;
 }
@@ -81,24 +82,24 @@ function readSession(folder: string) {
   ]);
 }
 
-/** null instead of waiting for a takeover. */
-export function unlessSlurmIsAway<T>(user: AppUser, ask: (user: AppUser) => Promise<T>): Promise<T | null> {
-  return ask({...user, run: {...user.run, signal: AbortSignal.timeout(slurmPatienceMs)}}).catch((thrown: unknown) => {
+/** Resolves to null instead of waiting for a Slurm failover. */
+export function unlessSlurmIsDown<T>(user: AppUser, ask: (user: AppUser) => Promise<T>): Promise<T | null> {
+  return ask({...user, run: {...user.run, signal: AbortSignal.timeout(slurmTimeoutMs)}}).catch((thrown: unknown) => {
     if (thrown instanceof WebRefusal && thrown.refusal === 'slurm-down') return null;
     throw thrown;
   });
 }
 
-/** By their comment: so also one is found whose submission was never answered. */
+/** Jobs are matched by their comment, which also finds a job whose submission timed out. */
 async function ownJobs({run}: AppUser): Promise<ReadonlyMap<string | null, Job>> {
-  return new Map((await askActive(run, {user: run.account.name})).jobs.map((job) => [job.comment, job]));
+  return new Map((await queryActiveJobs(run, {user: run.account.name})).jobs.map((job) => [job.comment, job]));
 }
 
-/** Those that go on first, and of both the newest first. */
+/** Active sessions come first. Within each group, the newest is first. */
 export async function listSessions(user: AppUser): Promise<readonly AppSession[]> {
   const root = await sessionsFolder(user);
   const ids = ((await readdir(root).catch(ifAbsent)) ?? []).filter((id) => randomIdSchema.safeParse(id).success);
-  const jobs = ids.length === 0 ? null : await unlessSlurmIsAway(user, ownJobs);
+  const jobs = ids.length === 0 ? null : await unlessSlurmIsDown(user, ownJobs);
   const found = await Promise.all(
     ids.map(async (id): Promise<readonly AppSession[]> => {
       const [record, reported = {}] = await readSession(join(root, id));
@@ -110,9 +111,9 @@ export async function listSessions(user: AppUser): Promise<readonly AppSession[]
           return ['CANCELLED', 'COMPLETED', 'TIMEOUT'].includes(job.state) ? 'ended' : 'failed';
         if (job !== null)
           return job.phase === 'waiting' ? 'waiting' : reported.port === undefined ? 'starting' : 'running';
-        if (reported.port !== undefined && (await answers(user, id, 'open'))) return 'running';
+        if (reported.port !== undefined && (await isResponding(user, id, 'open'))) return 'running';
         if (record.isJob && jobs === null) return 'unknown';
-        return reported.port === undefined && Date.now() - record.createdAt < beginningMs ? 'starting' : 'failed';
+        return reported.port === undefined && Date.now() - record.createdAt < startupMs ? 'starting' : 'failed';
       };
       return [
         {
@@ -130,7 +131,7 @@ export async function listSessions(user: AppUser): Promise<readonly AppSession[]
   return found.flat().sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || b.createdAt - a.createdAt);
 }
 
-async function answers(user: AppUser, id: string, purpose: 'open' | 'end'): Promise<boolean> {
+async function isResponding(user: AppUser, id: string, purpose: 'open' | 'end'): Promise<boolean> {
   try {
     (await openTunnel(await routeOf(user, id), purpose)).destroy();
     return true;
@@ -140,7 +141,10 @@ async function answers(user: AppUser, id: string, purpose: 'open' | 'end'): Prom
   }
 }
 
-/** Only to machines of the cluster, whatever the user's file says. Throws `session-unknown`, also for another user's. */
+/**
+ * Routes only to hosts of the cluster, whatever the user's file says. Throws `session-unknown`, also for another user's
+ * session.
+ */
 export async function routeOf(user: AppUser, id: string): Promise<SessionRoute> {
   const folder = join(await sessionsFolder(user), id);
   const [record, {host: name = '', port} = {}] = await readSession(folder);
@@ -158,7 +162,10 @@ export async function routeOf(user: AppUser, id: string): Promise<SessionRoute> 
   };
 }
 
-/** `wordsWith`: those of sbatch; null: on this controller. Throws `sessions-too-many`, and Slurm's refusal. */
+/**
+ * `argsWith` builds the sbatch arguments, or is null to run on this controller. Throws `sessions-too-many` or Slurm's
+ * refusal.
+ */
 export async function startSession(
   user: AppUser,
   about: Omit<SessionRecord, 'format' | 'isJob' | 'idleSeconds' | 'createdAt'>,
@@ -185,7 +192,7 @@ export async function startSession(
     await Promise.all(
       Object.entries(files).map(([name, text]) => writeFile(join(folder, name), text, {mode: 0o600, flush: true})),
     );
-    // Counted with its own folder there: two starts at once see each other.
+    // Count after creating the directory, so that two concurrent starts see each other.
     const all = await listSessions(user);
     const limit = user.apps.max_sessions;
     if (all.filter((each) => !isOver(each)).length > limit) throw new WebRefusal('sessions-too-many', {limit});
@@ -216,7 +223,7 @@ export async function startSession(
   }
 }
 
-/** It keeps the confinement of the helper's unit, in which /tmp cannot be written. */
+/** The process keeps the sandbox of the helper's unit, in which /tmp is read-only. */
 async function runHere({run, home, settings}: AppUser, script: string, logFile: string): Promise<void> {
   const log = await open(logFile, 'w', 0o600);
   const env = {...environmentOf(run, 'sbatch', false), TMPDIR: '/dev/shm', SLURMD_NODENAME: settings.node};
@@ -225,14 +232,14 @@ async function runHere({run, home, settings}: AppUser, script: string, logFile: 
   child.unref();
 }
 
-/** One that is over is forgotten. Throws `session-unknown`, `slurm-down`. */
+/** Stops a session, or removes one that has already finished. Throws `session-unknown` or `slurm-down`. */
 export async function endSession(user: AppUser, id: string): Promise<null> {
   const session = (await listSessions(user)).find((each) => each.id === id);
   if (session === undefined) throw new WebRefusal('session-unknown');
   if (isOver(session)) await rm(dirname(session.log), {recursive: true, force: true});
-  else if (!(await answers(user, id, 'end'))) {
-    await orderJob(user.run, (await jobOf(user, id)).id, 'cancel');
-    // Else it would read as failed, once Slurm has forgotten the job.
+  else if (!(await isResponding(user, id, 'end'))) {
+    await controlJob(user.run, (await jobOf(user, id)).id, 'cancel');
+    // Without this, the session would be shown as failed once Slurm has forgotten the job.
     await writeFile(join(dirname(session.log), 'state.json'), JSON.stringify({ended: 'ended'}));
   }
   return null;

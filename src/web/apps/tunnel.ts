@@ -1,4 +1,5 @@
-// A connection to a session. Both sides prove that they know its secret, so whoever took over its port learns nothing (programs/apps/session.py).
+// Connects to a session. Both sides prove that they know its secret, so a process that took over the port learns
+// nothing (programs/apps/session.py).
 
 import {createHmac, randomBytes, timingSafeEqual} from 'node:crypto';
 import type {Socket} from 'node:net';
@@ -32,7 +33,7 @@ function take(socket: Socket, bytes: number): Promise<Buffer> {
   });
 }
 
-/** A later error of the socket only closes it. Rejects with `session-away`. */
+/** Rejects with `session-away`. A later socket error only closes the socket. */
 export async function openTunnel(
   {host, port, secret}: SessionRoute,
   purpose: 'open' | 'end' = 'open',

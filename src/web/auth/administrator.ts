@@ -1,10 +1,10 @@
-// What root does to accounts on a controller: the first administrator, and a new password.
+// The `administrator` command, with which root on a controller creates the first administrator or resets a password.
 
 import type {ResultSetHeader, RowDataPacket} from 'mysql2/promise';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
 import {makeWebLog} from '../app/web-log.ts';
-import {serviceRedis, untilRedisAnswers} from '../redis.ts';
+import {serviceRedis, waitForRedis} from '../redis.ts';
 import {loadWebSettings, readCredentialsFrom, type WebSettings} from '../settings.ts';
 import {type AttemptStore, redisAttempts} from './attempts.ts';
 import {databaseAddress, ensureSchema, type GaleraPool, openGalera} from './database.ts';
@@ -13,17 +13,15 @@ import {redisSessionStore, type SessionStore} from './session-store.ts';
 import {sqlUserStore} from './sql-user-store.ts';
 import {type UserStore, userNameSchema} from './user.ts';
 
-// The first administrator: made once, where there is none yet, with a password for one use.
-
-/** Whether auth_db has an administrator who may sign in: one row, `0` or `1`. */
+/** Whether auth_db has an enabled administrator. Returns one row with `0` or `1`. */
 export const anyAdminQuery = "SELECT EXISTS (SELECT 1 FROM users WHERE role = 'admin' AND disabled = 0) AS there";
 
-/** What makes the administrator, with the hash and the name as its parameters in this order; it does nothing where one is there. */
+/** Inserts the administrator unless one exists. Its parameters are the name and the password hash. */
 export const firstAdminStatement =
   "INSERT INTO users (name, display_name, role, password_hash, must_change) SELECT ?, 'Administrator', 'admin', ?, 1 " +
   "FROM DUAL WHERE NOT EXISTS (SELECT 1 FROM users WHERE role = 'admin' AND disabled = 0)";
 
-/** The rows of the first administrator: statement and values. The password is known to the caller alone and must be changed at once. */
+/** The statement and values that insert the first administrator, who must change the password at the first sign-in. */
 export async function firstAdminRows(
   name: string,
   password: Secret,
@@ -31,25 +29,25 @@ export async function firstAdminRows(
   return {statement: firstAdminStatement, values: [name, await hashPassword(password)]};
 }
 
-/** Resolves to whether the administrator was made. */
+/** Resolves to whether the administrator was created. */
 export async function makeFirstAdmin(galera: GaleraPool, name: string, password: Secret): Promise<boolean> {
   const {statement, values} = await firstAdminRows(name, password);
   return galera.transaction(async (sql) => {
-    // Two operators at once on two nodes: certification lets only one of them write the guard's row.
+    // If two nodes do this concurrently, Galera certification lets only one of them update the guard row.
     await sql.execute('UPDATE admin_guard SET changes = changes + 1 WHERE id = 1');
     const [done] = await sql.execute<ResultSetHeader>(statement, [...values]);
     return done.affectedRows === 1;
   });
 }
 
-/** Root's own files: this is no unit, nobody hands credentials to it. */
+/** The command runs outside a systemd unit and gets no credentials, so it reads root's secret files directly. */
 export const secretsFolder = '/etc/hpcha/web/secrets';
 export const firstAdministratorName = 'admin';
-const shortestPassword = 12;
+const minPasswordLength = 12;
 
 export type AdministratorIo = {readonly stdout: (text: string) => void; readonly stderr: (text: string) => void};
 
-/** `exists`: resolves to 0 where an administrator can sign in, 1 where there is none (or no table yet). */
+/** `exists`: resolves to 0 if an administrator can sign in, and to 1 if there is none or the table is missing. */
 export async function administratorExists(settingsFile: string, io: AdministratorIo): Promise<number> {
   return withDatabase(settingsFile, io, async (galera) => {
     const there = await galera.transaction(async (sql) => {
@@ -58,23 +56,26 @@ export async function administratorExists(settingsFile: string, io: Administrato
       const [rows] = await sql.query<RowDataPacket[]>(anyAdminQuery);
       return Number(rows[0]?.['there'] ?? 0) === 1;
     });
-    io.stdout(there ? 'there is an administrator\n' : 'there is no administrator\n');
+    io.stdout(there ? 'an administrator exists\n' : 'no administrator exists\n');
     return there ? 0 : 1;
   });
 }
 
-/** `first`: makes the tables, and with the password on stdin the first administrator where there is none. Says nothing of it. */
+/**
+ * `first`: creates the tables and, if there is none, the first administrator. The password comes from stdin and is
+ * never printed.
+ */
 export async function makeAdministrator(settingsFile: string, io: AdministratorIo): Promise<number> {
   const password = await passwordFromStdin();
   return withDatabase(settingsFile, io, async (galera) => {
     await ensureSchema(galera);
     const made = await makeFirstAdmin(galera, firstAdministratorName, password);
-    io.stdout(made ? `made the administrator ${firstAdministratorName}\n` : 'there is an administrator already\n');
+    io.stdout(made ? `created the administrator ${firstAdministratorName}\n` : 'an administrator already exists\n');
     return 0;
   });
 }
 
-/** One question to auth_db as its own account, from a controller and as root; the connection ends with it. */
+/** Connects to auth_db with the Auth service's account, runs `work`, and disconnects. */
 export async function withDatabase(
   settingsFile: string,
   io: AdministratorIo,
@@ -92,25 +93,23 @@ export async function withDatabase(
   }
 }
 
-/** Rejects with `usage` where stdin brings less than a password. */
+/** Rejects with `usage` if the input is shorter than a valid password. */
 export async function passwordFromStdin(): Promise<Secret> {
   const chunks: Buffer[] = [];
   for await (const chunk of process.stdin) chunks.push(Buffer.from(chunk));
   const given = Buffer.concat(chunks).toString('utf8').trim();
-  if (given.length >= shortestPassword) return new Secret(given);
+  if (given.length >= minPasswordLength) return new Secret(given);
   throw new HpchaError({
     code: 'usage',
     where: 'administrator',
-    what: `a password of at least ${shortestPassword} characters is wanted on stdin`,
+    what: `a password of at least ${minPasswordLength} characters is required on stdin`,
   });
 }
-
-// What phase 6 asks of Auth once and not of its routes: the tables, and the first administrator. Every errand may be run again.
 
 export type AuthTask =
   | {readonly kind: 'migrate'}
   | {readonly kind: 'any-admin'}
-  /** The password is the first line of stdin: never in argv, which every user of the controller can read. */
+  /** The password is the first line of stdin. It is never in argv, which every user on the controller can read. */
   | {readonly kind: 'first-admin'; readonly name: string};
 
 export type TaskIo = {
@@ -119,10 +118,14 @@ export type TaskIo = {
   readonly readStdin: () => Promise<string>;
 };
 
-/** Resolves to 0, printing `changed` or `unchanged`, or `yes` or `no`. Rejects where the database cannot be asked. */
+/** Prints `changed`, `unchanged`, `yes` or `no`, and resolves to 0. Rejects if the database is unreachable. */
 export async function runAuthTask(service: string, task: AuthTask, settingsFile: string, io: TaskIo): Promise<number> {
   if (service !== 'auth') {
-    throw new HpchaError({code: 'usage', where: `serve ${service}`, what: 'only auth has tables and administrators'});
+    throw new HpchaError({
+      code: 'usage',
+      where: `serve ${service}`,
+      what: 'this option applies only to the auth service',
+    });
   }
   const settings = await loadWebSettings(settingsFile);
   const password = await readCredentialsFrom(io.env['CREDENTIALS_DIRECTORY'])('db_auth');
@@ -130,14 +133,14 @@ export async function runAuthTask(service: string, task: AuthTask, settingsFile:
   const unresponsive = makeWebLog(() => undefined, {service, node: settings.node, now});
   const galera = openGalera(databaseAddress(settings, password), unresponsive, now);
   try {
-    io.stdout(`${await answer(galera, task, io)}\n`);
+    io.stdout(`${await performTask(galera, task, io)}\n`);
     return 0;
   } finally {
     await galera.end();
   }
 }
 
-async function answer(galera: GaleraPool, task: AuthTask, io: TaskIo): Promise<string> {
+async function performTask(galera: GaleraPool, task: AuthTask, io: TaskIo): Promise<string> {
   switch (task.kind) {
     case 'migrate':
       return (await ensureSchema(galera)) ? 'changed' : 'unchanged';
@@ -162,9 +165,7 @@ function anyAdmin(galera: GaleraPool): Promise<boolean> {
   });
 }
 
-// A new one-time password for a user, given from outside of the web services: what an administrator's lost one needs.
-
-export type ResetParts = {
+export type ResetDeps = {
   readonly users: Pick<UserStore, 'byName' | 'setPassword'>;
   readonly sessions: Pick<SessionStore, 'raiseEpoch'>;
   readonly attempts: Pick<AttemptStore, 'lift'>;
@@ -173,13 +174,16 @@ export type ResetParts = {
 
 export type Reset =
   | {readonly kind: 'unknown'}
-  /** Somebody took this access away on purpose: a password does not give it back. */
+  /** The account was disabled deliberately, and a password reset does not enable it. */
   | {readonly kind: 'disabled'}
-  /** `redis`: why open sessions and a lock after wrong passwords were not ended at once; null: they were. */
+  /** `redis` is the error that prevented revoking the sessions and unlocking the account immediately, or null. */
   | {readonly kind: 'reset'; readonly redis: HpchaError | null};
 
-/** The database decides; where Redis is away the password is new all the same, and open tokens end with their time. Rejects without a database. */
-export async function resetPassword(parts: ResetParts, name: string, password: Secret): Promise<Reset> {
+/**
+ * Rejects if the database is down. If only Redis is down, the password is still changed, and existing tokens stay valid
+ * until they expire.
+ */
+export async function resetPassword(parts: ResetDeps, name: string, password: Secret): Promise<Reset> {
   const user = await parts.users.byName(name);
   if (user === undefined) return {kind: 'unknown'};
   if (user.disabled) return {kind: 'disabled'};
@@ -193,27 +197,28 @@ export async function resetPassword(parts: ResetParts, name: string, password: S
   }
 }
 
-// What `reset-web-password` runs on one controller, as root: a user's new one-time password from stdin, and whether it still waits for its use.
-
-/** Resolves to 0 once the password is the new one; 1 where there is no such user, or a disabled one. Says nothing of the password. */
+/**
+ * Run by `reset-web-password`. Resolves to 0 when the password is set, and to 1 if the user is unknown or disabled. The
+ * password is never printed.
+ */
 export async function resetFromStdin(settingsFile: string, name: string, io: AdministratorIo): Promise<number> {
   const password = await passwordFromStdin();
   const settings = await loadWebSettings(settingsFile);
   const log = makeWebLog(io.stderr, {service: 'administrator', node: settings.node, now: () => Date.now()});
   const redis = await serviceRedis(settings.redis, readCredentialsFrom(secretsFolder), log);
   try {
-    await untilRedisAnswers(redis.open);
+    await waitForRedis(redis.open);
     return await withDatabase(settingsFile, io, async (galera) => {
       const sessions = redisSessionStore(redis.open);
       const parts = {users: sqlUserStore(galera), sessions, attempts: redisAttempts(redis.open), hash: hashPassword};
-      return reported(await resetPassword(parts, name, password), name, settings, io);
+      return printReset(await resetPassword(parts, name, password), name, settings, io);
     });
   } finally {
     redis.end();
   }
 }
 
-/** `pending`: resolves to 0 while that user has a one-time password that was not used yet, else 1. */
+/** `pending`: resolves to 0 while the user has an unused one-time password, otherwise to 1. */
 export async function passwordPending(settingsFile: string, name: string, io: AdministratorIo): Promise<number> {
   return withDatabase(settingsFile, io, async (galera) => {
     const user = await sqlUserStore(galera).byName(name);
@@ -223,18 +228,18 @@ export async function passwordPending(settingsFile: string, name: string, io: Ad
   });
 }
 
-function reported(reset: Reset, name: string, {cluster}: WebSettings, io: AdministratorIo): number {
+function printReset(reset: Reset, name: string, {cluster}: WebSettings, io: AdministratorIo): number {
   switch (reset.kind) {
     case 'unknown':
-      io.stdout(`there is no user ${name} in the web services of ${cluster}\n`);
+      io.stdout(`user ${name} does not exist in the web portal of ${cluster}\n`);
       return 1;
     case 'disabled':
-      io.stdout(`${name} is disabled: an administrator has to enable this user first\n`);
+      io.stdout(`${name} is disabled: an administrator must enable this user first\n`);
       return 1;
     case 'reset':
-      io.stdout(`${name} has a password for one use\n`);
+      io.stdout(`${name} now has a one-time password\n`);
       if (reset.redis !== null) {
-        io.stdout(`Redis did not answer: open sessions end within ten minutes instead of now (${reset.redis.what})\n`);
+        io.stdout(`Redis did not respond, so open sessions stay valid for up to ten minutes (${reset.redis.what})\n`);
       }
       return 0;
   }

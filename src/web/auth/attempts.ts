@@ -1,4 +1,5 @@
-// Counts failed sign-ins so that guessing gets slower and slower: per address, per name, and per name and address.
+// Login rate limiting. Failed sign-ins are counted in Redis per address, per name, and per pair of both, and each one
+// lengthens the wait.
 
 import {createHash} from 'node:crypto';
 import {isIPv6} from 'node:net';
@@ -6,39 +7,40 @@ import {programText} from '../../assets.ts';
 import type {WebRedis} from '../redis.ts';
 
 export type AttemptCount = {
-  /** Key in Redis: a hash of counts; names and addresses stand in it only as hashes. */
+  /** The key of a Redis hash of counters. Names and addresses appear only as digests. */
   readonly key: string;
-  /** Which of the counts below that key. */
+  /** The counter within that hash. */
   readonly field: string;
-  /** Attempts before the first wait. */
+  /** The number of attempts before the first wait. */
   readonly free: number;
 };
 
-/** Rejects when Redis does not answer: without a count nobody may guess. */
+/** Every method rejects if Redis is down, so that no password can be tried without being counted. */
 export type AttemptStore = {
   /**
-   * Counts an attempt before its password is looked at, so that a thousand at once are counted as well. Resolves to the milliseconds
-   * that are still to be waited (then it was not counted); 0: go on.
+   * Counts an attempt atomically before its password is checked, so that concurrent attempts are all counted. Resolves
+   * to 0 if it may proceed. Otherwise it is not counted, and the result is the remaining wait in milliseconds.
    */
   readonly charge: (count: AttemptCount, now: number) => Promise<number>;
-  /** The attempt succeeded: this count begins anew. */
+  /** Resets the counter after a successful sign-in. */
   readonly forget: (count: AttemptCount) => Promise<void>;
-  /** The attempt was none: take it back. Nothing is left of a count that had only this one. */
+  /** Reverts one charge. A counter that reaches zero is deleted. */
   readonly refund: (count: AttemptCount) => Promise<void>;
-  /** Lifts every wait of a name, from wherever. */
+  /** Unlocks a name for all addresses. */
   readonly lift: (name: string) => Promise<void>;
 };
 
-/** 1 s after the last free attempt, then twice as much with each, up to a quarter of an hour. */
+/** The wait after the last free attempt. It doubles with each further attempt, up to 15 minutes. */
 export const firstWaitMs = 1000;
-export const longestWaitMs = 15 * 60 * 1000;
-/** After an hour without an attempt everything is forgotten. */
+export const maxWaitMs = 15 * 60 * 1000;
+/** Counters expire after an hour without attempts. */
 export const forgetMs = 60 * 60 * 1000;
 
 /**
- * The counts that a sign-in is charged to. The one of the name alone is generous: whoever wants to lock an administrator out must come
- * from many addresses, or go on for hours from one, which is let through more and more rarely. It also bounds how many addresses a name's
- * hash can hold. Nothing here depends on whether the name exists.
+ * The counters that a sign-in is charged to. They do not depend on whether the name exists.
+ *
+ * The limit per name is generous. To lock out an administrator, an attacker needs many addresses, or hours from one
+ * address that is admitted less and less often. This limit also bounds the number of addresses in a name's hash.
  */
 export function attemptCounts(
   name: string,
@@ -56,12 +58,12 @@ export function nameKey(name: string): string {
   return `hpcha:web:attempts:name:${digest(name)}`;
 }
 
-/** How long the next attempt must wait after `count` of them. */
+/** The wait before the next attempt, after `count` attempts. */
 export function waitAfter(count: number, free: number): number {
-  return count < free ? 0 : Math.min(firstWaitMs * 2 ** Math.min(count - free, 20), longestWaitMs);
+  return count < free ? 0 : Math.min(firstWaitMs * 2 ** Math.min(count - free, 20), maxWaitMs);
 }
 
-/** One household has a whole /64 of IPv6: its addresses count as one (RFC 6177). */
+/** One site usually has a whole IPv6 /64, so its addresses count as one (RFC 6177). */
 function network(address: string): string {
   if (!isIPv6(address) || address.startsWith('::ffff:')) return address;
   const [head = '', tail] = address.split('::');
@@ -75,8 +77,6 @@ function digest(value: string): string {
   return createHash('sha256').update(value).digest('base64url');
 }
 
-// The counts of failed sign-ins in Redis, each counted in one step: parallel attempts cannot slip past.
-
 const chargeScript = programText('web/charge-attempt.lua');
 
 const refundScript = programText('web/refund-attempt.lua');
@@ -84,7 +84,7 @@ const refundScript = programText('web/refund-attempt.lua');
 export function redisAttempts(redis: () => WebRedis): AttemptStore {
   return {
     charge: async ({key, field, free}, now) =>
-      Number(await redis().eval(chargeScript, 1, key, field, now, free, firstWaitMs, longestWaitMs, forgetMs)),
+      Number(await redis().eval(chargeScript, 1, key, field, now, free, firstWaitMs, maxWaitMs, forgetMs)),
     forget: async ({key, field}) => void (await redis().hdel(key, `${field}:count`, `${field}:until`)),
     refund: async ({key, field}) => void (await redis().eval(refundScript, 1, key, field)),
     lift: async (name) => void (await redis().del(nameKey(name))),

@@ -1,4 +1,4 @@
-// Begins, continues and ends the session of a browser: tokens, cookies and what Redis keeps of it.
+// Starts, refreshes and revokes the session of a browser: its tokens, its cookies and its record in Redis.
 
 import {createHash, randomBytes} from 'node:crypto';
 import type {FastifyReply, FastifyRequest} from 'fastify';
@@ -11,22 +11,22 @@ import {decideRefresh, idleMs, type Session, type SessionStore} from './session-
 import {accessSeconds, type RefreshToken, type RefreshTokens, type SignToken} from './tokens.ts';
 import {type ShownUser, shownUser, type UnixAccounts, type User, type UserStore} from './user.ts';
 
-/** What the page learns when a session begins or goes on. */
-export type SessionAnswer = {
+/** The response when a session starts or is refreshed. */
+export type SessionResponse = {
   readonly user: ShownUser;
-  /** When the access token ends, ISO 8601. */
+  /** When the access token expires, in ISO 8601. */
   readonly expiresAt: string;
-  /** To be repeated as `X-Hpcha-Csrf`; the cookie says the same. */
+  /** The value for the `X-Hpcha-Csrf` header. The cookie has the same value. */
   readonly csrf: string;
 };
 
-/** A new session, always with an id of our own: what the client brought along is never taken over (session fixation). */
+/** Starts a session. Its ID is always new and never taken from the client, which prevents session fixation. */
 export async function beginSession(
-  parts: AuthParts,
+  parts: AuthDeps,
   user: User,
   request: FastifyRequest,
   reply: FastifyReply,
-): Promise<SessionAnswer> {
+): Promise<SessionResponse> {
   const now = parts.context.now();
   const session: Session = {
     sid: newSid(),
@@ -36,34 +36,34 @@ export async function beginSession(
     createdAt: now,
     agent: agentOf(request),
   };
-  await endBrought(parts, request);
+  await endPresentedSession(parts, request);
   await inRedis(() => parts.sessions.write(session));
-  return giveOut(parts, user, session, reply);
+  return issueTokens(parts, user, session, reply);
 }
 
 export function newSid(): string {
   return randomBytes(24).toString('base64url');
 }
 
-/** Continues the session of the refresh cookie, or ends it where the cookie was used before. */
+/** Refreshes the session of the refresh cookie, or revokes it if that cookie was already used. */
 export async function continueSession(
-  parts: AuthParts,
+  parts: AuthDeps,
   token: RefreshToken,
   request: FastifyRequest,
   reply: FastifyReply,
-): Promise<SessionAnswer> {
-  // The database first: when it is away nothing was advanced, and the same token works again afterwards.
+): Promise<SessionResponse> {
+  // Query the database first. If it is down, nothing has been rotated, and the same token works later.
   const user = await parts.users.byId(token.userId);
   if (user === undefined || user.disabled || user.epoch !== token.epoch) {
     await inRedis(() => parts.sessions.end(token.sid));
     throw new WebRefusal('refresh-invalid');
   }
   const session = await inRedis(() => advance(parts, token, agentOf(request)));
-  return giveOut(parts, user, session, reply);
+  return issueTokens(parts, user, session, reply);
 }
 
-/** Twice at most: when another request advanced the session meanwhile, the second look decides. */
-async function advance(parts: AuthParts, token: RefreshToken, agent: string, again = true): Promise<Session> {
+/** Tries at most twice: if a concurrent request rotated the token, the decision is made again. */
+async function advance(parts: AuthDeps, token: RefreshToken, agent: string, again = true): Promise<Session> {
   const {sessions, context} = parts;
   const decision = decideRefresh(token, await sessions.read(token.sid), agent, context.now());
   switch (decision.kind) {
@@ -85,24 +85,29 @@ async function advance(parts: AuthParts, token: RefreshToken, agent: string, aga
   }
 }
 
-/** Ends the session whose refresh token the browser holds, if any. */
-async function endBrought(parts: AuthParts, request: FastifyRequest): Promise<void> {
+/** Revokes the session whose refresh token the browser still holds, if any. */
+async function endPresentedSession(parts: AuthDeps, request: FastifyRequest): Promise<void> {
   const brought = refreshTokenIn(parts, request);
   if (brought !== undefined) await inRedis(() => parts.sessions.end(brought.sid));
 }
 
-export function refreshTokenIn(parts: AuthParts, request: FastifyRequest): RefreshToken | undefined {
+export function refreshTokenIn(parts: AuthDeps, request: FastifyRequest): RefreshToken | undefined {
   const text = request.cookies[cookieNames.refresh];
   return text === undefined ? undefined : parts.refresh.read(text);
 }
 
 /** The claims of a user for one session. */
-export function claimsOf(user: User, sid: string): Parameters<AuthParts['sign']>[0] {
+export function claimsOf(user: User, sid: string): Parameters<AuthDeps['sign']>[0] {
   const {id: sub, name, unix, role, epoch, mustChange: change} = user;
   return {sub, name, unix, role, sid, epoch, change};
 }
 
-async function giveOut(parts: AuthParts, user: User, session: Session, reply: FastifyReply): Promise<SessionAnswer> {
+async function issueTokens(
+  parts: AuthDeps,
+  user: User,
+  session: Session,
+  reply: FastifyReply,
+): Promise<SessionResponse> {
   const {sid, generation, rotatedAt} = session;
   const {token, expiresAt} = await parts.sign(claimsOf(user, sid));
   const issuedAt = Math.floor(rotatedAt / 1000);
@@ -125,7 +130,7 @@ export function clearCookies(reply: FastifyReply): void {
   }
 }
 
-/** Redis that does not answer is a refusal with words, not a fault of ours. */
+/** Converts a Redis failure into the refusal `session-store-down` instead of an internal error. */
 export async function inRedis<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
@@ -141,9 +146,8 @@ function agentOf(request: FastifyRequest): string {
     .digest('base64url');
 }
 
-// What the routes of Auth are made of, put together once: stores, tokens, the hash queue.
-
-export type AuthParts = {
+/** The dependencies of Auth's routes: stores, token functions and the hash queue. */
+export type AuthDeps = {
   readonly context: WebContext;
   readonly users: UserStore;
   readonly sessions: SessionStore;
@@ -152,6 +156,6 @@ export type AuthParts = {
   readonly sign: SignToken;
   readonly refresh: RefreshTokens;
   readonly passwords: Passwords;
-  /** A hash of nobody's password: what an unknown name is checked against, so that it takes as long as a known one. */
+  /** A dummy password hash. An unknown name is checked against it, so that it takes as long as a known one. */
   readonly nobody: string;
 };

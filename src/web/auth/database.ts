@@ -1,4 +1,5 @@
-// auth_db: its tables, and SQL on whichever Galera node answers: the own one first, again when certification fails.
+// Runs SQL on auth_db, on the first Galera node that responds, starting with the local one. A transaction is retried
+// after a certification conflict.
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import {createPool, type Pool, type PoolConnection, type RowDataPacket} from 'mysql2/promise';
@@ -9,7 +10,7 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
 
 export type GaleraAddress = {
-  /** In the order in which they are asked. */
+  /** In the order in which they are tried. */
   readonly hosts: readonly string[];
   readonly port: number;
   readonly database: string;
@@ -20,28 +21,31 @@ export type GaleraAddress = {
 type Work<T> = (connection: PoolConnection) => Promise<T>;
 
 export type GaleraPool = {
-  /** One transaction; run again as a whole where Galera or InnoDB rolled it back. */
+  /** Runs one transaction, and repeats all of it if Galera or InnoDB rolled it back. */
   readonly transaction: <T>(work: Work<T>) => Promise<T>;
-  /** For one statement that only reads: a transaction around it would wait for the cluster twice and ask three times more. */
+  /** For a single read-only statement. A transaction would wait for the cluster twice and add three round trips. */
   readonly read: <T>(work: Work<T>) => Promise<T>;
   readonly end: () => Promise<void>;
 };
 
 const connectMs = 1500;
 const statementSeconds = 3;
-/** A node that lost its power in the middle of a transaction says nothing for a quarter of an hour: TCP repeats itself so long. */
+/** If a node loses power during a transaction, TCP would otherwise retransmit for about 15 minutes. */
 const transactionMs = 10_000;
-const mostWaiting = 100;
-const mostAttempts = 5;
-/** A peer that answered is kept for so long before the own node is tried again. */
+const maxWaiting = 100;
+const maxAttempts = 5;
+/** After falling back to a peer, keep using it this long before trying the local node again. */
 const stickMs = 10_000;
 
-/** ER_LOCK_DEADLOCK is also what a certification conflict is reported as (docs/services.md#galera-facts); nothing was written. */
+/**
+ * Errors after which nothing was written. A certification conflict is also reported as ER_LOCK_DEADLOCK
+ * (docs/services.md#galera-facts).
+ */
 const conflicts = new Set([1213, 1205, 1020]);
-/** The node is there but not part of the Primary component, or is shutting down. */
+/** The node is reachable, but is not in the Primary component or is shutting down. */
 const notReady = new Set([1047, 1053, 1040, 1129, 1130, 1152, 1158, 1159, 1160, 1161, 1927, 1969]);
 
-/** `log` hears of nodes that do not answer, never of statements or their values. */
+/** `log` receives the nodes that do not respond, and never statements or their values. */
 export function openGalera(address: GaleraAddress, log: WebLog, now: () => number): GaleraPool {
   const pools = new Map<string, Pool>();
   const poolOf = (host: string): Pool => {
@@ -63,7 +67,7 @@ export function openGalera(address: GaleraAddress, log: WebLog, now: () => numbe
         stuck = host === address.hosts[0] ? undefined : {host, until: now() + stickMs};
         return result;
       } catch (error) {
-        if (!isAway(error)) throw error;
+        if (!isUnreachable(error)) throw error;
         log('warning', 'database-does-not-answer', {host, ...errorFields(error), stack: undefined});
         if (stuck?.host === host) stuck = undefined;
         last = error;
@@ -91,7 +95,7 @@ function newPool(address: GaleraAddress, host: string): Pool {
     connectionLimit: 4,
     maxIdle: 1,
     idleTimeout: 30_000,
-    queueLimit: mostWaiting,
+    queueLimit: maxWaiting,
     charset: 'utf8mb4',
     timezone: 'Z',
     supportBigNumbers: true,
@@ -106,7 +110,7 @@ async function attempts<T>(pool: Pool, work: Work<T>): Promise<T> {
     try {
       return await once(pool, work);
     } catch (error) {
-      if (!conflicts.has(numberOf(error)) || attempt >= mostAttempts) throw error;
+      if (!conflicts.has(numberOf(error)) || attempt >= maxAttempts) throw error;
       await sleep(20 * attempt + Math.random() * 30);
     }
   }
@@ -114,7 +118,7 @@ async function attempts<T>(pool: Pool, work: Work<T>): Promise<T> {
 
 async function once<T>(pool: Pool, work: Work<T>): Promise<T> {
   const late = Promise.withResolvers<never>();
-  const timer = setTimeout(() => late.reject(tooLate()), transactionMs);
+  const timer = setTimeout(() => late.reject(timeoutError()), transactionMs);
   const taken = takeConnection(pool);
   let connection: PoolConnection | undefined;
   let whole = false;
@@ -127,17 +131,17 @@ async function once<T>(pool: Pool, work: Work<T>): Promise<T> {
     clearTimeout(timer);
     if (connection === undefined) taken.then((unused) => unused.release()).catch(() => undefined);
     else if (whole) connection.release();
-    // Whatever state it is in: a connection that failed is not handed to the next one.
+    // The state of a connection that failed is unknown, so it is not reused.
     else connection.destroy();
   }
 }
 
-/** Connections that have been set up, by what the pool lends again and again. */
+/** The pooled connections whose session variables have been set. */
 const settled = new WeakSet<object>();
 
 async function settle(connection: PoolConnection): Promise<PoolConnection> {
   if (settled.has(connection.connection)) return connection;
-  // What another node has acknowledged is seen here as well: a role that was taken away there must not live on here.
+  // wsrep_sync_wait makes reads see every write that another node has acknowledged, such as a revoked role.
   await connection.query(
     `SET SESSION wsrep_sync_wait = 1, max_statement_time = ${statementSeconds}, time_zone = '+00:00'`,
   );
@@ -152,12 +156,12 @@ async function inTransaction<T>(connection: PoolConnection, work: Work<T>): Prom
   return result;
 }
 
-/** Too many are waiting already: that is said at once, and no other node is asked for it. */
+/** If the queue is full, refuses immediately and does not try another node. */
 async function takeConnection(pool: Pool): Promise<PoolConnection> {
   try {
     return await pool.getConnection();
   } catch (error) {
-    // mysql2 gives this one no code (lib/base/pool.js).
+    // mysql2 has no code for this error (lib/base/pool.js).
     if (error instanceof Error && error.message === 'Queue limit reached.') {
       throw new WebRefusal('user-store-busy', {}, {retryAfterSeconds: 2, cause: error});
     }
@@ -165,13 +169,13 @@ async function takeConnection(pool: Pool): Promise<PoolConnection> {
   }
 }
 
-function tooLate(): Error {
-  return Object.assign(new Error(`no answer within ${transactionMs / 1000} s`), {
+function timeoutError(): Error {
+  return Object.assign(new Error(`no response within ${transactionMs / 1000} s`), {
     code: 'ETIMEDOUT',
   });
 }
 
-function isAway(error: unknown): boolean {
+function isUnreachable(error: unknown): boolean {
   if (error instanceof WebRefusal) return false;
   if (typeof error !== 'object' || error === null) return false;
   if ('fatal' in error && error.fatal === true) return true;
@@ -189,28 +193,28 @@ const networkCodes = new Set([
   'PROTOCOL_SEQUENCE_TIMEOUT',
 ]);
 
-/** The server's number of the error; 0 where it is not the server's. */
+/** The server's error number, or 0 if the error did not come from the server. */
 export function numberOf(error: unknown): number {
   return typeof error === 'object' && error !== null && 'errno' in error && typeof error.errno === 'number'
     ? error.errno
     : 0;
 }
 
-// Where Auth finds the database: the address of the settings first, then every controller's own node.
-
+/** The database hosts for Auth: the configured address first, then the node of each controller. */
 export function databaseAddress(settings: WebSettings, password: Secret): GaleraAddress {
   const {host, port, name, user} = settings.database;
   const own = settings.controllers.find(({hostname}) => hostname === settings.node)?.address;
   const peers = settings.controllers.map(({address}) => address);
-  // The settings' host may be this controller by its loopback address: its own address would then be the same node again.
+  // If the configured host is the loopback address, this controller's own address would be the same node again.
   const loopback = host === '127.0.0.1' || host === '::1' || host === 'localhost';
   const hosts = [host, ...peers.filter((address) => address !== host && !(loopback && address === own))];
   return {hosts, port, database: name, user, password};
 }
 
-// Makes what is missing of auth_db's tables; where all is there it only looks.
-
-/** Resolves to whether anything was made. DDL runs in total order on all nodes (TOI): it is sent only where it is needed. */
+/**
+ * Creates the missing tables of auth_db, and resolves to whether there were any. DDL runs in total order on all nodes
+ * (TOI), so it is sent only if needed.
+ */
 export async function ensureSchema(galera: GaleraPool): Promise<boolean> {
   return galera.transaction(async (sql) => {
     const [rows] = await sql.query<RowDataPacket[]>('SHOW TABLES');

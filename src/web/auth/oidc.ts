@@ -1,4 +1,5 @@
-// Routes of Auth for the outside provider: out to it, and back with a session.
+// Sign-in through an OpenID Connect provider, using the authorization code flow with PKCE, state and nonce (RFC 9700
+// §2.1).
 
 import type {FastifyRequest} from 'fastify';
 import {
@@ -22,23 +23,21 @@ import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {cookieAttributes, cookieNames} from '../session/cookies.ts';
 import {ifGiven, type WebSettings} from '../settings.ts';
-import type {AuthParts} from './browser-session.ts';
-import {attemptSeconds, type Identity, reasonOf, signInFromOutside, signInPage, targetSchema} from './outside-user.ts';
+import type {AuthDeps} from './browser-session.ts';
+import {attemptSeconds, type Identity, reasonOf, signInExternally, signInPage, targetSchema} from './outside-user.ts';
 
-// Signing in at an outside provider: OpenID Connect, authorization code with PKCE, state and nonce (RFC 9700 §2.1).
-
-/** What the browser keeps between its way out and its way back. */
+/** What the browser keeps in a cookie between the redirect to the provider and the callback. */
 export type OidcAttempt = {readonly state: string; readonly nonce: string; readonly verifier: string};
 
 export type OidcClient = {
   readonly begin: () => Promise<{readonly url: URL; readonly attempt: OidcAttempt}>;
-  /** `url` is where the provider sent the browser. Rejects with `oidc-failed`, whatever was wrong. */
+  /** `url` is the callback URL that the provider redirected to. Every failure rejects with `oidc-failed`. */
   readonly finish: (url: URL, attempt: OidcAttempt) => Promise<Identity>;
 };
 
 const discoverySeconds = 5;
 
-/** The provider is asked for its addresses with the first sign-in and never at the start: Auth must not depend on it. */
+/** Discovery runs at the first sign-in, not at startup, so that Auth starts without the provider. */
 export function makeOidcClient(
   oidc: NonNullable<WebSettings['oidc']>,
   redirectUri: string,
@@ -79,7 +78,7 @@ export function makeOidcClient(
         });
         const claims = tokens.claims();
         if (claims === undefined) throw new Error('there is no ID token');
-        // By the standard a provider tells these at its UserInfo endpoint; many put them into the token too.
+        // The standard puts these claims at the UserInfo endpoint, but many providers also put them into the token.
         const isWhole =
           [oidc.claim, groupsClaim ?? oidc.claim].every((claim) => claim in claims) ||
           configuration.serverMetadata().userinfo_endpoint === undefined;
@@ -98,7 +97,7 @@ export function makeOidcClient(
 
 async function discover(oidc: NonNullable<WebSettings['oidc']>, secret: Secret | undefined): Promise<Configuration> {
   const issuer = new URL(oidc.issuer);
-  // Without TLS only on this machine, where a test's provider listens.
+  // Plain HTTP is allowed only on the loopback address, for the provider in tests.
   const local = issuer.protocol === 'http:' && issuer.hostname === '127.0.0.1';
   return discovery(
     issuer,
@@ -109,21 +108,21 @@ async function discover(oidc: NonNullable<WebSettings['oidc']>, secret: Secret |
   );
 }
 
-/** `ready` false: there is one, and it cannot be used now. */
+/** `ready` is false if a provider is configured but cannot be used now. */
 const offerSchema = z.object({enabled: z.boolean(), ready: z.boolean()});
 
 const attemptSchema = z.object({state: z.string(), nonce: z.string(), verifier: z.string(), to: targetSchema.shape.to});
 
-export async function addOidcRoutes(app: WebApp, parts: AuthParts): Promise<void> {
+export async function addOidcRoutes(app: WebApp, parts: AuthDeps): Promise<void> {
   const {oidc, origins} = parts.context.settings;
-  // Browsers write names in small letters, and a provider compares the address to return to letter by letter.
+  // Browsers write host names in lower case, and a provider compares the redirect URI exactly.
   const home = origins[0] === undefined ? undefined : new URL(origins[0]).origin;
   const secret = oidc === null ? undefined : await readSecret(parts);
   const shown = {enabled: oidc !== null, ready: secret !== 'unreadable'};
   app.get('/oidc', {schema: {response: {200: offerSchema}}}, async () => shown);
   if (oidc === null || home === undefined) return;
   if (secret === 'unreadable') {
-    // The page of the sign-in says itself that it is out of order.
+    // The sign-in page itself reports that the provider is unavailable.
     for (const path of ['/oidc/start', '/oidc/callback'])
       app.get(path, {schema: {hide: true}}, async (_request, reply) => reply.redirect('/', 302));
     return;
@@ -131,7 +130,7 @@ export async function addOidcRoutes(app: WebApp, parts: AuthParts): Promise<void
   const client = makeOidcClient(oidc, `${home}/api/auth/oidc/callback`, secret, parts.context.settings.groups?.claim);
   app.get('/oidc/start', {schema: {querystring: targetSchema}}, async (request, reply) => {
     const {to} = request.query;
-    // The provider sends the browser to the canonical name: the cookie has to be there already.
+    // The provider redirects to the canonical host name, so the cookie must be set there.
     if (request.host !== new URL(home).host) {
       return reply.redirect(`${home}/api/auth/oidc/start?to=${encodeURIComponent(to)}`, 302);
     }
@@ -148,18 +147,19 @@ export async function addOidcRoutes(app: WebApp, parts: AuthParts): Promise<void
   app.get('/oidc/callback', {schema: {hide: true}}, async (request, reply) => {
     const found = attemptOf(request);
     void reply.clearCookie(cookieNames.oidc, cookieAttributes('oidc', 0));
-    return signInFromOutside(parts, request, reply, found?.to ?? '/', async () => {
-      if (found === undefined) throw new WebRefusal('oidc-failed', {}, {cause: new Error('it was not begun here')});
+    return signInExternally(parts, request, reply, found?.to ?? '/', async () => {
+      if (found === undefined)
+        throw new WebRefusal('oidc-failed', {}, {cause: new Error('the sign-in was not started in this browser')});
       return client.finish(new URL(request.url, home), found);
     });
   });
 }
 
 /**
- * A provider that expects a secret refuses whoever comes without one, in words that help nobody here: an unreadable secret is told by
- * the health, the log and the page instead. Whoever has a password signs in with it.
+ * Without its secret, the provider would refuse with an unhelpful error. An unreadable secret is therefore reported in
+ * the health check, the log and the sign-in page. Sign-in by password still works.
  */
-async function readSecret({context}: AuthParts): Promise<Secret | undefined | 'unreadable'> {
+async function readSecret({context}: AuthDeps): Promise<Secret | undefined | 'unreadable'> {
   try {
     return await ifGiven(context.credential('oidc_secret'));
   } catch (thrown) {
@@ -169,7 +169,7 @@ async function readSecret({context}: AuthParts): Promise<Secret | undefined | 'u
   }
 }
 
-/** undefined: this browser did not begin a sign-in, or too long ago. */
+/** Returns undefined if this browser did not start a sign-in, or started it too long ago. */
 function attemptOf(request: FastifyRequest): z.output<typeof attemptSchema> | undefined {
   const text = request.cookies[cookieNames.oidc] ?? '';
   try {

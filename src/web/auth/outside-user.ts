@@ -1,4 +1,5 @@
-// What signing in by OIDC and by SAML share: whose user a person of the provider is, with which role, and the way back to the page.
+// What OIDC and SAML sign-in have in common: mapping an external identity to a user and a role, and returning to the
+// page.
 
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import * as z from 'zod';
@@ -6,24 +7,27 @@ import type {OutsideReason} from '../../core/web/accounts.ts';
 import {includesRole, outsideReasonKey} from '../../core/web/accounts.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import type {AuthParts} from './browser-session.ts';
+import type {AuthDeps} from './browser-session.ts';
 import {beginSession, inRedis} from './browser-session.ts';
-import {noteSignIn} from './session-routes.ts';
+import {logSignIn} from './session-routes.ts';
 import type {User} from './user.ts';
 import {userNameSchema} from './user.ts';
 
 export type Identity = {
-  /** The provider's own, unchanging name for the person, with the provider's address before it. */
+  /** The provider's stable identifier for the person, prefixed with the provider's issuer. */
   readonly subject: string;
-  /** The name of the user here. */
+  /** The user name in the portal. */
   readonly name: string;
-  /** One name or a list, as the provider says it. */
+  /** One group name or a list, as the provider sent it. */
   readonly groups: unknown;
 };
 
-/** Begins the session of whom `identify` resolves to and goes on to the page `to`; a refusal is said on that page. */
-export async function signInFromOutside(
-  parts: AuthParts,
+/**
+ * Starts a session for the identity that `identify` resolves to, and continues to the page `to`, which also displays
+ * any refusal.
+ */
+export async function signInExternally(
+  parts: AuthDeps,
   request: FastifyRequest,
   reply: FastifyReply,
   to: string,
@@ -37,17 +41,20 @@ export async function signInFromOutside(
       throw new WebRefusal('oidc-no-user');
     }
     if (user.oidcSubject === null) await parts.users.bindOutside(user.id, identity.subject);
-    noteSignIn(parts, user, request, parts.context.settings.saml ? 'saml' : 'oidc');
+    logSignIn(parts, user, request, parts.context.settings.saml ? 'saml' : 'oidc');
     await beginSession(parts, user, request, reply);
   } catch (thrown) {
     return reply.redirect(signInPage(to, reasonOf(parts, request, thrown)), 302);
   }
-  // A redirect would still count as sent by the provider, and strict cookies would stay behind: the page itself goes on.
+  // A redirect would count as cross-site, and SameSite=Strict cookies would not be sent. So a page does the navigation.
   return reply.type('text/html; charset=utf-8').send(onwardPage(to));
 }
 
-/** Where groups give roles, the provider decides at each sign-in: a member needs no user beforehand, and who is in none stays out. */
-async function userOf({users, sessions, accounts, context}: AuthParts, identity: Identity): Promise<User | undefined> {
+/**
+ * If groups are mapped to roles, the provider decides at each sign-in: a member of a mapped group is created on demand,
+ * and everyone else is refused.
+ */
+async function userOf({users, sessions, accounts, context}: AuthDeps, identity: Identity): Promise<User | undefined> {
   const name = userNameSchema.safeParse(identity.name).data;
   if (name === undefined) return undefined;
   const user = await users.byName(name);
@@ -73,8 +80,8 @@ async function userOf({users, sessions, accounts, context}: AuthParts, identity:
 export const attemptSeconds = 600;
 
 /**
- * Only paths of this site: an address that somebody else chose must not be where a sign-in ends. Names are always divided by a slash: where
- * two may touch, V8 tries every way to part them, and nobody needs an account to ask this.
+ * Accepts only paths on this site, to prevent open redirects. The pattern requires a slash between segments, because
+ * adjacent repetitions would cause catastrophic backtracking on an unauthenticated route.
  */
 export const targetSchema = z.object({
   to: z
@@ -84,13 +91,13 @@ export const targetSchema = z.object({
     .default('/'),
 });
 
-/** A browser is here, and a person before it: what went wrong is said on the page where they can sign in another way. */
+/** The client is a browser, so the error is shown on the sign-in page, where the user can try another method. */
 export function signInPage(to: string, reason: OutsideReason): string {
   return `${to}?${new URLSearchParams({[outsideReasonKey]: reason})}`;
 }
 
-/** In the address only a word of ours; what the provider said is in the log. Anything but a refusal of the provider's is a failure of ours. */
-export function reasonOf({context}: AuthParts, request: FastifyRequest, thrown: unknown): OutsideReason {
+/** Only a fixed keyword goes into the URL, and the provider's error goes to the log. Any other error is rethrown. */
+export function reasonOf({context}: AuthDeps, request: FastifyRequest, thrown: unknown): OutsideReason {
   if (!(thrown instanceof WebRefusal)) throw thrown;
   if (thrown.refusal === 'oidc-no-user') return 'no-user';
   if (thrown.refusal !== 'oidc-failed') throw thrown;
@@ -99,8 +106,8 @@ export function reasonOf({context}: AuthParts, request: FastifyRequest, thrown: 
 }
 
 /**
- * The first sign-in ties the user to the provider's subject; later ones must be the same. A user with a password of their own is never
- * taken over: at some providers people choose their own name.
+ * The first sign-in binds the user to the provider's subject, and later ones must match it. A user who has a password
+ * is never taken over, because some providers let people choose their own name.
  */
 function isTheirs(user: User, identity: Identity): boolean {
   return user.oidcSubject === null ? user.passwordHash === null : user.oidcSubject === identity.subject;

@@ -1,11 +1,11 @@
-// The service Auth: signs people in, keeps their sessions, administers users.
+// The Auth service: sign-in, sessions and user administration.
 
 import {randomBytes} from 'node:crypto';
 import {Secret} from '../../core/secret.ts';
 import type {RegisterService, WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {redisAttempts} from './attempts.ts';
-import type {AuthParts} from './browser-session.ts';
+import type {AuthDeps} from './browser-session.ts';
 import {databaseAddress, ensureSchema, openGalera} from './database.ts';
 import {addOidcRoutes} from './oidc.ts';
 import {makePasswords} from './passwords.ts';
@@ -16,8 +16,8 @@ import {makeSignToken, refreshTokens} from './tokens.ts';
 import {unixAccounts} from './user.ts';
 import {addUserRoutes} from './user-routes.ts';
 
-/** What tests replace: everything that is not in this process. */
-export type AuthStores = Pick<AuthParts, 'users' | 'sessions' | 'attempts' | 'accounts' | 'passwords'>;
+/** Everything outside this process, which tests replace. */
+export type AuthStores = Pick<AuthDeps, 'users' | 'sessions' | 'attempts' | 'accounts' | 'passwords'>;
 
 export const registerAuth: RegisterService = async (app, context) => {
   const {stores, end} = await openStores(context);
@@ -25,11 +25,14 @@ export const registerAuth: RegisterService = async (app, context) => {
   await registerAuthWith(stores)(app, context);
 };
 
-/** The same with other stores. Rejects with `config` where a credential is missing or the seed is not the one of the settings. */
+/**
+ * Registers Auth with the given stores. Rejects with `config` if a credential is missing or the seed does not match the
+ * settings.
+ */
 export function registerAuthWith(stores: AuthStores): RegisterService {
   return async (app, context) => {
     const {settings, now, credential, health} = context;
-    const parts: AuthParts = {
+    const parts: AuthDeps = {
       ...stores,
       context,
       sign: makeSignToken(await credential('jwt_seed'), settings, now),
@@ -49,10 +52,10 @@ async function openStores(
   context: WebContext,
 ): Promise<{readonly stores: AuthStores; readonly end: () => Promise<void>}> {
   const {settings, redis, credential, log, now} = context;
-  // Said at the start, not with the first sign-in: a unit without its credential is a fault of the deployment.
+  // Fail at startup, not at the first sign-in: a unit without its credential is a deployment error.
   redis();
   const galera = openGalera(databaseAddress(settings, await credential('db_auth')), log, now);
-  // A database that is away must not keep the service from starting: it says so in its health until it is there.
+  // The service must start while the database is down. Its health check reports that until the database is back.
   ensureSchema(galera).catch((error: unknown) => log('warning', 'schema-not-checked', errorFields(error)));
   return {
     stores: {

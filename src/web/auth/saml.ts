@@ -1,4 +1,5 @@
-// Signing in at a SAML 2.0 provider: out by redirect, back by a form. Only answers to what this very browser has asked, each once.
+// Sign-in through a SAML 2.0 provider, with the redirect and POST bindings. A response is accepted only once, and only
+// for a request that this same browser started.
 
 import {randomBytes} from 'node:crypto';
 import {generateServiceProviderMetadata, SAML, ValidateInResponseTo} from '@node-saml/node-saml';
@@ -8,16 +9,16 @@ import type {WebApp} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {cookieAttributes, cookieNames} from '../session/cookies.ts';
 import type {WebSettings} from '../settings.ts';
-import type {AuthParts} from './browser-session.ts';
-import {attemptSeconds, type Identity, reasonOf, signInFromOutside, signInPage, targetSchema} from './outside-user.ts';
+import type {AuthDeps} from './browser-session.ts';
+import {attemptSeconds, type Identity, reasonOf, signInExternally, signInPage, targetSchema} from './outside-user.ts';
 
 type Settings = NonNullable<WebSettings['saml']>;
 type Provider = {readonly entryPoint: string; readonly idpCert: string[]};
 
 const pending = (id: string): string => `hpcha:web:saml:${id}`;
 
-/** The page asks for "the outside provider" under /oidc, whichever kind it is. */
-export async function addSamlRoutes(app: WebApp, parts: AuthParts, saml: Settings): Promise<void> {
+/** The sign-in page uses the /oidc routes for either kind of provider. */
+export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: Settings): Promise<void> {
   const {settings, redis, now} = parts.context;
   const home = new URL(settings.origins[0] ?? '').origin;
   const ours = {
@@ -29,7 +30,7 @@ export async function addSamlRoutes(app: WebApp, parts: AuthParts, saml: Setting
     new SAML({
       ...ours,
       ...(await providerOf(saml)),
-      // Providers sign the answer or the assertion in it; one of both is always demanded.
+      // Providers sign either the response or the assertion. The library always requires one of the two.
       wantAuthnResponseSigned: false,
       wantAssertionsSigned: false,
       disableRequestedAuthnContext: true,
@@ -43,11 +44,12 @@ export async function addSamlRoutes(app: WebApp, parts: AuthParts, saml: Setting
       },
     });
   const identify = async (id: string, SAMLResponse: string): Promise<Identity> => {
-    if ((await redis().del(pending(id))) !== 1) throw new Error('it was not begun here, or was used before');
+    if ((await redis().del(pending(id))) !== 1)
+      throw new Error('the sign-in was not started in this browser, or was already used');
     const {profile} = await (await client(id)).validatePostResponseAsync({SAMLResponse});
-    // The answer around a signed assertion may be anybody's.
+    // The response around a signed assertion may be forged, so check the assertion itself.
     if (profile?.getAssertionXml?.().includes(`InResponseTo="${id}"`) !== true)
-      throw new Error('the assertion answers another request');
+      throw new Error('the assertion belongs to another request');
     const name = profile[saml.attribute];
     if (typeof name !== 'string') throw new Error(`the assertion has no ${saml.attribute}`);
     const lasting = profile.nameIDFormat?.endsWith(':persistent') ? profile.nameID : name;
@@ -72,7 +74,7 @@ export async function addSamlRoutes(app: WebApp, parts: AuthParts, saml: Setting
       return reply.redirect(signInPage(to, reasonOf(parts, request, new WebRefusal('oidc-failed', {}, {cause}))), 302);
     }
   });
-  // In a scope of its own: no other route may take a form, which any site can send.
+  // A separate scope, because no other route may accept a form, which any site can submit.
   await app.register(async (scope) => {
     scope.addContentTypeParser('application/x-www-form-urlencoded', {parseAs: 'string'}, (_request, body, done) =>
       done(null, body),
@@ -81,7 +83,7 @@ export async function addSamlRoutes(app: WebApp, parts: AuthParts, saml: Setting
       const [id = '', to] = (request.cookies[cookieNames.saml] ?? '').split(':');
       void reply.clearCookie(cookieNames.saml, cookieAttributes('saml', 0));
       const answer = new URLSearchParams(String(request.body)).get('SAMLResponse') ?? '';
-      return signInFromOutside(parts, request, reply, targetSchema.safeParse({to}).data?.to ?? '/', () =>
+      return signInExternally(parts, request, reply, targetSchema.safeParse({to}).data?.to ?? '/', () =>
         identify(id, answer).catch((cause: unknown) => {
           throw new WebRefusal('oidc-failed', {}, {cause});
         }),
@@ -101,7 +103,7 @@ const metadataSchema = z.object({
   }),
 });
 
-/** Metadata are fetched for each sign-in, so that a new certificate holds at once. */
+/** Metadata is fetched for each sign-in, so that a new certificate takes effect immediately. */
 async function providerOf({metadata_url, sso_url = '', certificate = ''}: Settings): Promise<Provider> {
   if (metadata_url === undefined) return {entryPoint: sso_url, idpCert: [certificate.trim()]};
   const text = await (await fetch(metadata_url, {signal: AbortSignal.timeout(5_000), redirect: 'error'})).text();

@@ -1,4 +1,4 @@
-// Routes of Auth about one's own session: login, refresh, logout, me, password.
+// Auth's routes for the user's own session: login, refresh, logout, me and password.
 
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import * as z from 'zod';
@@ -7,10 +7,10 @@ import type {WebApp} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {checkCsrf, checkOrigin, checkPageAccount, cookieNames, csrfHeader} from '../session/cookies.ts';
-import {askerOf} from '../session/gate.ts';
+import {callerOf} from '../session/gate.ts';
 import {type AttemptCount, attemptCounts} from './attempts.ts';
 import {
-  type AuthParts,
+  type AuthDeps,
   beginSession,
   claimsOf,
   clearCookies,
@@ -19,29 +19,27 @@ import {
   newSid,
   refreshTokenIn,
 } from './browser-session.ts';
-import {checkNewPassword, longestPassword} from './passwords.ts';
+import {checkNewPassword, maxPasswordLength} from './passwords.ts';
 import {shownUser, shownUserSchema, type User, userNameSchema} from './user.ts';
 
-// Whether somebody is who they say, at a price for guessing: charged before the password is looked at, the same for every name.
-
 /**
- * Resolves to the user. Rejects with `locked-out` or `sign-in-failed`; which of name, password or account was wrong is not told, and it
- * takes as long for names that do not exist.
+ * Resolves to the user, or rejects with `locked-out` or `sign-in-failed`. The refusal does not reveal whether the name,
+ * the password or the account was the problem, and an unknown name takes as long as a known one.
  */
 export async function checkPassword(
-  parts: AuthParts,
+  parts: AuthDeps,
   given: {readonly name: string; readonly password: Secret; readonly address: string},
 ): Promise<User> {
   const {users, attempts, passwords, context} = parts;
   const counts = attemptCounts(given.name, given.address);
   await chargeAttempt(parts, counts);
   const {user, hash, matches} = await compare(parts, given.name, given.password).catch(async (error: unknown) => {
-    // The database was away, or too many came at once: nobody guessed anything.
+    // The database was down or the service was busy. No password was tested, so the attempt is refunded.
     await Promise.all([counts.address, counts.name, counts.pair].map((count) => attempts.refund(count)));
     throw error;
   });
   if (user === undefined || user.passwordHash === null || user.disabled || !matches) {
-    // What stands in the name's field may be a password that slipped there: only names that exist are written down.
+    // The name field may contain a password typed by mistake, so only names that exist are logged.
     context.log('warning', 'sign-in-failed', {user: user?.name ?? null, from: given.address});
     throw new WebRefusal('sign-in-failed');
   }
@@ -51,17 +49,17 @@ export async function checkPassword(
   return user;
 }
 
-async function compare(parts: AuthParts, name: string, password: Secret) {
+async function compare(parts: AuthDeps, name: string, password: Secret) {
   const user = await parts.users.byName(name);
   const hash = user?.passwordHash ?? parts.nobody;
   return {user, hash, matches: await parts.passwords.verify(hash, password)};
 }
 
 /**
- * Rejects with `locked-out` while this name or this address has to wait. What is refused was no guess and stays on no count: one address
- * that goes on asking would otherwise fill the count of the name, and lock its owner out everywhere.
+ * Rejects with `locked-out` while the name or the address must wait. A refused attempt is refunded on every counter.
+ * Otherwise one persistent address could fill the counter of a name and lock its owner out everywhere.
  */
-async function chargeAttempt(parts: AuthParts, counts: ReturnType<typeof attemptCounts>): Promise<void> {
+async function chargeAttempt(parts: AuthDeps, counts: ReturnType<typeof attemptCounts>): Promise<void> {
   const charged: AttemptCount[] = [];
   for (const count of [counts.pair, counts.address, counts.name]) {
     const wait = await inRedis(() => parts.attempts.charge(count, parts.context.now()));
@@ -77,24 +75,26 @@ async function chargeAttempt(parts: AuthParts, counts: ReturnType<typeof attempt
 const password = z
   .string()
   .min(1)
-  .max(longestPassword)
+  .max(maxPasswordLength)
   .transform((value) => new Secret(value));
 
 const sessionSchema = z.object({user: shownUserSchema, expiresAt: z.string(), csrf: z.string()});
 const tokenSchema = z.object({token: z.string(), expiresAt: z.string(), user: shownUserSchema});
 
 const loginSchema = z.strictObject({
-  // What is no name at all is treated as one that does not exist: the answer must be the same.
+  // An invalid name is treated like an unknown one, so that the response is the same.
   name: z.string().min(1).max(200),
   password,
-  /** `token`: for scripts, which send it as `Authorization: Bearer`; no cookies and no refresh. */
+  /**
+   * `token` is for scripts, which send it as `Authorization: Bearer`. It comes without cookies and cannot be refreshed.
+   */
   as: z.enum(['cookies', 'token']).default('cookies'),
 });
 
-/** Requests of one address in ten seconds for what costs an argon2; the counts of failed attempts are beside. */
+/** The rate limit per address for routes that compute an argon2 hash. Failed attempts are counted separately. */
 const costly = {rateLimit: {max: 100, timeWindow: 10_000}};
 
-export function addSessionRoutes(app: WebApp, parts: AuthParts): void {
+export function addSessionRoutes(app: WebApp, parts: AuthDeps): void {
   const {context} = parts;
   const ownOrigin = async (request: FastifyRequest): Promise<void> =>
     checkOrigin(request.headers.origin, context.settings.origins);
@@ -108,7 +108,7 @@ export function addSessionRoutes(app: WebApp, parts: AuthParts): void {
     async (request, reply) => {
       const {name, password, as} = request.body;
       const user = await checkPassword(parts, {name: nameOf(name), password, address: request.ip});
-      noteSignIn(parts, user, request, 'password');
+      logSignIn(parts, user, request, 'password');
       return as === 'token' ? tokenFor(parts, user) : beginSession(parts, user, request, reply);
     },
   );
@@ -121,7 +121,7 @@ export function addSessionRoutes(app: WebApp, parts: AuthParts): void {
   addOwnRoutes(app, parts);
 }
 
-function addOwnRoutes(app: WebApp, parts: AuthParts): void {
+function addOwnRoutes(app: WebApp, parts: AuthDeps): void {
   const {gate} = parts.context;
   app.get('/me', {onRequest: gate.requireAnyUser, schema: {response: {200: shownUserSchema}}}, async (request) =>
     shownUser(await ownUser(parts, request)),
@@ -135,7 +135,7 @@ function addOwnRoutes(app: WebApp, parts: AuthParts): void {
     },
     async (request, reply) => {
       const {current, next} = request.body;
-      const {claims} = askerOf(request);
+      const {claims} = callerOf(request);
       const user = await confirmOwn(parts, claims.name, current, request.ip);
       checkNewPassword(next, {name: user.name, old: current});
       const hash = await parts.passwords.hash(next);
@@ -148,7 +148,7 @@ function addOwnRoutes(app: WebApp, parts: AuthParts): void {
   );
 }
 
-async function refresh(parts: AuthParts, request: FastifyRequest, reply: FastifyReply) {
+async function refresh(parts: AuthDeps, request: FastifyRequest, reply: FastifyReply) {
   const token = refreshTokenIn(parts, request);
   if (token === undefined) throw new WebRefusal('refresh-invalid');
   checkPageAccount(request, token.userId);
@@ -156,14 +156,14 @@ async function refresh(parts: AuthParts, request: FastifyRequest, reply: Fastify
   try {
     return await continueSession(parts, token, request, reply);
   } catch (error) {
-    // Cookies that can never be used again go; those of a Redis that is away stay.
+    // Clear cookies that can never work again, but keep them if Redis is only down.
     if (error instanceof WebRefusal && error.status === 401) clearCookies(reply);
     throw error;
   }
 }
 
-/** Works with whatever is left of the session: an access token that has run out is no reason to stay signed in. */
-async function logout(parts: AuthParts, request: FastifyRequest, reply: FastifyReply) {
+/** Works with whatever is left of the session, so that a user with an expired access token can still sign out. */
+async function logout(parts: AuthDeps, request: FastifyRequest, reply: FastifyReply) {
   const token = refreshTokenIn(parts, request);
   if (token !== undefined) {
     checkPageAccount(request, token.userId);
@@ -171,7 +171,7 @@ async function logout(parts: AuthParts, request: FastifyRequest, reply: FastifyR
     await inRedis(() => parts.sessions.end(token.sid));
   } else if (request.headers.authorization !== undefined) {
     await parts.context.gate.requireAnyUser(request);
-    const {sid} = askerOf(request).claims;
+    const {sid} = callerOf(request).claims;
     await inRedis(() => parts.sessions.end(sid));
   }
   clearCookies(reply);
@@ -183,16 +183,19 @@ function checkOwnCsrf(request: FastifyRequest, sid: string): void {
   checkCsrf(sid, request.cookies[cookieNames.csrf], typeof header === 'string' ? header : undefined);
 }
 
-async function ownUser(parts: AuthParts, request: FastifyRequest): Promise<User> {
-  const {sub} = askerOf(request).claims;
-  // Whom this node does not know yet another may have added a moment ago: that question waits for the others.
+async function ownUser(parts: AuthDeps, request: FastifyRequest): Promise<User> {
+  const {sub} = callerOf(request).claims;
+  // Another node may have added the user a moment ago, so the second query waits for replication.
   const user = (await parts.users.shownById(sub)) ?? (await parts.users.byId(sub));
   if (user === undefined) throw new WebRefusal('session-ended');
   return user;
 }
 
-/** The present password once more: a browser that was left open is not its owner. Guessing it here costs the same. */
-async function confirmOwn(parts: AuthParts, name: string, current: Secret, address: string): Promise<User> {
+/**
+ * Asks for the current password, because the browser may have been left unattended. Login rate limiting applies here
+ * too.
+ */
+async function confirmOwn(parts: AuthDeps, name: string, current: Secret, address: string): Promise<User> {
   try {
     return await checkPassword(parts, {name, password: current, address});
   } catch (error) {
@@ -201,7 +204,7 @@ async function confirmOwn(parts: AuthParts, name: string, current: Secret, addre
   }
 }
 
-async function tokenFor(parts: AuthParts, user: User) {
+async function tokenFor(parts: AuthDeps, user: User) {
   const {token, expiresAt} = await parts.sign(claimsOf(user, newSid()));
   return {token, expiresAt: new Date(expiresAt).toISOString(), user: shownUser(user)};
 }
@@ -211,9 +214,9 @@ function nameOf(text: string): string {
   return parsed.success ? parsed.data : text.trim().toLowerCase();
 }
 
-/** When somebody was here last is nice to know; that it cannot be written must keep nobody out. */
-export function noteSignIn(
-  parts: AuthParts,
+/** Logs a sign-in and records its time. A failure to record the time does not prevent the sign-in. */
+export function logSignIn(
+  parts: AuthDeps,
   user: User,
   request: FastifyRequest,
   by: 'password' | 'oidc' | 'saml',

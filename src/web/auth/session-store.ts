@@ -1,4 +1,5 @@
-// A session and what a refresh token means for it: continue, hand out the same again, believe, or end it because it was copied.
+// Sessions in Redis, and the decision what a refresh token does: rotate, repeat the last rotation, or revoke the
+// session because the token was reused.
 
 import * as z from 'zod';
 import {programText} from '../../assets.ts';
@@ -10,58 +11,58 @@ export type Session = {
   readonly sid: string;
   readonly userId: string;
   readonly generation: number;
-  /** Milliseconds since 1970: when the present generation was given out. */
+  /** When the current generation was issued, in milliseconds since 1970. */
   readonly rotatedAt: number;
   readonly createdAt: number;
   /** SHA-256 of the user agent. */
   readonly agent: string;
 };
 
-/** What Redis says: a session, its end, or nothing. */
+/** A session, the marker of a revoked one, or undefined if Redis has neither. */
 export type StoredSession = Session | 'ended' | undefined;
 
-/** Everything rejects when Redis does not answer. */
+/** Every method rejects if Redis is down. */
 export type SessionStore = {
   readonly read: (sid: string) => Promise<StoredSession>;
   readonly write: (session: Session) => Promise<void>;
   /** Writes `next` if the stored generation is still `from`. */
   readonly advance: (from: number, next: Session) => Promise<boolean>;
   readonly end: (sid: string) => Promise<void>;
-  /** Tells every service that tokens with a lower epoch are over. */
+  /** Makes every service reject this user's tokens with a lower epoch. */
   readonly raiseEpoch: (userId: string, epoch: number) => Promise<void>;
   readonly ping: () => Promise<void>;
 };
 
-/** A session that is not used for so long is over. */
+/** A session expires after this time without use. */
 export const idleMs = 12 * 60 * 60 * 1000;
-/** However much it is used: once a week the password is asked again. */
-export const longestMs = 7 * 24 * 60 * 60 * 1000;
-/** Tabs of one browser that refresh together, and an answer that was lost with the controller that gave it. */
+/** The maximum lifetime of a session, however much it is used. */
+export const maxSessionMs = 7 * 24 * 60 * 60 * 1000;
+/** Allows for tabs that refresh concurrently, and for a response that was lost when its controller failed. */
 const graceMs = 30_000;
-/** Redis replicates without waiting: what it was told less than this before a master died may be gone. */
+/** Redis replicates asynchronously, so writes this recent may be lost when the master fails. */
 const lostWriteMs = 60_000;
 
 export type RefreshDecision =
-  /** `from`: the stored generation; undefined where the session itself has to be written again. */
+  /** `from` is the stored generation, or undefined if the session must be written again. */
   | {readonly kind: 'rotate'; readonly from: number | undefined; readonly next: Session}
-  /** The successor was already given out to the same browser: the same one again. */
+  /** The successor was already issued to the same browser, which gets it again. */
   | {readonly kind: 'repeat'; readonly session: Session}
   | {readonly kind: 'over'}
-  /** Two hold tokens of this session: it ends for both. */
+  /** Two clients hold tokens of this session, so it is revoked for both. */
   | {readonly kind: 'reused'};
 
-/** `agent`: SHA-256 of the user agent that brings the token. */
+/** `agent` is the SHA-256 of the client's user agent. */
 export function decideRefresh(token: RefreshToken, stored: StoredSession, agent: string, now: number): RefreshDecision {
   if (stored === 'ended') return {kind: 'over'};
   const next = {sid: token.sid, userId: token.userId, generation: token.generation + 1, rotatedAt: now, agent};
   if (stored === undefined) {
     const age = now - token.issuedAt * 1000;
-    // Signed by us a moment ago and yet unknown: the write was lost with a master. Older ones have run out.
+    // A recent, validly signed token without a session means that a failover lost the write. An older one has expired.
     return age <= lostWriteMs
       ? {kind: 'rotate', from: undefined, next: {...next, createdAt: token.issuedAt * 1000}}
       : {kind: 'over'};
   }
-  if (now - stored.createdAt > longestMs || stored.userId !== token.userId) return {kind: 'over'};
+  if (now - stored.createdAt > maxSessionMs || stored.userId !== token.userId) return {kind: 'over'};
   if (token.generation >= stored.generation) {
     return {kind: 'rotate', from: stored.generation, next: {...next, createdAt: stored.createdAt}};
   }
@@ -70,11 +71,9 @@ export function decideRefresh(token: RefreshToken, stored: StoredSession, agent:
   return parallel ? {kind: 'repeat', session: stored} : {kind: 'reused'};
 }
 
-// Sessions in Redis: one hash a session, advanced only from the generation that was read.
-
 const sessionKey = (sid: string): string => `hpcha:web:session:{${sid}}`;
 
-/** Until the last token that was given out is over, and some: clocks differ, and a lost write may be believed for a minute. */
+/** Outlasts the last issued access token, with a margin for clock skew and for `lostWriteMs`. */
 const revokedSeconds = accessSeconds + 300;
 
 const advanceScript = programText('web/advance-session.lua');
@@ -106,7 +105,7 @@ export function redisSessionStore(redis: () => WebRedis): SessionStore {
       return (await redis().eval(advanceScript, 1, sessionKey(sid), from, generation, rotatedAt, agent, idleMs)) === 1;
     },
     end: async (sid) => {
-      // The end first: a session that is gone but not marked might be believed as a lost write.
+      // Mark it as revoked first. A deleted session without the marker could be taken for a lost write.
       await redis().set(revokedKey(sid), '1', 'EX', revokedSeconds);
       await redis().del(sessionKey(sid));
     },

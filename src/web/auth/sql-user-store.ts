@@ -1,4 +1,4 @@
-// The users in auth_db: every question and change is one transaction, so that what was checked is what is written.
+// The users in auth_db. Each change is one transaction, so that what was checked still holds when it is written.
 
 import type {PoolConnection, ResultSetHeader, RowDataPacket} from 'mysql2/promise';
 import * as z from 'zod';
@@ -84,8 +84,8 @@ export function sqlUserStore(galera: GaleraPool): UserStore {
 }
 
 /**
- * A read that waits for what other nodes have acknowledged (database.ts) takes up to half a second where nothing was written lately and
- * the node is alone: it then waits for Galera's own heartbeat.
+ * Skips wsrep_sync_wait (database.ts). On a single idle node, a synchronised read waits up to half a second for
+ * Galera's own heartbeat.
  */
 const selectAtOnce = 'SET STATEMENT wsrep_sync_wait = 0 FOR SELECT';
 
@@ -124,8 +124,9 @@ async function changeUser(sql: PoolConnection, id: string, change: UserChange): 
     unix: change.unix === undefined ? before.unix : change.unix,
     disabled: change.disabled ?? before.disabled,
   };
-  if (isAdmin(before) && !isAdmin(after)) await keepAnAdmin(sql, id);
-  // A token says role and Unix account: where those change, tokens that say otherwise must end now, not in ten minutes.
+  if (isAdmin(before) && !isAdmin(after)) await requireRemainingAdmin(sql, id);
+  // Tokens contain the role and the Unix account. If those change, existing tokens must be revoked now, not in ten
+  // minutes.
   const ends = after.role !== before.role || after.unix !== before.unix || after.disabled !== before.disabled;
   const epoch = ends ? before.epoch + 1 : before.epoch;
   await unlessTaken(
@@ -144,15 +145,15 @@ async function changeUser(sql: PoolConnection, id: string, change: UserChange): 
 async function removeUser(sql: PoolConnection, id: string): Promise<User | undefined> {
   const user = await oneUser(sql, 'id = ? FOR UPDATE', id);
   if (user === undefined) return undefined;
-  if (isAdmin(user)) await keepAnAdmin(sql, id);
+  if (isAdmin(user)) await requireRemainingAdmin(sql, id);
   await sql.execute('DELETE FROM users WHERE id = ?', [id]);
   return user;
 }
 
 const isAdmin = (user: User): boolean => user.role === 'admin' && !user.disabled;
 
-/** Refuses to lose the last administrator, also when two nodes are asked at the same moment (see the schema's guard). */
-async function keepAnAdmin(sql: PoolConnection, id: string): Promise<void> {
+/** Refuses to remove the last administrator. The guard row makes concurrent changes on two nodes conflict. */
+async function requireRemainingAdmin(sql: PoolConnection, id: string): Promise<void> {
   await sql.execute('UPDATE admin_guard SET changes = changes + 1 WHERE id = 1');
   const [rows] = await sql.execute<RowDataPacket[]>(
     "SELECT COUNT(*) AS others FROM users WHERE role = 'admin' AND disabled = 0 AND id <> ?",

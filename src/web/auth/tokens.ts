@@ -1,4 +1,4 @@
-// The tokens that only Auth makes: access tokens with its private key, and numbered refresh tokens.
+// Issues access tokens, signed with Auth's private key, and numbered refresh tokens.
 
 import {createHmac, createPrivateKey, createPublicKey, hkdfSync, randomBytes, timingSafeEqual} from 'node:crypto';
 import {SignJWT} from 'jose';
@@ -7,26 +7,26 @@ import type {Secret} from '../../core/secret.ts';
 import {type Claims, tokenIssuer} from '../session/verify-token.ts';
 import type {WebSettings} from '../settings.ts';
 
-/** Short, because a token that was stolen cannot be told from the real one until it is over or revoked. */
+/** Short, because a stolen token works until it expires or is revoked. */
 export const accessSeconds = 600;
 
 export type SignToken = (
   claims: Omit<Claims, 'jti' | 'iat' | 'exp'>,
 ) => Promise<{readonly token: string; readonly expiresAt: number}>;
 
-/** Begin of a PKCS #8 private key of Ed25519 (RFC 8410 §7); its 32 bytes follow. */
+/** The prefix of a PKCS #8 Ed25519 private key (RFC 8410 §7). The 32 bytes of the seed follow. */
 const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex');
 
 /**
- * `seed` is the credential `jwt_seed`, base64url of 32 bytes. Throws `config` where it does not belong to the public key of the
- * settings: every token would be refused by everybody else.
+ * `seed` is the credential `jwt_seed`: 32 bytes in base64url. Throws `config` if it does not match the public key in
+ * the settings, because every service would then reject the tokens.
  */
 export function makeSignToken(seed: Secret, settings: WebSettings, now: () => number): SignToken {
   const bytes = Buffer.from(seed.reveal(), 'base64url');
   if (bytes.length !== 32) throw badSeed('is not 32 bytes in base64url');
   const key = createPrivateKey({key: Buffer.concat([pkcs8Head, bytes]), format: 'der', type: 'pkcs8'});
   if (createPublicKey(key).export({format: 'jwk'}).x !== settings.tokenKey) {
-    throw badSeed('does not belong to tokenKey of the settings');
+    throw badSeed('does not match tokenKey in the settings');
   }
   return async (claims) => {
     const issuedAt = Math.floor(now() / 1000);
@@ -46,27 +46,26 @@ function badSeed(what: string): HpchaError {
     code: 'config',
     where: 'credential jwt_seed',
     what: `the seed ${what}`,
-    hint: 'phase 6 writes both: hpcha-tui start --phase 6',
+    hint: 'run hpcha-tui start --phase 6 to write both',
   });
 }
 
-// Refresh tokens: signed, so that nobody but Auth makes one, and numbered, so that a copy gives itself away (docs/architecture.md#tokens).
-
+/** Signed, so that only Auth can issue one, and numbered, so that reuse is detected (docs/architecture.md#tokens). */
 export type RefreshToken = {
   readonly sid: string;
   readonly userId: string;
-  /** The user's epoch when the session began: a newer one ended it. */
+  /** The user's epoch when the session started. A higher epoch revokes the session. */
   readonly epoch: number;
-  /** Counts the refreshes of the session; 1 is given out at sign-in. */
+  /** Counts the refreshes of the session, starting with 1 at sign-in. */
   readonly generation: number;
   /** Seconds since 1970. */
   readonly issuedAt: number;
 };
 
 export type RefreshTokens = {
-  /** The same token text for the same content: two parallel requests get the same successor. */
+  /** Deterministic, so that two concurrent requests get the same successor. */
   readonly write: (token: RefreshToken) => string;
-  /** undefined: not ours. */
+  /** Returns undefined if the token is malformed or its signature is wrong. */
   readonly read: (text: string) => RefreshToken | undefined;
 };
 

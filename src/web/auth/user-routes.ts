@@ -1,11 +1,11 @@
-// Routes of Auth for administrators: users, their roles, Unix accounts and passwords.
+// Auth's routes for administrators: users, roles, Unix accounts and passwords.
 
 import type {FastifyRequest} from 'fastify';
 import * as z from 'zod';
 import type {WebApp} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {askerOf} from '../session/gate.ts';
-import {type AuthParts, inRedis} from './browser-session.ts';
+import {callerOf} from '../session/gate.ts';
+import {type AuthDeps, inRedis} from './browser-session.ts';
 import {makeOneTimePassword} from './passwords.ts';
 import {newUserSchema, shownUser, shownUserSchema, type User, userChangeSchema} from './user.ts';
 
@@ -15,13 +15,13 @@ const listSchema = z.object({
   query: z.string().max(64).default(''),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });
-/** `outside`: no password; the outside provider signs this user in. */
+/** An `outside` user has no password and signs in through the identity provider. */
 const addedUserSchema = newUserSchema.extend({outside: z.boolean().default(false)});
 
-/** The password is in this one answer and nowhere else; it must be changed with the first sign-in. */
-const madeSchema = z.object({user: shownUserSchema, oneTimePassword: z.string().nullable()});
+/** The password appears only in this response, and must be changed at the first sign-in. */
+const createdSchema = z.object({user: shownUserSchema, oneTimePassword: z.string().nullable()});
 
-export function addUserRoutes(app: WebApp, parts: AuthParts): void {
+export function addUserRoutes(app: WebApp, parts: AuthDeps): void {
   const onRequest = parts.context.gate.requireRole('admin');
   app.get(
     '/users',
@@ -41,7 +41,7 @@ export function addUserRoutes(app: WebApp, parts: AuthParts): void {
   );
   app.post(
     '/users',
-    {onRequest, schema: {body: addedUserSchema, response: {201: madeSchema}}},
+    {onRequest, schema: {body: addedUserSchema, response: {201: createdSchema}}},
     async (request, reply) => {
       await checkAccount(parts, request.body.unix);
       const {outside, ...wanted} = request.body;
@@ -59,7 +59,7 @@ export function addUserRoutes(app: WebApp, parts: AuthParts): void {
   addChangeRoutes(app, parts);
 }
 
-function addChangeRoutes(app: WebApp, parts: AuthParts): void {
+function addChangeRoutes(app: WebApp, parts: AuthDeps): void {
   const onRequest = parts.context.gate.requireRole('admin');
   const params = idSchema;
   app.patch(
@@ -81,7 +81,7 @@ function addChangeRoutes(app: WebApp, parts: AuthParts): void {
     audit(parts, request, 'user-removed', user);
     return reply.status(204).send();
   });
-  app.post('/users/:id/password', {onRequest, schema: {params, response: {200: madeSchema}}}, async (request) => {
+  app.post('/users/:id/password', {onRequest, schema: {params, response: {200: createdSchema}}}, async (request) => {
     const {id} = await existing(parts, request.params.id);
     const password = makeOneTimePassword();
     const epoch = await parts.users.setPassword(id, await parts.passwords.hash(password), true);
@@ -105,20 +105,20 @@ function addChangeRoutes(app: WebApp, parts: AuthParts): void {
   });
 }
 
-async function existing(parts: AuthParts, id: string): Promise<User> {
+async function existing(parts: AuthDeps, id: string): Promise<User> {
   const user = await parts.users.byId(id);
   if (user === undefined) throw new WebRefusal('user-unknown');
   return user;
 }
 
-async function checkAccount(parts: AuthParts, account: string | null): Promise<void> {
+async function checkAccount(parts: AuthDeps, account: string | null): Promise<void> {
   if (account === null) return;
   const why = await parts.accounts(account);
   if (why !== undefined) throw new WebRefusal('unix-account-unfit', {account, why});
 }
 
-/** Who did what to whom, in the journal of the controller that did it. */
-function audit(parts: AuthParts, request: FastifyRequest, event: string, user: User, more: object = {}): void {
-  const by = askerOf(request).claims.name;
+/** Logs an administrator's change in this controller's systemd journal. */
+function audit(parts: AuthDeps, request: FastifyRequest, event: string, user: User, more: object = {}): void {
+  const by = callerOf(request).claims.name;
   parts.context.log('info', event, {...more, user: user.name, by, from: request.ip});
 }

@@ -1,4 +1,4 @@
-// A user of the web services, the store that keeps them, and which Unix account one may be bound to.
+// The type of a portal user, its schemas, and the interface of the user store.
 
 import {execFile} from 'node:child_process';
 import {promisify} from 'node:util';
@@ -8,7 +8,10 @@ import {type Role, roles} from '../../core/web/accounts.ts';
 import {expects} from '../../text/web/field-rules.ts';
 import {unixNameSchema} from '../session/verify-token.ts';
 
-/** Lower case, so that `Kim` and `kim` are one; dots, dashes and @ as directories and mail addresses have them. */
+/**
+ * Names are lower case, so `Kim` and `kim` are the same user. Dots, dashes and @ are allowed for directory names and
+ * email addresses.
+ */
 export const userNameSchema = z
   .string()
   .trim()
@@ -16,13 +19,13 @@ export const userNameSchema = z
   .regex(/^[a-z0-9][a-z0-9._@-]{0,63}$/, expects('user-name'));
 
 export type User = {
-  /** Decimal: a BIGINT does not fit into a number. */
+  /** A decimal string, because a BIGINT does not fit into a number. */
   readonly id: string;
   readonly name: string;
   readonly displayName: string;
   readonly unix: string | null;
   readonly role: Role;
-  /** null: only the outside provider signs this user in. */
+  /** Null if the user signs in only through the identity provider. */
   readonly passwordHash: string | null;
   readonly mustChange: boolean;
   readonly disabled: boolean;
@@ -33,7 +36,7 @@ export type User = {
   readonly lastLoginAt: number | null;
 };
 
-/** A user as the API shows them: everything but the hash, the epoch and the provider's name for them. */
+/** A user as the API returns it, without the password hash, the epoch and the provider's subject. */
 export const shownUserSchema = z.object({
   id: z.string(),
   name: z.string(),
@@ -42,7 +45,7 @@ export const shownUserSchema = z.object({
   role: z.enum(roles),
   mustChange: z.boolean(),
   disabled: z.boolean(),
-  /** Signed in at the outside provider at least once. */
+  /** Has signed in through the identity provider at least once. */
   outside: z.boolean(),
   createdAt: z.string(),
   lastLoginAt: z.string().nullable(),
@@ -81,13 +84,16 @@ export const userChangeSchema = z.strictObject({
 });
 export type UserChange = z.output<typeof userChangeSchema>;
 
-/** Everything rejects with `user-store-down` where no database answers, and `user-exists` or `last-admin` where those are hurt. */
+/**
+ * Every method rejects with `user-store-down` if no database node responds. Changes can also reject with `user-exists`
+ * or `last-admin`.
+ */
 export type UserStore = {
   readonly byName: (name: string) => Promise<User | undefined>;
   readonly byId: (id: string) => Promise<User | undefined>;
-  /** For showing, where nothing is decided by it: as the database node at hand knows it, perhaps some milliseconds behind the others. */
+  /** For display only. It reads the local node without waiting, and may be a few milliseconds behind the others. */
   readonly shownById: (id: string) => Promise<User | undefined>;
-  /** Sorted by name, those after `after`, whose name or display name contains `query`. */
+  /** The users after `after`, sorted by name, whose name or display name contains `query`. */
   readonly list: (wanted: {
     readonly after: string;
     readonly query: string;
@@ -95,12 +101,15 @@ export type UserStore = {
   }) => Promise<readonly User[]>;
   /** Resolves to the new id. */
   readonly add: (user: NewUser, passwordHash: string | null, mustChange: boolean) => Promise<string>;
-  /** What takes rights away raises the epoch. Resolves to the user as they are then; undefined: there is none. */
+  /**
+   * A change of role, Unix account or enabled state raises the epoch. Resolves to the updated user, or undefined if
+   * there is none.
+   */
   readonly change: (id: string, change: UserChange) => Promise<User | undefined>;
   readonly remove: (id: string) => Promise<User | undefined>;
   /** Raises the epoch. Resolves to the new one. */
   readonly setPassword: (id: string, hash: string, mustChange: boolean) => Promise<number>;
-  /** The same password at another cost: nothing else changes. */
+  /** Stores a hash of the same password with other cost parameters. Nothing else changes. */
   readonly rehash: (id: string, from: string, to: string) => Promise<void>;
   readonly signOut: (id: string) => Promise<number>;
   readonly bindOutside: (id: string, subject: string) => Promise<void>;
@@ -108,35 +117,33 @@ export type UserStore = {
   readonly ping: () => Promise<void>;
 };
 
-// Whether a Unix account may be bound to a web user: it must be on the controllers, an ordinary one, with a shell.
-
-/** Resolves to what is wrong with the account; undefined: it will do. */
+/** Resolves to the reason why the account cannot be used, or undefined if it can. */
 export type UnixAccounts = (name: string) => Promise<string | undefined>;
 
 const run = promisify(execFile);
 const lookupMs = 3000;
-const firstOrdinaryUid = 1000;
+const firstRegularUid = 1000;
 /** `nobody` of Debian and `nfsnobody` of Red Hat. */
-const nobodies = new Set([65_534, 4_294_967_294]);
+const nobodyUids = new Set([65_534, 4_294_967_294]);
 const noShell = /\/(?:nologin|false|sync)$/;
 
-/** Asks NSS through getent(1): accounts of LDAP and sssd count as well as those of /etc/passwd. */
+/** Queries NSS through getent(1), so that LDAP and sssd accounts work as well as those in /etc/passwd. */
 export const unixAccounts: UnixAccounts = async (name) => {
-  // An argument that begins with a dash, or anything that is no account name, never becomes an argument.
-  if (!unixNameSchema.safeParse(name).success) return 'no valid account name';
+  // Only a valid account name may become an argument.
+  if (!unixNameSchema.safeParse(name).success) return 'invalid account name';
   const line = await passwdLine(name);
   if (line === undefined) return 'there is no such account';
   return faultOf(line);
 };
 
-/** What is wrong with a line of passwd(5). Exported for its test. */
+/** Why the account in a passwd(5) line cannot be used, or undefined if it can. */
 export function faultOf(line: string): string | undefined {
   const [, , uidText = '', , , , shell = ''] = line.trim().split(':');
   const uid = Number(uidText);
   if (uidText === '' || !Number.isInteger(uid)) return 'its uid cannot be read';
-  if (uid < firstOrdinaryUid) return 'it is an account of the system';
-  if (nobodies.has(uid)) return 'it is nobody';
-  if (noShell.test(shell)) return 'it has no shell';
+  if (uid < firstRegularUid) return 'it is a system account';
+  if (nobodyUids.has(uid)) return 'it is the nobody account';
+  if (noShell.test(shell)) return 'it has no login shell';
   return undefined;
 }
 
@@ -145,7 +152,7 @@ async function passwdLine(name: string): Promise<string | undefined> {
     const {stdout} = await run('getent', ['passwd', '--', name], {timeout: lookupMs, maxBuffer: 64 * 1024});
     return stdout;
   } catch (error) {
-    // getent(1): 2 is "not found"; everything else is no answer.
+    // getent(1) exits with 2 for "not found". Any other error is a failed lookup.
     if (typeof error === 'object' && error !== null && 'code' in error && error.code === 2) return undefined;
     throw new HpchaError({
       code: 'command',

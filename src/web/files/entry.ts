@@ -1,17 +1,17 @@
-// One entry of a listing, as the API gives it: kind, size, times, and the tag by which a download is resumed.
+// A directory entry as the Files API returns it, its ETag, and the sort options of a listing.
 
 import type {BigIntStats} from 'node:fs';
 import * as z from 'zod';
 
 export const entryKinds = ['file', 'folder', 'link', 'other'] as const;
 
-/** Where a symbolic link ends: there, or why nobody is taken there. */
+/** The resolved target of a symbolic link, or the reason why it cannot be followed. */
 const linkEndSchema = z.object({
   /** The real path, without links. */
   path: z.string().nullable(),
   kind: z.enum(entryKinds).nullable(),
   size: z.number(),
-  /** Code of the refusal with which it would be answered, for example `path-outside`. */
+  /** The code of the refusal that following it would cause, for example `path-outside`. */
   refusal: z.string().nullable(),
 });
 export type LinkEnd = z.output<typeof linkEndSchema>;
@@ -20,23 +20,23 @@ export const entrySchema = z.object({
   name: z.string(),
   path: z.string(),
   kind: z.enum(entryKinds),
-  /** Bytes; 0 for what is no file. */
+  /** In bytes. 0 for anything but a regular file. */
   size: z.number(),
   modifiedAt: z.string(),
   /** `rwxr-x---` */
   mode: z.string(),
   uid: z.number(),
   gid: z.number(),
-  /** Where a symbolic link says that it leads; null for everything else. */
+  /** The literal target of a symbolic link, or null for other entries. */
   target: z.string().nullable(),
-  /** In listings, for a symbolic link. */
+  /** Set for a symbolic link in a listing. */
   leadsTo: linkEndSchema.nullable(),
-  /** False where the name is no UTF-8: it can be shown, but not asked for. */
+  /** False if the name is not UTF-8. Such an entry is listed, but cannot be requested. */
   addressable: z.boolean(),
 });
 export type Entry = z.output<typeof entrySchema>;
 
-/** Only what the kernel says about the file; `name` and `path` as they lie there. */
+/** Builds an entry from the result of stat. `name` and `path` are spelled as on disk. */
 export function entryOf(
   facts: BigIntStats,
   given: Pick<Entry, 'name' | 'path' | 'target' | 'leadsTo' | 'addressable'>,
@@ -54,8 +54,8 @@ export function entryOf(
 }
 
 /**
- * A strong tag: another content has another one. Inode, size and time of change are the same on every controller, because Gluster
- * derives the inode from the file's gfid and keeps times in the volume (features.ctime); so a download goes on elsewhere.
+ * A strong ETag. The inode, size and mtime are the same on every controller, because Gluster derives the inode from the
+ * gfid and stores times in the volume (features.ctime). A download can therefore resume on another controller.
  */
 export function entityTag(facts: BigIntStats): string {
   return `"${facts.ino.toString(16)}-${facts.size.toString(16)}-${facts.mtimeNs.toString(16)}"`;
@@ -65,18 +65,16 @@ export function modeText(mode: number): string {
   return [...'rwxrwxrwx'].map((letter, at) => ((mode >> (8 - at)) & 1 ? letter : '-')).join('');
 }
 
-// How a listing is narrowed and sorted: the same words in the address of the API and in the question to the helper.
-
 export const sortKeys = ['name', 'size', 'modified'] as const;
 
 export type ListOrder = {
   readonly sort: (typeof sortKeys)[number];
   readonly descending: boolean;
-  /** Part of the name, in small or big letters; empty: all entries. */
+  /** A case-insensitive substring of the name. Empty matches all entries. */
   readonly filter: string;
 };
 
-/** With defaults: an asker that knows nothing of them gets what it always got. */
+/** Shared by the API's query string and the helper's request. The defaults keep older clients working. */
 export const listOrderFields = {
   sort: z.enum(sortKeys).default('name'),
   filter: z.string().max(255).default(''),

@@ -1,9 +1,10 @@
-// The service Files: folders, downloads and uploads on the cluster's storage; everything through the helper as the one who asks.
+// The Files service: directories, downloads and uploads on the shared storage. The user helper does all file access as
+// the caller's Unix account.
 
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import * as z from 'zod';
 import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
-import {type AskAs, askAs, asSocketPath} from '../helpers/as/as-client.ts';
+import {type AsHelper, asSocketPath, connectAsHelper} from '../helpers/as/as-client.ts';
 import {entrySchema, listOrderFields} from './entry.ts';
 import {addUploadRoutes} from './uploads.ts';
 
@@ -11,7 +12,7 @@ export const registerFiles: RegisterService = makeRegisterFiles(asSocketPath);
 
 export function makeRegisterFiles(socketPath: string): RegisterService {
   return async (app, context) => {
-    const ask = askAs(context, socketPath);
+    const ask = connectAsHelper(context, socketPath);
     addReadRoutes(app, context, ask);
     addChangeRoutes(app, context, ask);
     addContentRoutes(app, context, ask);
@@ -19,7 +20,7 @@ export function makeRegisterFiles(socketPath: string): RegisterService {
   };
 }
 
-/** An absolute path on the cluster's storage, as jobs use it. */
+/** An absolute path on the shared storage, as jobs use it. */
 const path = z.string().min(1).max(8192);
 const tags = ['files'];
 
@@ -29,9 +30,9 @@ const listingSchema = z.object({
   entries: z.array(entrySchema),
   /** Entries that match the filter. */
   total: z.number(),
-  /** So many of them can be asked for; a filter finds the others. */
+  /** The number of entries that can be paged through. The others are found only with a filter. */
   reachable: z.number(),
-  /** Entries whatever their names. */
+  /** The number of entries, ignoring the filter. */
   inFolder: z.number(),
   truncated: z.boolean(),
 });
@@ -45,11 +46,11 @@ const listQuery = z.object({
 
 const storedSchema = z.object({path: z.string()});
 
-function addReadRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
+function addReadRoutes(app: WebApp, context: WebContext, ask: AsHelper): void {
   const onRequest = context.gate.requireUnixAccount;
   app.get(
     '/roots',
-    {onRequest, schema: {summary: 'Your folders', tags, response: {200: rootsSchema}}},
+    {onRequest, schema: {summary: 'Your root directories', tags, response: {200: rootsSchema}}},
     async (request, reply) => ask.client.ask(ask.read(request, reply), {kind: 'roots'}, rootsSchema),
   );
   app.get(
@@ -57,7 +58,8 @@ function addReadRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     {
       onRequest,
       schema: {
-        summary: 'A folder, a page at a time: folders first, then by name, size or time; `filter`: part of the name',
+        summary:
+          'One page of a directory, subdirectories first, sorted by name, size or time; `filter` matches part of the name',
         tags,
         querystring: listQuery,
         response: {200: listingSchema},
@@ -74,7 +76,7 @@ function addReadRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     {
       onRequest,
       schema: {
-        summary: 'One file, folder or link itself',
+        summary: 'One file, directory or link, without following the link',
         tags,
         querystring: z.object({path}),
         response: {200: entrySchema},
@@ -88,7 +90,7 @@ function addReadRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     {
       onRequest,
       schema: {
-        summary: 'A path that is not taken: the one that is asked about, or its name with a number',
+        summary: 'An unused path: the given one, or its name with a number appended',
         tags,
         querystring: z.object({path}),
         response: {200: storedSchema},
@@ -101,14 +103,14 @@ function addReadRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
 
 const deletedSchema = z.object({deleted: z.number()});
 
-function addChangeRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
+function addChangeRoutes(app: WebApp, context: WebContext, ask: AsHelper): void {
   const onRequest = context.gate.requireUnixAccount;
   app.post(
     '/mkdir',
     {
       onRequest,
       schema: {
-        summary: 'Make a folder; with `parents` those above it too, and one that is there is no error',
+        summary: 'Create a directory; `parents` works like mkdir -p',
         tags,
         body: z.object({path, parents: z.boolean().default(false)}),
         response: {201: storedSchema},
@@ -125,7 +127,7 @@ function addChangeRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
       onRequest,
       schema: {
         summary:
-          'Move or rename; `to` is a path, or a name beside the old one; without `overwrite` nothing is ever replaced',
+          'Move or rename; `to` is a path, or a new name in the same directory; without `overwrite` nothing is ever replaced',
         tags,
         body: z.object({path, to: path, overwrite: z.boolean().default(false)}),
         response: {200: storedSchema},
@@ -138,7 +140,7 @@ function addChangeRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     {
       onRequest,
       schema: {
-        summary: 'Delete a file, a link, an empty folder; with `recursive` a folder and all that is in it',
+        summary: 'Delete a file, a link or an empty directory; `recursive` also deletes the contents',
         tags,
         body: z.object({path, recursive: z.boolean().default(false)}),
         response: {200: deletedSchema},
@@ -148,13 +150,10 @@ function addChangeRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
   );
 }
 
-// Downloads: the whole file or a part of it, resumable on any controller, and never shown by the browser as a page of this site.
-
-// The header that names a download: no file name, however hostile, may end the header or choose how the browser treats the file.
-
 /**
- * `attachment` with a plain name for old clients and the exact one in UTF-8 (RFC 6266, RFC 8187). Quotes, backslashes, control
- * characters and everything beyond ASCII are replaced in the plain one.
+ * An `attachment` header with an ASCII name for old clients and the exact name in UTF-8 (RFC 6266, RFC 8187). Quotes,
+ * backslashes, control and non-ASCII characters are replaced in the ASCII name, so that no file name can end the header
+ * or change how the browser treats the file.
  */
 function contentDisposition(name: string): string {
   const plain = name.replace(/[^\x20-\x7e]|["\\%;]/gu, '_');
@@ -167,7 +166,7 @@ function contentDisposition(name: string): string {
 
 const querystring = z.object({path: z.string().min(1).max(8192)});
 
-const answerSchema = z.object({
+const responseSchema = z.object({
   answer: z.discriminatedUnion('status', [
     z.object({status: z.literal(200), from: z.literal(0), length: z.number()}),
     z.object({status: z.literal(206), from: z.number(), length: z.number()}),
@@ -179,9 +178,9 @@ const answerSchema = z.object({
   tag: z.string(),
   modifiedAt: z.string(),
 });
-type ReadAnswer = z.output<typeof answerSchema>;
+type ReadResponse = z.output<typeof responseSchema>;
 
-function addContentRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
+function addContentRoutes(app: WebApp, context: WebContext, ask: AsHelper): void {
   const onRequest = context.gate.requireUnixAccount;
   const tags = ['files'];
   addReadable(app, context, ask);
@@ -189,10 +188,10 @@ function addContentRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     '/content',
     {
       onRequest,
-      // Fastify's own HEAD would read the whole file to throw it away.
+      // Fastify's automatic HEAD route would read the whole file and discard it.
       exposeHeadRoute: false,
       schema: {
-        summary: 'Download; Range, If-Range and If-None-Match are understood',
+        summary: 'Download; Range, If-Range and If-None-Match are supported',
         tags,
         querystring,
         response: {
@@ -205,18 +204,18 @@ function addContentRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
     },
     async (request, reply) => {
       const asked = {kind: 'read', path: request.query.path, ...rangeHeaders(request)} as const;
-      const {value, body} = await ask.client.receive(ask.read(request, reply), asked, answerSchema);
+      const {value, body} = await ask.client.receive(ask.read(request, reply), asked, responseSchema);
       describe(reply, value);
       return reply.send(body ?? undefined);
     },
   );
   app.head(
     '/content',
-    {onRequest, schema: {summary: 'Size and tag of a file', tags, querystring}},
+    {onRequest, schema: {summary: 'Size and ETag of a file', tags, querystring}},
     async (request, reply) => {
       const nothing = {range: null, ifRange: null, ifNoneMatch: null};
       const asked = {kind: 'read', path: request.query.path, ...nothing} as const;
-      const {value, body} = await ask.client.receive(ask.read(request, reply), asked, answerSchema);
+      const {value, body} = await ask.client.receive(ask.read(request, reply), asked, responseSchema);
       body?.destroy();
       describe(reply, value);
       return reply.send();
@@ -224,14 +223,14 @@ function addContentRoutes(app: WebApp, context: WebContext, ask: AskAs): void {
   );
 }
 
-/** The file is opened and nothing of it is sent: what would refuse the download refuses this, in words that a page can show. */
-function addReadable(app: WebApp, context: WebContext, ask: AskAs): void {
+/** Opens the file without sending it, so that the page can display the refusal that a download would get. */
+function addReadable(app: WebApp, context: WebContext, ask: AsHelper): void {
   app.get(
     '/readable',
     {
       onRequest: context.gate.requireUnixAccount,
       schema: {
-        summary: 'Whether a file can be downloaded, before a browser begins to',
+        summary: 'Whether a file can be downloaded',
         tags: ['files'],
         querystring,
         response: {200: z.object({size: z.number()})},
@@ -239,7 +238,7 @@ function addReadable(app: WebApp, context: WebContext, ask: AskAs): void {
     },
     async (request, reply) => {
       const asked = {kind: 'read', path: request.query.path, range: null, ifRange: null, ifNoneMatch: '*'} as const;
-      const {size} = await ask.client.ask(ask.read(request, reply), asked, answerSchema);
+      const {size} = await ask.client.ask(ask.read(request, reply), asked, responseSchema);
       return {size};
     },
   );
@@ -260,7 +259,7 @@ function rangeHeaders(request: FastifyRequest): {
   };
 }
 
-function describe(reply: FastifyReply, {answer, name, size, tag, modifiedAt}: ReadAnswer): void {
+function describe(reply: FastifyReply, {answer, name, size, tag, modifiedAt}: ReadResponse): void {
   void reply.status(answer.status).headers({
     etag: tag,
     'last-modified': new Date(modifiedAt).toUTCString(),

@@ -1,4 +1,4 @@
-// Resumable uploads by the tus protocol: any controller goes on where another one stopped.
+// Resumable uploads with the tus protocol. Any controller can continue an upload that another one started.
 
 import {randomBytes} from 'node:crypto';
 import {Readable} from 'node:stream';
@@ -8,11 +8,9 @@ import * as z from 'zod';
 import {formatBytes} from '../../core/quantity.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {inputFault, WebRefusal} from '../app/web-refusal.ts';
-import type {AsClient, AskAs, OnBehalf} from '../helpers/as/as-client.ts';
+import type {AsClient, AsHelper, OnBehalf} from '../helpers/as/as-client.ts';
 import {uploadIdSchema} from '../helpers/as/protocol.ts';
 import {uploadLifeMs} from './path-rules.ts';
-
-// The data store behind the tus protocol: every question and every piece goes through the helper as the one who asks.
 
 export const uploadStateSchema = z.object({
   id: z.string(),
@@ -20,25 +18,28 @@ export const uploadStateSchema = z.object({
   size: z.number(),
   offset: z.number(),
   createdAt: z.string(),
-  /** Until then somebody has to go on with it. */
+  /** The upload is deleted unless it is resumed before this time. */
   expiresAt: z.string(),
-  /** When the file was last changed where it comes from: another file of that name and size is told apart by it. */
+  /** The modification time of the source file, which distinguishes it from another file with the same name and size. */
   modified: z.string().nullable(),
   placed: z.boolean(),
-  /** Begun in order to replace what has that name. */
+  /** The upload replaces an existing file of that name. */
   overwrite: z.boolean(),
 });
 export type UploadState = z.output<typeof uploadStateSchema>;
 
 const offsetSchema = z.object({offset: z.number()});
 
-/** Made for one request: it holds whose it is. */
+/**
+ * The tus data store, which forwards everything to the user helper. An instance serves one request, because it holds
+ * that request's user.
+ */
 export class UploadStore extends DataStore {
   readonly #client: AsClient;
   readonly #whose: OnBehalf;
   readonly #completes: boolean;
 
-  /** `completes`: what is whole gets its name with the question, which is refused where that is refused. */
+  /** With `completes`, a status query also moves a complete upload into place, and is refused if that fails. */
   constructor(client: AsClient, whose: OnBehalf, completes = false) {
     super();
     this.#client = client;
@@ -57,12 +58,13 @@ export class UploadStore extends DataStore {
 
   override async getUpload(id: string): Promise<Upload> {
     const state = await this.#client.ask(this.#whose, {kind: 'upload-status', id}, uploadStateSchema);
-    // Its controller went away between the last byte and the name: whoever hears "all of it is here" takes that for the end.
+    // The controller failed between the last byte and the rename. The client takes a full offset for success, so finish
+    // now.
     if (this.#completes && !state.placed && state.offset === state.size) await this.finish(id);
     return asUpload(state);
   }
 
-  /** Gives a whole upload its name; doing it again changes nothing. */
+  /** Moves a complete upload to its final name. Idempotent. */
   async finish(id: string): Promise<void> {
     await this.#client.ask(this.#whose, {kind: 'upload-finish', id}, z.unknown());
   }
@@ -81,7 +83,7 @@ export class UploadStore extends DataStore {
   }
 }
 
-/** `creation_date` is what tus reckons the expiry from: here the last piece, not the first. */
+/** tus computes the expiry from `creation_date`, so that is set to the time of the last chunk. */
 function asUpload(state: UploadState): Upload {
   const upload = new Upload({id: state.id, size: state.size, offset: state.offset, metadata: {path: state.path}});
   upload.creation_date = new Date(Date.parse(state.expiresAt) - uploadLifeMs).toISOString();
@@ -103,7 +105,10 @@ const metadataSchema = z.object({
     .default(null),
 });
 
-/** Upload-Metadata: `path`, and where they are wanted `overwrite` and `sha256` (of the whole file, checked before it gets its name) and `modified`. */
+/**
+ * Parses Upload-Metadata: `path`, and optionally `overwrite`, `modified` and `sha256`, which is verified for the whole
+ * file before the rename.
+ */
 function locationIn(metadata: Readonly<Record<string, string | null>>): {
   path: string;
   overwrite: boolean;
@@ -115,12 +120,12 @@ function locationIn(metadata: Readonly<Record<string, string | null>>): {
   return {...parsed.data, overwrite: parsed.data.overwrite === 'true'};
 }
 
-/** How long a request waits for the one before it on the same upload to let go. */
+/** How long a request waits for the previous request on the same upload to release its lock. */
 const lockMs = 15_000;
-/** What a broken connection may still bring, once somebody else wants to go on. */
+/** How long a broken connection may still deliver data once another request wants to resume. */
 const drainMs = 1000;
 
-export async function addUploadRoutes(app: WebApp, context: WebContext, ask: AskAs): Promise<void> {
+export async function addUploadRoutes(app: WebApp, context: WebContext, ask: AsHelper): Promise<void> {
   const onRequest = context.gate.requireUnixAccount;
   const tags = ['uploads'];
   const listSchema = z.array(uploadStateSchema);
@@ -134,15 +139,15 @@ export async function addUploadRoutes(app: WebApp, context: WebContext, ask: Ask
     async (request, reply) => ask.client.ask(ask.read(request, reply), {kind: 'uploads'}, listSchema),
   );
   await app.register(async (scope: WebApp) => {
-    // The body of a piece is not read by Fastify: it goes on to the storage as it comes.
+    // Fastify must not read the body of a chunk, which is streamed to the storage.
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser('*', (_request, _payload, done) => done(null));
     const speak = makeTus(context, ask);
     const summaries = {
-      POST: 'Begin an upload (tus 1.0.0); Upload-Metadata: path, and where wanted overwrite and sha256',
-      HEAD: 'How far an upload is',
-      PATCH: 'The next piece of an upload',
-      DELETE: 'Give an upload up',
+      POST: 'Start an upload (tus 1.0.0); Upload-Metadata: path, optionally overwrite and sha256',
+      HEAD: 'The current offset of an upload',
+      PATCH: 'Append a chunk to an upload',
+      DELETE: 'Cancel an upload',
     };
     scope.post('/uploads', {onRequest, schema: {summary: summaries.POST, tags}}, speak);
     scope.options('/uploads', {schema: {hide: true}}, speak);
@@ -153,17 +158,19 @@ export async function addUploadRoutes(app: WebApp, context: WebContext, ask: Ask
   });
 }
 
-type Speak = (request: FastifyRequest, reply: FastifyReply) => Promise<FastifyReply>;
+type TusHandler = (request: FastifyRequest, reply: FastifyReply) => Promise<FastifyReply>;
 
-/** One tus server a request, because it holds whose request it is; the locks are the service's. */
-function makeTus(context: WebContext, ask: AskAs): Speak {
+/**
+ * Creates one tus server per request, because the store holds the request's user. The locks are shared by the service.
+ */
+function makeTus(context: WebContext, ask: AsHelper): TusHandler {
   const locker = new MemoryLocker({acquireLockTimeout: lockMs});
   const path = `${context.service.path}/uploads`;
   const [origin = 'https://localhost'] = context.settings.origins;
   const {maxUploadBytes} = context.settings.files;
   return async (request, reply) => {
     const isQuestion = request.method === 'OPTIONS';
-    // The protocol's library would refuse it too, in its own words.
+    // The tus library would refuse this too, but with its own message.
     if (request.method === 'POST' && Number(request.headers['upload-length']) > maxUploadBytes)
       throw new WebRefusal('upload-too-large', {limit: formatBytes(maxUploadBytes)});
     const whose = isQuestion ? {token: '', unix: '', signal: context.signal} : ask.change(request);
@@ -189,7 +196,7 @@ function makeTus(context: WebContext, ask: AskAs): Speak {
     });
     const answer = await tus.handleWeb(asWebRequest(request, origin));
     if (refused instanceof WebRefusal) throw refused;
-    // Its own errors are plain objects; an Error is a limit of its own, or a fault of ours.
+    // tus's own errors are plain objects. An Error is one of its limits or a bug of ours.
     if (refused !== undefined && answer.status >= 500) throw refused;
     for (const [name, value] of answer.headers) void reply.header(name, value);
     return reply.status(answer.status).send(answer.status === 204 ? undefined : await answer.text());

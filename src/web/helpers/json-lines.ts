@@ -1,4 +1,4 @@
-// The connection of a helper: systemd's stdin and stdout as one stream, cut into JSON values, one a line.
+// Reads and writes JSON lines on a helper's connection.
 
 import {Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
@@ -6,7 +6,7 @@ import {HpchaError} from '../../core/error.ts';
 import {parseStored, storedJson} from '../../core/json.ts';
 import type {Text} from '../../core/message.ts';
 
-/** What is not taken by the other side beyond this ends the conversation: it has stopped listening. */
+/** A client with this much unread data is disconnected. */
 const unsentBytes = 32 * 1024 * 1024;
 
 export class JsonLines {
@@ -18,7 +18,7 @@ export class JsonLines {
     this.#longest = longest;
   }
 
-  /** The values that are whole now. Throws HpchaError `parse` for a line that is too long or no JSON. */
+  /** Returns the values completed by this chunk. Throws the HpchaError `parse` for an overlong or invalid line. */
   read(chunk: Buffer): readonly unknown[] {
     const values: unknown[] = [];
     let rest = chunk;
@@ -41,18 +41,18 @@ export class JsonLines {
   }
 }
 
-/** Writes one value; destroys the stream when the other side no longer takes anything. */
+/** Writes one value. Destroys the stream if the other side has stopped reading. */
 export function writeLine(stream: Duplex, value: object): void {
   if (stream.destroyed || stream.writableEnded) return;
   stream.write(`${storedJson(value)}\n`);
-  if (stream.writableLength > unsentBytes) stream.destroy(broken('the other side does not take its answers'));
+  if (stream.writableLength > unsentBytes) stream.destroy(broken('the client is not reading its responses'));
 }
 
 function parse(line: string): unknown {
   try {
     return parseStored(line);
   } catch {
-    throw broken('a line is no JSON');
+    throw broken('a line is not valid JSON');
   }
 }
 
@@ -60,9 +60,10 @@ function broken(what: Text): HpchaError {
   return new HpchaError({code: 'parse', where: 'look helper', what});
 }
 
-// The connection that systemd accepted, as one stream: with Accept=yes it is both stdin and stdout of the helper.
-
-/** The socket on file descriptor 0. Nothing else may be written to stdout afterwards. */
+/**
+ * Returns the socket that systemd accepted. With Accept=yes it is both stdin and stdout, so nothing else may be written
+ * to stdout.
+ */
 export function stdioStream(): Socket {
   return new Socket({fd: 0, readable: true, writable: true});
 }

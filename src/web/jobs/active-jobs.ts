@@ -1,4 +1,4 @@
-// Asks squeue for the jobs that slurmctld knows: the columns, and how a row becomes a job. Pure.
+// Builds squeue queries and parses their output into jobs and job counts.
 
 import * as z from 'zod';
 import {cleanText} from '../../transport/output.ts';
@@ -7,8 +7,8 @@ import {outputsNamed} from './output-path.ts';
 import {exitOf, instantOf, markedRows, phaseOf, readMarkedRows, secondsOf, textOrNull} from './run-slurm.ts';
 
 /**
- * Formats, not --json: squeue --json of Slurm 22.05 leaves --user and --jobs aside and prints every job of the cluster (measured), which
- * for 100,000 jobs is hundreds of megabytes; and these columns are the same in every version since 20.02.
+ * These columns are stable since Slurm 20.02. `squeue --json` is not used, because in Slurm 22.05 it ignores --user and
+ * --jobs (measured) and prints hundreds of megabytes for 100,000 jobs.
  */
 const columns = [
   'JobArrayID',
@@ -36,7 +36,10 @@ const columns = [
   'Name',
 ] as const;
 
-/** Words after `squeue`. All states, because slurmctld keeps ended jobs for MinJobAge; newest first, because an answer may be cut. */
+/**
+ * Builds the squeue arguments. All states are included because slurmctld keeps finished jobs for MinJobAge. The newest
+ * jobs come first because the output may be truncated.
+ */
 export function activeJobsArgs(
   mark: string,
   only: {readonly user?: string | null; readonly job?: string; readonly partition?: string | null},
@@ -52,12 +55,12 @@ export function activeJobsArgs(
   ];
 }
 
-/** Jobs in squeue's order. Throws `slurm-unreadable`; `isCut` as in `readMarkedRows`. */
+/** Parses jobs in squeue's order. Throws `slurm-unreadable`. For `isCut`, see `readMarkedRows`. */
 export function readActiveJobs(output: string, mark: string, isCut = false): readonly Job[] {
   const clean: string[] = [];
   let before: readonly string[] = [];
   return Array.from(markedRows(output, {mark, columns: columns.length, command: 'squeue', isCut}), (row) => {
-    // Neighbours in a long queue have most columns in common: cleaned once, and kept once.
+    // Adjacent rows of a long queue share most columns, so equal values are cleaned and stored only once.
     row.forEach((raw, index) => {
       if (raw !== before[index]) clean[index] = cleanText(raw.trim());
     });
@@ -116,15 +119,13 @@ function numberOf(word: string): number | null {
   return /^\d{1,9}$/.test(word) ? Number(word) : null;
 }
 
-// How many jobs are in which state: of one user, and of the cluster. Pure.
-
 const countsSchema = z.object({waiting: z.number(), running: z.number(), ended: z.number()});
 
 export const statisticsSchema = z.object({
-  /** The jobs of the one who asks; `ended` are those that slurmctld still knows (MinJobAge). */
+  /** The caller's jobs. `ended` counts those that slurmctld still remembers (MinJobAge). */
   mine: countsSchema,
   cluster: countsSchema,
-  /** CPUs of jobs that run, of the one who asks and of all. */
+  /** The CPUs of running jobs, for the caller and for the cluster. */
   cpus: z.object({mine: z.number(), cluster: z.number()}),
   byState: z.record(z.string(), z.number()),
 });
@@ -132,7 +133,7 @@ export type JobStatistics = z.output<typeof statisticsSchema>;
 
 const countedColumns = ['UserName', 'State', 'NumCPUs'] as const;
 
-/** Words after `squeue`. Arrays that wait are one row a task, so that a job counts what it is. */
+/** Builds the squeue arguments. Pending arrays are expanded so that each task is counted. */
 export function statisticsArgs(mark: string): readonly string[] {
   const format = countedColumns.map((column) => `${column}:${mark}`).join(',');
   return ['--noheader', '--states=all', '--array', `--Format=${format}`];
@@ -140,22 +141,22 @@ export function statisticsArgs(mark: string): readonly string[] {
 
 type Counts = Record<JobPhase, number> & {cpus: number};
 
-/** Of everybody, and of each user: one answer of squeue serves all who ask. */
+/** Counts for the cluster and for each user, so that one squeue call serves all callers. */
 export type JobCounts = {
   readonly cluster: Readonly<Counts>;
   readonly users: ReadonlyMap<string, Readonly<Counts>>;
   readonly byState: Readonly<Record<string, number>>;
 };
 
-const nothing = (): Counts => ({waiting: 0, running: 0, ended: 0, cpus: 0});
+const zeroCounts = (): Counts => ({waiting: 0, running: 0, ended: 0, cpus: 0});
 
 export function countJobs(output: string, mark: string): JobCounts {
-  const cluster = nothing();
+  const cluster = zeroCounts();
   const users = new Map<string, Counts>();
   const byState: Record<string, number> = {};
   for (const row of readMarkedRows(output, {mark, columns: countedColumns.length, command: 'squeue'})) {
     const [owner = '', state = '', count = ''] = row.map((word) => word.trim());
-    const own = users.get(owner) ?? nothing();
+    const own = users.get(owner) ?? zeroCounts();
     users.set(owner, own);
     byState[state] = (byState[state] ?? 0) + 1;
     for (const counts of [cluster, own]) {
@@ -168,6 +169,6 @@ export function countJobs(output: string, mark: string): JobCounts {
 
 export function statisticsOf({cluster, users, byState}: JobCounts, user: string | null): JobStatistics {
   const {cpus: allCpus, ...all} = cluster;
-  const {cpus, ...mine} = (user === null ? undefined : users.get(user)) ?? nothing();
+  const {cpus, ...mine} = (user === null ? undefined : users.get(user)) ?? zeroCounts();
   return {mine, cluster: all, cpus: {mine: cpus, cluster: allCpus}, byState: {...byState}};
 }

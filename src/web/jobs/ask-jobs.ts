@@ -1,4 +1,4 @@
-// Asks Slurm for jobs, as whoever this process is: those that slurmctld knows and those that only the accounting knows, together.
+// Queries Slurm for jobs as the current process user, and merges the results of slurmctld and the accounting.
 
 import * as z from 'zod';
 import {belongsTo, jobToQuery, parseJobId, type SlurmJobId, type Usage, usageOf} from '../../core/slurm-job.ts';
@@ -9,29 +9,29 @@ import {type ActiveAndEnded, type CachedEnded, type EndedJobs, endedJobsArgs, re
 import type {Job, JobFilter} from './job.ts';
 import {makeMark, readMarkedRows, runSlurm, type SlurmRun, secondsOf, slurmRefusal} from './run-slurm.ts';
 
-/** Days that the accounting is searched for one job: it knows the id, so this only bounds nothing that matters. */
+/** sacct ignores this range when it is given a job ID. */
 const anyDays = 90;
 
-/** `isCut`: there are more jobs than one answer holds, and the oldest are missing. */
+/** `isCut` means that the output was truncated and the oldest jobs are missing. */
 export type ActiveJobs = {readonly jobs: readonly Job[]; readonly isCut: boolean};
 
-export async function askActive(run: SlurmRun, only: Parameters<typeof activeJobsArgs>[1]): Promise<ActiveJobs> {
+export async function queryActiveJobs(run: SlurmRun, only: Parameters<typeof activeJobsArgs>[1]): Promise<ActiveJobs> {
   const mark = makeMark();
   const args = activeJobsArgs(mark, only);
   const output = await runSlurm(run, 'squeue', args, {mayBeCut: true});
   if (output.code === 0) return {jobs: readActiveJobs(output.stdout, mark, output.isCut), isCut: output.isCut};
-  // squeue says so with exit code 1 where slurmctld has forgotten the job already.
+  // squeue exits with code 1 and this message if slurmctld has already purged the job.
   if (/invalid job id/i.test(output.stderr)) return {jobs: [], isCut: false};
   throw slurmRefusal(output);
 }
 
-/** Folders with a sacct from before 24.05, and from before 21.08, as long as this process lives. */
+/** Directories whose sacct is older than 24.05 or 21.08, remembered for the life of the process. */
 const withoutOutputs = new Set<string>();
 const withoutSubmitLine = new Set<string>();
 
-type EndedQuestion = Omit<Parameters<typeof endedJobsArgs>[1], 'hasOutputs'>;
+type EndedQuery = Omit<Parameters<typeof endedJobsArgs>[1], 'hasOutputs'>;
 
-export async function askEnded(run: SlurmRun, only: EndedQuestion): Promise<readonly Job[]> {
+export async function queryEndedJobs(run: SlurmRun, only: EndedQuery): Promise<readonly Job[]> {
   const mark = makeMark();
   const hasOutputs = !withoutOutputs.has(run.bin);
   const lacksSubmitLine = withoutSubmitLine.has(run.bin);
@@ -40,15 +40,17 @@ export async function askEnded(run: SlurmRun, only: EndedQuestion): Promise<read
   if (output.code === 0) return readEndedJobs(output.stdout, mark, hasOutputs);
   if (lacksSubmitLine || !/invalid field requested/i.test(output.stderr)) throw slurmRefusal(output);
   (hasOutputs ? withoutOutputs : withoutSubmitLine).add(run.bin);
-  return askEnded(run, only);
+  return queryEndedJobs(run, only);
 }
 
-/** Ended jobs of so many days, or of fewer where there are more than one answer of sacct holds: it has the oldest first. */
-async function askEndedDays(run: SlurmRun, {user, partition, days: wanted}: JobFilter): Promise<EndedJobs> {
+/**
+ * Queries finished jobs. If the output is too large it retries with fewer days, because sacct prints the oldest first.
+ */
+async function queryEndedDays(run: SlurmRun, {user, partition, days: wanted}: JobFilter): Promise<EndedJobs> {
   let days = wanted;
   for (;;) {
     try {
-      return {jobs: await askEnded(run, {user, partition, days}), days};
+      return {jobs: await queryEndedJobs(run, {user, partition, days}), days};
     } catch (thrown) {
       if (days === 1 || !(thrown instanceof WebRefusal) || thrown.refusal !== 'slurm-unreadable') throw thrown;
       days = Math.ceil(days / 4);
@@ -56,12 +58,12 @@ async function askEndedDays(run: SlurmRun, {user, partition, days: wanted}: JobF
   }
 }
 
-export function askStatistics(run: SlurmRun): Promise<JobCounts> {
-  return askRows(run, 'squeue', statisticsArgs, countJobs);
+export function queryStatistics(run: SlurmRun): Promise<JobCounts> {
+  return queryRows(run, 'squeue', statisticsArgs, countJobs);
 }
 
-export function askUsage(run: SlurmRun): Promise<readonly Usage[]> {
-  return askRows(
+export function queryUsage(run: SlurmRun): Promise<readonly Usage[]> {
+  return queryRows(
     run,
     'squeue',
     (mark) => ['--noheader', '--states=RUNNING', `--Format=UserName:${mark},tres-alloc:${mark}`],
@@ -75,11 +77,11 @@ export function askUsage(run: SlurmRun): Promise<readonly Usage[]> {
   );
 }
 
-export function askPartitions(run: SlurmRun): Promise<readonly Partition[]> {
-  return askRows(run, 'sinfo', partitionArgs, readPartitions);
+export function queryPartitions(run: SlurmRun): Promise<readonly Partition[]> {
+  return queryRows(run, 'sinfo', partitionArgs, readPartitions);
 }
 
-async function askRows<T>(
+async function queryRows<T>(
   run: SlurmRun,
   command: 'squeue' | 'sinfo',
   words: (mark: string) => readonly string[],
@@ -95,37 +97,37 @@ export type JobPage = {
   readonly jobs: readonly Job[];
   readonly total: number;
   /**
-   * `accounting` could not be asked: then the list holds only what slurmctld knows. `queue`: slurmctld knows more jobs than one answer holds, and
-   * the oldest are missing.
+   * With `accounting`, sacct failed and the list has only the jobs known to slurmctld. With `queue`, the squeue output
+   * was truncated and the oldest jobs are missing.
    */
   readonly missing: 'accounting' | 'queue' | null;
-  /** So far back the ended jobs reach: fewer days than asked for where there are too many. */
+  /** How far back the finished jobs reach. It is less than requested if there were too many. */
   readonly days: number;
 };
 
 export type ListedWith = {
   readonly run: SlurmRun;
   readonly kept: CachedEnded;
-  /** The jobs of that filter's user and partition that slurmctld knows; squeue is asked where it is left out. */
+  /** Supplies the active jobs for the filter's user and partition. The default is to run squeue. */
   readonly active?: () => Promise<ActiveJobs>;
 };
 
-/** A page of jobs, newest first. A job that both know is shown as slurmctld sees it. */
+/** Returns one page of jobs, newest first. For a job known to both sources, slurmctld's data wins. */
 export async function listJobs(filter: JobFilter, given: ListedWith): Promise<JobPage> {
   const {run, kept} = given;
   let isCut = false;
   const listed = async (): Promise<readonly Job[]> => {
-    const seen = await (given.active?.() ?? askActive(run, {user: filter.user, partition: filter.partition}));
+    const seen = await (given.active?.() ?? queryActiveJobs(run, {user: filter.user, partition: filter.partition}));
     isCut = seen.isCut;
     return seen.jobs;
   };
   const wantsEnded = filter.phase === null || filter.phase === 'ended';
   const none: EndedJobs = {jobs: [], days: filter.days};
-  const [active, ended] = wantsEnded ? await askBoth(run, filter, kept, listed) : [await listed(), none];
+  const [active, ended] = wantsEnded ? await queryActiveAndEnded(run, filter, kept, listed) : [await listed(), none];
   const onlyEnded = new Set(ended?.jobs.map((job) => job.id));
   for (const job of active) onlyEnded.delete(job.id);
   const others = (ended?.jobs ?? []).filter((job) => onlyEnded.has(job.id));
-  const all = [...active, ...others].filter((job) => fits(job, filter));
+  const all = [...active, ...others].filter((job) => matchesFilter(job, filter));
   all.sort((a, b) =>
     a.submittedAt === b.submittedAt
       ? Number(b.id) - Number(a.id) || compareIds(b.id, a.id)
@@ -141,53 +143,54 @@ export async function listJobs(filter: JobFilter, given: ListedWith): Promise<Jo
   };
 }
 
-/** squeue and sacct, as `KeptEnded` finds them necessary. */
-function askBoth(
+/** Runs squeue, and sacct if the cache requires it. */
+function queryActiveAndEnded(
   run: SlurmRun,
   filter: JobFilter,
   cached: CachedEnded,
   active: () => Promise<readonly Job[]>,
 ): Promise<ActiveAndEnded> {
-  const ended = (asker: SlurmRun) => askEndedDays(asker, filter).catch(onlyIfAccounting);
+  const ended = (asker: SlurmRun) => queryEndedDays(asker, filter).catch(onlyIfAccounting);
   return cached.ask(JSON.stringify([filter.user, filter.partition, filter.days]), {
     active,
     ended: () => ended(run),
-    // Whoever asked has had an answer and may leave; the command has its own deadline.
+    // A background refresh outlives the request. The command has its own timeout.
     renewed: () => ended({...run, signal: new AbortController().signal}),
   });
 }
 
-/** Jobs under way are shown also while slurmdbd is away; the page says that ended ones are missing. */
+/** Active jobs are still listed while slurmdbd is down. The page reports that finished jobs are missing. */
 function onlyIfAccounting(thrown: unknown): null {
   if (thrown instanceof WebRefusal && thrown.status >= 422) return null;
   throw thrown;
 }
 
-function fits(job: Job, filter: JobFilter): boolean {
+function matchesFilter(job: Job, filter: JobFilter): boolean {
   if (filter.phase !== null && job.phase !== filter.phase) return false;
   return filter.name === null || job.name.toLowerCase().includes(filter.name.toLowerCase());
 }
 
-/** Made once: `localeCompare` with options makes one for every pair, and thousands of jobs come in the same second. */
+/** The collator is shared, because `localeCompare` with options creates one for every comparison. */
 const compareIds = new Intl.Collator('en', {numeric: true}).compare;
 
 /**
- * One job by any form of its id; throws `job-unknown` where neither knows it. Of an array or a heterogeneous job as a whole that part which
- * there is most to do with: what waits, then what runs.
+ * Finds a job by any form of its ID, or throws `job-unknown`. For a whole array or heterogeneous job it prefers a
+ * pending part, then a running one.
  */
-export async function askJob(run: SlurmRun, id: string): Promise<Job> {
+export async function queryJob(run: SlurmRun, id: string): Promise<Job> {
   const asked = parseJobId(id);
   if (asked === null) throw new WebRefusal('job-unknown', {id});
   const job = jobToQuery(asked);
   const found =
-    pickJob((await askActive(run, {job})).jobs, asked) ?? pickJob(await askEnded(run, {job, days: anyDays}), asked);
+    pickJob((await queryActiveJobs(run, {job})).jobs, asked) ??
+    pickJob(await queryEndedJobs(run, {job, days: anyDays}), asked);
   if (found === null) throw new WebRefusal('job-unknown', {id});
   return found;
 }
 
-/** The same, and throws `job-foreign` for a job of another account than the one that asks. */
-export async function askOwnJob(run: SlurmRun, id: string): Promise<Job> {
-  const job = await askJob(run, id);
+/** Like `queryJob`, but throws `job-foreign` for another account's job. */
+export async function queryOwnJob(run: SlurmRun, id: string): Promise<Job> {
+  const job = await queryJob(run, id);
   if (job.user !== run.account.name) throw new WebRefusal('job-foreign', {id});
   return job;
 }
@@ -201,7 +204,7 @@ export function pickJob(jobs: readonly Job[], asked: SlurmJobId): Job | null {
   );
 }
 
-/** Rows that belong to an id. A SLUID is none that a row shows: whatever Slurm answers to it is that job. */
+/** Selects the rows that belong to an ID. Rows do not show a SLUID, so for one every returned row matches. */
 export function jobsOf(jobs: readonly Job[], asked: SlurmJobId): readonly Job[] {
   if (asked.job.startsWith('s')) return jobs;
   return jobs.filter(({id}) => {
@@ -214,8 +217,7 @@ function isSame(row: SlurmJobId | null, asked: SlurmJobId): boolean {
   return row !== null && JSON.stringify(row.part) === JSON.stringify(asked.part);
 }
 
-// Partitions as sinfo knows them: what a submit form offers. Pure.
-
+/** A partition as reported by sinfo, for the submit form. */
 export const partitionSchema = z.object({
   name: z.string(),
   isDefault: z.boolean(),
@@ -228,7 +230,7 @@ export type Partition = z.output<typeof partitionSchema>;
 
 const columns = ['PartitionName', 'Partition', 'Available', 'Time', 'NodeAIOT', 'CPUsState'] as const;
 
-/** Words after `sinfo`: one row a partition, however many nodes it has. */
+/** Builds the sinfo arguments for one row per partition. */
 function partitionArgs(mark: string): readonly string[] {
   return ['--noheader', '--summarize', `--Format=${columns.map((column) => `${column}:${mark}`).join(',')}`];
 }
@@ -240,7 +242,7 @@ export function readPartitions(output: string, mark: string): readonly Partition
     );
     return {
       name,
-      // sinfo marks the default partition with a star (sinfo(1)).
+      // sinfo marks the default partition with an asterisk (sinfo(1)).
       isDefault: shown.endsWith('*'),
       up: available === 'up',
       timeLimitSeconds: secondsOf(time),
@@ -250,7 +252,7 @@ export function readPartitions(output: string, mark: string): readonly Partition
   });
 }
 
-/** `allocated/idle/other/total` */
+/** Parses `allocated/idle/other/total`. */
 function countsOf(word: string): Partition['nodes'] {
   const [allocated = 0, idle = 0, other = 0, total = 0] = word.split('/').map(Number);
   return {allocated, idle, other, total};

@@ -1,4 +1,4 @@
-// Jobs that have ended: asked of sacct, and kept for as long as none can have been added.
+// Builds sacct queries and parses their output into finished jobs.
 
 import {cleanText} from '../../transport/output.ts';
 import type {Job} from './job.ts';
@@ -29,11 +29,11 @@ const columns = [
   'JobName',
 ] as const;
 
-/** Where the job wrote, as it was submitted: since 24.05 (sacct(1)). */
+/** These columns exist since Slurm 24.05 (sacct(1)). */
 const outputColumns = ['StdOut', 'StdErr'] as const;
 const columnsOf = (hasOutputs: boolean) => (hasOutputs ? [...columns, ...outputColumns] : columns);
 
-/** Words after `sacct`: whole jobs only, not their steps. */
+/** Builds the sacct arguments. Job steps are excluded. */
 export function endedJobsArgs(
   mark: string,
   only: {
@@ -41,9 +41,9 @@ export function endedJobsArgs(
     readonly job?: string;
     readonly partition?: string | null;
     readonly days: number;
-    /** Whether this sacct knows them. */
+    /** Whether this sacct supports `outputColumns`. */
     readonly hasOutputs: boolean;
-    /** Before 21.08; another column then keeps its place. */
+    /** True before Slurm 21.08. Another column then serves as a placeholder. */
     readonly lacksSubmitLine?: boolean;
   },
 ): readonly string[] {
@@ -61,7 +61,7 @@ export function endedJobsArgs(
   ];
 }
 
-/** Jobs that have ended, in sacct's order. Those under way are left to squeue, which knows more. Throws `slurm-unreadable`. */
+/** Parses finished jobs in sacct's order. Active jobs are left to squeue. Throws `slurm-unreadable`. */
 export function readEndedJobs(output: string, mark: string, hasOutputs = false): readonly Job[] {
   const rows = readMarkedRows(output, {mark, columns: columnsOf(hasOutputs).length, command: 'sacct'});
   return rows.map(jobOf).filter((job) => job.phase === 'ended');
@@ -77,7 +77,7 @@ function jobOf(row: readonly string[]): Job {
   const nodeList = textOrNull(field('NodeList'));
   const job = {id, rawId: field('JobIDRaw'), name, user: field('User'), workDir, nodeList};
   const [stdout, stderr] = row.slice(columns.length).map((word) => textOrNull(cleanText(word.trim())));
-  // Jobs that ended before the accounting kept the paths have none there either.
+  // Jobs that finished before the accounting recorded output paths have none.
   const outputs = stdout == null ? outputsOfLine(raw('SubmitLine'), job) : outputsNamed(stdout, stderr ?? null, job);
   return {
     id,
@@ -109,25 +109,23 @@ function numberOf(word: string): number | null {
   return /^\d{1,12}$/.test(word) ? Number(word) : null;
 }
 
-// The accounting's last answer for each list of jobs, used again while nothing can have ended that it does not hold and squeue does not either.
-
-/** Jobs that the accounting knows, and how many days back. */
+/** The jobs from the accounting, and how many days they cover. */
 export type EndedJobs = {readonly jobs: readonly Job[]; readonly days: number};
 
-/** Jobs that slurmctld knows; jobs that the accounting knows, null where it could not be asked. */
+/** The jobs from slurmctld, and those from the accounting (null if it was unreachable). */
 export type ActiveAndEnded = readonly [readonly Job[], EndedJobs | null];
 
-export type JobAskers = {
+export type JobQueries = {
   readonly active: () => Promise<readonly Job[]>;
   readonly ended: () => Promise<EndedJobs | null>;
-  /** The same question while nobody waits for it. */
+  /** Like `ended`, for a background refresh. */
   readonly renewed: () => Promise<EndedJobs | null>;
 };
 
 type Cached = {
-  /** When the accounting was asked. */
+  /** When the accounting was queried. */
   readonly at: number;
-  /** When squeue was last heard beside it. */
+  /** When squeue last confirmed this entry. */
   readonly receivedAt: number;
   readonly ended: EndedJobs;
   readonly active: ReadonlySet<string>;
@@ -137,13 +135,13 @@ type Cached = {
 export type CachedLimits = {readonly questions: number; readonly jobs: number};
 
 /**
- * Longer without a look at squeue, and a job may have come, ended and been forgotten meanwhile: slurmctld forgets it MinJobAge after its
- * end, 300 s unless a site says otherwise (slurm.conf, MinJobAge).
+ * After a longer gap between squeue calls, a job may have started, finished and been purged unnoticed. slurmctld purges
+ * a job MinJobAge after it ends, 300 s by default (slurm.conf).
  */
-export const unheardMs = 60_000;
+export const maxPollGapMs = 60_000;
 /**
- * After this the accounting is asked anew, beside the answer. What has ended does not change, so this only mends what nobody thought of;
- * its question costs ten times squeue's, and five hundred open pages ask every half minute.
+ * After this time the entry is refreshed in the background. Finished jobs do not change, so this is only a safeguard.
+ * sacct costs ten times as much as squeue, and 500 open pages poll every 30 seconds.
  */
 export const freshMs = 10 * 60_000;
 
@@ -152,19 +150,19 @@ export class CachedEnded {
   readonly #now: () => number;
   readonly #limits: CachedLimits;
 
-  /** `now` in milliseconds, never going back. The oldest questions go where there are more than the limits. */
+  /** `now` is a monotonic clock in milliseconds. The oldest entries are evicted when a limit is exceeded. */
   constructor(now: () => number, limits: CachedLimits) {
     this.#now = now;
     this.#limits = limits;
   }
 
   /**
-   * `key` names the question but for its page. Rejects as the askers do. The accounting is asked at once where squeue was not heard for
-   * too long, and where a job that squeue listed is not listed any more: slurmctld may be told to forget at once.
+   * `key` identifies the query without its paging. The accounting is queried immediately if squeue has not run for too
+   * long, or if a job has disappeared from squeue, since slurmctld can be configured to purge jobs immediately.
    */
-  async ask(key: string, askers: JobAskers): Promise<ActiveAndEnded> {
+  async ask(key: string, askers: JobQueries): Promise<ActiveAndEnded> {
     const cached = this.#kept.get(key);
-    if (cached !== undefined && this.#now() - cached.receivedAt < unheardMs) {
+    if (cached !== undefined && this.#now() - cached.receivedAt < maxPollGapMs) {
       const receivedAt = this.#now();
       const active = await askers.active();
       const ids = idsOf(active);
@@ -177,7 +175,7 @@ export class CachedEnded {
     return this.#askBoth(key, askers);
   }
 
-  async #askBoth(key: string, askers: JobAskers): Promise<ActiveAndEnded> {
+  async #askBoth(key: string, askers: JobQueries): Promise<ActiveAndEnded> {
     this.#kept.delete(key);
     const at = this.#now();
     const [active, ended] = await Promise.all([askers.active(), askers.ended()]);
@@ -198,11 +196,11 @@ export class CachedEnded {
     }
   }
 
-  #renew(key: string, before: number, askers: JobAskers): void {
+  #renew(key: string, before: number, askers: JobQueries): void {
     if (this.#kept.get(key)?.isBeingRenewed !== false) return;
     this.#replace(key, before, (latest) => ({...latest, isBeingRenewed: true}));
     const at = this.#now();
-    // Without an answer nothing is kept: whoever asks next asks the accounting, and hears why it does not answer.
+    // A failed refresh drops the entry, so the next caller queries the accounting and sees the error.
     const forget = (): void => this.#replace(key, before, () => null);
     askers.renewed().then((ended) => {
       if (ended === null) forget();
@@ -210,7 +208,7 @@ export class CachedEnded {
     }, forget);
   }
 
-  /** Only what was kept at `at`: an answer that came meanwhile is newer. */
+  /** Changes the entry only if it is still the one cached at `at`. */
   #replace(key: string, at: number, change: (latest: Cached) => Cached | null): void {
     const latest = this.#kept.get(key);
     if (latest?.at !== at) return;

@@ -1,21 +1,20 @@
-// A job as the API shows it, and what may be asked about jobs: ids, filters of the list, options of a submission.
+// The API schemas for jobs, job IDs, list filters and submit options. The routes and the helper validate with the same
+// schemas.
 
 import * as z from 'zod';
 import {memoryWord, parseJobId, timeWord} from '../../core/slurm-job.ts';
 import {expects} from '../../text/web/field-rules.ts';
 
-// What may be asked about jobs: ids, filters of the list, options of a submission. The routes and the helper check the same.
-
-/** Any id that Slurm prints: `123`, `123_7`, `123_[1-9%2]`, `126+1`, `123.0`. */
+/** Accepts any ID that Slurm prints: `123`, `123_7`, `123_[1-9%2]`, `126+1`, `123.0`. */
 export const jobIdSchema = z
   .string()
   .max(500)
-  .refine((text) => parseJobId(text) !== null, 'an id as squeue prints it');
+  .refine((text) => parseJobId(text) !== null, 'a job ID as printed by squeue');
 
-/** Names of partitions, accounts, QOS, reservations: a word that can be no option. */
+/** The name of a partition, account, QOS or reservation. It cannot be mistaken for an option. */
 const word = z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,63}$/, expects('slurm-name'));
 const words = z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_.@+,-]{0,255}$/, expects('slurm-name'));
-/** Free text on one line. */
+/** A single line of free text. */
 const text = (longest: number): z.ZodString =>
   z
     .string()
@@ -26,22 +25,22 @@ const text = (longest: number): z.ZodString =>
 export const jobPhases = ['waiting', 'running', 'ended'] as const;
 export type JobPhase = (typeof jobPhases)[number];
 
-/** Of ended jobs. */
-export const mostDays = 366;
+/** The maximum age of finished jobs in a list. */
+export const maxDays = 366;
 
 export const jobFilterSchema = z.strictObject({
-  /** null: all phases. */
+  /** Null selects all phases. */
   phase: z.enum(jobPhases).nullable(),
-  /** null: the jobs of everybody, which only operators may ask for. */
+  /** Null selects all users, which requires the operator role. */
   user: z
     .string()
     .regex(/^[a-z_][a-z0-9_-]{0,31}$/)
     .nullable(),
   partition: word.nullable(),
-  /** Part of the name, case ignored. */
+  /** A case-insensitive substring of the name. */
   name: z.string().max(256).nullable(),
-  /** Ended jobs no older than this many days. */
-  days: z.int().min(1).max(mostDays),
+  /** The maximum age of finished jobs, in days. */
+  days: z.int().min(1).max(maxDays),
   offset: z.int().min(0).max(10_000_000),
   limit: z.int().min(1).max(500),
 });
@@ -70,7 +69,7 @@ export const submitOptionsSchema = z.strictObject({
     .regex(/^\d{1,9}[KMGT]?$/, expects('memory'))
     .optional(),
   gpus: z.int().min(1).max(100_000).optional(),
-  /** `minutes`, `h:mm:ss`, `d-hh:mm:ss`, as sbatch(1) takes it; `1h`, `30m` as people type it. */
+  /** Accepts the sbatch(1) forms `minutes`, `h:mm:ss` and `d-hh:mm:ss`, and also `1h` or `30m`. */
   timeLimit: z
     .string()
     .overwrite(timeWord)
@@ -91,7 +90,7 @@ export const submitOptionsSchema = z.strictObject({
       expects('begin'),
     )
     .optional(),
-  /** `ansys:2,abaqus` */
+  /** For example `ansys:2,abaqus`. */
   licenses: z
     .string()
     .regex(/^\w[\w.@:,-]{0,255}$/, expects('slurm-name'))
@@ -103,31 +102,31 @@ export const submitOptionsSchema = z.strictObject({
   hold: z.boolean().optional(),
   exclusive: z.boolean().optional(),
   comment: text(256).optional(),
-  /** Where the job works; the user's first folder where it is left out. */
+  /** The working directory. It defaults to the user's first root. */
   workDir: absolutePath.optional(),
-  /** May hold the patterns of sbatch(1), for example `%j`. */
+  /** This may contain the filename patterns of sbatch(1), such as `%j`. */
   output: absolutePath.optional(),
   error: absolutePath.optional(),
 });
-/** Slurm lets an owner shorten the time, and move a job that waits. */
+/** Slurm allows an owner to shorten the time limit and to move a pending job. */
 export const limitSchema = submitOptionsSchema.pick({timeLimit: true, partition: true});
 export type SubmitOptions = z.output<typeof submitOptionsSchema>;
 
-/** What slurmctld takes by default (slurm.conf manual, max_script_size). */
-export const longestScriptBytes = 4 * 1024 * 1024;
+/** The default limit of slurmctld (max_script_size in slurm.conf). */
+export const maxScriptBytes = 4 * 1024 * 1024;
 
 export const jobSchema = z.object({
-  /** As squeue writes it: `123`, `123_7`, `123_[1-9]`. */
+  /** The ID as squeue prints it: `123`, `123_7`, `123_[1-9]`. */
   id: z.string(),
   name: z.string(),
   user: z.string(),
   account: z.string().nullable(),
   partition: z.string().nullable(),
   qos: z.string().nullable(),
-  /** Slurm's own word: PENDING, RUNNING, COMPLETED, FAILED, CANCELLED … */
+  /** Slurm's state name, such as PENDING, RUNNING or COMPLETED. */
   state: z.string(),
   phase: z.enum(jobPhases),
-  /** Why it waits; null otherwise. */
+  /** Why the job is pending. It is null in other phases. */
   reason: z.string().nullable(),
   nodes: z.number().nullable(),
   cpus: z.number().nullable(),
@@ -136,7 +135,7 @@ export const jobSchema = z.object({
   timeLimitSeconds: z.number().nullable(),
   elapsedSeconds: z.number().nullable(),
   submittedAt: z.string().nullable(),
-  /** Of a waiting job: when the scheduler expects to start it, where it knows. */
+  /** For a pending job, this is the expected start time, if known. */
   startedAt: z.string().nullable(),
   endedAt: z.string().nullable(),
   exitCode: z.number().nullable(),

@@ -1,28 +1,32 @@
-// Where a job writes its output: the patterns that Slurm names, filled in as slurmd does; for older accounting, from the line of its submission. Pure.
+// Determines a job's output paths by expanding Slurm's filename patterns the way slurmd does. For older accounting
+// data, the patterns come from the submit line.
 
 import {parseJobId} from '../../core/slurm-job.ts';
 import {type SbatchOptions, sbatchOptions} from './sbatch-options.ts';
 
 export type NamedJob = {
-  /** As shown: `12`, `12_3`. */
+  /** The displayed ID, such as `12` or `12_3`. */
   readonly id: string;
   readonly rawId: string;
   readonly name: string;
   readonly user: string;
   readonly workDir: string | null;
-  /** `cn[001-003]`; null where it never ran. */
+  /** For example `cn[001-003]`. It is null if the job never ran. */
   readonly nodeList: string | null;
 };
 
 export type Outputs = {readonly stdout: string | null; readonly stderr: string | null};
 
-/** Paths from the patterns that squeue, and sacct since 24.05, print; errors go where the output goes unless Slurm names a place for them. */
+/** Expands the patterns printed by squeue, and by sacct since 24.05. stderr defaults to the stdout path. */
 export function outputsNamed(stdout: string | null, stderr: string | null, job: NamedJob): Outputs {
   const out = stdout === null ? null : fillPattern(isOldDefault(stdout, job) ? defaultPattern(job) : stdout, job);
   return {stdout: out, stderr: stderr === null || isOldDefault(stderr, job) ? out : fillPattern(stderr, job)};
 }
 
-/** squeue before 24.05 names `slurm-ID.out` also for a task of an array, whose output is `slurm-ARRAY_TASK.out` (print.c, _print_job_std_out). */
+/**
+ * Before 24.05, squeue prints `slurm-ID.out` even for an array task, whose output is `slurm-ARRAY_TASK.out` (print.c,
+ * _print_job_std_out).
+ */
 function isOldDefault(path: string, {id, rawId, workDir}: NamedJob): boolean {
   return id.includes('_') && path === `${workDir}/slurm-${rawId}.out`;
 }
@@ -31,16 +35,19 @@ function defaultPattern({id}: NamedJob): string {
   return id.includes('_') ? 'slurm-%A_%a.out' : 'slurm-%j.out';
 }
 
-/** The accounting before 24.05 keeps the words of sbatch only: its own options count, not those of the script behind them. */
+/** Before 24.05 the accounting records only the sbatch command line. Arguments after the script name are ignored. */
 export function outputsOfLine(submitLine: string, job: NamedJob): Outputs {
   const own = ownOptions(submitLine, job.workDir);
   const {output, error} = own ?? sbatchOptions(submitLine.split(' ').slice(1));
-  // A submission of ours names the output unless the script does, and what stood in the script alone is not known any more.
+  // The portal passes --output unless the script sets it, and the script's own options are no longer known.
   const stdout = output ?? (own === null ? defaultPattern(job) : null);
   return outputsNamed(stdout, error, job);
 }
 
-/** The line has no quotes; what `submitArgs` made can be read all the same, because it ends in the folder, which is known, and the output. */
+/**
+ * The submit line is unquoted. One built by `submitArgs` can still be parsed, because it ends with the known working
+ * directory and the output path.
+ */
 function ownOptions(line: string, workDir: string | null): Pick<SbatchOptions, 'output' | 'error'> | null {
   const folder = ` --chdir=${workDir}`;
   const at = line.lastIndexOf(folder);
@@ -59,8 +66,8 @@ function ownOptions(line: string, workDir: string | null): Pick<SbatchOptions, '
 }
 
 /**
- * Fills a filename pattern of sbatch(1) as it is for the batch script. null where it needs what is not known: the task of an array that has not
- * begun, the node of a job without one, how often it was restarted.
+ * Expands an sbatch(1) filename pattern for the batch step. Returns null if it needs an unknown value: the task of an
+ * array that has not started, the node of an unallocated job, or the restart count.
  */
 export function fillPattern(pattern: string, job: NamedJob): string | null {
   const path = pattern.includes('\\') ? pattern.replaceAll('\\', '') : replaceSymbols(pattern, job);
@@ -69,11 +76,11 @@ export function fillPattern(pattern: string, job: NamedJob): string | null {
 }
 
 function replaceSymbols(pattern: string, job: NamedJob): string | null {
-  // What nearly every job has.
+  // This is the fast path for almost all jobs.
   if (job.id === job.rawId && !/%(?!j)/.test(pattern)) return pattern.replaceAll('%j', job.id);
   const id = parseJobId(job.id);
   const isList = id?.part.kind === 'tasks';
-  // What slurmctld has as the task of a job that is none: 32 bits, all set but one.
+  // slurmctld uses NO_VAL (0xfffffffe) as the task ID of a job that is not an array.
   const task = id?.part.kind === 'task' ? id.part.task : 4_294_967_294;
   const number = isList ? null : job.rawId;
   const numbers: Readonly<Record<string, string | null>> = {
@@ -105,7 +112,7 @@ function replaceSymbols(pattern: string, job: NamedJob): string | null {
   return known ? path : null;
 }
 
-/** `cn001` of `cn[001-003,7]`, without its domain. */
+/** Returns `cn001` for `cn[001-003,7]`, without the domain. */
 function firstNode(nodeList: string | null): string | null {
   const found = /^([^[,]*)(?:\[([^\],-]+)[^\]]*\]([^,]*))?/.exec(nodeList ?? '');
   const name = `${found?.[1] ?? ''}${found?.[2] ?? ''}${found?.[3] ?? ''}`.split('.')[0] ?? '';

@@ -1,4 +1,4 @@
-// Slurm's queue as the service Jobs shows it: looked at once for all who ask, with nobody's rights, and given to each as far as it is theirs.
+// The jobs service's view of the Slurm queue. One unprivileged query is shared by all callers and filtered for each.
 
 import {userInfo} from 'node:os';
 import {parseJobId, type Usage} from '../../core/slurm-job.ts';
@@ -7,36 +7,35 @@ import type {WebSettings} from '../settings.ts';
 import {type JobCounts, type JobStatistics, statisticsOf} from './active-jobs.ts';
 import {
   type ActiveJobs,
-  askActive,
-  askJob,
-  askPartitions,
-  askStatistics,
-  askUsage,
   type JobPage,
   listJobs,
   type Partition,
   pickJob,
+  queryActiveJobs,
+  queryJob,
+  queryPartitions,
+  queryStatistics,
+  queryUsage,
 } from './ask-jobs.ts';
 import {CachedEnded} from './ended-jobs.ts';
 import type {Job, JobFilter} from './job.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
 
-// One look for everybody who asks: its answer is used again for a moment, renewed beside it, and never older than who asks can bear.
-
+/** Options of a read that all callers share. Its result is cached briefly and refreshed in the background. */
 export type SharedReadOptions<T> = {
   readonly read: () => Promise<T>;
-  /** Milliseconds, never going back. */
+  /** A monotonic clock in milliseconds. */
   readonly now: () => number;
-  /** After this an answer is renewed while it is still given. */
+  /** After this time the result is still served, but refreshed in the background. */
   readonly freshMs: number;
-  /** After this nobody is given it. */
+  /** After this time the result is no longer served. */
   readonly usableMs: number;
 };
 
-/** A look that takes long rests for so many times as long: Slurm has other things to do. */
-const restsFor = 4;
-/** One that waited for a takeover of slurmctld says nothing about the next. */
-const longestRestMs = 10_000;
+/** The pause after a read is this multiple of its duration, to limit the load on Slurm. */
+const pauseFactor = 4;
+/** This caps the pause, because a read that waited for a slurmctld failover is not representative. */
+const maxPauseMs = 10_000;
 
 type Running<T> = {readonly begunAt: number; readonly answer: Promise<T>};
 
@@ -50,25 +49,22 @@ export class SharedRead<T> {
     this.#options = options;
   }
 
-  /**
-   * An answer to a look that began at `notBefore` or later, where that is given: what was changed by then is in it. Rejects as the look
-   * does; a failure is not kept.
-   */
+  /** Returns the result of a read that started at or after `notBefore`. Failures are not cached. */
   ask(notBefore = Number.NEGATIVE_INFINITY): Promise<T> {
     const last = this.#last;
     if (last !== undefined && last.begunAt >= notBefore) {
       const {freshMs, usableMs, now} = this.#options;
       const age = now() - last.begunAt;
-      const rest = Math.min(last.tookMs * restsFor, longestRestMs);
+      const rest = Math.min(last.tookMs * pauseFactor, maxPauseMs);
       if (age < Math.max(freshMs, rest)) return Promise.resolve(last.value);
       if (age < usableMs + rest) {
-        // Should it fail, whoever asks once this answer is too old hears why.
+        // If the refresh fails, callers see the error once the cached result has expired.
         this.#begin().catch(() => undefined);
         return Promise.resolve(last.value);
       }
     }
     if (this.#running === undefined || this.#running.begunAt >= notBefore) return this.#begin();
-    // The one under way may have looked before the change: the next is for all who wait for it.
+    // The running read may predate the change, so all waiting callers share the next one.
     const {answer} = this.#running;
     this.#next ??= answer
       .catch(() => undefined)
@@ -79,7 +75,7 @@ export class SharedRead<T> {
     return this.#next;
   }
 
-  /** Joins the look that is under way. */
+  /** Starts a read, or joins the running one. */
   #begin(): Promise<T> {
     if (this.#running !== undefined) return this.#running.answer;
     const {read, now} = this.#options;
@@ -97,29 +93,29 @@ export class SharedRead<T> {
   }
 }
 
-/** With more jobs each user is looked at alone: squeue has slurmctld search for one user, and sends that one's jobs only. */
-const mostShared = 5000;
-/** Until it is seen whether there are fewer again. */
+/** Above this many jobs each user is queried separately, so that slurmctld sends only that user's jobs. */
+const maxSharedJobs = 5000;
+/** How long to keep querying per user before checking the queue size again. */
 const manyMs = 10 * 60_000;
-/** People whose own looks are remembered. */
-const mostReads = 500;
-/** Ended jobs of so many questions, and so many jobs of all of them (1 KB each). */
+/** The maximum number of users with a cached query. */
+const maxCachedUsers = 500;
+/** Limits the cache of finished jobs. A job takes about 1 KB. */
 const cachedLimits = {questions: 1000, jobs: 20_000} as const;
-/** `PrivateData` only changes with slurm.conf. */
+/** `PrivateData` changes only with slurm.conf. */
 const privacyMs = 5 * 60_000;
 
 export type QueueOptions = {
   readonly settings: Pick<WebSettings, 'slurm' | 'node'>;
-  /** Milliseconds, never going back. */
+  /** A monotonic clock in milliseconds. */
   readonly now: () => number;
-  /** Aborts when the service has to stop. */
+  /** Aborts when the service stops. */
   readonly signal: AbortSignal;
 };
 
 export class Queue {
   readonly #options: QueueOptions;
   readonly #kept: CachedEnded;
-  /** By user; '' is everybody. */
+  /** Keyed by user. The empty string stands for all users. */
   readonly #looks = new Map<string, SharedRead<ActiveJobs>>();
   readonly #counts: SharedRead<JobCounts>;
   readonly #partitions: SharedRead<readonly Partition[]>;
@@ -132,47 +128,49 @@ export class Queue {
     this.#kept = new CachedEnded(options.now, cachedLimits);
     const shared = <T>(freshMs: number, read: (run: SlurmRun) => Promise<T>): SharedRead<T> =>
       new SharedRead({read: async () => read(this.#run()), now: options.now, freshMs, usableMs: 2 * freshMs});
-    this.#counts = shared(5000, askStatistics);
-    this.#partitions = shared(5000, askPartitions);
-    this.#privacy = shared(privacyMs, askPrivacy);
+    this.#counts = shared(5000, queryStatistics);
+    this.#partitions = shared(5000, queryPartitions);
+    this.#privacy = shared(privacyMs, queryPrivateData);
   }
 
-  /** Somebody has ordered something: what was seen before is of no use any more. */
+  /** Invalidates cached results after a user has submitted or changed a job. */
   changed(): void {
     this.#changedAt = this.#options.now();
   }
 
-  /** Slurm shows jobs to their owners alone (slurm.conf, PrivateData): then they have to ask themselves. */
+  /**
+   * Whether PrivateData in slurm.conf hides jobs from other users. Each user must then be queried through the helper.
+   */
   hidesJobs(): Promise<boolean> {
     return this.#privacy.ask();
   }
 
-  /** `fresh`: nothing from before this question. Rejects with `slurm-off`, `slurm-down`, `slurm-unreadable`. */
+  /** `fresh` bypasses the cache. Rejects with `slurm-off`, `slurm-down` or `slurm-unreadable`. */
   async list(filter: JobFilter, fresh: boolean): Promise<JobPage> {
     const {partition} = filter;
     const active = async (): Promise<ActiveJobs> => {
       const seen = await this.#activeOf(filter.user, fresh);
       if (partition === null) return seen;
-      // A job that waits for any of several partitions has all their names (squeue(1)).
+      // A job submitted to several partitions lists all of them (squeue(1)).
       return {...seen, jobs: seen.jobs.filter((job) => job.partition?.split(',').includes(partition))};
     };
     return listJobs(filter, {run: this.#run(), kept: this.#kept, active});
   }
 
-  /** Rejects with `job-unknown` too. */
+  /** Rejects like `list`, and with `job-unknown`. */
   async job(id: string, fresh: boolean): Promise<Job> {
     const asked = parseJobId(id);
-    if (asked === null || this.#areMany()) return askJob(this.#run(), id);
-    return pickJob((await this.#activeOf(null, fresh)).jobs, asked) ?? askJob(this.#run(), id);
+    if (asked === null || this.#areMany()) return queryJob(this.#run(), id);
+    return pickJob((await this.#activeOf(null, fresh)).jobs, asked) ?? queryJob(this.#run(), id);
   }
 
-  /** `user` null: of nobody but the cluster. */
+  /** If `user` is null, only the cluster is counted. */
   async statistics(user: string | null): Promise<JobStatistics> {
     return statisticsOf(await this.#counts.ask(this.#changedAt), user);
   }
 
   usage(): Promise<readonly Usage[]> {
-    return askUsage(this.#run());
+    return queryUsage(this.#run());
   }
 
   partitions(): Promise<readonly Partition[]> {
@@ -195,7 +193,7 @@ export class Queue {
     const notBefore = fresh ? this.#options.now() : this.#changedAt;
     if (user !== null && this.#areMany()) return this.#look(user).ask(notBefore);
     const all = await this.#look('').ask(notBefore);
-    if (all.jobs.length > mostShared) this.#manyUntil = this.#options.now() + manyMs;
+    if (all.jobs.length > maxSharedJobs) this.#manyUntil = this.#options.now() + manyMs;
     if (user === null) return all;
     return all.isCut ? this.#look(user).ask(notBefore) : {...all, jobs: all.jobs.filter((job) => job.user === user)};
   }
@@ -204,17 +202,17 @@ export class Queue {
     const known = this.#looks.get(user);
     if (known !== undefined) return known;
     const {now} = this.#options;
-    const read = async () => askActive(this.#run(), user === '' ? {} : {user});
+    const read = async () => queryActiveJobs(this.#run(), user === '' ? {} : {user});
     const made = new SharedRead({read, now, freshMs: 1000, usableMs: 5000});
     this.#looks.set(user, made);
     const [oldest] = this.#looks.keys();
-    if (this.#looks.size > mostReads && oldest !== undefined) this.#looks.delete(oldest);
+    if (this.#looks.size > maxCachedUsers && oldest !== undefined) this.#looks.delete(oldest);
     return made;
   }
 }
 
-/** Whether `scontrol show config` names anything that is private. */
-async function askPrivacy(run: SlurmRun): Promise<boolean> {
+/** Checks whether `scontrol show config` reports any PrivateData. */
+async function queryPrivateData(run: SlurmRun): Promise<boolean> {
   const output = await runSlurm(run, 'scontrol', ['show', 'config']);
   if (output.code !== 0) throw slurmRefusal(output);
   const printed = /^PrivateData\s*=\s*(\S+)/m.exec(output.stdout)?.[1];

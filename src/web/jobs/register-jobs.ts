@@ -1,4 +1,5 @@
-// The service Jobs: lists, shows and counts jobs by one look for all; submits, orders and reads output through the helper, as the one who asks.
+// The jobs service. Lists and statistics come from a shared query. Submitting, changing a job and reading its output go
+// through the helper, as the calling user.
 
 import multipart from '@fastify/multipart';
 import type {FastifyRequest} from 'fastify';
@@ -7,9 +8,9 @@ import {includesRole} from '../../core/web/accounts.ts';
 import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
 import {inputFault, WebRefusal} from '../app/web-refusal.ts';
 import {addAppRoutes} from '../apps/register-apps.ts';
-import {type AskAs, askAs, asSocketPath} from '../helpers/as/as-client.ts';
+import {type AsHelper, asSocketPath, connectAsHelper} from '../helpers/as/as-client.ts';
 import {isSafeMethod} from '../session/cookies.ts';
-import {askerOf} from '../session/gate.ts';
+import {callerOf} from '../session/gate.ts';
 import {statisticsSchema} from './active-jobs.ts';
 import {partitionSchema} from './ask-jobs.ts';
 import {
@@ -17,17 +18,15 @@ import {
   jobPhases,
   jobSchema,
   limitSchema,
-  longestScriptBytes,
-  mostDays,
+  maxDays,
+  maxScriptBytes,
   type SubmitOptions,
   submitOptionsSchema,
 } from './job.ts';
 import {Queue} from './queue.ts';
 
-// Submitting a job: a script in JSON, or a script file that is uploaded as a form.
-
 const bodySchema = z.object({
-  script: z.string().min(1).max(longestScriptBytes),
+  script: z.string().min(1).max(maxScriptBytes),
   options: submitOptionsSchema.default({}),
 });
 
@@ -35,7 +34,7 @@ const idSchema = z.object({id: z.string()});
 
 type Submission = {readonly script: Buffer; readonly options: SubmitOptions};
 
-export function addSubmitRoute(app: WebApp, context: WebContext, ask: AskAs): void {
+export function addSubmitRoute(app: WebApp, context: WebContext, ask: AsHelper): void {
   app.post(
     '/',
     {
@@ -45,7 +44,7 @@ export function addSubmitRoute(app: WebApp, context: WebContext, ask: AskAs): vo
         description:
           'JSON {script, options}, or multipart/form-data with a file `script` and, before it, a field `options` that holds the same options as JSON.',
         tags: ['jobs'],
-        // A form is read by the route itself, and then there is no body here.
+        // The handler reads a multipart form itself, so the body is empty in that case.
         body: bodySchema.nullish(),
         response: {201: idSchema},
       },
@@ -97,15 +96,15 @@ export const registerJobs: RegisterService = makeRegisterJobs(asSocketPath);
 export function makeRegisterJobs(socketPath: string): RegisterService {
   return async (app, context) => {
     await app.register(multipart, {
-      limits: {fileSize: longestScriptBytes, files: 1, fields: 4, fieldSize: 64 * 1024, parts: 5, headerPairs: 20},
+      limits: {fileSize: maxScriptBytes, files: 1, fields: 4, fieldSize: 64 * 1024, parts: 5, headerPairs: 20},
     });
     const {settings, signal} = context;
     const queue = new Queue({settings, signal, now: () => performance.now()});
-    // Whoever has ordered something finds it in the list at once.
+    // This makes a change visible in the list immediately.
     app.addHook('onSend', async (request) => {
       if (!isSafeMethod(request.method)) queue.changed();
     });
-    const sources = {ask: askAs(context, socketPath), queue};
+    const sources = {ask: connectAsHelper(context, socketPath), queue};
     addListRoutes(app, context, sources);
     addSubmitRoute(app, context, sources.ask);
     addJobRoutes(app, context, sources);
@@ -113,12 +112,12 @@ export function makeRegisterJobs(socketPath: string): RegisterService {
   };
 }
 
-/** What everybody may see is looked at once; for everything else the helper is asked as the one who asks. */
-type Sources = {readonly ask: AskAs; readonly queue: Queue};
+/** Public data comes from the shared queue. Everything else goes through the helper as the calling user. */
+type Sources = {readonly ask: AsHelper; readonly queue: Queue};
 
 const listQuery = z.object({
   phase: z.enum(jobPhases).optional(),
-  /** A Unix account, `me` (where it is left out) or `all`; others than one's own need the role operator. */
+  /** A Unix account, `me` (the default) or `all`. Other users' jobs require the operator role. */
   user: z
     .string()
     .regex(/^[a-z_][a-z0-9_-]{0,31}$/)
@@ -128,7 +127,7 @@ const listQuery = z.object({
     .regex(/^[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,63}$/)
     .optional(),
   name: z.string().min(1).max(256).optional(),
-  days: z.coerce.number().int().min(1).max(mostDays).default(7),
+  days: z.coerce.number().int().min(1).max(maxDays).default(7),
   offset: z.coerce.number().int().min(0).max(10_000_000).default(0),
   limit: z.coerce.number().int().min(1).max(500).default(50),
 });
@@ -140,10 +139,10 @@ const pageSchema = z.object({
   days: z.number(),
 });
 
-/** Whoever asks because something has changed wants to see it: nothing from before the question is answered then. */
+/** Bypasses the cache, for clients that reload because something has changed. */
 const fresh = z.stringbool().default(false);
 
-/** Operators need no Unix account to see jobs; where Slurm hides them, the helper asks as whoever looks, and that needs one. */
+/** Operators need no Unix account to see jobs, unless Slurm hides jobs and the helper must run as the caller. */
 function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources): void {
   const onRequest = context.gate.requireUser;
   app.get(
@@ -159,7 +158,7 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
     },
     async (request, reply) => {
       const {user, phase = null, partition = null, name = null, fresh: isFresh, ...rest} = request.query;
-      const filter = {...rest, phase, partition, name, user: userAskedFor(request, user)};
+      const filter = {...rest, phase, partition, name, user: requestedUser(request, user)};
       if (!(await queue.hidesJobs())) return queue.list(filter, isFresh);
       return ask.client.ask(ask.read(request, reply), {kind: 'jobs', filter}, pageSchema);
     },
@@ -168,7 +167,7 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
     '/stats',
     {onRequest, schema: {summary: 'Jobs by state', tags: ['jobs'], response: {200: statisticsSchema}}},
     async (request, reply) => {
-      if (!(await queue.hidesJobs())) return queue.statistics(askerOf(request).claims.unix);
+      if (!(await queue.hidesJobs())) return queue.statistics(callerOf(request).claims.unix);
       return ask.client.ask(ask.read(request, reply), {kind: 'stats'}, statisticsSchema);
     },
   );
@@ -187,9 +186,9 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
   );
 }
 
-/** null is everybody. Slurm shows jobs of others by default; the rule that a `user` sees only own ones is ours. */
-function userAskedFor(request: FastifyRequest, user: string): string | null {
-  const {claims} = askerOf(request);
+/** Returns null for all users. Slurm shows all jobs by default, but the portal limits the `user` role to its own. */
+function requestedUser(request: FastifyRequest, user: string): string | null {
+  const {claims} = callerOf(request);
   if (user === 'me' && claims.unix === null) throw new WebRefusal('no-unix-account', {name: claims.name});
   if (user === 'me' || user === claims.unix) return claims.unix;
   if (!includesRole(claims.role, 'operator')) throw new WebRefusal('jobs-of-others');
@@ -200,16 +199,16 @@ const params = z.object({id: jobIdSchema});
 
 const outputQuery = z.object({
   stream: z.enum(['stdout', 'stderr']).default('stdout'),
-  /** At most so many bytes. */
+  /** The maximum number of bytes to return. */
   bytes: z.coerce
     .number()
     .int()
     .min(1)
     .max(1024 * 1024)
     .default(64 * 1024),
-  /** Byte to go on from (`to` of the answer before); left out: the end of the output. */
+  /** The offset to continue from (`to` of the previous response). The default is the end of the output. */
   from: z.coerce.number().int().min(0).optional(),
-  /** Leaves carriage returns and other motions of the cursor in the text, for whoever draws it as a terminal does. */
+  /** Keeps carriage returns and other cursor movements, for clients that render the text like a terminal. */
   motions: z.stringbool().default(false),
 });
 
@@ -236,7 +235,7 @@ function addJobRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources): 
       const job = (await queue.hidesJobs())
         ? await ask.client.ask(ask.read(request, reply), {kind: 'job', id}, jobSchema)
         : await queue.job(id, request.query.fresh);
-      const {claims} = askerOf(request);
+      const {claims} = callerOf(request);
       if (job.user !== claims.unix && !includesRole(claims.role, 'operator')) throw new WebRefusal('job-foreign', {id});
       return job;
     },

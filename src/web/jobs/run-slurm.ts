@@ -1,4 +1,4 @@
-// Runs one of Slurm's commands as the account that this process is, and reads its columns, times and states.
+// Runs a Slurm command as the current process user.
 
 import {spawn} from 'node:child_process';
 import {randomBytes} from 'node:crypto';
@@ -19,26 +19,26 @@ export type SlurmOutput = {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
-  /** There was more than is taken: only of answers whose beginning is of use. */
+  /** Whether the output exceeded the limit. This is possible only with `mayBeCut`. */
   readonly isCut: boolean;
 };
 
 export type SlurmOptions = {
   readonly stdin?: Buffer | null;
   readonly mayBeCut?: boolean;
-  /** Lists of an array's tasks are not cut, however long they are. */
+  /** Prints array task lists in full, regardless of their length. */
   readonly allTasks?: boolean;
 };
 
-/** 120,000 jobs. */
+/** This is enough for 120,000 jobs. */
 const outputLimit = 64 * 1024 * 1024;
-/** A takeover of slurmctld takes 12 s with this product's settings; commands wait for it by themselves. */
+/** A slurmctld failover takes 12 s with the default settings, and the commands wait for it. */
 const deadlineMs = 30_000;
 
 /**
- * Ends with the command's exit code, whatever it is. Rejects with `slurm-down` where it could not be run or did not end in time
- * (`submit-unknown` of sbatch: the job may have been taken), and `slurm-unreadable` where its answer was too long to be taken whole, unless
- * `mayBeCut`.
+ * Resolves with any exit code. Rejects with `slurm-down` if the command cannot be run or times out. A timeout of sbatch
+ * is `submit-unknown`, because the job may have been accepted. Oversized output is `slurm-unreadable`, unless
+ * `mayBeCut` is set.
  */
 export async function runSlurm(
   run: SlurmRun,
@@ -58,7 +58,7 @@ export async function runSlurm(
   const errors = new BoundedBytes(64 * 1024);
   child.stdout.on('data', (chunk: Buffer) => out.add(chunk));
   child.stderr.on('data', (chunk: Buffer) => errors.add(chunk));
-  // A command that ends before it has read all of its input is no failure of ours.
+  // It is not an error if the command exits before it has read all its input.
   child.stdin.on('error', () => undefined);
   child.stdin.end(stdin ?? undefined);
   const code = await new Promise<number>((resolve, reject) => {
@@ -66,7 +66,7 @@ export async function runSlurm(
     child.once('close', (status, signal) => {
       if (status !== null) resolve(status);
       else if (command === 'sbatch') reject(new WebRefusal('submit-unknown'));
-      else reject(new WebRefusal('slurm-down', {why: `${command} did not answer in time (${signal ?? '?'})`}));
+      else reject(new WebRefusal('slurm-down', {why: `${command} timed out (${signal ?? '?'})`}));
     });
   });
   if (out.truncated && !mayBeCut) throw new WebRefusal('slurm-unreadable', {command});
@@ -74,7 +74,7 @@ export async function runSlurm(
   return {code, stdout: out.bytes().toString('utf8'), stderr, isCut: out.truncated};
 }
 
-/** sbatch hands its environment on to the job: nothing of the helper's may be in it. */
+/** sbatch passes its environment to the job, so none of the helper's variables may leak into it. */
 export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: boolean): NodeJS.ProcessEnv {
   const {account, bin} = run;
   return {
@@ -84,8 +84,8 @@ export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: bo
     LOGNAME: account.name,
     SHELL: account.shell,
     LANG: 'C.UTF-8',
-    // Seconds since 1970: no time zone, no locale.
-    // Without a length squeue ends the tasks of an array in the middle of a number, without a sign (print.c, _print_job_job_id).
+    // Epoch seconds avoid time zones and locales. Without a length, squeue silently truncates array task lists in the
+    // middle of a number (print.c, _print_job_job_id).
     ...(command === 'sbatch' ? {} : {SLURM_TIME_FORMAT: '%s', SLURM_BITSTR_LEN: allTasks ? '0' : '64'}),
   };
 }
@@ -93,38 +93,36 @@ export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: bo
 const unresponsive =
   /unable to contact slurm|connection refused|socket timed out|connect failure|communication|zero bytes|munge/i;
 
-/** What a command said when it failed, as a refusal: Slurm that does not answer is another thing than Slurm that says no. */
+/** Maps a failed command to a refusal, distinguishing an unresponsive Slurm from a rejected request. */
 export function slurmRefusal(output: SlurmOutput): WebRefusal {
   const printed = output.stderr.replaceAll(/^(sbatch|squeue|sacct|scancel|scontrol|sinfo): (error: )?/gm, '');
   const why = printed.slice(0, 500) || `exit code ${output.code}`;
   return new WebRefusal(unresponsive.test(printed) ? 'slurm-down' : 'job-refused', {why});
 }
 
-// Reads what Slurm's commands print as columns, in a way that no job's name can forge: every column ends with a mark made for this call.
-
 /**
- * Unguessable, and made of characters that neither a format of squeue(1) nor a delimiter of sacct(1) gives a meaning. Short: it comes back
- * 23 times for each job.
+ * Creates an unguessable column delimiter, so that no job name can forge a column. Its characters have no meaning in
+ * squeue(1) formats or sacct(1) delimiters. It is short because it appears 23 times per job.
  */
 export function makeMark(): string {
   return `~${randomBytes(9).toString('base64url')}`;
 }
 
 /**
- * Rows of `columns` columns. A job's name may hold newlines and any delimiter (sbatch takes them), so lines say nothing: only the marks
- * count. Throws `slurm-unreadable` where what came is not whole rows: silence or half an answer is never an empty list. `isCut`: the answer
- * is known to go on, so the row at its end is left out.
+ * Splits output into rows by counting marks, since a job name may contain newlines and any delimiter. Throws
+ * `slurm-unreadable` on a partial row. With `isCut` the output is known to be truncated, and the partial row is
+ * dropped.
  */
 export function readMarkedRows(output: string, given: Marking): readonly (readonly string[])[] {
   return [...markedRows(output, given)];
 }
 
-/** The same one by one: the columns of 100,000 jobs at once keep the collector busy for longer than they take to read. */
+/** Yields the rows lazily. Holding the columns of 100,000 jobs costs more in garbage collection than in parsing. */
 export function* markedRows(output: string, {mark, columns, command, isCut}: Marking): Generator<readonly string[]> {
   let row: string[] = [];
   let from = 0;
   for (let to = output.indexOf(mark); to >= 0; to = output.indexOf(mark, from)) {
-    // A row begins where the line before it ended.
+    // This skips the newline that ends the previous row.
     row.push(output.slice(row.length === 0 && output[from] === '\n' ? from + 1 : from, to));
     from = to + mark.length;
     if (row.length < columns) continue;
@@ -137,19 +135,17 @@ export function* markedRows(output: string, {mark, columns, command, isCut}: Mar
 
 type Marking = {readonly mark: string; readonly columns: number; readonly command: string; readonly isCut?: boolean};
 
-// Slurm's own words for times, durations and states, as numbers and phases. Pure.
-
-/** Times are asked for as seconds (SLURM_TIME_FORMAT=%s); `N/A`, `Unknown` and `None` are none. */
+/** Parses epoch seconds (SLURM_TIME_FORMAT=%s). Returns null for `N/A`, `Unknown` and `None`. */
 export function instantOf(word: string): string | null {
   if (!/^[1-9]\d{0,11}$/.test(word)) return null;
   if (word !== lastInstant.word) lastInstant = {word, text: new Date(Number(word) * 1000).toISOString()};
   return lastInstant.text;
 }
 
-/** Jobs come by time, many in a second, and writing a date is a fifth of reading one. */
+/** Consecutive jobs often share a timestamp, and formatting dates takes a fifth of the parsing time. */
 let lastInstant = {word: '', text: ''};
 
-/** `5:03`, `1:02:03`, `2-00:00:00` in seconds; null for `UNLIMITED`, `INVALID`, `Partition_Limit` and other words. */
+/** Converts `5:03`, `1:02:03` or `2-00:00:00` to seconds. Returns null for words such as `UNLIMITED`. */
 export function secondsOf(word: string): number | null {
   const parts = /^(?:(\d+)-)?(?:(\d+):)?(\d+):(\d+)$/.exec(word);
   if (parts === null) return null;
@@ -170,24 +166,24 @@ const running = new Set([
 ]);
 const waiting = new Set(['PENDING', 'REQUEUED', 'REQUEUE_HOLD', 'REQUEUE_FED', 'SPECIAL_EXIT', 'RESV_DEL_HOLD']);
 
-/** `CANCELLED by 2001` of sacct is CANCELLED. */
+/** Reduces sacct's `CANCELLED by 2001` to `CANCELLED`. */
 export function stateOf(word: string): string {
   return word.split(' ')[0] ?? '';
 }
 
-/** What is neither running nor waiting has ended: COMPLETED, FAILED, TIMEOUT, CANCELLED, NODE_FAIL, OUT_OF_MEMORY … (squeue(1)). */
+/** Any state that is neither running nor waiting counts as ended, such as COMPLETED, FAILED or TIMEOUT (squeue(1)). */
 export function phaseOf(state: string): JobPhase {
   return running.has(state) ? 'running' : waiting.has(state) ? 'waiting' : 'ended';
 }
 
-/** Slurm prints `(null)`, `N/A` and nothing where there is nothing. */
+/** Slurm prints a missing value in several ways. */
 export function textOrNull(word: string): string | null {
   return word === '' || word === '(null)' || word === 'N/A' || word === 'None assigned' || word === 'None'
     ? null
     : word;
 }
 
-/** `0:9` of sacct: exit code and signal. squeue prints the status of wait(2) instead, as one number. */
+/** Parses sacct's `code:signal`, or the single wait(2) status that squeue prints. */
 export function exitOf(word: string): {readonly exitCode: number | null; readonly signal: number | null} {
   const parts = /^(\d{1,5}):(\d{1,3})$/.exec(word);
   if (parts !== null) return {exitCode: Number(parts[1]), signal: parts[2] === '0' ? null : Number(parts[2])};

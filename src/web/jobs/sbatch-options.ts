@@ -1,7 +1,7 @@
-// The options of sbatch: those of a submission, and what a command line or a script says about the output. Pure.
+// Builds sbatch arguments, and parses the output options of a command line or a script.
 
 import {WebRefusal} from '../app/web-refusal.ts';
-import {longestScriptBytes, type SubmitOptions} from './job.ts';
+import {maxScriptBytes, type SubmitOptions} from './job.ts';
 
 export type SbatchOptions = {
   readonly output: string | null;
@@ -9,25 +9,25 @@ export type SbatchOptions = {
   readonly array: string | null;
 };
 
-/** Options that take no value in the next word (slurm_opt.c, 20.11 to 23.11). */
-const alone = new Set(
+/** Options that do not consume the next argument (slurm_opt.c, 20.11 to 23.11). */
+const flagOptions = new Set(
   (
     'contiguous help hold ignore-pbs no-requeue overcommit oversubscribe parsable quiet reboot requeue spread-job test-only usage ' +
     'use-min-nodes verbose version wait exclusive get-user-env nice no-kill propagate'
   ).split(' '),
 );
-const aloneLetters = 'HOQVWhsvk';
+const flagLetters = 'HOQVWhsvk';
 const letters: Readonly<Record<string, keyof SbatchOptions>> = {o: 'output', e: 'error', a: 'array'};
 
-/** Long names may be shortened as far as they are clear (getopt_long(3)). */
+/** Long options may be abbreviated as long as they are unambiguous (getopt_long(3)). */
 function optionOf(name: string): keyof SbatchOptions | undefined {
   const names = ['output', 'error', 'array'] as const;
   return names.find((one) => name.length > 1 && one.startsWith(name));
 }
 
 /**
- * Words after `sbatch`, up to the script's name: what follows are the script's own. A value with blanks cannot be told from several words and ends
- * the search.
+ * Parses the sbatch arguments up to the script name. A value with spaces looks like several arguments and ends the
+ * parsing.
  */
 export function sbatchOptions(args: readonly string[]): SbatchOptions {
   const found: Record<keyof SbatchOptions, string | null> = {output: null, error: null, array: null};
@@ -41,11 +41,11 @@ export function sbatchOptions(args: readonly string[]): SbatchOptions {
     if (word.startsWith('--')) {
       const [name = '', ...value] = word.slice(2).split('=');
       if (value.length > 0) note(optionOf(name), value.join('='));
-      else if (!alone.has(name)) note(optionOf(name), args[++at]);
+      else if (!flagOptions.has(name)) note(optionOf(name), args[++at]);
       continue;
     }
     const cluster = word.slice(1);
-    const taking = [...cluster].findIndex((letter) => !aloneLetters.includes(letter));
+    const taking = [...cluster].findIndex((letter) => !flagLetters.includes(letter));
     if (taking < 0) continue;
     const attached = cluster.slice(taking + 1);
     note(letters[cluster.charAt(taking)], attached === '' ? args[++at] : attached);
@@ -54,8 +54,9 @@ export function sbatchOptions(args: readonly string[]): SbatchOptions {
 }
 
 /**
- * Options of the script's `#SBATCH` lines, which end at its first command (sbatch(1)). null where the script is of a heterogeneous job: each of its
- * components has options of its own. Line by line: one pattern over a script of four megabytes kept its helper busy for hours.
+ * Parses the `#SBATCH` lines before the script's first command (sbatch(1)). Returns null for a heterogeneous job, whose
+ * components each have their own options. It works line by line, because a single regular expression took hours on a 4
+ * MB script.
  */
 export function scriptOptions(script: string): SbatchOptions | null {
   const args: string[] = [];
@@ -71,7 +72,7 @@ export function scriptOptions(script: string): SbatchOptions | null {
   return sbatchOptions(args);
 }
 
-/** As sbatch splits such a line (opt.c, get_argument): quotes, backslashes, and a remark from the first bare `#` on. */
+/** Splits a line as sbatch does (opt.c, get_argument), handling quotes, backslashes and `#` comments. */
 function argsOf(line: string): readonly string[] {
   const args: string[] = [];
   let word = '';
@@ -93,8 +94,7 @@ function argsOf(line: string): readonly string[] {
   return word === '' ? args : [...args, word];
 }
 
-// The words of sbatch for a submission. Pure; every value was checked by the schema and travels in one word with its option.
-
+/** An option and its sbatch flag. Each value has been validated, and is passed in the same argument as its flag. */
 type Word = readonly [keyof SubmitOptions, string];
 
 const words: readonly Word[] = [
@@ -119,8 +119,8 @@ const words: readonly Word[] = [
 ];
 
 /**
- * Words after `sbatch`; the script follows on its stdin. `workDir` is the user's first root where the request names none: it is the one
- * place that every controller has. Limits are those of the nodes (`--propagate=NONE`), not those of the helper's unit.
+ * Builds the sbatch arguments. The script is passed on stdin. The working directory defaults to the user's first root,
+ * which exists on every controller. `--propagate=NONE` applies the nodes' resource limits instead of the helper unit's.
  */
 export function submitArgs(options: SubmitOptions, script: string, defaultDir: string): readonly string[] {
   const given = words.flatMap(([key, option]) => {
@@ -138,7 +138,7 @@ export function submitArgs(options: SubmitOptions, script: string, defaultDir: s
     ...(options.hold === true ? ['--hold'] : []),
     ...(options.exclusive === true ? ['--exclusive'] : []),
     `--chdir=${options.workDir ?? defaultDir}`,
-    // Said although the script says it, or it is sbatch's own default: so it stands in the accounting, and is found after the job has ended.
+    // The output path is always passed explicitly, so that the accounting records it for finished jobs.
     ...(output === null ? [] : [`--output=${output}`]),
   ];
 }
@@ -148,17 +148,17 @@ function defaultOutput(options: SubmitOptions, own: SbatchOptions, defaultDir: s
   return `${folder}/${(options.array ?? own.array) === null ? 'slurm-%j.out' : 'slurm-%A_%a.out'}`;
 }
 
-/** Throws `script-unfit` before sbatch would: it says the same in a sentence for people. */
+/** Throws `script-unfit` for a script that sbatch would reject with a less helpful message. */
 export function checkScript(script: Buffer): string {
   const text = script.toString('utf8');
-  if (script.length > longestScriptBytes || !/^#!\s*\/\S/.test(text) || script.includes(0)) {
-    throw new WebRefusal('script-unfit', {limit: longestScriptBytes});
+  if (script.length > maxScriptBytes || !/^#!\s*\/\S/.test(text) || script.includes(0)) {
+    throw new WebRefusal('script-unfit', {limit: maxScriptBytes});
   }
-  // Editors of Windows end lines with two characters, and then no program of that name is found.
+  // With Windows line endings, the interpreter would not be found.
   return text.replaceAll('\r\n', '\n');
 }
 
-/** The id in what `sbatch --parsable` printed: `123` or `123;cluster`. null where it is none. */
+/** Extracts the ID from the output of `sbatch --parsable` (`123` or `123;cluster`), or returns null. */
 export function submittedId(output: string): string | null {
   return /^([1-9]\d{0,9})(;[\w.-]+)?\s*$/.exec(output)?.[1] ?? null;
 }

@@ -1,20 +1,19 @@
-// `/acknowledgements`: which alerts were seen, by whom and with which words; said by operators, read by everybody who is signed in.
+// The `/acknowledgements` routes and their store in Redis. Operators acknowledge alerts, and every signed-in user can
+// read the acknowledgements.
 
 import * as z from 'zod';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {compareIds, isEventId} from '../realtime/event-store.ts';
-import {askerOf} from '../session/gate.ts';
+import {callerOf} from '../session/gate.ts';
 
-// Which alerts somebody has seen, and what is known about them: kept in Redis beside the events, the same for every page and controller.
-
-/** With the tag of the stream: they belong to its entries and live no longer than those are of interest. */
+/** The key shares the event stream's hash tag, because acknowledgements refer to its entries. */
 const key = 'hpcha:web:{events}:acknowledged';
-const most = 500;
-const lifeSeconds = 30 * 24 * 3600;
+const maxEntries = 500;
+const ttlSeconds = 30 * 24 * 3600;
 
 export const acknowledgedSchema = z.object({
-  /** The alert's id in the stream of events. */
+  /** The alert's ID in the event stream. */
   id: z.string(),
   by: z.string(),
   at: z.number(),
@@ -24,11 +23,11 @@ export type Acknowledged = z.output<typeof acknowledgedSchema>;
 
 export type Acknowledgements = {
   readonly list: () => Promise<readonly Acknowledged[]>;
-  /** The first one stays: two who look at the same moment do not take each other's words away. Resolves to the one that stands. */
+  /** The first acknowledgement wins, so concurrent ones do not overwrite each other. Resolves to the stored one. */
   readonly add: (one: Acknowledged) => Promise<Acknowledged>;
 };
 
-/** The commands of a Redis hash that are used here. */
+/** The Redis hash commands that the store uses. */
 export type HashCommands = {
   hgetall(key: string): Promise<Record<string, string>>;
   hsetnx(key: string, field: string, value: string): Promise<number>;
@@ -38,14 +37,14 @@ export type HashCommands = {
   expire(key: string, seconds: number): Promise<number>;
 };
 
-/** Both reject where Redis does not answer. */
+/** Both methods reject while Redis is unreachable. */
 export function redisAcknowledgements(redis: () => HashCommands): Acknowledgements {
   return {
     list: async () => Object.values(await redis().hgetall(key)).flatMap(read),
     add: async (one) => {
       await redis().hsetnx(key, one.id, JSON.stringify(one));
-      await redis().expire(key, lifeSeconds);
-      const oldest = (await redis().hkeys(key)).sort(compareIds).slice(0, -most);
+      await redis().expire(key, ttlSeconds);
+      const oldest = (await redis().hkeys(key)).sort(compareIds).slice(0, -maxEntries);
       if (oldest.length > 0) await redis().hdel(key, ...oldest);
       const [stands = one] = read((await redis().hget(key, one.id)) ?? '');
       return stands;
@@ -53,7 +52,7 @@ export function redisAcknowledgements(redis: () => HashCommands): Acknowledgemen
   };
 }
 
-/** What another version wrote is none: the alert waits again, which is the safe side. */
+/** An entry in an unknown format is ignored, so the alert safely shows as unacknowledged. */
 function read(text: string): readonly Acknowledged[] {
   try {
     const parsed = acknowledgedSchema.safeParse(JSON.parse(text));
@@ -63,8 +62,8 @@ function read(text: string): readonly Acknowledged[] {
   }
 }
 
-const shownSchema = z.strictObject({
-  id: z.string().max(64).refine(isEventId, 'an id of the stream'),
+const acknowledgeSchema = z.strictObject({
+  id: z.string().max(64).refine(isEventId, 'an event ID'),
   comment: z.string().trim().min(1).max(500),
 });
 
@@ -73,26 +72,26 @@ export function serveAcknowledgements(app: WebApp, context: WebContext, retained
   app.get(
     '/acknowledgements',
     {onRequest: gate.requireUser, schema: {response: {200: z.array(acknowledgedSchema)}}},
-    async () => [...(await unlessAway(retained.list))],
+    async () => [...(await refuseIfUnavailable(retained.list))],
   );
   app.post(
     '/acknowledgements',
     {
       onRequest: gate.requireRole('operator'),
-      schema: {body: shownSchema, response: {200: acknowledgedSchema}},
+      schema: {body: acknowledgeSchema, response: {200: acknowledgedSchema}},
     },
     async (request) => {
       const {id, comment} = request.body;
-      const by = askerOf(request).claims.name;
-      const stands = await unlessAway(() => retained.add({id, by, comment, at: now()}));
+      const by = callerOf(request).claims.name;
+      const stands = await refuseIfUnavailable(() => retained.add({id, by, comment, at: now()}));
       log('info', 'alert-acknowledged', {id, by, from: request.ip});
       return stands;
     },
   );
 }
 
-/** Unknown is not "nobody has seen it", and not "somebody has": the page is told that it is not known. */
-async function unlessAway<T>(work: () => Promise<T>): Promise<T> {
+/** Reports a Redis failure explicitly, so that the page does not show the alerts as unacknowledged. */
+async function refuseIfUnavailable<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {

@@ -1,23 +1,23 @@
-// History from the local Prometheus: metrics of our own table alone, a bounded number of points, never a query of the client's.
+// Queries history from the local Prometheus. Clients choose a metric from the table and cannot supply PromQL.
 
 import * as z from 'zod';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type Metric, metrics} from './metric-table.ts';
 
-const mostPoints = 600;
-const mostHistorySeries = 200;
-/** The interval at which Prometheus asks (templates/web/prometheus.yml.eta). */
+const maxPoints = 600;
+const maxHistorySeries = 200;
+/** The scrape interval in templates/web/prometheus.yml.eta. */
 const scrapeSeconds = 15;
 const timeoutMs = 5_000;
-const longestSpanSeconds = 400 * 24 * 3600;
+const maxSpanSeconds = 400 * 24 * 3600;
 
 export const historyQuery = z.object({
   metric: z.string().max(80),
-  /** Seconds since 1970. */
+  /** Epoch seconds. */
   from: z.coerce.number().positive(),
   to: z.coerce.number().positive(),
-  points: z.coerce.number().int().min(2).max(mostPoints).default(240),
-  /** `label:value`, several separated by commas: `controller:server1,kind:used`. */
+  points: z.coerce.number().int().min(2).max(maxPoints).default(240),
+  /** Comma-separated `label:value` pairs, such as `controller:server1,kind:used`. */
   where: z
     .string()
     .max(500)
@@ -25,19 +25,19 @@ export const historyQuery = z.object({
     .optional(),
 });
 
-export type HistoryAnswer = {
+export type HistoryResponse = {
   readonly metric: string;
   readonly step: number;
   readonly series: readonly {
     readonly labels: Readonly<Record<string, string>>;
-    /** Seconds since 1970 and the value; null: Prometheus has a value that is no number. */
+    /** Epoch seconds and the value. The value is null if it is not a finite number. */
     readonly points: readonly (readonly [number, number | null])[];
   }[];
-  /** More series than are given out. */
+  /** The number of series omitted because of the limit. */
   readonly leftOut: number;
 };
 
-const answerSchema = z.object({
+const responseSchema = z.object({
   status: z.literal('success'),
   data: z.object({
     result: z.array(
@@ -46,26 +46,26 @@ const answerSchema = z.object({
   }),
 });
 
-/** What is asked of Prometheus. */
-export type HistoryQuestion = {
+/** A Prometheus range query. */
+export type RangeQuery = {
   readonly metric: string;
   readonly promQl: string;
-  /** Seconds since 1970, both at whole steps. */
+  /** Epoch seconds, aligned to the step. */
   readonly start: number;
   readonly end: number;
   readonly step: number;
 };
 
 /**
- * Begins and ends at whole steps: a chart's points stay where they are when it is asked again, and everybody who looks at the last hour
- * within the same step asks the same. Throws `metric-unknown`, `input-invalid`.
+ * Aligns the range to the step, so that chart points are stable across reloads and clients send identical queries.
+ * Throws `metric-unknown` or `input-invalid`.
  */
-export function historyQuestion(query: z.output<typeof historyQuery>): HistoryQuestion {
+export function toRangeQuery(query: z.output<typeof historyQuery>): RangeQuery {
   const {metric, from, to, points} = query;
-  if (!(from < to && to - from <= longestSpanSeconds))
+  if (!(from < to && to - from <= maxSpanSeconds))
     throw new WebRefusal('input-invalid', {
       field: 'from',
-      why: 'a span of at most 400 days, its end after its beginning',
+      why: 'the range must end after it starts and span at most 400 days',
     });
   const step = Math.max(scrapeSeconds, Math.ceil((to - from) / points));
   const whole = (at: number): number => Math.floor(at / step) * step;
@@ -73,10 +73,10 @@ export function historyQuestion(query: z.output<typeof historyQuery>): HistoryQu
 }
 
 /** Rejects with `history-away`. */
-export async function askHistory(
-  {metric: name, promQl: query, start, end, step}: HistoryQuestion,
+export async function queryHistory(
+  {metric: name, promQl: query, start, end, step}: RangeQuery,
   prometheus: {readonly url: string; readonly node: string},
-): Promise<HistoryAnswer> {
+): Promise<HistoryResponse> {
   const url = new URL('/api/v1/query_range', prometheus.url);
   url.search = new URLSearchParams({
     query,
@@ -84,16 +84,16 @@ export async function askHistory(
     end: String(end),
     step: String(step),
   }).toString();
-  const {data} = await askPrometheus(url, prometheus.node);
+  const {data} = await queryPrometheus(url, prometheus.node);
   const {labels} = metricNamed(name);
-  const series = data.result.slice(0, mostHistorySeries).map(({metric, values}) => ({
+  const series = data.result.slice(0, maxHistorySeries).map(({metric, values}) => ({
     labels: Object.fromEntries(Object.entries(metric).filter(([label]) => labels.includes(label))),
     points: values.map(([at, value]) => [at, Number.isFinite(Number(value)) ? Number(value) : null] as const),
   }));
-  return {metric: name, step, series, leftOut: Math.max(0, data.result.length - mostHistorySeries)};
+  return {metric: name, step, series, leftOut: Math.max(0, data.result.length - maxHistorySeries)};
 }
 
-/** Made from our own names and from label values of a closed form: nothing of the client's is language there. */
+/** Builds the query from known names and validated label values, so clients cannot inject PromQL. */
 export function promQl({metric: name, where}: z.output<typeof historyQuery>, step: number): string {
   const metric = metricNamed(name);
   const wanted = (where === undefined ? [] : where.split(',')).map((each) => {
@@ -113,10 +113,10 @@ function metricNamed(name: string): Metric {
   return found;
 }
 
-async function askPrometheus(url: URL, node: string): Promise<z.output<typeof answerSchema>> {
+async function queryPrometheus(url: URL, node: string): Promise<z.output<typeof responseSchema>> {
   try {
     const response = await fetch(url, {signal: AbortSignal.timeout(timeoutMs)});
-    return answerSchema.parse(await response.json());
+    return responseSchema.parse(await response.json());
   } catch (cause) {
     throw new WebRefusal(
       'history-away',

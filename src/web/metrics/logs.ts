@@ -1,4 +1,5 @@
-// What operators look into: logs of the controllers, and the configuration without a single secret.
+// The operator routes for the controllers' systemd journals and for the configuration without its secrets. The local
+// journal is read through the look helper, and remote ones through the peer's metrics service.
 
 import * as z from 'zod';
 import {publicConfigText, secretValues} from '../../config/public-config.ts';
@@ -9,25 +10,23 @@ import {expects} from '../../text/web/field-rules.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {askerOf} from '../session/gate.ts';
+import {callerOf} from '../session/gate.ts';
 import type {WebSettings} from '../settings.ts';
 
-// Lines of the journals: this controller's through its look helper, another one's by asking its metrics service as the same person.
-
-export const mostLines = 2_000;
-/** Longer than a journal takes to answer there. */
+export const maxLines = 2_000;
+/** This exceeds the peer's own journal timeout. */
 const peerMs = 15_000;
-const longestAnswer = 8 * 2 ** 20;
+const maxResponseBytes = 8 * 2 ** 20;
 
 export const logQuery = z.object({
-  /** One controller; `all`; left out: the one that answers. */
+  /** A hostname or `all`. The default is the responding controller. */
   host: z.string().max(64).optional(),
   span: z.enum(['recent', '10min', '1h', '6h', '1d']).default('recent'),
   unit: z
     .string()
     .regex(/^[\w@.-]{1,80}$/, expects('unit'))
     .optional(),
-  /** Syslog severity: this one and worse. */
+  /** The lowest syslog severity to include. */
   priority: z.coerce.number().int().min(0).max(7).optional(),
   text: z.string().max(200).optional(),
 });
@@ -45,13 +44,13 @@ export type JournalLine = z.output<typeof lineSchema>;
 const journalSchema = z.object({lines: z.array(lineSchema), cut: z.boolean()});
 export type Journal = z.output<typeof journalSchema>;
 
-/** One controller's part. `why`: it could not be read; its lines are then missing, which is said and never shown as a quiet journal. */
+/** One controller's journal, or why it could not be read. An unreadable journal is never shown as an empty one. */
 export type JournalOf = {readonly host: string} & (
   | ({readonly kind: 'seen'} & Journal)
   | {readonly kind: 'lost'; readonly why: Text}
 );
 
-export type AskPeerJournal = (
+export type FetchPeerJournal = (
   peer: WebSettings['controllers'][number],
   query: LogQuery,
   token: string,
@@ -59,10 +58,10 @@ export type AskPeerJournal = (
 ) => Promise<Journal>;
 
 /**
- * The person's own token goes along, as it does where nginx passes a request on to another controller: that one verifies it, the role
- * and the session by itself. Rejects with an Error that says why.
+ * Forwards the user's token, as nginx does when it proxies to another controller. The peer verifies the token, role and
+ * session itself. Rejects with a descriptive Error.
  */
-export function peerJournals(port: number, path: string): AskPeerJournal {
+export function peerJournals(port: number, path: string): FetchPeerJournal {
   return async ({hostname, address}, query, token, signal) => {
     const asked = Object.entries({...query, host: hostname}).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, String(value)]],
@@ -72,7 +71,7 @@ export function peerJournals(port: number, path: string): AskPeerJournal {
       redirect: 'error',
       signal: AbortSignal.any([signal, AbortSignal.timeout(peerMs)]),
     });
-    if (!answer.ok) throw new Error(`it answered ${answer.status}`);
+    if (!answer.ok) throw new Error(`HTTP ${answer.status}`);
     return journalSchema.parse(JSON.parse(await boundedText(answer)));
   };
 }
@@ -82,13 +81,13 @@ async function boundedText(answer: Response): Promise<string> {
   let length = 0;
   for await (const chunk of answer.body ?? []) {
     length += chunk.length;
-    if (length > longestAnswer) throw new Error('its answer is too long');
+    if (length > maxResponseBytes) throw new Error('the response is too large');
     chunks.push(Buffer.from(chunk));
   }
   return Buffer.concat(chunks).toString('utf8');
 }
 
-/** Never rejects: one that cannot be asked must not take the others' lines away. */
+/** Never rejects, so that an unreachable controller does not hide the other controllers' lines. */
 export async function journalOf(host: string, ask: () => Promise<Journal>): Promise<JournalOf> {
   try {
     return {host, kind: 'seen', ...(await ask())};
@@ -96,11 +95,11 @@ export async function journalOf(host: string, ask: () => Promise<Journal>): Prom
     const isLate = thrown instanceof Error && thrown.name === 'TimeoutError';
     const cause = thrown instanceof Error && thrown.cause instanceof Error ? `: ${thrown.cause.message}` : '';
     const message = thrown instanceof Error ? `${thrown.message}${cause}` : String(thrown);
-    return {host, kind: 'lost', why: isLate ? 'it did not answer in time' : message.slice(0, 300)};
+    return {host, kind: 'lost', why: isLate ? 'no response in time' : message.slice(0, 300)};
   }
 }
 
-/** The newest of all first; who could not be read is named beside them. */
+/** Merges the lines, newest first, and lists the hosts that could not be read. */
 export function mergeJournals(parts: readonly JournalOf[]): {
   readonly lines: readonly JournalLine[];
   readonly cut: boolean;
@@ -109,20 +108,20 @@ export function mergeJournals(parts: readonly JournalOf[]): {
   const seen = parts.flatMap((part) => (part.kind === 'seen' ? [part] : []));
   const lines = seen.flatMap((part) => part.lines).sort((a, b) => b.at - a.at);
   return {
-    lines: lines.slice(0, mostLines),
-    cut: lines.length > mostLines || seen.some(({cut}) => cut),
+    lines: lines.slice(0, maxLines),
+    cut: lines.length > maxLines || seen.some(({cut}) => cut),
     hosts: parts.map((part) => ({host: part.host, why: part.kind === 'lost' ? part.why : null})),
   };
 }
 
 const logMs = 12_000;
 
-export function serveInside(
+export function serveLogsAndConfig(
   app: WebApp,
   context: WebContext,
   config: ClusterConfig,
   reader: HostReader,
-  askPeer: AskPeerJournal = peerJournals(context.service.port, context.service.path),
+  askPeer: FetchPeerJournal = peerJournals(context.service.port, context.service.path),
 ): void {
   const {gate, settings} = context;
   app.get('/logs', {onRequest: gate.requireRole('operator'), schema: {querystring: logQuery}}, async (request) => {
@@ -130,13 +129,13 @@ export function serveInside(
     const {host = settings.node, span} = query;
     const chosen = settings.controllers.filter(({hostname}) => host === 'all' || hostname === host);
     if (chosen.length === 0) throw new WebRefusal('log-elsewhere', {node: settings.node, host});
-    const {token} = askerOf(request);
+    const {token} = callerOf(request);
     const ask = (one: (typeof chosen)[number]): Promise<Journal> =>
       one.hostname === settings.node
         ? ownJournal(reader, settings.node, query)
         : askPeer(one, query, token, context.signal);
     const [only] = chosen;
-    // Of one alone a failure is the answer; of several it is a part of it.
+    // If only the local journal was requested, its failure fails the request.
     if (only?.hostname === settings.node && chosen.length === 1) {
       return {host, span, ...(await ownJournal(reader, host, query)), hosts: [{host, why: null}]};
     }
@@ -145,7 +144,7 @@ export function serveInside(
   });
   app.get('/config', {onRequest: gate.requireRole('operator')}, async () => ({
     config: JSON.parse(publicConfigText(config)),
-    // Whether they are set is not known here either: the file with them is not on any controller.
+    // It is not known whether these are set, because the configuration file is not stored on the controllers.
     secretsLeftOut: [...secretNames],
     given: [...secretValues(config).keys()],
   }));
@@ -162,7 +161,7 @@ async function ownJournal(reader: HostReader, node: string, query: LogQuery): Pr
     if (priority !== undefined && line.priority > priority) return [];
     return wanted === undefined || line.text.toLowerCase().includes(wanted) ? [line] : [];
   });
-  return {cut: output.truncated || lines.length > mostLines, lines: lines.slice(0, mostLines)};
+  return {cut: output.truncated || lines.length > maxLines, lines: lines.slice(0, maxLines)};
 }
 
 const secretNames = [

@@ -1,4 +1,5 @@
-// Every metric by name: what it says, which labels it has, and how it is read off a snapshot. The page, the alerts and the dashboard use it.
+// The table of metrics: name, help text, labels and how to sample each. It drives the Prometheus endpoint, the
+// reference page and the Grafana dashboard.
 
 import type {CellLevel, Level} from '../../core/finding.ts';
 import {currentStage, isOrdered} from '../../core/incident.ts';
@@ -6,20 +7,18 @@ import {type Reading, seenValue} from '../../core/reading.ts';
 import type {Cell} from '../../core/verdict.ts';
 import type {InternalSnapshot} from '../realtime/serve-internal.ts';
 
-// How figures are read off a snapshot: verdicts as numbers, facts that are numbers, cells and readings with their labels.
-
 export type Sample = {readonly labels: Readonly<Record<string, string>>; readonly value: number};
 
 export const levelNumbers: Readonly<Record<Level, number>> = {ok: 0, warning: 1, critical: 2, unknown: 3};
 
-/** `none` has no say, and so no sample. */
+/** The level `none` produces no sample. */
 export function levelSample(level: CellLevel, labels: Readonly<Record<string, string>>): readonly Sample[] {
   return level === 'none' ? [] : [{labels, value: levelNumbers[level]}];
 }
 
 type Flat = Readonly<Record<string, string | number | boolean | null>>;
 
-/** Numbers and yes/no alone: text in a label would make a new series of every word. */
+/** Only numbers and booleans are exported, because text in a label would create a series for every value. */
 export function factSamples(facts: Flat, labels: Readonly<Record<string, string>>): readonly Sample[] {
   return Object.entries(facts).flatMap(([fact, value]) => {
     const number = typeof value === 'boolean' ? Number(value) : value;
@@ -38,7 +37,7 @@ type NamedReading = {
   readonly reading: Reading<unknown>;
 };
 
-/** `cluster` stands for questions that one controller answers for all. */
+/** Cluster-wide probes get the controller label `cluster`. */
 export function readings({snapshot}: InternalSnapshot): readonly NamedReading[] {
   const perHost = Object.entries(snapshot.hosts).flatMap(([probe, column]) =>
     Object.entries<Reading<unknown>>(column).map(([controller, reading]) => ({labels: {probe, controller}, reading})),
@@ -73,14 +72,17 @@ export type Metric = {
   readonly name: string;
   readonly help: string;
   readonly type: 'gauge' | 'counter';
-  /** Each is bounded: controllers and services by the configuration, probes, facts, codes and states by this program. */
+  /** Every label has bounded cardinality, limited by the configuration or by this program. */
   readonly labels: readonly string[];
   readonly samples: (now: InternalSnapshot, at: number) => readonly Sample[];
 };
 
 const none = {} as const;
 
-/** In the order of the page. Names and labels are a promise to dashboards and alerts of others: they are added to, not changed. */
+/**
+ * Listed in the order of the reference page. External dashboards and alerts depend on these names and labels, so they
+ * can be added to but not changed.
+ */
 export const metrics: readonly Metric[] = [
   {
     name: 'hpcha_cluster_verdict',

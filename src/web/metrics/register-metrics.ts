@@ -1,4 +1,4 @@
-// The service Metrics with its routes for status, findings and history.
+// The metrics service. It registers the routes for status, history, actions, runs, logs and acknowledgements.
 
 import type {FastifyReply} from 'fastify';
 import * as z from 'zod';
@@ -14,24 +14,22 @@ import type {HostReader} from '../../transport/host.ts';
 import {languageOf} from '../app/error-body.ts';
 import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {askAct} from '../helpers/act/act-protocol.ts';
+import {callActHelper} from '../helpers/act/act-protocol.ts';
 import {lookClient, lookSocketPath} from '../helpers/look/look-client.ts';
 import {publicConfig} from '../helpers/this-controller.ts';
 import {type InternalSnapshot, snapshotPath} from '../realtime/serve-internal.ts';
 import {statusOf} from '../realtime/status-channel.ts';
-import {askerOf} from '../session/gate.ts';
+import {callerOf} from '../session/gate.ts';
 import {redisAcknowledgements, serveAcknowledgements} from './acknowledgements.ts';
-import {askHistory, historyQuery, historyQuestion} from './ask-history.ts';
-import {type AskPeerJournal, serveInside} from './logs.ts';
+import {historyQuery, queryHistory, toRangeQuery} from './ask-history.ts';
+import {type FetchPeerJournal, serveLogsAndConfig} from './logs.ts';
 import {metrics} from './metric-table.ts';
-import {type AskPeerRun, serveActions, serveRuns} from './runs.ts';
+import {type FetchPeerRun, serveActions, serveRuns} from './runs.ts';
 import {createTtlCache} from './ttl-cache.ts';
 import {metricsText} from './write-metrics.ts';
 
-// Answers that are made of one snapshot: written once for all who ask while it is the newest, not once a request.
-
-/** Keeps what was made of `from` under a key; forgotten with `from`. The keys must be few: languages, views, levels. */
-export function madeOnce<From extends object, Made>(): (from: From, key: string, make: () => Made) => Made {
+/** Memoizes values per source object and key, for as long as the source object lives. The set of keys must be small. */
+export function createMemo<From extends object, Made>(): (from: From, key: string, make: () => Made) => Made {
   const cache = new WeakMap<From, Map<string, Made>>();
   return (from, key, make) => {
     const made = cache.get(from) ?? new Map<string, Made>();
@@ -44,12 +42,12 @@ export function madeOnce<From extends object, Made>(): (from: From, key: string,
   };
 }
 
-export function serveStatus(app: WebApp, context: WebContext, ask: AskRealtime): void {
+export function serveStatus(app: WebApp, context: WebContext, ask: SnapshotSource): void {
   const {gate, settings, now} = context;
-  // Everybody's page shows the same judgement: it is put into words once for each kind of reader.
-  const once = madeOnce<Judgement, Buffer>();
+  // All clients share one assessment, so it is serialized once for each view and language.
+  const once = createMemo<Judgement, Buffer>();
   app.get('/status', {onRequest: gate.requireUser}, async (request, reply) => {
-    const view = askerOf(request).claims.role === 'user' ? 'plain' : 'full';
+    const view = callerOf(request).claims.role === 'user' ? 'plain' : 'full';
     const {judgement} = await ask();
     return sendJson(
       reply,
@@ -61,7 +59,7 @@ export function serveStatus(app: WebApp, context: WebContext, ask: AskRealtime):
     const asked = {
       level: request.query.level,
       language: languageOf(request),
-      evidence: askerOf(request).claims.role !== 'user',
+      evidence: callerOf(request).claims.role !== 'user',
     };
     const {judgement} = await ask();
     return sendJson(
@@ -87,19 +85,19 @@ function findingsOf(
   return {at: new Date(judgement.at).toISOString(), verdict: judgement.level, findings};
 }
 
-/** Answers of Prometheus that are remembered: a chart of many series is some megabytes. */
-const mostCharts = 16;
-/** A third of what passes between two of its readings. */
+/** The number of cached Prometheus responses. A chart with many series takes several megabytes. */
+const maxCharts = 16;
+/** This is a third of the scrape interval. */
 const chartMs = 5_000;
 
 function serveHistory(app: WebApp, {gate, settings, now}: Pick<WebContext, 'gate' | 'settings' | 'now'>): void {
-  const cachedChart = createTtlCache<Buffer>({ttlMs: chartMs, maxEntries: mostCharts, now});
+  const cachedChart = createTtlCache<Buffer>({ttlMs: chartMs, maxEntries: maxCharts, now});
   app.get('/history', {onRequest: gate.requireUser, schema: {querystring: historyQuery}}, async (request, reply) => {
     if (settings.prometheus === null) throw new WebRefusal('history-off');
     const {url} = settings.prometheus;
-    const question = historyQuestion(request.query);
+    const question = toRangeQuery(request.query);
     const answer = await cachedChart(JSON.stringify(question), async () =>
-      jsonBytes(await askHistory(question, {url, node: settings.node})),
+      jsonBytes(await queryHistory(question, {url, node: settings.node})),
     );
     return sendJson(reply, answer);
   });
@@ -117,10 +115,10 @@ function sendJson(reply: FastifyReply, bytes: Buffer): FastifyReply {
   return reply.header('content-type', 'application/json; charset=utf-8').send(bytes);
 }
 
-/** Prometheus of this controller asks without a token, from 127.0.0.1 and not through nginx; everybody else is an operator. */
-function servePrometheus(app: WebApp, {gate, now}: Pick<WebContext, 'gate' | 'now'>, ask: AskRealtime): void {
+/** The local Prometheus scrapes without a token, directly over loopback. Any other client needs the operator role. */
+function servePrometheus(app: WebApp, {gate, now}: Pick<WebContext, 'gate' | 'now'>, ask: SnapshotSource): void {
   const asOperator = gate.requireRole('operator');
-  const once = madeOnce<InternalSnapshot, ReturnType<typeof metricsText>>();
+  const once = createMemo<InternalSnapshot, ReturnType<typeof metricsText>>();
   app.get(
     '/metrics',
     {
@@ -132,7 +130,7 @@ function servePrometheus(app: WebApp, {gate, now}: Pick<WebContext, 'gate' | 'no
       },
     },
     async (_request, reply) => {
-      // A realtime that is away is a figure too: hpcha_up 0.
+      // An unreachable realtime service is reported as hpcha_up 0.
       const newest = await ask().catch(() => undefined);
       const {text, type} = await (newest === undefined
         ? metricsText(undefined, now())
@@ -142,16 +140,14 @@ function servePrometheus(app: WebApp, {gate, now}: Pick<WebContext, 'gate' | 'no
   );
 }
 
-// The snapshot of this controller's own realtime: asked at most twice a second, whoever wants it.
-
-const trustMs = 500;
+const cacheMs = 500;
 const timeoutMs = 2_000;
 
-export type AskRealtime = () => Promise<InternalSnapshot>;
+export type SnapshotSource = () => Promise<InternalSnapshot>;
 
-/** Rejects with `live-away` where it does not answer; an old answer is never given for a new one. */
-export function realtimeAsker(node: string, port: number, now: () => number): AskRealtime {
-  const cachedSnapshot = createTtlCache<InternalSnapshot>({ttlMs: trustMs, maxEntries: 1, now});
+/** Fetches the snapshot at most twice a second. Rejects with `live-away` instead of serving a stale snapshot. */
+export function createSnapshotSource(node: string, port: number, now: () => number): SnapshotSource {
+  const cachedSnapshot = createTtlCache<InternalSnapshot>({ttlMs: cacheMs, maxEntries: 1, now});
   return () => cachedSnapshot('snapshot', () => fetchSnapshot(node, port));
 }
 
@@ -159,8 +155,8 @@ async function fetchSnapshot(node: string, port: number): Promise<InternalSnapsh
   try {
     const response = await fetch(`http://127.0.0.1:${port}${snapshotPath}`, {signal: AbortSignal.timeout(timeoutMs)});
     const text = await response.text();
-    if (!response.ok) throw new Error(`it answered ${response.status}`);
-    // Written by this program itself, on this machine.
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    // The response comes from this same program on the local host.
     return decodeValue(text) as InternalSnapshot;
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
@@ -168,17 +164,15 @@ async function fetchSnapshot(node: string, port: number): Promise<InternalSnapsh
   }
 }
 
-// The service Metrics: status, findings, history and metrics of the cluster, and what operators and administrators do from the pages.
-
-/** What tests replace: everything that is not in this process. */
+/** The external dependencies, which tests replace. */
 export type MetricsSources = {
   readonly config: ClusterConfig;
-  /** Logs and the audit journal alone are asked here, everything else comes from realtime. */
+  /** Used only for the systemd journal and the audit log. All other data comes from the realtime service. */
   readonly reader: HostReader;
-  readonly ask: AskRealtime;
-  readonly act: typeof askAct;
-  /** Other controllers; their metrics services are asked where it is left out. */
-  readonly peers?: {readonly journal: AskPeerJournal; readonly run: AskPeerRun};
+  readonly ask: SnapshotSource;
+  readonly act: typeof callActHelper;
+  /** Access to the other controllers. The default is to query their metrics services. */
+  readonly peers?: {readonly journal: FetchPeerJournal; readonly run: FetchPeerRun};
 };
 
 export const registerMetrics: RegisterService = async (app, context) => {
@@ -187,14 +181,14 @@ export const registerMetrics: RegisterService = async (app, context) => {
   const own = config.nodes.controllers.find(({hostname}) => hostname === settings.node);
   const realtime = webServices.find(({name}) => name === 'realtime');
   if (own === undefined || realtime === undefined) {
-    const what = `${settings.node} is no controller of the configuration`;
+    const what = `${settings.node} is not a controller in the configuration`;
     throw new HpchaError({code: 'config', where: 'metrics', what});
   }
-  // Connects with the first question.
+  // The client connects on its first request.
   const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
   app.addHook('onClose', async () => helper.close());
-  const ask = realtimeAsker(settings.node, realtime.port, now);
-  await registerMetricsWith({config, reader: helper.reader, ask, act: askAct})(app, context);
+  const ask = createSnapshotSource(settings.node, realtime.port, now);
+  await registerMetricsWith({config, reader: helper.reader, ask, act: callActHelper})(app, context);
 };
 
 export function registerMetricsWith({config, reader, ask, act, peers}: MetricsSources): RegisterService {
@@ -203,7 +197,7 @@ export function registerMetricsWith({config, reader, ask, act, peers}: MetricsSo
     serveStatus(app, context, ask);
     serveActions(app, context, act);
     serveRuns(app, context, reader, {act, ...(peers === undefined ? {} : {askPeer: peers.run})});
-    serveInside(app, context, config, reader, peers?.journal);
+    serveLogsAndConfig(app, context, config, reader, peers?.journal);
     serveAcknowledgements(app, context, redisAcknowledgements(context.redis));
   };
 }

@@ -1,4 +1,4 @@
-// Actions and runs on the pages: planned and started by the act helper, followed on whichever controller began them.
+// The routes that list, show and cancel runs, on whichever controller started them.
 
 import * as z from 'zod';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
@@ -13,36 +13,37 @@ import type {HostReader} from '../../transport/host.ts';
 import {languageOf} from '../app/error-body.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {askAct} from '../helpers/act/act-protocol.ts';
-import {askerOf} from '../session/gate.ts';
+import {callActHelper} from '../helpers/act/act-protocol.ts';
+import {callerOf} from '../session/gate.ts';
 import type {WebSettings} from '../settings.ts';
-
-// Asks another controller's metrics service about a run that was begun there, as the same person.
 
 export type PeerRun =
   | {readonly kind: 'found'; readonly value: unknown}
   | {readonly kind: 'unknown'}
-  /** It knows the run and does not do what was asked: in its own words. */
+  /** The peer knows the run but refused the request. */
   | {readonly kind: 'refused'; readonly error: HpchaError}
   | {readonly kind: 'lost'};
 
-export type RunQuestion = {readonly id: string; readonly verb: 'show' | 'cancel'; readonly token: string};
+export type RunRequest = {readonly id: string; readonly verb: 'show' | 'cancel'; readonly token: string};
 
-/** Never rejects: a controller that lost its power must not take the others' answer away. */
-export type AskPeerRun = (
+/**
+ * Queries another controller's metrics service about a run, with the user's token. Never rejects, so that a dead
+ * controller does not hide the others' responses.
+ */
+export type FetchPeerRun = (
   peer: WebSettings['controllers'][number],
-  question: RunQuestion,
+  question: RunRequest,
   signal: AbortSignal,
 ) => Promise<PeerRun>;
 
-/** A helper takes a second or two to start there. */
+/** The peer's helper takes a second or two to start. */
 const peerMs = 12_000;
 
 const errorSchema = z.object({
   error: z.object({code: z.string(), where: z.string(), what: z.string(), hint: z.string().nullish()}),
 });
 
-export function peerRuns(port: number, path: string): AskPeerRun {
+export function peerRuns(port: number, path: string): FetchPeerRun {
   return async ({address}, {id, verb, token}, signal) => {
     const where = `http://${address}:${port}${path}/runs/${id}${verb === 'cancel' ? '/cancel' : ''}?here=1`;
     try {
@@ -58,24 +59,24 @@ export function peerRuns(port: number, path: string): AskPeerRun {
       const {where: location, what} = error;
       return {kind: 'refused', error: new HpchaError({code: 'refused', where: location, what})};
     } catch {
-      // It could not be reached, or said nothing that can be read: whether it knows the run is not known.
+      // The peer is unreachable or its response is invalid, so it may or may not have the run.
       return {kind: 'lost'};
     }
   };
 }
 
 const params = z.object({id: z.string().regex(/^[0-9a-f]{4,16}$/)});
-/** `here`: another controller asks; it asks all of them itself. */
+/** `here` marks a request from a peer, which must not be forwarded again. */
 const query = z.object({here: z.literal('1').optional()});
 
-type RunsDeps = {readonly act?: typeof askAct; readonly askPeer?: AskPeerRun};
+type RunsDeps = {readonly act?: typeof callActHelper; readonly askPeer?: FetchPeerRun};
 
 export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, deps: RunsDeps = {}): void {
-  const {act = askAct, askPeer = peerRuns(context.service.port, context.service.path)} = deps;
+  const {act = callActHelper, askPeer = peerRuns(context.service.port, context.service.path)} = deps;
   const onRequest = context.gate.requireRole('operator');
   const peers = context.settings.controllers.filter(({hostname}) => hostname !== context.settings.node);
   app.get('/runs', {onRequest}, async (request) => {
-    const {token} = askerOf(request);
+    const {token} = callerOf(request);
     const [answer, audit] = await Promise.all([
       act({ask: 'runs', token}),
       reader.read(auditTailCommand, AbortSignal.timeout(8_000)),
@@ -83,7 +84,7 @@ export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, 
     if (answer.kind !== 'runs') throw unexpected();
     return {runs: answer.runs, audit: auditEntries(audit.stdout)};
   });
-  /** Here, else on whichever other controller knows it: after a move of the address the page goes on with the same run. */
+  /** Searches locally and then on the peers, so that a page keeps following its run after a VIP failover. */
   const seek = async (id: string, token: string, here: boolean, verb: 'show' | 'cancel'): Promise<unknown> => {
     try {
       const answer = await act({ask: verb, token, runId: id});
@@ -102,10 +103,10 @@ export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, 
     throw new WebRefusal('run-unknown', {run: id});
   };
   app.get('/runs/:id', {onRequest, schema: {params, querystring: query}}, async (request) =>
-    seek(request.params.id, askerOf(request).token, request.query.here === '1', 'show'),
+    seek(request.params.id, callerOf(request).token, request.query.here === '1', 'show'),
   );
   app.post('/runs/:id/cancel', {onRequest, schema: {params, querystring: query}}, async (request, reply) => {
-    const answer = await seek(request.params.id, askerOf(request).token, request.query.here === '1', 'cancel');
+    const answer = await seek(request.params.id, callerOf(request).token, request.query.here === '1', 'cancel');
     return reply.status(202).send(answer);
   });
 }
@@ -135,16 +136,14 @@ function auditEntries(text: string): readonly object[] {
   return entries.reverse();
 }
 
-/** As `findRun` says it. */
+/** Recognizes the error that `findRun` throws for an unknown run. */
 function isUnknown(thrown: unknown): boolean {
   return isHpchaError(thrown) && thrown.code === 'usage' && thrown.where === 'runs';
 }
 
 function unexpected(): Error {
-  return new Error('the act helper answered another question');
+  return new Error('unexpected response from the act helper');
 }
-
-// What operators do from the pages: the same actions, plans and confirmations as at the terminal, carried out by the act helper.
 
 const inputSchema = z.record(z.string().max(64), z.union([z.string().max(1000), z.number(), z.boolean()]));
 const planBody = z.strictObject({input: inputSchema.default({})});
@@ -156,20 +155,20 @@ const runBody = z.strictObject({
 });
 const actionParams = z.object({id: z.string().regex(/^[a-z-]{1,40}$/)});
 
-export function serveActions(app: WebApp, {gate}: WebContext, act: typeof askAct): void {
+export function serveActions(app: WebApp, {gate}: WebContext, act: typeof callActHelper): void {
   const onRequest = gate.requireRole('operator');
   app.get('/actions', {onRequest}, async () => ({actions: forms}));
   app.post('/actions/:id/plan', {onRequest, schema: {params: actionParams, body: planBody}}, async (request) => {
-    const {token} = askerOf(request);
+    const {token} = callerOf(request);
     const answer = await act({ask: 'plan', token, action: known(request.params.id), input: request.body.input});
     if (answer.kind !== 'planned') throw unexpected();
     const language = languageOf(request);
     const planned = answer.answer;
-    if (planned.kind === 'refusal') return {...planned, findings: worded(planned.findings, language)};
-    return {...planned, plan: {...planned.plan, notes: worded(planned.plan.notes, language)}};
+    if (planned.kind === 'refusal') return {...planned, findings: withText(planned.findings, language)};
+    return {...planned, plan: {...planned.plan, notes: withText(planned.plan.notes, language)}};
   });
   app.post('/actions/:id/run', {onRequest, schema: {params: actionParams, body: runBody}}, async (request, reply) => {
-    const {token} = askerOf(request);
+    const {token} = callerOf(request);
     const {input, planHash, confirm, reason} = request.body;
     const answer = await act({
       ask: 'run',
@@ -190,7 +189,7 @@ function known(id: string): string {
   return id;
 }
 
-/** A page shows them as they are; the codes stay beside the words. */
-function worded(findings: readonly Finding[], language: Language): readonly (Finding & {readonly what: Text})[] {
+/** Adds the localized text to each finding. */
+function withText(findings: readonly Finding[], language: Language): readonly (Finding & {readonly what: Text})[] {
   return findings.map((finding) => ({...finding, what: findingText(finding, language)}));
 }

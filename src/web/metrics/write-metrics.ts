@@ -1,17 +1,17 @@
-// The table of metrics as Prometheus reads it, as a page of the documentation, and as a Grafana dashboard.
+// Renders the metric table in the Prometheus exposition format.
 
 import {Counter, Gauge, Registry} from 'prom-client';
 import type {InternalSnapshot} from '../realtime/serve-internal.ts';
 import {type Metric, metrics} from './metric-table.ts';
 
-/** A hundred controllers with forty facts each; beyond that something names series that should not. */
-export const mostSeries = 4_000;
-const longestLabel = 120;
+/** This allows 100 controllers with 40 facts each. More series indicate a labeling bug. */
+export const maxSeries = 4_000;
+const maxLabelLength = 120;
 
 export const leftOutName = 'hpcha_series_left_out';
 export const upName = 'hpcha_up';
 
-/** `now` undefined: realtime did not answer. Then only that is said: an old figure would look like a new one. */
+/** If `now` is undefined, the realtime service is down and only hpcha_up is exported, to avoid stale values. */
 export async function metricsText(
   now: InternalSnapshot | undefined,
   at: number,
@@ -19,37 +19,38 @@ export async function metricsText(
   const registry = new Registry();
   new Gauge({
     name: upName,
-    help: '1: this controller knows the cluster; 0: its service realtime does not answer, and nothing else is told.',
+    help: '1 if this controller has cluster data; 0 if its realtime service is unresponsive (no other metric is exported).',
     registers: [registry],
   }).set(Number(now !== undefined));
   if (now !== undefined) {
     const leftOut = metrics.map((metric) => add(registry, metric, now, at)).reduce((sum, each) => sum + each, 0);
     new Gauge({
       name: leftOutName,
-      help: 'Series that were left out because a metric had more than is allowed.',
+      help: 'Series omitted because a metric exceeded the series limit.',
       registers: [registry],
     }).set(leftOut);
   }
   return {text: await registry.metrics(), type: registry.contentType};
 }
 
-/** How many series were left out. */
+/** Returns the number of series omitted. */
 function add(registry: Registry, metric: Metric, now: InternalSnapshot, at: number): number {
   const {name, help, labels: labelNames, samples} = metric;
   const all = samples(now, at);
   const options = {name, help, labelNames: [...labelNames], registers: [registry]};
   const gauge = metric.type === 'gauge' ? new Gauge(options) : undefined;
   const counter = metric.type === 'counter' ? new Counter(options) : undefined;
-  for (const {labels, value} of all.slice(0, mostSeries)) {
-    const bounded = Object.fromEntries(Object.entries(labels).map(([key, text]) => [key, text.slice(0, longestLabel)]));
+  for (const {labels, value} of all.slice(0, maxSeries)) {
+    const bounded = Object.fromEntries(
+      Object.entries(labels).map(([key, text]) => [key, text.slice(0, maxLabelLength)]),
+    );
     gauge?.set(bounded, value);
     counter?.inc(bounded, value);
   }
-  return Math.max(0, all.length - mostSeries);
+  return Math.max(0, all.length - maxSeries);
 }
 
-// The page of all metrics, made from their table: docs/metrics.md.
-
+/** The path of the generated reference page. */
 export const metricsPage = 'docs/reference/metrics.md';
 
 export function metricDocs(): string {
@@ -59,19 +60,17 @@ export function metricDocs(): string {
   );
   return `# Metrics
 
-Made from the table of metrics by \`node scripts/metrics-page.ts\`; do not edit it by hand.
+Generated from the metric table by \`node scripts/metrics-page.ts\`. Do not edit.
 
-| name | type | labels | what it says |
+| Name | Type | Labels | Description |
 |---|---|---|---|
-| \`${upName}\` | gauge |  | 1: this controller knows the cluster; 0: its live service does not answer, and nothing else is told. |
+| \`${upName}\` | gauge |  | 1 if this controller has cluster data; 0 if its realtime service is unresponsive (no other metric is exported). |
 ${rows.join('\n')}
-| \`${leftOutName}\` | gauge |  | Series that were left out because a metric had more than ${mostSeries}. |
+| \`${leftOutName}\` | gauge |  | Series omitted because a metric had more than ${maxSeries}. |
 `;
 }
 
-// The Grafana dashboard, made from the table of metrics: a metric that is added there is drawn here.
-
-/** Verdicts as colours and words; everything else is a line. */
+/** Maps verdict numbers to labels and colors. */
 const verdictMappings = [
   {
     type: 'value',
@@ -88,7 +87,9 @@ const width = 12;
 const height = 8;
 const source = {type: 'prometheus', uid: 'hpcha'};
 
-/** Model of Grafana 10 and later; provisioned as a file, with a data source whose uid is `hpcha`. */
+/**
+ * Builds the dashboard model for Grafana 10 and later. It is provisioned as a file and uses the data source `hpcha`.
+ */
 export function grafanaDashboard(cluster: string): object {
   return {
     uid: 'hpcha-overview',

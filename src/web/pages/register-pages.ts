@@ -1,4 +1,4 @@
-// The three services that serve a built front end: files under names that never change their content, and the page for every address.
+// The three services that serve a built front end: immutable assets, and the index page for every other URL.
 
 import {randomBytes} from 'node:crypto';
 import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs';
@@ -9,21 +9,22 @@ import {webServices} from '../../core/web/services.ts';
 import type {RegisterService, WebApp} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
-// Where the built front ends are: inside of the single executable, in a checkout below dist/web. Read once, kept in memory.
-
 export type FrontEndName = 'dashboard' | 'monitoring' | 'admin';
 
-/** Path below the front end's folder (`assets/index-abc.js.br`) → content. */
+/** Maps a path in the front end's directory, such as `assets/index-abc.js.br`, to its content. */
 export type BuiltPages = ReadonlyMap<string, Buffer>;
 
-/** Throws `missing` where this build has no pages: in a checkout they are built by `npm run build`. */
+/**
+ * Loads a front end from the single executable, or from dist/web in a checkout. Throws `missing` if it has not been
+ * built with `npm run build`.
+ */
 export function readBuiltPages(name: FrontEndName): BuiltPages {
   const pages = isSea() ? fromExecutable(name) : fromFolder(name);
   if (pages.has('index.html')) return pages;
   throw new HpchaError({
     code: 'missing',
     where: `pages of ${name}`,
-    what: 'they are not built',
+    what: 'not built',
     hint: 'npm run build',
   });
 }
@@ -34,7 +35,7 @@ function fromExecutable(name: FrontEndName): BuiltPages {
   return new Map(keys.map((key) => [key.slice(prefix.length), Buffer.from(getRawAsset(key))]));
 }
 
-/** The bundle lies in dist/ or in a folder of chunks below it; the sources three folders below the project's root. */
+/** The bundle is in dist/ or in a chunk directory below it. The sources are three levels below the project root. */
 const candidates = ['web', '../web', '../../../dist/web'];
 
 function fromFolder(name: FrontEndName): BuiltPages {
@@ -52,25 +53,23 @@ function filesBelow(folder: string): readonly string[] {
   });
 }
 
-// The one page of a front end, with a policy of its own: no script but ours, no style but ours and what carries this answer's nonce.
-
-/** Written into the page by the build (scripts/build/web.ts). */
+/** The build writes this placeholder into the page (scripts/build/web.ts). */
 const nonceMark = /__HPCHA_NONCE__/g;
 
 export type IndexPage = {readonly body: string; readonly policy: string};
 
-/** A new nonce for each answer, so that nobody can know it beforehand (CSP3 §7.1). */
+/** Returns the index page and its Content Security Policy, with a new nonce for each response (CSP3 §7.1). */
 export function indexPage(html: string, showsSession = false): IndexPage {
   const nonce = randomBytes(16).toString('base64');
   return {body: html.replace(nonceMark, nonce), policy: policyWith(nonce, showsSession)};
 }
 
-/** `showsSession`: xterm.js writes styles without a nonce, and noVNC decodes pictures from data: addresses. */
+/** `showsSession` relaxes the policy, because xterm.js writes styles without a nonce and noVNC uses data: URLs. */
 function policyWith(nonce: string, showsSession: boolean): string {
   return [
     "default-src 'none'",
     "script-src 'self'",
-    // The component library writes its variables into style elements; it is handed the nonce.
+    // The component library writes its variables into style elements and is given the nonce.
     `style-src 'self' '${showsSession ? 'unsafe-inline' : `nonce-${nonce}`}'`,
     `img-src 'self'${showsSession ? ' data:' : ''}`,
     "font-src 'self'",
@@ -80,8 +79,6 @@ function policyWith(nonce: string, showsSession: boolean): string {
     "frame-ancestors 'none'",
   ].join('; ');
 }
-
-// One file of a front end as an answer: its type, and the smallest form that the browser takes.
 
 const types: Readonly<Record<string, string>> = {
   '.js': 'text/javascript; charset=utf-8',
@@ -94,11 +91,11 @@ const types: Readonly<Record<string, string>> = {
 export type PageFile = {
   readonly body: Buffer;
   readonly type: string;
-  /** null: as it is. */
+  /** Null means uncompressed. */
   readonly encoding: 'br' | 'gzip' | null;
 };
 
-/** undefined: there is no such file, or it is of a kind that no page loads. */
+/** Returns the smallest encoding that the browser accepts, or undefined for a missing file or an unknown type. */
 export function pageFile(pages: BuiltPages, name: string, acceptEncoding: string): PageFile | undefined {
   const body = pages.get(name);
   const type = types[path.extname(name)];
@@ -113,7 +110,7 @@ export function pageFile(pages: BuiltPages, name: string, acceptEncoding: string
   return {body, type, encoding: null};
 }
 
-/** RFC 9110 §12.5.3, as far as it matters here: named and not refused by `q=0`. */
+/** A simplified RFC 9110 §12.5.3: the encoding must be listed and must not have `q=0`. */
 function accepts(header: string, encoding: string): boolean {
   return header.split(',').some((part) => {
     const [word = '', ...params] = part.trim().toLowerCase().split(';');
@@ -125,7 +122,7 @@ export function pagesOf(name: FrontEndName): RegisterService {
   return async (app) => addPages(app, name, readBuiltPages(name));
 }
 
-/** Below the app's own path: `assets/…`, and for every other address the page itself, which looks at the address. */
+/** Serves `assets/…`, and the index page for every other URL, since routing happens in the browser. */
 export function addPages(app: WebApp, name: FrontEndName, pages: BuiltPages): void {
   const html = pages.get('index.html')?.toString('utf8') ?? '';
   app.get<{Params: {'*': string}}>('/assets/*', async (request, reply) => {
@@ -135,7 +132,7 @@ export function addPages(app: WebApp, name: FrontEndName, pages: BuiltPages): vo
     return (
       reply
         .header('vary', 'accept-encoding')
-        // The name carries a hash of the content.
+        // The file name contains a content hash.
         .header('cache-control', 'public, max-age=31536000, immutable')
         .type(file.type)
         .send(file.body)
@@ -158,7 +155,7 @@ export function addPages(app: WebApp, name: FrontEndName, pages: BuiltPages): vo
   }
 }
 
-/** The dashboard is the site's front: what belongs to another service must not read as a page of it. */
+/** The dashboard is served at the site root, so it must not respond for the paths of other services. */
 function foreignPaths(name: FrontEndName): readonly string[] {
   if (name !== 'dashboard') return [];
   return ['/api', '/internal', ...webServices.map(({path}) => path).filter((path) => path !== '')];

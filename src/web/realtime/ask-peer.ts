@@ -1,4 +1,4 @@
-// Asks a peer's realtime for its readings: signed both ways (HMAC), bounded in time and size, over a connection that is kept open.
+// Fetches a peer's readings from its realtime service over a keep-alive connection, with limits on time and size.
 
 import {createHash, createHmac, randomBytes, timingSafeEqual} from 'node:crypto';
 import {Agent, request} from 'node:http';
@@ -8,8 +8,6 @@ import type {Secret} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {decodeUpdate, type Received} from './peer-updates.ts';
-
-// Proof that a question between controllers, and its answer, come from who knows the cluster's key: HMAC, a time and a nonce.
 
 export const signatureHeaders = {
   node: 'x-hpcha-node',
@@ -21,13 +19,13 @@ export const signatureHeaders = {
 export type SignedHeaders = Readonly<Record<(typeof signatureHeaders)[keyof typeof signatureHeaders], string>>;
 type GivenHeaders = Readonly<Record<string, string | readonly string[] | undefined>>;
 
-/** Clocks of controllers further apart than this are critical by themselves (5 s); what is older may be a copy of a question. */
+/** Older requests may be replays. A clock skew above 5 s is already reported as critical. */
 const windowMs = 30_000;
-/** Two questions a second from each peer for twice the window are a few hundred; beyond this somebody else is asking. */
-const mostNonces = 20_000;
+/** Legitimate peers produce only a few hundred nonces within twice the window. */
+const maxNonces = 20_000;
 
-/** The question `GET path` as `node` signs it; `path` with its query. */
-export function signQuestion(key: Secret, node: string, path: string, now: number): SignedHeaders {
+/** Signs `GET path` as `node`. The path includes the query string. */
+export function signRequest(key: Secret, node: string, path: string, now: number): SignedHeaders {
   const nonce = randomBytes(16).toString('base64url');
   const time = String(now);
   return {
@@ -38,18 +36,19 @@ export function signQuestion(key: Secret, node: string, path: string, now: numbe
   };
 }
 
-/** Binds an answer to its question, so that neither another answer nor an old one can be put in its place. */
-export function signAnswer(key: Secret, nonce: string, body: string): string {
+/** Binds a response to its request, so that it cannot be replaced with another response or an old one. */
+export function signResponse(key: Secret, nonce: string, body: string): string {
   return hmac(key, ['answer', nonce, createHash('sha256').update(body).digest('hex')]);
 }
 
-/** Throws HpchaError `auth`. */
-export function checkAnswer(key: Secret, nonce: string, body: string, signature: unknown, where: string): void {
-  if (!same(signAnswer(key, nonce, body), signature)) throw refused(where, 'its answer is not signed by this cluster');
+/** Throws the HpchaError `auth`. */
+export function verifyResponse(key: Secret, nonce: string, body: string, signature: unknown, where: string): void {
+  if (!same(signResponse(key, nonce, body), signature))
+    throw refused(where, 'the response is not signed with this cluster’s key');
 }
 
-/** Checks questions; remembers nonces for as long as their time would be accepted. */
-export class QuestionCheck {
+/** Verifies signed requests. It remembers each nonce for as long as its timestamp is acceptable. */
+export class RequestVerifier {
   readonly #key: Secret;
   readonly #nodes: ReadonlySet<string>;
   readonly #now: () => number;
@@ -61,7 +60,10 @@ export class QuestionCheck {
     this.#now = now;
   }
 
-  /** The nonce, to sign the answer with. Throws HpchaError `auth` for what is unsigned, foreign, too old, from the future or repeated. */
+  /**
+   * Returns the nonce for signing the response. Throws the HpchaError `auth` for a request that is unsigned, from an
+   * unknown host, outside the time window or replayed.
+   */
   check(headers: GivenHeaders, path: string): string {
     const [node, time, nonce, signature] = [
       headers[signatureHeaders.node],
@@ -70,28 +72,26 @@ export class QuestionCheck {
       headers[signatureHeaders.signature],
     ];
     if (typeof node !== 'string' || typeof time !== 'string' || typeof nonce !== 'string' || nonce.length > 64)
-      throw refused('readings', 'the question is not signed');
+      throw refused('readings', 'the request is not signed');
     const expected = hmac(this.#key, ['question', node, time, nonce, path]);
-    if (!same(expected, signature)) throw refused('readings', 'the question is not signed by this cluster');
-    if (!this.#nodes.has(node)) throw refused('readings', t('{host} is no controller of this cluster', {host: node}));
+    if (!same(expected, signature)) throw refused('readings', 'the request is not signed with this cluster’s key');
+    if (!this.#nodes.has(node))
+      throw refused('readings', t('{host} is not a controller of this cluster', {host: node}));
     const now = this.#now();
     if (!(Math.abs(now - Number(time)) <= windowMs))
-      throw refused(
-        'readings',
-        `the question is ${Math.round((now - Number(time)) / 1000)} s old: are the clocks set?`,
-      );
+      throw refused('readings', `the request is ${Math.round((now - Number(time)) / 1000)} s old; check the clocks`);
     this.#remember(nonce, now);
     return nonce;
   }
 
   #remember(nonce: string, now: number): void {
-    // In the order of their coming, so the oldest are in front.
+    // A Map keeps insertion order, so the oldest nonces come first.
     for (const [old, until] of this.#seen) {
       if (until > now) break;
       this.#seen.delete(old);
     }
-    if (this.#seen.has(nonce)) throw refused('readings', 'the question was asked before');
-    if (this.#seen.size >= mostNonces) throw refused('readings', 'too many questions');
+    if (this.#seen.has(nonce)) throw refused('readings', 'replayed request');
+    if (this.#seen.size >= maxNonces) throw refused('readings', 'too many requests');
     this.#seen.set(nonce, now + 2 * windowMs);
   }
 }
@@ -112,7 +112,7 @@ function refused(where: string, what: Text): HpchaError {
 
 export type Peer = {readonly hostname: HostName; readonly address: string};
 
-export type AskPeerDeps = {
+export type PeerClientDeps = {
   readonly node: HostName;
   readonly key: Secret;
   readonly port: number;
@@ -120,19 +120,19 @@ export type AskPeerDeps = {
 };
 
 export const readingsPath = '/internal/readings';
-/** A controller that was powered off answers nothing at all: its peers must notice before an operator does. */
+/** A powered-off controller sends no reset, and its peers must notice the outage before an operator does. */
 const timeoutMs = 2_500;
-const longestAnswer = 8 * 1024 * 1024;
+const maxResponseBytes = 8 * 1024 * 1024;
 
-/** One connection a peer; remembers what was heard, so that only changes travel. */
-export class AskPeer {
+/** The connection to one peer. It remembers the last revision, so that only changes are transferred. */
+export class PeerClient {
   readonly peer: Peer;
-  readonly #deps: AskPeerDeps;
+  readonly #deps: PeerClientDeps;
   readonly #agent = new Agent({keepAlive: true, maxSockets: 1, timeout: 30_000});
   #boot = '';
   #revision = -1;
 
-  constructor(peer: Peer, deps: AskPeerDeps) {
+  constructor(peer: Peer, deps: PeerClientDeps) {
     this.peer = peer;
     this.#deps = deps;
   }
@@ -141,21 +141,24 @@ export class AskPeer {
     this.#agent.destroy();
   }
 
-  /** Rejects with `unreachable`, `timeout`, `auth` (wrong key, clocks apart) or `parse`. After a failure everything is asked anew. */
+  /**
+   * Rejects with `unreachable`, `timeout`, `auth` (wrong key or clock skew) or `parse`. After a failure, the next call
+   * fetches everything again.
+   */
   async ask(signal: AbortSignal): Promise<Received> {
     const {node, key, now} = this.#deps;
     const path = `${readingsPath}?boot=${this.#boot}&after=${this.#revision}`;
-    const headers = signQuestion(key, node, path, now());
+    const headers = signRequest(key, node, path, now());
     const startedAt = performance.now();
     try {
       const {body, signature, status} = await this.#get(path, headers, signal);
       const rttMs = performance.now() - startedAt;
       if (status !== 200)
-        throw this.#error(status === 401 ? 'auth' : 'command', `it answered ${status}: ${body.slice(0, 200)}`);
-      checkAnswer(key, headers[signatureHeaders.nonce], body, signature, this.peer.hostname);
+        throw this.#error(status === 401 ? 'auth' : 'command', `HTTP ${status}: ${body.slice(0, 200)}`);
+      verifyResponse(key, headers[signatureHeaders.nonce], body, signature, this.peer.hostname);
       const update = decodeUpdate(body);
       if (update === undefined || update.node !== this.peer.hostname)
-        throw this.#error('parse', 'its readings cannot be read: another version?');
+        throw this.#error('parse', 'cannot parse its readings; it may run a different version');
       this.#boot = update.boot;
       this.#revision = update.revision;
       return {offer: update, rttMs, at: now()};
@@ -182,9 +185,9 @@ export class AskPeer {
         late.aborted
           ? this.#error(
               'timeout',
-              t('its web service realtime did not answer within {seconds} s', {seconds: timeoutMs / 1000}),
+              t('its realtime service did not respond within {seconds} s', {seconds: timeoutMs / 1000}),
             )
-          : this.#error('unreachable', t('its web service realtime cannot be reached: {why}', {why: error.message})),
+          : this.#error('unreachable', t('its realtime service is unreachable: {why}', {why: error.message})),
       );
     asked.on('error', fail);
     asked.on('response', (response) => {
@@ -192,7 +195,7 @@ export class AskPeer {
       let length = 0;
       response.on('data', (chunk: Buffer) => {
         length += chunk.length;
-        if (length > longestAnswer) response.destroy(new Error('its answer is too long'));
+        if (length > maxResponseBytes) response.destroy(new Error('the response is too large'));
         else chunks.push(chunk);
       });
       response.on('error', fail);

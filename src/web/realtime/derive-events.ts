@@ -1,4 +1,4 @@
-// Which events tell the difference between what was told last and what is seen now, and how the work behind them is looked at.
+// Derives events by comparing the current jobs, alerts and runs with the last published state.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
@@ -14,23 +14,23 @@ import {parseLock} from '../../runner/lock/see-locks.ts';
 import {findingText} from '../../text/findings.ts';
 import type {HostReader} from '../../transport/host.ts';
 
-/** What was told last, by subject: as short as it can be, because there may be thousands of jobs. */
+/** The last published state of each subject. It is kept compact because there may be thousands of jobs. */
 export type Known = ReadonlyMap<string, string>;
 
-/** An event (null: nothing that anybody need be told), and what is to be known afterwards (null: it may be forgotten). */
+/** An event to publish, if any, and the subject's new state. A null state removes the subject. */
 export type Reported = {readonly event: LiveEvent | null; readonly subject: string; readonly known: string | null};
 
 export type SeenJob = {readonly job: string; readonly state: string; readonly user: string; readonly name: string};
 
-/** Jobs of squeue; without `hasWaiting` there are too many, and those that wait were left out. */
+/** The jobs from squeue. If `hasWaiting` is false, the queue was too long and pending jobs were omitted. */
 export type SeenQueue = {
   readonly jobs: readonly SeenJob[];
   readonly hasWaiting: boolean;
-  /** Lines that were not understood: any job may hide in them, so none is called gone. */
+  /** Lines that could not be parsed. They may hide any job, so no job is reported as gone. */
   readonly unread?: readonly string[];
 };
 
-/** States after which nothing more comes (squeue(1), JOB STATE CODES). */
+/** The final job states (squeue(1), JOB STATE CODES). */
 const finalStates = new Set([
   'BOOT_FAIL',
   'CANCELLED',
@@ -46,8 +46,8 @@ const finalStates = new Set([
 ]);
 
 /**
- * Lines of `slurm-jobs`; a shorter one than any job's goes on with the name before it. A line that is neither goes to `unread`, which by
- * default throws TypeError.
+ * Parses the output of `slurm-jobs`. A line too short to be a job continues the previous job's name. Any other invalid
+ * line goes to `unread`, which by default throws a TypeError.
  */
 export function parseJobs(text: string, unread: (line: string) => void = refuseLine): readonly SeenJob[] {
   const jobs: SeenJob[] = [];
@@ -62,10 +62,10 @@ export function parseJobs(text: string, unread: (line: string) => void = refuseL
 }
 
 function refuseLine(line: string): never {
-  throw new TypeError(`squeue wrote a line that is no job: ${line.slice(0, 80)}`);
+  throw new TypeError(`unexpected squeue output: ${line.slice(0, 80)}`);
 }
 
-/** One line that is not understood costs no other job its events; an answer of nothing else is none. */
+/** One invalid line does not block the events of other jobs, but output with only invalid lines is an error. */
 function queueOf(text: string, hasWaiting: boolean): SeenQueue {
   const unread: string[] = [];
   const jobs = parseJobs(text, (line) => unread.push(line));
@@ -80,8 +80,8 @@ function parseJob(line: string): SeenJob | null {
 }
 
 /**
- * Events of jobs. A pending array is one line (`12_[3-9]`) whose name changes as its members leave it: it is one subject whatever its name,
- * and tells nothing when it is no longer there; its members speak for themselves.
+ * Derives job events. A pending array is one line (`12_[3-9]`) whose ID changes as its tasks start. It counts as one
+ * subject, and its disappearance is no event, because each task has its own events.
  */
 export function jobEvents({jobs, hasWaiting, unread}: SeenQueue, known: Known, at: number): readonly Reported[] {
   const reported: Reported[] = [];
@@ -103,7 +103,7 @@ export function jobEvents({jobs, hasWaiting, unread}: SeenQueue, known: Known, a
   return reported;
 }
 
-/** A job that squeue no longer lists: forgotten where its end was told, told as gone where it was not. */
+/** Handles a job that squeue no longer lists. It is reported as GONE unless its final state was already published. */
 function leftEvents(subject: string, value: string, at: number): readonly Reported[] {
   const before = jobOf(value);
   const job = subject.slice('job '.length);
@@ -127,7 +127,7 @@ function jobOf(value: string | undefined): {state: string; user: string; name: s
   return {state, user, name: name.join('|')};
 }
 
-/** Events of findings; `info` is no alert. */
+/** Derives alert events from findings. The level `info` raises no alert. */
 export function alertEvents(findings: readonly Finding[], known: Known, at: number): readonly Reported[] {
   const reported: Reported[] = [];
   const there = new Set<string>();
@@ -163,8 +163,8 @@ function levelOf(text: string | undefined): FindingLevel | null {
 export type SeenRun = Omit<RunLiveEvent, 'kind' | 'at'>;
 
 /**
- * Events of runs: of the one that holds the lock, and of those at the end of the audit journal. With `isFirst` nobody has ever
- * watched: what had ended by then is history, not news.
+ * Derives run events from the lock and the tail of the audit log. On the first pass ever (`isFirst`), runs that have
+ * already finished produce no event.
  */
 export function runEvents(seen: readonly SeenRun[], known: Known, at: number, isFirst: boolean): readonly Reported[] {
   const reported: Reported[] = [];
@@ -172,7 +172,7 @@ export function runEvents(seen: readonly SeenRun[], known: Known, at: number, is
   for (const run of seen) {
     const event: RunLiveEvent = {kind: 'run', ...run, at};
     const subject = subjectOf(event);
-    // The lock comes first and says `running`; the audit journal knows better.
+    // The audit log takes precedence over a lock that still shows the run as running.
     if (there.has(subject) && run.state === 'running') continue;
     there.add(subject);
     if (known.get(subject) === run.state) continue;
@@ -185,22 +185,20 @@ export function runEvents(seen: readonly SeenRun[], known: Known, at: number, is
   return reported;
 }
 
-/** It let go of the lock and no audit journal has it: how it ended is not known here. */
+/** The run has released the lock but is not in the audit log, so its result is unknown. */
 function vanished(subject: string, at: number): RunLiveEvent {
   const runId = subject.slice('run '.length);
   return {kind: 'run', runId, action: '', title: '', operator: '', state: 'unknown', at};
 }
 
-// Looks at what events are made of: the jobs that slurmctld knows, the operation that holds the lock, the last ones that ended.
-
-/** Until it is seen whether the queue is shorter again. */
+/** How long to omit pending jobs before checking the queue length again. */
 const longQueueMs = 10 * 60_000;
-/** slurmctld sends all of a long queue for each answer of squeue: it has other things to do. */
+/** slurmctld sends the whole queue for every squeue call, so a long queue is polled less often. */
 const restMs = 15_000;
 
 /**
- * Looks at the queue; where it is too long for one answer, at the jobs that do not wait. Rejects where squeue did not answer, or even that was
- * cut: a part of them would end all the others. `now` in milliseconds.
+ * Polls the queue, omitting pending jobs if the output would be truncated. Rejects if squeue fails or the output is
+ * still truncated, because a partial list would make the other jobs look finished. `now` is in milliseconds.
  */
 export function watchJobs(
   reader: Pick<HostReader, 'host' | 'read'>,
@@ -218,7 +216,7 @@ export function watchJobs(
     if (last !== null && now() - last.at < restMs) return last.seen;
     const begun = await reader.read(slurmBegunJobsCommand(slurm), signal);
     if (begun.truncated) {
-      const what = 'there are more jobs than one answer of squeue holds: job events are not told';
+      const what = 'the squeue output is too large; job events are suspended';
       throw new HpchaError({code: 'parse', where: reader.host, what});
     }
     last = {at: now(), seen: queueOf(begun.stdout, false)};
@@ -226,7 +224,7 @@ export function watchJobs(
   };
 }
 
-/** Operations of any console or page: each controller that took part has its lock and its line of the audit journal. */
+/** Reads the runs of all consoles and portal users. Every controller involved has the lock and an audit log entry. */
 export async function readRuns(reader: HostReader, signal: AbortSignal): Promise<readonly SeenRun[]> {
   const [lock, audit] = await Promise.all([
     reader.read(operationLockCommand, signal),
@@ -244,32 +242,30 @@ export async function readRuns(reader: HostReader, signal: AbortSignal): Promise
   return [...ended, {runId: opId, action, title, operator, state: 'running'}];
 }
 
-/** One for each incident, as bad as it ever was, and what was found from the beginning without a cause. */
+/** Returns one finding per incident, at its worst level, and the findings that belong to no incident. */
 export function alarmingFindings({findings, incidents = []}: Judgement): readonly Finding[] {
   const status = findings.filter(({heads, follows}) => heads === undefined && follows === undefined);
   return [...incidents.filter(isAlarming).map(({cause, worst}) => ({...cause, level: worst})), ...status];
 }
 
-// What happens in a cluster, as web clients are told: jobs, runs and alerts.
-
-/** A job came into another state; `was` is null for one that was not known before. */
+/** A job has changed its state. `was` is null for a new job. */
 export type JobEvent = {
   readonly kind: 'job';
   readonly job: string;
   readonly user: string;
   readonly name: string;
-  /** Slurm's word: PENDING, RUNNING, COMPLETED, FAILED …; GONE: it left the queue between two looks, how is not known. */
+  /** Slurm's state name. GONE means that the job left the queue between two polls with an unknown result. */
   readonly state: string;
   readonly was: string | null;
   readonly at: number;
 };
 
-/** A finding was raised, changed its level, or is over. */
+/** A finding was raised, changed its level or was resolved. */
 export type AlertEvent = {
   readonly kind: 'alert';
   readonly code: string;
   readonly where: string;
-  /** null: it is over. */
+  /** Null means resolved. */
   readonly level: FindingLevel | null;
   readonly was: FindingLevel | null;
   readonly what: string;
@@ -277,14 +273,14 @@ export type AlertEvent = {
   readonly at: number;
 };
 
-/** An operation took the lock, or was written into the audit journal; from any console or page. */
+/** An operation has acquired the lock or has been written to the audit log. */
 export type RunLiveEvent = {
   readonly kind: 'run';
   readonly runId: string;
   readonly action: string;
   readonly title: Text;
   readonly operator: string;
-  /** `running`, or how it ended: done, failed, unknown, cancelled. */
+  /** `running`, or the result: `done`, `failed`, `unknown` or `cancelled`. */
   readonly state: string;
   readonly at: number;
 };
@@ -292,12 +288,12 @@ export type RunLiveEvent = {
 export type LiveEvent = JobEvent | AlertEvent | RunLiveEvent;
 export type EventKind = LiveEvent['kind'];
 
-/** What a client subscribes to. */
+/** The topics that a client can subscribe to. */
 export const eventTopics = {jobs: 'job', runs: 'run', alerts: 'alert'} as const satisfies Readonly<
   Record<string, EventKind>
 >;
 
-/** Which thing an event is about: what was told last of each is kept beside the stream. */
+/** The key under which the last published state of an event's subject is stored. */
 function subjectOf(event: LiveEvent): string {
   switch (event.kind) {
     case 'job':
@@ -309,7 +305,7 @@ function subjectOf(event: LiveEvent): string {
   }
 }
 
-/** Everybody gets alerts; of jobs and runs a `user` gets own jobs alone. */
+/** All users receive alerts. The `user` role receives only its own job events and no run events. */
 export function mayReceive(event: LiveEvent, who: {readonly role: string; readonly unix: string | null}): boolean {
   if (who.role === 'operator' || who.role === 'admin' || event.kind === 'alert') return true;
   return event.kind === 'job' && who.unix !== null && event.user === who.unix;

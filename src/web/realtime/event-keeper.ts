@@ -1,4 +1,4 @@
-// Writes events while it holds the lease: compares what is seen with what was told last, whoever told it.
+// Publishes events while this controller holds the lease, by comparing the current state with the last published one.
 
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Judgement} from '../../core/verdict.ts';
@@ -15,38 +15,44 @@ import {
 } from './derive-events.ts';
 import type {EventStore} from './event-store.ts';
 
-export type EventKeeperDeps = {
+export type EventPublisherDeps = {
   readonly holder: string;
   readonly store: EventStore;
-  /** null: Slurm is not enabled here. Rejects where squeue did not answer: then nothing is told of jobs. */
+  /** Returns null if Slurm is not enabled here. Rejects if squeue fails, and no job events are then published. */
   jobs(signal: AbortSignal): Promise<SeenQueue> | null;
-  /** Another controller that tells events has Slurm as well. */
+  /** Whether another controller that can publish events has Slurm. */
   readonly othersHaveJobs: boolean;
   runs(signal: AbortSignal): Promise<readonly SeenRun[]>;
-  /** The newest judgement; undefined before the first. */
+  /** The latest assessment, or undefined before the first. */
   judgement(): Judgement | undefined;
   now(): number;
-  /** What could not be watched, by what; null: it can again. Told once for each change. */
+  /** Called once when a source starts failing, and with null when it recovers. */
   onTrouble(what: 'store' | 'jobs' | 'runs', error: HpchaError | null): void;
 };
 
 const roundMs = 1_500;
-/** A finding that flickers while a controller dies is not news twice: it has to hold for two rounds. */
+/** A finding must persist for two rounds, so that flapping during a controller failure raises only one alert. */
 const alertRounds = 2;
 
-/** After so many looks in a row that brought no jobs (munge has stopped here, Slurm is not enabled here) another may tell. */
-const blindReads = 3;
-/** So many rounds without us: the lease runs out after five seconds, and the others ask for it in each of theirs. */
-const restRounds = 6;
-/** Before we make way again (five minutes): nobody else may see jobs either, and alerts and runs are late while the lease is free. */
-const againRounds = 200;
+/**
+ * After this many polls without job data, for example because munge is down, the lease is offered to another
+ * controller.
+ */
+const maxFailedReads = 3;
+/** The number of rounds to skip. The lease expires after five seconds, and the others try for it every round. */
+const pauseRounds = 6;
+/**
+ * The minimum time between handovers (five minutes). The others may not see jobs either, and alerts are delayed while
+ * the lease is free.
+ */
+const handoverRounds = 200;
 
-export type EventKeeper = {stop(): Promise<void>; isHolder(): boolean};
+export type EventPublisher = {stop(): Promise<void>; isHolder(): boolean};
 
-/** Tries for the lease each round; whoever loses it stops telling at once, because the script looks at it. */
-export function startEventKeeper(deps: EventKeeperDeps): EventKeeper {
+/** Tries to acquire the lease every round. The Redis script checks the lease, so a former holder cannot publish. */
+export function startEventPublisher(deps: EventPublisherDeps): EventPublisher {
   const abort = new AbortController();
-  const keeper = new Keeper(deps);
+  const keeper = new Publisher(deps);
   const loop = async (): Promise<void> => {
     while (!abort.signal.aborted) {
       await keeper.round(abort.signal);
@@ -63,33 +69,33 @@ export function startEventKeeper(deps: EventKeeperDeps): EventKeeper {
   };
 }
 
-class Keeper {
-  readonly #deps: EventKeeperDeps;
+class Publisher {
+  readonly #deps: EventPublisherDeps;
   readonly #troubled = new Set<string>();
   readonly #pendingAlerts = new Map<string, number>();
   #squeue: Promise<SeenQueue | undefined> | null = null;
   #blind = 0;
-  #sinceRest = againRounds;
+  #sinceRest = handoverRounds;
   isHolder = false;
 
-  constructor(deps: EventKeeperDeps) {
+  constructor(deps: EventPublisherDeps) {
     this.#deps = deps;
   }
 
   async round(signal: AbortSignal): Promise<void> {
     const {store, holder, now} = this.#deps;
     this.#sinceRest += 1;
-    if (this.#sinceRest <= restRounds) return;
+    if (this.#sinceRest <= pauseRounds) return;
     try {
       this.isHolder = await store.hold(holder);
       if (!this.isHolder) {
-        // Whoever holds the lease may have told newer things of the same jobs by the time this one answers.
+        // By the time a pending squeue returns, the lease holder may have published newer states.
         this.#squeue = null;
         this.#blind = 0;
         return;
       }
       const seen = await this.#look(signal);
-      // Read after the looks: what somebody told meanwhile must not be told again.
+      // This is read after polling, so that events published in the meantime are not repeated.
       const {known, isFirst} = await store.known();
       const events = [
         ...(seen.jobs === undefined ? [] : jobEvents(seen.jobs, known, now())),
@@ -105,9 +111,9 @@ class Keeper {
     }
   }
 
-  /** Whoever goes on renewing the lease without seeing jobs keeps those who see them from telling. */
+  /** Gives up the lease if this controller cannot see jobs, so that one that can is able to publish them. */
   #makeWay(): void {
-    if (!this.#deps.othersHaveJobs || this.#blind < blindReads || this.#sinceRest < againRounds) return;
+    if (!this.#deps.othersHaveJobs || this.#blind < maxFailedReads || this.#sinceRest < handoverRounds) return;
     this.isHolder = false;
     this.#squeue = null;
     this.#blind = 0;
@@ -120,8 +126,8 @@ class Keeper {
   }
 
   /**
-   * squeue asks a controller that is gone before the one in control, which takes longer than a round and than the lease: its answer
-   * is told in the round in which it comes, and nothing else waits for it.
+   * squeue may try a dead controller before the active one, which takes longer than the lease lasts. Its result is
+   * therefore published in whichever round it arrives, and nothing else waits for it.
    */
   async #jobsByNow(signal: AbortSignal): Promise<SeenQueue | undefined> {
     if (this.#squeue === null) {

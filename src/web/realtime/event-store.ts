@@ -1,4 +1,4 @@
-// Where events are kept between controllers: one bounded Redis Stream, what was told last of each subject, and who may write.
+// Stores events in Redis for all controllers: a bounded stream, the last state of each subject, and the writer's lease.
 
 import {programText} from '../../assets.ts';
 import {withConstants} from '../../core/argv.ts';
@@ -10,22 +10,24 @@ import type {Known, LiveEvent, Reported} from './derive-events.ts';
 export type StoredEvent = {readonly id: string; readonly event: LiveEvent};
 
 export type EventStore = {
-  /** Takes the lease, or keeps it where it is ours already; false: another holds it. */
+  /** Acquires or renews the lease. Resolves to false if another controller holds it. */
   hold(holder: string): Promise<boolean>;
-  /** What was told last of each subject; `isFirst`: nothing was ever told. */
+  /** The last published state of each subject. `isFirst` is true if nothing has ever been published. */
   known(): Promise<{readonly known: Known; readonly isFirst: boolean}>;
-  /** Writes events and what is known together, in order; false: the lease is not ours any more, and nothing was written. */
+  /**
+   * Writes events and subject states atomically, in order. Resolves to false, writing nothing, if the lease was lost.
+   */
   tell(holder: string, reported: readonly Reported[]): Promise<boolean>;
-  /** Id of the newest entry; `0-0` for an empty stream. */
+  /** The ID of the newest entry, or `0-0` for an empty stream. */
   lastId(): Promise<string>;
   /**
-   * At most `count` events after that id, oldest first; null where they cannot be told without a gap: the entry itself is gone,
-   * trimmed or lost with a master of Redis.
+   * Returns up to `count` events after this ID, oldest first. Returns null if there may be a gap, because that entry
+   * has been trimmed or lost in a Redis failover.
    */
   after(id: string, count: number): Promise<readonly StoredEvent[] | null>;
 };
 
-/** Negative where the left one is older. Ids are `milliseconds-number` (Redis manual, Streams). */
+/** Negative if the left ID is older. IDs have the form `milliseconds-sequence` (Redis manual, Streams). */
 export function compareIds(left: string, right: string): number {
   const [leftMs = 0, leftNumber = 0] = left.split('-').map(Number);
   const [rightMs = 0, rightNumber = 0] = right.split('-').map(Number);
@@ -36,26 +38,27 @@ export function isEventId(text: string): boolean {
   return /^\d{1,15}-\d{1,10}$/.test(text);
 }
 
-// The event store in Redis: three keys with a common tag, written by one script that looks at the lease first.
-
-/** The tag puts them into one slot: cluster mode runs no script over two. */
+/** The hash tag puts the keys into one slot, because a script cannot span slots in cluster mode. */
 const streamKey = 'hpcha:web:{events}:stream';
 const leaseKey = 'hpcha:web:{events}:lease';
 const knownKey = 'hpcha:web:{events}:known';
-/** Marks that somebody has watched before; no subject has this form. */
+/** Marks that events have been published before. No subject has this name. */
 const beganField = 'began';
 
 const leaseMs = 5_000;
 export const streamLength = 10_000;
-/** A script blocks Redis while it runs: thousands of jobs are told in several. */
-const mostAtOnce = 200;
+/** A script blocks Redis while it runs, so events are written in batches. */
+const batchSize = 200;
 
 const holdScript = programText('web/hold-events.lua');
 
-/** ARGV: holder, lease, length of the stream, then triples: subject, known ('' forgets it), event ('' tells nothing). */
+/**
+ * ARGV is the holder, the lease time and the stream length, followed by triples of subject, state and event. An empty
+ * state removes the subject, and an empty event publishes nothing.
+ */
 const addEventsScript = withConstants(programText('web/add-events.lua'), {beganField});
 
-/** All methods reject while Redis does not answer; nobody may take that for "no events". */
+/** All methods reject while Redis is unreachable. Callers must not treat that as "no events". */
 export function redisEventStore(redis: WebRedis): EventStore {
   return {
     hold: async (holder) => (await redis.eval(holdScript, 1, leaseKey, holder, String(leaseMs))) === 1,
@@ -65,9 +68,9 @@ export function redisEventStore(redis: WebRedis): EventStore {
       return {known: new Map(Object.entries(subjects)), isFirst: began === undefined};
     },
     async tell(holder, reported) {
-      for (let from = 0; from === 0 || from < reported.length; from += mostAtOnce) {
+      for (let from = 0; from === 0 || from < reported.length; from += batchSize) {
         const words = reported
-          .slice(from, from + mostAtOnce)
+          .slice(from, from + batchSize)
           .flatMap(({subject, known, event}) => [subject, known ?? '', event === null ? '' : storedJson(event)]);
         const keys = [leaseKey, streamKey, knownKey];
         const head = [holder, String(leaseMs), String(streamLength)];
@@ -81,7 +84,7 @@ export function redisEventStore(redis: WebRedis): EventStore {
     },
     async after(id, count) {
       const rows = await redis.xrange(streamKey, id === '0-0' ? '-' : id, '+', 'COUNT', count + 1);
-      // Nothing had been written when this one looked: a stream that was trimmed since does not hold all of it any more.
+      // The stream was empty when the caller last read it. If it has been trimmed since, events are missing.
       if (id === '0-0')
         return rows.length > 0 && (await redis.xlen(streamKey)) >= streamLength ? null : rows.map(stored);
       return rows[0]?.[0] === id ? rows.slice(1).map(stored) : null;
@@ -89,33 +92,31 @@ export function redisEventStore(redis: WebRedis): EventStore {
   };
 }
 
-/** Written by this program alone. */
+/** Only this program writes the stream. */
 function stored([id, fields]: readonly [string, readonly string[]]): StoredEvent {
   const event: LiveEvent = JSON.parse(fields[1] ?? 'null');
   return {id, event};
 }
 
-// Follows the stream of events for all clients of this controller, and answers what came after an event that a client saw elsewhere.
-
 export type EventFollowerDeps = {
   readonly store: EventStore;
   readonly onEvents: (events: readonly StoredEvent[]) => void;
-  /** The stream no longer has where we were: events may be missing. */
+  /** Called when the stream no longer contains the last event read, so events may be missing. */
   readonly onGap: (reason: string) => void;
   readonly onTrouble: (error: HpchaError | null) => void;
 };
 
 const roundMs = 250;
-const mostFollowedAtOnce = 500;
-/** Kept in memory for clients that fell behind by a little: no question to Redis for each of them. */
+const readBatchSize = 500;
+/** Recent events are kept in memory, so that clients that fall slightly behind cause no Redis queries. */
 const retainedEvents = 2_000;
-/** Whoever was away for longer than this many events is better off with a whole snapshot. */
-const mostResumed = 5_000;
+/** A client that has missed more events than this gets a snapshot instead. */
+const maxResumedEvents = 5_000;
 
 export type EventFollower = {
-  /** Id of the newest event that was heard; `0-0`: none yet. */
+  /** The ID of the newest event read, or `0-0` if there is none. */
   lastId(): string;
-  /** Events after that id, oldest first; null: they cannot be told without a gap. Rejects while Redis does not answer. */
+  /** Returns the events after this ID, oldest first, or null if there is a gap. Rejects while Redis is unreachable. */
   resume(after: string): Promise<readonly StoredEvent[] | null>;
   stop(): void;
 };
@@ -142,7 +143,7 @@ export function startEventFollower(deps: EventFollowerDeps): EventFollower {
 class Follower {
   readonly #deps: EventFollowerDeps;
   #kept: StoredEvent[] = [];
-  /** The event before the first kept one: whoever has it lacks nothing that is kept. */
+  /** The ID of the event before the first retained one. */
   #base = '';
   #troubled = false;
   cursor: string | undefined;
@@ -151,7 +152,7 @@ class Follower {
     this.#deps = deps;
   }
 
-  /** True: there is more to read at once. */
+  /** Resolves to true if more events are waiting. */
   async round(): Promise<boolean> {
     try {
       const more = await this.#read();
@@ -166,8 +167,8 @@ class Follower {
   async resume(after: string): Promise<readonly StoredEvent[] | null> {
     const recent = this.#fromMemory(after);
     if (recent !== undefined) return recent;
-    const events = await this.#deps.store.after(after, mostResumed);
-    return events === null || events.length >= mostResumed ? null : events;
+    const events = await this.#deps.store.after(after, maxResumedEvents);
+    return events === null || events.length >= maxResumedEvents ? null : events;
   }
 
   #fromMemory(after: string): readonly StoredEvent[] | undefined {
@@ -183,20 +184,20 @@ class Follower {
       this.#base = this.cursor;
       return false;
     }
-    const events = await store.after(this.cursor, mostFollowedAtOnce);
+    const events = await store.after(this.cursor, readBatchSize);
     if (events === null) {
       const last = await store.lastId();
       this.cursor = last;
       this.#base = last;
       this.#kept = [];
-      onGap('the stream of events no longer holds what was read last');
+      onGap('the event stream no longer contains the last event read');
       return false;
     }
     if (events.length === 0) return false;
     this.#keep(events);
     this.cursor = events.at(-1)?.id ?? this.cursor;
     onEvents(events);
-    return events.length >= mostFollowedAtOnce;
+    return events.length >= readBatchSize;
   }
 
   #keep(events: readonly StoredEvent[]): void {

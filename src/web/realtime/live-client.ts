@@ -1,4 +1,4 @@
-// The connected clients of this controller: what each has and wants, and what is done when one reads too slowly. No I/O of its own.
+// The state of one WebSocket client: its subscriptions, its position in the event stream, and backpressure.
 
 import type {Judgement} from '../../core/verdict.ts';
 import {type EventKind, mayReceive} from './derive-events.ts';
@@ -6,9 +6,9 @@ import {compareIds, type StoredEvent} from './event-store.ts';
 import {StatusChannel, type StatusFrames, type StatusView} from './status-channel.ts';
 
 export type ClientSink = {
-  /** One frame of text. The same bytes may be given to any number of clients. */
+  /** Sends one text frame. The same buffer may be shared by many clients. */
   send(frame: Buffer): void;
-  /** Bytes that were sent and not taken yet. */
+  /** The number of bytes queued but not yet sent. */
   buffered(): number;
   close(code: number, reason: string): void;
 };
@@ -17,43 +17,43 @@ export type ClientIdentity = {readonly role: string; readonly unix: string | nul
 
 export type LiveSource = {
   frames(): StatusFrames | undefined;
-  /** Events after that one, from memory or from Redis; null: not without a gap. */
+  /** Returns the events after this ID, from memory or Redis, or null if there is a gap. */
   resume(after: string): Promise<readonly StoredEvent[] | null>;
   lastId(): string;
 };
 
-/** Beyond this nothing more is put into a client's queue: it gets a fresh snapshot when it has read what is there. */
+/** Above this, nothing more is queued. The client gets a new snapshot once its queue has drained. */
 export const highWater = 512 * 1024;
 export const lowWater = 32 * 1024;
-/** The follower had heard nothing yet when it greeted: everything that is kept would count as news. */
+/** The follower had read nothing at the time of the greeting. Resuming from here would replay all retained events. */
 const nothingRead = '0-0';
-/** A failover of Redis takes four to eight seconds: for so long nobody is told that events may be missing. */
-export const patienceMs = 30_000;
-/** Who has not read anything for so long is gone. */
+/** A Redis failover takes four to eight seconds. No gap is reported until this time has passed. */
+export const resumeRetryMs = 30_000;
+/** A client that stays behind for this long is disconnected. */
 export const stalledMs = 30_000;
 
-/** Its other fields are for the page alone. */
+/** The other fields are used only by the page. */
 type Hello = Readonly<Record<string, unknown>> & {readonly type: 'hello'; readonly last: string};
 
-/** What a client asked for: events after that one, since when. */
-type Past = {readonly after: string; readonly since: number};
+/** A resume request: the last event ID that the client has, and when the request was made. */
+type ResumeRequest = {readonly after: string; readonly since: number};
 
 export class LiveClient {
   readonly who: ClientIdentity;
   readonly #sink: ClientSink;
   readonly #source: LiveSource;
-  /** Sequence number of the status that the client has; 0: none. */
+  /** The sequence number of the client's status, or 0 if it has none. */
   #seq = 0;
   #kinds: ReadonlySet<EventKind> = new Set();
-  /** Newest event that the client was given or need not be; undefined: it has not subscribed. */
+  /** The newest event that was sent or skipped. It is undefined until the client subscribes. */
   #cursor: string | undefined;
-  /** Newest event when it was greeted: what it was told then is where its events begin. */
+  /** The newest event at the time of the greeting. The client's events start after it. */
   #greetedAt: string | undefined;
   #behindSince: number | undefined;
-  /** Events that come while older ones are being fetched; undefined: nothing is being fetched. */
+  /** Buffers new events while older ones are being fetched. It is undefined at other times. */
   #waiting: StoredEvent[] | undefined;
-  /** What could not be fetched yet, because Redis does not answer. */
-  #owed: Past | undefined;
+  /** A resume request that is waiting for Redis to recover. */
+  #owed: ResumeRequest | undefined;
 
   constructor(who: ClientIdentity, sink: ClientSink, source: LiveSource) {
     this.who = who;
@@ -65,7 +65,7 @@ export class LiveClient {
     return this.#behindSince !== undefined;
   }
 
-  /** `last` of the greeting is the newest event that the snapshot after it already contains. */
+  /** `hello.last` is the newest event that the following snapshot already reflects. */
   begin(hello: Hello): void {
     this.#greetedAt = hello.last;
     this.#send(hello);
@@ -91,13 +91,13 @@ export class LiveClient {
     this.#seq = frames.seq;
   }
 
-  /** Called with events as they come, the same for all. */
+  /** Called with each batch of new events, unfiltered. */
   events(events: readonly StoredEvent[], now: number): void {
     if (this.#waiting !== undefined) this.#waiting.push(...events);
     else if (this.#cursor !== undefined && !this.#isFull(now)) this.#give(events);
   }
 
-  /** From now on these kinds, and what came after that event of them; without `after`: after the greeting. */
+  /** Subscribes to these kinds of events, starting after `after` or, by default, after the greeting. */
   async subscribe(kinds: readonly EventKind[], after: string | undefined, now: number): Promise<void> {
     this.#kinds = new Set(kinds);
     const newest = this.#source.lastId();
@@ -107,7 +107,7 @@ export class LiveClient {
     if (after !== undefined || from !== newest) await this.resume(from, now);
   }
 
-  /** Everything after that event, or a gap and a whole snapshot: never silence about what was missed. */
+  /** Sends every event after this ID, or else a gap frame and a snapshot. Events are never dropped silently. */
   async resume(after: string, now: number): Promise<void> {
     if (this.#kinds.size === 0) this.#kinds = new Set(['job', 'alert', 'run']);
     this.#cursor = after;
@@ -115,27 +115,27 @@ export class LiveClient {
     await this.#fetch({after, since: now}, now);
   }
 
-  async #fetch(past: Past, now: number): Promise<void> {
+  async #fetch(past: ResumeRequest, now: number): Promise<void> {
     this.#owed = undefined;
     try {
       const events = await this.#source.resume(past.after);
-      if (events === null) this.gap('what came after it is not kept any more');
+      if (events === null) this.gap('the missed events are no longer stored');
       else if (!this.#isFull(now)) this.#give(events);
     } catch (thrown) {
-      if (now - past.since < patienceMs) {
-        // Redis is on its way to another master: what it holds is told when it answers, and what comes meanwhile waits behind it.
+      if (now - past.since < resumeRetryMs) {
+        // Redis may be failing over. The request is retried later, and new events are held back until then.
         this.#owed = past;
         return;
       }
-      // Whether anything was missed is not known, and that is said.
-      this.gap(`what came after it cannot be asked: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
+      // Events may have been missed, so the client gets a gap frame.
+      this.gap(`cannot fetch the missed events: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
     }
     const since = this.#waiting ?? [];
     this.#waiting = undefined;
     if (!this.#isFull(now)) this.#give(since);
   }
 
-  /** Who has not asked for events yet misses none. */
+  /** A client that has not subscribed cannot miss events. */
   gap(reason: string): void {
     if (this.#cursor === undefined) return;
     const last = this.#source.lastId();
@@ -144,7 +144,7 @@ export class LiveClient {
     this.snapshot();
   }
 
-  /** Called a few times a second: a client that has caught up with its queue is brought up to date, one that never does is let go. */
+  /** Called several times a second. Resynchronizes a client whose queue has drained, and disconnects a stalled one. */
   async tick(now: number): Promise<void> {
     if (this.#owed !== undefined) await this.#fetch(this.#owed, now);
     if (this.#behindSince === undefined) return;
@@ -178,7 +178,7 @@ export class LiveClient {
   }
 }
 
-/** Goes with its event: an alert that five hundred hear is written once. */
+/** Each event is serialized once, however many clients receive it. */
 const eventFrames = new WeakMap<StoredEvent, Buffer>();
 
 function eventFrame(stored: StoredEvent): Buffer {
@@ -190,15 +190,13 @@ function eventFrame(stored: StoredEvent): Buffer {
   return made;
 }
 
-// All clients of this controller: who is there, what each gets, and who has to go.
-
 export type HubSource = {
   resume(after: string): Promise<readonly StoredEvent[] | null>;
   lastId(): string;
 };
 
-/** More sockets than this on one controller are no audience of a console. */
-export const mostClients = 2_000;
+/** The maximum number of WebSocket clients per controller. */
+export const maxClients = 2_000;
 
 export class LiveHub {
   readonly #channels: Readonly<Record<StatusView, StatusChannel>> = {
@@ -206,7 +204,10 @@ export class LiveHub {
     plain: new StatusChannel('plain'),
   };
   readonly #clients = new Set<LiveClient>();
-  /** Views that nobody followed at the last judgement: most controllers have no client, and judge several times a second. */
+  /**
+   * Views that had no clients at the last assessment. They are built lazily, because most controllers have no clients
+   * and assess several times a second.
+   */
   readonly #unpublished = new Set<StatusView>();
   readonly #source: HubSource;
   readonly #now: () => number;
@@ -225,9 +226,9 @@ export class LiveHub {
     return [...this.#clients].filter((client) => client.isBehind).length;
   }
 
-  /** undefined: there are too many already. */
+  /** Returns undefined if the client limit has been reached. */
   join(who: ClientIdentity, sink: ClientSink): LiveClient | undefined {
-    if (this.#clients.size >= mostClients) return undefined;
+    if (this.#clients.size >= maxClients) return undefined;
     const channel = this.#channelOf(who);
     const client = new LiveClient(who, sink, {
       frames: () => channel.frames,
@@ -264,7 +265,7 @@ export class LiveHub {
     }
   }
 
-  /** Up to date, also where nobody has followed it. */
+  /** Brings the channel up to date if it had no clients. */
   #channelOf(who: ClientIdentity): StatusChannel {
     const view = viewOf(who);
     if (this.#unpublished.delete(view) && this.judgement !== undefined) this.#channels[view].publish(this.judgement);
@@ -279,7 +280,7 @@ export class LiveHub {
     for (const client of this.#clients) client.gap(reason);
   }
 
-  /** Not only those who read slowly: others may still wait for events that Redis could not tell when they asked. */
+  /** Every client is ticked, because one that is not slow may still have a resume request waiting for Redis. */
   tick(): void {
     for (const client of this.#clients) void client.tick(this.#now());
   }

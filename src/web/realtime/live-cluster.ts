@@ -1,4 +1,5 @@
-// The cluster as this controller knows it: its own readings by the ordinary probes, its peers' as they offer them, judged as everywhere.
+// This controller's view of the cluster. It combines local probe readings with those of its peers and assesses them as
+// the console does.
 
 import {observersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
@@ -15,29 +16,27 @@ import {attempt} from '../../probes/probe.ts';
 import {asksOn, perClusterProbes, probeDefinitions} from '../../probes/services.ts';
 import type {HostConnection, HostReader} from '../../transport/host.ts';
 import type {Notifier} from '../alerts/notifier.ts';
-import type {AskPeer} from './ask-peer.ts';
-import {ageOut, foldSilence, foldUpdate, OfferedReadings, type PeerUpdate} from './peer-updates.ts';
-
-// Questions about the cluster as a whole: asked by one controller, the first that is reached; the others take its answer.
+import type {PeerClient} from './ask-peer.ts';
+import {ageOut, foldUnresponsive, foldUpdate, OfferedReadings, type PeerUpdate} from './peer-updates.ts';
 
 export type SharedTaskDeps = {
   readonly config: ClusterConfig;
   readonly node: HostName;
   readonly reader: HostReader;
   readonly now: () => Instant;
-  /** At a start nothing is known, and the elected one must be heard first. */
+  /** After a restart, the elected controller gets some time to deliver its readings. */
   readonly startedAt: Instant;
-  /** Told which of the questions are ours just now. */
+  /** Reports whether this controller currently runs the probe. */
   readonly elected: (id: PerClusterProbe, ours: boolean) => void;
 };
 
-/** While another controller is elected and its answers are younger than this, nobody else asks. */
+/** No other controller runs the probe while the elected one's readings are newer than this. */
 const trustMs = 45_000;
 const settleMs = 15_000;
 
 /**
- * The controller that asks: the first in the probe's own order that we reach. Two that do not see each other may both ask; the
- * same happens to two consoles.
+ * Elects the first reachable controller in the probe's own order. During a partition, two controllers may both run the
+ * probe, just as two consoles would.
  */
 export function electedFor(id: PerClusterProbe, snapshot: Snapshot, config: ClusterConfig): HostName | undefined {
   return perClusterProbes[id]
@@ -55,7 +54,7 @@ export function sharedTask<P extends PerClusterProbe>(id: P, deps: SharedTaskDep
     async read(snapshot, signal) {
       const known: Reading<PerClusterFacts[P]> = snapshot.shared[id];
       const elected = electedFor(id, snapshot, config);
-      // An elected peer that answers its readings but not this question is not waited for for ever.
+      // This controller takes over if the elected peer is reachable but does not deliver this probe.
       const isServed = known.kind === 'seen' && now() - known.at < trustMs;
       const ours = elected === node || (!isServed && now() - deps.startedAt > settleMs);
       deps.elected(id, ours);
@@ -81,13 +80,13 @@ export type LiveClusterDeps = {
   readonly config: ClusterConfig;
   readonly own: ControllerConfig;
   readonly connection: Pick<HostConnection, 'reader' | 'follow'>;
-  /** Controllers with web services, this one left out. */
-  readonly peers: readonly AskPeer[];
+  /** The other controllers that run web services. */
+  readonly peers: readonly PeerClient[];
   readonly notifier?: Notifier;
   readonly boot: string;
   readonly now: () => number;
   readonly listener: (judgement: Judgement, snapshot: Snapshot) => void;
-  /** A bug; looking goes on. */
+  /** Called on a bug. Polling continues. */
   readonly failed: (thrown: unknown) => void;
 };
 
@@ -98,7 +97,7 @@ export type LiveCluster = {
 
 const peerMs = 1_000;
 
-/** Starts looking at once; nothing but `stop` ends it. */
+/** Starts polling immediately and continues until `stop` is called. */
 export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
   const {config, own, now} = deps;
   const offered = new OfferedReadings(own.hostname, deps.boot);
@@ -165,15 +164,15 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
   };
 }
 
-/** Controllers look in turn: often they share disks or a hypervisor, and each one's files and database wait for the others'. */
+/** Staggers the controllers' polls. They often share disks or a hypervisor, and would slow each other down. */
 function heartbeatLateMs({config, own}: LiveClusterDeps): number {
   const names = config.nodes.controllers.map(({hostname}) => hostname);
   const shortest = Math.min(...Object.values(probeDefinitions).flatMap(({watchedMs}) => watchedMs ?? []));
   return Math.round((names.indexOf(own.hostname) / names.length) * shortest);
 }
 
-/** One fetch brings all that the peer has newly read; a change that it tells of is a reason to look at ourselves too. */
-function peerTask(peer: AskPeer, {config, now, notifier}: LiveClusterDeps, onChange: () => void): PollTask {
+/** Fetches all of a peer's new readings. If the peer reports a change, the local probes run early as well. */
+function peerTask(peer: PeerClient, {config, now, notifier}: LiveClusterDeps, onChange: () => void): PollTask {
   const {hostname} = peer.peer;
   const controller = config.nodes.controllers.find((each) => each.hostname === hostname);
   let changes: number | undefined;
@@ -191,22 +190,26 @@ function peerTask(peer: AskPeer, {config, now, notifier}: LiveClusterDeps, onCha
         const error = toHpchaError(thrown, hostname);
         const asked = (id: Parameters<typeof asksOn>[0]): boolean =>
           controller !== undefined && asksOn(id, controller, config);
-        return {answered: false, fold: (latest) => foldSilence(latest, hostname, error, now(), asked)};
+        return {answered: false, fold: (latest) => foldUnresponsive(latest, hostname, error, now(), asked)};
       }
     },
   };
 }
 
-/** A controller without web services tells nobody anything: lost, with the reason, and judged by its peers. */
+/**
+ * A controller without web services provides no readings. They are marked lost, and it is assessed from its peers'
+ * data.
+ */
 function unresponsiveTask(controller: ControllerConfig, {config, now}: LiveClusterDeps): PollTask {
-  const what = 'it runs no web services, so nothing is known from itself';
+  const what = 'it runs no web services, so it provides no readings';
   const error = new HpchaError({code: 'unreachable', where: controller.hostname, what});
   return {
     key: `peer@${controller.hostname}`,
     intervalMs: 10_000,
     read: async () => ({
       answered: false,
-      fold: (latest) => foldSilence(latest, controller.hostname, error, now(), (id) => asksOn(id, controller, config)),
+      fold: (latest) =>
+        foldUnresponsive(latest, controller.hostname, error, now(), (id) => asksOn(id, controller, config)),
     }),
   };
 }
@@ -216,7 +219,7 @@ function withoutWeb({config, own, peers}: LiveClusterDeps): readonly ControllerC
   return config.nodes.controllers.filter(({hostname}) => !known.has(hostname));
 }
 
-/** Only its looking half is ever used; a writer does not exist in this process. */
+/** Wraps the read-only connection. This process has no way to change a host. */
 function asConnection({connection, own}: LiveClusterDeps): HostConnection {
   const nothing = (): never => {
     throw new HpchaError({code: 'bug', where: own.hostname, what: 'a web service cannot change anything'});

@@ -1,4 +1,4 @@
-// Readings between controllers: what one offers of its own, numbered by change, and how a peer's are put into our snapshot.
+// The readings that a controller offers to its peers, numbered by revision so that only changes are sent.
 
 import type {HpchaError} from '../../core/error.ts';
 import {type Instant, type ReadError, type Reading, withLast} from '../../core/reading.ts';
@@ -23,21 +23,21 @@ export type SharedReadings = {readonly [P in PerClusterProbe]?: Reading<PerClust
 
 export type PeerUpdate = {
   readonly node: HostName;
-  /** Another one after every start: numbers of before mean nothing then. */
+  /** Changes with every restart, which invalidates earlier revisions. */
   readonly boot: string;
-  /** Number of the newest change in here. */
+  /** The newest revision included. */
   readonly revision: number;
-  /** The offering controller's clock when it answered. */
+  /** The sender's clock at the time of the response. */
   readonly now: Instant;
-  /** How often its streams have told of a change; more than last time: look yourself. */
+  /** How many changes the sender's watchers have seen. An increase makes the receiver probe early. */
   readonly changes: number;
   readonly own: OwnReadings;
   readonly shared: SharedReadings;
-  /** Which alerts were sent, by anybody. */
+  /** The alerts that any controller has sent. */
   readonly notices?: readonly Notice[];
 };
 
-/** Numbers every reading of one controller by when it changed. */
+/** Tracks the revision at which each of a controller's readings last changed. */
 export class OfferedReadings {
   readonly #node: HostName;
   readonly #boot: string;
@@ -51,7 +51,7 @@ export class OfferedReadings {
     this.#boot = boot;
   }
 
-  /** Takes the controller's own readings off a snapshot; of the shared ones only those that it asked for itself. */
+  /** Takes the local readings from a snapshot, and the cluster-wide readings of the probes that ran here. */
   take(snapshot: Snapshot, asked: ReadonlySet<PerClusterProbe>): void {
     for (const id of polledProbes) {
       const reading = snapshot.hosts[id][this.#node];
@@ -63,7 +63,7 @@ export class OfferedReadings {
     }
   }
 
-  /** What has changed after that revision of that boot; everything where the boot is another. */
+  /** Returns the changes after this revision, or everything if `boot` does not match. */
   since(boot: string, revision: number, now: Instant, changes: number): PeerUpdate {
     const after = boot === this.#boot ? revision : -1;
     const isAfter = (id: string): boolean => (this.#changedAt.get(id) ?? -1) > after;
@@ -82,7 +82,7 @@ export class OfferedReadings {
     };
   }
 
-  /** Counts it where it is another one than before. */
+  /** Assigns a new revision if the reading has changed. */
   #isNew(id: string, known: Reading<unknown> | undefined, reading: Reading<unknown> | undefined): boolean {
     if (reading === undefined || known === reading) return false;
     this.#revision += 1;
@@ -95,13 +95,13 @@ export function encodeUpdate(update: PeerUpdate): string {
   return encodeValue(update);
 }
 
-/** Undefined where it is none. Its signature was checked before: who wrote it is this very program on a peer. */
+/** Returns undefined for an invalid update. The signature has already proved that a peer wrote it. */
 export function decodeUpdate(text: string): PeerUpdate | undefined {
   try {
     const value = decodeValue(text);
     return isPeerUpdate(value) ? value : undefined;
   } catch {
-    // No JSON: the same as no offer.
+    // Invalid JSON counts as no update.
     return undefined;
   }
 }
@@ -122,16 +122,14 @@ function isReadings(value: unknown): boolean {
   );
 }
 
-// Puts a peer's readings into our snapshot: its times on our clock, its silence as lost readings, what is too old as lost too.
-
-/** Longer than the slowest interval and timeout together: whoever has said nothing newer is not being asked any more. */
+/** A reading older than this is stale. It exceeds the longest probe interval plus its timeout. */
 export const freshMs = 60_000;
 
 export type Received = {readonly offer: PeerUpdate; readonly rttMs: number; readonly at: Instant};
 
-/** `asked`: probes that are enabled on that controller; the others stay `none`. */
+/** Merges a peer's readings into the snapshot and converts their times to the local clock. */
 export function foldUpdate(snapshot: Snapshot, peer: HostName, {offer, rttMs, at}: Received): Snapshot {
-  // The answer was written half a round trip ago.
+  // The response was written half a round trip ago.
   const shift = at - rttMs / 2 - offer.now;
   let folded = snapshot;
   for (const id of polledProbes) {
@@ -164,11 +162,11 @@ function withShared<P extends PerClusterProbe>(
   return given === undefined ? snapshot : withNewer(snapshot, id, shifted(given, shift));
 }
 
-/** That it answered once more is worth noting only now and then: it would make every second a change for every client. */
+/** Reachability is recorded only this often, because otherwise every client would get an update every second. */
 const reachNoteMs = 5_000;
 
-/** The peer did not answer: everything it could tell is lost with the same reason, and keeps its last value for showing. */
-export function foldSilence(
+/** Marks all readings of an unresponsive peer as lost, keeping their last values for display. */
+export function foldUnresponsive(
   snapshot: Snapshot,
   peer: HostName,
   error: HpchaError,
@@ -185,7 +183,7 @@ export function foldSilence(
   return folded;
 }
 
-/** Answers that were good once and have not been renewed are no answers: a probe that stopped must not look healthy for ever. */
+/** Marks stale readings as lost, so that a probe that has stopped does not appear healthy forever. */
 export function ageOut(snapshot: Snapshot, now: Instant): Snapshot {
   let aged = snapshot;
   for (const id of polledProbes) {
@@ -209,11 +207,11 @@ function isStale(reading: Reading<unknown>, now: Instant): boolean {
 
 function outdated<T>(reading: Reading<T>, now: Instant): Reading<T> {
   const age = reading.kind === 'seen' ? Math.round((now - reading.at) / 1000) : 0;
-  const error: ReadError = {code: 'timeout', what: t('it was last answered {age} s ago', {age})};
+  const error: ReadError = {code: 'timeout', what: t('last response {age} s ago', {age})};
   return withLast({kind: 'lost', error, at: now}, reading);
 }
 
-/** That it answers us is our own observation; how far away it is too. Who it looks as is its own word. */
+/** Reachability and round-trip time are measured locally. The account name comes from the peer. */
 function withReach(before: Snapshot, snapshot: Snapshot, peer: HostName, rttMs: number, at: Instant): Snapshot {
   const reach = readingOf(snapshot, 'reach', peer);
   const known = readingOf(before, 'reach', peer);
@@ -240,7 +238,7 @@ function shifted<T>(reading: Reading<T>, ms: number): Reading<T> {
   }
 }
 
-/** Two controllers may have asked for the same thing while they did not see each other: the newer answer counts. */
+/** Two controllers may have run the same probe during a partition. The newer reading wins. */
 function withNewer<P extends PerClusterProbe>(
   snapshot: Snapshot,
   id: P,
@@ -248,7 +246,7 @@ function withNewer<P extends PerClusterProbe>(
 ): Snapshot {
   const known: Reading<PerClusterFacts[P]> = snapshot.shared[id];
   const isOlder = known.kind === 'seen' && reading.kind !== 'none' && reading.at <= known.at;
-  // A peer's failure does not take away a fresh answer of somebody else; when that one gets old it is lost by its age.
+  // A peer's failure does not replace a fresh reading from another controller. That reading expires by age.
   const isWorse = known.kind === 'seen' && reading.kind !== 'seen';
   return isOlder || isWorse ? snapshot : {...snapshot, shared: {...snapshot.shared, [id]: withLast(reading, known)}};
 }

@@ -1,4 +1,4 @@
-// The service realtime: looks at its own controller, exchanges readings with its peers, and tells everybody what changes.
+// The realtime service. It probes its own controller, exchanges readings with its peers and pushes changes to clients.
 
 import {randomUUID} from 'node:crypto';
 import {observersOf} from '../../config/order.ts';
@@ -11,9 +11,9 @@ import type {RegisterService, WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {lookClient, lookSocketPath} from '../helpers/look/look-client.ts';
 import {publicConfig} from '../helpers/this-controller.ts';
-import {AskPeer, QuestionCheck} from './ask-peer.ts';
+import {PeerClient, RequestVerifier} from './ask-peer.ts';
 import {readRuns, watchJobs} from './derive-events.ts';
-import {startEventKeeper} from './event-keeper.ts';
+import {startEventPublisher} from './event-keeper.ts';
 import {type EventStore, redisEventStore, startEventFollower} from './event-store.ts';
 import {LiveHub} from './live-client.ts';
 import {type LiveCluster, type LiveClusterDeps, startLiveCluster} from './live-cluster.ts';
@@ -21,18 +21,18 @@ import {serveReadings, serveSnapshot} from './serve-internal.ts';
 import {serveSocket} from './serve-socket.ts';
 
 const tickMs = 250;
-/** Longer without a judgement, and what this service tells is not of now. */
-const judgedMs = 15_000;
+/** The service is unhealthy if its latest assessment is older than this. */
+const maxAssessmentAgeMs = 15_000;
 
-/** What tests replace: everything that is not in this process. */
+/** The external dependencies, which tests replace. */
 export type RealtimeSources = {
   readonly config: ClusterConfig;
   readonly own: ControllerConfig;
   readonly reader: HostReader;
   readonly store: EventStore;
-  /** Questions to the look helper since the start. */
+  /** The number of requests to the look helper since the start. */
   readonly asked: () => number;
-  /** Begins to look at the cluster; each judgement goes to the listener. */
+  /** Starts polling the cluster and passes each assessment to the listener. */
   readonly watch: (listener: LiveClusterDeps['listener']) => LiveCluster;
 };
 
@@ -41,7 +41,7 @@ export const registerRealtime: RegisterService = async (app, context) => {
   const config = await publicConfig();
   const own = config.nodes.controllers.find(({hostname}) => hostname === settings.node);
   if (own === undefined) {
-    const what = `${settings.node} is no controller of the configuration`;
+    const what = `${settings.node} is not a controller in the configuration`;
     throw new HpchaError({code: 'config', where: 'realtime', what});
   }
   const key = await context.credential('cluster_key');
@@ -61,7 +61,7 @@ export const registerRealtime: RegisterService = async (app, context) => {
     });
   const {reader, asked} = helper;
   const store = redisEventStore(context.redis());
-  // Hooks run from the last one to the first: whoever still asks the helper is stopped before it.
+  // onClose hooks run in reverse order, so the helper's users stop before the helper is closed.
   app.addHook('onClose', async () => helper.close());
   await registerRealtimeWith({config, own, reader, store, asked, watch})(app, context);
 };
@@ -84,7 +84,7 @@ export function registerRealtimeWith({config, own, reader, store, asked, watch}:
       hub.publish(judgement);
     });
     const jobs = watchJobs(reader, config.slurm, now);
-    const keeper = startEventKeeper({
+    const keeper = startEventPublisher({
       holder: `${settings.node} ${randomUUID()}`,
       store,
       jobs: (signal) => (own.services.slurm ? jobs(signal) : null),
@@ -108,7 +108,7 @@ export function registerRealtimeWith({config, own, reader, store, asked, watch}:
     });
     addHealth(context, () => newest?.judgement);
     const nodes = observersOf(config).map(({hostname}) => hostname);
-    serveReadings(context, live, key, new QuestionCheck(key, nodes, now));
+    serveReadings(context, live, key, new RequestVerifier(key, nodes, now));
     serveSnapshot(context, () => {
       if (newest === undefined) return undefined;
       const figures = {clients: hub.size, behind: hub.behind, looks: asked()};
@@ -128,7 +128,7 @@ function peersOf(
     .filter(({hostname}) => hostname !== settings.node)
     .map(
       ({hostname, ip_address}) =>
-        new AskPeer({hostname, address: ip_address}, {node: settings.node, key, port: service.port, now}),
+        new PeerClient({hostname, address: ip_address}, {node: settings.node, key, port: service.port, now}),
     );
 }
 
@@ -137,8 +137,8 @@ function addHealth({health, now}: WebContext, judgement: () => Judgement | undef
     essential: true,
     check: async () => {
       const at = judgement()?.at ?? 0;
-      if (now() - at <= judgedMs) return;
-      throw new HpchaError({code: 'timeout', where: 'realtime', what: 'nothing was judged lately'});
+      if (now() - at <= maxAssessmentAgeMs) return;
+      throw new HpchaError({code: 'timeout', where: 'realtime', what: 'no recent health assessment'});
     },
   });
 }

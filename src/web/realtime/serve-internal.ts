@@ -1,4 +1,4 @@
-// What realtime tells inside: its own readings to signed peers, the whole snapshot to services of this controller.
+// The internal routes of the realtime service: readings for authenticated peers, and the snapshot for local services.
 
 import * as z from 'zod';
 import {toHpchaError} from '../../core/error.ts';
@@ -8,13 +8,13 @@ import type {Judgement} from '../../core/verdict.ts';
 import {encodeValue} from '../../state/json-codec.ts';
 import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {type QuestionCheck, readingsPath, signAnswer, signatureHeaders} from './ask-peer.ts';
+import {type RequestVerifier, readingsPath, signatureHeaders, signResponse} from './ask-peer.ts';
 import type {LiveCluster} from './live-cluster.ts';
 import {encodeUpdate} from './peer-updates.ts';
 
 export const snapshotPath = '/internal/snapshot';
 
-/** What `/internal/snapshot` answers, written by `encodeValue`. */
+/** The response of `/internal/snapshot`, serialized with `encodeValue`. */
 export type InternalSnapshot = {
   readonly node: string;
   readonly judgement: Judgement;
@@ -22,11 +22,11 @@ export type InternalSnapshot = {
   readonly live: LiveFigures;
 };
 
-/** Figures of the service itself. */
+/** Statistics of the realtime service itself. */
 export type LiveFigures = {
   readonly clients: number;
   readonly behind: number;
-  /** Questions to the look helper since the start. */
+  /** The number of requests to the look helper since the start. */
   readonly looks: number;
   readonly writesEvents: boolean;
   readonly lastEvent: string;
@@ -34,7 +34,7 @@ export type LiveFigures = {
 
 const readingsQuery = z.object({boot: z.string().max(64).default(''), after: z.coerce.number().default(-1)});
 
-export function serveReadings(context: WebContext, live: LiveCluster, key: Secret, questions: QuestionCheck): void {
+export function serveReadings(context: WebContext, live: LiveCluster, key: Secret, questions: RequestVerifier): void {
   context.root.get(
     readingsPath,
     {schema: {hide: true, querystring: readingsQuery}, config: {rateLimit: false}},
@@ -51,14 +51,14 @@ export function serveReadings(context: WebContext, live: LiveCluster, key: Secre
       }
       const body = encodeUpdate(live.offer(request.query.boot, request.query.after));
       return reply
-        .header(signatureHeaders.signature, signAnswer(key, nonce, body))
+        .header(signatureHeaders.signature, signResponse(key, nonce, body))
         .header('content-type', 'application/json')
         .send(Buffer.from(body));
     },
   );
 }
 
-/** For this controller's own services: from 127.0.0.1, and not through nginx, which says for whom it asks. */
+/** Serves only direct loopback requests. Requests through nginx carry X-Forwarded-For and are rejected. */
 export function serveSnapshot(context: WebContext, newest: () => InternalSnapshot | undefined): void {
   context.root.get(snapshotPath, {schema: {hide: true}, config: {rateLimit: false}}, async (request, reply) => {
     const from = request.socket.remoteAddress ?? '';

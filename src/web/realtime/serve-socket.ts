@@ -1,41 +1,41 @@
-// The WebSocket `/ws`: who may connect, what they may say, and when they have to sign in again.
+// The WebSocket endpoint `/ws`: authentication, client messages, limits and session expiry.
 
 import type {WebSocket} from '@fastify/websocket';
 import websocket from '@fastify/websocket';
 import * as z from 'zod';
 import type {WebApp, WebContext} from '../app/web-app.ts';
-import {askerOf} from '../session/gate.ts';
+import {callerOf} from '../session/gate.ts';
 import type {Claims} from '../session/verify-token.ts';
 import {eventTopics} from './derive-events.ts';
 import {isEventId} from './event-store.ts';
 import type {LiveClient, LiveHub} from './live-client.ts';
 
-/** Close codes from 4000 are ours (RFC 6455 §7.4.2); 4401: sign in again and come back, 1013: come back later. */
+/** Close codes from 4000 are application-defined (RFC 6455 §7.4.2). 4401 tells the page to sign in again. */
 const signInAgain = 4401;
 const tryLater = 1013;
-const wrongMessages = 1008;
+const policyViolation = 1008;
 
-const longestMessage = 4 * 1024;
-/** A page says one or two things in its life, and asks after two silent seconds whether anybody is still there. */
+const maxMessageBytes = 4 * 1024;
+/** A page sends one or two subscriptions, and a ping after two seconds of silence. */
 const messagesPerMinute = 60;
 const socketsPerSession = 20;
-/** A session that was ended must not go on watching; the standing is trusted for five seconds anyway. */
+/** How often to check that the session is still valid. Its status is cached for five seconds anyway. */
 const statusMs = 5_000;
 const pingMs = 20_000;
-/** The bytes are text; ws would take a Buffer for binary otherwise. */
+/** Without this option, ws would send a Buffer as a binary frame. */
 const asText = {binary: false};
 
 export async function serveSocket(app: WebApp, context: WebContext, hub: LiveHub): Promise<void> {
   const perSession = new Map<string, number>();
-  await app.register(websocket, {options: {maxPayload: longestMessage, perMessageDeflate: false}});
+  await app.register(websocket, {options: {maxPayload: maxMessageBytes, perMessageDeflate: false}});
   app.get(
     '/',
     {websocket: true, onRequest: context.gate.requireSocketUser, schema: {hide: true}},
     (socket, request) => {
-      const {claims} = askerOf(request);
+      const {claims} = callerOf(request);
       const count = perSession.get(claims.sid) ?? 0;
       if (count >= socketsPerSession) {
-        socket.close(tryLater, 'too many connections of one session');
+        socket.close(tryLater, 'too many connections for this session');
         return;
       }
       perSession.set(claims.sid, count + 1);
@@ -44,12 +44,12 @@ export async function serveSocket(app: WebApp, context: WebContext, hub: LiveHub
         if (left > 0) perSession.set(claims.sid, left);
         else perSession.delete(claims.sid);
       });
-      attend(socket, claims, context, hub);
+      serveClient(socket, claims, context, hub);
     },
   );
 }
 
-function attend(socket: WebSocket, claims: Claims, context: WebContext, hub: LiveHub): void {
+function serveClient(socket: WebSocket, claims: Claims, context: WebContext, hub: LiveHub): void {
   const {settings, now} = context;
   const who = {role: claims.role, unix: claims.unix};
   const client = hub.join(who, {
@@ -64,9 +64,9 @@ function attend(socket: WebSocket, claims: Claims, context: WebContext, hub: Liv
     return;
   }
   const timers = [
-    setTimeout(() => socket.close(signInAgain, 'the access token has ended'), Math.max(0, claims.exp * 1000 - now())),
+    setTimeout(() => socket.close(signInAgain, 'the access token has expired'), Math.max(0, claims.exp * 1000 - now())),
     setInterval(() => void checkStatus(socket, claims, context), statusMs),
-    keepHearing(socket),
+    startHeartbeat(socket),
   ];
   socket.on('message', listener(socket, client, context));
   socket.on('error', () => socket.terminate());
@@ -94,16 +94,16 @@ function listener(socket: WebSocket, client: LiveClient, {now}: WebContext): (da
     received += 1;
     const message = received > messagesPerMinute ? undefined : parseClientMessage(data.toString());
     if (message === undefined) {
-      const error = {code: 'request-malformed', where: 'realtime', what: 'this is no message of /ws, or one too many'};
+      const error = {code: 'request-malformed', where: 'realtime', what: 'invalid message, or too many messages'};
       socket.send(JSON.stringify({type: 'error', error}));
-      socket.close(wrongMessages, 'not understood');
+      socket.close(policyViolation, 'invalid message');
       return;
     }
-    obey(message, client, now());
+    handleMessage(message, client, now());
   };
 }
 
-function obey(message: ClientMessage, client: LiveClient, now: number): void {
+function handleMessage(message: ClientMessage, client: LiveClient, now: number): void {
   switch (message.type) {
     case 'ping':
       client.pong();
@@ -119,13 +119,13 @@ function obey(message: ClientMessage, client: LiveClient, now: number): void {
   }
 }
 
-/** `unknown` while Redis is away: watching goes on until the token ends, as reading does everywhere. */
+/** While Redis is down the status is `unknown`, and the socket stays open until the token expires, like other reads. */
 async function checkStatus(socket: WebSocket, claims: Claims, context: WebContext): Promise<void> {
-  if ((await context.sessionStatus(claims)) === 'ended') socket.close(signInAgain, 'this session has been ended');
+  if ((await context.sessionStatus(claims)) === 'ended') socket.close(signInAgain, 'the session has been revoked');
 }
 
-/** A client whose machine went away never says so. */
-function keepHearing(socket: WebSocket): NodeJS.Timeout {
+/** Pings the client, to detect a host that has disappeared without closing the connection. */
+function startHeartbeat(socket: WebSocket): NodeJS.Timeout {
   let alive = true;
   socket.on('pong', () => {
     alive = true;
@@ -139,9 +139,7 @@ function keepHearing(socket: WebSocket): NodeJS.Timeout {
   }, pingMs);
 }
 
-// What a page may say over the WebSocket `/ws`: the one schema that the service, the pages and their tests share.
-
-const eventId = z.string().refine(isEventId, 'an id of the stream');
+const eventId = z.string().refine(isEventId, 'an event ID');
 
 const messageSchema = z.discriminatedUnion('type', [
   z.strictObject({
@@ -150,19 +148,19 @@ const messageSchema = z.discriminatedUnion('type', [
     after: eventId.optional(),
   }),
   z.strictObject({type: z.literal('resume'), after: eventId}),
-  /** Nothing was heard for a while: whoever holds the address now answers, or ends a connection that it does not know. */
+  /** Sent after a silence. Whichever controller now holds the VIP responds, or resets the unknown connection. */
   z.strictObject({type: z.literal('ping')}),
 ]);
 
 export type ClientMessage = z.output<typeof messageSchema>;
 
-/** undefined: this is no message. */
+/** Returns undefined for an invalid message. */
 function parseClientMessage(text: string): ClientMessage | undefined {
   try {
     const read = messageSchema.safeParse(JSON.parse(text));
     return read.success ? read.data : undefined;
   } catch {
-    // No JSON: not understood either.
+    // Invalid JSON is an invalid message too.
     return undefined;
   }
 }

@@ -1,4 +1,4 @@
-// The judged status as frames: a whole snapshot for whoever comes, and for everybody else only what changed, made once for all.
+// Encodes the status as frames: a snapshot for new clients and a delta for the others, each serialized once.
 
 import jsonPatch from 'fast-json-patch';
 import type {Judgement} from '../../core/verdict.ts';
@@ -6,16 +6,16 @@ import {bilingualStatusJson} from '../../monitor/status-json.ts';
 
 export type StatusFrames = {
   readonly seq: number;
-  /** Brings a client that has `from` to `seq`; null where a whole snapshot is shorter, or nothing was before. */
+  /** Takes a client from `from` to `seq`. It is null for the first status, or if a snapshot is smaller. */
   readonly delta: {readonly from: number; readonly frame: Buffer} | null;
-  /** The whole, as one frame. Both are made into bytes once, however many clients there are. */
+  /** The full status as one frame. It is serialized once, however many clients there are. */
   snapshot(): Buffer;
 };
 
-/** `full`: with evidence and operators' parameters; `plain`: what every user may see. */
+/** `full` includes the evidence for operators. `plain` is what every user may see. */
 export type StatusView = 'full' | 'plain';
 
-const signOfLifeMs = 5_000;
+const heartbeatMs = 5_000;
 
 export class StatusChannel {
   #seq = 0;
@@ -32,18 +32,18 @@ export class StatusChannel {
     return this.#frames;
   }
 
-  /** The status object as of now, for the JSON of the metrics service. */
+  /** The current status object. */
   get status(): unknown {
     return this.#status;
   }
 
-  /** undefined: nothing is different but the time, which is told every few seconds as a sign of life. */
+  /** Returns undefined if only the time has changed, except every few seconds as a heartbeat. */
   publish(judgement: Judgement): StatusFrames | undefined {
     const status = statusOf(judgement, this.#view);
     const before = this.#status;
     const patch = before === undefined ? undefined : jsonPatch.compare(before, status);
     const isSame = patch?.every(({path}) => path === '/at') === true;
-    if (isSame && judgement.at - this.#at < signOfLifeMs) return undefined;
+    if (isSame && judgement.at - this.#at < heartbeatMs) return undefined;
     const from = this.#seq;
     this.#seq += 1;
     this.#status = status;
@@ -61,7 +61,7 @@ export class StatusChannel {
   }
 }
 
-/** The schema of `status --json`. Without evidence for those who only use the cluster: it quotes commands and logs. */
+/** Builds the `status --json` object. The plain view omits the evidence, which quotes commands and logs. */
 export function statusOf(judgement: Judgement, view: StatusView): object {
   const {findings} = judgement;
   const shown = view === 'full' ? findings : findings.map(({evidence: _evidence, ...finding}) => finding);

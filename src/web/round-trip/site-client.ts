@@ -1,4 +1,4 @@
-// Speaks with the site as a browser does: TLS to one address, its certificate, requests, and the cookies of who is signed in.
+// A minimal HTTPS client that talks to the portal at one address, as a browser would.
 
 import {once} from 'node:events';
 import type {IncomingMessage} from 'node:http';
@@ -9,35 +9,40 @@ import {HpchaError, isHpchaError} from '../../core/error.ts';
 import {cookieNames, csrfHeader} from '../session/cookies.ts';
 
 export type Site = {
-  /** Address that is asked: the virtual one, or a controller's own. */
+  /** The address to connect to: the VIP or a controller's own address. */
   readonly address: string;
   readonly port: number;
-  /** What browsers have in their address line: `https://name`. */
+  /** The origin that browsers use, such as `https://name`. */
   readonly origin: string;
-  /** The cluster's own authority, PEM; '' where it has none. */
+  /** The cluster's CA certificate in PEM format, or '' if it has none. */
   readonly authority: string;
 };
 
-export type SiteAnswer = {
+export type SiteResponse = {
   readonly status: number;
   readonly headers: IncomingMessage['headers'];
   readonly body: string;
 };
 
-export type Asked = {
+export type SiteRequest = {
   readonly method?: 'GET' | 'POST' | 'HEAD' | 'PATCH' | 'DELETE';
   readonly headers?: Readonly<Record<string, string>>;
   readonly json?: object;
-  /** Sent as it is, instead of `json`; its type is among the headers. */
+  /** A raw body, used instead of `json`. The caller sets its content type. */
   readonly text?: string;
 };
 
-const answerMs = 10_000;
-/** A page's script is the longest thing that is asked for. */
-const longestAnswer = 8 * 2 ** 20;
+const responseTimeoutMs = 10_000;
+/** The largest response is a page's script. */
+const maxResponseBytes = 8 * 2 ** 20;
 
-/** Rejects with HpchaError `unreachable`, `timeout` or `parse` (an answer of more than 8 MiB). Any HTTP status is an answer. */
-export async function askSite(site: Site, path: string, asked: Asked, signal: AbortSignal): Promise<SiteAnswer> {
+/** Resolves for any HTTP status. Rejects with the HpchaError `unreachable`, `timeout` or `parse` (more than 8 MiB). */
+export async function requestSite(
+  site: Site,
+  path: string,
+  asked: SiteRequest,
+  signal: AbortSignal,
+): Promise<SiteResponse> {
   const body = asked.text ?? (asked.json === undefined ? undefined : JSON.stringify(asked.json));
   const options = optionsOf(site, path, {...asked.headers, ...headersOf(asked, body)}, signal);
   return new Promise((resolve, reject) => {
@@ -51,9 +56,9 @@ export async function askSite(site: Site, path: string, asked: Asked, signal: Ab
   });
 }
 
-function headersOf({method, json}: Asked, body: string | undefined): Readonly<Record<string, string | number>> {
+function headersOf({method, json}: SiteRequest, body: string | undefined): Readonly<Record<string, string | number>> {
   const type = json === undefined ? {} : {'content-type': 'application/json'};
-  // A tus server that is not told a length takes the body for one without an end (RFC 9112 §6.3).
+  // Without a length, the tus server treats the body as unbounded (RFC 9112 §6.3).
   if (body === undefined) return method === 'POST' || method === 'PATCH' ? {'content-length': 0} : {};
   return {...type, 'content-length': Buffer.byteLength(body)};
 }
@@ -64,13 +69,13 @@ async function textOf(answer: IncomingMessage): Promise<string> {
   for await (const chunk of answer) {
     const piece = Buffer.from(chunk);
     length += piece.length;
-    if (length > longestAnswer) throw new HpchaError({code: 'parse', where: 'answer', what: 'it is longer than 8 MiB'});
+    if (length > maxResponseBytes) throw new HpchaError({code: 'parse', where: 'answer', what: 'larger than 8 MiB'});
     chunks.push(piece);
   }
   return Buffer.concat(chunks).toString('utf8');
 }
 
-/** Options of one request; it ends with `signal`, or after ten seconds. */
+/** Builds the options of one request, which is aborted by `signal` or after ten seconds. */
 export function optionsOf(
   site: Site,
   path: string,
@@ -81,36 +86,34 @@ export function optionsOf(
   return {
     ...tlsOptionsOf(site),
     ...{path, agent: false, headers: {host, 'accept-language': 'en', ...headers}},
-    signal: AbortSignal.any([signal, AbortSignal.timeout(answerMs)]),
+    signal: AbortSignal.any([signal, AbortSignal.timeout(responseTimeoutMs)]),
   };
 }
 
-/** The certificate is looked at by itself: here a wrong one must not hide what else holds. */
+/** The certificate is verified separately, so that an invalid one does not hide the other results. */
 export function tlsOptionsOf({address, port, origin, authority}: Site): ConnectionOptions {
   const {hostname} = new URL(origin);
-  // An address is no server name (RFC 6066 §3).
+  // An IP address is not a valid server name (RFC 6066 §3).
   const named = isIP(hostname.replace(/^\[|\]$/g, '')) === 0 ? {servername: hostname} : {};
   const ca = authority === '' ? [...rootCertificates] : [...rootCertificates, authority];
   return {host: address, port, ca, rejectUnauthorized: false, ...named};
 }
 
-/** What became of a connection, as the one error type. */
+/** Converts a connection error to an HpchaError. */
 export function siteError(thrown: unknown, where: string, signal?: AbortSignal): HpchaError {
   if (isHpchaError(thrown)) return thrown;
   if (signal?.aborted === true)
-    return new HpchaError({code: 'timeout', where, what: 'no answer in time', cause: thrown});
+    return new HpchaError({code: 'timeout', where, what: 'no response in time', cause: thrown});
   const what = thrown instanceof Error ? thrown.message : String(thrown);
   return new HpchaError({code: 'unreachable', where, what, cause: thrown});
 }
-
-// Somebody who is signed in at the site: keeps the cookies, repeats the CSRF one as the pages do, and says what was wrong with an answer.
 
 export type Cookies = ReadonlyMap<string, string>;
 
 export type Visitor = {
   readonly cookie: string;
-  /** Rejects with HpchaError `command` where the answer has another status; it says what came instead. */
-  readonly expect: (status: number, path: string, asked?: Asked) => Promise<SiteAnswer>;
+  /** Rejects with the HpchaError `command` if the response has a different status. */
+  readonly expect: (status: number, path: string, asked?: SiteRequest) => Promise<SiteResponse>;
 };
 
 export function visitorOf(site: Site, cookies: Cookies, signal: AbortSignal): Visitor {
@@ -119,14 +122,14 @@ export function visitorOf(site: Site, cookies: Cookies, signal: AbortSignal): Vi
   return {
     cookie,
     expect: async (status, path, asked = {}) => {
-      const answer = await askSite(site, path, {...asked, headers: {...asked.headers, ...own}}, signal);
+      const answer = await requestSite(site, path, {...asked, headers: {...asked.headers, ...own}}, signal);
       expectStatus(answer, status, `${asked.method ?? 'GET'} ${path.replace(/\?.*/, '')}`);
       return answer;
     },
   };
 }
 
-export function cookiesOf({headers}: SiteAnswer): Cookies {
+export function cookiesOf({headers}: SiteResponse): Cookies {
   const pairs = (headers['set-cookie'] ?? []).flatMap((line) => {
     const [, name, value] = /^([^=;]+)=([^;]*)/.exec(line) ?? [];
     return name === undefined || value === undefined ? [] : [[name, value] as const];
@@ -138,7 +141,7 @@ function headerOf(cookies: Cookies): string {
   return [...cookies].map(([name, value]) => `${name}=${value}`).join('; ');
 }
 
-/** The session's id as the access token says it; null where there is no token that could be read. */
+/** Returns the session ID from the access token, or null if there is no readable token. */
 export function sessionIdIn(cookies: Cookies): string | null {
   const payload = cookies.get(cookieNames.access)?.split('.')[1];
   if (payload === undefined) return null;
@@ -146,34 +149,32 @@ export function sessionIdIn(cookies: Cookies): string | null {
   return typeof sid === 'string' ? sid : null;
 }
 
-export function expectStatus({status, body}: SiteAnswer, wanted: number, where: string): void {
+export function expectStatus({status, body}: SiteResponse, wanted: number, where: string): void {
   if (status === wanted) return;
   const text = status >= 400 ? `: ${body.slice(0, 200).replaceAll('\n', ' ')}` : '';
-  throw wrong(where, `it answered ${status}, not ${wanted}${text}`);
+  throw checkFailed(where, `HTTP ${status}, expected ${wanted}${text}`);
 }
 
-/** A field of a JSON text; undefined where it is none, or has no such field. */
+/** Returns a field of a JSON text, or undefined if the text is invalid or the field is missing. */
 export function fieldOf(text: string, ...path: readonly (string | number)[]): unknown {
   try {
     let value: unknown = JSON.parse(text);
     for (const key of path) value = typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined;
     return value;
   } catch {
-    // Not JSON: whoever wanted the field says what is wrong.
+    // The caller reports the missing field.
     return undefined;
   }
 }
 
-export function wrong(where: string, what: string): HpchaError {
+export function checkFailed(where: string, what: string): HpchaError {
   return new HpchaError({code: 'command', where, what});
 }
 
-// Looks at the certificate that the site shows: whose it is, from when until when, for which names, and who vouches for it.
-
 const dayMs = 24 * 3600 * 1000;
 const handshakeMs = 10_000;
-/** What OpenSSL calls a chain that ends in nobody known: with a company's authority that is how it has to look from here. */
-const unknownAuthority = new Set([
+/** OpenSSL's errors for an unknown issuer. They are expected when the certificate comes from a corporate CA. */
+const unknownIssuerCodes = new Set([
   'UNABLE_TO_GET_ISSUER_CERT',
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
@@ -181,27 +182,29 @@ const unknownAuthority = new Set([
   'DEPTH_ZERO_SELF_SIGNED_CERT',
 ]);
 
-export type CertificateWord = {
+export type CertificateReport = {
   readonly saw: string;
-  /** What could not be told from here; null: nothing. */
+  /** What could not be verified from this host, if anything. */
   readonly unchecked: string | null;
 };
 
-/** Rejects with HpchaError `command` where a browser would refuse it, `unreachable` or `timeout` where there is none. */
-export async function inspectCertificate(site: Site, now: number, signal: AbortSignal): Promise<CertificateWord> {
+/**
+ * Rejects with the HpchaError `command` if a browser would reject the certificate, or with `unreachable` or `timeout`.
+ */
+export async function inspectCertificate(site: Site, now: number, signal: AbortSignal): Promise<CertificateReport> {
   const {certificate, protocol, chainFault} = await handshake(site, signal);
   const {hostname} = new URL(site.origin);
   const [from, until] = [Date.parse(certificate.valid_from), Date.parse(certificate.valid_to)];
   const shown = `${protocol}, for ${hostname}, until ${certificate.valid_to}`;
-  if (Number.isNaN(from) || Number.isNaN(until)) throw badCertificate(site, 'its dates cannot be read');
-  if (until <= now) throw badCertificate(site, `it ended on ${certificate.valid_to}`);
-  if (from > now) throw badCertificate(site, `it begins only on ${certificate.valid_from}`);
+  if (Number.isNaN(from) || Number.isNaN(until)) throw badCertificate(site, 'invalid validity dates');
+  if (until <= now) throw badCertificate(site, `expired on ${certificate.valid_to}`);
+  if (from > now) throw badCertificate(site, `not valid before ${certificate.valid_from}`);
   const misnamed = checkServerIdentity(hostname, certificate);
   if (misnamed !== undefined) throw badCertificate(site, misnamed.message);
   const saw = `${shown} (${Math.floor((until - now) / dayMs)} days)`;
   if (chainFault === null) return {saw, unchecked: null};
-  if (unknownAuthority.has(chainFault)) return {saw, unchecked: 'its authority is not known on this controller'};
-  throw badCertificate(site, `it does not hold: ${chainFault}`);
+  if (unknownIssuerCodes.has(chainFault)) return {saw, unchecked: 'its CA is not trusted on this controller'};
+  throw badCertificate(site, `verification failed: ${chainFault}`);
 }
 
 type Handshake = {
@@ -215,7 +218,7 @@ async function handshake(site: Site, signal: AbortSignal): Promise<Handshake> {
   const timeout = AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]);
   try {
     await once(socket, 'secureConnect', {signal: timeout});
-    // Typed as Error, but it is OpenSSL's word for it (tls.TLSSocket, authorizationError).
+    // This is typed as Error, but at run time it is OpenSSL's error code (tls.TLSSocket, authorizationError).
     const fault: unknown = socket.authorizationError;
     const chainFault =
       fault == null ? null : fault instanceof Error ? (errorCode(fault) ?? fault.message) : String(fault);

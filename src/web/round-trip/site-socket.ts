@@ -1,4 +1,4 @@
-// The site's WebSocket as a page uses it: opened with the cookies of who is signed in, its first frames, and events of jobs.
+// Uses the portal's WebSocket as a page does, to check the initial frames and to follow job events.
 
 import {on} from 'node:events';
 import WebSocket from 'ws';
@@ -7,24 +7,27 @@ import {fieldOf, optionsOf, type Site, siteError} from './site-client.ts';
 
 const handshakeMs = 10_000;
 
-const longestFrame = 16 * 2 ** 20;
+const maxFrameBytes = 16 * 2 ** 20;
 
 type LiveSocket = {readonly socket: WebSocket; readonly texts: AsyncIterable<string>};
 
-/** Rejects with HpchaError `command` where it is refused, `unreachable` or `timeout` where nothing answers. `signal` ends the socket too. */
+/**
+ * Rejects with the HpchaError `command` if the upgrade is refused, or with `unreachable` or `timeout`. `signal` also
+ * closes the socket.
+ */
 async function openSocket(site: Site, cookie: string, signal: AbortSignal): Promise<LiveSocket> {
-  // A deadline of the handshake alone: the request's own would end the socket in the middle of listening.
+  // The timeout covers only the handshake. The request's default timeout would also close the open socket.
   const shaking = new AbortController();
   const either = AbortSignal.any([signal, shaking.signal]);
   const timer = setTimeout(() => shaking.abort(), handshakeMs);
   const options = {...optionsOf(site, '/ws', {origin: site.origin, cookie}, signal), signal: either};
-  const socket = new WebSocket(`wss://${options.host}:${options.port}/ws`, {...options, maxPayload: longestFrame});
-  // Before it is open: the first frames come in the same packet as the answer.
+  const socket = new WebSocket(`wss://${options.host}:${options.port}/ws`, {...options, maxPayload: maxFrameBytes});
+  // Listening starts before `open`, because the first frames can arrive in the same packet as the response.
   const messages = on(socket, 'message', {close: ['close']});
   await new Promise<void>((resolve, reject) => {
     socket.on('error', (error) => reject(siteError(error, `${site.address}/ws`, either)));
     socket.once('unexpected-response', (_request, {statusCode = 0}) => {
-      reject(socketWrong(site, `it answered ${statusCode} and no upgrade`));
+      reject(socketFailure(site, `HTTP ${statusCode} instead of an upgrade`));
       socket.terminate();
     });
     socket.once('open', resolve);
@@ -39,24 +42,25 @@ async function* textsOf(messages: AsyncIterable<readonly unknown[]>): AsyncGener
   for await (const [data] of messages) yield String(data);
 }
 
-/** What a frame calls itself, or what is odd about it. */
+/** Returns the frame's type, or a description of what is wrong with it. */
 function frameType(text: string): string {
   const type = fieldOf(text, 'type');
   if (typeof type === 'string') return type;
-  return fieldOf(text) === undefined ? 'no JSON' : 'a frame without a type';
+  return fieldOf(text) === undefined ? 'invalid JSON' : 'a frame without a type';
 }
 
-function socketWrong({address}: Site, what: string): HpchaError {
+function socketFailure({address}: Site, what: string): HpchaError {
   return new HpchaError({code: 'command', where: `${address}/ws`, what});
 }
 
-// Opens the site's WebSocket and waits for its first two frames, which every page lives on: `hello` and a whole snapshot.
-
-/** A realtime that has just started makes its first snapshot within its first looks. */
+/** A realtime service that has just started needs its first probes to finish before it has a snapshot. */
 const framesMs = 20_000;
 
-/** Rejects with HpchaError `command` where it is refused or cut off, `timeout` where no snapshot comes. */
-export async function seeLiveView(site: Site, cookie: string, signal: AbortSignal): Promise<string> {
+/**
+ * Waits for `hello` and a snapshot. Rejects with the HpchaError `command` if the socket is refused or closed, or with
+ * `timeout`.
+ */
+export async function checkLiveView(site: Site, cookie: string, signal: AbortSignal): Promise<string> {
   const ending = AbortSignal.any([signal, AbortSignal.timeout(framesMs)]);
   const {socket, texts} = await openSocket(site, cookie, ending);
   const startedAt = performance.now();
@@ -64,7 +68,7 @@ export async function seeLiveView(site: Site, cookie: string, signal: AbortSigna
   try {
     for await (const text of texts) {
       seen.push(frameType(text));
-      if (seen[0] !== 'hello') throw socketWrong(site, `its first word is ${seen[0]}, not hello`);
+      if (seen[0] !== 'hello') throw socketFailure(site, `the first frame is ${seen[0]}, expected hello`);
       if (seen.includes('snapshot')) return `hello and a snapshot in ${Math.round(performance.now() - startedAt)} ms`;
     }
   } catch (thrown) {
@@ -72,35 +76,34 @@ export async function seeLiveView(site: Site, cookie: string, signal: AbortSigna
   } finally {
     socket.terminate();
   }
-  const what = `no snapshot came, only: ${seen.join(', ') || 'nothing'}`;
+  const what = `no snapshot received, only: ${seen.join(', ') || 'nothing'}`;
   throw new HpchaError({code: ending.aborted ? 'timeout' : 'command', where: `${site.address}/ws`, what});
 }
 
-// Listens to job events on the site's WebSocket, as a page does that shows somebody's jobs.
-
 const greetingMs = 20_000;
 
-export type JobEars = {
-  /** Resolves to the events of that job so far once `enough` of them are there, or `ms` have passed, or the socket has ended. */
+export type JobEventListener = {
+  /** Resolves to the job's states so far, once `enough` accepts them, `ms` have passed or the socket has closed. */
   readonly hear: (
     job: string,
     enough: (states: readonly string[]) => boolean,
     ms: number,
   ) => Promise<readonly string[]>;
-  /** Why the socket ended, or that something was missed; null: nothing of the kind. */
+  /** Why the socket closed or events were missed, or null. */
   readonly trouble: () => string | null;
   readonly close: () => void;
 };
 
-/** Listens to job events from now on: whatever happens after this has resolved is heard, or `trouble` says why not. */
-export async function receiveJobEvents(site: Site, cookie: string, signal: AbortSignal): Promise<JobEars> {
+/** Subscribes to job events. Every later event is received, or else `trouble` gives the reason. */
+export async function receiveJobEvents(site: Site, cookie: string, signal: AbortSignal): Promise<JobEventListener> {
   const {socket, texts} = await openSocket(site, cookie, signal);
-  const ears = new Ears();
+  const ears = new JobEventLog();
   const ended = ears.listen(texts);
   try {
     await ears.until(() => ears.greeted || ears.over, greetingMs);
-    if (!ears.greeted) throw socketWrong(site, `no hello came${ears.trouble === null ? '' : `: ${ears.trouble}`}`);
-    // The socket's frames are read in order: with the first event after this nothing was missed before it.
+    if (!ears.greeted)
+      throw socketFailure(site, `no hello received${ears.trouble === null ? '' : `: ${ears.trouble}`}`);
+    // Subscribing from the greeting's event ID ensures that no event is missed.
     socket.send(JSON.stringify({type: 'subscribe', events: ['jobs'], after: ears.last}));
   } catch (thrown) {
     socket.terminate();
@@ -117,16 +120,16 @@ export async function receiveJobEvents(site: Site, cookie: string, signal: Abort
   };
 }
 
-class Ears {
+class JobEventLog {
   greeted = false;
   over = false;
   trouble: string | null = null;
-  /** Id of the newest event when the socket was opened. */
+  /** The ID of the newest event when the socket was opened. */
   last = '0-0';
   readonly #heard: {readonly job: string; readonly state: string}[] = [];
   #wake: () => void = () => undefined;
 
-  /** Never rejects: how it ended is in `trouble`. */
+  /** Never rejects. The reason why the socket closed is stored in `trouble`. */
   async listen(texts: AsyncIterable<string>): Promise<void> {
     try {
       for await (const text of texts) {
@@ -145,7 +148,7 @@ class Ears {
     return this.#heard.filter((one) => one.job === job).map(({state}) => state);
   }
 
-  /** Resolves when `holds` does, at the latest after `ms`. */
+  /** Resolves when `holds` returns true, or after `ms`. */
   async until(holds: () => boolean, ms: number): Promise<void> {
     const ends = performance.now() + ms;
     for (let left = ms; !holds() && left > 0; left = ends - performance.now()) {

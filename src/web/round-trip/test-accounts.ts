@@ -1,4 +1,4 @@
-// What the web test makes on a controller and takes away again: a Unix account, a user, their jobs and files. Nobody else is touched.
+// Creates and removes the web test's Unix account. No other account is modified.
 
 import {spawn} from 'node:child_process';
 import {randomBytes} from 'node:crypto';
@@ -21,17 +21,17 @@ import type {WebSettings} from '../settings.ts';
 
 const {name, uid, comment} = testAccount;
 const dayMs = 86_400_000;
-/** Whatever happens to whoever should remove it: after two midnights nobody can act as it any more. */
+/** The account expires after two days, even if the cleanup never runs. */
 const lifeDays = 2;
 const endMs = 10_000;
-const hint = 'take that away, or name an account that is there: --web-user NAME';
+const hint = 'remove it, or specify an existing account with --web-user NAME';
 
-/** Made where it is missing, its end moved on where it is there. Rejects with `refused` where its name or number is somebody else's. */
+/** Creates the account or extends its expiry date. Rejects with `refused` if its name or UID is already taken. */
 export async function ensureTestAccount(run: RunCommand, now: number): Promise<string> {
   const expires = new Date(now + lifeDays * dayMs).toISOString().slice(0, 10);
-  if (await isTestAccountThere(run)) {
-    await mustDo(run, 'usermod', ['--expiredate', expires, name]);
-    return `the account ${name} is there`;
+  if (await testAccountExists(run)) {
+    await runOrThrow(run, 'usermod', ['--expiredate', expires, name]);
+    return `account ${name} exists`;
   }
   for (const [database, key] of [
     ['passwd', String(uid)],
@@ -40,43 +40,43 @@ export async function ensureTestAccount(run: RunCommand, now: number): Promise<s
   ] as const) {
     const line = await entry(run, database, key);
     if (line === null) continue;
-    throw refused(`${key} of ${database} is taken by ${line.split(':')[0] ?? '?'}`);
+    throw refused(`${key} in ${database} is already used by ${line.split(':')[0] ?? '?'}`);
   }
   const flags = ['--no-create-home', '--home-dir', '/nonexistent', '--shell', '/bin/sh', '--no-log-init'];
   const numbers = ['--uid', String(uid), '--user-group'];
-  await mustDo(run, 'useradd', [...numbers, ...flags, '--expiredate', expires, '--comment', comment, name]);
-  if (!(await isTestAccountThere(run)))
-    throw refused(`useradd ended well, and there is no account ${name} with uid ${uid}`);
-  return `made the account ${name} (uid ${uid}, no password, no home, ends ${expires})`;
+  await runOrThrow(run, 'useradd', [...numbers, ...flags, '--expiredate', expires, '--comment', comment, name]);
+  if (!(await testAccountExists(run)))
+    throw refused(`useradd succeeded, but account ${name} with UID ${uid} does not exist`);
+  return `created account ${name} (UID ${uid}, no password, no home directory, expires ${expires})`;
 }
 
-/** Resolves to whether there was one. Its processes are helpers that wait for the next request: they are asked to end first. */
+/** Resolves to whether the account existed. Its idle helper processes are terminated first. */
 export async function removeTestAccount(run: RunCommand): Promise<boolean> {
-  if (!(await isTestAccountThere(run))) return false;
+  if (!(await testAccountExists(run))) return false;
   await endProcesses();
-  await mustDo(run, 'userdel', [name]);
-  if ((await entry(run, 'passwd', name)) !== null) throw refused(`userdel ended well, and ${name} is still there`);
+  await runOrThrow(run, 'userdel', [name]);
+  if ((await entry(run, 'passwd', name)) !== null) throw refused(`userdel succeeded, but ${name} still exists`);
   return true;
 }
 
-/** Rejects with `refused` for an account of that name that is not the one that tests make. */
-export async function isTestAccountThere(run: RunCommand): Promise<boolean> {
+/** Rejects with `refused` if an account of this name exists but was not created by a test. */
+export async function testAccountExists(run: RunCommand): Promise<boolean> {
   const line = await entry(run, 'passwd', name);
   if (line === null) return false;
   const [, , number, , gecos] = line.split(':');
   if (number === String(uid) && gecos === comment) return true;
-  throw refused(`there is an account ${name} (uid ${number ?? '?'}) that no test has made`);
+  throw refused(`account ${name} (UID ${number ?? '?'}) exists and was not created by a test`);
 }
 
 async function entry(run: RunCommand, database: 'passwd' | 'group', key: string): Promise<string | null> {
   const {code, stdout, stderr} = await run('getent', [database, key]);
   if (code === 0) return stdout.trim();
-  // getent(1): 2 is "not found"; everything else is no answer.
+  // getent(1) exits with 2 for "not found". Any other code is an error.
   if (code === 2) return null;
   throw new HpchaError({code: 'command', where: `getent ${database}`, what: stderr.trim() || `exit code ${code}`});
 }
 
-async function mustDo(run: RunCommand, command: string, words: readonly string[]): Promise<void> {
+async function runOrThrow(run: RunCommand, command: string, words: readonly string[]): Promise<void> {
   const {code, stderr} = await run(command, words);
   if (code !== 0) throw new HpchaError({code: 'command', where: command, what: stderr.trim() || `exit code ${code}`});
 }
@@ -85,13 +85,13 @@ function refused(what: string): HpchaError {
   return new HpchaError({code: 'refused', where: 'test account', what, hint});
 }
 
-/** userdel(8) leaves an account that is in use. Each is asked, then ended; nobody else's uid is ever looked for. */
+/** userdel(8) refuses an account in use, so its processes get SIGTERM and then SIGKILL. No other UID is affected. */
 async function endProcesses(): Promise<void> {
   const from = performance.now();
   for (;;) {
     const pids = await processesOf(uid);
     if (pids.length === 0 || performance.now() - from > endMs) return;
-    for (const pid of pids) signalIfThere(pid, performance.now() - from > endMs / 2 ? 'SIGKILL' : 'SIGTERM');
+    for (const pid of pids) signalIfAlive(pid, performance.now() - from > endMs / 2 ? 'SIGKILL' : 'SIGTERM');
     await sleep(100);
   }
 }
@@ -106,39 +106,38 @@ async function uidOf(pid: number): Promise<number | null> {
   try {
     return Number(/^Uid:\s+(\d+)/m.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1] ?? Number.NaN);
   } catch {
-    // It ended between two looks.
+    // The process has exited in the meantime.
     return null;
   }
 }
 
-function signalIfThere(pid: number, signal: 'SIGTERM' | 'SIGKILL'): void {
+function signalIfAlive(pid: number, signal: 'SIGTERM' | 'SIGKILL'): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // It ended between two looks.
+    // The process has exited in the meantime.
   }
 }
 
-// A user of the web services for one test: made with a password that never leaves this process, and taken away with its sessions.
-
+/** A portal user for one test. Its password never leaves this process. */
 export type ThrowawayUser = {readonly id: string; readonly name: string; readonly password: Secret};
 
 export type ThrowawayUsers = {
-  /** Role `user`; without a Unix account it can neither submit a job nor touch a file. Refused where somebody else has the account. */
+  /** Creates a user with the role `user`. It is refused if another user is already linked to the Unix account. */
   readonly make: (unix: string | null) => Promise<ThrowawayUser>;
-  /** Ends that session, and everything that the user holds. */
+  /** Removes the user and revokes its sessions. */
   readonly remove: (id: string, sid: string | null) => Promise<void>;
-  /** Takes away those that this controller's tests left, and resolves to how many are still there. */
+  /** Removes the users left by this controller's tests, and resolves to how many remain. */
   readonly sweep: () => Promise<number>;
 };
 
 type Sessions = Pick<SessionStore, 'end' | 'raiseEpoch'>;
 
-const longestNode = 40;
+const maxNodeLength = 40;
 
-/** Names begin with this; nobody else's do, because a name with this beginning is told from a person's at a glance. */
+/** The name prefix of test users. It is easy to distinguish from a real user's name. */
 export function throwawayPrefix(node: string): string {
-  return `${testAccount.name}-${node.toLowerCase().slice(0, longestNode)}-`;
+  return `${testAccount.name}-${node.toLowerCase().slice(0, maxNodeLength)}-`;
 }
 
 const own = "role = 'user' AND display_name = ?";
@@ -154,14 +153,15 @@ export function throwawayUsers(galera: GaleraPool, sessions: Sessions, node: str
     });
   const remove = async (id: string, sid: string | null): Promise<void> => {
     const user = await users.remove(id);
-    // The row first: without it no token can be had any more, whatever becomes of Redis.
+    // The row is deleted first, so that no token can be issued even if Redis is down.
     if (sid !== null) await sessions.end(sid);
     if (user !== undefined) await sessions.raiseEpoch(id, user.epoch + 1);
   };
   const left = (): Promise<readonly string[]> => ids('LEFT(name, ?) = ?', [prefix.length, prefix]);
   return {
     make: async (unix) => {
-      // An account belongs to one user: what another controller's test left would stand in the way. Tests hold the cluster's lock.
+      // A Unix account maps to one user, so a leftover from another controller's test is removed. Tests hold the
+      // cluster lock, so none is running.
       for (const id of unix === null ? [] : await ids('unix = ?', [unix])) await remove(id, null);
       const name = `${prefix}${randomBytes(5).toString('hex')}`;
       const password = new Secret(randomBytes(24).toString('base64url'));
@@ -176,23 +176,22 @@ export function throwawayUsers(galera: GaleraPool, sessions: Sessions, node: str
   };
 }
 
-// What tests left of their jobs and files, taken away: jobs by their name, files as the account itself, so that no link leads root astray.
-
 export type Sweep = {
   readonly run: RunCommand;
   readonly settings: WebSettings;
   readonly account: Pick<UnixAccount, 'name' | 'uid' | 'gid'>;
-  /** Only in tests false: what would be looked for on a mount that is away, lies elsewhere. */
+  /** This is false only in tests. */
   readonly mustBeMounted: boolean;
 };
 
 const settleMs = 20_000;
 
-/** Rejects where jobs of this controller's tests are still in the queue, or the queue cannot be seen. */
+/** Cancels this controller's test jobs. Rejects if any remain or the queue cannot be read. */
 export async function sweepJobs({run, settings, account}: Sweep): Promise<void> {
   const slurm = (name: string): string => path.join(settings.slurm.bin, name);
   const whose = [`--user=${account.name}`, `--name=${testJobName(settings.node)}`];
-  // Its exit code says nothing: there may be none, or they end by themselves meanwhile. The queue does.
+  // The exit code is ignored, because there may be no jobs or they may just have finished. The queue is checked
+  // instead.
   await run(slurm('scancel'), whose);
   const ends = performance.now() + settleMs;
   for (;;) {
@@ -201,12 +200,15 @@ export async function sweepJobs({run, settings, account}: Sweep): Promise<void> 
     const left = queue.stdout.trim();
     if (left === '') return;
     if (performance.now() > ends)
-      throw new HpchaError({code: 'command', where: 'squeue', what: `still there: ${left}`});
+      throw new HpchaError({code: 'command', where: 'squeue', what: `jobs remain: ${left}`});
     await sleep(500);
   }
 }
 
-/** Folders of tests in the account's first root; of the account that tests make, all that it has. */
+/**
+ * Removes test directories from the account's first root, or the whole root for the test account. The commands run as
+ * the account, so that a symlink cannot mislead root.
+ */
 export async function sweepFiles({run, settings, account, mustBeMounted}: Sweep): Promise<void> {
   const {mount, roots} = settings.files;
   const folders = rootsOf(mount, roots, account.name);
@@ -220,7 +222,7 @@ export async function sweepFiles({run, settings, account, mustBeMounted}: Sweep)
   const removed = await run('find', [root, '-xdev', '-mindepth', '1', ...which, ...how], account);
   if (removed.code !== 0) throw failed('find', removed);
   if (!isOwn) return;
-  // Its parent is root's, and rmdir(2) takes no folder with anything in it.
+  // The parent belongs to root, and rmdir(2) removes only an empty directory.
   await rmdir(root).catch((thrown: unknown) => {
     throw toHpchaError(thrown, root);
   });
@@ -230,11 +232,12 @@ function failed(where: string, {code, stderr}: CommandOutput): HpchaError {
   return new HpchaError({code: 'command', where, what: stderr.trim().slice(0, 500) || `exit code ${code}`});
 }
 
-// Runs one command on this controller, by argv, with a deadline and little output; its exit code is an answer.
-
 export type CommandOutput = {readonly code: number; readonly stdout: string; readonly stderr: string};
 
-/** `as`: the ids it runs with, without any other group; root's where left out. Rejects where it could not be run, or did not end in time. */
+/**
+ * Runs a local command with a timeout and limited output, and resolves with any exit code. With `as` it runs under that
+ * UID and GID, without supplementary groups. Rejects if it cannot be run or times out.
+ */
 export type RunCommand = (
   command: string,
   words: readonly string[],
@@ -251,7 +254,7 @@ export const runCommand: RunCommand = async (command, words, as) => {
     stdio: ['ignore', 'pipe', 'pipe'],
     timeout: deadlineMs,
     killSignal: 'SIGKILL',
-    // As root, libuv gives up all other groups together with these (uv_spawn).
+    // When started by root, libuv also drops the supplementary groups (uv_spawn).
     ...(as ?? {}),
   });
   const [out, errors] = [new BoundedBytes(outputLimit), new BoundedBytes(outputLimit)];
@@ -262,7 +265,7 @@ export const runCommand: RunCommand = async (command, words, as) => {
       reject(new HpchaError({code: 'command', where: command, what, cause}));
     child.once('error', (cause) => failed(cause.message, cause));
     child.once('close', (status, signal) => {
-      if (status === null) failed(`it did not end in time (${signal ?? '?'})`);
+      if (status === null) failed(`timed out (${signal ?? '?'})`);
       else resolve(status);
     });
   });

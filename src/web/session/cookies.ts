@@ -1,4 +1,4 @@
-// The cookies of a session, and what is refused of a browser that sends them: another site's request, another user's page.
+// The session cookies, and the checks that reject a cross-site request or a request from another user's page.
 
 import {createHmac, timingSafeEqual} from 'node:crypto';
 import type {CookieSerializeOptions} from '@fastify/cookie';
@@ -9,7 +9,7 @@ export const cookieNames = {
   access: '__Host-hpcha_access',
   refresh: '__Secure-hpcha_refresh',
   csrf: '__Host-hpcha_csrf',
-  /** Ties a sign-in at the outside provider to the browser that began it. */
+  /** Binds a sign-in at the identity provider to the browser that started it. */
   oidc: '__Host-hpcha_oidc',
   saml: '__Host-hpcha_saml',
 } as const;
@@ -21,11 +21,11 @@ const host = {path: '/', secure: true, sameSite: 'strict'} as const;
 const attributes: Readonly<Record<CookieName, CookieSerializeOptions>> = {
   access: {...host, httpOnly: true},
   refresh: {...host, path: '/api/auth', httpOnly: true},
-  // The page reads it and repeats it in a header: another site can neither read nor send that.
+  // The page reads this cookie and repeats it in a header, which another site cannot do.
   csrf: {...host, httpOnly: false},
-  // The provider sends the browser back across sites: a strict cookie would not come along.
+  // The provider's redirect is cross-site, so a strict cookie would not be sent.
   oidc: {...host, httpOnly: true, sameSite: 'lax'},
-  // The same by a form, with which not even a lax one would.
+  // SAML returns with a cross-site POST, with which not even a lax cookie would be sent.
   saml: {...host, httpOnly: true, sameSite: 'none'},
 };
 
@@ -35,8 +35,6 @@ export function cookieAttributes(name: CookieName, maxAgeSeconds: number): Cooki
 
 export const csrfHeader = 'x-hpcha-csrf';
 
-// Refuses what another site made the browser send: the CSRF token of cookie and header, bound to the session, and the origin.
-
 const safeMethods = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 /** GET, HEAD and OPTIONS change nothing. */
@@ -45,20 +43,21 @@ export function isSafeMethod(method: string): boolean {
 }
 
 /**
- * The CSRF token of a session, derived one way from its id: the id is random and stands only in HttpOnly cookies and signed tokens, so
- * no other site knows it, and a cookie that a sibling host planted (cookie tossing) does not match. Every service can check it alone.
+ * Derives the CSRF token from the session ID with a one-way function, so every service can check it independently. The
+ * ID is random and appears only in HttpOnly cookies and signed tokens. No other site knows it, and a cookie planted by
+ * a sibling host (cookie tossing) does not match.
  */
 export function csrfTokenOf(sid: string): string {
   return createHmac('sha256', 'hpcha csrf').update(sid).digest('base64url');
 }
 
-/** Throws `csrf-missing` unless cookie and header are both the token of this session. */
+/** Throws `csrf-missing` unless both the cookie and the header contain this session's token. */
 export function checkCsrf(sid: string, cookie: string | undefined, header: string | undefined): void {
   const expected = csrfTokenOf(sid);
   if (!same(expected, cookie) || !same(expected, header)) throw new WebRefusal('csrf-missing');
 }
 
-/** Throws `origin-foreign` where an `Origin` was sent that is none of the site's own. */
+/** Throws `origin-foreign` if an `Origin` was sent that does not belong to this site. */
 export function checkOrigin(origin: string | undefined, own: readonly string[]): void {
   if (origin === undefined) return;
   if (!own.some((one) => new URL(one).origin === origin)) throw new WebRefusal('origin-foreign');
@@ -71,20 +70,21 @@ function same(expected: string, given: string | undefined): boolean {
   return left.length === right.length && timingSafeEqual(left, right);
 }
 
-// Refuses what a page asks for one user while the browser's session is another one's by now: all tabs of a browser share their cookies.
-
-/** The id of the user whose page asks. Whoever does not send it (scripts, pages of before) is asked nothing. */
+/** The ID of the user for whom the page was loaded. Scripts and older pages omit it, and are not checked. */
 export const accountHeader = 'x-hpcha-account';
-/** The same for what can carry no header: links to files, WebSockets. */
+/** The same ID for requests that cannot have headers: download links and WebSockets. */
 export const accountParameter = 'hpcha-account';
 
-/** Throws `account-changed` where the page names another user than `userId`, whose session came along. */
+/**
+ * Throws `account-changed` if the page belongs to a different user than the session. This happens when another user
+ * signs in with the same browser, because all tabs share their cookies.
+ */
 export function checkPageAccount(request: FastifyRequest, userId: string): void {
   const named = request.headers[accountHeader] ?? parameterOf(request);
   if (named !== undefined && named !== userId) throw new WebRefusal('account-changed');
 }
 
-/** Read from the address itself: a route's schema keeps only what the route knows. */
+/** Reads the raw URL, because a route's schema drops the parameters that it does not know. */
 function parameterOf({url}: FastifyRequest): string | undefined {
   const at = url.indexOf('?');
   return at < 0 ? undefined : (new URLSearchParams(url.slice(at)).get(accountParameter) ?? undefined);

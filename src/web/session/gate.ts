@@ -1,13 +1,13 @@
-// The gate of every service: who is asking, whether they still may, and whether it was they who asked.
+// The authentication hooks of every service. They check the token, the session's revocation status, and CSRF.
 
 import type {FastifyInstance, FastifyRequest} from 'fastify';
 import {includesRole, type Role} from '../../core/web/accounts.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {checkCsrf, checkOrigin, checkPageAccount, cookieNames, csrfHeader, isSafeMethod} from './cookies.ts';
-import {type AskSessionStatus, type Claims, requireSettled, type VerifyToken} from './verify-token.ts';
+import {type Claims, requirePasswordChanged, type SessionStatusReader, type VerifyToken} from './verify-token.ts';
 
-/** Who asked, once a gate let them in. `token` is for the helpers, which verify it again; it goes nowhere else. */
-export type Asker = {
+/** The authenticated caller. `token` is passed only to the helpers, which verify it again. */
+export type Caller = {
   readonly claims: Claims;
   readonly token: string;
   readonly via: 'cookie' | 'bearer';
@@ -16,55 +16,62 @@ export type Asker = {
 export type Hook = (request: FastifyRequest) => Promise<void>;
 
 export type Gate = {
-  /** `onRequest` hook: signed in, not ended, with a settled password; CSRF, origin and the page's own account checked. */
+  /** Requires a valid session with no pending password change, and checks CSRF, the origin and the page's account. */
   readonly requireUser: Hook;
-  /** The same, and at least this role: `{onRequest: gate.requireRole('operator')}`. */
+  /** Like `requireUser`, and requires at least this role: `{onRequest: gate.requireRole('operator')}`. */
   readonly requireRole: (role: Role) => Hook;
-  /** The same as requireUser, and a Unix account is bound: jobs and files. */
+  /** Like `requireUser`, and requires a linked Unix account, for jobs and files. */
   readonly requireUnixAccount: Hook;
-  /** For Auth's own `me`, `password` and `logout`: also with a password that must be changed. */
+  /** Also admits a user who must change the password. Only for Auth's `me`, `password` and `logout`. */
   readonly requireAnyUser: Hook;
-  /** For WebSocket upgrades: browsers send cookies to any site's socket, so the origin must be there and be ours. */
+  /**
+   * For WebSocket upgrades. Browsers send cookies on sockets opened by any site, so the origin must be present and
+   * ours.
+   */
   readonly requireSocketUser: Hook;
-  /** For the pages of users' apps: only at that port, whose scripts know no CSRF token, so the origin alone decides. */
+  /**
+   * For the pages of users' apps, and only on that port. Their scripts have no CSRF token, so only the origin is
+   * checked.
+   */
   readonly requireAppUser: (port: number) => Hook;
 };
 
 export type GateRules = {
   readonly verify: VerifyToken;
-  readonly sessionStatus: AskSessionStatus;
-  /** The site's own origins, of the settings. */
+  readonly sessionStatus: SessionStatusReader;
+  /** The site's own origins, from the settings. */
   readonly origins: readonly string[];
 };
 
 const decorator = 'hpchaAsker';
 
-/** Once on the app, before its routes. */
-export function decorateAsker(app: FastifyInstance): void {
+/** Call once per app, before its routes are added. */
+export function decorateCaller(app: FastifyInstance): void {
   app.decorateRequest(decorator, null);
 }
 
-/** Who asked, in a route behind a gate. Throws where no gate stood before the route: that is a bug, and says so. */
-export function askerOf(request: FastifyRequest): Asker {
-  const asker = askerIfAny(request);
-  if (asker === undefined) throw new Error(`no gate stands before ${request.method} ${request.routeOptions.url}`);
+/** The caller of an authenticated route. Throws if the route has no authentication hook, which is a bug. */
+export function callerOf(request: FastifyRequest): Caller {
+  const asker = callerIfAny(request);
+  if (asker === undefined)
+    throw new Error(`no authentication hook runs before ${request.method} ${request.routeOptions.url}`);
   return asker;
 }
 
-/** Who asked, where a gate has let somebody in; for the request log. */
-export function askerIfAny(request: FastifyRequest): Asker | undefined {
-  return request.getDecorator<Asker | null>(decorator) ?? undefined;
+/** The caller, if the request was authenticated. For the request log. */
+export function callerIfAny(request: FastifyRequest): Caller | undefined {
+  return request.getDecorator<Caller | null>(decorator) ?? undefined;
 }
 
 export function makeGate(rules: GateRules): Gate {
-  const enter = async (request: FastifyRequest): Promise<Asker> => {
+  const enter = async (request: FastifyRequest): Promise<Caller> => {
     const asker = await identify(request, rules);
     request.setDecorator(decorator, asker);
     return asker;
   };
-  const settled = async (request: FastifyRequest): Promise<Asker> => {
+  const settled = async (request: FastifyRequest): Promise<Caller> => {
     const asker = await enter(request);
-    requireSettled(asker.claims);
+    requirePasswordChanged(asker.claims);
     return asker;
   };
   return {
@@ -82,7 +89,7 @@ export function makeGate(rules: GateRules): Gate {
       if (!request.headers.host?.endsWith(`:${port}`)) throw new WebRefusal('not-found');
       const {token, via} = tokenIn(request);
       const claims = await rules.verify(token);
-      requireSettled(claims);
+      requirePasswordChanged(claims);
       const changes = !isSafeMethod(request.method) || request.headers.upgrade !== undefined;
       const {origin = changes && via === 'cookie' ? 'null' : undefined} = request.headers;
       checkOrigin(
@@ -100,7 +107,7 @@ export function makeGate(rules: GateRules): Gate {
   };
 }
 
-async function identify(request: FastifyRequest, rules: GateRules): Promise<Asker> {
+async function identify(request: FastifyRequest, rules: GateRules): Promise<Caller> {
   const {token, via} = tokenIn(request);
   const claims = await rules.verify(token);
   if (via === 'cookie') checkPageAccount(request, claims.sub);
@@ -116,12 +123,14 @@ async function identify(request: FastifyRequest, rules: GateRules): Promise<Aske
 async function checkStatus(rules: GateRules, claims: Claims, changes: boolean): Promise<void> {
   const sessionStatus = await rules.sessionStatus(claims);
   if (sessionStatus === 'ended') throw new WebRefusal('session-ended');
-  // Reading goes on until the token ends: a failover of Redis must not log anybody out (docs/architecture.md#tokens).
+  // Reads continue until the token expires, so that a Redis failover signs nobody out (docs/architecture.md#tokens).
   if (sessionStatus === 'unknown' && changes) throw new WebRefusal('sessions-unknown', {}, {retryAfterSeconds: 3});
 }
 
-/** A header wins over a cookie: a script that brings its own token does not mean the browser's. */
-function tokenIn(request: FastifyRequest): {readonly token: string; readonly via: Asker['via']} {
+/**
+ * The header takes precedence over the cookie, because a script that sends its own token does not mean the browser's.
+ */
+function tokenIn(request: FastifyRequest): {readonly token: string; readonly via: Caller['via']} {
   const bearer = /^Bearer ([\w.-]+)$/i.exec(request.headers.authorization ?? '')?.[1];
   if (bearer !== undefined) return {token: bearer, via: 'bearer'};
   const cookie = request.cookies[cookieNames.access];

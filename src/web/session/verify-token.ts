@@ -1,4 +1,4 @@
-// Access tokens as every web service and helper reads them: verified with the public key alone, their claims, who may operate.
+// Verifies access tokens with the public key alone, for every web service and helper (docs/architecture.md#tokens).
 
 import {importJWK, errors as joseErrors, jwtVerify} from 'jose';
 import * as z from 'zod';
@@ -10,24 +10,25 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebRedis} from '../redis.ts';
 import {loadWebSettings, settingsPath} from '../settings.ts';
 
-// What an access token says about the one who asks (docs/architecture.md#tokens).
-
-/** A Unix account's name as useradd(8) takes it; nothing else may ever reach a helper or an argv. */
+/** A Unix account name as useradd(8) accepts it. Nothing else may reach a helper or an argv. */
 export const unixNameSchema = z.string().regex(/^[a-z_][a-z0-9_-]{0,31}$/, expects('unix-account'));
 
 export const claimsSchema = z.object({
   /** User id. */
   sub: z.string().regex(/^[1-9]\d{0,18}$/),
   name: z.string().min(1).max(64),
-  /** The Unix account of the controllers that the user acts as; null: no jobs and no files. */
+  /** The Unix account that the user acts as. Null means no access to jobs and files. */
   unix: unixNameSchema.nullable(),
   role: z.enum(roles),
   /** Session id. */
   sid: z.string().regex(/^[\w-]{22,64}$/),
   jti: z.string().min(8).max(64),
-  /** How often everything that the user held was revoked: a token with a lower number than Redis knows is over. */
+  /**
+   * Counts how often all of the user's tokens were revoked. A token with a lower epoch than the one in Redis is
+   * invalid.
+   */
   epoch: z.int().nonnegative(),
-  /** The password must be changed first: such a token opens nothing but `password`, `me` and `logout` of Auth. */
+  /** The password must be changed first. Such a token works only for Auth's `password`, `me` and `logout`. */
   change: z.boolean().default(false),
   /** Seconds since 1970. */
   iat: z.int(),
@@ -39,7 +40,7 @@ export type Claims = z.output<typeof claimsSchema>;
 export type TokenRules = {
   /** base64url of the 32 bytes of the Ed25519 public key: `tokenKey` of the settings. */
   readonly tokenKey: string;
-  /** Name of the cluster: a token of another cluster is no token. */
+  /** The cluster's name, which must be the token's audience. */
   readonly cluster: string;
   /** Milliseconds since 1970. */
   readonly now: () => number;
@@ -49,19 +50,18 @@ export type VerifyToken = (token: string) => Promise<Claims>;
 
 export const tokenIssuer = 'hpcha';
 
-/** Clocks of the controllers may differ by this much: chrony keeps them within milliseconds, a token lives ten minutes. */
+/** The allowed clock skew between controllers. chrony keeps it within milliseconds, and a token lives ten minutes. */
 const clockToleranceSeconds = 5;
-const longestToken = 4096;
-/** Tokens that were found good and are remembered; the oldest goes first. A browser sends the same one for ten minutes. */
-const mostRetained = 5_000;
+const maxTokenLength = 4096;
+/** The size of the cache of verified tokens. A browser sends the same token for ten minutes. */
+const maxCachedTokens = 5_000;
 
 /**
- * Makes the verifier. It takes EdDSA with our one key and nothing else: `none`, HMAC with the public key as its secret and foreign keys
- * end in `token-invalid`; a token that is over ends in `token-expired`. It does not know about revocation (the gate asks Redis), nor
- * does it refuse a token whose `change` is set: who lets somebody do something asks `requireSettled` first.
+ * Creates the verifier, which accepts only EdDSA with our key. `none`, HMAC keyed with the public key, and foreign keys
+ * give `token-invalid`, and an expired token gives `token-expired`. It checks neither revocation, for which the gate
+ * queries Redis, nor the `change` claim, for which callers use `requirePasswordChanged`.
  *
- * What was found good is remembered by the whole token until it is over: nothing about it can change, and a signature costs more than
- * everything else that is done for a look.
+ * Valid tokens are cached until they expire, because verifying a signature costs more than the rest of a read request.
  */
 export function makeVerifyToken(rules: TokenRules): VerifyToken {
   const cached = new Map<string, Claims>();
@@ -73,17 +73,18 @@ export function makeVerifyToken(rules: TokenRules): VerifyToken {
     const claims = await verify(token);
     cached.set(token, claims);
     const [oldest] = cached.keys();
-    if (cached.size > mostRetained && oldest !== undefined) cached.delete(oldest);
+    if (cached.size > maxCachedTokens && oldest !== undefined) cached.delete(oldest);
     return claims;
   };
 }
 
 function verifier(rules: TokenRules): VerifyToken {
   const key = importJWK({kty: 'OKP', crv: 'Ed25519', x: rules.tokenKey}, 'EdDSA');
-  // Awaited with the first token; until then a bad key must not end the process as an unhandled rejection.
+  // The key is awaited with the first token. Until then, a bad key must not crash the process as an unhandled
+  // rejection.
   key.catch(() => undefined);
   return async (token) => {
-    if (token.length > longestToken) throw new WebRefusal('token-invalid');
+    if (token.length > maxTokenLength) throw new WebRefusal('token-invalid');
     try {
       const {payload} = await jwtVerify(token, await key, {
         algorithms: ['EdDSA'],
@@ -101,41 +102,40 @@ function verifier(rules: TokenRules): VerifyToken {
   };
 }
 
-/** Refuses somebody who has to choose a password first (`password-change-required`). */
-export function requireSettled(claims: Claims): void {
+/** Throws `password-change-required` if the user must choose a password first. */
+export function requirePasswordChanged(claims: Claims): void {
   if (claims.change) throw new WebRefusal('password-change-required');
 }
 
-// Who may act: the helper looks at the token itself, whatever the web service that passed it on believes.
-
-/** The claims of an operator or admin whose token holds now. Rejects with `auth` or `refused`. */
+/**
+ * Returns the claims of an operator or administrator, or rejects with `auth` or `refused`. Helpers call this themselves
+ * and do not trust the web service that passed the token on.
+ */
 export async function verifyOperator(token: string, settingsFile = settingsPath): Promise<Claims> {
   const {tokenKey, cluster} = await loadWebSettings(settingsFile);
   const claims = await makeVerifyToken({tokenKey, cluster, now: () => Date.now()})(token);
-  requireSettled(claims);
+  requirePasswordChanged(claims);
   if (includesRole(claims.role, 'operator')) return claims;
   throw new HpchaError({
     code: 'refused',
     where: 'helper',
-    what: t('this needs the role operator; {user} has {role}', {user: claims.name, role: claims.role}),
+    what: t('this requires the operator role; {user} has the role {role}', {user: claims.name, role: claims.role}),
     hint: t('ask an administrator for the role'),
   });
 }
 
-// Whether a session was ended: asked of Redis, trusted for five seconds, never guessed (docs/architecture.md#tokens).
-
-/** `unknown`: Redis did not answer in time. */
+/** `unknown` means that Redis did not respond in time. */
 export type Presence = 'valid' | 'ended' | 'unknown';
-export type AskSessionStatus = (claims: Claims) => Promise<Presence>;
+export type SessionStatusReader = (claims: Claims) => Promise<Presence>;
 
-const trustMs = 5000;
-/** Sessions whose standing is kept in memory; the oldest goes first. */
-const mostSessionsRetained = 10_000;
+const statusCacheMs = 5000;
+/** The size of the cache of session statuses. The oldest entry is evicted first. */
+const maxCachedSessions = 10_000;
 
 export const revokedKey = (sid: string): string => `hpcha:web:revoked:{${sid}}`;
 export const epochKey = (userId: string): string => `hpcha:web:epoch:{${userId}}`;
 
-/** Asks Redis about the session and about the user. Rejects when Redis does not answer. */
+/** Checks in Redis whether the session or all of the user's tokens were revoked. Rejects if Redis is down. */
 export function statusFromRedis(redis: WebRedis): (claims: Claims) => Promise<'valid' | 'ended'> {
   return async ({sid, sub, epoch}) => {
     const [revoked, newest] = await Promise.all([redis.exists(revokedKey(sid)), redis.get(epochKey(sub))]);
@@ -144,21 +144,21 @@ export function statusFromRedis(redis: WebRedis): (claims: Claims) => Promise<'v
 }
 
 /**
- * Remembers answers for five seconds and asks once for requests that come together. An end that was seen once is never forgotten while
- * the token lives, also while Redis is away.
+ * Caches each status for five seconds, and shares one query between concurrent requests. A revocation stays cached
+ * until the token expires, even while Redis is down.
  */
-export function trustedStatus(
+export function cachedStatus(
   ask: (claims: Claims) => Promise<'valid' | 'ended'>,
   now: () => number,
   onFailure: (error: unknown) => void = () => undefined,
-): AskSessionStatus {
+): SessionStatusReader {
   const cached = new Map<string, {readonly sessionStatus: 'valid' | 'ended'; readonly until: number}>();
   const asking = new Map<string, Promise<Presence>>();
   const keep = (id: string, claims: Claims, sessionStatus: 'valid' | 'ended'): void => {
     cached.delete(id);
-    cached.set(id, {sessionStatus, until: sessionStatus === 'ended' ? claims.exp * 1000 : now() + trustMs});
+    cached.set(id, {sessionStatus, until: sessionStatus === 'ended' ? claims.exp * 1000 : now() + statusCacheMs});
     const [oldest] = cached.keys();
-    if (cached.size > mostSessionsRetained && oldest !== undefined) cached.delete(oldest);
+    if (cached.size > maxCachedSessions && oldest !== undefined) cached.delete(oldest);
   };
   const askNow = async (id: string, claims: Claims): Promise<Presence> => {
     try {
@@ -173,7 +173,7 @@ export function trustedStatus(
     }
   };
   return (claims) => {
-    // The epoch belongs to the question: after a change of the password the same session goes on with a newer one.
+    // The epoch is part of the key, because after a password change the same session continues with a higher one.
     const id = `${claims.sid}/${claims.epoch}`;
     const known = cached.get(id);
     if (known !== undefined && known.until > now()) return Promise.resolve(known.sessionStatus);

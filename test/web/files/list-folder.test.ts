@@ -2,18 +2,18 @@
 
 import {mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync} from 'node:fs';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import {type ListAsked, type Listing, listFolder, mostEntries} from '../../../src/web/helpers/as/files/list-folder.ts';
+import {type Listing, type ListRequest, listFolder, maxEntries} from '../../../src/web/helpers/as/files/list-folder.ts';
 import {makeStorage} from './support.ts';
 
 const {place, mount, remove} = makeStorage();
 afterAll(remove);
 
-function list(path: string, more: Partial<ListAsked> = {}): Promise<Listing> {
+function list(path: string, more: Partial<ListRequest> = {}): Promise<Listing> {
   const plain = {sort: 'name', descending: false, filter: '', offset: 0, limit: 1000} as const;
   return listFolder(place, {...plain, ...more, path: `${mount}/${path}`});
 }
 
-async function names(path: string, more: Partial<ListAsked> = {}): Promise<readonly string[]> {
+async function names(path: string, more: Partial<ListRequest> = {}): Promise<readonly string[]> {
   return (await list(path, more)).entries.map(({name}) => name);
 }
 
@@ -35,7 +35,7 @@ describe('a folder', () => {
   });
 
   it('is sorted by name, size and time both ways, folders first', async () => {
-    const files = async (more: Partial<ListAsked>): Promise<string> =>
+    const files = async (more: Partial<ListRequest>): Promise<string> =>
       (await names('mixed', {...more, filter: 'txt'})).map((name) => name.charAt(0)).join('');
     expect(await files({})).toBe('Bac');
     expect(await files({descending: true})).toBe('caB');
@@ -64,7 +64,7 @@ describe('a folder', () => {
 });
 
 describe('a folder with more entries than are shown', () => {
-  const many = mostEntries + 3;
+  const many = maxEntries + 3;
 
   beforeAll(() => {
     mkdirSync(`${mount}/many`);
@@ -72,7 +72,7 @@ describe('a folder with more entries than are shown', () => {
   }, 120_000);
 
   it('has every page of them, and says that there are more', async () => {
-    const last = await list('many', {offset: mostEntries - 500});
+    const last = await list('many', {offset: maxEntries - 500});
     expect(last).toMatchObject({total: many, inFolder: many, truncated: true});
     expect(last.entries).toHaveLength(500);
     const seen = new Set<string>();
@@ -83,7 +83,7 @@ describe('a folder with more entries than are shown', () => {
   });
 
   it('is searched as a whole', async () => {
-    for (const number of [0, mostEntries, many - 1]) {
+    for (const number of [0, maxEntries, many - 1]) {
       const found = await list('many', {filter: `run-${number}.out`});
       expect(found).toMatchObject({total: 1, inFolder: many, truncated: false});
     }

@@ -2,7 +2,7 @@
 
 import {mkdtempSync, openSync, readdirSync, rmSync, utimesSync, writeFileSync} from 'node:fs';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {mostSettled, sweepUploads} from '../../../src/web/helpers/as/files/upload-folders.ts';
+import {maxCompleted, sweepUploads} from '../../../src/web/helpers/as/files/upload-folders.ts';
 import {HeldFolder} from '../../../src/web/helpers/as/files/walk.ts';
 
 const now = Date.UTC(2026, 0, 15);
@@ -70,12 +70,13 @@ describe('what has its name already', () => {
   });
 
   it('is remembered in a number that does not grow: the newest', async () => {
-    for (let index = 0; index < mostSettled + 30; index += 1) upload(index, {json: index * 1000, offset: index * 1000});
+    for (let index = 0; index < maxCompleted + 30; index += 1)
+      upload(index, {json: index * 1000, offset: index * 1000});
     await sweepUploads(folder, now);
     const ids = new Set(left().map((name) => name.slice(0, 32)));
-    expect(ids.size).toBe(mostSettled);
+    expect(ids.size).toBe(maxCompleted);
     expect(ids.has(idOf(0))).toBe(true);
-    expect(ids.has(idOf(mostSettled + 1))).toBe(false);
+    expect(ids.has(idOf(maxCompleted + 1))).toBe(false);
   });
 });
 

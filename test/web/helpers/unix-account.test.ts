@@ -1,14 +1,14 @@
 // Which Unix accounts a helper may become, from their lines of passwd and shadow.
 
 import {describe, expect, it} from 'vitest';
-import {flawOf, parsePasswdLine, parseShells} from '../../../src/web/helpers/as/unix-account.ts';
+import {parsePasswdLine, parseShells, problemOf} from '../../../src/web/helpers/as/unix-account.ts';
 
 const shells = parseShells('# /etc/shells\n/bin/sh\n/bin/bash\n/usr/sbin/nologin\n');
 const today = 20_780;
 
 function flaw(passwd: string, shadow: string | null = null) {
   const account = parsePasswdLine(passwd, 'alice');
-  return account === null ? 'unknown' : flawOf(account, {shells, shadow, today});
+  return account === null ? 'unknown' : problemOf(account, {shells, shadow, today});
 }
 
 const line = (uid: string, gid = '2001', shell = '/bin/bash') => `alice:x:${uid}:${gid}::/home/alice:${shell}\n`;

@@ -1,7 +1,7 @@
 // What the accounting said is used again only while it cannot be wrong, is renewed beside the answers, and is forgotten when it fails.
 
 import {beforeEach, expect, it} from 'vitest';
-import {CachedEnded, type EndedJobs, freshMs, unheardMs} from '../../../src/web/jobs/ended-jobs.ts';
+import {CachedEnded, type EndedJobs, freshMs, maxPollGapMs} from '../../../src/web/jobs/ended-jobs.ts';
 import type {Job} from '../../../src/web/jobs/job.ts';
 
 let now: number;
@@ -80,13 +80,13 @@ it('renews an older answer beside the one that it gives, once, and gives the new
   expect(await askedBy(ask)).toEqual(['active']);
   await renewalEnds();
   expect(await ask()).toEqual({active: ['7'], ended: ['5', '6']});
-  now += unheardMs - 1;
+  now += maxPollGapMs - 1;
   expect(await askedBy(ask)).toEqual(['active']);
 });
 
 it('waits for the accounting where squeue was not heard for so long that it may have forgotten something', async () => {
   await ask();
-  now += unheardMs;
+  now += maxPollGapMs;
   expect(await askedBy(ask)).toEqual(['active', 'ended']);
 });
 

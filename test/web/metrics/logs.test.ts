@@ -6,10 +6,10 @@ import type {HostReader} from '../../../src/transport/host.ts';
 import {
   journalOf,
   type LogQuery,
+  maxLines,
   mergeJournals,
-  mostLines,
   peerJournals,
-  serveInside,
+  serveLogsAndConfig,
 } from '../../../src/web/metrics/logs.ts';
 import {configOf} from '../../actions/support/cluster.ts';
 import {makeTestKey, makeTestService, type TestKey, type TestService, testNow} from '../support/test-service.ts';
@@ -45,7 +45,8 @@ let sessionStatus: 'valid' | 'ended';
 function service(node: string, lines: readonly string[], askPort: number): Promise<TestService> {
   const controllers = ['server1', 'server2'].map((hostname) => ({hostname, address: '127.0.0.1'}));
   return makeTestService(
-    async (app, context) => serveInside(app, context, configOf(), readerWith(lines), peerJournals(askPort, path)),
+    async (app, context) =>
+      serveLogsAndConfig(app, context, configOf(), readerWith(lines), peerJournals(askPort, path)),
     {name: 'metrics', key, settings: {node, controllers}, sessionStatus: () => sessionStatus},
   );
 }
@@ -124,9 +125,9 @@ describe('the logs', () => {
 
   it('end somewhere, and say so', () => {
     const line = {at: 1, host: 'a', unit: 'u', priority: 6, text: 't'};
-    const part = {host: 'a', kind: 'seen', cut: false, lines: Array.from({length: mostLines}, () => line)} as const;
+    const part = {host: 'a', kind: 'seen', cut: false, lines: Array.from({length: maxLines}, () => line)} as const;
     expect(mergeJournals([part]).cut).toBe(false);
     const both = mergeJournals([part, {...part, host: 'b'}]);
-    expect([both.lines.length, both.cut]).toEqual([mostLines, true]);
+    expect([both.lines.length, both.cut]).toEqual([maxLines, true]);
   });
 });

@@ -3,15 +3,15 @@
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
 import {emptySnapshot} from '../../../src/core/snapshot.ts';
-import {historyQuestion, promQl} from '../../../src/web/metrics/ask-history.ts';
+import {promQl, toRangeQuery} from '../../../src/web/metrics/ask-history.ts';
 import {metrics} from '../../../src/web/metrics/metric-table.ts';
 import {
   grafanaDashboard,
   leftOutName,
+  maxSeries,
   metricDocs,
   metricsPage,
   metricsText,
-  mostSeries,
   upName,
 } from '../../../src/web/metrics/write-metrics.ts';
 import type {InternalSnapshot} from '../../../src/web/realtime/serve-internal.ts';
@@ -74,11 +74,11 @@ describe('metrics', () => {
   });
 
   it('bound the series of a metric and say how many were left out', async () => {
-    const many = Object.fromEntries(Array.from({length: mostSeries + 7}, (_, index) => [`fact${index}`, index]));
+    const many = Object.fromEntries(Array.from({length: maxSeries + 7}, (_, index) => [`fact${index}`, index]));
     const {mariadb} = judgement.services;
     const services = {...judgement.services, mariadb: {...mariadb, facts: many}};
     const {text} = await metricsText(snapshot({judgement: {...judgement, services}}), judgement.at);
-    expect(linesOf(text, 'hpcha_service_fact')).toHaveLength(mostSeries);
+    expect(linesOf(text, 'hpcha_service_fact')).toHaveLength(maxSeries);
     expect(Number(linesOf(text, leftOutName)[0]?.split(' ')[1])).toBeGreaterThanOrEqual(7);
   });
 
@@ -123,10 +123,10 @@ describe('history', () => {
   });
 
   it('is the same question for everybody who looks at the last hour within a step', () => {
-    const at = (now: number) => historyQuestion({...query, from: now - 3600, to: now, points: 240});
+    const at = (now: number) => toRangeQuery({...query, from: now - 3600, to: now, points: 240});
     expect(at(1_800_000_014)).toEqual(at(1_800_000_000));
     expect(at(1_800_000_015)).not.toEqual(at(1_800_000_000));
     expect(at(1_800_000_007)).toMatchObject({start: 1_799_996_400, end: 1_800_000_000, step: 15});
-    expect(() => historyQuestion({...query, from: 10, to: 5})).toThrow(/span/);
+    expect(() => toRangeQuery({...query, from: 10, to: 5})).toThrow(/span/);
   });
 });

@@ -4,7 +4,7 @@ import type {AddressInfo} from 'node:net';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
 import type {HostReader} from '../../../src/transport/host.ts';
-import type {askAct} from '../../../src/web/helpers/act/act-protocol.ts';
+import type {callActHelper} from '../../../src/web/helpers/act/act-protocol.ts';
 import {peerRuns, serveRuns} from '../../../src/web/metrics/runs.ts';
 import {makeTestKey, makeTestService, type TestKey, type TestService} from '../support/test-service.ts';
 
@@ -16,7 +16,7 @@ let there: TestService;
 let port: number;
 
 /** The act helper of a controller on whose pages those runs were begun. */
-function actOf(runs: Readonly<Record<string, object>>, ended = false): typeof askAct {
+function actOf(runs: Readonly<Record<string, object>>, ended = false): typeof callActHelper {
   return async (question) => {
     const id = 'runId' in question ? question.runId : '';
     const run = runs[id];
@@ -27,7 +27,7 @@ function actOf(runs: Readonly<Record<string, object>>, ended = false): typeof as
   };
 }
 
-function service(node: string, act: typeof askAct, askPort: number): Promise<TestService> {
+function service(node: string, act: typeof callActHelper, askPort: number): Promise<TestService> {
   const controllers = ['server1', 'server2'].map((hostname) => ({hostname, address: '127.0.0.1'}));
   return makeTestService(
     async (app, context) => serveRuns(app, context, noReader, {act, askPeer: peerRuns(askPort, path)}),
@@ -35,7 +35,7 @@ function service(node: string, act: typeof askAct, askPort: number): Promise<Tes
   );
 }
 
-async function listening(act: typeof askAct): Promise<void> {
+async function listening(act: typeof callActHelper): Promise<void> {
   there = await service('server2', act, 9);
   await there.app.listen({host: '127.0.0.1', port: 0});
   ({port} = there.app.server.address() as AddressInfo);

@@ -3,10 +3,10 @@
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
 import type {SeenJob} from '../../../src/web/realtime/derive-events.ts';
-import {type EventKeeper, startEventKeeper} from '../../../src/web/realtime/event-keeper.ts';
+import {type EventPublisher, startEventPublisher} from '../../../src/web/realtime/event-keeper.ts';
 import {MemoryEventStore} from './memory-event-store.ts';
 
-const running: EventKeeper[] = [];
+const running: EventPublisher[] = [];
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -30,7 +30,7 @@ function keep(
   othersHaveJobs = false,
 ) {
   const troubles: string[] = [];
-  const keeper = startEventKeeper({
+  const keeper = startEventPublisher({
     ...{holder, store, othersHaveJobs},
     jobs: () => {
       const answer = queue();

@@ -8,7 +8,7 @@ import {
   ageOut,
   decodeUpdate,
   encodeUpdate,
-  foldSilence,
+  foldUnresponsive,
   foldUpdate,
   freshMs,
   OfferedReadings,
@@ -98,7 +98,7 @@ describe('folding it in', () => {
 
   it('a silent peer is lost in all that is asked of it, with what was known last', () => {
     const error = new HpchaError({code: 'timeout', where: 'server2', what: 'no answer'});
-    const silent = foldSilence(withMariadb(1_000), 'server2', error, 4_000, (id) => id === 'mariadb');
+    const silent = foldUnresponsive(withMariadb(1_000), 'server2', error, 4_000, (id) => id === 'mariadb');
     expect(readingOf(silent, 'mariadb', 'server2')).toMatchObject({kind: 'lost', last: {at: 1_000}});
     expect(readingOf(silent, 'redis', 'server2').kind).toBe(readingOf(empty, 'redis', 'server2').kind);
   });

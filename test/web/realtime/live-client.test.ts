@@ -2,7 +2,7 @@
 
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
 import {type EventStore, startEventFollower} from '../../../src/web/realtime/event-store.ts';
-import {highWater, LiveClient, patienceMs, stalledMs} from '../../../src/web/realtime/live-client.ts';
+import {highWater, LiveClient, resumeRetryMs, stalledMs} from '../../../src/web/realtime/live-client.ts';
 import type {StatusFrames} from '../../../src/web/realtime/status-channel.ts';
 import {jobTold, MemoryEventStore} from './memory-event-store.ts';
 
@@ -150,9 +150,9 @@ describe('a client', () => {
     await settle();
     store.isDown = true;
     await client.subscribe(['job'], id, 0);
-    await client.tick(patienceMs - 1);
+    await client.tick(resumeRetryMs - 1);
     expect(types()).toEqual([]);
-    await client.tick(patienceMs);
+    await client.tick(resumeRetryMs);
     expect(types()).toEqual(['gap', 'snapshot']);
   });
 

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {StoredEvent} from '../../../src/web/realtime/event-store.ts';
-import {LiveHub, patienceMs} from '../../../src/web/realtime/live-client.ts';
+import {LiveHub, resumeRetryMs} from '../../../src/web/realtime/live-client.ts';
 import {buildJudgement} from '../../state/builders/judgement.ts';
 
 function makeHub(clients: number) {
@@ -95,7 +95,7 @@ describe('a client that comes while Redis changes its master', () => {
   it('is told of a gap when Redis stays away', async () => {
     const {hub, got, stored, tick, begun} = comeBack();
     await begun;
-    await tick(patienceMs);
+    await tick(resumeRetryMs);
     hub.events([stored('8-0')]);
     expect(got).toEqual(['gap', '8-0']);
   });

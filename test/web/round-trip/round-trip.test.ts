@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {afterEach, describe, expect, test} from 'vitest';
 import {Secret} from '../../../src/core/secret.ts';
 import {jobScript, type PartResult, roundTrip, type Task} from '../../../src/web/round-trip/round-trip.ts';
-import {reported} from '../../../src/web/round-trip/run-round-trip.ts';
+import {printResults} from '../../../src/web/round-trip/run-round-trip.ts';
 import {kimsPassword} from '../support/test-auth.ts';
 import {testOrigin} from '../support/test-service.ts';
 import {openTestSite, type TestSite} from '../support/test-site.ts';
@@ -95,7 +95,7 @@ describe('a visit to a site that is well', () => {
   test('tells one line a part and ends with 0', async () => {
     const lines: string[] = [];
     const io = {stdout: (text: string) => void lines.push(text), stderr: () => undefined};
-    expect(reported(await visit(await site()), io)).toBe(0);
+    expect(printResults(await visit(await site()), io)).toBe(0);
     expect(lines).toHaveLength(whole.length);
     expect(lines.join('')).not.toContain(kimsPassword);
     expect(lines.at(-2)).toMatch(/^not checked: job: there is no compute node/);
@@ -214,7 +214,7 @@ describe('what goes wrong is told by its part', () => {
       'job: unchecked',
       'sign out: unchecked',
     ]);
-    expect(reported(results, {stdout: () => undefined, stderr: () => undefined})).toBe(1);
+    expect(printResults(results, {stdout: () => undefined, stderr: () => undefined})).toBe(1);
   });
 
   test('a site that is not there fails every part that asks it', async () => {

@@ -1,4 +1,4 @@
-// What travels between metrics and the act helper, one JSON line each way, and how metrics asks.
+// The protocol between the metrics service and the act helper (one JSON line each way), and its client.
 
 import {connect} from 'node:net';
 import * as z from 'zod';
@@ -10,8 +10,8 @@ import type {RunMeta} from '../../../runner/record/run-directory.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
 
 export const actSocketPath = '/run/hpcha/act.sock';
-export const longestActQuestion = 64 * 1024;
-export const longestActAnswer = 16 * 1024 * 1024;
+export const maxActRequestBytes = 64 * 1024;
+export const maxActResponseBytes = 16 * 1024 * 1024;
 
 const token = z.string().max(8192);
 const runId = z.string().regex(/^[0-9a-f]{4,16}$/);
@@ -21,12 +21,12 @@ const request = {
   input: z.record(z.string().max(64), z.union([z.string().max(1000), z.number(), z.boolean()])),
 };
 
-export const actQuestionSchema = z.discriminatedUnion('ask', [
+export const actRequestSchema = z.discriminatedUnion('ask', [
   z.strictObject({ask: z.literal('plan'), ...request}),
   z.strictObject({
     ask: z.literal('run'),
     ...request,
-    /** Of the plan that was shown: another one is not carried out. */
+    /** The hash of the plan that was shown. A different plan is not executed. */
     planHash: z.string().max(64),
     confirm: z.string().max(200).optional(),
     reason: z.string().max(500).optional(),
@@ -36,18 +36,18 @@ export const actQuestionSchema = z.discriminatedUnion('ask', [
   z.strictObject({ask: z.literal('cancel'), token, runId}),
 ]);
 
-export type ActQuestion = z.output<typeof actQuestionSchema>;
+export type ActRequest = z.output<typeof actRequestSchema>;
 
-/** How the plan has to be confirmed; `terminal`: not from a web page at all. */
+/** How the plan must be confirmed. `terminal` means that it cannot be run from the portal. */
 export type Confirmation = 'none' | 'target' | 'terminal';
 
-export type PlanAnswer =
+export type PlanResponse =
   | {
       readonly kind: 'plan' | 'needs-evidence';
       readonly plan: Plan;
       readonly planHash: string;
       readonly confirmation: Confirmation;
-      /** Why it cannot be run from here, or what an evidence plan is for. */
+      /** Why the plan cannot be run from the portal, or the purpose of an evidence plan. */
       readonly why: Text | null;
       readonly lockedBy: readonly {
         readonly hosts: readonly string[];
@@ -66,41 +66,39 @@ export type ActFailure = {
   readonly hint?: Text;
 };
 
-export type ActAnswer =
-  | {readonly kind: 'planned'; readonly answer: PlanAnswer}
+export type ActResponse =
+  | {readonly kind: 'planned'; readonly answer: PlanResponse}
   | {readonly kind: 'started'; readonly runId: string}
   | {readonly kind: 'runs'; readonly runs: readonly ListedRun[]}
   | {readonly kind: 'shown'; readonly run: object}
   | {readonly kind: 'cancelling'; readonly runId: string}
   | {readonly kind: 'error'; readonly error: ActFailure};
 
-// Asks the act helper of this controller: one question, one answer, one connection.
+/** On an unhealthy cluster, evidence is collected twice before a plan is refused. */
+const responseTimeoutMs = 75_000;
 
-/** Evidence of a sick cluster is looked at twice before a plan is refused. */
-const answerMs = 75_000;
-
-/** Rejects with the helper's own HpchaError, or `unreachable`, `timeout`. */
-export async function askAct(
-  question: ActQuestion,
+/** Sends one request to the local act helper. Rejects with the helper's HpchaError, `unreachable` or `timeout`. */
+export async function callActHelper(
+  question: ActRequest,
   path = actSocketPath,
-): Promise<Exclude<ActAnswer, {kind: 'error'}>> {
-  const {promise, resolve, reject} = Promise.withResolvers<ActAnswer>();
+): Promise<Exclude<ActResponse, {kind: 'error'}>> {
+  const {promise, resolve, reject} = Promise.withResolvers<ActResponse>();
   const socket = connect({path});
-  const lines = new JsonLines(longestActAnswer);
+  const lines = new JsonLines(maxActResponseBytes);
   const lost = (what: Text): void =>
     reject(new HpchaError({code: 'unreachable', where: 'act helper', what, hint: 'systemctl status hpcha-act.socket'}));
   const timer = setTimeout(
-    () => reject(new HpchaError({code: 'timeout', where: 'act helper', what: 'it did not answer in time'})),
-    answerMs,
+    () => reject(new HpchaError({code: 'timeout', where: 'act helper', what: 'no response in time'})),
+    responseTimeoutMs,
   );
   socket.once('connect', () => writeLine(socket, question));
   socket.on('error', (error) => lost(error.message));
-  socket.on('close', () => lost('it hung up without an answer'));
+  socket.on('close', () => lost('the connection closed without a response'));
   socket.on('data', (chunk: Buffer) => {
     try {
       const [value] = lines.read(chunk);
-      // Root's own words, on this machine.
-      if (value !== undefined) resolve(value as ActAnswer);
+      // The response comes from a local root process and is trusted.
+      if (value !== undefined) resolve(value as ActResponse);
     } catch (thrown) {
       reject(toHpchaError(thrown, 'act helper'));
     }

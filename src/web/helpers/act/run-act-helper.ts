@@ -1,4 +1,5 @@
-// `hpcha-tui helper act`: systemd hands it one connection with one question of a web service; it answers and ends, its Runner goes on.
+// `hpcha-tui helper act` plans and starts operations for portal users, with the same evidence, planners and Runner as
+// the CLI. systemd starts it for each connection. It handles one request and exits while the Runner continues.
 
 import type {Duplex} from 'node:stream';
 import type {ClusterConfig} from '../../../config/schema.ts';
@@ -20,35 +21,33 @@ import {type Claims, verifyOperator} from '../../session/verify-token.ts';
 import {JsonLines, stdioStream, writeLine} from '../json-lines.ts';
 import {localController, publicConfig, readPeerKey, readRedisSecret} from '../this-controller.ts';
 import {
-  type ActAnswer,
-  type ActQuestion,
-  actQuestionSchema,
-  longestActQuestion,
-  type PlanAnswer,
+  type ActRequest,
+  type ActResponse,
+  actRequestSchema,
+  maxActRequestBytes,
+  type PlanResponse,
 } from './act-protocol.ts';
 import {checkConfirmation, confirmationOf, whyNotFromWeb} from './web-confirmation.ts';
 
-// Plans and starts what a web user asks for, as the terminal does: fresh evidence, the ordinary planners, the ordinary Runner.
-
 export type ActDeps = {
   readonly config: ClusterConfig;
-  /** This controller. */
+  /** The local controller. */
   readonly node: string;
-  /** Those that lie on the controllers; a plan that wants others is refused. */
+  /** The secrets stored on the controllers. A plan that needs any others is refused. */
   readonly secrets: SecretValues;
   readonly peerKey: Secret;
-  /** Where the runs of this controller's web users are kept: XDG_STATE_HOME and HOME. */
+  /** XDG_STATE_HOME and HOME determine where the runs of portal users are stored. */
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Rejects unless the token is that of an operator or admin, now. */
+  /** Rejects unless the token currently belongs to an operator or an admin. */
   readonly verify: (token: string) => Promise<Claims>;
 };
 
-type Asked<Kind extends ActQuestion['ask']> = Extract<ActQuestion, {ask: Kind}>;
+type RequestOf<Kind extends ActRequest['ask']> = Extract<ActRequest, {ask: Kind}>;
 
 const planMs = 60_000;
 
-/** Rejects with HpchaError: `auth`, `refused`, `usage`, `locked`, `missing`. */
-export async function answerAct(question: ActQuestion, deps: ActDeps): Promise<ActAnswer> {
+/** Rejects with the HpchaError `auth`, `refused`, `usage`, `locked` or `missing`. */
+export async function handleActRequest(question: ActRequest, deps: ActDeps): Promise<ActResponse> {
   const claims = await deps.verify(question.token);
   switch (question.ask) {
     case 'plan':
@@ -68,8 +67,8 @@ export async function answerAct(question: ActQuestion, deps: ActDeps): Promise<A
   }
 }
 
-async function plan(question: Asked<'plan'>, deps: ActDeps): Promise<PlanAnswer> {
-  const {result, lockedBy} = await ask(question, deps);
+async function plan(question: RequestOf<'plan'>, deps: ActDeps): Promise<PlanResponse> {
+  const {result, lockedBy} = await planWithLocks(question, deps);
   if (result.kind === 'refusal') return result;
   const names = new Set(deps.secrets.keys());
   return {
@@ -82,24 +81,24 @@ async function plan(question: Asked<'plan'>, deps: ActDeps): Promise<PlanAnswer>
   };
 }
 
-/** The plan is made anew here; only if it is the one that was shown, and confirmed as it has to be, a Runner gets it. */
-async function run(question: Asked<'run'>, claims: Claims, deps: ActDeps): Promise<string> {
-  const {result, lockedBy} = await ask(question, deps);
+/** Plans again, and starts a Runner only if the plan matches the one shown and has been confirmed properly. */
+async function run(question: RequestOf<'run'>, claims: Claims, deps: ActDeps): Promise<string> {
+  const {result, lockedBy} = await planWithLocks(question, deps);
   if (result.kind === 'refusal') {
-    const what = `it is refused: ${result.findings.map(({code, where}) => `${code} (${where})`).join(', ')}`;
-    throw new HpchaError({code: 'refused', where: question.action, what, hint: t('ask for the plan again')});
+    const what = `refused: ${result.findings.map(({code, where}) => `${code} (${where})`).join(', ')}`;
+    throw new HpchaError({code: 'refused', where: question.action, what, hint: t('request the plan again')});
   }
   if (planHash(result.plan) !== question.planHash) {
-    const what = 'the cluster has changed since the plan was shown; nothing was begun';
-    throw new HpchaError({code: 'refused', where: question.action, what, hint: t('look at the new plan')});
+    const what = t('the cluster has changed since the plan was shown; nothing was started');
+    throw new HpchaError({code: 'refused', where: question.action, what, hint: t('review the new plan')});
   }
   checkConfirmation(result.plan, new Set(deps.secrets.keys()), question);
   const [holder] = lockedBy;
   if (holder !== undefined) {
-    const what = t('{who} is at work: {title}', {who: holder.operator, title: holder.title});
-    throw new HpchaError({code: 'locked', where: holder.hosts.join(', '), what, hint: t('wait until it has ended')});
+    const what = t('{who} is running an operation: {title}', {who: holder.operator, title: holder.title});
+    throw new HpchaError({code: 'locked', where: holder.hosts.join(', '), what, hint: t('wait until it finishes')});
   }
-  // Whoever is signed in has no use for a first administrator's password: that account is there.
+  // No first administrator password is needed: a signed-in user proves that the account exists.
   const {runId} = await startRun({
     loaded: {config: deps.config, secrets: deps.secrets},
     answers: new Map(),
@@ -113,18 +112,21 @@ async function run(question: Asked<'run'>, claims: Claims, deps: ActDeps): Promi
   return runId;
 }
 
-type Answered = {
+type Planned = {
   readonly result: PlanResult;
-  readonly lockedBy: Extract<PlanAnswer, {kind: 'plan' | 'needs-evidence'}>['lockedBy'];
+  readonly lockedBy: Extract<PlanResponse, {kind: 'plan' | 'needs-evidence'}>['lockedBy'];
 };
 
-async function ask({token, action, input}: Asked<'plan'> | Asked<'run'>, deps: ActDeps): Promise<Answered> {
+async function planWithLocks(
+  {token, action, input}: RequestOf<'plan'> | RequestOf<'run'>,
+  deps: ActDeps,
+): Promise<Planned> {
   const {config, secrets, peerKey, env} = deps;
   const transport = openTransport(config, {secrets, peers: {key: peerKey, token: new Secret(token)}});
   const signal = AbortSignal.timeout(planMs);
   const inspectors = config.nodes.controllers.map(({hostname}) => transport.connection(hostname).inspector);
   try {
-    // Helpers of the others take a moment to start; evidence is collected against shorter limits than that.
+    // The peer helpers take longer to start than the evidence timeouts allow, so they are started first.
     await Promise.allSettled(inspectors.map((each) => each.inspect(['true'], {timeoutMs: 15_000}, signal)));
     const [asked, locks] = await Promise.all([
       askWithEvidence({action, input, overrides: []}, {config, transport, state: stateDirectory(env)}, signal),
@@ -132,8 +134,8 @@ async function ask({token, action, input}: Asked<'plan'> | Asked<'run'>, deps: A
     ]);
     const lockedBy = holders(locks).map(({lock, hosts}) => ({
       hosts,
-      operator: lock.record?.operator ?? 'somebody',
-      title: lock.record?.title ?? 'an operation that does not say what it is',
+      operator: lock.record?.operator ?? 'unknown operator',
+      title: lock.record?.title ?? 'unknown operation',
     }));
     return {result: asked.answer, lockedBy};
   } finally {
@@ -146,12 +148,12 @@ async function show(runId: string, {env}: ActDeps): Promise<object> {
   let meta = await findRun(state, runId);
   let now = await runState(meta);
   if (now === 'gone') {
-    // It may have ended between the two looks: its record then says how, and only else is its Runner gone.
+    // The run may have finished between the two reads. Its Runner is lost only if the record still has no result.
     meta = await findRun(state, meta.runId);
     now = await runState(meta);
   }
   let progress: RunProgress = noProgress;
-  // Aborted from the start: it yields what is there and does not wait for more.
+  // With an aborted signal, this yields the existing events without waiting for more.
   for await (const followed of followJournal(state, meta.runId, systemClock, AbortSignal.abort())) {
     if (followed.kind === 'event') progress = foldRunEvent(progress, followed.event);
   }
@@ -162,24 +164,24 @@ async function cancel(runId: string, claims: Claims, deps: ActDeps): Promise<voi
   const state = stateDirectory(deps.env);
   const meta = await findRun(state, runId);
   if ((await runState(meta)) !== 'running') {
-    throw new HpchaError({code: 'refused', where: 'runs', what: t('run {run} does not run any more', {run: runId})});
+    throw new HpchaError({code: 'refused', where: 'runs', what: t('run {run} is no longer running', {run: runId})});
   }
   await requestCancel(state, runId, actorText(actorOf(claims, deps)));
 }
 
-/** The web user's name; the place says that it came from the web and over which controller. */
+/** Identifies the portal user and the controller that received the request. */
 function actorOf({name}: Claims, {node}: ActDeps): Actor {
   return {user: name, console: `web.${node}`};
 }
 
-const questionMs = 5_000;
-/** Journals of what web users started here; root's alone. */
+const requestTimeoutMs = 5_000;
+/** Holds the run logs of operations started from the portal. Only root can read it. */
 const stateHome = '/var/lib/hpcha/web';
 
-/** Resolves to 0 when it has answered, also where the answer is no. */
+/** Resolves to 0 once it has responded, even with a refusal. */
 export async function runActHelper(): Promise<number> {
   const stream = stdioStream();
-  const answer = await answered(stream).catch((thrown: unknown): ActAnswer => {
+  const answer = await serveRequest(stream).catch((thrown: unknown): ActResponse => {
     const {code, where, what, hint} = toHpchaError(thrown, 'act');
     return {kind: 'error', error: {code, where, what, ...(hint === undefined ? {} : {hint})}};
   });
@@ -192,12 +194,12 @@ export async function runActHelper(): Promise<number> {
   return 0;
 }
 
-async function answered(stream: Duplex): Promise<ActAnswer> {
-  const question = await readQuestion(stream);
+async function serveRequest(stream: Duplex): Promise<ActResponse> {
+  const question = await readRequest(stream);
   const config = await publicConfig();
   const {hostname: node} = localController(config);
   const env = {...process.env, HOME: '/root', XDG_STATE_HOME: stateHome};
-  return answerAct(question, {
+  return handleActRequest(question, {
     config,
     node,
     secrets: await knownSecrets(),
@@ -207,28 +209,28 @@ async function answered(stream: Duplex): Promise<ActAnswer> {
   });
 }
 
-function readQuestion(stream: Duplex): Promise<ActQuestion> {
-  const lines = new JsonLines(longestActQuestion);
-  const {promise, resolve, reject} = Promise.withResolvers<ActQuestion>();
+function readRequest(stream: Duplex): Promise<ActRequest> {
+  const lines = new JsonLines(maxActRequestBytes);
+  const {promise, resolve, reject} = Promise.withResolvers<ActRequest>();
   const wrong = (what: Text): void => reject(new HpchaError({code: 'parse', where: 'act', what}));
-  const timer = setTimeout(() => wrong('nothing was asked'), questionMs);
+  const timer = setTimeout(() => wrong('no request received'), requestTimeoutMs);
   stream.on('data', (chunk: Buffer) => {
     try {
       const [value] = lines.read(chunk);
       if (value === undefined) return;
-      const read = actQuestionSchema.safeParse(value);
+      const read = actRequestSchema.safeParse(value);
       if (read.success) resolve(read.data);
-      else wrong(`this is no question: ${read.error.issues[0]?.message ?? ''}`);
+      else wrong(`invalid request: ${read.error.issues[0]?.message ?? ''}`);
     } catch (thrown) {
       reject(toHpchaError(thrown, 'act'));
     }
   });
   stream.on('error', (error) => reject(toHpchaError(error, 'act')));
-  stream.once('end', () => wrong('nothing was asked'));
+  stream.once('end', () => wrong('no request received'));
   return promise.finally(() => clearTimeout(timer));
 }
 
-/** What lies on the controllers anyway; the passwords of the configuration file do not. */
+/** Returns the secrets stored on the controllers, which exclude most passwords of the configuration file. */
 async function knownSecrets(): Promise<SecretValues> {
   const redis = await readRedisSecret();
   return redis === undefined ? new Map() : new Map([['redis.password', redis]]);

@@ -1,4 +1,5 @@
-// What a web page may start, and how it has to confirm: the terminal's rule by danger, without the destructive ones. Pure.
+// Decides which plans the portal may start and how they are confirmed. The rules are the CLI's, except that destructive
+// plans are never allowed.
 
 import {HpchaError} from '../../../core/error.ts';
 import type {Text} from '../../../core/message.ts';
@@ -6,19 +7,19 @@ import type {Plan} from '../../../core/plan.ts';
 import {t} from '../../../text/phrases.ts';
 import type {Confirmation} from './act-protocol.ts';
 
-/** Drills are watched from outside of what they break: a controller cannot be its own witness. */
-const neverFromWeb: ReadonlySet<string> = new Set(['drill']);
+/** A drill must be observed from outside the controllers that it disrupts. */
+const terminalOnlyActions: ReadonlySet<string> = new Set(['drill']);
 
-/** Null where it may be run from a web page, else why not. `secrets`: those that the helper has. */
+/** Returns why the plan cannot be run from the portal, or null. `secrets` names those available to the helper. */
 export function whyNotFromWeb(plan: Plan, secrets: ReadonlySet<string>): string | null {
-  if (neverFromWeb.has(plan.action)) return 'a drill is watched from outside of the controllers';
-  if (plan.danger === 'destructive') return 'what destroys something needs a person at a terminal';
+  if (terminalOnlyActions.has(plan.action)) return 'a drill must be observed from outside the controllers';
+  if (plan.danger === 'destructive') return 'destructive operations must be run from a terminal';
   const named = [...secretsOf(plan)];
-  // Whoever starts it from a page has nowhere to be told it but in an answer that others could read.
-  if (named.some((name) => name.startsWith('once.'))) return 'the password that it makes is shown at a terminal alone';
+  // A generated password could only be delivered in a response that other users can read.
+  if (named.some((name) => name.startsWith('once.'))) return 'the generated password can be shown only in a terminal';
   const missing = named.filter((name) => !secrets.has(name) && !name.startsWith('generated.'));
   if (missing.length === 0) return null;
-  return `it writes secrets that only the configuration file holds: ${missing.sort().join(', ')}`;
+  return `requires secrets that are only in the configuration file: ${missing.sort().join(', ')}`;
 }
 
 export function confirmationOf(plan: Plan, secrets: ReadonlySet<string>): Confirmation {
@@ -26,21 +27,21 @@ export function confirmationOf(plan: Plan, secrets: ReadonlySet<string>): Confir
   return plan.danger === 'safe' ? 'none' : 'target';
 }
 
-/** Throws HpchaError `refused` unless the confirmation is the one that this plan wants. */
+/** Throws the HpchaError `refused` unless the confirmation is the one this plan requires. */
 export function checkConfirmation(
   plan: Plan,
   secrets: ReadonlySet<string>,
   given: {readonly confirm?: string | undefined; readonly reason?: string | undefined},
 ): void {
   const why = whyNotFromWeb(plan, secrets);
-  if (why !== null) throw refused(why, t('run it with hpcha-tui at a terminal'));
+  if (why !== null) throw refused(why, t('run it with hpcha-tui in a terminal'));
   if (plan.danger === 'safe') return;
-  if (given.confirm !== plan.target) throw refused(`this is ${plan.danger}: it is confirmed by typing ${plan.target}`);
+  if (given.confirm !== plan.target) throw refused(`this operation is ${plan.danger}: type ${plan.target} to confirm`);
   if (given.reason === undefined || given.reason.trim() === '')
-    throw refused(`this is ${plan.danger}: a reason is wanted`);
+    throw refused(`this operation is ${plan.danger}: a reason is required`);
 }
 
-/** Names of all secrets that the plan's steps refer to, wherever they stand in an operation. */
+/** Collects the names of all secrets that the plan's steps refer to, at any depth. */
 function secretsOf(plan: Plan): ReadonlySet<string> {
   const found = new Set<string>();
   const visit = (value: unknown): void => {

@@ -1,4 +1,5 @@
-// How a web service asks the helper: one answer, one answer with a body, or a body sent; refusals come back as they were thrown.
+// The client with which a web service calls the user helper (hpcha-as). A request or a response can have a streamed
+// body, and a refusal is rethrown unchanged.
 
 import {Readable} from 'node:stream';
 import type {FastifyReply, FastifyRequest} from 'fastify';
@@ -7,17 +8,19 @@ import {isHpchaError} from '../../../core/error.ts';
 import {type RefusalCode, refusals} from '../../../text/web/refusals.ts';
 import type {WebContext} from '../../app/web-app.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
-import {askerOf} from '../../session/gate.ts';
+import {callerOf} from '../../session/gate.ts';
 import {AsPool, type Lease} from './as-pool.ts';
-import {type AsAnswer, type AsKind, type AsQuestion, asAnswerSchema, longestAnswerLine} from './protocol.ts';
+import {type AsKind, type AsQuestion, type AsResponse, asResponseSchema, maxResponseLineBytes} from './protocol.ts';
 
-/** Whose request it is: the token travels to the helper, which verifies it again. */
+/** The user of a request. The token is sent to the helper, which verifies it again. */
 export type OnBehalf = {readonly token: string; readonly unix: string; readonly signal: AbortSignal};
 
-/** Until the answer's line is there. Slurm's commands wait for a takeover; the check sum of 50 GB takes minutes. */
-const answerMs: Readonly<Partial<Record<AsKind, number>>> = {'upload-finish': 900_000, delete: 300_000};
-const ordinaryMs = 60_000;
-/** Hold their connection for as long as a body takes. */
+/**
+ * Time limits for the response line. Slurm commands may wait for a failover, and the checksum of 50 GB takes minutes.
+ */
+const responseTimeoutMs: Readonly<Partial<Record<AsKind, number>>> = {'upload-finish': 900_000, delete: 300_000};
+const defaultTimeoutMs = 60_000;
+/** These requests hold their connection for as long as a transfer takes. */
 const transferring: ReadonlySet<AsKind> = new Set<AsKind>(['read', 'upload-append', 'upload-finish']);
 
 export type Received<T> = {readonly value: T; readonly body: Readable | null};
@@ -29,18 +32,21 @@ export class AsClient {
     this.#pool = pool;
   }
 
-  /** The answer's value. Rejects with the helper's refusal, or with `helper-…`. */
+  /** Resolves to the response's value. Rejects with the helper's refusal, or with a `helper-…` refusal. */
   async ask<T>(whose: OnBehalf, request: AsQuestion, schema: z.ZodType<T>): Promise<T> {
     const {value, body} = await this.receive(whose, request, schema);
     body?.destroy();
     return value;
   }
 
-  /** The value and a stream of the body where there is one. The stream fails where the helper does; destroy it to give it up. */
+  /**
+   * Resolves to the value and a stream of the body, if there is one. The stream fails if the helper does. Destroy it to
+   * abort.
+   */
   async receive<T>(whose: OnBehalf, request: AsQuestion, schema: z.ZodType<T>): Promise<Received<T>> {
     return this.#hold(whose, request.kind, async (lease) => {
       await lease.wire.sendLine({token: whose.token, request});
-      const answer = await readAnswer(lease, request.kind);
+      const answer = await readResponse(lease, request.kind);
       const value = schema.parse(answer.value);
       if (!answer.body) {
         lease.giveBack();
@@ -51,15 +57,15 @@ export class AsClient {
   }
 
   /**
-   * Sends a body and resolves to the answer. A body that fails half-way ends the request in order: what arrived counts, and the answer
-   * says how much that is.
+   * Sends a body and resolves to the response. If the body fails midway, the part that arrived is kept, and the
+   * response says how much that is.
    */
   async send<T>(whose: OnBehalf, request: AsQuestion, body: AsyncIterable<Buffer>, schema: z.ZodType<T>): Promise<T> {
     return this.#hold(whose, request.kind, async (lease) => {
       await lease.wire.sendLine({token: whose.token, request});
       const sent = sendBody(lease, body);
-      const answered = readAnswer(lease, request.kind, sent);
-      // A refusal comes while the body is still on its way; then nobody waits for the rest of it.
+      const answered = readResponse(lease, request.kind, sent);
+      // A refusal can arrive while the body is still being sent, so the response is awaited first.
       const answer = await answered;
       await sent;
       lease.giveBack();
@@ -68,9 +74,9 @@ export class AsClient {
   }
 
   /**
-   * Who gives up a body gives up its connection. Any other question is answered to its end though nobody waits for it: ending the
-   * helper made the next request start another, and a controller that had been too slow once never caught up again (five hundred clients,
-   * two hundred requests a second, each given up after 20 s).
+   * An aborted transfer drops its connection. Any other request runs to completion even if its client has left. Killing
+   * the helper made the next request start a new one, and a controller that had been slow once never caught up (500
+   * clients, 200 requests a second, each aborted after 20 s).
    */
   async #hold<T>(whose: OnBehalf, kind: AsKind, use: (lease: Lease) => Promise<T>): Promise<T> {
     const transfers = transferring.has(kind);
@@ -78,7 +84,7 @@ export class AsClient {
     const gone = Promise.withResolvers<never>();
     const leave = (): void => {
       if (transfers) lease.drop();
-      else gone.reject(new WebRefusal('helper-failed', {why: 'nobody waits for the answer'}));
+      else gone.reject(new WebRefusal('helper-failed', {why: 'the client disconnected'}));
     };
     const used = use(lease).catch((thrown: unknown) => {
       lease.drop();
@@ -99,22 +105,22 @@ function asRefusal(thrown: unknown): unknown {
   return new WebRefusal('helper-failed', {why: thrown.what}, {cause: thrown});
 }
 
-async function readAnswer(
+async function readResponse(
   lease: Lease,
   kind: AsKind,
   startsAfter: Promise<void> = Promise.resolve(),
-): Promise<Extract<AsAnswer, {ok: true}>> {
+): Promise<Extract<AsResponse, {ok: true}>> {
   let timer: NodeJS.Timeout | undefined;
-  // An upload takes as long as it takes; the clock runs from its end.
+  // An upload can take any time, so the time limit starts when its body has been sent.
   const startClock = (): void => {
-    timer = setTimeout(() => lease.drop(), answerMs[kind] ?? ordinaryMs);
+    timer = setTimeout(() => lease.drop(), responseTimeoutMs[kind] ?? defaultTimeoutMs);
   };
   startsAfter.then(startClock, startClock);
   try {
-    const line = await lease.wire.line(longestAnswerLine);
+    const line = await lease.wire.line(maxResponseLineBytes);
     lease.answered();
-    if (line === null) throw new WebRefusal('helper-failed', {why: 'the helper ended'});
-    const answer = asAnswerSchema.parse(JSON.parse(line));
+    if (line === null) throw new WebRefusal('helper-failed', {why: 'the helper exited'});
+    const answer = asResponseSchema.parse(JSON.parse(line));
     if (!answer.ok) {
       if (!answer.ends) lease.giveBack();
       throw refusalOf(answer);
@@ -126,7 +132,7 @@ async function readAnswer(
   }
 }
 
-function refusalOf(answer: Extract<AsAnswer, {ok: false}>): WebRefusal {
+function refusalOf(answer: Extract<AsResponse, {ok: false}>): WebRefusal {
   if (isRefusalCode(answer.refusal)) return new WebRefusal(answer.refusal, answer.params);
   return new WebRefusal('helper-failed', {why: answer.refusal});
 }
@@ -140,8 +146,8 @@ async function sendBody(lease: Lease, body: AsyncIterable<Buffer>): Promise<void
   try {
     for await (const piece of body) await wire.sendBytes(piece);
   } catch {
-    // The browser went away, or the helper has refused: either way the answer says how it stands.
-    if (!wire.over) await wire.sendFailure('the sender went away').catch(() => undefined);
+    // The browser disconnected or the helper refused. In both cases the response reports the state.
+    if (!wire.over) await wire.sendFailure('the client disconnected').catch(() => undefined);
     return;
   }
   if (!wire.over) await wire.sendEnd().catch(() => undefined);
@@ -159,25 +165,23 @@ function streamOf(lease: Lease): Readable {
     }
   };
   const stream = Readable.from(pieces(), {objectMode: false, highWaterMark: 512 * 1024});
-  // A stream that is given up before its first piece never runs the generator.
+  // A stream that is destroyed before its first chunk never runs the generator.
   stream.once('close', () => lease.drop());
   return stream;
 }
 
-// Ties the helper's client to a web service: one pool a service, its health check, and whose request is asked for.
-
 export const asSocketPath = '/run/hpcha/as.sock';
 
-export type AskAs = {
+export type AsHelper = {
   readonly client: AsClient;
-  /** For looks: given up when the browser goes away. */
+  /** For reads, which are aborted when the browser disconnects. */
   readonly read: (request: FastifyRequest, reply: FastifyReply) => OnBehalf;
-  /** For changes: carried to their end whoever still listens, so that nothing stops half-way. */
+  /** For changes, which run to completion even if the browser disconnects, so that none is left half done. */
   readonly change: (request: FastifyRequest) => OnBehalf;
 };
 
-/** `socketPath` is another one only in tests. */
-export function askAs(context: WebContext, socketPath: string): AskAs {
+/** Connects a web service to the helper, with one pool and a health check. Only tests use another `socketPath`. */
+export function connectAsHelper(context: WebContext, socketPath: string): AsHelper {
   const pool = new AsPool({socketPath, node: context.settings.node, now: () => Date.now()});
   context.health.add('helper', {essential: true, check: () => pool.check()});
   context.root.addHook('onClose', async () => pool.close());
@@ -195,7 +199,7 @@ export function askAs(context: WebContext, socketPath: string): AskAs {
 }
 
 function whoseOf(request: FastifyRequest): {readonly token: string; readonly unix: string} {
-  const {token, claims} = askerOf(request);
+  const {token, claims} = callerOf(request);
   if (claims.unix === null) throw new WebRefusal('no-unix-account', {name: claims.name});
   return {token, unix: claims.unix};
 }

@@ -1,4 +1,5 @@
-// Connections of a web service to the helper: each belongs to one Unix account, is used by one request at a time, and is kept a while.
+// The pool of connections from a web service to the user helper. Each connection belongs to one Unix account, serves
+// one request at a time, and stays open for a while.
 
 import {readFile} from 'node:fs/promises';
 import {connect} from 'node:net';
@@ -7,17 +8,17 @@ import {WebRefusal} from '../../app/web-refusal.ts';
 import {Wire} from './wire.ts';
 
 export type TurnsOptions<Who> = {
-  /** Whether one more may go, beside those who are at it. */
+  /** Whether one more may start, given those that are already running. */
   readonly mayGo: (who: Who, going: readonly Who[]) => boolean;
   readonly mostWaiting: number;
   readonly waitMs: number;
-  /** What is thrown to those for whom it took too long, and to those who would be too many. */
+  /** The error for a caller that waited too long, or that found the queue full. */
   readonly busy: () => Error;
 };
 
 type WaitingTurn<Who> = {readonly who: Who; readonly go: () => void};
 
-/** Hands out turns; somebody who may not go yet does not hold up those behind who may. */
+/** A queue with a custom admission rule. A waiter that cannot start yet does not block those behind it that can. */
 export class Turns<Who> {
   readonly #options: TurnsOptions<Who>;
   readonly #going: Who[] = [];
@@ -27,11 +28,11 @@ export class Turns<Who> {
     this.#options = options;
   }
 
-  /** Resolves to what ends the turn; ending it twice is nothing. Rejects with `busy`. */
+  /** Resolves to an idempotent function that releases the turn. Rejects with `busy`. */
   async take(who: Who, signal: AbortSignal): Promise<() => void> {
-    const {mayGo, mostWaiting, busy} = this.#options;
+    const {mayGo, mostWaiting: maxWaiting, busy} = this.#options;
     if (mayGo(who, this.#going)) this.#going.push(who);
-    else if (signal.aborted || this.#waiting.length >= mostWaiting) throw busy();
+    else if (signal.aborted || this.#waiting.length >= maxWaiting) throw busy();
     else await this.#wait(who, signal);
     let ended = false;
     return () => {
@@ -59,7 +60,7 @@ export class Turns<Who> {
     };
     const go = (): void => {
       leave();
-      // At once, not when the promise is heard: nobody else may come in between.
+      // Take the turn synchronously, not when the promise resolves, so that no other caller can get in between.
       this.#going.push(who);
       resolve();
     };
@@ -71,23 +72,21 @@ export class Turns<Who> {
   }
 }
 
-// Waiting a moment for a connection that is in use: a helper that answers soon is worth more than one that has to be started.
-
 /**
- * Starting a helper takes some 400 ms of processor time (docs/architecture.md#acting-as-a-user), more where the machine is busy: six at
- * once for the six questions of a page that opens took longer than one that answers all six. Who has held a connection for longer is not
- * waited for.
+ * How long to wait for a connection that is in use. Starting a helper takes about 400 ms of CPU time
+ * (docs/architecture.md#acting-as-a-user), and more on a busy host: for the six requests of one page, six new helpers
+ * were slower than one helper for all six. A connection that has been held for longer than this is not waited for.
  */
 const soonMs = 1500;
 
 type Waiting<Line> = {readonly unix: string; readonly take: (line: Line | undefined) => void};
 
-/** Knows since when each user's connections are in use, and who would take one that is given back. */
+/** Tracks since when each user's connections have been in use, and which requests are waiting for one. */
 class SoonFree<Line> {
   readonly #heldSince = new Map<string, Set<{readonly at: number}>>();
   readonly #waiting: Waiting<Line>[] = [];
 
-  /** A connection of that user is in use, or is being made, until what it returns is called. */
+  /** Marks a connection of that user as in use or being opened, until the returned function is called. */
   hold(unix: string): () => void {
     const mark = {at: performance.now()};
     const marks = this.#heldSince.get(unix) ?? new Set();
@@ -98,7 +97,9 @@ class SoonFree<Line> {
     };
   }
 
-  /** The connection that is given back within a moment, or undefined when none came; undefined at once where none is to be expected. */
+  /**
+   * Resolves to a connection that is released soon, or to undefined on timeout. Returns no promise if none is expected.
+   */
   wait(unix: string): Promise<Line | undefined> | undefined {
     const now = performance.now();
     const isSoon = [...(this.#heldSince.get(unix) ?? [])].some(({at}) => now - at < soonMs);
@@ -116,26 +117,24 @@ class SoonFree<Line> {
     });
   }
 
-  /** True: somebody of that user has waited for it and has it now. */
+  /** Returns true if a waiting request of that user took the connection. */
   offer(unix: string, line: Line): boolean {
     const first = this.#waiting.find((one) => one.unix === unix);
     first?.take(line);
     return first !== undefined;
   }
 
-  /** Nobody waits any longer. */
+  /** Resolves all waiting requests with undefined. */
   close(): void {
     for (const {take} of [...this.#waiting]) take(undefined);
   }
 }
 
-// Whether somebody listens at a unix socket, without connecting: a connection to a helper's socket starts a whole helper.
-
-/** `SO_ACCEPTCON` of the kernel (include/uapi/linux/net.h), in the column Flags of /proc/net/unix. */
+/** The kernel's `SO_ACCEPTCON` (include/uapi/linux/net.h), in the Flags column of /proc/net/unix. */
 const listening = 0x1_0000;
 const pathColumn = 7;
 
-/** The kernel's own table of sockets, of this network namespace; rejects where it cannot be read. */
+/** Reads the kernel's socket table for this network namespace. Rejects if it cannot be read. */
 export async function listensAt(socketPath: string): Promise<boolean> {
   return isListening(await readFile('/proc/self/net/unix', 'utf8'), socketPath);
 }
@@ -148,25 +147,28 @@ export function isListening(table: string, socketPath: string): boolean {
   });
 }
 
-/** Starting a helper takes as long as twenty requests on one that runs: see docs/architecture.md#acting-as-a-user. */
+/** Starting a helper takes as long as twenty requests to a running one (docs/architecture.md#acting-as-a-user). */
 const keepIdleMs = 20_000;
-/** The helper ends after ten minutes, so that changed groups and locks are seen; it must not do so under a request. */
-const oldestMs = 8 * 60_000;
-const mostAtOnce = 48;
-const mostOfOneUser = 6;
 /**
- * Of them for questions that are answered in milliseconds. A second one is for the case that one of them hangs; more of them were started
- * only because the machine was slow, and made it slower.
+ * A helper exits after ten minutes, so that changed groups and locks take effect. That must not happen during a
+ * request.
  */
-const mostAnswering = 2;
-const mostWaiting = 200;
+const maxAgeMs = 8 * 60_000;
+const maxConcurrent = 48;
+const maxPerUser = 6;
+/**
+ * The limit per user for requests that take milliseconds. The second connection is for when the first one hangs. More
+ * of them were only ever started because the host was slow, and made it slower.
+ */
+const maxActive = 2;
+const maxWaiting = 200;
 const waitMs = 5000;
 const connectMs = 5000;
-/** Starting is work for a processor; more at once than there are of them only make each other late. */
-const mostStarting = Math.min(8, Math.max(2, availableParallelism()));
+/** Starting a helper is CPU-bound, so more concurrent starts than CPUs only delay each other. */
+const maxStarting = Math.min(8, Math.max(2, availableParallelism()));
 const startWaitMs = 15_000;
-/** From then on a start counts as over, also where the first answer waits for a body. */
-const longestStartMs = 5000;
+/** After this time a start counts as finished, even if its first response is still waiting for a body. */
+const maxStartMs = 5000;
 
 export type PoolOptions = {
   readonly socketPath: string;
@@ -178,15 +180,15 @@ type Line = {
   readonly wire: Wire;
   readonly unix: string;
   readonly madeAt: number;
-  /** The helper has answered: others may be started. */
+  /** Called when the helper has responded, so that the next one may start. */
   readonly started: () => void;
   idleTimer: NodeJS.Timeout | undefined;
 };
 
-/** A connection that a request holds. It must be given back, or dropped where its state is not known. */
+/** A connection held by a request. It must be given back, or dropped if its state is unknown. */
 export type Lease = {
   readonly wire: Wire;
-  /** A line has come. */
+  /** Call when a response line has arrived. */
   readonly answered: () => void;
   readonly giveBack: () => void;
   readonly drop: () => void;
@@ -198,20 +200,20 @@ function busy(): WebRefusal {
   return new WebRefusal('helper-busy', {}, {retryAfterSeconds: 2});
 }
 
-function hasRoom({unix, transfers}: User, inUse: readonly User[]): boolean {
+function hasCapacity({unix, transfers}: User, inUse: readonly User[]): boolean {
   const own = inUse.filter((user) => user.unix === unix);
   const answering = own.filter((user) => !user.transfers).length;
-  return inUse.length < mostAtOnce && own.length < mostOfOneUser && (transfers || answering < mostAnswering);
+  return inUse.length < maxConcurrent && own.length < maxPerUser && (transfers || answering < maxActive);
 }
 
 export class AsPool {
   readonly #options: PoolOptions;
   readonly #idle = new Map<string, Line[]>();
   readonly #soonFree = new SoonFree<Line>();
-  readonly #places = new Turns<User>({mayGo: hasRoom, mostWaiting, waitMs, busy});
+  readonly #places = new Turns<User>({mayGo: hasCapacity, mostWaiting: maxWaiting, waitMs, busy});
   readonly #starts = new Turns<string>({
-    mayGo: (_unix, going) => going.length < mostStarting,
-    mostWaiting,
+    mayGo: (_unix, going) => going.length < maxStarting,
+    mostWaiting: maxWaiting,
     waitMs: startWaitMs,
     busy,
   });
@@ -223,8 +225,8 @@ export class AsPool {
   }
 
   /**
-   * Waits a little for its turn where too many are under way, and for the user's own connection where that is given back soon; not for
-   * one that `transfers`: a body takes as long as it takes. Rejects with `helper-busy`, `helper-down`.
+   * Waits briefly if too many requests are running, or if one of the user's connections will probably be free soon.
+   * Connections that `transfers` a body are not waited for. Rejects with `helper-busy` or `helper-down`.
    */
   async lease(unix: string, signal: AbortSignal, transfers = false): Promise<Lease> {
     const leave = await this.#places.take({unix, transfers}, signal);
@@ -244,7 +246,7 @@ export class AsPool {
     }
   }
 
-  /** Whether somebody listens at the helper's socket; for health checks, which are many and must start no helper. */
+  /** Checks that the helper's socket is listening. Health checks are frequent, so this must not start a helper. */
   async check(): Promise<void> {
     const {socketPath, node} = this.#options;
     if (!(await listensAt(socketPath))) throw new WebRefusal('helper-down', {node}, {retryAfterSeconds: 3});
@@ -257,14 +259,14 @@ export class AsPool {
     this.#idle.clear();
   }
 
-  /** `end`: the user's connection is in use no longer. */
+  /** `end` releases the user's slot. */
   #leaseOf(line: Line, end: () => void): Lease {
     let held = true;
     const settle = (act: () => void): void => {
       if (!held) return;
       held = false;
       line.started();
-      // First: who waits for a place finds it.
+      // Return the connection first, so that the request that gets the slot finds it.
       act();
       end();
     };
@@ -280,14 +282,14 @@ export class AsPool {
     const lines = this.#idle.get(unix) ?? [];
     for (let line = lines.pop(); line !== undefined; line = lines.pop()) {
       clearTimeout(line.idleTimer);
-      if (!line.wire.over && this.#options.now() - line.madeAt < oldestMs) return line;
+      if (!line.wire.over && this.#options.now() - line.madeAt < maxAgeMs) return line;
       this.#end(line);
     }
     return undefined;
   }
 
   #keep(line: Line): void {
-    if (this.#closed || line.wire.over || this.#options.now() - line.madeAt >= oldestMs) {
+    if (this.#closed || line.wire.over || this.#options.now() - line.madeAt >= maxAgeMs) {
       this.#end(line);
       return;
     }
@@ -310,10 +312,10 @@ export class AsPool {
     this.#total -= 1;
   }
 
-  /** A new connection, when it is its turn; or the user's own, where that has become free meanwhile. */
+  /** Opens a connection when a start slot is free, or reuses one of the user's that has become idle in the meantime. */
   async #start(unix: string, signal: AbortSignal): Promise<Line> {
     const end = await this.#starts.take(unix, signal);
-    const timer = setTimeout(end, longestStartMs);
+    const timer = setTimeout(end, maxStartMs);
     const started = (): void => {
       clearTimeout(timer);
       end();
@@ -324,7 +326,7 @@ export class AsPool {
       return idle;
     }
     try {
-      if (this.#total >= mostAtOnce) this.#endOldestIdle();
+      if (this.#total >= maxConcurrent) this.#endOldestIdle();
       const wire = new Wire(await this.#open());
       this.#total += 1;
       return {wire, unix, madeAt: this.#options.now(), started, idleTimer: undefined};
@@ -334,7 +336,7 @@ export class AsPool {
     }
   }
 
-  /** Connections that wait for their user's next click make room for those who ask now. */
+  /** Closes an idle connection to make room for an active user. */
   #endOldestIdle(): void {
     for (const [unix, lines] of this.#idle) {
       const line = lines.shift();
@@ -354,7 +356,7 @@ export class AsPool {
         socket.destroy();
         reject(new WebRefusal('helper-down', {node}, {cause, retryAfterSeconds: 3}));
       };
-      const timer = setTimeout(() => fail(new Error('connecting took too long')), connectMs);
+      const timer = setTimeout(() => fail(new Error('the connection timed out')), connectMs);
       socket.once('error', fail);
       socket.once('connect', () => {
         clearTimeout(timer);

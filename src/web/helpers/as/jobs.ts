@@ -1,4 +1,4 @@
-// Requests about jobs, carried out as the account: lists, submissions, orders and the end of an output.
+// Handles job requests as the user's Unix account: listing, submitting, controlling, and reading output.
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import {isHeld, jobToOrder, parseJobId, type SlurmJobId, tasksToQuery} from '../../../core/slurm-job.ts';
@@ -7,9 +7,17 @@ import {cleanText} from '../../../transport/output.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {parsePath, pathOf} from '../../files/path-rules.ts';
 import {statisticsOf} from '../../jobs/active-jobs.ts';
-import {askActive, askJob, askOwnJob, askStatistics, jobsOf, listJobs, pickJob} from '../../jobs/ask-jobs.ts';
+import {
+  jobsOf,
+  listJobs,
+  pickJob,
+  queryActiveJobs,
+  queryJob,
+  queryOwnJob,
+  queryStatistics,
+} from '../../jobs/ask-jobs.ts';
 import {CachedEnded} from '../../jobs/ended-jobs.ts';
-import {type Job, longestScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
+import {type Job, maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
 import {checkScript, submitArgs, submittedId} from '../../jobs/sbatch-options.ts';
 import type {WebSettings} from '../../settings.ts';
@@ -18,9 +26,7 @@ import {errnoOf, type Location} from './files/walk.ts';
 import type {AsRequestOf} from './protocol.ts';
 import type {UnixAccount} from './unix-account.ts';
 
-// Submits, cancels, holds and releases as the account, and believes an order only when Slurm shows that it holds.
-
-/** The script arrives as a body. Throws `script-unfit`, `job-refused` with sbatch's words, `submit-unknown`. */
+/** The script arrives as the body. Throws `script-unfit`, `job-refused` with sbatch's message, or `submit-unknown`. */
 export async function submitJob(
   run: SlurmRun,
   options: SubmitOptions,
@@ -44,24 +50,27 @@ async function collect(body: AsyncIterable<Buffer>): Promise<Buffer> {
   let size = 0;
   for await (const piece of body) {
     size += piece.length;
-    if (size > longestScriptBytes) throw new WebRefusal('script-unfit', {limit: longestScriptBytes});
+    if (size > maxScriptBytes) throw new WebRefusal('script-unfit', {limit: maxScriptBytes});
     pieces.push(piece);
   }
   return Buffer.concat(pieces);
 }
 
-export type Order = 'cancel' | 'hold' | 'release';
+export type JobControl = 'cancel' | 'hold' | 'release';
 
-/** Longer than slurmctld takes to note it; a job that takes longer to die is COMPLETING by then, which counts. */
+/**
+ * Longer than slurmctld needs to apply a command. A job that is slow to exit is COMPLETING by then, which counts as
+ * cancelled.
+ */
 const settleMs = 5000;
 const pollMs = 200;
 
 /**
- * Gives the order and looks until it holds. Slurm itself refuses it for a job of another user; asking first only makes the answer say
- * so. Throws `job-foreign`, `job-over`, `job-unheld`, `job-unsettled`.
+ * Sends the command and polls until Slurm shows its effect. Slurm itself refuses another user's job, and the query
+ * before it only improves the error. Throws `job-foreign`, `job-over`, `job-unheld` or `job-unsettled`.
  */
-export async function orderJob(run: SlurmRun, id: string, order: Order): Promise<Job> {
-  const before = await askOwnJob(run, id);
+export async function controlJob(run: SlurmRun, id: string, order: JobControl): Promise<Job> {
+  const before = await queryOwnJob(run, id);
   if (before.phase === 'ended') throw new WebRefusal('job-over', {id, state: before.state});
   const asked = parseJobId(id);
   if (asked === null) throw new WebRefusal('job-unknown', {id});
@@ -74,16 +83,16 @@ export async function orderJob(run: SlurmRun, id: string, order: Order): Promise
       ? await runSlurm(run, 'scancel', target.words)
       : await runSlurm(run, 'scontrol', [order, ...target.words]);
   if (output.code !== 0) throw slurmRefusal(output);
-  // What is left of its job goes on: there is nothing to wait for.
-  return asked.step === null ? settled(run, before, target.id, order) : askJob(run, id);
+  // When only a step is cancelled, its job continues, so there is nothing to wait for.
+  return asked.step === null ? settled(run, before, target.id, order) : queryJob(run, id);
 }
 
-/** Resolves to the job as it is afterwards. Throws `job-foreign`, and Slurm's own refusal. */
+/** Resolves to the updated job. Throws `job-foreign` or Slurm's own refusal. */
 async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'>): Promise<Job> {
   const {id} = request;
   const asked = parseJobId(id);
   if (asked === null) throw new WebRefusal('job-foreign', {id});
-  await askOwnJob(run, id);
+  await queryOwnJob(run, id);
   const target = jobToOrder(asked) ?? asked.job;
   const args =
     request.kind === 'requeue'
@@ -96,27 +105,27 @@ async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'
         ];
   const output = await runSlurm(run, 'scontrol', args);
   if (output.code !== 0) throw slurmRefusal(output);
-  return askJob(run, id);
+  return queryJob(run, id);
 }
 
 type Target = {readonly id: SlurmJobId; readonly words: readonly string[]};
 
-/** What the order is for, in the words that every version of Slurm takes. */
-async function targetOf(run: SlurmRun, asked: SlurmJobId, before: Job, order: Order): Promise<Target> {
+/** The target of the command, as arguments that every Slurm version accepts. */
+async function targetOf(run: SlurmRun, asked: SlurmJobId, before: Job, order: JobControl): Promise<Target> {
   const {job, part} = asked;
-  // While it waits, a heterogeneous job is one: Slurm refuses to cancel a component, and holding one holds all.
+  // A pending heterogeneous job is one unit: Slurm refuses to cancel a component, and holding one holds all.
   const isOne = part.kind === 'component' && before.phase === 'waiting';
   const id: SlurmJobId = isOne ? {job, part: {kind: 'whole'}, step: null} : asked;
   const words = jobToOrder(id);
   if (order === 'cancel') return {id, words: words === null ? ['--state=PENDING', job] : [words]};
   const isArray = before.id.includes('_');
   if (words !== null && (id.part.kind !== 'whole' || !isArray)) return {id, words: [words]};
-  // Of a whole array only what waits: scontrol reports an error for each task that has ended.
+  // For a whole array, name only the pending tasks, because scontrol reports an error for each finished one.
   const waiting = await waitingTasks(run, job);
   return waiting === null ? {id, words: [job]} : {id: waiting, words: [jobToOrder(waiting) ?? job]};
 }
 
-/** The tasks of an array that wait, all of them, whatever squeue leaves out of a list of jobs; null where all have begun. */
+/** All pending tasks of an array, including those that squeue omits from a job list. Null if none is pending. */
 async function waitingTasks(run: SlurmRun, job: string): Promise<SlurmJobId | null> {
   const args = ['--noheader', '--states=PENDING', `--jobs=${job}`, '--format=%K'];
   const output = await runSlurm(run, 'squeue', args, {allTasks: true});
@@ -126,11 +135,11 @@ async function waitingTasks(run: SlurmRun, job: string): Promise<SlurmJobId | nu
   return ranges.length === 0 ? null : {job, part: {kind: 'tasks', ranges, isCut: false}, step: null};
 }
 
-async function settled(run: SlurmRun, before: Job, target: SlurmJobId, order: Order): Promise<Job> {
+async function settled(run: SlurmRun, before: Job, target: SlurmJobId, order: JobControl): Promise<Job> {
   const until = performance.now() + settleMs;
   for (;;) {
-    // All rows: cancelling an array whose tasks wait and run shows as several.
-    const rows = jobsOf((await askActive(run, {job: tasksToQuery(target)})).jobs, target);
+    // Check every row, because an array with pending and running tasks has several.
+    const rows = jobsOf((await queryActiveJobs(run, {job: tasksToQuery(target)})).jobs, target);
     const open = rows.find((job) => !holds(job, order, target));
     if (open === undefined) return pickJob(rows, target) ?? {...before, state: 'CANCELLED', phase: 'ended'};
     if (performance.now() > until) throw new WebRefusal('job-unsettled', {id: before.id, state: open.state});
@@ -139,13 +148,13 @@ async function settled(run: SlurmRun, before: Job, target: SlurmJobId, order: Or
   }
 }
 
-function holds(job: Job, order: Order, {part}: SlurmJobId): boolean {
+function holds(job: Job, order: JobControl, {part}: SlurmJobId): boolean {
   switch (order) {
     case 'cancel':
-      // A list that was cut stands for what waits.
+      // A truncated task list stands for the pending tasks.
       if (part.kind === 'tasks' && part.isCut) return job.phase !== 'waiting';
       return job.phase === 'ended' || job.state === 'COMPLETING';
-    // What has begun meanwhile has no say.
+    // A task that has started in the meantime is ignored.
     case 'hold':
       return job.phase !== 'waiting' || isHeld(job.reason);
     case 'release':
@@ -153,25 +162,24 @@ function holds(job: Job, order: Order, {part}: SlurmJobId): boolean {
   }
 }
 
-// Reads the end of a job's output, or what came since the last look, as the account and inside of the user's roots.
-
 export type OutputTail = {
   readonly path: string;
   /**
-   * Without control characters and escape sequences; newlines and tabs stay. What wrote over itself is as a terminal shows it; asked for with
-   * `motions`, all that was written is there with what moves the cursor, so that whoever follows the output can go on from it.
+   * The output without control characters and escape sequences, except newlines and tabs. Overwritten text appears as
+   * on a terminal. With `motions`, the cursor movements are kept instead, so that a client that follows the output can
+   * apply them.
    */
   readonly text: string;
-  /** First byte of `text` in the file, and the byte after its last: ask `from` there to go on. */
+  /** The offset of the first byte of `text`. `to` is the offset after its last byte, and the next request's `from`. */
   readonly from: number;
   readonly to: number;
   readonly size: number;
   readonly state: string;
 };
 
-/** Throws `output-missing` where there is no such file (yet), `path-outside` where it lies outside of the user's roots. */
+/** Throws `output-missing` if the file does not exist yet, and `path-outside` if it is outside the user's roots. */
 export async function tailOutput(run: SlurmRun, location: Location, asked: AsRequestOf<'tail'>): Promise<OutputTail> {
-  const job = await askOwnJob(run, asked.id);
+  const job = await queryOwnJob(run, asked.id);
   const path = asked.stream === 'stdout' ? job.stdout : job.stderr;
   if (path === null) throw new WebRefusal('output-missing', {id: asked.id});
   const handle = await openFile(location, parsePath(path)).catch((thrown: unknown) => {
@@ -180,7 +188,7 @@ export async function tailOutput(run: SlurmRun, location: Location, asked: AsReq
   });
   try {
     const {size} = await handle.stat();
-    // A file that became shorter was written anew.
+    // A file that has become shorter was rewritten.
     const from = asked.from === null || asked.from > size ? Math.max(0, size - asked.bytes) : asked.from;
     const wanted = Math.min(asked.bytes, size - from);
     const {bytesRead, buffer} = await handle.read(Buffer.alloc(wanted), 0, wanted, from);
@@ -201,7 +209,7 @@ function withMotions(text: string): string {
     .join('');
 }
 
-/** Leaves a character that is not complete yet for the next look. */
+/** Leaves an incomplete UTF-8 character for the next request. */
 function wholeCharacters(bytes: Buffer, more: boolean): Buffer {
   if (!more) return bytes;
   for (let back = 1; back <= Math.min(3, bytes.length); back += 1) {
@@ -219,7 +227,7 @@ export type JobRequest = AsRequestOf<
   'submit' | 'jobs' | 'job' | 'cancel' | 'hold' | 'release' | 'requeue' | 'limit' | 'tail' | 'stats'
 >;
 
-type Given = {
+type JobsDeps = {
   readonly account: UnixAccount;
   readonly body: AsyncIterable<Buffer>;
   readonly signal: AbortSignal;
@@ -227,10 +235,10 @@ type Given = {
   readonly place: Location;
 };
 
-/** A process serves one account: a few filters are all that its pages have. */
+/** A process serves one account, whose pages use only a few filters. */
 const cachedEnded = new CachedEnded(() => performance.now(), {questions: 4, jobs: 20_000});
 
-export async function carryOutJobs(request: JobRequest, given: Given): Promise<unknown> {
+export async function handleJobRequest(request: JobRequest, given: JobsDeps): Promise<unknown> {
   const {enabled, bin} = given.settings.slurm;
   if (!enabled) throw new WebRefusal('slurm-off', {node: given.settings.node});
   const run: SlurmRun = {bin, account: given.account, signal: given.signal};
@@ -240,17 +248,17 @@ export async function carryOutJobs(request: JobRequest, given: Given): Promise<u
     case 'jobs':
       return listJobs(request.filter, {run, kept: cachedEnded});
     case 'job':
-      return askJob(run, request.id);
+      return queryJob(run, request.id);
     case 'cancel':
     case 'hold':
     case 'release':
-      return orderJob(run, request.id, request.kind);
+      return controlJob(run, request.id, request.kind);
     case 'requeue':
     case 'limit':
       return changeJob(run, request);
     case 'tail':
       return tailOutput(run, given.place, request);
     case 'stats':
-      return statisticsOf(await askStatistics(run), run.account.name);
+      return statisticsOf(await queryStatistics(run), run.account.name);
   }
 }

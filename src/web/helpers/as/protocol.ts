@@ -1,11 +1,11 @@
-// What a web service may ask of the helper that acts as a Unix account, and the shape of its answers (docs/architecture.md#helpers).
+// The schemas of the user helper's requests and responses (docs/architecture.md#helpers).
 
 import * as z from 'zod';
 import {appRequests} from '../../apps/requests.ts';
 import {listOrderFields} from '../../files/entry.ts';
 import {jobFilterSchema, jobIdSchema, limitSchema, submitOptionsSchema} from '../../jobs/job.ts';
 
-/** A path as a client writes it; what it may contain is the business of the path rules. */
+/** A path as the client sent it. path-rules.ts validates it. */
 const path = z.string().min(1).max(8192);
 export const uploadIdSchema = z.string().regex(/^[0-9a-f]{32}$/);
 const header = z.string().max(512).nullable();
@@ -37,7 +37,7 @@ const fileRequests = [
       .string()
       .regex(/^[0-9a-f]{64}$/)
       .nullable(),
-    /** When the file was changed at its origin, in its sender's own words; only ever compared. */
+    /** The file's modification time at its source, in the sender's own format. It is only compared for equality. */
     modified: z
       .string()
       .regex(/^[\w.:+-]{1,32}$/)
@@ -66,9 +66,9 @@ const jobRequests = [
       .int()
       .min(1)
       .max(1024 * 1024),
-    /** Read from here instead of from the end: how a page follows an output. */
+    /** Reads from this offset instead of from the end, which is how a page follows the output. */
     from: z.int().min(0).nullable(),
-    /** With what moves the cursor. */
+    /** Keep the cursor movements. */
     motions: z.boolean().default(false),
   }),
   z.strictObject({kind: z.literal('stats')}),
@@ -76,29 +76,29 @@ const jobRequests = [
 
 export const asRequestSchema = z.discriminatedUnion('kind', [...fileRequests, ...jobRequests, ...appRequests]);
 export type AsRequest = z.output<typeof asRequestSchema>;
-/** As it is asked: what has a default may be left out. */
+/** A request as the client sends it, in which fields with a default may be omitted. */
 export type AsQuestion = z.input<typeof asRequestSchema>;
 export type AsKind = AsRequest['kind'];
 export type AsRequestOf<K extends AsKind> = Extract<AsRequest, {kind: K}>;
 
-/** Kinds after whose line a body of frames follows. */
+/** The requests whose line is followed by a framed body. */
 export const kindsWithBody: ReadonlySet<AsKind> = new Set<AsKind>(['submit', 'upload-append']);
 
 export const asEnvelopeSchema = z.strictObject({token: z.string().max(4096), request: asRequestSchema});
 
-/** A request line is never longer: scripts and files travel as bodies. */
-export const longestRequestLine = 64 * 1024;
-/** Nor an answer line: a listing of 1000 names of 255 bytes, or 1000 jobs. */
-export const longestAnswerLine = 16 * 1024 * 1024;
+/** The limit for a request line. Scripts and files are sent as bodies. */
+export const maxRequestLineBytes = 64 * 1024;
+/** The limit for a response line, which is enough for 1000 names of 255 bytes, or 1000 jobs. */
+export const maxResponseLineBytes = 16 * 1024 * 1024;
 
 export const asRefusalSchema = z.object({
   refusal: z.string(),
   params: z.record(z.string(), z.union([z.string(), z.number()])),
 });
 
-export const asAnswerSchema = z.discriminatedUnion('ok', [
+export const asResponseSchema = z.discriminatedUnion('ok', [
   z.object({ok: z.literal(true), value: z.unknown(), body: z.boolean()}),
-  /** `ends`: the helper closes the connection. */
+  /** `ends` means that the helper closes the connection. */
   asRefusalSchema.extend({ok: z.literal(false), ends: z.boolean()}),
 ]);
-export type AsAnswer = z.output<typeof asAnswerSchema>;
+export type AsResponse = z.output<typeof asResponseSchema>;

@@ -1,8 +1,9 @@
-// The command `helper as`: one connection that systemd accepted, on stdin and stdout, served from root down to one Unix account.
+// The `helper as` command. It serves one connection that systemd accepted, on stdin and stdout. It starts as root and
+// drops to the user's Unix account.
 
 import {writeSync} from 'node:fs';
 import {HpchaError} from '../../../core/error.ts';
-import {carryOutApps} from '../../apps/launch.ts';
+import {handleAppRequest} from '../../apps/launch.ts';
 import {isAppRequest} from '../../apps/requests.ts';
 import {rootsOf} from '../../files/path-rules.ts';
 import {makeVerifyToken} from '../../session/verify-token.ts';
@@ -11,34 +12,32 @@ import {stdioStream} from '../json-lines.ts';
 import {deleteEntry, freePath, makeFolder, moveEntry} from './files/change.ts';
 import {listFolder, listRoots, statEntry} from './files/list-folder.ts';
 import {readFile} from './files/read-file.ts';
-import {appendUpload, beginUpload, finishUpload, giveUpUpload, listUploads, uploadStatus} from './files/uploads.ts';
+import {appendUpload, beginUpload, cancelUpload, finishUpload, listUploads, uploadStatus} from './files/uploads.ts';
 import type {Location} from './files/walk.ts';
-import {carryOutJobs} from './jobs.ts';
-import {type Answered, type Carry, serveConnection} from './serve-connection.ts';
-import {dropRights, ensureFirstRoot, lookUpAccount, type UnixAccount} from './unix-account.ts';
+import {handleJobRequest} from './jobs.ts';
+import {type HandlerResult, type RequestHandler, serveConnection} from './serve-connection.ts';
+import {dropPrivileges, ensureFirstRoot, lookUpAccount, type UnixAccount} from './unix-account.ts';
 import {Wire} from './wire.ts';
 
-// From the kind of a request to the function that does it, with the rights of the account.
-
-export type CarryOptions = {
+export type HandlerOptions = {
   readonly settings: WebSettings;
   readonly now: () => number;
   readonly mustBeMounted: boolean;
 };
 
-/** Where this user may go. */
-export function locationOf(options: CarryOptions, user: string): Location {
+/** The directories that this user may access. */
+export function locationOf(options: HandlerOptions, user: string): Location {
   const {mount, roots} = options.settings.files;
   const {node} = options.settings;
   return {mount, roots: rootsOf(mount, roots, user), node, mustBeMounted: options.mustBeMounted};
 }
 
-export function makeCarry(options: CarryOptions): Carry {
+export function createHandler(options: HandlerOptions): RequestHandler {
   return async (request, given) => {
     const location = locationOf(options, given.account.name);
     const limits = {maxBytes: options.settings.files.maxUploadBytes, now: options.now()};
     if (isAppRequest(request))
-      return only(carryOutApps(request, {...given, settings: options.settings, place: location}));
+      return only(handleAppRequest(request, {...given, settings: options.settings, place: location}));
     switch (request.kind) {
       case 'roots':
         return only(listRoots(location));
@@ -67,25 +66,25 @@ export function makeCarry(options: CarryOptions): Carry {
       case 'upload-finish':
         return only(finishUpload(location, request.id));
       case 'upload-remove':
-        return only(giveUpUpload(location, request.id));
+        return only(cancelUpload(location, request.id));
       default:
-        return only(carryOutJobs(request, {...given, settings: options.settings, place: location}));
+        return only(handleJobRequest(request, {...given, settings: options.settings, place: location}));
     }
   };
 }
 
-async function only(value: Promise<unknown>): Promise<Answered> {
+async function only(value: Promise<unknown>): Promise<HandlerResult> {
   return {value: await value, body: null};
 }
 
 export type AsHelperOptions = {
   readonly settings: WebSettings;
-  /** getent(1); tests have accounts of their own. */
+  /** Defaults to getent(1). Tests supply their own accounts. */
   readonly lookUp?: (name: string) => Promise<UnixAccount>;
   readonly mustBeMounted?: boolean;
 };
 
-/** Serves the connection on file descriptor 0 until it is over. Must be started as root. */
+/** Serves the connection on file descriptor 0 until it closes. Must be started as root. */
 export async function runAsHelper(settingsFile: string = settingsPath): Promise<number> {
   return serveAs({settings: await loadWebSettings(settingsFile)});
 }
@@ -95,7 +94,7 @@ export async function serveAs(options: AsHelperOptions): Promise<number> {
     throw new HpchaError({
       code: 'usage',
       where: 'helper as',
-      what: 'this is started by systemd as root, for one connection',
+      what: 'this command must be started by systemd, as root, for one connection',
       hint: 'systemctl status hpcha-as.socket',
     });
   }
@@ -107,9 +106,9 @@ export async function serveAs(options: AsHelperOptions): Promise<number> {
     verify: makeVerifyToken({tokenKey: settings.tokenKey, cluster: settings.cluster, now}),
     lookUp: options.lookUp ?? ((name) => lookUpAccount(name, now())),
     prepare: (account) => ensureFirstRoot(locationOf(carry, account.name), account),
-    drop: dropRights,
-    carry: makeCarry(carry),
-    // At once and whole: the process may end right after.
+    drop: dropPrivileges,
+    carry: createHandler(carry),
+    // A synchronous write, because the process may exit immediately afterwards.
     audit: (line) => void writeSync(2, `${line}\n`),
     now,
   });

@@ -1,18 +1,17 @@
-// One connection of the helper: the first request's token decides the account, rights are dropped once, then requests are answered in turn.
+// Serves one connection of the user helper. The token of the first request selects the account, privileges are dropped
+// once, and requests are then handled in order.
 
 import {isHpchaError} from '../../../core/error.ts';
 import type {Params} from '../../../core/message.ts';
 import type {Role} from '../../../core/web/accounts.ts';
 import {inputFault, WebRefusal} from '../../app/web-refusal.ts';
-import {type Claims, requireSettled, type VerifyToken} from '../../session/verify-token.ts';
+import {type Claims, requirePasswordChanged, type VerifyToken} from '../../session/verify-token.ts';
 import {storageFailure} from './files/walk.ts';
-import {type AsRequest, asEnvelopeSchema, kindsWithBody, longestRequestLine} from './protocol.ts';
+import {type AsRequest, asEnvelopeSchema, kindsWithBody, maxRequestLineBytes} from './protocol.ts';
 import type {UnixAccount} from './unix-account.ts';
 import {BodyFailed, type Wire} from './wire.ts';
 
-// One line in the journal for whatever the helper did or refused for somebody: who, as whom, what, and how it ended.
-
-/** Looks that pages repeat every few seconds, and that change and hand out nothing, are not written while they succeed. */
+/** Pages poll these requests, which change nothing and return no file content. They are logged only if they fail. */
 const quietKinds: ReadonlySet<AsRequest['kind']> = new Set<AsRequest['kind']>([
   'roots',
   'list',
@@ -38,36 +37,39 @@ export type AuditEntry = {
   readonly ms: number;
 };
 
-const longestName = 512;
+const maxNameLength = 512;
 
-/** The line without its end, or null where nothing is written. JSON escapes every control character: no name forges a line. */
+/**
+ * The line without its newline, or null if nothing is logged. JSON escapes control characters, so a file name cannot
+ * forge a line.
+ */
 export function auditLine(entry: AuditEntry): string | null {
   const {request, user, session, unix, uid, outcome, ms} = entry;
-  // Whoever has every version of a file already (`If-None-Match: *`) is handed out nothing.
+  // A read with `If-None-Match: *` returns no content.
   const isQuiet = quietKinds.has(request.kind) || (request.kind === 'read' && request.ifNoneMatch === '*');
   if (outcome === 'done' && isQuiet) return null;
   const about = {
-    ...('path' in request ? {path: request.path.slice(0, longestName)} : {}),
-    ...('to' in request ? {to: request.to.slice(0, longestName)} : {}),
+    ...('path' in request ? {path: request.path.slice(0, maxNameLength)} : {}),
+    ...('to' in request ? {to: request.to.slice(0, maxNameLength)} : {}),
     ...('id' in request ? {id: request.id} : {}),
     ...('offset' in request && request.kind === 'upload-append' ? {offset: request.offset} : {}),
   };
-  // The first eight characters tell sessions apart; the whole id would let a reader of the journal ask for its end.
+  // Eight characters identify a session. The full ID would let a reader of the journal request its revocation.
   const session8 = session.slice(0, 8);
   return JSON.stringify({audit: 'as', kind: request.kind, user, session: session8, unix, uid, ...about, outcome, ms});
 }
 
-/** A web service asks at once when it has connected. */
+/** A web service sends its first request immediately after connecting. */
 const firstRequestMs = 10_000;
-/** Longer than a page's rhythm, so that a user who works has one process; short enough that one who left has none. */
+/** Longer than a page's polling interval, so that an active user keeps one process and an absent user has none. */
 export const idleMs = 30_000;
-/** Groups and locks of an account may change: a new process looks again. */
-const longestLifeMs = 10 * 60_000;
+/** An account's groups and locks can change, and only a new process reads them again. */
+const maxLifetimeMs = 10 * 60_000;
 
-export type Answered = {readonly value: unknown; readonly body: AsyncIterable<Buffer> | null};
+export type HandlerResult = {readonly value: unknown; readonly body: AsyncIterable<Buffer> | null};
 
-/** Carries out one request with the rights that the process has by then. */
-export type Carry = (
+/** Handles one request with the privileges that the process has at that point. */
+export type RequestHandler = (
   request: AsRequest,
   given: {
     readonly account: UnixAccount;
@@ -75,31 +77,31 @@ export type Carry = (
     readonly body: AsyncIterable<Buffer>;
     readonly signal: AbortSignal;
   },
-) => Promise<Answered>;
+) => Promise<HandlerResult>;
 
 export type ConnectionDeps = {
   readonly verify: VerifyToken;
   readonly lookUp: (name: string) => Promise<UnixAccount>;
-  /** As root, before the drop: the user's first root. */
+  /** Runs as root, before privileges are dropped, to create the user's first root directory. */
   readonly prepare: (account: UnixAccount) => Promise<void>;
-  /** Gives up root for this process. Throws where it did not succeed: then nothing is carried out. */
+  /** Drops root privileges for this process. If it throws, no request is handled. */
   readonly drop: (account: UnixAccount) => void;
-  readonly carry: Carry;
-  /** One line for the journal. */
+  readonly carry: RequestHandler;
+  /** Writes one line to the systemd journal. */
   readonly audit: (line: string) => void;
   readonly now: () => number;
 };
 
-/** Resolves when the connection is over. Never rejects: what went wrong was answered, and stands in the journal. */
+/** Resolves when the connection closes. It never rejects: every failure is sent to the client and logged. */
 export async function serveConnection(wire: Wire, deps: ConnectionDeps): Promise<void> {
   const over = new AbortController();
   void wire.closed.then(() => over.abort());
-  const endsAt = deps.now() + longestLifeMs;
+  const endsAt = deps.now() + maxLifetimeMs;
   let account: UnixAccount | null = null;
   for (let wait = firstRequestMs; !wire.over && deps.now() < endsAt; wait = idleMs) {
     const line = await nextLine(wire, wait);
     if (line === null) break;
-    const asked = await readAsked(line, deps.verify).catch((thrown: unknown) => asError(thrown));
+    const asked = await parseRequest(line, deps.verify).catch((thrown: unknown) => asError(thrown));
     if (asked instanceof Error) {
       deps.audit(JSON.stringify({audit: 'as', outcome: outcomeOf(asked), why: asked.message.slice(0, 300)}));
       await refuse(wire, asked, true);
@@ -111,7 +113,7 @@ export async function serveConnection(wire: Wire, deps: ConnectionDeps): Promise
       await finish(wire, deps, asked, account, {failure: asError(thrown), ends: true, ms: 0});
       break;
     }
-    if (!(await answerOne(wire, deps, asked, account, over.signal))) break;
+    if (!(await serveRequest(wire, deps, asked, account, over.signal))) break;
   }
   wire.destroy();
 }
@@ -119,22 +121,22 @@ export async function serveConnection(wire: Wire, deps: ConnectionDeps): Promise
 async function nextLine(wire: Wire, waitMs: number): Promise<string | null> {
   const timer = setTimeout(() => wire.destroy(), waitMs);
   try {
-    return await wire.line(longestRequestLine);
+    return await wire.line(maxRequestLineBytes);
   } catch {
-    // Too long, or gone in the middle of a line: there is nobody to answer in order.
+    // The line was too long or was cut off, so no valid response is possible.
     return null;
   } finally {
     clearTimeout(timer);
   }
 }
 
-type Asked = {readonly claims: Claims; readonly unix: string; readonly request: AsRequest};
+type ParsedRequest = {readonly claims: Claims; readonly unix: string; readonly request: AsRequest};
 
-async function readAsked(line: string, verify: VerifyToken): Promise<Asked> {
+async function parseRequest(line: string, verify: VerifyToken): Promise<ParsedRequest> {
   const parsed = asEnvelopeSchema.safeParse(parseJson(line), {reportInput: true});
   if (!parsed.success) throw inputFault(parsed.error, 1);
   const claims = await verify(parsed.data.token);
-  requireSettled(claims);
+  requirePasswordChanged(claims);
   if (claims.unix === null) throw new WebRefusal('no-unix-account', {name: claims.name});
   return {claims, unix: claims.unix, request: parsed.data.request};
 }
@@ -147,8 +149,11 @@ function parseJson(line: string): unknown {
   }
 }
 
-/** The account of this connection. A process has one for its life: a token of another user ends the connection. */
-async function become(account: UnixAccount | null, asked: Asked, deps: ConnectionDeps): Promise<UnixAccount> {
+/**
+ * Switches to the request's account. A process keeps one account for life, and another user's token closes the
+ * connection.
+ */
+async function become(account: UnixAccount | null, asked: ParsedRequest, deps: ConnectionDeps): Promise<UnixAccount> {
   if (account !== null) {
     if (account.name !== asked.unix) throw new WebRefusal('token-invalid');
     return account;
@@ -159,11 +164,11 @@ async function become(account: UnixAccount | null, asked: Asked, deps: Connectio
   return found;
 }
 
-/** True where the next request may follow on this connection. */
-async function answerOne(
+/** Resolves to true if the connection can serve another request. */
+async function serveRequest(
   wire: Wire,
   deps: ConnectionDeps,
-  asked: Asked,
+  asked: ParsedRequest,
   account: UnixAccount,
   signal: AbortSignal,
 ): Promise<boolean> {
@@ -172,7 +177,7 @@ async function answerOne(
   try {
     const body = withBody ? endsAnyhow(wire.body()) : none();
     const {value, body: sent} = await deps.carry(asked.request, {account, role: asked.claims.role, body, signal});
-    // What the request did not need of its body must not be read as the next request.
+    // Drain the unread part of the body, or it would be parsed as the next request.
     if (withBody) for await (const _ of body) over(signal);
     await wire.sendLine({ok: true, value, body: sent !== null});
     if (sent !== null && !(await sendBody(wire, sent, account))) return false;
@@ -180,7 +185,7 @@ async function answerOne(
     return true;
   } catch (thrown) {
     const failure = storageFailure(thrown, account.name);
-    // What is left of a body that was refused would be read as the next request.
+    // Close the connection after a refused body, or its remainder would be parsed as the next request.
     await finish(wire, deps, asked, account, {failure, ends: withBody, ms: deps.now() - began});
     return !withBody && !wire.over;
   }
@@ -190,7 +195,7 @@ function over(signal: AbortSignal): void {
   signal.throwIfAborted();
 }
 
-/** A browser that went away ends its upload early: what came until then counts. */
+/** If the browser disconnects, the upload stops early and the data received so far is kept. */
 async function* endsAnyhow(body: AsyncGenerator<Buffer>): AsyncGenerator<Buffer> {
   try {
     yield* body;
@@ -203,7 +208,7 @@ async function* none(): AsyncGenerator<Buffer> {
   yield* [];
 }
 
-/** False where the body broke off: the other side was told, and the connection is of no more use. */
+/** Resolves to false if the body failed. The client has then been notified, and the connection cannot be reused. */
 async function sendBody(wire: Wire, body: AsyncIterable<Buffer>, account: UnixAccount): Promise<boolean> {
   try {
     for await (const piece of body) await wire.sendBytes(piece);
@@ -218,7 +223,7 @@ async function sendBody(wire: Wire, body: AsyncIterable<Buffer>, account: UnixAc
 async function finish(
   wire: Wire,
   deps: ConnectionDeps,
-  asked: Asked,
+  asked: ParsedRequest,
   account: UnixAccount | null,
   end: {readonly failure: Error | null; readonly ends: boolean; readonly ms: number},
 ): Promise<void> {
@@ -237,16 +242,16 @@ async function finish(
   if (failure !== null) await refuse(wire, failure, end.ends);
 }
 
-/** `ends` tells the other side that no further request follows on this connection. */
+/** `ends` tells the client that this connection will be closed. */
 async function refuse(wire: Wire, failure: Error, ends: boolean): Promise<void> {
   if (wire.over) return;
   await wire.sendLine({ok: false, ends, ...refusalFields(failure)}).catch(() => wire.destroy());
 }
 
-/** A failure as it travels: its code and parameters, from which the web service makes the words in the client's language. */
+/** Serialises a failure as its code and parameters. The web service builds the message in the client's language. */
 function refusalFields(failure: Error): {refusal: string; params: Params} {
   if (failure instanceof WebRefusal) return {refusal: failure.refusal, params: failure.params};
-  const why = isHpchaError(failure) ? failure.what : 'a fault of the helper, see journalctl -t hpcha-tui';
+  const why = isHpchaError(failure) ? failure.what : 'internal error in the helper; see journalctl -t hpcha-tui';
   return {refusal: 'helper-failed', params: {why}};
 }
 

@@ -1,4 +1,4 @@
-// The Unix account that a request acts as: looked up, judged fit or not, given its first root, and become for good.
+// Looks up the Unix account that a request acts as, and checks that it may be used.
 
 import {execFile} from 'node:child_process';
 import {constants, readdirSync, readFileSync} from 'node:fs';
@@ -17,15 +17,15 @@ export type UnixAccount = {
   readonly shell: string;
 };
 
-/** Below are the system's own accounts (login.defs(5), UID_MIN; docs/architecture.md#web-services). */
+/** Lower uids are system accounts (UID_MIN in login.defs(5); docs/architecture.md#web-services). */
 export const lowestUid = 1000;
-/** `nobody`, and what the kernel shows for ids that it cannot map. */
+/** The uid of `nobody`, which the kernel also shows for IDs that it cannot map. */
 const nobody = 65_534;
 const noShells = new Set(['nologin', 'false', 'true', 'sync', 'halt', 'shutdown']);
 
 /**
- * The account in one line of passwd(5); null where the line is none or names another account. getent(1) also takes numbers for names,
- * so that an account named `1001` would answer with whoever has that uid.
+ * Parses a passwd(5) line. Returns null if it is malformed or names another account: getent(1) also accepts uids, so a
+ * lookup of the name `1001` would return the account with that uid.
  */
 export function parsePasswdLine(line: string, name: string): UnixAccount | null {
   const fields = line.replace(/\n$/, '').split(':');
@@ -36,7 +36,7 @@ export function parsePasswdLine(line: string, name: string): UnixAccount | null 
   return {name, uid: Number(uid), gid: Number(gid), home, shell: shell === '' ? '/bin/sh' : shell};
 }
 
-/** The shells of shells(5): one a line, comments left out. */
+/** Parses shells(5): one shell per line, without comments. */
 export function parseShells(text: string): ReadonlySet<string> {
   return new Set(
     text
@@ -46,51 +46,50 @@ export function parseShells(text: string): ReadonlySet<string> {
   );
 }
 
-export type AccountFlaw = 'uid' | 'gid' | 'shell' | 'locked' | 'expired';
+export type AccountProblem = 'uid' | 'gid' | 'shell' | 'locked' | 'expired';
 
 /**
- * What speaks against acting as this account; null where nothing does. `shadow` is its line of shadow(5), null where it has none (a
- * directory's account). `today` counts days since 1970, as shadow does.
+ * Why this account cannot be used, or null if it can. `shadow` is its shadow(5) line, or null for an account from a
+ * directory service. `today` is in days since 1970, as in shadow(5).
  */
-export function flawOf(
+export function problemOf(
   account: UnixAccount,
   facts: {readonly shells: ReadonlySet<string>; readonly shadow: string | null; readonly today: number},
-): AccountFlaw | null {
+): AccountProblem | null {
   if (account.uid < lowestUid || account.uid === nobody || account.uid >= 2 ** 32 - 1) return 'uid';
   if (account.gid === 0 || account.gid >= 2 ** 32 - 1) return 'gid';
   const program = account.shell.split('/').at(-1) ?? '';
   if (!facts.shells.has(account.shell) || noShells.has(program)) return 'shell';
   const [, password = '', , , , , , expires = ''] = facts.shadow?.replace(/\n$/, '').split(':') ?? [];
-  // `passwd -l` and `usermod -L` put a ! before the hash. A bare ! or * is an account that never had a password and enters by key.
+  // `passwd -l` and `usermod -L` prefix the hash with !. A bare ! or * marks an account that has no password and uses
+  // keys.
   if (/^!+[^!*]/.test(password)) return 'locked';
   if (/^\d+$/.test(expires) && Number(expires) <= facts.today) return 'expired';
   return null;
 }
 
-// Asks the controller's name services who a Unix account is, and refuses one that nobody may act as.
-
 const run = promisify(execFile);
 const dayMs = 86_400_000;
-/** A directory that hangs must not hang the helper. */
+/** A hung directory service must not hang the helper. */
 const lookUpMs = 5000;
 
-/** Says why in a word that stands in every language's sentence. */
-export function unfit(account: string, why: AccountFlaw | 'unknown'): WebRefusal {
+/** The reason is a keyword, which is inserted unchanged in both languages. */
+export function unfit(account: string, why: AccountProblem | 'unknown'): WebRefusal {
   return new WebRefusal('account-unfit', {account, why}, {where: 'hpcha-as'});
 }
 
-/** The account of that name. Throws `account-unfit` where there is none, or where something speaks against it. */
+/** Throws `account-unfit` if the account does not exist or may not be used. */
 export async function lookUpAccount(name: string, now: number): Promise<UnixAccount> {
   const passwd = await getent('passwd', name);
   const account = passwd === null ? null : parsePasswdLine(passwd, name);
   if (account === null) throw unfit(name, 'unknown');
   const [shadow, shells] = await Promise.all([getent('shadow', name), readFile('/etc/shells', 'utf8')]);
-  const flaw = flawOf(account, {shells: parseShells(shells), shadow, today: Math.floor(now / dayMs)});
+  const flaw = problemOf(account, {shells: parseShells(shells), shadow, today: Math.floor(now / dayMs)});
   if (flaw !== null) throw unfit(name, flaw);
   return account;
 }
 
-/** One entry of a database; null where getent(1) says that there is none (exit code 2). */
+/** One database entry, or null if getent(1) finds none (exit code 2). */
 async function getent(database: 'passwd' | 'shadow', name: string): Promise<string | null> {
   try {
     const {stdout} = await run('/usr/bin/getent', ['--', database, name], {
@@ -105,19 +104,18 @@ async function getent(database: 'passwd' | 'shadow', name: string): Promise<stri
   }
 }
 
-// Becomes a Unix account for good: groups, then gid, then uid, and a look at the kernel's own word before anything else happens.
-
-/** Works here first: a folder that every account may enter, so that nothing refers to where root stood. */
+/** A working directory that every account can enter, so that the process keeps no reference to root's. */
 const safeFolder = '/';
-/** As useradd(8) and login(1) leave it: the group may read. */
+/** The default of useradd(8) and login(1), which lets the group read. */
 const accountUmask = 0o022;
 
 /**
- * Gives up root for this process and all of its threads. The order matters: without root neither groups nor gid can be changed, so uid
- * is last (setuid(2)). Throws HpchaError `bug` where the kernel does not show exactly the account afterwards; the caller then ends.
+ * Drops root for this process and all its threads. The uid is changed last, because changing the groups and the gid
+ * needs root (setuid(2)). Throws HpchaError `bug` unless the kernel then shows exactly this account, and the caller
+ * exits.
  */
-export function dropRights(account: UnixAccount): void {
-  // Its types lack initgroups, which process(3) of Node documents.
+export function dropPrivileges(account: UnixAccount): void {
+  // Node documents initgroups, but its type definitions lack it.
   const posix: NodeJS.Process & {readonly initgroups?: (user: string, group: number) => void} = process;
   if (!posix.initgroups || !posix.setgid || !posix.setuid) throw failed('this system has no accounts');
   process.chdir(safeFolder);
@@ -132,7 +130,10 @@ function failed(what: string): HpchaError {
   return new HpchaError({code: 'bug', where: 'hpcha-as', what});
 }
 
-/** Every thread must be the account in all four ids and hold no capability: libuv's threads do the file work. */
+/**
+ * Every thread must have the account's uid and gid in all four fields and no capability, because libuv's threads do the
+ * file I/O.
+ */
 function checkDropped(account: UnixAccount): void {
   for (const thread of readdirSync('/proc/self/task')) {
     const status = readFileSync(`/proc/self/task/${thread}/status`, 'utf8');
@@ -140,15 +141,16 @@ function checkDropped(account: UnixAccount): void {
       new RegExp(`^${field}:\\s+(.*)$`, 'm').exec(status)?.[1]?.split(/\s+/) ?? [];
     const all = (field: string, value: number): boolean =>
       ids(field).length === 4 && ids(field).every((id) => id === String(value));
-    if (!all('Uid', account.uid) || !all('Gid', account.gid)) throw failed('a thread kept rights of root');
-    // Newer systemd leaves some inheritable. They count only at an execve that gains rights, and with no_new_privs none does.
+    if (!all('Uid', account.uid) || !all('Gid', account.gid)) throw failed('a thread kept root privileges');
+    // Newer systemd versions leave inheritable capabilities. They matter only for an execve that gains privileges,
+    // which no_new_privs prevents.
     const inheritable = ids('NoNewPrivs')[0] === '1' ? [] : ['CapInh'];
     for (const field of ['CapPrm', 'CapEff', 'CapAmb', ...inheritable]) {
       if (!/^0+$/.test(ids(field)[0] ?? '')) throw failed(`a thread kept capabilities (${field})`);
     }
     if (ids('Groups').includes('0')) throw failed('a thread kept the group of root');
   }
-  if (canBecomeRoot()) throw failed('root could be had back');
+  if (canBecomeRoot()) throw failed('root privileges could be regained');
 }
 
 function canBecomeRoot(): boolean {
@@ -160,17 +162,16 @@ function canBecomeRoot(): boolean {
   }
 }
 
-// Makes the first root of a user who has none: the one thing that the helper does as root, and only below folders of root alone.
-
 /**
- * Every folder on the way must be root's own and writable by nobody else: then nobody can put a link where the new folder goes. An
- * existing root is left exactly as it is, whoever owns it. Throws `storage-missing` where the mount is not there.
+ * Every parent directory must be owned by root and writable by no one else, so that no user can plant a symbolic link
+ * there. An existing root directory is left unchanged, whoever owns it. Throws `storage-missing` if the volume is not
+ * mounted.
  */
 export async function ensureFirstRoot(location: Location, account: UnixAccount): Promise<void> {
   const [root] = location.roots;
   if (root === undefined) return;
   let folder = await openMount(location);
-  // The helper's unit says 0077: made with that, the folders on the way would be closed to everybody but root.
+  // The unit's umask of 0077 would make the new parent directories accessible only to root.
   const umask = process.umask(0o022);
   try {
     const below = root.slice(folder.names.length);
@@ -185,7 +186,7 @@ export async function ensureFirstRoot(location: Location, account: UnixAccount):
   }
 }
 
-/** The folder of that name, made where it is missing: for the account where one is given, else for root as a way through. */
+/** Enters a directory, and creates it if it is missing: owned by the account if one is given, otherwise by root. */
 async function makeOne(
   folder: HeldFolder,
   root: PathNames,
@@ -202,7 +203,7 @@ async function makeOne(
     await mkdir(folder.at(name), account === null ? 0o755 : 0o700);
     if (account !== null) await chown(folder.at(name), account.uid, account.gid);
   } catch (thrown) {
-    // Another controller made it in the same moment.
+    // Another controller created it concurrently.
     if (errnoOf(thrown) !== 'EEXIST') throw thrown;
   }
   return enterFolder(folder, Buffer.from(name));
@@ -219,7 +220,7 @@ async function checkRootsOwn(folder: HeldFolder, root: PathNames): Promise<void>
   throw new HpchaError({
     code: 'config',
     where: 'hpcha-as',
-    what: `${pathOf(root)} is not made: ${pathOf(folder.names)} belongs to others than root, or others may write there`,
-    hint: `make ${pathOf(root)} by hand, or chown root: and chmod go-w ${pathOf(folder.names)}`,
+    what: `cannot create ${pathOf(root)}: ${pathOf(folder.names)} is not owned by root, or is writable by other users`,
+    hint: `create ${pathOf(root)} manually, or run chown root: and chmod go-w ${pathOf(folder.names)}`,
   });
 }

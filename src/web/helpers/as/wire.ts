@@ -1,15 +1,16 @@
-// One connection between a web service and the helper: JSON lines that ask and answer, length-prefixed frames where there is a body.
+// The wire protocol between a web service and the user helper: JSON lines for requests and responses, and
+// length-prefixed frames for bodies.
 
 import type {Duplex} from 'node:stream';
 import {HpchaError} from '../../../core/error.ts';
 
-/** A frame of this length says that the sender failed; a JSON line with the reason follows. */
+/** This frame length signals that the sender failed. A JSON line with the reason follows. */
 const failureMark = 0xffffffff;
-const longestFrame = 1024 * 1024;
-/** Reading pauses when this much waits to be taken. */
+const maxFrameBytes = 1024 * 1024;
+/** Reading pauses when this many bytes are buffered. */
 const readAheadBytes = 1024 * 1024;
 
-/** The sender of a body gave up half-way and said why: `reason` is the line that it sent. */
+/** The sender aborted a body. `reason` is the line that it sent. */
 export class BodyFailed extends Error {
   readonly reason: string;
   constructor(reason: string) {
@@ -18,13 +19,13 @@ export class BodyFailed extends Error {
   }
 }
 
-function brokenOff(what: string, cause?: unknown): HpchaError {
+function connectionLost(what: string, cause?: unknown): HpchaError {
   return new HpchaError({code: 'unreachable', where: 'hpcha-as', what, ...(cause === undefined ? {} : {cause})});
 }
 
 /**
- * Reads in flowing mode into a bounded queue, so that the other side's end is noticed at once, also while nothing is asked.
- * Everything rejects with HpchaError `unreachable` once the connection is gone.
+ * Reads in flowing mode into a bounded queue, so that a disconnect is noticed immediately, even between requests. Once
+ * the connection is closed, every method rejects with HpchaError `unreachable`.
  */
 export class Wire {
   readonly #socket: Duplex;
@@ -33,7 +34,7 @@ export class Wire {
   #over = false;
   #error: unknown;
   #wake: (() => void) | undefined;
-  /** Resolves when the connection is gone, for whatever reason. */
+  /** Resolves when the connection closes, for any reason. */
   readonly closed: Promise<void>;
 
   constructor(socket: Duplex) {
@@ -74,7 +75,7 @@ export class Wire {
     wake?.();
   }
 
-  /** Waits until there is something to read; false at the end. */
+  /** Waits for data. Resolves to false at the end of the stream. */
   async #ready(): Promise<boolean> {
     while (this.#queue.length === 0) {
       if (this.#over) return false;
@@ -86,11 +87,11 @@ export class Wire {
     return true;
   }
 
-  /** At most `most` of what has arrived, without copying. */
+  /** Takes at most `most` buffered bytes, without copying. */
   async #piece(most: number): Promise<Buffer> {
-    if (!(await this.#ready())) throw brokenOff('the connection ended in the middle of a message', this.#error);
+    if (!(await this.#ready())) throw connectionLost('the connection ended in the middle of a message', this.#error);
     const [first] = this.#queue;
-    if (first === undefined) throw brokenOff('nothing to read');
+    if (first === undefined) throw connectionLost('nothing to read');
     const taken = first.length > most ? first.subarray(0, most) : first;
     if (taken.length === first.length) this.#queue.shift();
     else this.#queue[0] = first.subarray(most);
@@ -109,15 +110,18 @@ export class Wire {
     return parts.length === 1 && parts[0] !== undefined ? parts[0] : Buffer.concat(parts);
   }
 
-  /** The next line without its end; null where the connection ended before one began. Longer ones than `limit` bytes are refused. */
+  /**
+   * The next line without its newline, or null if the connection closed between lines. Rejects a line longer than
+   * `limit` bytes.
+   */
   async line(limit: number): Promise<string | null> {
     if (!(await this.#ready())) {
-      if (this.#error !== undefined) throw brokenOff('the connection broke', this.#error);
+      if (this.#error !== undefined) throw connectionLost('the connection broke', this.#error);
       return null;
     }
     const parts: Buffer[] = [];
     for (let size = 0; ; ) {
-      const part = await this.#piece(longestFrame);
+      const part = await this.#piece(maxFrameBytes);
       const end = part.indexOf(10);
       const piece = end < 0 ? part : part.subarray(0, end);
       size += piece.length;
@@ -132,13 +136,13 @@ export class Wire {
     }
   }
 
-  /** The pieces of one body as they arrive. Throws BodyFailed where the sender says that it failed. */
+  /** Yields the chunks of one body. Throws BodyFailed if the sender aborts it. */
   async *body(): AsyncGenerator<Buffer, void, undefined> {
     for (;;) {
       const length = (await this.#exactly(4)).readUInt32BE(0);
       if (length === 0) return;
       if (length === failureMark) throw new BodyFailed((await this.line(64 * 1024)) ?? '');
-      if (length > longestFrame) {
+      if (length > maxFrameBytes) {
         throw new HpchaError({code: 'bad-data', where: 'hpcha-as', what: 'a frame is too long'});
       }
       for (let left = length; left > 0; ) {
@@ -153,10 +157,10 @@ export class Wire {
     await this.#send(Buffer.from(`${JSON.stringify(value)}\n`));
   }
 
-  /** Sends bytes as frames. Resolves when the kernel has them: the buffer may be used again. */
+  /** Sends bytes as frames. Resolves when the kernel has accepted them, so the buffer can be reused. */
   async sendBytes(bytes: Buffer): Promise<void> {
-    for (let at = 0; at < bytes.length; at += longestFrame) {
-      const part = bytes.subarray(at, at + longestFrame);
+    for (let at = 0; at < bytes.length; at += maxFrameBytes) {
+      const part = bytes.subarray(at, at + maxFrameBytes);
       const head = Buffer.alloc(4);
       head.writeUInt32BE(part.length, 0);
       this.#socket.cork();
@@ -180,14 +184,14 @@ export class Wire {
 
   #send(bytes: Buffer): Promise<void> {
     const socket = this.#socket;
-    const closed = (cause: unknown): HpchaError => brokenOff('the connection is closed', cause);
+    const closed = (cause: unknown): HpchaError => connectionLost('the connection is closed', cause);
     if (this.#over || socket.destroyed) return Promise.reject(closed(this.#error));
     return new Promise<void>((resolve, reject) => {
       socket.write(bytes, (error) => (error ? reject(closed(error)) : resolve()));
     });
   }
 
-  /** Ends the connection at once. */
+  /** Closes the connection immediately. */
   destroy(): void {
     this.#socket.destroy();
     this.#finish();

@@ -1,4 +1,4 @@
-// What phase 2 has left on this controller for the automatic recovery of Galera.
+// Reads the configuration and key that phase 2 installs for automatic Galera recovery.
 
 import type {ClusterConfig} from '../../../config/schema.ts';
 import {recoveryConfigFile, recoveryKeyFile} from '../../../core/galera-recovery.ts';

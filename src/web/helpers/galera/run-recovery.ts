@@ -39,7 +39,7 @@ type Recovery = {
 
 const request = {action: automaticRecoveryAction, input: {}, overrides: []};
 /** The longest chain is: recover positions, stop the servers, recover their positions, bootstrap. */
-const mostRuns = 5;
+const maxRuns = 5;
 const planTimeoutMs = 90_000;
 
 /** Resolves to 0 when Galera was recovered, 1 when a run failed, 75 when the cluster is locked, and 77 when nothing may be done. */
@@ -58,7 +58,7 @@ export async function runGaleraRecovery(): Promise<number> {
 
 async function recover(recovery: Recovery): Promise<number> {
   const {config, transport, env} = recovery;
-  for (let runs = 0; runs < mostRuns; runs += 1) {
+  for (let runs = 0; runs < maxRuns; runs += 1) {
     const signal = AbortSignal.timeout(planTimeoutMs);
     if (await isLocked(recovery, signal)) return 75;
     const answer = await askAction(request, {config, transport, state: stateDirectory(env)}, signal);
@@ -66,10 +66,10 @@ async function recover(recovery: Recovery): Promise<number> {
       for (const finding of answer.findings) log(`No automatic action (${finding.code}): ${findingText(finding)}`);
       return 77;
     }
-    if (!(await carryOut(answer.plan, recovery))) return 1;
+    if (!(await runPlan(answer.plan, recovery))) return 1;
     if (answer.kind === 'plan') return (await isLocked(recovery, AbortSignal.timeout(planTimeoutMs))) ? 75 : 0;
   }
-  log(`No decision after ${mostRuns} runs.`);
+  log(`No decision after ${maxRuns} runs.`);
   return 1;
 }
 
@@ -99,7 +99,7 @@ async function isLocked({config, host, transport, env}: Recovery, signal: AbortS
 }
 
 /** Resolves to whether the run succeeded. */
-async function carryOut(plan: Plan, {config, host, peers, env}: Recovery): Promise<boolean> {
+async function runPlan(plan: Plan, {config, host, peers, env}: Recovery): Promise<boolean> {
   await markRunInProgress();
   const {runId} = await startRun({
     loaded: {config, secrets: new Map()},

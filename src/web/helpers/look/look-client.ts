@@ -1,4 +1,4 @@
-// The asking side of the look helper: a reader of this controller for a process that has no rights of its own.
+// The client of the look helper, which lets an unprivileged process probe the local controller.
 
 import {connect, type Socket} from 'node:net';
 import * as z from 'zod';
@@ -21,25 +21,25 @@ import {JsonLines, writeLine} from '../json-lines.ts';
 
 export const lookSocketPath = '/run/hpcha/look.sock';
 
-/** A question is a few words; a longer line is not one. */
-export const longestQuestion = 16 * 1024;
-/** An answer holds two streams of 1 MiB at most, and JSON may write a character as six. */
-const longestAnswer = 16 * 1024 * 1024;
+/** A valid request is only a few words long. */
+export const maxRequestBytes = 16 * 1024;
+/** A response holds two streams of up to 1 MiB each, and JSON escaping can take six bytes per character. */
+const maxResponseBytes = 16 * 1024 * 1024;
 
 const words = z.tuple([z.string()], z.string());
 const id = z.int().nonnegative();
 
-export const readQuestionSchema = z.discriminatedUnion('ask', [
+export const readRequestSchema = z.discriminatedUnion('ask', [
   z.strictObject({id, ask: z.literal('look'), argv: words}),
   z.strictObject({id, ask: z.literal('follow'), argv: words}),
   z.strictObject({id, ask: z.literal('query'), sql: z.string()}),
   z.strictObject({id, ask: z.literal('redis'), port: z.int(), command: words}),
   z.strictObject({id, ask: z.literal('ping')}),
-  /** Ends the question of that id: whoever asked has gone. */
+  /** Cancels the request with this ID. */
   z.strictObject({id, ask: z.literal('stop')}),
 ]);
 
-export type ReadQuestion = z.output<typeof readQuestionSchema>;
+export type ReadRequest = z.output<typeof readRequestSchema>;
 
 export type ReadFailure = {
   readonly code: ErrorCode;
@@ -48,7 +48,7 @@ export type ReadFailure = {
   readonly hint?: Text;
 };
 
-export type ReadAnswer =
+export type ReadResponse =
   | {readonly id: number; readonly kind: 'output'; readonly output: Output}
   | {readonly id: number; readonly kind: 'rows'; readonly rows: readonly SqlRow[]}
   | {readonly id: number; readonly kind: 'reply'; readonly reply: RedisReply}
@@ -58,25 +58,25 @@ export type ReadAnswer =
   | {readonly id: number; readonly kind: 'lost'; readonly error: ReadFailure; readonly retryMs: number}
   | {readonly id: number; readonly kind: 'error'; readonly error: ReadFailure};
 
-/** Above the helper's own deadlines, which say more than ours. */
+/** This lets the helper's own timeouts fire first, because their errors are more informative. */
 const graceMs = 2_000;
 const queryMs = 5_000;
 const pingMs = 5_000;
 const connectMs = 4_000;
 const retryMs = 1_000;
 
-type Waiting = {answer(answer: ReadAnswer): void; fail(error: HpchaError): void};
-type Ask = ReadQuestion extends infer Q ? (Q extends ReadQuestion ? Omit<Q, 'id'> : never) : never;
+type Waiting = {answer(answer: ReadResponse): void; fail(error: HpchaError): void};
+type RequestBody = ReadRequest extends infer Q ? (Q extends ReadRequest ? Omit<Q, 'id'> : never) : never;
 
 export type LookClient = Pick<HostConnection, 'reader' | 'follow'> & {
-  /** Questions asked since the start: shows that clients do not multiply them. */
+  /** The number of requests since the start. It shows that more browsers do not cause more probes. */
   asked(): number;
   close(): void;
 };
 
-/** Connects when the first question is asked, and again after the connection broke. */
+/** Connects on the first request, and reconnects after a connection failure. */
 export function lookClient(host: HostName, address: string, socketPath: string): LookClient {
-  const helper = new HelperLine(host, socketPath);
+  const helper = new HelperConnection(host, socketPath);
   return {
     reader: readerOf(host, address, helper),
     follow: (command, sink, signal) => void follow(helper, command, sink, signal),
@@ -85,7 +85,7 @@ export function lookClient(host: HostName, address: string, socketPath: string):
   };
 }
 
-function readerOf(host: HostName, address: string, helper: HelperLine): HostReader {
+function readerOf(host: HostName, address: string, helper: HelperConnection): HostReader {
   const read = async ({argv, timeoutMs}: ReadCommand, signal: AbortSignal): Promise<Output> => {
     const answer = await helper.ask({ask: 'look', argv: [...argv]}, timeoutMs, signal);
     if (answer.kind !== 'output') throw unexpected(host);
@@ -107,7 +107,7 @@ function readerOf(host: HostName, address: string, helper: HelperLine): HostRead
       return answer.rows;
     },
     async redis(port, command, signal, options) {
-      const question: Ask = {ask: 'redis', port, command: [...command]};
+      const question: RequestBody = {ask: 'redis', port, command: [...command]};
       const answer = await helper.ask(question, options?.timeoutMs ?? queryMs, signal);
       if (answer.kind !== 'reply') throw unexpected(host);
       return answer.reply;
@@ -121,8 +121,13 @@ function readerOf(host: HostName, address: string, helper: HelperLine): HostRead
   };
 }
 
-/** Until the signal aborts: begun again whenever the helper is lost, as any followed look. */
-async function follow(helper: HelperLine, command: ReadCommand, sink: StreamSink, signal: AbortSignal): Promise<void> {
+/** Streams a command until the signal aborts, and restarts it whenever the connection to the helper is lost. */
+async function follow(
+  helper: HelperConnection,
+  command: ReadCommand,
+  sink: StreamSink,
+  signal: AbortSignal,
+): Promise<void> {
   while (!signal.aborted) {
     const error = await helper.stream({ask: 'follow', argv: [...command.argv]}, sink, signal);
     if (signal.aborted) return;
@@ -131,8 +136,8 @@ async function follow(helper: HelperLine, command: ReadCommand, sink: StreamSink
   }
 }
 
-/** One connection to the helper with the questions that are under way on it. */
-class HelperLine {
+/** One connection to the helper, with its pending requests. */
+class HelperConnection {
   readonly #host: HostName;
   readonly #path: string;
   readonly #waiting = new Map<number, Waiting>();
@@ -152,9 +157,9 @@ class HelperLine {
     );
   }
 
-  async ask(question: Ask, timeoutMs: number, signal: AbortSignal): Promise<ReadAnswer> {
+  async ask(question: RequestBody, timeoutMs: number, signal: AbortSignal): Promise<ReadResponse> {
     const socket = await this.#connected();
-    const {promise, resolve, reject} = Promise.withResolvers<ReadAnswer>();
+    const {promise, resolve, reject} = Promise.withResolvers<ReadResponse>();
     const id = this.#begin(socket, question, {
       answer: (answer) => (answer.kind === 'error' ? reject(errorOf(answer.error)) : resolve(answer)),
       fail: reject,
@@ -164,7 +169,7 @@ class HelperLine {
       reject(error);
     };
     const onAbort = (): void => giveUp(cancelled(this.#host));
-    const timer = setTimeout(() => giveUp(late(this.#host, timeoutMs)), timeoutMs + graceMs);
+    const timer = setTimeout(() => giveUp(timeoutError(this.#host, timeoutMs)), timeoutMs + graceMs);
     signal.addEventListener('abort', onAbort, {once: true});
     if (signal.aborted) onAbort();
     try {
@@ -176,8 +181,8 @@ class HelperLine {
     }
   }
 
-  /** Resolves with why it is over. */
-  async stream(question: Ask, sink: StreamSink, signal: AbortSignal): Promise<HpchaError> {
+  /** Resolves to the reason why the stream ended. */
+  async stream(question: RequestBody, sink: StreamSink, signal: AbortSignal): Promise<HpchaError> {
     let socket: Socket;
     try {
       socket = await this.#connected();
@@ -205,7 +210,7 @@ class HelperLine {
     return error;
   }
 
-  #begin(socket: Socket, question: Ask, waiting: Waiting): number {
+  #begin(socket: Socket, question: RequestBody, waiting: Waiting): number {
     const id = this.#nextId++;
     this.asked += 1;
     this.#waiting.set(id, waiting);
@@ -221,9 +226,9 @@ class HelperLine {
   #connect(): Promise<Socket> {
     const {promise, resolve, reject} = Promise.withResolvers<Socket>();
     const socket = connect({path: this.#path});
-    const lines = new JsonLines(longestAnswer);
-    const timer = setTimeout(() => socket.destroy(lost(this.#host, 'it did not take the connection')), connectMs);
-    let why = 'it hung up';
+    const lines = new JsonLines(maxResponseBytes);
+    const timer = setTimeout(() => socket.destroy(lost(this.#host, 'connection timed out')), connectMs);
+    let why = 'connection closed';
     socket.once('connect', () => {
       clearTimeout(timer);
       resolve(socket);
@@ -241,23 +246,23 @@ class HelperLine {
     });
     socket.on('data', (chunk: Buffer) => {
       try {
-        for (const value of lines.read(chunk)) this.#take(value as ReadAnswer);
+        for (const value of lines.read(chunk)) this.#take(value as ReadResponse);
       } catch (thrown) {
         socket.destroy(toHpchaError(thrown, this.#host));
       }
     });
-    // Whoever asks is told; without this a connection that fails while nobody waits would be an unhandled rejection.
+    // Callers get the error. This avoids an unhandled rejection if the connection fails while none is waiting.
     promise.catch(() => undefined);
     return promise;
   }
 
-  /** What the helper says is believed: it is root's, on this machine, and this program itself. */
-  #take(answer: ReadAnswer): void {
+  /** Responses are trusted, because the helper is this same program running locally as root. */
+  #take(answer: ReadResponse): void {
     this.#waiting.get(answer.id)?.answer(answer);
   }
 }
 
-function errorOf({code, where, what, hint}: Extract<ReadAnswer, {kind: 'error'}>['error']): HpchaError {
+function errorOf({code, where, what, hint}: Extract<ReadResponse, {kind: 'error'}>['error']): HpchaError {
   return new HpchaError({code, where, what, ...(hint === undefined ? {} : {hint})});
 }
 
@@ -265,23 +270,23 @@ function lost(where: string, why: Text): HpchaError {
   return new HpchaError({
     code: 'unreachable',
     where,
-    what: t('the look helper cannot be asked: {why}', {why}),
+    what: t('cannot reach the look helper: {why}', {why}),
     hint: 'systemctl status hpcha-look.socket',
   });
 }
 
-function late(where: string, timeoutMs: number): HpchaError {
+function timeoutError(where: string, timeoutMs: number): HpchaError {
   return new HpchaError({
     code: 'timeout',
     where,
-    what: t('the look helper did not answer within {seconds} s', {seconds: timeoutMs / 1000}),
+    what: t('the look helper did not respond within {seconds} s', {seconds: timeoutMs / 1000}),
   });
 }
 
 function cancelled(where: string): HpchaError {
-  return new HpchaError({code: 'cancelled', where, what: t('the question was given up')});
+  return new HpchaError({code: 'cancelled', where, what: t('the request was cancelled')});
 }
 
 function unexpected(where: string): HpchaError {
-  return new HpchaError({code: 'bug', where, what: 'the look helper answered another question'});
+  return new HpchaError({code: 'bug', where, what: 'unexpected response from the look helper'});
 }

@@ -1,4 +1,4 @@
-// `hpcha-tui helper look`: systemd hands it one connection as stdin and stdout; it answers looks of the catalogue and nothing else.
+// `hpcha-tui helper look` serves one connection from systemd. It runs only the read commands in the catalog.
 
 import type {Duplex} from 'node:stream';
 import type {ClusterConfig} from '../../../config/schema.ts';
@@ -29,39 +29,40 @@ import {RootRights, SudoPasswords} from '../../../transport/root-rights.ts';
 import {JsonLines, stdioStream, writeLine} from '../json-lines.ts';
 import {localController, publicConfig, readRedisSecret, redisSecretPath} from '../this-controller.ts';
 import {
-  longestQuestion,
-  type ReadAnswer,
+  maxRequestBytes,
   type ReadFailure,
-  type ReadQuestion,
-  readQuestionSchema,
+  type ReadRequest,
+  type ReadResponse,
+  readRequestSchema,
 } from './look-client.ts';
 
-// The answering side of the look helper: questions from one connection, each checked against the catalogue, answers as they come.
+/** The realtime service sends fewer than a dozen concurrent requests. */
+const maxConcurrent = 64;
 
-/** One realtime asks less than a dozen at once; whoever asks this many is not it. */
-const mostAtOnce = 64;
-
-/** Resolves when the other side has gone; everything that still runs for it is then ended. Never rejects. */
-export async function serveLooks(
+/**
+ * Checks each request against the policy and responds as results arrive. Resolves when the client disconnects, and
+ * aborts whatever is still running. Never rejects.
+ */
+export async function serveReads(
   stream: Duplex,
   connection: Pick<HostConnection, 'reader' | 'follow'>,
   policy: ReadPolicy,
 ): Promise<void> {
-  const conversation = new Conversation(stream, connection, policy);
-  const lines = new JsonLines(longestQuestion);
+  const conversation = new ReadSession(stream, connection, policy);
+  const lines = new JsonLines(maxRequestBytes);
   try {
     for await (const chunk of stream) {
       for (const value of lines.read(Buffer.from(chunk))) conversation.take(value);
     }
   } catch {
-    // Hung up, or not one of ours: either way there is nobody to tell it to.
+    // The client has disconnected or sent an invalid request, so the error cannot be reported to it.
     stream.destroy();
   } finally {
     conversation.close();
   }
 }
 
-class Conversation {
+class ReadSession {
   readonly #stream: Duplex;
   readonly #connection: Pick<HostConnection, 'reader' | 'follow'>;
   readonly #policy: ReadPolicy;
@@ -78,18 +79,21 @@ class Conversation {
     this.#running.clear();
   }
 
-  /** Throws for what is no question at all: that ends the conversation. */
+  /** Throws on a malformed request, which closes the connection. */
   take(value: unknown): void {
-    const read = readQuestionSchema.safeParse(value);
-    if (!read.success) throw new HpchaError({code: 'parse', where: 'look helper', what: 'this is no question'});
+    const read = readRequestSchema.safeParse(value);
+    if (!read.success) throw new HpchaError({code: 'parse', where: 'look helper', what: 'invalid request'});
     const question = read.data;
     if (question.ask === 'stop') {
       this.#running.get(question.id)?.abort();
       this.#running.delete(question.id);
       return;
     }
-    if (this.#running.size >= mostAtOnce || this.#running.has(question.id)) {
-      this.#fail(question.id, new HpchaError({code: 'refused', where: 'look helper', what: 'too many at once'}));
+    if (this.#running.size >= maxConcurrent || this.#running.has(question.id)) {
+      this.#fail(
+        question.id,
+        new HpchaError({code: 'refused', where: 'look helper', what: 'too many concurrent requests'}),
+      );
       return;
     }
     const abort = new AbortController();
@@ -98,7 +102,7 @@ class Conversation {
     else void this.#answer(question, abort.signal);
   }
 
-  async #answer(question: ReadQuestion, signal: AbortSignal): Promise<void> {
+  async #answer(question: ReadRequest, signal: AbortSignal): Promise<void> {
     const {id} = question;
     try {
       const answer = await this.#ask(question, signal);
@@ -110,7 +114,7 @@ class Conversation {
     }
   }
 
-  async #ask(question: ReadQuestion, signal: AbortSignal): Promise<ReadAnswer> {
+  async #ask(question: ReadRequest, signal: AbortSignal): Promise<ReadResponse> {
     const {reader} = this.#connection;
     const {id} = question;
     switch (question.ask) {
@@ -128,11 +132,11 @@ class Conversation {
       }
       case 'follow':
       case 'stop':
-        throw new HpchaError({code: 'bug', where: 'look helper', what: 'no question with one answer'});
+        throw new HpchaError({code: 'bug', where: 'look helper', what: 'this request has no single response'});
     }
   }
 
-  #follow({id, argv}: Extract<ReadQuestion, {ask: 'follow'}>, signal: AbortSignal): void {
+  #follow({id, argv}: Extract<ReadRequest, {ask: 'follow'}>, signal: AbortSignal): void {
     try {
       const sink = {
         onLine: (line: string) => this.#send({id, kind: 'line', line}),
@@ -154,7 +158,7 @@ class Conversation {
     this.#send({id, kind: 'error', error: failureOf(toHpchaError(thrown, 'look helper'))});
   }
 
-  #send(answer: ReadAnswer): void {
+  #send(answer: ReadResponse): void {
     writeLine(this.#stream, answer);
   }
 }
@@ -163,30 +167,29 @@ function failureOf({code, where, what, hint}: HpchaError): ReadFailure {
   return {code, where, what, ...(hint === undefined ? {} : {hint})};
 }
 
-// What the look helper lets through: the closed catalogue of this cluster's looks, queries and Redis commands, word for word.
-
+/** The allowlist of the look helper: the exact commands, SQL queries and Redis commands of this cluster's probes. */
 export type ReadPolicy = {
-  /** The catalogue's own look with these words. Throws `refused` where there is none. */
+  /** Returns the catalog's command with these arguments, or throws `refused`. */
   look(argv: readonly [string, ...string[]]): ReadCommand;
-  /** Throws `refused` for a query that no probe asks. */
+  /** Throws `refused` for a query that no probe uses. */
   query(sql: string): void;
   redis(port: number, command: readonly [string, ...string[]]): void;
 };
 
-/** Never given out through this socket: the password of the monitoring account is for those who have ssh. */
+/** The monitoring account's password is available only over SSH, never through this socket. */
 const withheld = 'monitor-secret';
 
-/** Made once a process: the catalogue depends on nothing but the configuration. */
+/** The policy depends only on the configuration, so it is built once per process. */
 export function readPolicy(config: ClusterConfig): ReadPolicy {
   const peers = config.nodes.controllers.map(({ip_address}) => peerPingCommand(ip_address));
   const readCommands = [...patterns(config), ...peers].filter(({name}) => name !== withheld);
   const byWords = new Map(readCommands.map((command) => [keyOf(command.argv), command]));
   const units = new Set(readCommands.flatMap((command) => unitsOf(command) ?? []));
   const queries = new Set([galeraStatusQuery, galeraVariablesQuery]);
-  const commands = new Set(redisQuestions(config).map(([port, command]) => keyOf([String(port), ...command])));
+  const commands = new Set(redisCommands(config).map(([port, command]) => keyOf([String(port), ...command])));
   return {
     look(argv) {
-      const known = byWords.get(keyOf(argv)) ?? unitsTogether(argv, units);
+      const known = byWords.get(keyOf(argv)) ?? batchedUnitsCommand(argv, units);
       if (known === undefined) throw refused(argv.join(' '));
       return known;
     },
@@ -199,15 +202,18 @@ export function readPolicy(config: ClusterConfig): ReadPolicy {
   };
 }
 
-/** Probes that ask at the same moment ask for their units in one command: any of the catalogue's units, and nothing else. */
-function unitsTogether(argv: readonly [string, ...string[]], known: ReadonlySet<string>): ReadCommand | undefined {
+/** Concurrent probes batch their units into one command. Any combination of the catalog's units is allowed. */
+function batchedUnitsCommand(
+  argv: readonly [string, ...string[]],
+  known: ReadonlySet<string>,
+): ReadCommand | undefined {
   const asked = unitsOf({name: '', argv, privileged: false, timeoutMs: 0});
   const [first, ...more] = asked ?? [];
   if (first === undefined || asked === undefined || !asked.every((unit) => known.has(unit))) return undefined;
   return unitShowCommand('units', [first, ...more]);
 }
 
-function redisQuestions(config: ClusterConfig): readonly (readonly [number, readonly string[]])[] {
+function redisCommands(config: ClusterConfig): readonly (readonly [number, readonly string[]])[] {
   const data = [redisInfoQuery, redisClusterInfoQuery, redisClusterNodesQuery, ...redisSettings.map(redisSettingQuery)];
   const name = config.redis.sentinel.master_name;
   const sentinel = [
@@ -228,30 +234,30 @@ function refused(what: string): HpchaError {
   return new HpchaError({
     code: 'refused',
     where: 'look helper',
-    what: `this is no look of the catalogue: ${what.slice(0, 200)}`,
+    what: `not an allowed read command: ${what.slice(0, 200)}`,
   });
 }
 
-/** Resolves to exit code 0 when the asker has gone. Rejects with `config` where the controller was not set up for it. */
+/** Resolves to 0 when the client disconnects. Rejects with `config` if the controller has not been set up. */
 export async function runLookHelper(): Promise<number> {
   const config = await publicConfig();
   const {hostname, ip_address} = localController(config);
   const link = new LocalLink(hostname, ip_address, true);
-  // Root already; nobody is there to be asked for a password.
+  // The helper already runs as root and needs no sudo password.
   const rights = new RootRights(link, 'none', new SudoPasswords(undefined));
   const connection = openFaces(link, rights, await redisSecret(config));
   try {
-    await serveLooks(stdioStream(), connection, readPolicy(config));
+    await serveReads(stdioStream(), connection, readPolicy(config));
     return 0;
   } finally {
     await connection.close();
   }
 }
 
-/** Redis knows one password, and only commands of the catalogue are sent with it. */
+/** Redis has a single password, which is used only for commands in the catalog. */
 async function redisSecret(config: ClusterConfig): Promise<ReadonlyMap<string, Secret>> {
   const cannotRead = (cause?: unknown): HpchaError =>
-    new HpchaError({code: 'config', where: redisSecretPath, what: t('it cannot be read'), cause});
+    new HpchaError({code: 'config', where: redisSecretPath, what: t('cannot read the file'), cause});
   const password = await readRedisSecret().catch((thrown: unknown) => {
     throw cannotRead(thrown);
   });

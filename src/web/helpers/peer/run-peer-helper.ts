@@ -1,4 +1,5 @@
-// `hpcha-tui helper peer`: systemd hands it one connection of another controller's helper; TLS with the key of root, then a token.
+// `hpcha-tui helper peer` serves one connection from another controller's helper. The client authenticates with the
+// cluster's TLS pre-shared key and then with a token.
 
 import {once} from 'node:events';
 import type {Socket} from 'node:net';
@@ -24,9 +25,10 @@ import {verifyOperator} from '../../session/verify-token.ts';
 import {stdioStream} from '../json-lines.ts';
 import {localController, publicConfig, readPeerKey} from '../this-controller.ts';
 
-// The answering end of TLS between helpers: only who has the key of this cluster gets through the handshake.
-
-/** Emits `secure` after the handshake, `error` and `close` where the other side has not the key. */
+/**
+ * The server side of TLS-PSK between helpers. It emits `secure` after the handshake, or `error` and `close` if the
+ * client has the wrong key.
+ */
 export function securePeer(socket: Socket, psk: Buffer): TLSSocket {
   const options = {
     isServer: true,
@@ -34,12 +36,10 @@ export function securePeer(socket: Socket, psk: Buffer): TLSSocket {
     pskCallback: (_socket: unknown, identity: string) => (identity === peerIdentity ? psk : null),
   };
   const secured = new TLSSocket(socket, options);
-  // Told by what awaits it; without a listener it would end the process without a word.
+  // The caller reports the error. Without a listener it would crash the process.
   secured.on('error', () => undefined);
   return secured;
 }
-
-// The answering side between helpers: commands and streams on this controller, for a helper that has the key and an operator's token.
 
 const helloSchema = z.strictObject({token: z.string().max(8192)});
 const execSchema = z.strictObject({
@@ -51,16 +51,19 @@ const targetSchema = z.discriminatedUnion('kind', [
   z.strictObject({kind: z.literal('tcp'), port: z.int().min(1).max(65535)}),
 ]);
 
-/** One Runner and its looks; whoever asks more at once is not it. */
-const mostAtOnce = 200;
-/** Whoever connects and says nothing holds a process of root's. */
+/** This is far more than one Runner and its probes need. */
+const maxConcurrent = 200;
+/** An idle connection would otherwise hold a root process forever. */
 const helloMs = 15_000;
-/** Beyond this unsent, the command waits instead of us. */
+/** The command's output is paused when this many bytes are unsent. */
 const unsentBytes = 8 * 1024 * 1024;
 
-type Going = {readonly abort: AbortController; stdin?: Writable; early: Buffer[]; ended: boolean};
+type RunningRequest = {readonly abort: AbortController; stdin?: Writable; early: Buffer[]; ended: boolean};
 
-/** Resolves when the other side has gone; what it started and still runs is then told to end. `admit` rejects for a wrong token. */
+/**
+ * Runs commands and opens streams for a peer. Resolves when the peer disconnects, and aborts whatever is still running.
+ * `admit` rejects an invalid token.
+ */
 export async function servePeer(stream: Duplex, link: Link, admit: (token: string) => Promise<void>): Promise<void> {
   const peer = new Peer(stream, link, admit);
   const frames = new PeerFrameReader();
@@ -70,7 +73,7 @@ export async function servePeer(stream: Duplex, link: Link, admit: (token: strin
       for (const frame of frames.read(Buffer.from(chunk))) await peer.take(frame);
     }
   } catch {
-    // Hung up, or no frames of ours: there is nobody to tell it to.
+    // The peer has disconnected or sent an invalid frame, so the error cannot be reported to it.
     stream.destroy();
   } finally {
     clearTimeout(timer);
@@ -82,7 +85,7 @@ class Peer {
   readonly #stream: Duplex;
   readonly #link: Link;
   readonly #admit: (token: string) => Promise<void>;
-  readonly #going = new Map<number, Going>();
+  readonly #going = new Map<number, RunningRequest>();
   isAdmitted = false;
 
   constructor(stream: Duplex, link: Link, admit: (token: string) => Promise<void>) {
@@ -96,7 +99,7 @@ class Peer {
     this.#going.clear();
   }
 
-  /** Rejects for what ends the conversation: anything before a good token. */
+  /** Rejects, which closes the connection, on any frame that precedes a valid token. */
   async take(frame: PeerFrame): Promise<void> {
     if (!this.isAdmitted) return this.#hello(frame);
     switch (frame.kind) {
@@ -113,13 +116,13 @@ class Peer {
         this.#going.delete(frame.id);
         return;
       default:
-        throw new TypeError(`a peer does not send ${frame.kind}`);
+        throw new TypeError(`unexpected frame from a peer: ${frame.kind}`);
     }
   }
 
   async #hello(frame: PeerFrame): Promise<void> {
     const read = frame.kind === 'hello' ? helloSchema.safeParse(peerJson(frame)) : undefined;
-    if (read?.success !== true) throw new TypeError('a peer says hello first');
+    if (read?.success !== true) throw new TypeError('the first frame must be hello');
     try {
       await this.#admit(read.data.token);
     } catch (thrown) {
@@ -158,7 +161,7 @@ class Peer {
     );
   }
 
-  #pass(id: number, going: Going, opened: Duplex): void {
+  #pass(id: number, going: RunningRequest, opened: Duplex): void {
     going.abort.signal.addEventListener('abort', () => opened.destroy(), {once: true});
     opened.on('error', () => opened.destroy());
     opened.on('data', (chunk: Buffer) => {
@@ -172,15 +175,16 @@ class Peer {
     this.#takeStdin(going, opened);
   }
 
-  #begin(id: number): Going {
-    if (id === 0 || this.#going.has(id) || this.#going.size >= mostAtOnce) throw new RangeError('too many at once');
-    const going: Going = {abort: new AbortController(), early: [], ended: false};
+  #begin(id: number): RunningRequest {
+    if (id === 0 || this.#going.has(id) || this.#going.size >= maxConcurrent)
+      throw new RangeError('too many concurrent requests');
+    const going: RunningRequest = {abort: new AbortController(), early: [], ended: false};
     this.#going.set(id, going);
     return going;
   }
 
-  /** What came before the command was there goes in first. */
-  #takeStdin(going: Going, stdin: Writable): void {
+  /** Writes the input that arrived before the command started. */
+  #takeStdin(going: RunningRequest, stdin: Writable): void {
     going.stdin = stdin;
     stdin.on('error', () => undefined);
     for (const chunk of going.early) stdin.write(chunk);
@@ -221,7 +225,7 @@ function failure({code, what}: HpchaError): object {
 
 const handshakeMs = 15_000;
 
-/** Resolves to 0 when the peer has gone, 77 where it has not the key. */
+/** Resolves to 0 when the peer disconnects, or to 77 if it has the wrong key. */
 export async function runPeerHelper(): Promise<number> {
   const [config, key] = await Promise.all([publicConfig(), readPeerKey()]);
   return serveStdioPeer(localController(config), key, async (token) => void (await verifyOperator(token)));
@@ -238,7 +242,7 @@ export async function serveStdioPeer(
     await once(secured, 'secure', {signal: AbortSignal.timeout(handshakeMs)});
   } catch (cause) {
     secured.destroy();
-    const what = 'who connected does not have the key of this cluster';
+    const what = 'the client does not have this cluster’s key';
     throw new HpchaError({code: 'refused', where: 'peer', what, cause});
   }
   const link = new LocalLink(controller.hostname, controller.ip_address);

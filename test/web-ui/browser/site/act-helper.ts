@@ -3,15 +3,20 @@
 import {HpchaError} from '../../../../src/core/error.ts';
 import {type Danger, type Plan, planHash} from '../../../../src/core/plan.ts';
 import type {RunMeta} from '../../../../src/runner/record/run-directory.ts';
-import type {ActAnswer, ActQuestion, askAct, PlanAnswer} from '../../../../src/web/helpers/act/act-protocol.ts';
+import type {
+  ActRequest,
+  ActResponse,
+  callActHelper,
+  PlanResponse,
+} from '../../../../src/web/helpers/act/act-protocol.ts';
 import {checkConfirmation, confirmationOf, whyNotFromWeb} from '../../../../src/web/helpers/act/web-confirmation.ts';
 import type {VerifyToken} from '../../../../src/web/session/verify-token.ts';
 
 export type TestRun = {readonly meta: RunMeta; readonly plan: Plan; state: 'running' | 'ended'};
-export type ActHelper = {readonly runs: TestRun[]; readonly ask: typeof askAct};
+export type ActHelper = {readonly runs: TestRun[]; readonly ask: typeof callActHelper};
 
-type Input = Extract<ActQuestion, {ask: 'plan'}>['input'];
-type Answer = Exclude<ActAnswer, {kind: 'error'}>;
+type Input = Extract<ActRequest, {ask: 'plan'}>['input'];
+type Answer = Exclude<ActResponse, {kind: 'error'}>;
 
 const noSecrets: ReadonlySet<string> = new Set();
 
@@ -22,7 +27,7 @@ export function makeActHelper(verify: VerifyToken): ActHelper {
     if (found !== undefined) return found;
     throw new HpchaError({code: 'usage', where: 'runs', what: `there is no run ${id}`});
   };
-  const answer = async (question: ActQuestion): Promise<Answer> => {
+  const answer = async (question: ActRequest): Promise<Answer> => {
     const {name} = await verify(question.token);
     switch (question.ask) {
       case 'plan':
@@ -87,7 +92,7 @@ function shown({meta, plan, state}: TestRun): object {
   };
 }
 
-function plannedFor(action: string, input: Input): PlanAnswer {
+function plannedFor(action: string, input: Input): PlanResponse {
   if (action === 'replace-brick') {
     return {kind: 'refusal', findings: [{code: 'GaleraNodeLost', level: 'critical', where: 'server1', params: {}}]};
   }

@@ -1,4 +1,4 @@
-// Changes folders as the user: makes, moves and deletes, always from a held folder and never through a link.
+// Creates, moves and deletes entries as the user, always relative to an open directory and never through a symlink.
 
 import {
   accessSync,
@@ -21,7 +21,7 @@ import {WebRefusal} from '../../../app/web-refusal.ts';
 import {
   checkNewPath,
   isBelow,
-  longestName,
+  maxNameLength,
   type PathNames,
   parsePath,
   pathOf,
@@ -29,16 +29,17 @@ import {
 } from '../../../files/path-rules.ts';
 import {enterFolder, errnoOf, findSpelled, type HeldFolder, type Location, openFolder, openParent} from './walk.ts';
 
-// Where something new gets its name: the folder, the name as it will lie there, and what lies there already.
-
+/** The destination of a new entry: its directory, the name it will get, and any existing entry of that name. */
 export type Target = {
   readonly folder: HeldFolder;
-  /** Composed (NFC) where it is new; as it lies there where something of that name does, so that replacing leaves one file. */
+  /**
+   * A new name is normalized to NFC. An existing name keeps its spelling, so that replacing it leaves only one file.
+   */
   readonly name: string;
   readonly there: Stats | null;
 };
 
-/** Throws what `openParent` throws, and `name-unfit`, `path-reserved`. The folder must be closed. */
+/** Throws the errors of `openParent`, `name-unfit` and `path-reserved`. The caller must close the directory. */
 export async function openTarget(location: Location, names: PathNames): Promise<Target> {
   const {folder, name} = await openParent(location, names, 'alike');
   try {
@@ -55,28 +56,28 @@ export async function openTarget(location: Location, names: PathNames): Promise<
 const stickyBit = 0o1000;
 
 /**
- * Throws where the user may not put a file there, so that this is known before gigabytes have been sent: `EACCES` from the kernel,
- * `EPERM` for somebody else's file in a sticky folder, `path-exists`, and `path-is-folder`.
+ * Checks write access before a large upload starts. Throws `EACCES`, `EPERM` for another user's file in a sticky
+ * directory, `path-exists` or `path-is-folder`.
  */
-export function checkMayStore({folder, there}: Target, overwrite: boolean): void {
+export function checkWritable({folder, there}: Target, overwrite: boolean): void {
   accessSync(folder.here, constants.W_OK | constants.X_OK);
   if (there === null) return;
   if (!overwrite) throw new WebRefusal('path-exists');
   if (there.isDirectory()) throw new WebRefusal('path-is-folder');
-  // As the kernel will decide it (inode(7), S_ISVTX): there is no call that asks without doing.
+  // This repeats the kernel's check (inode(7), S_ISVTX), because no system call tests it without side effects.
   const {mode, uid} = statSync(folder.here);
   const isOwners = [0, uid, there.uid].includes(process.getuid?.() ?? 0);
   if ((mode & stickyBit) !== 0 && !isOwners) throw Object.assign(new Error('a sticky folder'), {code: 'EPERM'});
 }
 
-const mostTried = 1000;
+const maxAttempts = 1000;
 
-/** A name beside the one that is taken: `results (2).tar.gz`. Resolves to the path itself where nothing lies there. */
+/** Finds an unused name such as `results (2).tar.gz`. Resolves to the path itself if it does not exist. */
 export async function freePath(location: Location, asked: string): Promise<{path: string}> {
   const {folder, name, there} = await openTarget(location, parsePath(asked));
   try {
     if (there === null) return {path: pathOf([...folder.names, name])};
-    for (let number = 2; number < mostTried; number += 1) {
+    for (let number = 2; number < maxAttempts; number += 1) {
       const other = numbered(name.normalize('NFC'), number);
       if (findSpelled(folder, other) === null) return {path: pathOf([...folder.names, other])};
     }
@@ -86,24 +87,25 @@ export async function freePath(location: Location, asked: string): Promise<{path
   }
 }
 
-/** The number goes before the ending; the name is cut where it would be too long. */
+/** Inserts the number before the extension and truncates the name if it would be too long. */
 export function numbered(name: string, number: number): string {
   const last = path.extname(name);
   const stem = name.slice(0, name.length - last.length);
   const ending = stem.endsWith('.tar') && stem !== '.tar' ? `.tar${last}` : last;
   const mark = ` (${number})${ending}`;
   let letters = [...name.slice(0, name.length - ending.length)];
-  while (Buffer.byteLength(letters.join('') + mark) > longestName && letters.length > 1) letters = letters.slice(0, -1);
+  while (Buffer.byteLength(letters.join('') + mark) > maxNameLength && letters.length > 1)
+    letters = letters.slice(0, -1);
   return letters.join('').trimEnd() + mark;
 }
 
-/** One request deletes at most so many entries: it must end before a proxy gives it up. */
-export const mostDeleted = 50_000;
-const deepest = 128;
+/** Limits one request so that it finishes before a proxy times out. */
+export const maxDeleted = 50_000;
+const maxDepth = 128;
 
 /**
- * Makes a folder. With `parents` those above it too, and one that is there is no error (`mkdir -p`): how a tree is uploaded. Resolves to
- * where it lies, which is the existing spelling of its name.
+ * Creates a directory. With `parents` it behaves like `mkdir -p`, which directory uploads rely on. Resolves to the path
+ * in its existing spelling.
  */
 export async function makeFolder(
   location: Location,
@@ -112,7 +114,7 @@ export async function makeFolder(
   const names = parsePath(asked.path);
   if (!asked.parents) return {path: pathOf(await makeOne(location, names, false))};
   const root = rootHolding(names, location.roots) ?? names;
-  // Refuses what lies outside, and says so where not even the root is there.
+  // This rejects paths outside the roots and reports a missing root.
   await (await openFolder(location, root)).close();
   let made: PathNames = root;
   for (const name of names.slice(root.length)) made = await makeOne(location, [...made, name], true);
@@ -125,7 +127,7 @@ async function makeOne(location: Location, names: PathNames, mayExist: boolean):
   try {
     if (there === null) {
       await mkdir(folder.at(name)).catch((thrown: unknown) => {
-        // Two uploads of one tree make its folders side by side.
+        // Concurrent uploads of one tree race to create its directories.
         if (!mayExist || errnoOf(thrown) !== 'EEXIST') throw thrown;
       });
       return path;
@@ -134,15 +136,16 @@ async function makeOne(location: Location, names: PathNames, mayExist: boolean):
     await folder.close();
   }
   if (!mayExist) throw new WebRefusal('path-exists');
-  // A link may lead to a folder; anything else throws `not-a-folder`.
+  // A symlink to a directory is accepted. Anything else throws `not-a-folder`.
   const behind = await openFolder(location, path);
   await behind.close();
   return behind.names;
 }
 
 /**
- * Moves or renames, as mv(1) would with the user's rights. `to` without a slash at its beginning lies beside the source; with one at its
- * end, and where that folder is there, the source goes into it. Without `overwrite` nothing is replaced.
+ * Moves or renames like mv(1), with the user's permissions. A relative `to` is resolved against the source's directory.
+ * If `to` ends with a slash and that directory exists, the source moves into it. Nothing is replaced without
+ * `overwrite`.
  */
 export async function moveEntry(
   location: Location,
@@ -154,12 +157,12 @@ export async function moveEntry(
     try {
       const source = [...from.folder.names, from.name];
       const isItself = pathOf(source) === pathOf([...to.folder.names, to.name]);
-      // The same name composed anew is the way to make a name from a Mac an ordinary one.
+      // Renaming an entry to itself normalizes it to NFC, which repairs names that came from macOS.
       const name = isItself ? to.asked.normalize('NFC') : to.name;
       const target = [...to.folder.names, name];
       if (pathOf(source) === pathOf(target)) return {path: pathOf(target)};
       if (isBelow(target, source)) throw new WebRefusal('folder-into-itself');
-      const rename = asked.overwrite ? renameSync : renameFree;
+      const rename = asked.overwrite ? renameSync : renameNoReplace;
       rename(from.folder.at(from.name), to.folder.at(name));
       return {path: pathOf(target)};
     } finally {
@@ -174,7 +177,7 @@ async function openDestination(location: Location, from: Held, to: string): Prom
   const names = parsePath(to.startsWith('/') ? to : `${pathOf(from.folder.names)}/${to}`);
   const into = to.endsWith('/') ? [...names, from.name] : names;
   const target = await openTarget(location, into).catch((thrown: unknown) => {
-    // `mv folder new/` names a folder that is not there yet.
+    // In `mv folder new/` the destination does not exist yet.
     if (into === names || errnoOf(thrown) !== 'ENOENT') throw thrown;
     return openTarget(location, names);
   });
@@ -184,16 +187,17 @@ async function openDestination(location: Location, from: Held, to: string): Prom
 type Held = {readonly folder: HeldFolder; readonly name: string};
 
 /**
- * rename(2) that replaces nothing, which Node lacks (renameat2): the name is taken first by something empty of the same kind, which fails
- * where there is something, and that is replaced. link(2) would refuse files of others that rename(2) moves (fs.protected_hardlinks).
+ * Emulates renameat2 with RENAME_NOREPLACE, which Node lacks. It claims the name with an empty entry of the same type,
+ * which fails if the name exists, and then replaces that entry. link(2) is no alternative, because
+ * fs.protected_hardlinks makes it reject other users' files that rename(2) can move.
  */
-function renameFree(source: string, target: string): void {
+function renameNoReplace(source: string, target: string): void {
   const isFolder = lstatSync(source).isDirectory();
   try {
     if (isFolder) mkdirSync(target, 0o700);
     else closeSync(openSync(target, constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL, 0o600));
   } catch (thrown) {
-    // Who is out of room can still rename: then only a name that appears in this very instant would be replaced.
+    // A user who is out of space can still rename. Only a name created at this exact moment could be replaced.
     const isFull = ['ENOSPC', 'EDQUOT'].includes(errnoOf(thrown) ?? '');
     if (!isFull || lstatSync(target, {throwIfNoEntry: false}) !== undefined) throw thrown;
     renameSync(source, target);
@@ -211,8 +215,8 @@ function renameFree(source: string, target: string): void {
 }
 
 /**
- * Gives a finished upload its name: the old file stays until this one takes its place at once. Without `overwrite` by link(2), which
- * fails where there is something, so that a crash leaves two names of a whole file and never an empty one.
+ * Moves a finished upload into place atomically. Without `overwrite` it uses link(2), which fails if the name exists. A
+ * crash then leaves two names for a complete file, and never an empty file.
  */
 export async function storeFile(from: Held, to: Target, overwrite: boolean): Promise<void> {
   const [source, target] = [from.folder.at(from.name), to.folder.at(to.name)];
@@ -220,15 +224,15 @@ export async function storeFile(from: Held, to: Target, overwrite: boolean): Pro
     await link(source, target);
     return unlink(source);
   }
-  if (to.there?.isFile() === true) keepRights(source, to.there);
+  if (to.there?.isFile() === true) copyPermissions(source, to.there);
   return rename(source, target);
 }
 
 /**
- * A new version of a program, a group's file or a private one is open to the same people as the old one. Where the group cannot be kept,
- * the new one gets no more than everybody had.
+ * Gives the new file the group and mode of the one it replaces. If the group cannot be kept, the new group gets only
+ * the permissions that others had.
  */
-function keepRights(source: string, old: Stats): void {
+function copyPermissions(source: string, old: Stats): void {
   let mode = old.mode & 0o777;
   try {
     if (lstatSync(source).gid !== old.gid) chownSync(source, -1, old.gid);
@@ -239,7 +243,7 @@ function keepRights(source: string, old: Stats): void {
   chmodSync(source, mode);
 }
 
-/** Deletes a file, a link itself, an empty folder, or with `recursive` a folder and all that is in it. */
+/** Deletes a file, a symlink or an empty directory. With `recursive` it also deletes a directory's contents. */
 export async function deleteEntry(
   location: Location,
   asked: {readonly path: string; readonly recursive: boolean},
@@ -268,13 +272,13 @@ export async function deleteEntry(
 
 type Count = {deleted: number; readonly signal: AbortSignal};
 
-/** Deletes what is in a held folder and closes it. Names are bytes: one need not be UTF-8 to be deleted. */
+/** Empties an open directory and closes it. Names are handled as bytes, because they may not be valid UTF-8. */
 async function emptyFolder(folder: HeldFolder, count: Count, depth: number): Promise<void> {
   try {
-    if (depth > deepest) throw new WebRefusal('delete-unfinished', {deleted: count.deleted});
+    if (depth > maxDepth) throw new WebRefusal('delete-unfinished', {deleted: count.deleted});
     for await (const found of await opendir(folder.here, {encoding: 'latin1'})) {
       count.signal.throwIfAborted();
-      if (count.deleted >= mostDeleted) throw new WebRefusal('delete-unfinished', {deleted: count.deleted});
+      if (count.deleted >= maxDeleted) throw new WebRefusal('delete-unfinished', {deleted: count.deleted});
       const name = Buffer.from(found.name, 'latin1');
       const at = folder.atBytes(name);
       if ((await lstat(at)).isDirectory()) {

@@ -1,4 +1,4 @@
-// Lists a folder as the user: all of its names filtered and sorted, and the facts of one page of them.
+// Lists a directory as the user. It filters and sorts all names, and reads the metadata of one page.
 
 import {type BigIntStats, constants, lstatSync, opendirSync, readlinkSync, statSync} from 'node:fs';
 import {isHpchaError} from '../../../../core/error.ts';
@@ -7,13 +7,11 @@ import {type Entry, entryOf, type LinkEnd, type ListOrder} from '../../../files/
 import {linkTarget, type PathNames, parsePath, pathOf, uploadFolderName} from '../../../files/path-rules.ts';
 import {errnoOf, type HeldFolder, type Location, openFolder, openMount, openParent, storageFailure} from './walk.ts';
 
-// Looks at files as the user: roots, and one entry.
-
 export type Root = {readonly path: string; readonly exists: boolean};
 
-/** The user's roots, and which of them are there. */
+/** Lists the user's roots and whether each exists. */
 export async function listRoots(location: Location): Promise<readonly Root[]> {
-  // Throws where the storage is not mounted: then nothing is known about any root.
+  // This throws if the storage is not mounted, because the state of every root is then unknown.
   await (await openMount(location)).close();
   return Promise.all(
     location.roots.map(async (root) => {
@@ -27,7 +25,7 @@ export async function listRoots(location: Location): Promise<readonly Root[]> {
   );
 }
 
-/** One entry itself: a symbolic link is not followed. */
+/** Reads the metadata of one entry without following a symlink. */
 export async function statEntry(location: Location, path: string): Promise<Entry> {
   const names = parsePath(path);
   if (location.roots.some((root) => pathOf(root) === pathOf(names))) return statRoot(location, names);
@@ -57,31 +55,31 @@ async function statRoot(location: Location, names: PathNames): Promise<Entry> {
   }
 }
 
-/** Never blocks on a FIFO, never takes a terminal, never follows a link in the last place. */
+/** These flags avoid blocking on a FIFO, acquiring a controlling terminal and following a final symlink. */
 export const readFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK | constants.O_NOCTTY;
 
-/** So many entries are sorted and shown; a filter finds the others. */
-export const mostEntries = 100_000;
-/** So many names are read at most, matching or not: some seconds. */
-const mostRead = 1_000_000;
-const mostLinks = 40;
+/** The maximum number of entries that are sorted and shown. A filter finds the others. */
+export const maxEntries = 100_000;
+/** The maximum number of names read, matching or not. Reading this many takes a few seconds. */
+const maxNamesRead = 1_000_000;
+const maxLinks = 40;
 
 export type Listing = {
   readonly path: string;
   readonly entries: readonly Entry[];
-  /** Entries that match. */
+  /** The number of entries that match the filter. */
   readonly total: number;
-  /** Those of them that were sorted and can be shown. */
+  /** The number of matching entries that were sorted and can be shown. */
   readonly reachable: number;
-  /** All entries of the folder, whatever the filter says. */
+  /** The number of entries regardless of the filter. */
   readonly inFolder: number;
   readonly truncated: boolean;
 };
 
-export type ListAsked = ListOrder & {readonly path: string; readonly offset: number; readonly limit: number};
+export type ListRequest = ListOrder & {readonly path: string; readonly offset: number; readonly limit: number};
 
-/** A page of a folder, folders first. Only the page's entries are asked for their facts, unless they are what is sorted by. */
-export async function listFolder(location: Location, asked: ListAsked): Promise<Listing> {
+/** Returns one page, directories first. Metadata is read only for that page, unless the sort order needs it. */
+export async function listFolder(location: Location, asked: ListRequest): Promise<Listing> {
   const folder = await openFolder(location, parsePath(asked.path));
   try {
     const {names, total, inFolder} = sortedNames(location, folder, asked);
@@ -100,13 +98,13 @@ export async function listFolder(location: Location, asked: ListAsked): Promise<
 type Names = {readonly names: readonly Buffer[]; readonly total: number; readonly inFolder: number};
 
 /**
- * The newest answer of this process, for the next page of the same list. It holds while the folder's time of change does; a time that was
- * young when the names were read may be that of a later change as well (times come in ticks). Sizes change without the folder: for them,
- * and where a storage is late with times, it is forgotten soon.
+ * Caches the latest listing for the next page request, until the directory's ctime changes. A very recent ctime is not
+ * trusted, because a later change can fall into the same tick. The cache also expires quickly, because file sizes
+ * change without the ctime and some storage updates timestamps late.
  */
 let recent: {readonly key: string; readonly until: number; readonly names: Names} | null = null;
 const recentMs = 15_000;
-const youngMs = 2000;
+const ctimeSettleMs = 2000;
 
 function sortedNames(location: Location, folder: HeldFolder, order: ListOrder): Names {
   const {dev, ino, mtimeNs, ctimeNs} = statSync(folder.here, {bigint: true});
@@ -114,7 +112,7 @@ function sortedNames(location: Location, folder: HeldFolder, order: ListOrder): 
   const now = Date.now();
   if (recent?.key === key && now < recent.until) return recent.names;
   const names = readNames(location, folder, order);
-  const isSettled = Number(ctimeNs / 1_000_000n) < now - youngMs;
+  const isSettled = Number(ctimeNs / 1_000_000n) < now - ctimeSettleMs;
   recent = isSettled ? {key, until: now + recentMs, names} : null;
   return names;
 }
@@ -126,18 +124,18 @@ function readNames(location: Location, folder: HeldFolder, order: ListOrder): Na
   const wanted = comparable(order.filter);
   const found: Found[] = [];
   let [total, inFolder] = [0, 0];
-  // Typed for text alone, but with this encoding the names are bytes: one that is no UTF-8 must not be mistaken for another.
+  // With latin1 each character is one byte, so names that are not valid UTF-8 stay distinct.
   const directory = opendirSync(folder.here, {encoding: 'latin1', bufferSize: 4096});
   try {
-    for (let read = directory.readSync(); read !== null && inFolder < mostRead; read = directory.readSync()) {
+    for (let read = directory.readSync(); read !== null && inFolder < maxNamesRead; read = directory.readSync()) {
       const name = Buffer.from(read.name, 'latin1');
       const shown = name.toString('utf8');
       if (isFirstRoot && shown === uploadFolderName) continue;
       inFolder += 1;
       if (wanted !== '' && !comparable(shown).includes(wanted)) continue;
       total += 1;
-      if (found.length >= mostEntries) continue;
-      // While the storage's answer about the names is fresh, their facts cost no further question to it.
+      if (found.length >= maxEntries) continue;
+      // The storage client still has the attributes from readdir cached, so this needs no extra round trip.
       const amount = order.sort === 'name' ? 0 : amountOf(folder, name, order.sort);
       found.push({name, isFolder: read.isDirectory(), sortsAs: shown.normalize('NFC'), amount});
     }
@@ -149,13 +147,13 @@ function readNames(location: Location, folder: HeldFolder, order: ListOrder): Na
     (a, b) =>
       Number(b.isFolder) - Number(a.isFolder) ||
       way * (a.amount - b.amount || compare(a.sortsAs, b.sortsAs)) ||
-      // Two that look the same: in one order on every page.
+      // This keeps names that look identical in a stable order across pages.
       Buffer.compare(a.name, b.name),
   );
   return {names: found.map(({name}) => name), total, inFolder};
 }
 
-/** Small letters and big ones, composed and decomposed ones are the same to whoever searches. */
+/** Makes the search ignore case and Unicode normalization. */
 function comparable(text: string): string {
   return text.normalize('NFC').toLowerCase();
 }
@@ -170,7 +168,7 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** One entry of a held folder; null where it went away meanwhile. */
+/** Returns null if the entry has been removed in the meantime. */
 async function entryIn(location: Location, folder: HeldFolder, name: Buffer): Promise<Entry | null> {
   const shown = name.toString('utf8');
   const addressable = Buffer.from(shown, 'utf8').equals(name);
@@ -188,11 +186,11 @@ async function entryIn(location: Location, folder: HeldFolder, name: Buffer): Pr
   return entryOf(facts, {name: shown, path: pathOf([...folder.names, shown]), target, leadsTo, addressable});
 }
 
-/** What lies at the end of a link, gone to as every other path: within the roots, and with the user's own rights. */
+/** Resolves a symlink like any other path: within the roots and with the user's permissions. */
 async function endOfLink(location: Location, folder: HeldFolder, target: string): Promise<LinkEnd> {
   try {
     let names = linkTarget(folder.names, target);
-    for (let links = 0; links < mostLinks; links += 1) {
+    for (let links = 0; links < maxLinks; links += 1) {
       const end = await statEntry(location, pathOf(names));
       const {path, kind, size} = end;
       if (kind !== 'link') return {path, kind, size, refusal: null};

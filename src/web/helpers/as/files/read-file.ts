@@ -1,4 +1,4 @@
-// Reads a file as the user: the part that was asked for, in pieces, and never more or less than was promised.
+// Streams the requested range of a file as the user. It never sends more or fewer bytes than announced.
 
 import {type FileHandle, lstat, open, readlink} from 'node:fs/promises';
 import {WebRefusal} from '../../../app/web-refusal.ts';
@@ -7,29 +7,28 @@ import {linkTarget, type PathNames, parsePath} from '../../../files/path-rules.t
 import {readFlags} from './list-folder.ts';
 import {type Location, openParent} from './walk.ts';
 
-// Which bytes of a file a request gets: the whole, a part, nothing because it is known already, or none at all (RFC 9110 §13–14). Pure.
-
-export type RangeAsked = {
+/** The request headers that select which bytes of a file are sent (RFC 9110 §13–14). */
+export type RangeRequest = {
   readonly range: string | null;
   readonly ifRange: string | null;
   readonly ifNoneMatch: string | null;
 };
 
-export type RangeAnswer =
+export type RangeResponse =
   | {readonly status: 200; readonly from: 0; readonly length: number}
   | {readonly status: 206; readonly from: number; readonly length: number}
   | {readonly status: 304}
   | {readonly status: 416};
 
 /**
- * Several ranges at once, units other than bytes and ranges that are no ranges are answered with the whole file, as RFC 9110 §14.2
- * allows. `If-Range` must be the strong tag itself: a date or a weak tag proves nothing, so the whole file is sent.
+ * Multiple ranges, units other than bytes and malformed ranges get the whole file, as RFC 9110 §14.2 allows. `If-Range`
+ * must match the strong ETag. A date or a weak ETag also gets the whole file.
  */
-export function chooseRange(asked: RangeAsked, size: number, tag: string): RangeAnswer {
+export function chooseRange(asked: RangeRequest, size: number, tag: string): RangeResponse {
   if (asked.ifNoneMatch !== null && matchesAny(asked.ifNoneMatch, tag)) return {status: 304};
   const whole = {status: 200, from: 0, length: size} as const;
   if (asked.range === null || (asked.ifRange !== null && asked.ifRange.trim() !== tag)) return whole;
-  // Spaces only once in a row: a header full of them would take the square of its length.
+  // The pattern has no adjacent whitespace groups, which would take quadratic time on a header full of spaces.
   const parts = /^bytes\s*=\s*(?:(\d{1,15})\s*)?-\s*(\d{0,15})$/i.exec(asked.range.trim());
   const [, first = '', last = ''] = parts ?? [];
   if (parts === null || (first === '' && last === '')) return whole;
@@ -44,29 +43,29 @@ export function chooseRange(asked: RangeAsked, size: number, tag: string): Range
   return {status: 206, from, length: end - from + 1};
 }
 
-/** If-None-Match compares weakly (RFC 9110 §13.1.2). */
+/** If-None-Match uses weak comparison (RFC 9110 §13.1.2). */
 function matchesAny(header: string, tag: string): boolean {
   if (header.trim() === '*') return true;
   return header.split(',').some((one) => one.trim().replace(/^W\//, '') === tag);
 }
 
-/** Gluster's FUSE mount reads 128 KiB at a time (max_read); more than one of them a call saves calls. */
-const pieceBytes = 512 * 1024;
-const mostLinks = 40;
+/** Gluster's FUSE mount reads 128 KiB at a time (max_read). A multiple of that saves system calls. */
+const chunkBytes = 512 * 1024;
+const maxLinks = 40;
 
-export type ReadAnswer = {
-  readonly answer: RangeAnswer;
+export type ReadResponse = {
+  readonly answer: RangeResponse;
   readonly name: string;
   readonly size: number;
   readonly tag: string;
   readonly modifiedAt: string;
 };
 
-/** The answer, and the bytes where it has some. The file is closed when the bytes were read or given up. */
+/** Returns the response metadata and the body, if any. The file is closed when the body is consumed or abandoned. */
 export async function readFile(
   location: Location,
-  asked: RangeAsked & {readonly path: string},
-): Promise<{readonly value: ReadAnswer; readonly body: AsyncGenerator<Buffer> | null}> {
+  asked: RangeRequest & {readonly path: string},
+): Promise<{readonly value: ReadResponse; readonly body: AsyncGenerator<Buffer> | null}> {
   const names = parsePath(asked.path);
   const handle = await openFile(location, names);
   try {
@@ -81,17 +80,17 @@ export async function readFile(
       await handle.close();
       return {value, body: null};
     }
-    return {value, body: readPieces(handle, answer.from, answer.length)};
+    return {value, body: readChunks(handle, answer.from, answer.length)};
   } catch (thrown) {
     await handle.close();
     throw thrown;
   }
 }
 
-/** Opens an ordinary file. A link in the last place is followed by walking to where it leads, as every other. */
+/** Opens a regular file. A final symlink is resolved by walking to its target, like any other symlink. */
 export async function openFile(location: Location, wanted: PathNames): Promise<FileHandle> {
   let names = wanted;
-  for (let links = 0; links <= mostLinks; links += 1) {
+  for (let links = 0; links <= maxLinks; links += 1) {
     const {folder, name} = await openParent(location, names);
     try {
       const facts = await lstat(folder.at(name));
@@ -108,26 +107,26 @@ export async function openFile(location: Location, wanted: PathNames): Promise<F
   throw new WebRefusal('too-many-links');
 }
 
-async function* readPieces(handle: FileHandle, from: number, length: number): AsyncGenerator<Buffer> {
-  // Two buffers in turn: one is on its way to the connection while the other is filled.
-  const buffers = [Buffer.allocUnsafe(pieceBytes), Buffer.allocUnsafe(pieceBytes)] as const;
+async function* readChunks(handle: FileHandle, from: number, length: number): AsyncGenerator<Buffer> {
+  // Two buffers alternate: one is being sent while the other is filled.
+  const buffers = [Buffer.allocUnsafe(chunkBytes), Buffer.allocUnsafe(chunkBytes)] as const;
   const fill = async (turn: number, done: number): Promise<Buffer> => {
     const buffer = buffers[turn % 2 === 0 ? 0 : 1];
-    const {bytesRead} = await handle.read(buffer, 0, Math.min(pieceBytes, length - done), from + done);
+    const {bytesRead} = await handle.read(buffer, 0, Math.min(chunkBytes, length - done), from + done);
     return buffer.subarray(0, bytesRead);
   };
   let next = fill(0, 0);
   try {
     for (let [turn, done] = [1, 0]; done < length; turn += 1) {
       const piece = await next;
-      // The file became shorter: the connection breaks off rather than end as if this were all.
+      // The file has shrunk. Aborting the connection keeps the client from treating the download as complete.
       if (piece.length === 0) throw new WebRefusal('storage-failed', {why: 'EOF'}, {where: 'hpcha-as'});
       done += piece.length;
       next = done < length ? fill(turn, done) : Promise.resolve(piece);
       yield piece;
     }
   } finally {
-    // The read that is under way must end before its file is closed; what it found no longer matters.
+    // The pending read must finish before the file is closed. Its result no longer matters.
     await next.catch(() => undefined);
     await handle.close();
   }

@@ -1,4 +1,4 @@
-// Where an upload lies until it is complete, in the user's first root so that any controller can go on with it; and what is swept there.
+// Stores partial uploads in the user's first root, so that any controller can resume them.
 
 import {randomInt} from 'node:crypto';
 import {constants} from 'node:fs';
@@ -14,10 +14,10 @@ const infoSchema = z.strictObject({
   size: z.int().min(0),
   overwrite: z.boolean(),
   sha256: z.string().nullable(),
-  /** Absent in those that an older build began. */
+  /** This field is missing from uploads started by an older build. */
   modified: z.string().max(32).nullable().default(null),
   createdAt: z.iso.datetime(),
-  /** `placing` is written before the file gets its name: what a crash then leaves can be told apart. */
+  /** `placing` is written before the file is moved into place, so that the state after a crash is unambiguous. */
   phase: z.enum(['receiving', 'placing', 'placed']),
 });
 export type UploadInfo = z.output<typeof infoSchema>;
@@ -26,9 +26,9 @@ const create = constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW;
 export const dataName = (id: string): string => `${id}.data`;
 export const infoName = (id: string): string => `${id}.json`;
 export const offsetName = (id: string): string => `${id}.offset`;
-const longestInfo = 32 * 1024;
+const maxInfoBytes = 32 * 1024;
 
-/** The folder of unfinished uploads, made where it is missing. Its owner alone may look into it. */
+/** Opens the directory of partial uploads, creating it if necessary. Only its owner can read it. */
 export async function openUploads(location: Location): Promise<HeldFolder> {
   const [root] = location.roots;
   if (root === undefined) throw outside(location);
@@ -43,11 +43,11 @@ export async function openUploads(location: Location): Promise<HeldFolder> {
   }
 }
 
-/** The files of a new upload. Its data are made last: an upload without them never was. */
+/** Creates the files of a new upload. The data file comes last, and an upload does not exist without it. */
 export async function createUpload(folder: HeldFolder, id: string, info: UploadInfo): Promise<void> {
   await writeInfo(folder, id, info);
   await writeOffset(folder, id, 0);
-  // Only its owner gets into the folder; the file keeps these rights (and the umask's) when it has its name.
+  // The directory is private. The file keeps this mode, minus the umask, once it is moved into place.
   await (await open(folder.at(dataName(id)), constants.O_WRONLY | create, 0o666)).close();
 }
 
@@ -56,7 +56,7 @@ export async function readInfo(folder: HeldFolder, id: string): Promise<UploadIn
     if (errnoOf(thrown) === 'ENOENT') throw new WebRefusal('upload-unknown', {}, {cause: thrown});
     throw thrown;
   });
-  // The user could write into it: whatever is no info of ours is no upload.
+  // The user can edit this file, so invalid content is treated as an unknown upload.
   const parsed = infoSchema.safeParse(jsonOf(text));
   if (!parsed.success) throw new WebRefusal('upload-unknown', {}, {cause: parsed.error});
   return parsed.data;
@@ -75,8 +75,8 @@ export async function writeInfo(folder: HeldFolder, id: string, info: UploadInfo
 }
 
 /**
- * How far the data are known to lie on the storage. The file's length would not do: after a power failure later pieces may have arrived
- * and earlier ones not (Gluster's write-behind sends them side by side), so only what a sync confirmed counts.
+ * Reads how many bytes are known to be durable. The file size is not reliable: Gluster's write-behind sends chunks in
+ * parallel, so after a power failure later chunks can exist without earlier ones. Only synced data counts.
  */
 export async function readOffset(folder: HeldFolder, id: string): Promise<number> {
   const text = await readSmall(folder, offsetName(id));
@@ -103,16 +103,16 @@ export async function openData(folder: HeldFolder, id: string): Promise<FileHand
 async function readSmall(folder: HeldFolder, name: string): Promise<string> {
   const handle = await open(folder.at(name), constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
   try {
-    const {bytesRead, buffer} = await handle.read(Buffer.alloc(longestInfo), 0, longestInfo, 0);
+    const {bytesRead, buffer} = await handle.read(Buffer.alloc(maxInfoBytes), 0, maxInfoBytes, 0);
     return buffer.toString('utf8', 0, bytesRead);
   } finally {
     await handle.close();
   }
 }
 
-/** Whoever reads sees the old text or the new one, also after a power failure. */
+/** Replaces a file atomically, even across a power failure. */
 async function replaceFile(folder: HeldFolder, name: string, text: string): Promise<void> {
-  // Never the same name twice: what was left where the storage was full would refuse every later one of this process.
+  // The name is unique. Otherwise a file left behind on full storage would block every later write.
   const fresh = `${name}.${randomInt(1e10)}.new`;
   const handle = await open(folder.at(fresh), constants.O_WRONLY | create, 0o600);
   try {
@@ -124,63 +124,61 @@ async function replaceFile(folder: HeldFolder, name: string, text: string): Prom
   await rename(folder.at(fresh), folder.at(name));
 }
 
-// Takes away what nobody goes on with in the folder of uploads: bounded by age and by number, by the user's own process and rights.
-
-/** Answers for clients whose last answer was lost: they ask again within minutes, and ask for the newest. */
-export const settledLifeMs = 24 * 60 * 60 * 1000;
-export const mostSettled = 200;
-/** Half-written notes of a process that ended in the middle: a living one needs them for milliseconds. */
-const brokenLifeMs = 60 * 60 * 1000;
-/** The owner may fill the folder with whatever; a request looks at no more of it than this. */
-const mostNames = 20_000;
+/** Completed uploads are remembered for clients that lost the final response. They retry within minutes. */
+export const completedLifetimeMs = 24 * 60 * 60 * 1000;
+export const maxCompleted = 200;
+/** The lifetime of temporary files left by a crashed process. A live process needs them for milliseconds. */
+const tempFileLifetimeMs = 60 * 60 * 1000;
+/** The owner can put anything into the directory, so one request reads at most this many names. */
+const maxNames = 20_000;
 
 const ownName = /^([0-9a-f]{32})\.(data|json|offset)$/;
 const brokenName = /^[0-9a-f]{32}\.(?:json|offset)\.\d{1,10}\.new$/;
 
 type Found = {
-  /** Ids that have data: not complete. */
+  /** Uploads that still have a data file. */
   readonly unfinished: readonly string[];
-  /** Ids without data: placed, or broken off before they began. */
+  /** Uploads without a data file: completed, or aborted before they started. */
   readonly settled: readonly string[];
   readonly broken: readonly string[];
 };
 
-/** Resolves to the ids that are left and not complete. An upload lives from the last piece that came. */
+/** Removes expired uploads and resolves to the IDs of the remaining partial ones. Each chunk renews an upload. */
 export async function sweepUploads(folder: HeldFolder, now: number): Promise<readonly string[]> {
   const {unfinished, settled, broken} = await namesIn(folder);
   for (const name of broken) {
     const touched = await touchedAt(folder, [name]);
-    if (touched !== null && now - touched > brokenLifeMs) await unlinkIfThere(folder, name);
+    if (touched !== null && now - touched > tempFileLifetimeMs) await unlinkIfExists(folder, name);
   }
-  await sweepSettled(folder, settled, now);
+  await sweepCompleted(folder, settled, now);
   const left: string[] = [];
   for (const id of unfinished) {
-    if (await isOver(folder, id, now)) await removeUpload(folder, id);
+    if (await isExpired(folder, id, now)) await removeUpload(folder, id);
     else left.push(id);
   }
   return left;
 }
 
-/** The oldest of too many go before their day is over. */
-async function sweepSettled(folder: HeldFolder, ids: readonly string[], now: number): Promise<void> {
+/** If there are too many, the oldest are removed early. */
+async function sweepCompleted(folder: HeldFolder, ids: readonly string[], now: number): Promise<void> {
   const aged = await Promise.all(
     ids.map(async (id) => ({id, touched: (await touchedAt(folder, [offsetName(id), infoName(id)])) ?? 0})),
   );
   const newestFirst = aged.sort((a, b) => b.touched - a.touched);
   for (const [index, {id, touched}] of newestFirst.entries()) {
-    if (index >= mostSettled || now - touched > settledLifeMs) await removeUpload(folder, id);
+    if (index >= maxCompleted || now - touched > completedLifetimeMs) await removeUpload(folder, id);
   }
 }
 
-/** The note of the offset is the youngest nearly always: while it is young nothing else is asked. */
-async function isOver(folder: HeldFolder, id: string, now: number): Promise<boolean> {
+/** The offset file is almost always the newest, so the other files are checked only if it has expired. */
+async function isExpired(folder: HeldFolder, id: string, now: number): Promise<boolean> {
   const noted = await touchedAt(folder, [offsetName(id)]);
   if (noted !== null && now - noted <= uploadLifeMs) return false;
   const touched = await lastTouched(folder, id);
   return touched !== null && now - touched > uploadLifeMs;
 }
 
-/** When something last came for it; null: nothing of it is there. */
+/** Returns when the upload was last written to, or null if none of its files exist. */
 export async function lastTouched(folder: HeldFolder, id: string): Promise<number | null> {
   return touchedAt(folder, [offsetName(id), infoName(id), dataName(id)]);
 }
@@ -203,7 +201,7 @@ async function namesIn(folder: HeldFolder): Promise<Found> {
   let seen = 0;
   for await (const {name} of await opendir(folder.here)) {
     seen += 1;
-    if (seen > mostNames) break;
+    if (seen > maxNames) break;
     const [, id, end] = ownName.exec(name) ?? [];
     if (id !== undefined) ids.set(id, end === 'data' || (ids.get(id) ?? false));
     else if (brokenName.test(name)) broken.push(name);
@@ -212,7 +210,7 @@ async function namesIn(folder: HeldFolder): Promise<Found> {
   return {unfinished: of(true), settled: of(false), broken};
 }
 
-async function unlinkIfThere(folder: HeldFolder, name: string): Promise<void> {
+async function unlinkIfExists(folder: HeldFolder, name: string): Promise<void> {
   await unlink(folder.at(name)).catch((thrown: unknown) => {
     if (errnoOf(thrown) !== 'ENOENT') throw thrown;
   });

@@ -1,11 +1,11 @@
-// Uploads as the user: begun, received piece by piece, looked at, listed, given their name, given up.
+// Starts, inspects, lists and cancels uploads as the user.
 
 import {createHash} from 'node:crypto';
 import {type FileHandle, lstat, statfs, unlink} from 'node:fs/promises';
 import {formatBytes} from '../../../../core/quantity.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {parsePath, pathOf, uploadLifeMs} from '../../../files/path-rules.ts';
-import {checkMayStore, openTarget, storeFile} from './change.ts';
+import {checkWritable, openTarget, storeFile} from './change.ts';
 import {
   createUpload,
   dataName,
@@ -22,7 +22,7 @@ import {
 } from './upload-folders.ts';
 import {errnoOf, type HeldFolder, type Location} from './walk.ts';
 
-export const mostUploads = 50;
+export const maxUploads = 50;
 
 export type UploadState = {
   readonly id: string;
@@ -30,17 +30,17 @@ export type UploadState = {
   readonly size: number;
   readonly offset: number;
   readonly createdAt: string;
-  /** When it is deleted unless somebody goes on with it. */
+  /** When the upload is deleted unless it is resumed. */
   readonly expiresAt: string;
-  /** As its sender said it: which file of that name and size this is. null: nobody said. */
+  /** The modification time reported by the client, if any. It distinguishes files of the same name and size. */
   readonly modified: string | null;
-  /** The file has its name. */
+  /** Whether the file has been moved into place. */
   readonly placed: boolean;
-  /** Begun in order to replace what has that name. */
+  /** Whether the upload replaces an existing file. */
   readonly overwrite: boolean;
 };
 
-export type UploadAsked = {
+export type UploadRequest = {
   readonly id: string;
   readonly path: string;
   readonly size: number;
@@ -49,18 +49,16 @@ export type UploadAsked = {
   readonly modified: string | null;
 };
 
-/**
- * Begins an upload. What would refuse it at its end refuses it here already: a name that is taken, a folder that is not there, no room.
- */
+/** Starts an upload. It fails early if the name is taken, the directory is missing or there is not enough space. */
 export async function beginUpload(
   location: Location,
-  asked: UploadAsked,
+  asked: UploadRequest,
   limits: {readonly maxBytes: number; readonly now: number},
 ): Promise<UploadState> {
   if (asked.size > limits.maxBytes) throw new WebRefusal('upload-too-large', {limit: formatBytes(limits.maxBytes)});
   const target = await openTarget(location, parsePath(asked.path));
   try {
-    checkMayStore(target, asked.overwrite);
+    checkWritable(target, asked.overwrite);
     const room = await statfs(target.folder.here);
     if (room.bavail * room.bsize < asked.size) throw new WebRefusal('storage-full');
   } finally {
@@ -69,7 +67,7 @@ export async function beginUpload(
   const folder = await openUploads(location);
   try {
     const unfinished = await sweepUploads(folder, limits.now);
-    if (unfinished.length >= mostUploads) throw new WebRefusal('uploads-too-many', {limit: mostUploads});
+    if (unfinished.length >= maxUploads) throw new WebRefusal('uploads-too-many', {limit: maxUploads});
     const createdAt = new Date(limits.now).toISOString();
     const {path, size, overwrite, sha256, modified} = asked;
     const info = {version: 1, path, size, overwrite, sha256, modified, createdAt, phase: 'receiving'} as const;
@@ -113,7 +111,7 @@ function expiryOf(touched: number): string {
   return new Date(touched + uploadLifeMs).toISOString();
 }
 
-/** A crash while the file got its name leaves `placing`: then the data are gone from here exactly if it has it. */
+/** A crash during the final move leaves the phase `placing`. The move succeeded exactly if the data file is gone. */
 export async function isPlaced(folder: HeldFolder, id: string, info: UploadInfo): Promise<boolean> {
   if (info.phase === 'receiving') return false;
   return info.phase === 'placed' || !(await exists(folder.at(dataName(id))));
@@ -123,7 +121,7 @@ export async function listUploads(location: Location, now: number): Promise<read
   const folder = await openUploads(location);
   try {
     const states: UploadState[] = [];
-    for (const id of (await sweepUploads(folder, now)).slice(0, mostUploads * 2)) {
+    for (const id of (await sweepUploads(folder, now)).slice(0, maxUploads * 2)) {
       const state = await stateOf(folder, id).catch((thrown: unknown) => {
         if (thrown instanceof WebRefusal && thrown.refusal === 'upload-unknown') return null;
         throw thrown;
@@ -136,7 +134,7 @@ export async function listUploads(location: Location, now: number): Promise<read
   }
 }
 
-export async function giveUpUpload(location: Location, id: string): Promise<{removed: string}> {
+export async function cancelUpload(location: Location, id: string): Promise<{removed: string}> {
   const folder = await openUploads(location);
   try {
     await readInfo(folder, id);
@@ -147,17 +145,16 @@ export async function giveUpUpload(location: Location, id: string): Promise<{rem
   }
 }
 
-// Takes the pieces of an upload and gives the complete file its name.
-
-/** So many bytes at most have to be sent again after a power failure. */
+/** At most this many bytes have to be sent again after a power failure. */
 const syncEveryBytes = 64 * 1024 * 1024;
-/** Pieces are written together from this size on. */
+/** Chunks are buffered until they reach this size. */
 const writeBytes = 512 * 1024;
 
 /**
- * Writes a body at its place. Where it stops (its end, or because the browser went away) everything that came is synced and counted; not
- * where the storage failed: it tells of a lost write only once (fsync(2)), so that the next sync would confirm what is not there.
- * Pieces go to their own positions, never to "the end": two controllers that are sent the same piece write the same bytes twice.
+ * Writes a request body at its offset. When the body ends or the browser disconnects, all received data is synced and
+ * counted. After a storage error it is not: a lost write is reported only once (fsync(2)), so the next sync would
+ * confirm missing data. Chunks are written to explicit positions, so two controllers that receive the same chunk write
+ * the same bytes.
  */
 export async function appendUpload(
   location: Location,
@@ -236,7 +233,7 @@ async function writeWhole(data: FileHandle, piece: Buffer, at: number): Promise<
   return at + piece.length;
 }
 
-/** Gives a complete upload its name. Doing it again changes nothing. */
+/** Moves a complete upload into place. This is idempotent. */
 export async function finishUpload(location: Location, id: string): Promise<{path: string}> {
   const folder = await openUploads(location);
   try {
@@ -288,7 +285,7 @@ async function digestOf(data: FileHandle): Promise<string> {
   }
 }
 
-/** After a crash between the second name and the loss of the first both are there, of one file. */
+/** After a crash between link and unlink, both names refer to the same file. */
 async function isSameFile(one: string, other: string): Promise<boolean> {
   const facts = async (at: string): Promise<{ino: bigint; dev: bigint} | null> =>
     lstat(at, {bigint: true}).catch((thrown: unknown) => {

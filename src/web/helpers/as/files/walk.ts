@@ -1,4 +1,4 @@
-// Goes to a path one folder at a time, holding each open, so that no symbolic link and no race leads out of the user's roots.
+// Resolves a path one open directory at a time, so that no symlink or race can escape the user's roots.
 
 import {closeSync, constants, fstatSync, lstatSync, openSync, readlinkSync, type Stats, statSync} from 'node:fs';
 import path from 'node:path';
@@ -7,9 +7,7 @@ import type {RefusalCode} from '../../../../text/web/refusals.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {isBelow, linkTarget, type PathNames, pathOf, rootHolding, spellingsOf} from '../../../files/path-rules.ts';
 
-// The kernel's words for what went wrong with a file, as refusals that a user understands.
-
-/** `ENOENT` and the like; undefined for what is no system error. */
+/** Returns a code such as `ENOENT`, or undefined if the value is not a system error. */
 export function errnoOf(thrown: unknown): string | undefined {
   return thrown instanceof Error && 'code' in thrown && typeof thrown.code === 'string' ? thrown.code : undefined;
 }
@@ -22,7 +20,7 @@ const refusals: Readonly<Record<string, RefusalCode>> = {
   EEXIST: 'path-exists',
   ENOTDIR: 'not-a-folder',
   EISDIR: 'not-a-file',
-  // A file that its last component was swapped for a symbolic link: O_NOFOLLOW refuses it.
+  // O_NOFOLLOW reports this if the last component has been replaced with a symlink.
   ELOOP: 'not-a-file',
   ENXIO: 'not-a-file',
   ENOTEMPTY: 'folder-not-empty',
@@ -33,7 +31,7 @@ const refusals: Readonly<Record<string, RefusalCode>> = {
   EFBIG: 'quota-exceeded',
 };
 
-/** What was thrown, as a refusal; Gluster's own failures (ENOTCONN, EIO, ESTALE, a lost quorum's EROFS) end in `storage-failed`. */
+/** Maps an error to a refusal. Gluster's own failures, such as ENOTCONN, EIO and ESTALE, become `storage-failed`. */
 export function storageFailure(thrown: unknown, account: string): Error {
   if (isHpchaError(thrown)) return thrown;
   const errno = errnoOf(thrown);
@@ -42,13 +40,13 @@ export function storageFailure(thrown: unknown, account: string): Error {
   return new WebRefusal(code, {account, why: errno}, {where: 'hpcha-as', cause: thrown});
 }
 
-/** O_PATH of Linux (asm-generic/fcntl.h), which Node does not name: holds a folder that may be entered but not read. */
+/** Linux's O_PATH (asm-generic/fcntl.h), which Node does not export. It opens a directory without read permission. */
 const holdOnly = 0o10000000;
 const folderFlags = holdOnly | constants.O_DIRECTORY | constants.O_NOFOLLOW;
-/** As the kernel itself (path_resolution(7)). */
-const mostLinks = 40;
+/** The kernel has the same limit (path_resolution(7)). */
+const maxLinks = 40;
 
-/** Where a user may go: the mount, the roots below it, and whether the mount must be one (false only in tests). */
+/** The area a user may access: the mount and the roots below it. `mustBeMounted` is false only in tests. */
 export type Location = {
   readonly mount: string;
   readonly roots: readonly PathNames[];
@@ -57,10 +55,10 @@ export type Location = {
 };
 
 /**
- * A folder that is held open. `at` names something in it: the kernel looks there from the held folder, wherever its path leads by now.
+ * An open directory. Paths from `at` are resolved relative to its descriptor, even if the directory has been moved.
  *
- * Looks are made at once, not handed to other threads: the process has one user and one question, so nobody else waits for it, and a folder
- * of twenty files costs a third of the processor time and half of the wait (docs/limits.md#speed).
+ * The calls are synchronous. The process serves one request of one user, so it blocks no one else, and listing twenty
+ * files takes a third of the CPU time and half the latency (docs/limits.md#speed).
  */
 export class HeldFolder {
   readonly names: PathNames;
@@ -72,7 +70,7 @@ export class HeldFolder {
     this.#fd = fd;
   }
 
-  /** proc(5): the link /proc/self/fd/N is the open folder itself, not its path; this is openat(2), which Node lacks. */
+  /** /proc/self/fd/N refers to the open directory rather than its path (proc(5)). This emulates openat(2). */
   get here(): string {
     return `/proc/self/fd/${this.#fd}`;
   }
@@ -81,12 +79,12 @@ export class HeldFolder {
     return `${this.here}/${name}`;
   }
 
-  /** The same for a name that may be no UTF-8. */
+  /** Like `at`, for a name that may not be valid UTF-8. */
   atBytes(name: Buffer): Buffer {
     return Buffer.concat([Buffer.from(`${this.here}/`), name]);
   }
 
-  /** Closing it twice is nothing: the number may belong to another file by then. */
+  /** A second call does nothing, because the descriptor may have been reused. */
   async close(): Promise<void> {
     if (!this.#isOpen) return;
     this.#isOpen = false;
@@ -94,7 +92,7 @@ export class HeldFolder {
   }
 }
 
-/** Opens the mount. Throws `storage-missing` where nothing is mounted there: what would be written would lie on this controller alone. */
+/** Opens the mount point. Throws `storage-missing` if nothing is mounted, since writes would go to the local disk. */
 export async function openMount(location: Location): Promise<HeldFolder> {
   const missing = (cause?: unknown): WebRefusal =>
     new WebRefusal('storage-missing', {node: location.node, mount: location.mount}, cause === undefined ? {} : {cause});
@@ -115,10 +113,10 @@ export async function openMount(location: Location): Promise<HeldFolder> {
   }
 }
 
-/** Whether names on the way are taken exactly, or also under another spelling where there is none of the exact one. */
+/** Whether path components must match exactly, or may fall back to another Unicode normalization. */
 export type Spelling = 'exact' | 'alike';
 
-/** The folder below `folder`; null where `name` is a symbolic link. Other failures as the kernel says them. */
+/** Opens a subdirectory. Returns null if `name` is a symlink. */
 async function enter(folder: HeldFolder, name: string): Promise<HeldFolder | null> {
   try {
     return new HeldFolder([...folder.names, name], openSync(folder.at(name), folderFlags));
@@ -130,8 +128,8 @@ async function enter(folder: HeldFolder, name: string): Promise<HeldFolder | nul
 }
 
 /**
- * What lies in the folder under this name, or under one that looks the same (see `spellingsOf`); null where nothing does. Only for where
- * something new goes: what is read, moved or deleted is named exactly, so that a repeated request never takes the other one.
+ * Finds the entry with this name or an equivalent spelling (see `spellingsOf`). Use it only for destinations. Reads,
+ * moves and deletes use the exact name, so that a retried request never affects the other entry.
  */
 export function findSpelled(folder: HeldFolder, name: string): {readonly name: string; readonly facts: Stats} | null {
   for (const spelled of spellingsOf(name)) {
@@ -141,7 +139,7 @@ export function findSpelled(folder: HeldFolder, name: string): {readonly name: s
   return null;
 }
 
-/** A folder in a held one, by its exact bytes and never through a link (`ENOTDIR`). */
+/** Opens a subdirectory by its exact bytes. A symlink fails with `ENOTDIR`. */
 export async function enterFolder(folder: HeldFolder, name: Buffer): Promise<HeldFolder> {
   return new HeldFolder([...folder.names, name.toString('utf8')], openSync(folder.atBytes(name), folderFlags));
 }
@@ -151,8 +149,8 @@ export function outside(location: Location): WebRefusal {
 }
 
 /**
- * Opens the folder of these names. A symbolic link on the way is followed only by beginning again at the root with where it leads: what
- * is opened in the end was reached from a root through real folders alone. Throws `path-outside`, `not-a-folder`, `too-many-links`.
+ * Opens a directory. At a symlink the walk restarts from the root with the link's target, so the result is always
+ * reached from a root through real directories. Throws `path-outside`, `not-a-folder` or `too-many-links`.
  */
 export async function openFolder(
   location: Location,
@@ -160,10 +158,10 @@ export async function openFolder(
   spelling: Spelling = 'exact',
 ): Promise<HeldFolder> {
   let names = wanted;
-  for (let links = 0; links <= mostLinks; links += 1) {
+  for (let links = 0; links <= maxLinks; links += 1) {
     const reached = await walk(location, names, spelling);
     if (reached instanceof HeldFolder) {
-      await checkStillThere(location, reached);
+      await checkNotMoved(location, reached);
       return reached;
     }
     names = reached;
@@ -171,7 +169,7 @@ export async function openFolder(
   throw new WebRefusal('too-many-links');
 }
 
-/** One way from the root: the folder, or the names to try instead because there was a link. */
+/** Walks once from the root. Returns the directory, or the path to try next if it met a symlink. */
 async function walk(location: Location, names: PathNames, spelling: Spelling): Promise<HeldFolder | PathNames> {
   const root = rootHolding(names, location.roots);
   if (root === undefined) throw outside(location);
@@ -179,12 +177,12 @@ async function walk(location: Location, names: PathNames, spelling: Spelling): P
   try {
     for (const [at, asked] of names.entries()) {
       if (at < folder.names.length) continue;
-      // Below the root alone: the administrator's folders have one name.
+      // Alternative spellings apply only below the root.
       const isAlike = spelling === 'alike' && at >= root.length && spellingsOf(asked).length > 1;
       const name = isAlike ? (findSpelled(folder, asked)?.name ?? asked) : asked;
       const next = await enter(folder, name);
       if (next === null) {
-        // The administrator's own folders down to the root are no links.
+        // The path down to the root must not contain symlinks.
         if (at < root.length) throw outside(location);
         const target = readlinkSync(folder.at(name));
         const rest = names.slice(at + 1);
@@ -202,8 +200,8 @@ async function walk(location: Location, names: PathNames, spelling: Spelling): P
   }
 }
 
-/** A folder that was moved away while the walk went on lies elsewhere now: the kernel knows where (proc(5)). */
-export async function checkStillThere(location: Location, folder: HeldFolder): Promise<void> {
+/** Detects a directory that was moved during the walk. The kernel reports its current path (proc(5)). */
+export async function checkNotMoved(location: Location, folder: HeldFolder): Promise<void> {
   const now = readlinkSync(folder.here);
   const names = now.split('/').filter((name) => name !== '');
   if (now === pathOf(folder.names) && location.roots.some((root) => isBelow(names, root))) return;
@@ -211,7 +209,7 @@ export async function checkStillThere(location: Location, folder: HeldFolder): P
   throw new WebRefusal('path-moved');
 }
 
-/** The folder that holds the last name, and that name. A root itself has no such folder: `root-protected`. */
+/** Opens the parent directory and returns it with the last component. Throws `root-protected` for a root. */
 export async function openParent(
   location: Location,
   names: PathNames,
