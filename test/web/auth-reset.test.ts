@@ -2,8 +2,8 @@
 
 import {describe, expect, test} from 'vitest';
 import {Secret} from '../../src/core/secret.ts';
-import {resetPassword} from '../../src/web/auth/administrator.ts';
 import {makePasswords} from '../../src/web/auth/passwords.ts';
+import {resetPassword} from '../../src/web/auth/reset-password.ts';
 import {kimsPassword, makeTestAuth, type TestAuth} from './support/test-auth.ts';
 
 const passwords = makePasswords({memory: 64, passes: 1, parallelism: 1});

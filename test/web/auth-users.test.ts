@@ -1,7 +1,7 @@
 // Administering users: who may, what it does to those who are signed in, and that the last administrator stays.
 
 import {beforeEach, describe, expect, it} from 'vitest';
-import {faultOf} from '../../src/web/auth/user.ts';
+import {faultOf} from '../../src/web/auth/unix-accounts.ts';
 import {type Browser, chiefsPassword, kimsPassword, makeTestAuth, type TestAuth} from './support/test-auth.ts';
 
 let auth: TestAuth;

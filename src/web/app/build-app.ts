@@ -2,92 +2,26 @@
 
 import {randomBytes} from 'node:crypto';
 import cookie from '@fastify/cookie';
-import type {FastifyHelmetOptions} from '@fastify/helmet';
 import helmet from '@fastify/helmet';
 import rateLimit from '@fastify/rate-limit';
 import swagger from '@fastify/swagger';
-import {type FastifyInstance, fastify} from 'fastify';
+import {fastify} from 'fastify';
 import {storedJson} from '../../core/json.ts';
 import type {WebService} from '../../core/web/services.ts';
 import {version} from '../../version.ts';
-import {isSafeMethod} from '../session/cookies.ts';
-import {callerIfAny, decorateCaller, makeGate} from '../session/gate.ts';
+import {decorateCaller, makeGate} from '../session/gate.ts';
 import {cachedStatus, makeVerifyToken, statusFromRedis} from '../session/verify-token.ts';
 import type {WebSettings} from '../settings.ts';
 import {makeErrorHandler} from './error-body.ts';
-import {boundSlowBodies, headersMs, keepAliveMs, limitsOf, slowCheckMs} from './listen.ts';
-import {
-  type AppDeps,
-  compileZod,
-  documentedSchema,
-  makeHealth,
-  type RegisterService,
-  serveHealth,
-  type WebApp,
-  type WebContext,
-  type ZodTypes,
-} from './web-app.ts';
-import {errorFields, makeWebLog, type WebLog} from './web-log.ts';
+import {makeHealth, serveHealth} from './health.ts';
+import {headersMs, keepAliveMs, limitsOf, slowCheckMs} from './listen.ts';
+import {logRequests} from './request-log.ts';
+import {securityHeaders} from './security-headers.ts';
+import {boundSlowBodies} from './slow-bodies.ts';
+import type {AppDeps, RegisterService, WebApp, WebContext, ZodTypes} from './web-app.ts';
+import {errorFields, makeWebLog} from './web-log.ts';
 import {WebRefusal} from './web-refusal.ts';
-
-/** The content security policy of an API, whose responses may load nothing in a browser. */
-const denyAllPolicy = {
-  'default-src': ["'none'"],
-  'base-uri': ["'none'"],
-  'form-action': ["'none'"],
-  'frame-ancestors': ["'none'"],
-};
-
-const pagePolicy = {
-  ...denyAllPolicy,
-  'script-src': ["'self'"],
-  // The component library writes its CSS variables into style elements at run time.
-  'style-src': ["'self'", "'unsafe-inline'"],
-  'img-src': ["'self'", 'data:', 'blob:'],
-  'font-src': ["'self'", 'data:'],
-  'connect-src': ["'self'"],
-  'manifest-src': ["'self'"],
-  'worker-src': ["'self'", 'blob:'],
-  'form-action': ["'self'"],
-};
-
-export function securityHeaders(kind: WebService['kind']): FastifyHelmetOptions {
-  return {
-    global: true,
-    contentSecurityPolicy: {useDefaults: false, directives: kind === 'pages' ? pagePolicy : denyAllPolicy},
-    // TLS terminates at nginx, which sets this header for the whole site.
-    strictTransportSecurity: false,
-    referrerPolicy: {policy: 'same-origin'},
-    crossOriginResourcePolicy: {policy: 'same-origin'},
-  };
-}
-
-/**
- * Fast, successful reads are not logged, and nginx has its own access log. Under load, 200 lines a second pushed the
- * useful entries out of the systemd journal within minutes, and woke every process that followed it.
- */
-const slowMs = 1000;
-/** Controllers call these routes on each other every second. */
-const internal = /^\/internal\//;
-
-export function logRequests(app: FastifyInstance, log: WebLog): void {
-  app.addHook('onResponse', async (request, reply) => {
-    const route = request.routeOptions.url ?? '-';
-    const failed = reply.statusCode >= 400;
-    const isRead = isSafeMethod(request.method) && reply.elapsedTime < slowMs;
-    if (!failed && (isRead || internal.test(route))) return;
-    const asker = callerIfAny(request);
-    log(reply.statusCode >= 500 ? 'warning' : 'info', 'request', {
-      id: request.id,
-      method: request.method,
-      route,
-      status: reply.statusCode,
-      ms: Math.round(reply.elapsedTime * 10) / 10,
-      from: request.ip,
-      ...(asker === undefined ? {} : {user: asker.claims.name, via: asker.via}),
-    });
-  });
-}
+import {compileZod, documentedSchema} from './zod-schemas.ts';
 
 /** Returns an app that is ready for `listen` or `inject`. Rejects if the service could not be set up. */
 export async function buildApp(

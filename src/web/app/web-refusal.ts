@@ -1,9 +1,7 @@
 // The error with which a web service refuses a request. Its code selects a message in the client's language.
 
-import type * as z from 'zod';
 import {type ErrorCode, HpchaError} from '../../core/error.ts';
 import type {Params} from '../../core/message.ts';
-import {type FieldRule, ruleIn} from '../../text/web/field-rules.ts';
 import type {RefusalStatus} from '../../text/web/refusal-table.ts';
 import {type RefusalCode, refusalSentence} from '../../text/web/refusals.ts';
 
@@ -55,42 +53,3 @@ export class WebRefusal extends HpchaError {
     this.retryAfterSeconds = options.retryAfterSeconds;
   }
 }
-
-type Issue = z.core.$ZodIssue;
-
-/**
- * An `input-invalid` refusal for the first invalid field. The first `below` parts of its path are internal, and are
- * omitted.
- */
-export function inputFault({issues}: {readonly issues: readonly Issue[]}, below = 0): WebRefusal {
-  const [first] = issues;
-  const field = first?.path.slice(below).map(String).join('.') || 'request';
-  return new WebRefusal('input-invalid', {field, ...(first === undefined ? {rule: 'form'} : ruleOf(first))});
-}
-
-function ruleOf(issue: Issue): Params & {readonly rule: FieldRule} {
-  const message = ruleIn(issue.message);
-  if (message !== undefined) return {rule: message};
-  switch (issue.code) {
-    case 'invalid_type':
-      return {rule: issue.input === undefined ? 'needed' : (types[issue.expected] ?? 'form')};
-    case 'too_small':
-      if (issue.origin === 'string' && Number(issue.minimum) === 1) return {rule: 'needed'};
-      return {rule: issue.origin === 'string' ? 'shortest' : 'least', limit: Number(issue.minimum)};
-    case 'too_big':
-      return {rule: issue.origin === 'string' ? 'longest' : 'most', limit: Number(issue.maximum)};
-    case 'invalid_value':
-      return {rule: 'one-of', values: issue.values.map(String).join(', ')};
-    case 'unrecognized_keys':
-      return {rule: 'unknown', values: issue.keys.join(', ')};
-    default:
-      return {rule: 'form'};
-  }
-}
-
-const types: Readonly<Partial<Record<string, FieldRule>>> = {
-  number: 'whole-number',
-  int: 'whole-number',
-  string: 'text',
-  boolean: 'yes-or-no',
-};

@@ -14,7 +14,7 @@ import {includesRole} from '../../core/web/accounts.ts';
 import {appFolders} from '../../core/web/services.ts';
 import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {errnoOf} from '../helpers/as/files/walk.ts';
+import {errnoOf} from '../helpers/as/files/storage-errors.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
 import {queryOwnJob} from '../jobs/ask-jobs.ts';
 import {runSlurm, type SlurmCommand} from '../jobs/run-slurm.ts';

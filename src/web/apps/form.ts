@@ -3,7 +3,8 @@
 import * as z from 'zod';
 import type {App, AppField} from '../../config/web-schema.ts';
 import {expects} from '../../text/web/field-rules.ts';
-import {inputFault, WebRefusal} from '../app/web-refusal.ts';
+import {inputFault} from '../app/input-fault.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
 import {type SubmitOptions, submitOptionsSchema} from '../jobs/job.ts';
 
 export type Values = Readonly<Record<string, string>>;

@@ -1,51 +1,20 @@
-// The `administrator` command, with which root on a controller creates the first administrator or resets a password.
+// The commands with which root on a controller creates the first administrator or resets a password.
 
-import type {ResultSetHeader, RowDataPacket} from 'mysql2/promise';
-import {HpchaError, toHpchaError} from '../../core/error.ts';
+import type {RowDataPacket} from 'mysql2/promise';
+import {HpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
 import {makeWebLog} from '../app/web-log.ts';
 import {serviceRedis, waitForRedis} from '../redis.ts';
 import {loadWebSettings, readCredentialsFrom, type WebSettings} from '../settings.ts';
-import {type AttemptStore, redisAttempts} from './attempts.ts';
+import {type AdministratorIo, passwordFromStdin, secretsFolder, withDatabase} from './admin-context.ts';
+import {redisAttempts} from './attempts.ts';
 import {databaseAddress, ensureSchema, type GaleraPool, openGalera} from './database.ts';
+import {anyAdmin, anyAdminQuery, firstAdministratorName, makeFirstAdmin} from './first-administrator.ts';
 import {checkNewPassword, hashPassword} from './passwords.ts';
-import {redisSessionStore, type SessionStore} from './session-store.ts';
+import {type Reset, resetPassword} from './reset-password.ts';
+import {redisSessionStore} from './session-store.ts';
 import {sqlUserStore} from './sql-user-store.ts';
-import {type UserStore, userNameSchema} from './user.ts';
-
-/** Whether auth_db has an enabled administrator. Returns one row with `0` or `1`. */
-export const anyAdminQuery = "SELECT EXISTS (SELECT 1 FROM users WHERE role = 'admin' AND disabled = 0) AS there";
-
-/** Inserts the administrator unless one exists. Its parameters are the name and the password hash. */
-export const firstAdminStatement =
-  "INSERT INTO users (name, display_name, role, password_hash, must_change) SELECT ?, 'Administrator', 'admin', ?, 1 " +
-  "FROM DUAL WHERE NOT EXISTS (SELECT 1 FROM users WHERE role = 'admin' AND disabled = 0)";
-
-/** The statement and values that insert the first administrator, who must change the password at the first sign-in. */
-export async function firstAdminRows(
-  name: string,
-  password: Secret,
-): Promise<{readonly statement: string; readonly values: readonly [string, string]}> {
-  return {statement: firstAdminStatement, values: [name, await hashPassword(password)]};
-}
-
-/** Resolves to whether the administrator was created. */
-export async function makeFirstAdmin(galera: GaleraPool, name: string, password: Secret): Promise<boolean> {
-  const {statement, values} = await firstAdminRows(name, password);
-  return galera.transaction(async (sql) => {
-    // If two nodes do this concurrently, Galera certification lets only one of them update the guard row.
-    await sql.execute('UPDATE admin_guard SET changes = changes + 1 WHERE id = 1');
-    const [done] = await sql.execute<ResultSetHeader>(statement, [...values]);
-    return done.affectedRows === 1;
-  });
-}
-
-/** The command runs outside a systemd unit and gets no credentials, so it reads root's secret files directly. */
-export const secretsFolder = '/etc/hpcha/web/secrets';
-export const firstAdministratorName = 'admin';
-const minPasswordLength = 12;
-
-export type AdministratorIo = {readonly stdout: (text: string) => void; readonly stderr: (text: string) => void};
+import {userNameSchema} from './user.ts';
 
 /** `exists`: resolves to 0 if an administrator can sign in, and to 1 if there is none or the table is missing. */
 export async function administratorExists(settingsFile: string, io: AdministratorIo): Promise<number> {
@@ -72,37 +41,6 @@ export async function makeAdministrator(settingsFile: string, io: AdministratorI
     const made = await makeFirstAdmin(galera, firstAdministratorName, password);
     io.stdout(made ? `created the administrator ${firstAdministratorName}\n` : 'an administrator already exists\n');
     return 0;
-  });
-}
-
-/** Connects to auth_db with the Auth service's account, runs `work`, and disconnects. */
-export async function withDatabase(
-  settingsFile: string,
-  io: AdministratorIo,
-  work: (galera: GaleraPool) => Promise<number>,
-): Promise<number> {
-  const settings = await loadWebSettings(settingsFile);
-  const password = await readCredentialsFrom(secretsFolder)('db_auth');
-  const now = (): number => Date.now();
-  const log = makeWebLog(io.stderr, {service: 'administrator', node: settings.node, now});
-  const galera = openGalera(databaseAddress(settings, password), log, now);
-  try {
-    return await work(galera);
-  } finally {
-    await galera.end();
-  }
-}
-
-/** Rejects with `usage` if the input is shorter than a valid password. */
-export async function passwordFromStdin(): Promise<Secret> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of process.stdin) chunks.push(Buffer.from(chunk));
-  const given = Buffer.concat(chunks).toString('utf8').trim();
-  if (given.length >= minPasswordLength) return new Secret(given);
-  throw new HpchaError({
-    code: 'usage',
-    where: 'administrator',
-    what: `a password of at least ${minPasswordLength} characters is required on stdin`,
   });
 }
 
@@ -155,45 +93,6 @@ async function performTask(galera: GaleraPool, task: AuthTask, io: TaskIo): Prom
       checkNewPassword(password, {name});
       return (await makeFirstAdmin(galera, name, password)) ? 'changed' : 'unchanged';
     }
-  }
-}
-
-function anyAdmin(galera: GaleraPool): Promise<boolean> {
-  return galera.transaction(async (sql) => {
-    const [rows] = await sql.query<RowDataPacket[]>(anyAdminQuery);
-    return Number(rows[0]?.['there'] ?? 0) === 1;
-  });
-}
-
-export type ResetDeps = {
-  readonly users: Pick<UserStore, 'byName' | 'setPassword'>;
-  readonly sessions: Pick<SessionStore, 'raiseEpoch'>;
-  readonly attempts: Pick<AttemptStore, 'lift'>;
-  readonly hash: (password: Secret) => Promise<string>;
-};
-
-export type Reset =
-  | {readonly kind: 'unknown'}
-  /** The account was disabled deliberately, and a password reset does not enable it. */
-  | {readonly kind: 'disabled'}
-  /** `redis` is the error that prevented revoking the sessions and unlocking the account immediately, or null. */
-  | {readonly kind: 'reset'; readonly redis: HpchaError | null};
-
-/**
- * Rejects if the database is down. If only Redis is down, the password is still changed, and existing tokens stay valid
- * until they expire.
- */
-export async function resetPassword(parts: ResetDeps, name: string, password: Secret): Promise<Reset> {
-  const user = await parts.users.byName(name);
-  if (user === undefined) return {kind: 'unknown'};
-  if (user.disabled) return {kind: 'disabled'};
-  const epoch = await parts.users.setPassword(user.id, await parts.hash(password), true);
-  try {
-    await parts.sessions.raiseEpoch(user.id, epoch);
-    await parts.attempts.lift(user.name);
-    return {kind: 'reset', redis: null};
-  } catch (thrown) {
-    return {kind: 'reset', redis: toHpchaError(thrown, 'redis')};
   }
 }
 

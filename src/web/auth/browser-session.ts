@@ -9,7 +9,8 @@ import type {AttemptStore} from './attempts.ts';
 import type {Passwords} from './passwords.ts';
 import {decideRefresh, idleMs, type Session, type SessionStore} from './session-store.ts';
 import {accessSeconds, type RefreshToken, type RefreshTokens, type SignToken} from './tokens.ts';
-import {type ShownUser, shownUser, type UnixAccounts, type User, type UserStore} from './user.ts';
+import type {UnixAccounts} from './unix-accounts.ts';
+import {type ShownUser, shownUser, type User, type UserStore} from './user.ts';
 
 /** The response when a session starts or is refreshed. */
 export type SessionResponse = {

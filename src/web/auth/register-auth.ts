@@ -13,7 +13,7 @@ import {addSessionRoutes} from './session-routes.ts';
 import {redisSessionStore} from './session-store.ts';
 import {sqlUserStore} from './sql-user-store.ts';
 import {makeSignToken, refreshTokens} from './tokens.ts';
-import {unixAccounts} from './user.ts';
+import {unixAccounts} from './unix-accounts.ts';
 import {addUserRoutes} from './user-routes.ts';
 
 /** Everything outside this process, which tests replace. */

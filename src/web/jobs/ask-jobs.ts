@@ -1,13 +1,15 @@
 // Queries Slurm for jobs as the current process user, and merges the results of slurmctld and the accounting.
 
-import * as z from 'zod';
 import {belongsTo, jobToQuery, parseJobId, type SlurmJobId, type Usage, usageOf} from '../../core/slurm-job.ts';
-import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {activeJobsArgs, countJobs, type JobCounts, readActiveJobs, statisticsArgs} from './active-jobs.ts';
-import {type ActiveAndEnded, type CachedEnded, type EndedJobs, endedJobsArgs, readEndedJobs} from './ended-jobs.ts';
+import {activeJobsArgs, readActiveJobs} from './active-jobs.ts';
+import {endedJobsArgs, readEndedJobs} from './ended-jobs.ts';
+import type {ActiveAndEnded, CachedEnded, EndedJobs} from './ended-jobs-cache.ts';
 import type {Job, JobFilter} from './job.ts';
-import {makeMark, readMarkedRows, runSlurm, type SlurmRun, secondsOf, slurmRefusal} from './run-slurm.ts';
+import {countJobs, type JobCounts, statisticsArgs} from './job-statistics.ts';
+import {makeMark, readMarkedRows} from './marked-rows.ts';
+import {type Partition, partitionArgs, readPartitions} from './partitions.ts';
+import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
 
 /** sacct ignores this range when it is given a job ID. */
 const anyDays = 90;
@@ -215,45 +217,4 @@ export function jobsOf(jobs: readonly Job[], asked: SlurmJobId): readonly Job[] 
 
 function isSame(row: SlurmJobId | null, asked: SlurmJobId): boolean {
   return row !== null && JSON.stringify(row.part) === JSON.stringify(asked.part);
-}
-
-/** A partition as reported by sinfo, for the submit form. */
-export const partitionSchema = z.object({
-  name: z.string(),
-  isDefault: z.boolean(),
-  up: z.boolean(),
-  timeLimitSeconds: z.number().nullable(),
-  nodes: z.object({allocated: z.number(), idle: z.number(), other: z.number(), total: z.number()}),
-  cpus: z.object({allocated: z.number(), idle: z.number(), other: z.number(), total: z.number()}),
-});
-export type Partition = z.output<typeof partitionSchema>;
-
-const columns = ['PartitionName', 'Partition', 'Available', 'Time', 'NodeAIOT', 'CPUsState'] as const;
-
-/** Builds the sinfo arguments for one row per partition. */
-function partitionArgs(mark: string): readonly string[] {
-  return ['--noheader', '--summarize', `--Format=${columns.map((column) => `${column}:${mark}`).join(',')}`];
-}
-
-export function readPartitions(output: string, mark: string): readonly Partition[] {
-  return readMarkedRows(output, {mark, columns: columns.length, command: 'sinfo'}).map((row) => {
-    const [name = '', shown = '', available = '', time = '', nodes = '', cpus = ''] = row.map((word) =>
-      cleanText(word.trim()),
-    );
-    return {
-      name,
-      // sinfo marks the default partition with an asterisk (sinfo(1)).
-      isDefault: shown.endsWith('*'),
-      up: available === 'up',
-      timeLimitSeconds: secondsOf(time),
-      nodes: countsOf(nodes),
-      cpus: countsOf(cpus),
-    };
-  });
-}
-
-/** Parses `allocated/idle/other/total`. */
-function countsOf(word: string): Partition['nodes'] {
-  const [allocated = 0, idle = 0, other = 0, total = 0] = word.split('/').map(Number);
-  return {allocated, idle, other, total};
 }

@@ -1,11 +1,9 @@
 // Runs a Slurm command as the current process user.
 
 import {spawn} from 'node:child_process';
-import {randomBytes} from 'node:crypto';
 import path from 'node:path';
 import {BoundedBytes, cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import type {JobPhase} from './job.ts';
 
 export type SlurmCommand = 'sbatch' | 'squeue' | 'sacct' | 'scancel' | 'scontrol' | 'sinfo';
 
@@ -100,95 +98,4 @@ export function slurmRefusal(output: SlurmOutput): WebRefusal {
   return new WebRefusal(unresponsive.test(printed) ? 'slurm-down' : 'job-refused', {why});
 }
 
-/**
- * Creates an unguessable column delimiter, so that no job name can forge a column. Its characters have no meaning in
- * squeue(1) formats or sacct(1) delimiters. It is short because it appears 23 times per job.
- */
-export function makeMark(): string {
-  return `~${randomBytes(9).toString('base64url')}`;
-}
-
-/**
- * Splits output into rows by counting marks, since a job name may contain newlines and any delimiter. Throws
- * `slurm-unreadable` on a partial row. With `isCut` the output is known to be truncated, and the partial row is
- * dropped.
- */
-export function readMarkedRows(output: string, given: Marking): readonly (readonly string[])[] {
-  return [...markedRows(output, given)];
-}
-
-/** Yields the rows lazily. Holding the columns of 100,000 jobs costs more in garbage collection than in parsing. */
-export function* markedRows(output: string, {mark, columns, command, isCut}: Marking): Generator<readonly string[]> {
-  let row: string[] = [];
-  let from = 0;
-  for (let to = output.indexOf(mark); to >= 0; to = output.indexOf(mark, from)) {
-    // This skips the newline that ends the previous row.
-    row.push(output.slice(row.length === 0 && output[from] === '\n' ? from + 1 : from, to));
-    from = to + mark.length;
-    if (row.length < columns) continue;
-    yield row;
-    row = [];
-  }
-  if (isCut !== true && (row.length > 0 || output.slice(from).trim() !== ''))
-    throw new WebRefusal('slurm-unreadable', {command});
-}
-
-type Marking = {readonly mark: string; readonly columns: number; readonly command: string; readonly isCut?: boolean};
-
-/** Parses epoch seconds (SLURM_TIME_FORMAT=%s). Returns null for `N/A`, `Unknown` and `None`. */
-export function instantOf(word: string): string | null {
-  if (!/^[1-9]\d{0,11}$/.test(word)) return null;
-  if (word !== lastInstant.word) lastInstant = {word, text: new Date(Number(word) * 1000).toISOString()};
-  return lastInstant.text;
-}
-
-/** Consecutive jobs often share a timestamp, and formatting dates takes a fifth of the parsing time. */
-let lastInstant = {word: '', text: ''};
-
-/** Converts `5:03`, `1:02:03` or `2-00:00:00` to seconds. Returns null for words such as `UNLIMITED`. */
-export function secondsOf(word: string): number | null {
-  const parts = /^(?:(\d+)-)?(?:(\d+):)?(\d+):(\d+)$/.exec(word);
-  if (parts === null) return null;
-  const [, days = '0', hours = '0', minutes = '0', seconds = '0'] = parts;
-  return ((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds);
-}
-
-const running = new Set([
-  'RUNNING',
-  'COMPLETING',
-  'SUSPENDED',
-  'STOPPED',
-  'SIGNALING',
-  'STAGE_OUT',
-  'CONFIGURING',
-  'RESIZING',
-  'EXPEDITING',
-]);
-const waiting = new Set(['PENDING', 'REQUEUED', 'REQUEUE_HOLD', 'REQUEUE_FED', 'SPECIAL_EXIT', 'RESV_DEL_HOLD']);
-
-/** Reduces sacct's `CANCELLED by 2001` to `CANCELLED`. */
-export function stateOf(word: string): string {
-  return word.split(' ')[0] ?? '';
-}
-
-/** Any state that is neither running nor waiting counts as ended, such as COMPLETED, FAILED or TIMEOUT (squeue(1)). */
-export function phaseOf(state: string): JobPhase {
-  return running.has(state) ? 'running' : waiting.has(state) ? 'waiting' : 'ended';
-}
-
-/** Slurm prints a missing value in several ways. */
-export function textOrNull(word: string): string | null {
-  return word === '' || word === '(null)' || word === 'N/A' || word === 'None assigned' || word === 'None'
-    ? null
-    : word;
-}
-
-/** Parses sacct's `code:signal`, or the single wait(2) status that squeue prints. */
-export function exitOf(word: string): {readonly exitCode: number | null; readonly signal: number | null} {
-  const parts = /^(\d{1,5}):(\d{1,3})$/.exec(word);
-  if (parts !== null) return {exitCode: Number(parts[1]), signal: parts[2] === '0' ? null : Number(parts[2])};
-  if (!/^\d{1,10}$/.test(word)) return {exitCode: null, signal: null};
-  const status = Number(word);
-  const signal = status & 0x7f;
-  return signal === 0 ? {exitCode: (status >> 8) & 0xff, signal: null} : {exitCode: 0, signal};
-}
+export {makeMark} from './marked-rows.ts'; // FORWARD

@@ -4,77 +4,20 @@
 import {observersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
-import {type Instant, type Reading, withLast} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
-import {type PerClusterFacts, type PerClusterProbe, readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {type PerClusterProbe, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import {IncidentTracker} from '../../incidents/tracker.ts';
 import {judge} from '../../monitor/judge.ts';
 import {hostPollTasks, initialSnapshot, watchChanges} from '../../monitor/poll-tasks.ts';
 import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
-import {attempt} from '../../probes/probe.ts';
 import {asksOn, perClusterProbes, probeDefinitions} from '../../probes/services.ts';
-import type {HostConnection, HostReader} from '../../transport/host.ts';
+import type {HostConnection} from '../../transport/host.ts';
 import type {Notifier} from '../alerts/notifier.ts';
 import type {PeerClient} from './ask-peer.ts';
-import {ageOut, foldUnresponsive, foldUpdate, OfferedReadings, type PeerUpdate} from './peer-updates.ts';
-
-export type SharedTaskDeps = {
-  readonly config: ClusterConfig;
-  readonly node: HostName;
-  readonly reader: HostReader;
-  readonly now: () => Instant;
-  /** After a restart, the elected controller gets some time to deliver its readings. */
-  readonly startedAt: Instant;
-  /** Reports whether this controller currently runs the probe. */
-  readonly elected: (id: PerClusterProbe, ours: boolean) => void;
-};
-
-/** No other controller runs the probe while the elected one's readings are newer than this. */
-const trustMs = 45_000;
-const settleMs = 15_000;
-
-/**
- * Elects the first reachable controller in the probe's own order. During a partition, two controllers may both run the
- * probe, just as two consoles would.
- */
-export function electedFor(id: PerClusterProbe, snapshot: Snapshot, config: ClusterConfig): HostName | undefined {
-  return perClusterProbes[id]
-    .observers(snapshot, config)
-    .find((host) => readingOf(snapshot, 'reach', host).kind === 'seen');
-}
-
-export function sharedTask<P extends PerClusterProbe>(id: P, deps: SharedTaskDeps): PollTask {
-  const {config, node, reader, now} = deps;
-  const definition = perClusterProbes[id];
-  return {
-    key: id,
-    intervalMs: definition.intervalMs,
-    watchedMs: definition.watchedMs,
-    async read(snapshot, signal) {
-      const known: Reading<PerClusterFacts[P]> = snapshot.shared[id];
-      const elected = electedFor(id, snapshot, config);
-      // This controller takes over if the elected peer is reachable but does not deliver this probe.
-      const isServed = known.kind === 'seen' && now() - known.at < trustMs;
-      const ours = elected === node || (!isServed && now() - deps.startedAt > settleMs);
-      deps.elected(id, ours);
-      if (!ours) return {answered: true, fold: (latest) => latest};
-      const ownReports = async () => snapshot.hosts.glusterfs;
-      const before = known.kind === 'seen' ? known.value : null;
-      const reading = await attempt<PerClusterFacts[P]>(
-        async (limit) => definition.read(reader, {config, ownReports, now, before}, limit),
-        {where: node, timeoutMs: definition.timeoutMs, now, signal},
-      );
-      return {
-        answered: reading.kind !== 'lost',
-        fold: (latest) => ({
-          ...latest,
-          shared: {...latest.shared, [id]: withLast<PerClusterFacts[P]>(reading, latest.shared[id])},
-        }),
-      };
-    },
-  };
-}
+import {ageOut, foldUnresponsive, foldUpdate} from './fold-updates.ts';
+import {OfferedReadings, type PeerUpdate} from './peer-updates.ts';
+import {sharedTask} from './shared-task.ts';
 
 export type LiveClusterDeps = {
   readonly config: ClusterConfig;

@@ -2,13 +2,13 @@
 
 import type {WebSocket} from '@fastify/websocket';
 import websocket from '@fastify/websocket';
-import * as z from 'zod';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {callerOf} from '../session/gate.ts';
 import type {Claims} from '../session/verify-token.ts';
-import {eventTopics} from './derive-events.ts';
-import {isEventId} from './event-store.ts';
-import type {LiveClient, LiveHub} from './live-client.ts';
+import {type ClientMessage, parseClientMessage} from './client-message.ts';
+import type {LiveClient} from './live-client.ts';
+import {eventTopics} from './live-events.ts';
+import type {LiveHub} from './live-hub.ts';
 
 /** Close codes from 4000 are application-defined (RFC 6455 §7.4.2). 4401 tells the page to sign in again. */
 const signInAgain = 4401;
@@ -137,30 +137,4 @@ function startHeartbeat(socket: WebSocket): NodeJS.Timeout {
       socket.ping();
     }
   }, pingMs);
-}
-
-const eventId = z.string().refine(isEventId, 'an event ID');
-
-const messageSchema = z.discriminatedUnion('type', [
-  z.strictObject({
-    type: z.literal('subscribe'),
-    events: z.array(z.enum(['jobs', 'runs', 'alerts'])).max(8),
-    after: eventId.optional(),
-  }),
-  z.strictObject({type: z.literal('resume'), after: eventId}),
-  /** Sent after a silence. Whichever controller now holds the VIP responds, or resets the unknown connection. */
-  z.strictObject({type: z.literal('ping')}),
-]);
-
-export type ClientMessage = z.output<typeof messageSchema>;
-
-/** Returns undefined for an invalid message. */
-function parseClientMessage(text: string): ClientMessage | undefined {
-  try {
-    const read = messageSchema.safeParse(JSON.parse(text));
-    return read.success ? read.data : undefined;
-  } catch {
-    // Invalid JSON is an invalid message too.
-    return undefined;
-  }
 }

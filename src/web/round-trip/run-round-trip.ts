@@ -6,23 +6,16 @@ import {HpchaError, toHpchaError} from '../../core/error.ts';
 import {testAccount, testJobName, testWorkPrefix} from '../../core/web/accounts.ts';
 import {t} from '../../text/phrases.ts';
 import {makeWebLog} from '../app/web-log.ts';
-import {type AdministratorIo, secretsFolder, withDatabase} from '../auth/administrator.ts';
+import {type AdministratorIo, secretsFolder, withDatabase} from '../auth/admin-context.ts';
 import {redisSessionStore} from '../auth/session-store.ts';
 import {lookUpAccount} from '../helpers/as/unix-account.ts';
 import {serviceRedis, waitForRedis} from '../redis.ts';
 import {loadWebSettings, readCredentialsFrom, type WebSettings} from '../settings.ts';
 import {type PartResult, roundTrip, type Task} from './round-trip.ts';
-import {
-  ensureTestAccount,
-  removeTestAccount,
-  runCommand,
-  sweepFiles,
-  sweepJobs,
-  type ThrowawayUser,
-  type ThrowawayUsers,
-  testAccountExists,
-  throwawayUsers,
-} from './test-accounts.ts';
+import {runCommand} from './run-command.ts';
+import {sweepFiles, sweepJobs} from './sweep.ts';
+import {ensureTestAccount, removeTestAccount, testAccountExists} from './test-accounts.ts';
+import {type ThrowawayUser, type ThrowawayUsers, throwawayUsers} from './throwaway-users.ts';
 
 const caFile = '/etc/hpcha/web/tls/ca.crt';
 const timeoutMs = 150_000;

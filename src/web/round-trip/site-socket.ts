@@ -3,7 +3,8 @@
 import {on} from 'node:events';
 import WebSocket from 'ws';
 import {HpchaError} from '../../core/error.ts';
-import {fieldOf, optionsOf, type Site, siteError} from './site-client.ts';
+import {optionsOf, type Site, siteError} from './site-client.ts';
+import {fieldOf} from './visitor.ts';
 
 const handshakeMs = 10_000;
 

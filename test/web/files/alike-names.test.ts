@@ -5,7 +5,8 @@ import fc from 'fast-check';
 import {afterAll, beforeEach, describe, expect, it} from 'vitest';
 import {spellingsOf} from '../../../src/web/files/path-rules.ts';
 import {freePath, makeFolder, moveEntry, numbered} from '../../../src/web/helpers/as/files/change.ts';
-import {appendUpload, beginUpload, finishUpload} from '../../../src/web/helpers/as/files/uploads.ts';
+import {appendUpload, finishUpload} from '../../../src/web/helpers/as/files/receive-upload.ts';
+import {beginUpload} from '../../../src/web/helpers/as/files/uploads.ts';
 import {makeStorage} from './support.ts';
 
 const {place, mount, remove} = makeStorage();

@@ -1,7 +1,7 @@
 // Which bytes a header asks for, whatever stands in it.
 
 import {describe, expect, it} from 'vitest';
-import {chooseRange} from '../../../src/web/helpers/as/files/read-file.ts';
+import {chooseRange} from '../../../src/web/helpers/as/files/byte-range.ts';
 
 const choose = (range: string) => chooseRange({range, ifRange: null, ifNoneMatch: null}, 1000, '"x"');
 

@@ -4,8 +4,8 @@ import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import type {FileHandle} from 'node:fs/promises';
 import {open} from 'node:fs/promises';
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
+import {appendUpload} from '../../../src/web/helpers/as/files/receive-upload.ts';
 import {createUpload, openUploads} from '../../../src/web/helpers/as/files/upload-folders.ts';
-import {appendUpload} from '../../../src/web/helpers/as/files/uploads.ts';
 import type {Location} from '../../../src/web/helpers/as/files/walk.ts';
 
 const id = 'a'.repeat(32);

@@ -2,7 +2,7 @@
 
 import {mkdtempSync, openSync, readdirSync, rmSync, utimesSync, writeFileSync} from 'node:fs';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {maxCompleted, sweepUploads} from '../../../src/web/helpers/as/files/upload-folders.ts';
+import {maxCompleted, sweepUploads} from '../../../src/web/helpers/as/files/sweep-uploads.ts';
 import {HeldFolder} from '../../../src/web/helpers/as/files/walk.ts';
 
 const now = Date.UTC(2026, 0, 15);

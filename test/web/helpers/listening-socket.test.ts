@@ -5,7 +5,8 @@ import {createServer} from 'node:net';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {expect, it} from 'vitest';
-import {AsPool, isListening} from '../../../src/web/helpers/as/as-pool.ts';
+import {AsPool} from '../../../src/web/helpers/as/as-pool.ts';
+import {isListening} from '../../../src/web/helpers/as/socket-listening.ts';
 
 // As /proc/net/unix said it on a lab controller.
 const header = 'Num       RefCount Protocol Flags    Type St Inode Path';

@@ -9,7 +9,7 @@ import {galeraStatusQuery} from '../../../src/probes/mariadb/commands.ts';
 import {grepTargets} from '../../../src/probes/option-files.ts';
 import {slurmConfCommand} from '../../../src/probes/slurm/commands.ts';
 import {unitShowCommand} from '../../../src/probes/units.ts';
-import {readPolicy} from '../../../src/web/helpers/look/run-look-helper.ts';
+import {readPolicy} from '../../../src/web/helpers/look/read-policy.ts';
 
 const config = readPublicConfig(
   publicConfigText(

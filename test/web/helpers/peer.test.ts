@@ -8,7 +8,8 @@ import {Secret} from '../../../src/core/secret.ts';
 import {LocalLink} from '../../../src/transport/local-link.ts';
 import {PeerLink} from '../../../src/transport/peer-link.ts';
 import {peerPsk} from '../../../src/transport/peer-protocol.ts';
-import {securePeer, servePeer} from '../../../src/web/helpers/peer/run-peer-helper.ts';
+import {securePeer} from '../../../src/web/helpers/peer/run-peer-helper.ts';
+import {servePeer} from '../../../src/web/helpers/peer/serve-peer.ts';
 
 const key = new Secret(Buffer.alloc(32, 7).toString('base64url'));
 const opened: {close(): unknown}[] = [];

@@ -1,7 +1,7 @@
 // Turns: never more at once than may be, in order, and nobody waits for ever.
 
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
-import {Turns} from '../../../src/web/helpers/as/as-pool.ts';
+import {Turns} from '../../../src/web/helpers/as/turns.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,7 +1,7 @@
 // What the accounting said is used again only while it cannot be wrong, is renewed beside the answers, and is forgotten when it fails.
 
 import {beforeEach, expect, it} from 'vitest';
-import {CachedEnded, type EndedJobs, freshMs, maxPollGapMs} from '../../../src/web/jobs/ended-jobs.ts';
+import {CachedEnded, type EndedJobs, freshMs, maxPollGapMs} from '../../../src/web/jobs/ended-jobs-cache.ts';
 import type {Job} from '../../../src/web/jobs/job.ts';
 
 let now: number;

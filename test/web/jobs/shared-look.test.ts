@@ -1,7 +1,7 @@
 // One look serves all who ask, and nobody is told what was before a change that they know of.
 
 import {beforeEach, expect, it} from 'vitest';
-import {SharedRead} from '../../../src/web/jobs/queue.ts';
+import {SharedRead} from '../../../src/web/jobs/shared-read.ts';
 
 let now: number;
 let begun: PromiseWithResolvers<string>[];

@@ -4,13 +4,15 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {activeJobsArgs, countJobs, readActiveJobs, statisticsOf} from '../../../src/web/jobs/active-jobs.ts';
-import {readPartitions} from '../../../src/web/jobs/ask-jobs.ts';
+import {activeJobsArgs, readActiveJobs} from '../../../src/web/jobs/active-jobs.ts';
 import {endedJobsArgs, readEndedJobs} from '../../../src/web/jobs/ended-jobs.ts';
 import {jobIdSchema, submitOptionsSchema} from '../../../src/web/jobs/job.ts';
+import {countJobs, statisticsOf} from '../../../src/web/jobs/job-statistics.ts';
+import {makeMark, readMarkedRows} from '../../../src/web/jobs/marked-rows.ts';
 import {fillPattern, outputsNamed, outputsOfLine} from '../../../src/web/jobs/output-path.ts';
-import {makeMark, readMarkedRows, secondsOf} from '../../../src/web/jobs/run-slurm.ts';
+import {readPartitions} from '../../../src/web/jobs/partitions.ts';
 import {checkScript, submitArgs, submittedId} from '../../../src/web/jobs/sbatch-options.ts';
+import {secondsOf} from '../../../src/web/jobs/slurm-values.ts';
 
 const mark = '~mark~';
 /** Recorded on a controller with Slurm 22.05.8; the mark was this one instead of a random one. */

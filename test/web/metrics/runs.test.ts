@@ -5,7 +5,8 @@ import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
 import type {HostReader} from '../../../src/transport/host.ts';
 import type {callActHelper} from '../../../src/web/helpers/act/act-protocol.ts';
-import {peerRuns, serveRuns} from '../../../src/web/metrics/runs.ts';
+import {peerRuns} from '../../../src/web/metrics/peer-runs.ts';
+import {serveRuns} from '../../../src/web/metrics/runs.ts';
 import {makeTestKey, makeTestService, type TestKey, type TestService} from '../support/test-service.ts';
 
 const path = '/api/monitoring';

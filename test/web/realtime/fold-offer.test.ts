@@ -4,16 +4,8 @@ import {describe, expect, it} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import {readingOf, type Snapshot, withHostReading} from '../../../src/core/snapshot.ts';
-import {
-  ageOut,
-  decodeUpdate,
-  encodeUpdate,
-  foldUnresponsive,
-  foldUpdate,
-  freshMs,
-  OfferedReadings,
-  type PeerUpdate,
-} from '../../../src/web/realtime/peer-updates.ts';
+import {ageOut, foldUnresponsive, foldUpdate, freshMs} from '../../../src/web/realtime/fold-updates.ts';
+import {decodeUpdate, encodeUpdate, OfferedReadings, type PeerUpdate} from '../../../src/web/realtime/peer-updates.ts';
 import {bareSnapshot, configOf, lost, running, seen, withReadings} from '../../actions/support/cluster.ts';
 
 const config = configOf();

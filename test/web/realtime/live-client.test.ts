@@ -1,7 +1,8 @@
 // A client that reconnects, that reads slowly, or that was away: it gets everything, or is told that it did not.
 
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
-import {type EventStore, startEventFollower} from '../../../src/web/realtime/event-store.ts';
+import {startEventFollower} from '../../../src/web/realtime/event-follower.ts';
+import type {EventStore} from '../../../src/web/realtime/event-store.ts';
 import {highWater, LiveClient, resumeRetryMs, stalledMs} from '../../../src/web/realtime/live-client.ts';
 import type {StatusFrames} from '../../../src/web/realtime/status-channel.ts';
 import {jobTold, MemoryEventStore} from './memory-event-store.ts';

@@ -2,7 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import type {StoredEvent} from '../../../src/web/realtime/event-store.ts';
-import {LiveHub, resumeRetryMs} from '../../../src/web/realtime/live-client.ts';
+import {resumeRetryMs} from '../../../src/web/realtime/live-client.ts';
+import {LiveHub} from '../../../src/web/realtime/live-hub.ts';
 import {buildJudgement} from '../../state/builders/judgement.ts';
 
 function makeHub(clients: number) {

@@ -8,7 +8,7 @@ import {
   signRequest,
   signResponse,
   verifyResponse,
-} from '../../../src/web/realtime/ask-peer.ts';
+} from '../../../src/web/realtime/peer-signatures.ts';
 
 const key = new Secret('the key of this cluster');
 const start = 1_700_000_000_000;

@@ -1,7 +1,8 @@
 // What making and removing the web test's Unix account promises: locked, with an end, and never somebody else's account.
 
 import {describe, expect, test} from 'vitest';
-import {type CommandOutput, ensureTestAccount, removeTestAccount} from '../../../src/web/round-trip/test-accounts.ts';
+import type {CommandOutput} from '../../../src/web/round-trip/run-command.ts';
+import {ensureTestAccount, removeTestAccount} from '../../../src/web/round-trip/test-accounts.ts';
 
 const now = Date.parse('2026-11-23T22:00:00Z');
 const ours = 'hpcha-test:x:61100:61100:hpcha-tui test --test web:/nonexistent:/bin/sh';

@@ -1,151 +1,13 @@
 // The pool of connections from a web service to the user helper. Each connection belongs to one Unix account, serves
 // one request at a time, and stays open for a while.
 
-import {readFile} from 'node:fs/promises';
 import {connect} from 'node:net';
 import {availableParallelism} from 'node:os';
 import {WebRefusal} from '../../app/web-refusal.ts';
+import {listensAt} from './socket-listening.ts';
+import {SoonFree} from './soon-free.ts';
+import {Turns} from './turns.ts';
 import {Wire} from './wire.ts';
-
-export type TurnsOptions<Who> = {
-  /** Whether one more may start, given those that are already running. */
-  readonly mayGo: (who: Who, going: readonly Who[]) => boolean;
-  readonly mostWaiting: number;
-  readonly waitMs: number;
-  /** The error for a caller that waited too long, or that found the queue full. */
-  readonly busy: () => Error;
-};
-
-type WaitingTurn<Who> = {readonly who: Who; readonly go: () => void};
-
-/** A queue with a custom admission rule. A waiter that cannot start yet does not block those behind it that can. */
-export class Turns<Who> {
-  readonly #options: TurnsOptions<Who>;
-  readonly #going: Who[] = [];
-  readonly #waiting: WaitingTurn<Who>[] = [];
-
-  constructor(options: TurnsOptions<Who>) {
-    this.#options = options;
-  }
-
-  /** Resolves to an idempotent function that releases the turn. Rejects with `busy`. */
-  async take(who: Who, signal: AbortSignal): Promise<() => void> {
-    const {mayGo, mostWaiting: maxWaiting, busy} = this.#options;
-    if (mayGo(who, this.#going)) this.#going.push(who);
-    else if (signal.aborted || this.#waiting.length >= maxWaiting) throw busy();
-    else await this.#wait(who, signal);
-    let ended = false;
-    return () => {
-      if (ended) return;
-      ended = true;
-      this.#going.splice(this.#going.indexOf(who), 1);
-      this.#letGo();
-    };
-  }
-
-  #letGo(): void {
-    for (const {who, go} of [...this.#waiting]) if (this.#options.mayGo(who, this.#going)) go();
-  }
-
-  #wait(who: Who, signal: AbortSignal): Promise<void> {
-    const {promise, resolve, reject} = Promise.withResolvers<void>();
-    const leave = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', giveUp);
-      this.#waiting.splice(this.#waiting.indexOf(waiting), 1);
-    };
-    const giveUp = (): void => {
-      leave();
-      reject(this.#options.busy());
-    };
-    const go = (): void => {
-      leave();
-      // Take the turn synchronously, not when the promise resolves, so that no other caller can get in between.
-      this.#going.push(who);
-      resolve();
-    };
-    const waiting = {who, go};
-    const timer = setTimeout(giveUp, this.#options.waitMs);
-    signal.addEventListener('abort', giveUp, {once: true});
-    this.#waiting.push(waiting);
-    return promise;
-  }
-}
-
-/**
- * How long to wait for a connection that is in use. Starting a helper takes about 400 ms of CPU time
- * (docs/architecture.md#acting-as-a-user), and more on a busy host: for the six requests of one page, six new helpers
- * were slower than one helper for all six. A connection that has been held for longer than this is not waited for.
- */
-const soonMs = 1500;
-
-type Waiting<Line> = {readonly unix: string; readonly take: (line: Line | undefined) => void};
-
-/** Tracks since when each user's connections have been in use, and which requests are waiting for one. */
-class SoonFree<Line> {
-  readonly #heldSince = new Map<string, Set<{readonly at: number}>>();
-  readonly #waiting: Waiting<Line>[] = [];
-
-  /** Marks a connection of that user as in use or being opened, until the returned function is called. */
-  hold(unix: string): () => void {
-    const mark = {at: performance.now()};
-    const marks = this.#heldSince.get(unix) ?? new Set();
-    this.#heldSince.set(unix, marks.add(mark));
-    return () => {
-      marks.delete(mark);
-      if (marks.size === 0 && this.#heldSince.get(unix) === marks) this.#heldSince.delete(unix);
-    };
-  }
-
-  /**
-   * Resolves to a connection that is released soon, or to undefined on timeout. Returns no promise if none is expected.
-   */
-  wait(unix: string): Promise<Line | undefined> | undefined {
-    const now = performance.now();
-    const isSoon = [...(this.#heldSince.get(unix) ?? [])].some(({at}) => now - at < soonMs);
-    if (!isSoon) return undefined;
-    return new Promise((resolve) => {
-      const take = (line: Line | undefined): void => {
-        clearTimeout(timer);
-        const at = this.#waiting.indexOf(waiting);
-        if (at >= 0) this.#waiting.splice(at, 1);
-        resolve(line);
-      };
-      const waiting = {unix, take};
-      const timer = setTimeout(() => take(undefined), soonMs);
-      this.#waiting.push(waiting);
-    });
-  }
-
-  /** Returns true if a waiting request of that user took the connection. */
-  offer(unix: string, line: Line): boolean {
-    const first = this.#waiting.find((one) => one.unix === unix);
-    first?.take(line);
-    return first !== undefined;
-  }
-
-  /** Resolves all waiting requests with undefined. */
-  close(): void {
-    for (const {take} of [...this.#waiting]) take(undefined);
-  }
-}
-
-/** The kernel's `SO_ACCEPTCON` (include/uapi/linux/net.h), in the Flags column of /proc/net/unix. */
-const listening = 0x1_0000;
-const pathColumn = 7;
-
-/** Reads the kernel's socket table for this network namespace. Rejects if it cannot be read. */
-export async function listensAt(socketPath: string): Promise<boolean> {
-  return isListening(await readFile('/proc/self/net/unix', 'utf8'), socketPath);
-}
-
-export function isListening(table: string, socketPath: string): boolean {
-  return table.split('\n').some((line) => {
-    const columns = line.trim().split(/\s+/);
-    const flags = Number.parseInt(columns[3] ?? '', 16);
-    return (flags & listening) !== 0 && columns.slice(pathColumn).join(' ') === socketPath;
-  });
-}
 
 /** Starting a helper takes as long as twenty requests to a running one (docs/architecture.md#acting-as-a-user). */
 const keepIdleMs = 20_000;
@@ -210,10 +72,10 @@ export class AsPool {
   readonly #options: PoolOptions;
   readonly #idle = new Map<string, Line[]>();
   readonly #soonFree = new SoonFree<Line>();
-  readonly #places = new Turns<User>({mayGo: hasCapacity, mostWaiting: maxWaiting, waitMs, busy});
+  readonly #places = new Turns<User>({mayGo: hasCapacity, maxWaiting, waitMs, busy});
   readonly #starts = new Turns<string>({
     mayGo: (_unix, going) => going.length < maxStarting,
-    mostWaiting: maxWaiting,
+    maxWaiting,
     waitMs: startWaitMs,
     busy,
   });

@@ -2,11 +2,8 @@
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import {isHeld, jobToOrder, parseJobId, type SlurmJobId, tasksToQuery} from '../../../core/slurm-job.ts';
-import {begunLength, splitMotions, terminalText} from '../../../core/terminal-text.ts';
-import {cleanText} from '../../../transport/output.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
-import {parsePath, pathOf} from '../../files/path-rules.ts';
-import {statisticsOf} from '../../jobs/active-jobs.ts';
+import {pathOf} from '../../files/path-rules.ts';
 import {
   jobsOf,
   listJobs,
@@ -16,13 +13,14 @@ import {
   queryOwnJob,
   queryStatistics,
 } from '../../jobs/ask-jobs.ts';
-import {CachedEnded} from '../../jobs/ended-jobs.ts';
+import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';
 import {type Job, maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
+import {statisticsOf} from '../../jobs/job-statistics.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
 import {checkScript, submitArgs, submittedId} from '../../jobs/sbatch-options.ts';
 import type {WebSettings} from '../../settings.ts';
-import {openFile} from './files/read-file.ts';
-import {errnoOf, type Location} from './files/walk.ts';
+import type {Location} from './files/walk.ts';
+import {tailOutput} from './job-output.ts';
 import type {AsRequestOf} from './protocol.ts';
 import type {UnixAccount} from './unix-account.ts';
 
@@ -160,67 +158,6 @@ function holds(job: Job, order: JobControl, {part}: SlurmJobId): boolean {
     case 'release':
       return job.phase !== 'waiting' || !isHeld(job.reason);
   }
-}
-
-export type OutputTail = {
-  readonly path: string;
-  /**
-   * The output without control characters and escape sequences, except newlines and tabs. Overwritten text appears as
-   * on a terminal. With `motions`, the cursor movements are kept instead, so that a client that follows the output can
-   * apply them.
-   */
-  readonly text: string;
-  /** The offset of the first byte of `text`. `to` is the offset after its last byte, and the next request's `from`. */
-  readonly from: number;
-  readonly to: number;
-  readonly size: number;
-  readonly state: string;
-};
-
-/** Throws `output-missing` if the file does not exist yet, and `path-outside` if it is outside the user's roots. */
-export async function tailOutput(run: SlurmRun, location: Location, asked: AsRequestOf<'tail'>): Promise<OutputTail> {
-  const job = await queryOwnJob(run, asked.id);
-  const path = asked.stream === 'stdout' ? job.stdout : job.stderr;
-  if (path === null) throw new WebRefusal('output-missing', {id: asked.id});
-  const handle = await openFile(location, parsePath(path)).catch((thrown: unknown) => {
-    if (errnoOf(thrown) === 'ENOENT') throw new WebRefusal('output-missing', {id: asked.id}, {cause: thrown});
-    throw thrown;
-  });
-  try {
-    const {size} = await handle.stat();
-    // A file that has become shorter was rewritten.
-    const from = asked.from === null || asked.from > size ? Math.max(0, size - asked.bytes) : asked.from;
-    const wanted = Math.min(asked.bytes, size - from);
-    const {bytesRead, buffer} = await handle.read(Buffer.alloc(wanted), 0, wanted, from);
-    const whole = wholeCharacters(buffer.subarray(0, bytesRead), from + bytesRead < size || job.phase !== 'ended');
-    const written = whole.toString('utf8');
-    const begun = job.phase === 'ended' ? 0 : begunLength(written);
-    const text = withMotions(begun === 0 ? written : written.slice(0, -begun));
-    const to = from + whole.length - begun;
-    return {path, text: asked.motions ? text : terminalText(text), from, to, size, state: job.state};
-  } finally {
-    await handle.close();
-  }
-}
-
-function withMotions(text: string): string {
-  return splitMotions(text)
-    .map((part, index) => (index % 2 === 0 ? cleanText(part) : part))
-    .join('');
-}
-
-/** Leaves an incomplete UTF-8 character for the next request. */
-function wholeCharacters(bytes: Buffer, more: boolean): Buffer {
-  if (!more) return bytes;
-  for (let back = 1; back <= Math.min(3, bytes.length); back += 1) {
-    const byte = bytes[bytes.length - back] ?? 0;
-    if (byte < 0x80) return bytes;
-    if (byte >= 0xc0) {
-      const needed = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : 2;
-      return needed > back ? bytes.subarray(0, bytes.length - back) : bytes;
-    }
-  }
-  return bytes;
 }
 
 export type JobRequest = AsRequestOf<

@@ -9,14 +9,17 @@ import {rootsOf} from '../../files/path-rules.ts';
 import {makeVerifyToken} from '../../session/verify-token.ts';
 import {loadWebSettings, settingsPath, type WebSettings} from '../../settings.ts';
 import {stdioStream} from '../json-lines.ts';
+import {dropPrivileges} from './drop-privileges.ts';
 import {deleteEntry, freePath, makeFolder, moveEntry} from './files/change.ts';
-import {listFolder, listRoots, statEntry} from './files/list-folder.ts';
+import {listFolder} from './files/list-folder.ts';
 import {readFile} from './files/read-file.ts';
-import {appendUpload, beginUpload, cancelUpload, finishUpload, listUploads, uploadStatus} from './files/uploads.ts';
+import {appendUpload, finishUpload} from './files/receive-upload.ts';
+import {listRoots, statEntry} from './files/stat-entry.ts';
+import {beginUpload, cancelUpload, listUploads, uploadStatus} from './files/uploads.ts';
 import type {Location} from './files/walk.ts';
 import {handleJobRequest} from './jobs.ts';
 import {type HandlerResult, type RequestHandler, serveConnection} from './serve-connection.ts';
-import {dropPrivileges, ensureFirstRoot, lookUpAccount, type UnixAccount} from './unix-account.ts';
+import {ensureFirstRoot, lookUpAccount, type UnixAccount} from './unix-account.ts';
 import {Wire} from './wire.ts';
 
 export type HandlerOptions = {

@@ -1,13 +1,14 @@
 // Looks up the Unix account that a request acts as, and checks that it may be used.
 
 import {execFile} from 'node:child_process';
-import {constants, readdirSync, readFileSync} from 'node:fs';
+import {constants} from 'node:fs';
 import {chown, mkdir, open, readFile} from 'node:fs/promises';
 import {promisify} from 'node:util';
 import {HpchaError} from '../../../core/error.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {type PathNames, pathOf} from '../../files/path-rules.ts';
-import {enterFolder, errnoOf, type HeldFolder, type Location, openMount} from './files/walk.ts';
+import {errnoOf} from './files/storage-errors.ts';
+import {enterFolder, type HeldFolder, type Location, openMount} from './files/walk.ts';
 
 export type UnixAccount = {
   readonly name: string;
@@ -105,62 +106,7 @@ async function getent(database: 'passwd' | 'shadow', name: string): Promise<stri
 }
 
 /** A working directory that every account can enter, so that the process keeps no reference to root's. */
-const safeFolder = '/';
-/** The default of useradd(8) and login(1), which lets the group read. */
-const accountUmask = 0o022;
-
-/**
- * Drops root for this process and all its threads. The uid is changed last, because changing the groups and the gid
- * needs root (setuid(2)). Throws HpchaError `bug` unless the kernel then shows exactly this account, and the caller
- * exits.
- */
-export function dropPrivileges(account: UnixAccount): void {
-  // Node documents initgroups, but its type definitions lack it.
-  const posix: NodeJS.Process & {readonly initgroups?: (user: string, group: number) => void} = process;
-  if (!posix.initgroups || !posix.setgid || !posix.setuid) throw failed('this system has no accounts');
-  process.chdir(safeFolder);
-  process.umask(accountUmask);
-  posix.initgroups(account.name, account.gid);
-  posix.setgid(account.gid);
-  posix.setuid(account.uid);
-  checkDropped(account);
-}
-
-function failed(what: string): HpchaError {
-  return new HpchaError({code: 'bug', where: 'hpcha-as', what});
-}
-
-/**
- * Every thread must have the account's uid and gid in all four fields and no capability, because libuv's threads do the
- * file I/O.
- */
-function checkDropped(account: UnixAccount): void {
-  for (const thread of readdirSync('/proc/self/task')) {
-    const status = readFileSync(`/proc/self/task/${thread}/status`, 'utf8');
-    const ids = (field: string): readonly string[] =>
-      new RegExp(`^${field}:\\s+(.*)$`, 'm').exec(status)?.[1]?.split(/\s+/) ?? [];
-    const all = (field: string, value: number): boolean =>
-      ids(field).length === 4 && ids(field).every((id) => id === String(value));
-    if (!all('Uid', account.uid) || !all('Gid', account.gid)) throw failed('a thread kept root privileges');
-    // Newer systemd versions leave inheritable capabilities. They matter only for an execve that gains privileges,
-    // which no_new_privs prevents.
-    const inheritable = ids('NoNewPrivs')[0] === '1' ? [] : ['CapInh'];
-    for (const field of ['CapPrm', 'CapEff', 'CapAmb', ...inheritable]) {
-      if (!/^0+$/.test(ids(field)[0] ?? '')) throw failed(`a thread kept capabilities (${field})`);
-    }
-    if (ids('Groups').includes('0')) throw failed('a thread kept the group of root');
-  }
-  if (canBecomeRoot()) throw failed('root privileges could be regained');
-}
-
-function canBecomeRoot(): boolean {
-  try {
-    process.setuid?.(0);
-    return true;
-  } catch {
-    return false;
-  }
-}
+export const safeFolder = '/';
 
 /**
  * Every parent directory must be owned by root and writable by no one else, so that no user can plant a symbolic link

@@ -1,62 +1,15 @@
 // The client of the look helper, which lets an unprivileged process probe the local controller.
 
 import {connect, type Socket} from 'node:net';
-import * as z from 'zod';
 import type {ReadCommand} from '../../../core/argv.ts';
-import {type ErrorCode, HpchaError, toHpchaError} from '../../../core/error.ts';
+import {HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {Text} from '../../../core/message.ts';
 import type {HostName} from '../../../core/service.ts';
 import {t} from '../../../text/phrases.ts';
 import {pauseUnlessAborted} from '../../../transport/errors.ts';
-import type {
-  HostConnection,
-  HostReader,
-  Output,
-  ReadResult,
-  RedisReply,
-  SqlRow,
-  StreamSink,
-} from '../../../transport/host.ts';
+import type {HostConnection, HostReader, Output, ReadResult, StreamSink} from '../../../transport/host.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
-
-export const lookSocketPath = '/run/hpcha/look.sock';
-
-/** A valid request is only a few words long. */
-export const maxRequestBytes = 16 * 1024;
-/** A response holds two streams of up to 1 MiB each, and JSON escaping can take six bytes per character. */
-const maxResponseBytes = 16 * 1024 * 1024;
-
-const words = z.tuple([z.string()], z.string());
-const id = z.int().nonnegative();
-
-export const readRequestSchema = z.discriminatedUnion('ask', [
-  z.strictObject({id, ask: z.literal('look'), argv: words}),
-  z.strictObject({id, ask: z.literal('follow'), argv: words}),
-  z.strictObject({id, ask: z.literal('query'), sql: z.string()}),
-  z.strictObject({id, ask: z.literal('redis'), port: z.int(), command: words}),
-  z.strictObject({id, ask: z.literal('ping')}),
-  /** Cancels the request with this ID. */
-  z.strictObject({id, ask: z.literal('stop')}),
-]);
-
-export type ReadRequest = z.output<typeof readRequestSchema>;
-
-export type ReadFailure = {
-  readonly code: ErrorCode;
-  readonly where: string;
-  readonly what: Text;
-  readonly hint?: Text;
-};
-
-export type ReadResponse =
-  | {readonly id: number; readonly kind: 'output'; readonly output: Output}
-  | {readonly id: number; readonly kind: 'rows'; readonly rows: readonly SqlRow[]}
-  | {readonly id: number; readonly kind: 'reply'; readonly reply: RedisReply}
-  | {readonly id: number; readonly kind: 'pong'; readonly user: string; readonly clockOffsetMs: number}
-  | {readonly id: number; readonly kind: 'line'; readonly line: string}
-  | {readonly id: number; readonly kind: 'open'}
-  | {readonly id: number; readonly kind: 'lost'; readonly error: ReadFailure; readonly retryMs: number}
-  | {readonly id: number; readonly kind: 'error'; readonly error: ReadFailure};
+import {id, maxResponseBytes, type ReadRequest, type ReadResponse} from './look-protocol.ts';
 
 /** This lets the helper's own timeouts fire first, because their errors are more informative. */
 const graceMs = 2_000;

@@ -14,7 +14,7 @@ import {makeRegisterFiles} from '../../../../src/web/files/register-files.ts';
 import {makeRegisterJobs} from '../../../../src/web/jobs/register-jobs.ts';
 import {registerMetricsWith} from '../../../../src/web/metrics/register-metrics.ts';
 import {pagesOf} from '../../../../src/web/pages/register-pages.ts';
-import type {LiveEvent} from '../../../../src/web/realtime/derive-events.ts';
+import type {LiveEvent} from '../../../../src/web/realtime/live-events.ts';
 import {registerRealtimeWith} from '../../../../src/web/realtime/register-realtime.ts';
 import {type InternalSnapshot, snapshotPath} from '../../../../src/web/realtime/serve-internal.ts';
 import {makeVerifyToken} from '../../../../src/web/session/verify-token.ts';

@@ -27,7 +27,8 @@ import {
   pathOf,
   rootHolding,
 } from '../../../files/path-rules.ts';
-import {enterFolder, errnoOf, findSpelled, type HeldFolder, type Location, openFolder, openParent} from './walk.ts';
+import {errnoOf} from './storage-errors.ts';
+import {enterFolder, findSpelled, type HeldFolder, type Location, openFolder, openParent} from './walk.ts';
 
 /** The destination of a new entry: its directory, the name it will get, and any existing entry of that name. */
 export type Target = {

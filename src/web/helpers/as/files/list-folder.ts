@@ -4,56 +4,10 @@ import {type BigIntStats, constants, lstatSync, opendirSync, readlinkSync, statS
 import {isHpchaError} from '../../../../core/error.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {type Entry, entryOf, type LinkEnd, type ListOrder} from '../../../files/entry.ts';
-import {linkTarget, type PathNames, parsePath, pathOf, uploadFolderName} from '../../../files/path-rules.ts';
-import {errnoOf, type HeldFolder, type Location, openFolder, openMount, openParent, storageFailure} from './walk.ts';
-
-export type Root = {readonly path: string; readonly exists: boolean};
-
-/** Lists the user's roots and whether each exists. */
-export async function listRoots(location: Location): Promise<readonly Root[]> {
-  // This throws if the storage is not mounted, because the state of every root is then unknown.
-  await (await openMount(location)).close();
-  return Promise.all(
-    location.roots.map(async (root) => {
-      const folder = await openFolder(location, root).catch((thrown: unknown) => {
-        if (errnoOf(thrown) === 'ENOENT') return null;
-        throw thrown;
-      });
-      await folder?.close();
-      return {path: pathOf(root), exists: folder !== null};
-    }),
-  );
-}
-
-/** Reads the metadata of one entry without following a symlink. */
-export async function statEntry(location: Location, path: string): Promise<Entry> {
-  const names = parsePath(path);
-  if (location.roots.some((root) => pathOf(root) === pathOf(names))) return statRoot(location, names);
-  const {folder, name} = await openParent(location, names);
-  try {
-    const facts = lstatSync(folder.at(name), {bigint: true});
-    const target = facts.isSymbolicLink() ? readlinkSync(folder.at(name)) : null;
-    return entryOf(facts, {name, path: pathOf([...folder.names, name]), target, leadsTo: null, addressable: true});
-  } finally {
-    await folder.close();
-  }
-}
-
-async function statRoot(location: Location, names: PathNames): Promise<Entry> {
-  const folder = await openFolder(location, names);
-  try {
-    const facts: BigIntStats = lstatSync(`${folder.here}/.`, {bigint: true});
-    return entryOf(facts, {
-      name: names.at(-1) ?? '/',
-      path: pathOf(names),
-      target: null,
-      leadsTo: null,
-      addressable: true,
-    });
-  } finally {
-    await folder.close();
-  }
-}
+import {linkTarget, parsePath, pathOf, uploadFolderName} from '../../../files/path-rules.ts';
+import {statEntry} from './stat-entry.ts';
+import {errnoOf, storageFailure} from './storage-errors.ts';
+import {type HeldFolder, type Location, openFolder} from './walk.ts';
 
 /** These flags avoid blocking on a FIFO, acquiring a controlling terminal and following a final symlink. */
 export const readFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK | constants.O_NOCTTY;

@@ -1,0 +1,92 @@
+// Decides which commands and queries the look helper may run.
+
+import type {ClusterConfig} from '../../../config/schema.ts';
+import type {ReadCommand} from '../../../core/argv.ts';
+import {HpchaError} from '../../../core/error.ts';
+import {patterns} from '../../../probes/catalogue.ts';
+import {peerPingCommand} from '../../../probes/host/commands.ts';
+import {galeraStatusQuery, galeraVariablesQuery} from '../../../probes/mariadb/commands.ts';
+import {
+  redisClusterInfoQuery,
+  redisClusterNodesQuery,
+  redisInfoQuery,
+  redisPort,
+  redisSecondPort,
+  redisSettingQuery,
+  redisSettings,
+  sentinelInfoQuery,
+  sentinelPort,
+  sentinelQuery,
+} from '../../../probes/redis/read.ts';
+import {unitShowCommand, unitsOf} from '../../../probes/units.ts';
+
+/** The allowlist of the look helper: the exact commands, SQL queries and Redis commands of this cluster's probes. */
+export type ReadPolicy = {
+  /** Returns the catalog's command with these arguments, or throws `refused`. */
+  look(argv: readonly [string, ...string[]]): ReadCommand;
+  /** Throws `refused` for a query that no probe uses. */
+  query(sql: string): void;
+  redis(port: number, command: readonly [string, ...string[]]): void;
+};
+
+/** The monitoring account's password is available only over SSH, never through this socket. */
+const withheld = 'monitor-secret';
+
+/** The policy depends only on the configuration, so it is built once per process. */
+export function readPolicy(config: ClusterConfig): ReadPolicy {
+  const peers = config.nodes.controllers.map(({ip_address}) => peerPingCommand(ip_address));
+  const readCommands = [...patterns(config), ...peers].filter(({name}) => name !== withheld);
+  const byWords = new Map(readCommands.map((command) => [keyOf(command.argv), command]));
+  const units = new Set(readCommands.flatMap((command) => unitsOf(command) ?? []));
+  const queries = new Set([galeraStatusQuery, galeraVariablesQuery]);
+  const commands = new Set(redisCommands(config).map(([port, command]) => keyOf([String(port), ...command])));
+  return {
+    look(argv) {
+      const known = byWords.get(keyOf(argv)) ?? batchedUnitsCommand(argv, units);
+      if (known === undefined) throw refused(argv.join(' '));
+      return known;
+    },
+    query(sql) {
+      if (!queries.has(sql)) throw refused(sql);
+    },
+    redis(port, command) {
+      if (!commands.has(keyOf([String(port), ...command]))) throw refused(`${port} ${command.join(' ')}`);
+    },
+  };
+}
+
+/** Concurrent probes batch their units into one command. Any combination of the catalog's units is allowed. */
+function batchedUnitsCommand(
+  argv: readonly [string, ...string[]],
+  known: ReadonlySet<string>,
+): ReadCommand | undefined {
+  const asked = unitsOf({name: '', argv, privileged: false, timeoutMs: 0});
+  const [first, ...more] = asked ?? [];
+  if (first === undefined || asked === undefined || !asked.every((unit) => known.has(unit))) return undefined;
+  return unitShowCommand('units', [first, ...more]);
+}
+
+function redisCommands(config: ClusterConfig): readonly (readonly [number, readonly string[]])[] {
+  const data = [redisInfoQuery, redisClusterInfoQuery, redisClusterNodesQuery, ...redisSettings.map(redisSettingQuery)];
+  const name = config.redis.sentinel.master_name;
+  const sentinel = [
+    sentinelInfoQuery,
+    ...(['MASTER', 'SENTINELS', 'REPLICAS', 'CKQUORUM'] as const).map((word) => sentinelQuery(word, name)),
+  ];
+  return [
+    ...[redisPort, redisSecondPort].flatMap((port) => data.map((command) => [port, command] as const)),
+    ...sentinel.map((command) => [sentinelPort, command] as const),
+  ];
+}
+
+function keyOf(args: readonly string[]): string {
+  return args.join('\0');
+}
+
+function refused(what: string): HpchaError {
+  return new HpchaError({
+    code: 'refused',
+    where: 'look helper',
+    what: `not an allowed read command: ${what.slice(0, 200)}`,
+  });
+}

@@ -1,0 +1,145 @@
+// The server side of the look helper's protocol.
+
+import type {Duplex} from 'node:stream';
+import {HpchaError, toHpchaError} from '../../../core/error.ts';
+import type {HostConnection} from '../../../transport/host.ts';
+import {JsonLines, writeLine} from '../json-lines.ts';
+import {
+  maxRequestBytes,
+  type ReadFailure,
+  type ReadRequest,
+  type ReadResponse,
+  readRequestSchema,
+} from './look-protocol.ts';
+import type {ReadPolicy} from './read-policy.ts';
+
+/** The realtime service sends fewer than a dozen concurrent requests. */
+const maxConcurrent = 64;
+
+/**
+ * Checks each request against the policy and responds as results arrive. Resolves when the client disconnects, and
+ * aborts whatever is still running. Never rejects.
+ */
+export async function serveReads(
+  stream: Duplex,
+  connection: Pick<HostConnection, 'reader' | 'follow'>,
+  policy: ReadPolicy,
+): Promise<void> {
+  const conversation = new ReadSession(stream, connection, policy);
+  const lines = new JsonLines(maxRequestBytes);
+  try {
+    for await (const chunk of stream) {
+      for (const value of lines.read(Buffer.from(chunk))) conversation.take(value);
+    }
+  } catch {
+    // The client has disconnected or sent an invalid request, so the error cannot be reported to it.
+    stream.destroy();
+  } finally {
+    conversation.close();
+  }
+}
+
+class ReadSession {
+  readonly #stream: Duplex;
+  readonly #connection: Pick<HostConnection, 'reader' | 'follow'>;
+  readonly #policy: ReadPolicy;
+  readonly #running = new Map<number, AbortController>();
+
+  constructor(stream: Duplex, connection: Pick<HostConnection, 'reader' | 'follow'>, policy: ReadPolicy) {
+    this.#stream = stream;
+    this.#connection = connection;
+    this.#policy = policy;
+  }
+
+  close(): void {
+    for (const each of this.#running.values()) each.abort();
+    this.#running.clear();
+  }
+
+  /** Throws on a malformed request, which closes the connection. */
+  take(value: unknown): void {
+    const read = readRequestSchema.safeParse(value);
+    if (!read.success) throw new HpchaError({code: 'parse', where: 'look helper', what: 'invalid request'});
+    const question = read.data;
+    if (question.ask === 'stop') {
+      this.#running.get(question.id)?.abort();
+      this.#running.delete(question.id);
+      return;
+    }
+    if (this.#running.size >= maxConcurrent || this.#running.has(question.id)) {
+      this.#fail(
+        question.id,
+        new HpchaError({code: 'refused', where: 'look helper', what: 'too many concurrent requests'}),
+      );
+      return;
+    }
+    const abort = new AbortController();
+    this.#running.set(question.id, abort);
+    if (question.ask === 'follow') this.#follow(question, abort.signal);
+    else void this.#answer(question, abort.signal);
+  }
+
+  async #answer(question: ReadRequest, signal: AbortSignal): Promise<void> {
+    const {id} = question;
+    try {
+      const answer = await this.#ask(question, signal);
+      if (!signal.aborted) this.#send(answer);
+    } catch (thrown) {
+      if (!signal.aborted) this.#fail(id, thrown);
+    } finally {
+      this.#running.delete(id);
+    }
+  }
+
+  async #ask(question: ReadRequest, signal: AbortSignal): Promise<ReadResponse> {
+    const {reader} = this.#connection;
+    const {id} = question;
+    switch (question.ask) {
+      case 'look':
+        return {id, kind: 'output', output: await reader.read(this.#policy.look(question.argv), signal)};
+      case 'query':
+        this.#policy.query(question.sql);
+        return {id, kind: 'rows', rows: await reader.query(question.sql, signal)};
+      case 'redis':
+        this.#policy.redis(question.port, question.command);
+        return {id, kind: 'reply', reply: await reader.redis(question.port, question.command, signal)};
+      case 'ping': {
+        const {user, clockOffsetMs} = await reader.ping(signal);
+        return {id, kind: 'pong', user, clockOffsetMs};
+      }
+      case 'follow':
+      case 'stop':
+        throw new HpchaError({code: 'bug', where: 'look helper', what: 'this request has no single response'});
+    }
+  }
+
+  #follow({id, argv}: Extract<ReadRequest, {ask: 'follow'}>, signal: AbortSignal): void {
+    try {
+      const sink = {
+        onLine: (line: string) => this.#send({id, kind: 'line', line}),
+        onState: (state: {kind: 'open'} | {kind: 'lost'; error: HpchaError; retryMs: number}) =>
+          this.#send(
+            state.kind === 'open'
+              ? {id, kind: 'open'}
+              : {id, kind: 'lost', error: failureOf(state.error), retryMs: state.retryMs},
+          ),
+      };
+      this.#connection.follow(this.#policy.look(argv), sink, signal);
+    } catch (thrown) {
+      this.#running.delete(id);
+      this.#fail(id, thrown);
+    }
+  }
+
+  #fail(id: number, thrown: unknown): void {
+    this.#send({id, kind: 'error', error: failureOf(toHpchaError(thrown, 'look helper'))});
+  }
+
+  #send(answer: ReadResponse): void {
+    writeLine(this.#stream, answer);
+  }
+}
+
+function failureOf({code, where, what, hint}: HpchaError): ReadFailure {
+  return {code, where, what, ...(hint === undefined ? {} : {hint})};
+}

@@ -1,0 +1,61 @@
+// Parses Slurm's times, durations, states and exit codes.
+
+import type {JobPhase} from './job.ts';
+
+/** Parses epoch seconds (SLURM_TIME_FORMAT=%s). Returns null for `N/A`, `Unknown` and `None`. */
+export function instantOf(word: string): string | null {
+  if (!/^[1-9]\d{0,11}$/.test(word)) return null;
+  if (word !== lastInstant.word) lastInstant = {word, text: new Date(Number(word) * 1000).toISOString()};
+  return lastInstant.text;
+}
+
+/** Consecutive jobs often share a timestamp, and formatting dates takes a fifth of the parsing time. */
+let lastInstant = {word: '', text: ''};
+
+/** Converts `5:03`, `1:02:03` or `2-00:00:00` to seconds. Returns null for words such as `UNLIMITED`. */
+export function secondsOf(word: string): number | null {
+  const parts = /^(?:(\d+)-)?(?:(\d+):)?(\d+):(\d+)$/.exec(word);
+  if (parts === null) return null;
+  const [, days = '0', hours = '0', minutes = '0', seconds = '0'] = parts;
+  return ((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds);
+}
+
+const running = new Set([
+  'RUNNING',
+  'COMPLETING',
+  'SUSPENDED',
+  'STOPPED',
+  'SIGNALING',
+  'STAGE_OUT',
+  'CONFIGURING',
+  'RESIZING',
+  'EXPEDITING',
+]);
+const waiting = new Set(['PENDING', 'REQUEUED', 'REQUEUE_HOLD', 'REQUEUE_FED', 'SPECIAL_EXIT', 'RESV_DEL_HOLD']);
+
+/** Reduces sacct's `CANCELLED by 2001` to `CANCELLED`. */
+export function stateOf(word: string): string {
+  return word.split(' ')[0] ?? '';
+}
+
+/** Any state that is neither running nor waiting counts as ended, such as COMPLETED, FAILED or TIMEOUT (squeue(1)). */
+export function phaseOf(state: string): JobPhase {
+  return running.has(state) ? 'running' : waiting.has(state) ? 'waiting' : 'ended';
+}
+
+/** Slurm prints a missing value in several ways. */
+export function textOrNull(word: string): string | null {
+  return word === '' || word === '(null)' || word === 'N/A' || word === 'None assigned' || word === 'None'
+    ? null
+    : word;
+}
+
+/** Parses sacct's `code:signal`, or the single wait(2) status that squeue prints. */
+export function exitOf(word: string): {readonly exitCode: number | null; readonly signal: number | null} {
+  const parts = /^(\d{1,5}):(\d{1,3})$/.exec(word);
+  if (parts !== null) return {exitCode: Number(parts[1]), signal: parts[2] === '0' ? null : Number(parts[2])};
+  if (!/^\d{1,10}$/.test(word)) return {exitCode: null, signal: null};
+  const status = Number(word);
+  const signal = status & 0x7f;
+  return signal === 0 ? {exitCode: (status >> 8) & 0xff, signal: null} : {exitCode: 0, signal};
+}

@@ -1,0 +1,58 @@
+// The routes for the cluster status and its findings. It also registers the history and Prometheus routes.
+
+import * as z from 'zod';
+import type {Language} from '../../core/message.ts';
+import type {Judgement} from '../../core/verdict.ts';
+import {findingText} from '../../text/findings.ts';
+import {languageOf} from '../app/error-body.ts';
+import type {WebApp, WebContext} from '../app/web-app.ts';
+import {statusOf} from '../realtime/status-channel.ts';
+import {callerOf} from '../session/gate.ts';
+import {serveHistory} from './history-routes.ts';
+import {jsonBytes, sendJson} from './json-reply.ts';
+import {createMemo} from './memo.ts';
+import {servePrometheus} from './prometheus-route.ts';
+import type {SnapshotSource} from './snapshot-source.ts';
+
+export function serveStatus(app: WebApp, context: WebContext, ask: SnapshotSource): void {
+  const {gate, settings, now} = context;
+  // All clients share one assessment, so it is serialized once for each view and language.
+  const once = createMemo<Judgement, Buffer>();
+  app.get('/status', {onRequest: gate.requireUser}, async (request, reply) => {
+    const view = callerOf(request).claims.role === 'user' ? 'plain' : 'full';
+    const {judgement} = await ask();
+    return sendJson(
+      reply,
+      once(judgement, `status ${view}`, () => jsonBytes(statusOf(judgement, view))),
+    );
+  });
+  const level = z.object({level: z.enum(['warning', 'critical', 'unknown', 'info']).optional()});
+  app.get('/findings', {onRequest: gate.requireUser, schema: {querystring: level}}, async (request, reply) => {
+    const asked = {
+      level: request.query.level,
+      language: languageOf(request),
+      evidence: callerOf(request).claims.role !== 'user',
+    };
+    const {judgement} = await ask();
+    return sendJson(
+      reply,
+      once(judgement, `findings ${JSON.stringify(asked)}`, () => jsonBytes(findingsOf(judgement, asked))),
+    );
+  });
+  serveHistory(app, {gate, settings, now});
+  servePrometheus(app, {gate, now}, ask);
+}
+
+function findingsOf(
+  judgement: Judgement,
+  asked: {readonly level: string | undefined; readonly language: Language; readonly evidence: boolean},
+): object {
+  const findings = judgement.findings
+    .filter((finding) => asked.level === undefined || finding.level === asked.level)
+    .map(({evidence, ...finding}) => ({
+      ...finding,
+      what: findingText(finding, asked.language),
+      ...(asked.evidence && evidence !== undefined ? {evidence} : {}),
+    }));
+  return {at: new Date(judgement.at).toISOString(), verdict: judgement.level, findings};
+}
