@@ -41,8 +41,8 @@ describe('backup', () => {
     const donor = running({wsrep_local_state: '2', wsrep_local_state_comment: 'Donor/Desynced'});
     const none = withReadings(one, 'mariadb', {server1: seen(donor), server3: seen(rested(7n, false))});
     expectWords(findingOf(ask('backup', {}, none), 'BackupNowhere'), {
-      en: [/No controller has a database that is Synced/, /bootstrap-galera/],
-      ko: [/Synced인 데이터베이스가 없습니다/, /bootstrap-galera/],
+      en: [/No database is Synced/, /bootstrap-galera/],
+      ko: [/Synced인 데이터베이스가 없어/, /bootstrap-galera/],
     });
   });
 });
@@ -91,7 +91,7 @@ describe('restore', () => {
     expect(codesOf(ask('restore', {}, healthy()))).toEqual(['RestoreNoCopy@cluster']);
     const refused = ask('restore', {from: newer}, snapshot);
     expectWords(findingOf(refused, 'RestoreNoCopy'), {
-      en: [/no copy 20261217T023000Z/, /--host/],
+      en: [/no backup 20261217T023000Z/, /--host/],
       ko: [/백업 20261217T023000Z/, /--host/],
     });
     expect(refused).toMatchObject({evidence: {rows: [['server1', older], expect.anything(), expect.anything()]}});

@@ -316,7 +316,7 @@ describe('B6 and B6a: state UUIDs and settings that must be fixed first', () => 
     const result = ask([at(9n, true), at(8n, false, historyB), at(7n)], ['GaleraHistoriesApart']);
     expect(codesOf(result)).toEqual(['GaleraHistoriesApart@cluster']);
     expect(result.kind === 'refusal' && findingText(result.findings[0] ?? failing())).toContain(
-      'server2: 0f0f0f0f at 8',
+      'server2: 0f0f0f0f seqno 8',
     );
   });
 

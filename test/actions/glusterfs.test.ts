@@ -245,7 +245,7 @@ describe('an existing volume', () => {
       const finding = findingOf(result, 'GlusterBrickBlank');
       expect(finding).toMatchObject({level: 'warning', where: 'server3'});
       expectWords(finding, {
-        en: [/copy is left out/, /Mount its disk.*replace-brick --host server3/],
+        en: [/It is skipped/, /Mount its disk.*replace-brick --host server3/],
         ko: [/내용이 없습니다/, /replace-brick --host server3/],
       });
     },

@@ -148,7 +148,7 @@ describe('repair-vip', () => {
       expect(finding).toMatchObject({level: 'warning', where: 'server3', params: {}});
       expectWords(finding, {
         en: [/keepalived on server3 is masked/, /systemctl unmask keepalived there/],
-        ko: [/server3의 keepalived가 mask/, /systemctl unmask keepalived 후 다시 실행하십시오/],
+        ko: [/server3의 keepalived가 mask/, /systemctl unmask keepalived를 실행한 뒤 이 명령을 다시 실행하십시오/],
       });
     },
   );
@@ -276,7 +276,7 @@ describe('takeover-slurm', () => {
     expect(plan.steps.some(({stage}) => stage === 'slurm-end')).toBe(false);
     expect(String(plan.title)).toBe('switch the active slurmctld from server1 (unresponsive) to server2');
     expectWords(findingOf({kind: 'plan', plan}, 'SlurmWriterSilent'), {
-      en: [/server1 writes the heartbeat.*answers nobody/, /Look again after a minute/],
+      en: [/server1 writes the heartbeat but does not respond/, /Check again after a minute/],
       ko: [/server1.*응답하지 않습니다/, /1분 뒤 다시 확인/],
     });
   });
@@ -430,8 +430,8 @@ describe('taking a controller out', () => {
       const result = maintain(snapshot, 'server2');
       expect(codesOf(result)).toEqual(['PartServiceUnknown@server2']);
       expectWords(findingOf(result, 'PartServiceUnknown'), {
-        en: [/GlusterFS did not tell enough/, /Run this again/],
-        ko: [/GlusterFS에서.*알 수 없습니다/, /다시 실행/],
+        en: [/GlusterFS could not be read completely/, /Try again/],
+        ko: [/GlusterFS의 상태를.*알 수 없습니다/, /다시 실행/],
       });
     }
   });

@@ -193,7 +193,7 @@ function seqnoOf({facts}: Seen): bigint {
 }
 
 function positions(seen: readonly Seen[]): string {
-  return seen.map((each) => `${each.host}: ${shortUuid(historyOf(each.facts))} at ${seqnoOf(each)}`).join(', ');
+  return seen.map((each) => `${each.host}: ${shortUuid(historyOf(each.facts))} seqno ${seqnoOf(each)}`).join(', ');
 }
 
 function shortUuid(uuid: string | undefined): Text {

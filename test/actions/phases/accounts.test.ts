@@ -73,8 +73,8 @@ describe('the accounts of Slurm', () => {
       numbers: '64001:64001 on server1 node001; 64030:64030 on server2',
     });
     expectWords(findingOf(result, 'AccountNumbersDiffer'), {
-      en: [/different numbers/, /usermod -u/],
-      ko: [/번호.*다릅니다/, /맞춘 뒤/],
+      en: [/different IDs/, /usermod -u/],
+      ko: [/uid:gid가 호스트마다 달라/, /맞춘 뒤/],
     });
   });
 

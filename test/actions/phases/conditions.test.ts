@@ -27,7 +27,7 @@ const conditions: readonly Condition[] = [
     unless: [bare(configOf(3))],
     says: {level: 'warning', where: 'cluster', params: {count: 2}},
     words: {
-      en: [/2 controllers .* no majority/, /nodes\.controllers/],
+      en: [/2 controllers, .* no majority/, /nodes\.controllers/],
       ko: [/2대.*과반/, /nodes\.controllers.*십시오/],
     },
   },
@@ -39,7 +39,7 @@ const conditions: readonly Condition[] = [
     unless: [called(host, host), called(host, `${host.toUpperCase()}.example.org`), called(host, null)],
     says: {level: 'warning', where: host, params: {own: 'localhost'}} as const,
     words: {
-      en: [new RegExp(`${host} calls itself localhost`), new RegExp(`hostnamectl set-hostname ${host}`)],
+      en: [new RegExp(`host name of ${host} is localhost`), new RegExp(`hostnamectl set-hostname ${host}`)],
       ko: [new RegExp(`${host}의 실제 호스트 이름은 localhost`), new RegExp(`set-hostname ${host}.*십시오`)],
     } as const,
   })),
@@ -50,7 +50,7 @@ const conditions: readonly Condition[] = [
     unless: [called('server2', 'server2'), called('server2', 'localhost'), called('server2', null)],
     says: {level: 'warning', where: 'server2', params: {own: 'SERVER2'}},
     words: {
-      en: [/slurmctld does not start/, /Write hostname: SERVER2 in the configuration/],
+      en: [/slurmctld would not start/, /Set hostname: SERVER2 in the configuration/],
       ko: [/대소문자를 구별/, /hostname: SERVER2.*쓰십시오/],
     },
   },
@@ -61,7 +61,7 @@ const conditions: readonly Condition[] = [
     unless: [tables([])],
     says: {level: 'warning', where: 'server2', params: {tables: 'inet filter, ip nat'}},
     words: {
-      en: [/server2 has other firewall tables \(inet filter, ip nat\)/, /let these ports pass/],
+      en: [/server2 has other firewall tables \(inet filter, ip nat\)/, /Allow the ports there too/],
       ko: [/server2에 다른 방화벽 테이블\(inet filter, ip nat\)/, /허용하거나.*제거하십시오/],
     },
   },
@@ -74,7 +74,7 @@ const conditions: readonly Condition[] = [
     ],
     unless: [bare(configOf())],
     says: {level: 'warning', where: 'cluster', params: {}},
-    words: {en: [/one copy/, /replica_count: 3/], ko: [/사본이 하나/, /replica_count: 3.*십시오/]},
+    words: {en: [/not replicated/, /replica_count: 3/], ko: [/복제되지 않아/, /replica_count: 3.*십시오/]},
   },
   ...([0, 2] as const).map((value) => ({
     code: 'GaleraFlushNotDurable',
@@ -83,7 +83,7 @@ const conditions: readonly Condition[] = [
     unless: [bare(configOf())],
     says: {level: 'warning', where: 'cluster', params: {value}} as const,
     words: {
-      en: [new RegExp(`trx_commit is ${value}: .* loses`), /flush_at_commit: 1/],
+      en: [new RegExp(`trx_commit is ${value}, .* loses`), /flush_at_commit: 1/],
       ko: [new RegExp(`값이 ${value}입니다.*잃습니다`), /flush_at_commit: 1.*십시오/],
     } as const,
   })),
@@ -97,7 +97,7 @@ const conditions: readonly Condition[] = [
     unless: [redisConfig(3, {password: "a b#'c"})],
     says: {level: 'critical', where: 'cluster', params: {}},
     words: {
-      en: [/redis\.password holds a quote/, /Choose another/],
+      en: [/redis\.password contains a quote/, /Choose another/],
       ko: [/redis\.password에.*따옴표/, /다른 값을 쓰십시오/],
     },
   },
@@ -108,7 +108,7 @@ const conditions: readonly Condition[] = [
     unless: [redisConfig(3, {password: "it's two words", mode: 'cluster'}), redisConfig(3, {password: 'a#b$c;é한'})],
     says: {level: 'critical', where: 'cluster', params: {}},
     words: {
-      en: [/apostrophe or a blank.*does not start a second time/, /Choose another/],
+      en: [/apostrophe or a space.*fails to restart/, /Choose another/],
       ko: [/작은따옴표나 공백/, /다른 값을 쓰십시오/],
     },
   },
@@ -118,7 +118,7 @@ const conditions: readonly Condition[] = [
     when: [redisConfig(2, {password: 'p'}), bare(configOf(3, {}, [{}, {redis: false}]))],
     unless: [bare(configOf())],
     says: {level: 'warning', where: 'cluster', params: {sentinels: 2}},
-    words: {en: [/Only 2 of at least three sentinels/, /Enable redis/], ko: [/센티널이 2개/, /redis를 켜십시오/]},
+    words: {en: [/only 2 of the three sentinels/, /Enable redis/], ko: [/센티널이 2개/, /redis를 켜십시오/]},
   },
   {
     code: 'RedisClusterTooFewControllers',
@@ -127,8 +127,8 @@ const conditions: readonly Condition[] = [
     unless: [redisConfig(3, {password: 'p', mode: 'cluster'}), redisConfig(2, {password: 'p'})],
     says: {level: 'critical', where: 'cluster', params: {controllers: 2}},
     words: {
-      en: [/needs three controllers, and 2 have/, /redis\.mode: sentinel/],
-      ko: [/3대가 필요하지만.*2대/, /redis\.mode: sentinel로 하십시오/],
+      en: [/needs three controllers .* enabled on 2/, /redis\.mode: sentinel/],
+      ko: [/3대가 필요하지만.*2대/, /redis\.mode: sentinel로 설정하십시오/],
     },
   },
 ];

@@ -67,7 +67,7 @@ const conditions: readonly Condition[] = [
     unless: [ownSlurm(['server1', 'server2', 'server3']), bare(configOf())],
     says: {level: 'critical', where: 'server2', params: {prefix: '/opt/slurm'}},
     words: {
-      en: [/no Slurm under \/opt\/slurm on server2/, /Install it there, or leave slurm\.prefix out/],
+      en: [/not installed under \/opt\/slurm on server2/, /Install it there, or remove slurm\.prefix/],
       ko: [/server2의 \/opt\/slurm에 Slurm이 없습니다/, /설치하거나 slurm\.prefix를 빼고/],
     },
   },
@@ -79,7 +79,7 @@ const conditions: readonly Condition[] = [
     unless: [slurmConfig({db_password: "p'$;%"}), slurmConfig({db_password: 'a b', accounting: false})],
     says: {level: 'critical', where: 'cluster', params: {}},
     words: {
-      en: [/slurm\.db_password holds a space/, /Choose another/],
+      en: [/slurm\.db_password contains a space/, /Choose another/],
       ko: [/slurm\.db_password에.*공백/, /다른 값을 쓰십시오/],
     },
   },
@@ -104,7 +104,7 @@ it('munge keys that differ are told apart by the beginning of their digests, and
   ]);
   for (const finding of findings) {
     expectWords(finding, {
-      en: [/munge key of server\d/, /copy \/etc\/munge\/munge\.key/],
+      en: [/munge key on server\d/, /copy \/etc\/munge\/munge\.key/],
       ko: [/server\d의 munge 키/, /복사하고 munge를 재시작/],
     });
   }

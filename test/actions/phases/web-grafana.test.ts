@@ -84,7 +84,7 @@ describe('Grafana', () => {
       ['GrafanaForeign', 'server3', 'info'],
     ]);
     const [note] = notes;
-    expect(note && findingText(note)).toMatch(/package sources of server1 offer no package grafana/);
+    expect(note && findingText(note)).toMatch(/package sources of server1 have no grafana package/);
     expect(note && findingText(note, 'ko')).toMatch(/server1의 패키지 저장소에 grafana 패키지가 없어/);
     expect(JSON.stringify(steps)).not.toMatch(/grafana/);
   });
