@@ -1,4 +1,5 @@
-# Keeps the machine's settings as they were in folder $1; the first copy is never replaced. Further words: more to keep.
+# Archives the host's configuration in the directory $1. Further arguments are the paths to include. An existing archive
+# is never replaced.
 set -e
 folder=$1; shift
 install -d -m 0700 "$folder"

@@ -1,5 +1,5 @@
-# Restarts the last keepalived with its new settings. Meanwhile the address $1 lies on lo, where the kernel goes on answering for it.
-# Where the new one does not take the address, the old settings come back from the archive $2.
+# Restarts the last running keepalived with its new configuration. Meanwhile the VIP $1 is on lo, so the kernel keeps
+# responding for it. If the new instance does not take the VIP, the old configuration is restored from the archive $2.
 set -e
 held() { ip -o -4 address show to "$1/32" | grep -qv ' lo '; }
 restart() {
@@ -14,5 +14,5 @@ ip address replace "$vip/32" dev lo
 restart "$vip" && exit
 tar -xPf "$2" /etc/keepalived
 restart "$vip"
-echo 'the new keepalived did not take the address; the old settings are back (journalctl -u keepalived)' >&2
+echo 'the new keepalived did not take the VIP, so the old configuration was restored. See journalctl -u keepalived.' >&2
 exit 1

@@ -1,4 +1,4 @@
-# Copies Slurm's state from $1 to $2, whole or not at all. Fails where $2 holds anything; $1 stays as it is.
+# Copies the Slurm state from $1 to $2 atomically. Fails if $2 is not empty. $1 is not changed.
 set -e
 test -e "$1/job_state"
 mkdir -p "$(dirname "$2")"

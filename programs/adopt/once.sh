@@ -1,2 +1,2 @@
-# Runs a command and, where it ends well, leaves the mark $1: a takeover that is run again goes on where it stopped.
+# Runs a command and creates the marker $1 if it succeeds, so that a repeated adoption resumes where it stopped.
 mark=$1; shift; "$@" && touch "$mark"

@@ -1,5 +1,6 @@
-# check|write FOLDER HOST IMAGES: tells the forms which commands and container images this node has.
-# Nodes that are alike share one list, named by its hash; HOST@HASH says which is whose.
+# Lists this node's commands and container images for the app forms. Identical nodes share one list, named by its hash,
+# and the file HOST@HASH assigns it to a node.
+# usage: check|write DIRECTORY HOST IMAGES
 set -eu
 cd "$2"
 list=$({

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Makes the index in FOLDER apt's only source, for whoever gives it `-c FOLDER/apt.conf`. Prints what installing NAMES would take (`Inst`)
-# and the digests of the packages that have arrived already.
-# usage: FOLDER NAME...
+# Writes DIRECTORY/apt.conf, with which `apt-get -c` uses the bundle's index as its only source. Prints the packages
+# that installing NAMES needs (`Inst` lines), and the digests of those that are already uploaded.
+# usage: DIRECTORY NAME...
 export LC_ALL=C.UTF-8
 folder=$1
 shift
@@ -21,7 +21,7 @@ apt-get -c apt.conf --simulate --fix-broken --no-install-recommends install "$@"
 code=$?
 cat needs
 [ $code = 0 ] || exit $code
-# chrony replaces other keepers of the time. Anything else would go only because the bundle lacks its newer version.
+# chrony replaces other time daemons. Any other package would be removed only because the bundle lacks its new version.
 lost=$(awk '/^Remv / && $2 !~ /^(systemd-timesyncd|ntp|ntpsec|fuse)$/ { printf " %s", $2 }' needs)
 [ -z "$lost" ] || { echo "E: it would remove$lost (bundle --add brings newer ones)"; exit 1; }
 find . -name '*.deb' -exec sha256sum {} +

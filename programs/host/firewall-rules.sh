@@ -1,6 +1,7 @@
 #!/bin/sh
-# Lets sources and ports pass the site's own firewall, by its own tool. Only adds.
-# usage: check|add ufw|firewalld ADDRESS|BLOCK|PORT/tcp...     check ends with 1 where a rule is missing.
+# Allows source addresses and ports in the site's own firewall, using its own tool. Never removes a rule. `check` exits
+# with 1 if a rule is missing.
+# usage: check|add ufw|firewalld ADDRESS|BLOCK|PORT/tcp...
 set -eu
 export LC_ALL=C
 mode=$1 tool=$2
@@ -18,7 +19,7 @@ for each; do
     [ "$mode" = add ] || exit 1
     ufw $rule comment hpcha
   else
-    # No reload: it would drop what others added for this boot only.
+    # A reload would drop the runtime-only rules that others have added.
     for when in '' --permanent; do
       firewall-cmd -q $when $zone "--query-$rule" && continue
       [ "$mode" = add ] || exit 1

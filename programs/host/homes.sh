@@ -1,5 +1,5 @@
 #!/bin/sh
-# A home for each user who has none.
+# Creates the home directories that are missing.
 # usage: check|add HOMES NAME:UID:GID:...
 set -eu
 mode=$1 homes=$2

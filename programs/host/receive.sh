@@ -1,5 +1,6 @@
 #!/bin/sh
-# Takes a piece of a file from stdin, as base64. With the last piece the file is proven by its digest and takes its place.
+# Reads one base64 chunk of a file from stdin. After the last chunk, verifies the digest and renames the file into
+# place.
 # usage: PATH SHA256 OFFSET MODE|more
 set -e
 part=$1.$2.part
@@ -10,7 +11,7 @@ if [ "$3" = 0 ]; then base64 -d >"$part"; else base64 -d >>"$part"; fi
 [ "$4" != more ] || exit 0
 if [ "$(sha256sum <"$part")" != "$2  -" ]; then
   rm -f "$part"
-  echo "$1 arrived damaged: run the same again" >&2
+  echo "$1 has a wrong checksum after the upload. Run the command again." >&2
   exit 1
 fi
 chmod "$4" "$part"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Users with their numbers and groups. Nobody is renumbered, removed, or taken out of a group.
+# Creates users with the given UID, GID and groups. Never renumbers or deletes a user, or removes one from a group.
 # usage: check|add HOMES NAME:UID:GID:GROUP=GID,GROUP=GID...
 set -eu
 mode=$1 homes=$2

@@ -1,4 +1,4 @@
-# Unmounts the volume, and comments its line of fstab out.
+# Unmounts the volume, and comments out its line in fstab.
 # usage: check|forget PATH
 set -eu
 line='$1 !~ /^#/ && $2 == path && $3 == "glusterfs"'

@@ -1,4 +1,4 @@
-# Stops units and keeps them from starting at boot, also those that a maintenance has masked. No data are touched.
+# Stops units and keeps them from starting at boot, including units that maintenance has masked. No data is touched.
 # usage: check|retire PATTERN...
 set -euf
 verb=$1

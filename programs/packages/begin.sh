@@ -1,5 +1,5 @@
-# `--collect` lets systemd forget the unit also when it failed; what is left is its output and its exit code in two files.
-# The exit code is renamed into place, so that it is there whole or not at all.
+# Starts the script on stdin as a transient unit. With `--collect`, systemd unloads the unit even if it fails, so its
+# output and exit code are kept in two files. The exit code is renamed into place, so it is never read half written.
 set -e
 mkdir -p -m 0700 "$1"
 cat > "$1/$2.sh"

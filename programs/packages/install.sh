@@ -1,6 +1,6 @@
-# Half-configured packages of an earlier attempt are finished first. The package lists are fetched only when there are none,
-# when they are a week old, or when apt cannot find or fetch something with them: fetching costs seconds a machine.
-# needrestart (Ubuntu) would restart services behind our back: it is told not to.
+# Installs packages, after configuring any that an earlier attempt left half configured. Updating the package lists
+# costs seconds per host, so it happens only if they are missing or a week old, or if apt cannot find or fetch a
+# package. needrestart (Ubuntu) is disabled, because it would restart services outside the plan.
 
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 APT_LISTCHANGES_FRONTEND=none LC_ALL=C.UTF-8
 wait="-o DPkg::Lock::Timeout=300 $source"
@@ -8,7 +8,7 @@ keep='-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold'
 install() { apt-get $wait $keep $verb -y -q --no-install-recommends "$@" 2>&1; }
 update() { apt-get $wait -o Acquire::Retries=2 update -q 2>&1; }
 if [ -n "$(dpkg --audit 2>&1)" ] || [ -n "$(ls -A /var/lib/dpkg/updates 2>/dev/null)" ]; then
-  # One whose unpacking was cut off cannot be configured (dpkg's flag reinstreq), and apt does not unpack it again by itself.
+  # A package whose unpacking was interrupted (dpkg flag reinstreq) cannot be configured, and apt does not reinstall it.
   torn=$(dpkg-query -W -f '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
   n=0
   until dpkg --configure -a --force-confdef --force-confold; do
@@ -32,7 +32,7 @@ if [ $code -ne 0 ] && grep -Eq 'dpkg was interrupted|fix-broken|unmet dependenci
   apt-get $wait $keep install -y -q -f && { install "$@"; code=$?; }
 fi
 rm -f "$log"
-# An old sshd cannot start the sessions of a new one. Those that are open stay.
+# A running old sshd cannot start sessions with the new version's files. A restart keeps the open sessions.
 [ "$verb" = install ] || { systemctl daemon-reload; systemctl try-restart ssh.service; sync -f /var/lib/dpkg; }
 exit $code
 

@@ -1,4 +1,5 @@
-# Waits about $3 seconds; prints the exit code, `running`, or `gone` when the unit vanished without leaving one. A systemd that is being upgraded says nothing.
+# Waits about $3 seconds for the transient unit. Prints its exit code, `running`, or `gone` if it vanished without an
+# exit code. systemd does not respond while it is being upgraded, which does not count as `gone`.
 end=$(($(date +%s) + $3))
 while [ ! -e "$1/$2.rc" ] && [ "$(date +%s)" -lt "$end" ]; do
   for pause in 0.1 0.3 0.6; do [ -e "$1/$2.rc" ] || sleep $pause; done

@@ -1,5 +1,5 @@
-# Carries accounts and QOS over to a Slurm that can read neither the old database nor the old state.
-# usage: export|empty|import FOLDER CLUSTER STATE
+# Migrates accounts and QOS to a Slurm version that can read neither the old database nor the old state.
+# usage: export|empty|import DIRECTORY CLUSTER STATE
 set -eu
 mkdir -p -m 0700 "$2"
 cd "$2"
@@ -14,7 +14,7 @@ export)
   ;;
 empty)
   if [ -f accounts.cfg ]; then
-    # Once: a second try may find the database half gone.
+    # Dump only once, because a retry may find the database partly dropped.
     [ -f slurm_acct_db.sql ] || { mariadb-dump slurm_acct_db >part && sync part && mv part slurm_acct_db.sql; }
     mariadb -e 'DROP DATABASE IF EXISTS slurm_acct_db; CREATE DATABASE slurm_acct_db CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci'
   fi

@@ -1,4 +1,4 @@
-# Closes the open partitions until slurmctld starts again. Where a job is in the way they are opened again.
+# Closes the open partitions until slurmctld restarts. If a job is in one of JOB-STATES, reopens them and fails.
 # usage: BIN PARTITION-STATE JOB-STATES
 set -eu
 bin=$1
@@ -7,5 +7,5 @@ all() { for name in $open; do "${bin}scontrol" update PartitionName="$name" Stat
 trap 'all UP' EXIT
 all "$2"
 jobs=$("${bin}squeue" --all --noheader --states="$3" --format=%i)
-[ -z "$jobs" ] || { echo "jobs have come meanwhile:" $jobs >&2; exit 1; }
+[ -z "$jobs" ] || { echo "these jobs appeared since the plan was made:" $jobs >&2; exit 1; }
 trap - EXIT

@@ -1,4 +1,4 @@
-# Keeps units from starting, also at boot: a daemon that is half upgraded must not open its data.
+# Blocks units from starting, even at boot, because a half-upgraded daemon must not open its data.
 # usage: hold UNIT|MOUNT-POINT... | release
 set -eu
 cd /etc/systemd/system

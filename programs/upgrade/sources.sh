@@ -1,4 +1,5 @@
-# fetch: downloads the packages of release TO while the machine's own sources stay as they are. switch: makes them its sources.
+# `fetch` downloads the packages of release TO without changing the host's APT sources. `switch` changes the sources to
+# TO.
 # usage: fetch|switch FROM TO SLURM-SERIES...
 set -eu
 verb=$1 from=$2 to=$3
@@ -10,9 +11,9 @@ rename() { find "$1"/sources.list* -type f \( -name '*.list' -o -name '*.sources
 apt='apt-get -q -o APT::Update::Error-Mode=any'
 own=
 
-# Ubuntu's own program does more than rename sources.
+# Ubuntu's do-release-upgrade does more than change the sources.
 if [ "$ID" = ubuntu ] && [ "$VERSION_CODENAME" != "$to" ]; then
-  [ "$verb" = fetch ] || fail "all services are held: run do-release-upgrade on this machine, keep its configuration files, then run the same again"
+  [ "$verb" = fetch ] || fail "All services are blocked from starting. Run do-release-upgrade on this host, keep the existing configuration files, and then repeat the upgrade command."
   exit 0
 fi
 if [ "$verb" = switch ]; then
@@ -34,14 +35,14 @@ changes=$($apt $own --simulate --no-install-recommends dist-upgrade)
 new() { echo "$changes" | sed -nE "s/^Inst $1 \[([0-9]+:)?([0-9]+(\.[0-9]+)?)[^ ]* \(([0-9]+:)?([0-9]+(\.[0-9]+)?).*/\2 \5/p"; }
 system=$(new base-files | sed 's/\.[0-9]*//g')
 if [ "${system% *}" = "${system#* }" ]; then
-  [ "$VERSION_CODENAME" = "$to" ] || fail "its package sources do not lead to $to: they have to name $from"
+  [ "$VERSION_CODENAME" = "$to" ] || fail "the APT sources of this host do not lead to $to: they must use the code name $from"
 else
-  [ "$from" != "$to" ] || fail "its package sources lead to another release: let them name $from, then use upgrade --to"
+  [ "$from" != "$to" ] || fail "the APT sources of this host lead to another release: change them to $from, then use upgrade --to"
 fi
 slurm=$(new slurm-client | cut -d' ' -f2)
-[ -z "$slurm" ] || [ $# -eq 0 ] || echo "$*" | grep -qwF "$slurm" || fail "its package sources have Slurm $slurm; only these can go on with the queue: $*"
+[ -z "$slurm" ] || [ $# -eq 0 ] || echo "$*" | grep -qwF "$slurm" || fail "the APT sources offer Slurm $slurm, but only these versions can read the current queue: $*"
 database=$(new mariadb-server)
-[ "$from" != "$to" ] || [ "${database% *}" = "${database#* }" ] || fail "its package sources have MariaDB ${database#* }, another series than ${database% *}: pin the series in /etc/apt/preferences.d"
+[ "$from" != "$to" ] || [ "${database% *}" = "${database#* }" ] || fail "the APT sources offer MariaDB ${database#* }, but this host runs ${database% *}: pin the series in /etc/apt/preferences.d"
 gone=$(echo "$changes" | sed -nE 's/^Remv (slurm(ctld|dbd|d)|(mariadb|glusterfs|redis|valkey|openssh)-server|keepalived|nginx|munge) .*/\1/p')
 [ -z "$gone" ] || fail "the upgrade would remove" $gone
 $apt $own --download-only --no-install-recommends -y dist-upgrade >/dev/null

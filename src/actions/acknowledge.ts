@@ -9,14 +9,17 @@ import type {ActionContext} from './action.ts';
 
 export const acknowledgeNeeds = ['reach'] as const;
 
-/** No step: what counts is the line in the audit journal, with who and why, which every run leaves on every controller. */
+/**
+ * The plan has no steps. Its effect is the audit entry, with operator and reason, that every run writes on every
+ * controller.
+ */
 export function planAcknowledge({input, past = []}: ActionContext<ActionInput>): PlanResult {
-  const given = String(input['run'] ?? '').trim();
-  const found = past.filter(({runId}) => given !== '' && runId.startsWith(given));
-  const [run] = found;
-  if (run === undefined || found.length > 1) {
+  const prefix = String(input['run'] ?? '').trim();
+  const matches = past.filter(({runId}) => prefix !== '' && runId.startsWith(prefix));
+  const [run] = matches;
+  if (run === undefined || matches.length > 1) {
     const open = past.filter((each) => endedBadly(each) && !isSettled(each, past)).map(({runId}) => runId);
-    return refused('AcknowledgeUnknown', {run: given, open: open.join(', ') || t('none')});
+    return refused('AcknowledgeUnknown', {run: prefix, open: open.join(', ') || t('none')});
   }
   if (!endedBadly(run) || isSettled(run, past)) return refused('AcknowledgeNothing', {run: run.runId});
   return {

@@ -1,4 +1,4 @@
-// What an action and a phase are: pure functions from a snapshot and the configuration to a plan, or to a refusal that may be overridden.
+// An action is a pure function from a snapshot, the configuration and an input to a plan or a refusal.
 
 import type {ClusterConfig} from '../config/schema.ts';
 import type {PlanResult} from '../core/plan.ts';
@@ -16,17 +16,19 @@ export type ActionContext<Input> = {
   readonly input: Input;
   /** `CODE` or `CODE:HOST`, as given by --override. */
   readonly overrides: readonly string[];
-  /** The run that the input names, as its journal tells it; only for an action that is about one. */
+  /**
+   * The progress of the run that the input names, read from its run log. Only set for actions on a run, such as `undo`.
+   */
   readonly run?: RunProgress;
-  /** Its Runner has ended or is gone: a journal without an end will never have one. */
+  /** True if the Runner of `run` has exited, so a run log without a final event will never get one. */
   readonly runIsOver?: boolean;
-  /** What was done to this cluster lately, by anybody, oldest first; absent: nobody asked. */
+  /** Recent operations on this cluster by any operator, oldest first. Absent if they were not loaded. */
   readonly past?: readonly PastOperation[];
 };
 
 export type Action<Input> = {
   readonly id: string;
-  /** Readings that must be fresh (at most 10 s old) before it is asked. */
+  /** The probes whose readings must be at most 10 s old when the action is planned. */
   readonly needs: readonly ProbeId[];
   plan(context: ActionContext<Input>): PlanResult;
 };

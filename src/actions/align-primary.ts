@@ -1,4 +1,4 @@
-// align-primary: brings the virtual address and the control of Slurm onto one controller, when somebody wants them there
+// Plans `align-primary`, which moves the VIP and the active slurmctld to the same controller
 // (docs/services.md#slurm-takeover).
 
 import {joinTexts} from '../core/message.ts';
@@ -12,7 +12,7 @@ import {failoverNeeds, planFailover} from './keepalived/failover-vip.ts';
 import {slurmControl} from './slurm/control.ts';
 import {planTakeover, takeoverNeeds} from './slurm/takeover-slurm.ts';
 
-/** Without a host: the address follows Slurm, which is the quicker of the two moves. */
+/** Without `to`, the VIP moves to the active slurmctld, because that is the faster of the two switchovers. */
 export type AlignInput = {readonly to?: HostName};
 
 export const alignNeeds: readonly ProbeId[] = [...new Set([...failoverNeeds, ...takeoverNeeds])];
@@ -26,17 +26,17 @@ export function planAlign(context: ActionContext<AlignInput>): PlanResult {
     return {kind: 'refusal', findings: [{code: 'AlignNothing', level: 'info', where: to, params: {}}]};
   }
   const target = to === undefined ? {} : {to};
-  const parts: PlanResult[] = [
+  const results: PlanResult[] = [
     ...(to !== undefined && owners.length === 1 && owners[0] === to ? [] : [planFailover({...context, input: target})]),
     ...(to !== undefined && inControl === to ? [] : [planTakeover({...context, input: target})]),
   ];
-  const refusals = parts.flatMap((part) => (part.kind === 'refusal' ? part.findings : []));
+  const refusals = results.flatMap((part) => (part.kind === 'refusal' ? part.findings : []));
   if (refusals.length > 0) return {kind: 'refusal', findings: refusals};
-  const plans = parts.flatMap((part) => (part.kind === 'plan' ? [part.plan] : []));
-  return {kind: 'plan', plan: joined(plans, to ?? '')};
+  const plans = results.flatMap((part) => (part.kind === 'plan' ? [part.plan] : []));
+  return {kind: 'plan', plan: combinePlans(plans, to ?? '')};
 }
 
-function joined(plans: readonly Plan[], to: HostName): Plan {
+function combinePlans(plans: readonly Plan[], to: HostName): Plan {
   return {
     action: 'align-primary',
     title: t('move the VIP and the active slurmctld to {host}', {host: to}),

@@ -7,20 +7,20 @@ import type {ExecOperation, Operation} from '../core/operation.ts';
 import type {StepSpec} from './step.ts';
 import {check} from './step.ts';
 
-/** The `unless` of a command that every run needs: nothing that is there already does instead. */
+/** The `unless` of a command that must run every time. */
 export const never = {argv: ['false'], expect: {kind: 'exit', codes: [0]}} as const satisfies ExecOperation['unless'];
 
-/** `programs/NAME.sh` with its arguments. */
+/** The command line that runs `programs/NAME.sh` with the given arguments. */
 export function shellProgram(name: string, ...args: readonly string[]): Argv {
   return script(`hpcha-${name.replace('/', '-')}`, programText(`${name}.sh`), ...args);
 }
 
-/** The `unless` of a command that is not needed where this one ends with 0. */
+/** The `unless` of a command that is skipped if `argv` exits with 0. */
 export function succeeds(argv: Argv): ExecOperation['unless'] {
   return {argv, expect: {kind: 'exit', codes: [0]}};
 }
 
-/** `programs/NAME.sh` whose first word is `check` for its look and `verb` for its work. */
+/** Runs `programs/NAME.sh VERB ARGS`, unless `programs/NAME.sh check ARGS` exits with 0. */
 export function converge(name: string, verb: string, ...args: readonly string[]): ExecOperation {
   return {
     kind: 'exec',
@@ -32,12 +32,12 @@ export function converge(name: string, verb: string, ...args: readonly string[])
 /** The operation of a step that only waits for its `after` checks. */
 export const waitOnly: Operation = act(['true']);
 
-/** A command that is run every time, and whose last lines are shown. */
+/** A command that runs every time and does not count as a change. The last lines of its output are shown. */
 export function act(argv: Argv): Operation {
   return {kind: 'verify', act: {via: 'exec', argv}};
 }
 
-/** The same for one that changes something, and leaves nothing by which a look could tell. */
+/** A command that runs every time and counts as a change. Use it when no check can detect that the change was made. */
 export function everyTime(argv: Argv): Pick<StepSpec, 'operation' | 'after'> {
   return {
     operation: {kind: 'exec', argv, unless: never, tells: true},

@@ -13,10 +13,13 @@ export function objection<Code extends FindingCode>(
   return asFinding({code, level: 'critical', where, params});
 }
 
-/** On plans that have not come to their end on real services (docs/limits.md#not-covered). */
-export const untried: Finding = {code: 'NotTriedYet', level: 'warning', where: 'cluster', params: {}};
+/** A note for plans that have never been run to completion on real services (docs/limits.md#not-covered). */
+export const notTriedYet: Finding = {code: 'NotTriedYet', level: 'warning', where: 'cluster', params: {}};
 
-/** Controllers on which that service could not be read. While there is one, no refusal may say that "nobody" has or does something. */
+/**
+ * A finding for each controller on which the service could not be read. While there is one, a refusal must not claim
+ * that no controller has or does something.
+ */
 export function unasked(snapshot: Snapshot, service: ServiceId): readonly Finding[] {
   return Object.entries<Reading<unknown>>(snapshot.hosts[service]).flatMap(([where, reading]): readonly Finding[] =>
     reading.kind === 'lost'

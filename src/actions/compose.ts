@@ -1,4 +1,4 @@
-// Puts plans together from parts, for actions that do something before, between or after the phases.
+// A plan fragment is a list of stages with their steps. Actions build their plans by concatenating fragments.
 
 import {hostsAtOnce} from '../core/many.ts';
 import type {Text} from '../core/message.ts';
@@ -14,7 +14,7 @@ export {once} from './progress-markers.ts'; // FORWARD
 
 export type Part = Pick<Plan, 'stages' | 'steps'>;
 
-/** One stage; none where it has no steps. Steps of other stages become its own. */
+/** A fragment of one stage, or an empty fragment if there are no steps. The steps are reassigned to this stage. */
 export function part(
   id: string,
   title: Text,
@@ -29,7 +29,7 @@ export function part(
 
 export const noStages: Part = {stages: [], steps: []};
 
-/** The stage of a step that is passed to `part`, which assigns the real one. */
+/** The stage of a step that is passed to `stageFragment`, which assigns the real one. */
 export const unassignedStage = '';
 
 /** Concatenates fragments: their stages run in the given order. */

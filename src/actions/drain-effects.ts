@@ -11,7 +11,10 @@ import {t} from '../text/phrases.ts';
 import type {DrainKind, Make} from './drain.ts';
 import {operatedServices} from './services.ts';
 
-/** Critical: that service would stop, or it cannot be known. Warning: it would live on without a spare. Info: what moves. */
+/**
+ * A critical finding means that a service would stop, or that this is unknown. A warning means that it would keep
+ * running without fault tolerance. An info finding names a role that would move.
+ */
 export function drainEffects(
   snapshot: Snapshot,
   config: ClusterConfig,
@@ -24,18 +27,18 @@ export function drainEffects(
     return [{code: 'PartUnknownHost', level: 'critical', where: host, params: {names}}];
   }
   const make: Make = (service, code, level, ...[params = {}]) => asFinding({code, level, where: host, service, params});
-  // The database first; an arbitrator is part of it too.
-  const touched = [...new Set(['mariadb', ...managedServices] as const)].filter(
+  // MariaDB is listed first. A controller that runs the arbitrator counts as a member of it.
+  const affectedServices = [...new Set(['mariadb', ...managedServices] as const)].filter(
     (id) => controller.services[id] || (id === 'mariadb' && isArbitrator(controller, config)),
   );
   return [
-    ...unseen(snapshot, config, host),
-    ...touched.flatMap((id) => operatedServices[id].drain?.effects(snapshot, config, host, make, drain) ?? []),
+    ...unreachableControllers(snapshot, config, host),
+    ...affectedServices.flatMap((id) => operatedServices[id].drain?.effects(snapshot, config, host, make, drain) ?? []),
   ];
 }
 
-/** Whoever is not seen may be down already: then the one that parts would be the second. */
-function unseen(snapshot: Snapshot, config: ClusterConfig, host: HostName): readonly Finding[] {
+/** A controller that is unreachable may already be down, and then `host` would be the second one to stop. */
+function unreachableControllers(snapshot: Snapshot, config: ClusterConfig, host: HostName): readonly Finding[] {
   return config.nodes.controllers.flatMap(({hostname}): readonly Finding[] => {
     const reading = readingOf(snapshot, 'reach', hostname);
     if (reading.kind === 'seen' || hostname === host) return [];

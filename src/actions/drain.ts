@@ -13,20 +13,23 @@ export type Make = <Code extends FindingCode>(
   ...params: FindingArgs<Code>
 ) => Finding;
 
-/** `abrupt`: it fails; `orderly`: it is taken out step by step, so that its masters are moved while a majority still decides. */
+/**
+ * `abrupt`: the controller fails. `orderly`: it leaves step by step, so that its masters move while there is still a
+ * majority.
+ */
 export type DrainKind = 'abrupt' | 'orderly';
 
-/** How one controller leaves a service for a while, and comes back. */
+/** How one controller leaves a service temporarily, and rejoins it. */
 export type Drain = {
-  /** What its parting would do to the service. */
+  /** What would happen to the service without that controller. */
   effects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make, drain: DrainKind): readonly Finding[];
-  readonly out?: DrainWay;
-  readonly back?: DrainWay;
+  readonly out?: DrainProcedure;
+  readonly back?: DrainProcedure;
 };
 
-type DrainWay = {
+type DrainProcedure = {
   readonly stages: readonly Stage[];
   steps(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Step[];
-  /** Said before anybody confirms. */
+  /** Findings that are shown before the operator confirms the plan. */
   notes?(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Finding[];
 };

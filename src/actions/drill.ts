@@ -1,4 +1,4 @@
-// Drill: plans one rehearsal of a failure from the catalogue, or says why it may not be run here and now.
+// Plans one drill from the catalogue, or explains why it cannot run on this cluster now.
 
 import {controllersOf} from '../config/order.ts';
 import type {DrillSpec, Predictions} from '../core/drill/drill.ts';
@@ -9,8 +9,8 @@ import type {HostName} from '../core/service.ts';
 import {type ProbeId, polledProbes, readingOf} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
-import {observerFor, streamsOf, whyWebUnwatched} from './drills/canaries.ts';
-import {aimsOf, drillById} from './drills/catalogue.ts';
+import {chooseObserver, streamsOf, whyWebUnwatched} from './drills/canaries.ts';
+import {downtimeTargets, drillById} from './drills/catalogue.ts';
 import type {DrillContext, DrillDefinition} from './drills/definition.ts';
 import {roleNames, rolesOf} from './drills/roles.ts';
 import {step} from './step.ts';
@@ -19,59 +19,72 @@ export {streamsOf} from './drills/canaries.ts'; // FORWARD
 
 export type DrillInput = {
   readonly drill: string;
-  /** Another controller than the drill would choose; where the drill is about a role it must have that role. */
+  /**
+   * Overrides the controller that the drill would choose. If the drill targets a role, the controller must have that
+   * role.
+   */
   readonly target?: HostName;
 };
 
 export const drillNeeds: readonly ProbeId[] = [...polledProbes, ...(['glusterVolume', 'slurmCluster'] as const)];
 
-/** Real seconds, and those of a lab, where nobody works meanwhile. */
+/** A lab has no users, so its waits are much shorter. */
 const waits = {
   real: {preflightMs: 300_000, baselineMs: 30_000, healMs: 900_000},
   lab: {preflightMs: 1_000, baselineMs: 6_000, healMs: 240_000},
 } as const;
 
-/** Cluster-wide state (green, no lock, cooldown) is the preflight's: it is looked at when the drill begins, not before. */
+/**
+ * The drill's preflight checks the state of the cluster (health, lock, cooldown) when the drill starts, so this
+ * function does not.
+ */
 export function planDrill(context: ActionContext<DrillInput>): PlanResult {
   const {input, config, snapshot} = context;
   const definition = drillById(input.drill);
   if (definition === undefined) return refusal({code: 'DrillUnknown', where: 'cluster', params: {drill: input.drill}});
-  const chosen = targetOf(definition, context);
-  const blockers = [...forbidden(definition, context), ...(typeof chosen === 'string' ? [] : [chosen])];
-  if (typeof chosen !== 'string' || blockers.length > 0) return {kind: 'refusal', findings: blockers};
+  const targetOrRefusal = chooseTarget(definition, context);
+  const blockers = [
+    ...drillBlockers(definition, context),
+    ...(typeof targetOrRefusal === 'string' ? [] : [targetOrRefusal]),
+  ];
+  if (typeof targetOrRefusal !== 'string' || blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const roles = rolesOf(snapshot, config);
-  const spec = specOf(definition, {config, snapshot, roles, target: chosen});
+  const spec = buildSpec(definition, {config, snapshot, roles, target: targetOrRefusal});
   return {
     kind: 'plan',
     plan: {
       action: 'drill',
-      title: t('drill {drill} on {host}: {title}', {drill: definition.id, title: definition.title, host: chosen}),
+      title: t('drill {drill} on {host}: {title}', {
+        drill: definition.id,
+        title: definition.title,
+        host: targetOrRefusal,
+      }),
       danger: definition.class === 'L' ? 'destructive' : 'disruptive',
-      target: definition.class === 'L' ? config.cluster.name : chosen,
+      target: definition.class === 'L' ? config.cluster.name : targetOrRefusal,
       stages: [{id: 'drill', title: concat`${definition.id}: ${definition.title}`, mode: 'parallel'}],
       steps: [drillStep(spec)],
       mayLose: lossOf(definition),
-      notes: notesOf(spec),
-      decidedBy: {drill: definition.id, target: chosen},
+      notes: unwatchedNotes(spec),
+      decidedBy: {drill: definition.id, target: targetOrRefusal},
     },
   };
 }
 
 function drillStep(spec: DrillSpec): Step {
-  const {waits: w, target} = spec;
-  const whole = w.preflightMs + w.baselineMs + w.mostMs + w.healMs + 300_000;
+  const {waits: limits, target} = spec;
+  const totalMs = limits.preflightMs + limits.baselineMs + limits.mostMs + limits.healMs + 300_000;
   return step({
     stage: 'drill',
     on: target,
     title: concat`${spec.drill} ${spec.title}`,
     operation: {kind: 'drill', spec},
-    timeoutMs: whole,
+    timeoutMs: totalMs,
   });
 }
 
-function specOf(definition: DrillDefinition, context: DrillContext): DrillSpec {
+function buildSpec(definition: DrillDefinition, context: DrillContext): DrillSpec {
   const {config, target} = context;
-  const observer = observerFor(config, target);
+  const observer = chooseObserver(config, target);
   const webUnwatched = whyWebUnwatched(config, context.snapshot, target);
   const prediction = definition.predict(context);
   const predicted = webUnwatched === null ? withWeb(prediction) : prediction;
@@ -91,10 +104,10 @@ function specOf(definition: DrillDefinition, context: DrillContext): DrillSpec {
     ),
     ...(webUnwatched === null ? {} : {unwatched: {web: webUnwatched}}),
     waits: {...(config.lab ? waits.lab : waits.real), observeMs, mostMs},
-    // The restore itself may need a few tries on a busy machine before the dead-man does the same.
+    // On a busy host the restore may need several attempts before the dead-man timer should take over.
     ttlSeconds: Math.ceil(mostMs / 1000) + (config.lab ? 20 : 60),
     predicted,
-    aims: aimsOf(definition, context),
+    aims: downtimeTargets(definition, context),
     lossless: ['mariadb', 'glusterfs'],
     recover: definition.extra?.recover ?? [],
     mustSee: definition.extra?.mustSee ?? [],
@@ -102,12 +115,15 @@ function specOf(definition: DrillDefinition, context: DrillContext): DrillSpec {
   };
 }
 
-/** They are behind the address and share its gap; whatever else is lost, nginx and the services reach on another controller. */
+/**
+ * The web services are behind the VIP and share its downtime. Their other dependencies remain available on another
+ * controller.
+ */
 function withWeb(predicted: Predictions): Predictions {
   return predicted.keepalived === undefined ? predicted : {...predicted, web: predicted.keepalived};
 }
 
-function notesOf({drill, unwatched = {}}: DrillSpec): readonly Finding[] {
+function unwatchedNotes({drill, unwatched = {}}: DrillSpec): readonly Finding[] {
   return Object.entries(unwatched).map(([service, why]) => ({
     ...({code: 'DrillServiceUnwatched', level: 'info', where: 'cluster'} as const),
     params: {drill, service, why},
@@ -122,7 +138,7 @@ function injectionsOf(definition: DrillDefinition, context: DrillContext): Pick<
   return {injections: [{via: 'script', on, script: inject}], restore};
 }
 
-function targetOf(
+function chooseTarget(
   definition: DrillDefinition,
   {snapshot, config, input}: ActionContext<DrillInput>,
 ): HostName | Finding {
@@ -139,22 +155,22 @@ function targetOf(
   if (given !== undefined && !hosts.includes(given)) return wrong(t('it is not a controller of this cluster'));
   if (definition.target === 'bystander') {
     if (given !== undefined) return given === roles.vipOwner ? wrong(t('it holds the VIP')) : given;
-    const free = controllersOf(config, 'mariadb').filter(({hostname}) => hostname !== roles.vipOwner);
-    return free.at(-1)?.hostname ?? wrong(t('there is no other controller'));
+    const candidates = controllersOf(config, 'mariadb').filter(({hostname}) => hostname !== roles.vipOwner);
+    return candidates.at(-1)?.hostname ?? wrong(t('there is no other controller'));
   }
-  const bearer = roles[definition.target];
-  // Power may be taken from any controller; a role is what the others are about.
+  const roleHolder = roles[definition.target];
+  // Any controller can be powered off. Every other fault must hit the controller that has the role.
   if (definition.fault === undefined && given !== undefined) return given;
-  if (bearer === null) {
+  if (roleHolder === null) {
     const role = roleNames[definition.target];
     return {...base, code: 'DrillNoTarget', where: 'cluster', params: {...base.params, role}};
   }
-  return given === undefined || given === bearer
-    ? bearer
-    : wrong(t('this drill must run on {host}, which has the role under test', {host: bearer}));
+  return given === undefined || given === roleHolder
+    ? roleHolder
+    : wrong(t('this drill must run on {host}, which has the role under test', {host: roleHolder}));
 }
 
-function forbidden(definition: DrillDefinition, {config, snapshot}: ActionContext<DrillInput>): readonly Finding[] {
+function drillBlockers(definition: DrillDefinition, {config, snapshot}: ActionContext<DrillInput>): readonly Finding[] {
   const found: Finding[] = [];
   const params = {drill: definition.id, title: definition.title};
   if (definition.class === 'L' && !config.lab)

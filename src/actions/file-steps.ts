@@ -7,7 +7,7 @@ import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import {step} from './step.ts';
 
-/** Writes a file of root's that everybody may read. */
+/** Writes a file that belongs to root. `marks` are the restarts that become pending if the file changes. */
 export function writeStep(
   stage: string,
   on: HostName,
@@ -24,7 +24,7 @@ export function writeStep(
   });
 }
 
-/** A file of root on a controller, with the pending restarts that a change of it leaves. */
+/** A file that belongs to root. `marks` are the restarts that become pending if the file changes. */
 export type RootFile = {
   readonly path: string;
   readonly content: Content;
@@ -41,23 +41,7 @@ export function directory(stage: string, on: HostName, path: string, mode: strin
   });
 }
 
-export function fileStep(
-  stage: string,
-  on: HostName,
-  path: string,
-  content: Content,
-  mode: string,
-  marks: readonly string[],
-): Step {
-  return step({
-    stage,
-    on,
-    title: t('write {path}', {path}),
-    operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
-  });
-}
-
-/** One step for all of them: what a busy machine is short of is the starting of programs. */
+/** Writes several files in one step, which starts far fewer processes on a busy host. */
 export function filesStep(stage: string, on: HostName, title: Text, files: readonly RootFile[]): Step {
   const operation = {kind: 'files', files: files.map((file) => ({...file, owner: 'root', group: 'root'}))} as const;
   return step({stage, on, title, operation});

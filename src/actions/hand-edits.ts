@@ -1,3 +1,5 @@
+// Finds settings that were added manually to the files that we manage, and that a plan would overwrite.
+
 import {isAccountingOption, isSlurmOption} from '../config/slurm-options.ts';
 import {slurmTime} from '../config/spellings.ts';
 import type {SurveyFacts} from '../core/facts/host.ts';
@@ -20,29 +22,32 @@ import {
 import type {Snapshot} from '../core/snapshot.ts';
 import {nginxSiteFile, serverSettingsFile} from '../core/written-files.ts';
 import {surveyOf} from './platform.ts';
-import {filesOf} from './reference-copies.ts';
+import {filesWrittenBy} from './reference-copies.ts';
 
 type Setting = {
-  /** As people know it from the file. */
+  /** The setting as it is written in the file. */
   readonly text: string;
-  /** Its key in the configuration; the name of a node or partition stands for its place in the list. Absent: no key can hold it. */
+  /**
+   * The corresponding configuration key, in which a node or partition is identified by name. Absent if no key can hold
+   * the setting.
+   */
   readonly key?: readonly string[];
   readonly value?: string;
 };
 export type HandEdit = Setting & {readonly path: string; readonly hosts: readonly HostName[]};
 type Edited = NonNullable<SurveyFacts['edited']>[number];
 
-/** Each once, with the machines that have it. What the plan itself writes is none. */
+/** The manually added settings that the plan would overwrite, each with the hosts that have it. */
 export function handEdits({steps}: Plan, snapshot: Snapshot): readonly HandEdit[] {
   const siteFiles = Object.values(snapshot.siteFiles ?? {})
     .map(({text = ''}) => text)
     .join('');
   const found = steps.flatMap((each) =>
-    filesOf(each).flatMap(({path, content}) => {
+    filesWrittenBy(each).flatMap(({path, content}) => {
       const edited = surveyOf(snapshot, each.on)?.edited?.find((file) => file.path === path);
       return edited === undefined
         ? []
-        : lostSettings(edited, maskContent(content) + siteFiles).map((setting) => ({
+        : overwrittenSettings(edited, maskContent(content) + siteFiles).map((setting) => ({
             ...setting,
             path,
             hosts: [each.on],
@@ -71,9 +76,9 @@ export function handEditFindings(edits: readonly HandEdit[]): readonly Finding[]
   }));
 }
 
-function lostSettings(edited: Edited, wanted: string): readonly Setting[] {
+function overwrittenSettings(edited: Edited, wanted: string): readonly Setting[] {
   const under = (section: readonly string[], read: (text: string) => SlurmLine) =>
-    differing(edited, read(edited.text), read(wanted), section);
+    differingSettings(edited, read(edited.text), read(wanted), section);
   if (edited.path === nginxSiteFile) return nginxLines(edited, wanted);
   if (edited.path === serverSettingsFile) return under(['database', 'options'], databaseSettings);
   if (edited.path.endsWith('/cgroup.conf')) return under(['slurm', 'cgroup'], slurmGlobals);
@@ -89,8 +94,11 @@ function lostSettings(edited: Edited, wanted: string): readonly Setting[] {
   ];
 }
 
-/** Without a copy another value of one of our own keys may come from an earlier configuration, so only further keys count. */
-function differing(
+/**
+ * Without a reference copy, a different value for a key that we write may come from an earlier configuration. Then only
+ * additional keys count as manual edits.
+ */
+function differingSettings(
   {isCompared}: Edited,
   found: SlurmLine,
   wanted: SlurmLine,
@@ -118,14 +126,14 @@ function slurmEntityEdits(edited: Edited, wanted: string): readonly Setting[] {
     ...[...slurmEntities(edited.text, 'NodeName')].flatMap(([name, settings]) => {
       const ours = nodes.get(name);
       if (ours !== undefined)
-        return differing(edited, settings, ours, ['nodes', 'compute_nodes', name, 'options'], `${name} `);
-      // In the form in which we write them: a node that was taken out of the configuration.
+        return differingSettings(edited, settings, ours, ['nodes', 'compute_nodes', name, 'options'], `${name} `);
+      // A line in the form that we write belongs to a node that was removed from the configuration.
       return !edited.isCompared && settings[0]?.[0] === 'NodeAddr'
         ? []
         : [wholeLine(slurmLineText([['NodeName', name], ...settings]))];
     }),
     ...[...slurmEntities(edited.text, 'PartitionName')].flatMap(([name, settings]) =>
-      differing(
+      differingSettings(
         edited,
         [['Nodes', ''] as const, ...settings].slice(partitions.has(name) ? 1 : 0),
         partitions.get(name) ?? [],
@@ -146,18 +154,18 @@ function databaseSettings(text: string): SlurmLine {
   });
 }
 
-/** What a line means there depends on its block: none is taken over by itself. */
+/** The meaning of an nginx line depends on its block, so these settings have no configuration key. */
 function nginxLines({text, isCompared}: Edited, wanted: string): readonly Setting[] {
-  const gist = (line: string): string =>
+  const comparablePart = (line: string): string =>
     isCompared || /^\s*location/.test(line) ? line.trim() : (line.trim().split(' ')[0] ?? '');
-  const ours = new Set(wanted.split('\n').map(gist));
+  const ours = new Set(wanted.split('\n').map(comparablePart));
   return text
     .split('\n')
-    .filter((line) => !ours.has(gist(line)))
+    .filter((line) => !ours.has(comparablePart(line)))
     .map((line) => ({text: line.trim()}));
 }
 
-/** The same for two values that mean the same to Slurm. */
+/** Normalizes a value, so that two values that mean the same to Slurm are equal. */
 export function slurmMeaning(key: string, value: string): string {
   if (sameKey(key, 'Nodes')) return expandHosts(value).toSorted().join();
   if (sameKey(key, 'MaxTime')) return slurmTime(value) ?? value;

@@ -8,7 +8,7 @@ export function hostnames(machines: readonly {readonly hostname: HostName}[]): r
   return machines.map(({hostname}) => hostname);
 }
 
-/** Controllers with the service that would be left. */
+/** The controllers that run the service, except `host`. */
 export function others(config: ClusterConfig, service: ManagedService, host: HostName): readonly HostName[] {
   return controllersOf(config, service)
     .map(({hostname}) => hostname)

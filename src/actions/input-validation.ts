@@ -17,7 +17,7 @@ export function textOf(action: string, field: string, value: unknown): string {
   throw wrongInput(action, t('--{flag} is required', {flag: field}));
 }
 
-/** The names of a list such as `node[01-08],gpu1`. HpchaError `usage` where the file lacks one. */
+/** Expands a host list such as `node[01-08],gpu1`. Throws a usage error if a host is not in the configuration. */
 export function knownHosts(config: ClusterConfig, list: string, action: string): readonly HostName[] {
   const names = expandHosts(list);
   const unknown = names.length === 0 ? list : names.find((name) => hostOf(config, name) === undefined);

@@ -1,4 +1,5 @@
-// maintenance: takes a controller out of every service in the right order, keeps quorum or refuses, and brings it back.
+// Plans `maintenance on` and `maintenance off`. The first takes a controller out of every service in a safe order, and
+// refuses if a quorum would be lost. The second returns it to service.
 
 import {servingNodes} from '../cluster/redis-cluster.ts';
 import type {ControllerConfig} from '../config/schema.ts';
@@ -27,8 +28,9 @@ import {nextStandby, takeoverStages, takeoverSteps} from './slurm/takeover-slurm
 export {drainEffects} from './drain-effects.ts'; // FORWARD
 
 /**
- * A service that does not come back, because another controller is dead, keeps no other one down. The heal takes as long as it
- * takes, and whoever reads is served from a whole copy meanwhile: nothing waits for it.
+ * Each service has its own group, so one that cannot rejoin (because another controller is dead) does not keep the
+ * others down. The heal comes last and nothing waits for it: it can take long, and reads are served from a healthy
+ * brick meanwhile.
  */
 export const returnStages: readonly Stage[] = [
   ...managedServices.flatMap((id) => operatedServices[id].drain?.back?.stages ?? []),
@@ -47,26 +49,32 @@ export function planMaintenance(context: ActionContext<MaintenanceInput>): PlanR
   if (controller === undefined) {
     return {kind: 'refusal', findings: drainEffects(context.snapshot, context.config, context.input.host)};
   }
-  return context.input.mode === 'on' ? planOn(context, controller) : planOff(context, controller);
+  return context.input.mode === 'on'
+    ? planEnterMaintenance(context, controller)
+    : planLeaveMaintenance(context, controller);
 }
 
-function planOn(context: ActionContext<MaintenanceInput>, controller: ControllerConfig): PlanResult {
+function planEnterMaintenance(context: ActionContext<MaintenanceInput>, controller: ControllerConfig): PlanResult {
   const {snapshot, config, input} = context;
   const effects = drainEffects(snapshot, config, input.host, 'orderly');
   const blockers = effects.filter(({level}) => level === 'critical');
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
-  const moves = [...addressMoves(context, controller), ...slurmMoves(context), ...redisMoves(context)];
-  const ways = drainsOf(controller)
+  const moves = [
+    ...vipSwitchoverSteps(context, controller),
+    ...slurmSwitchoverSteps(context),
+    ...redisSwitchoverSteps(context),
+  ];
+  const procedures = drainsOf(controller)
     .flatMap(({out}) => out ?? [])
     .toReversed();
   const steps = [
     ...leaveNode(controller.hostname, config),
     ...moves,
-    ...ways.flatMap((way) => way.steps(input.host, config, snapshot)),
+    ...procedures.flatMap((procedure) => procedure.steps(input.host, config, snapshot)),
   ];
   return {
     kind: 'plan',
-    plan: compose(context, {
+    plan: buildPlan(context, {
       title: t('put {host} into maintenance for {hours} h', {host: input.host, hours: input.hours}),
       stages: [
         leaveNodeStage,
@@ -75,7 +83,7 @@ function planOn(context: ActionContext<MaintenanceInput>, controller: Controller
         ...takeoverStages,
         ...sentinelSwitchStages,
         swapStage,
-        ...ways.flatMap(({stages}) => stages),
+        ...procedures.flatMap(({stages}) => stages),
       ],
       steps,
       notes: effects,
@@ -89,7 +97,7 @@ function planOn(context: ActionContext<MaintenanceInput>, controller: Controller
   };
 }
 
-function planOff(context: ActionContext<MaintenanceInput>, controller: ControllerConfig): PlanResult {
+function planLeaveMaintenance(context: ActionContext<MaintenanceInput>, controller: ControllerConfig): PlanResult {
   const {snapshot, config, input} = context;
   const reading = readingOf(snapshot, 'reach', input.host);
   if (reading.kind === 'lost') {
@@ -99,44 +107,47 @@ function planOff(context: ActionContext<MaintenanceInput>, controller: Controlle
       findings: [{code: 'PartNotSeen', level: 'critical', where: input.host, service: 'host', params}],
     };
   }
-  const ways = drainsOf(controller).flatMap(({back}) => back ?? []);
+  const procedures = drainsOf(controller).flatMap(({back}) => back ?? []);
   const flag = controller.services.keepalived ? [clearFlag('return-vip', input.host)] : [];
   return {
     kind: 'plan',
-    plan: compose(context, {
+    plan: buildPlan(context, {
       title: t('return {host} to service', {host: input.host}),
       stages: returnStages,
       steps: [
-        ...ways.flatMap((way) => way.steps(input.host, config, snapshot)),
+        ...procedures.flatMap((procedure) => procedure.steps(input.host, config, snapshot)),
         ...returnNode(controller.hostname, config),
-        ...redisReturns(context, controller),
+        ...redisRebalanceSteps(context, controller),
         ...flag,
       ],
       notes: [
-        ...ways.toReversed().flatMap((way) => way.notes?.(input.host, config, snapshot) ?? []),
-        ...failback(context),
+        ...procedures.toReversed().flatMap((procedure) => procedure.notes?.(input.host, config, snapshot) ?? []),
+        ...slurmFailbackNotes(context),
       ],
       mayLose: t('Nothing. Each service catches up with the other controllers before it serves clients again.'),
     }),
   };
 }
 
-type Shape = Pick<Plan, 'title' | 'stages' | 'steps' | 'notes' | 'mayLose'>;
+type PlanContent = Pick<Plan, 'title' | 'stages' | 'steps' | 'notes' | 'mayLose'>;
 
-function compose({input}: ActionContext<MaintenanceInput>, shape: Shape): Plan {
-  const used = new Set(shape.steps.map(({stage}) => stage));
+function buildPlan({input}: ActionContext<MaintenanceInput>, content: PlanContent): Plan {
+  const used = new Set(content.steps.map(({stage}) => stage));
   return {
-    ...shape,
+    ...content,
     action: 'maintenance',
     danger: 'disruptive',
     target: input.host,
-    stages: shape.stages.filter(({id}) => used.has(id)),
-    decidedBy: {host: input.host, mode: input.mode, moves: shape.notes.map(({code}) => code).join(' ')},
+    stages: content.stages.filter(({id}) => used.has(id)),
+    decidedBy: {host: input.host, mode: input.mode, moves: content.notes.map(({code}) => code).join(' ')},
   };
 }
 
-/** The flag first: from then on nothing sends clients there. If it holds the address, the address moves, watched and proven. */
-function addressMoves(
+/**
+ * Sets the maintenance flag, so that the VIP cannot move to this controller. If it holds the VIP, the switchover is
+ * measured and verified.
+ */
+function vipSwitchoverSteps(
   {snapshot, config, input}: ActionContext<MaintenanceInput>,
   {services}: ControllerConfig,
 ): readonly Step[] {
@@ -160,14 +171,14 @@ function addressMoves(
   return [setFlag({stage: flagStage.id, on: input.host, reason: 'maintenance', seconds: input.hours * 3600})];
 }
 
-function slurmMoves({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Step[] {
+function slurmSwitchoverSteps({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Step[] {
   const control = slurmControl(snapshot, config);
   if (control.inControl !== input.host) return [];
   const to = nextStandby(control, snapshot, [input.host]);
   return to === undefined ? [] : takeoverSteps(to, control, config);
 }
 
-function redisMoves({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Step[] {
+function redisSwitchoverSteps({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Step[] {
   if (config.redis.mode === 'cluster')
     return awayFrom(onControllers(servingNodes({snapshot, config})), input.host).map((swap) =>
       swapStep(swap, swapStage.id),
@@ -186,10 +197,10 @@ function redisMoves({snapshot, config, input}: ActionContext<MaintenanceInput>):
 }
 
 /**
- * In cluster mode its masters stay where they moved, two on one machine: whose loss would stop Redis. So one of them comes back
- * with it, once its replica there is in step again (the steps before wait for that).
+ * In cluster mode the masters stay where they were moved, so one controller has two, and its failure would stop Redis.
+ * One master therefore moves back. The preceding steps wait until its replica on this controller has caught up.
  */
-function redisReturns(
+function redisRebalanceSteps(
   {snapshot, config, input}: ActionContext<MaintenanceInput>,
   {services}: ControllerConfig,
 ): readonly Step[] {
@@ -199,10 +210,10 @@ function redisReturns(
 }
 
 /**
- * The first of SlurmctldHost takes control back when it starts (docs/services.md#slurm-takeover): a second short interruption, said
- * beforehand.
+ * Without the lease, the first SlurmctldHost becomes active again when it starts (docs/services.md#slurm-takeover). The
+ * plan announces this second short interruption.
  */
-function failback({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Finding[] {
+function slurmFailbackNotes({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Finding[] {
   const control = slurmControl(snapshot, config);
   const stopped = !isRunning(seenValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld);
   if (control.isLeased || control.order[0] !== input.host || !stopped) return [];

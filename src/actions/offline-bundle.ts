@@ -1,3 +1,6 @@
+// Makes a plan install its packages from the offline bundle, after checking that the bundle fits the hosts and contains
+// the packages.
+
 import type {ClusterConfig} from '../config/schema.ts';
 import {debianArch} from '../core/distribution.ts';
 import type {SurveyFacts} from '../core/facts/host.ts';
@@ -6,13 +9,16 @@ import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {surveyOf} from './platform.ts';
 
-/** Machines that need no package say nothing against it: a cluster can be started long after its bundle is gone. */
-export function fromBundle(plan: Plan, snapshot: Snapshot, {packages}: ClusterConfig): PlanResult {
+/**
+ * The bundle is only checked for hosts that lack a package, so a cluster can be started long after its bundle was
+ * deleted.
+ */
+export function withOfflineBundle(plan: Plan, snapshot: Snapshot, {packages}: ClusterConfig): PlanResult {
   const folder = packages?.offline;
   if (folder === undefined) return {kind: 'plan', plan};
   const found = plan.steps.flatMap(({on, operation}) => {
     const survey = surveyOf(snapshot, on);
-    return operation.kind === 'package' && survey !== undefined ? obstacle(operation.names, survey, folder) : [];
+    return operation.kind === 'package' && survey !== undefined ? bundleBlockers(operation.names, survey, folder) : [];
   });
   const findings = [...new Map(found.map((each) => [JSON.stringify(each), each])).values()];
   if (packages?.offline_optional && findings[0]?.code === 'BundleUnreadable') {
@@ -26,7 +32,7 @@ export function fromBundle(plan: Plan, snapshot: Snapshot, {packages}: ClusterCo
   return {kind: 'plan', plan: {...plan, steps}};
 }
 
-function obstacle(
+function bundleBlockers(
   names: readonly string[],
   {packages, offered, os, architecture, bundle = {unreadable: '?'}}: SurveyFacts,
   folder: string,

@@ -4,63 +4,65 @@ import type {ClusterConfig} from '../config/schema.ts';
 import type {ActionInput} from '../core/action-form.ts';
 
 export type OperationClass = {
-  /** Whose bad end keeps the class closed, and whose later good end opens it again. */
+  /** A failed run of one of these actions blocks the class, and a later successful one unblocks it. */
   readonly members: readonly string[];
-  /** What is refused while it is closed. Ways back are never among them. */
+  /** The actions that are refused while the class is blocked. Actions that roll back are never among them. */
   readonly closes: (action: string, input: ActionInput) => boolean;
-  /** Seconds after a change by the same action in which the next one is refused. */
+  /** For how many seconds an action is refused after the same action made a change. */
   readonly cooldown: (config: ClusterConfig) => number;
 };
 
-const none = (): number => 0;
-const only =
+const noCooldown = (): number => 0;
+const isOneOf =
   (...actions: readonly string[]) =>
   (action: string): boolean =>
     actions.includes(action);
 
 /**
- * Not here: phases and stop, which converge and are run again to finish what failed; nodes and jobs of Slurm; undo and
- * repair-vip, which are ways back. How long ago the address moved its owner's own log says (failover-vip); how long ago the last
- * drill was, the drill's preflight asks the controllers.
+ * Some actions are never blocked. `setup`, `start` and `stop` are idempotent, and are run again to finish a failed run.
+ * `undo` and `repair-vip` roll back. The actions on Slurm nodes and jobs have no class either.
+ *
+ * Two cooldowns are enforced elsewhere: `failover-vip` reads the time of the last move from the VIP owner's log, and a
+ * drill's preflight queries the controllers for the last drill.
  */
 export const operationClasses: readonly OperationClass[] = [
   {
     members: ['failover-vip', 'align-primary', 'repair-vip'],
-    closes: only('failover-vip', 'align-primary'),
-    cooldown: none,
+    closes: isOneOf('failover-vip', 'align-primary'),
+    cooldown: noCooldown,
   },
   {
     members: ['switch-redis'],
-    closes: only('switch-redis'),
-    // Until then the sentinels themselves refuse another failover of that master (Redis, sentinel.c).
+    closes: isOneOf('switch-redis'),
+    // The sentinels refuse another failover of the same master for this long (Redis, sentinel.c).
     cooldown: ({redis}) => (2 * redis.sentinel.failover_timeout) / 1000,
   },
   {
     members: ['takeover-slurm', 'align-primary'],
-    closes: only('takeover-slurm', 'align-primary'),
+    closes: isOneOf('takeover-slurm', 'align-primary'),
     cooldown: ({slurm}) => 2 * slurm.controller_timeout,
   },
   {
     members: ['bootstrap-galera', 'resolve-split-brain'],
-    closes: only('bootstrap-galera', 'resolve-split-brain'),
+    closes: isOneOf('bootstrap-galera', 'resolve-split-brain'),
     // One recovery takes several runs, and a cooldown would only prolong the outage.
-    cooldown: none,
+    cooldown: noCooldown,
   },
-  {members: ['resolve-split-brain'], closes: only('resolve-split-brain'), cooldown: () => 600},
-  {members: ['restart-galera'], closes: only('restart-galera'), cooldown: () => 60},
+  {members: ['resolve-split-brain'], closes: isOneOf('resolve-split-brain'), cooldown: () => 600},
+  {members: ['restart-galera'], closes: isOneOf('restart-galera'), cooldown: () => 60},
   {
     members: ['replace-brick', 'settle-gluster-entry'],
-    closes: only('replace-brick', 'settle-gluster-entry'),
-    cooldown: none,
+    closes: isOneOf('replace-brick', 'settle-gluster-entry'),
+    cooldown: noCooldown,
   },
   {
     members: ['maintenance'],
     closes: (action, {mode}) => action === 'maintenance' && mode === 'on',
-    cooldown: none,
+    cooldown: noCooldown,
   },
-  {members: ['drill'], closes: only('drill'), cooldown: none},
+  {members: ['drill'], closes: isOneOf('drill'), cooldown: noCooldown},
 ];
 
-/** In a lab nobody waits, and what is broken there is broken on purpose: a drill that failed keeps nobody from the next. */
+/** A lab has short cooldowns. Its faults are deliberate, so a failed drill does not block the next one. */
 export const labCooldownSeconds = 3;
-export const classesOpenInLab: readonly string[] = ['drill'];
+export const neverBlockedInLab: readonly string[] = ['drill'];

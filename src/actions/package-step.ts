@@ -5,7 +5,7 @@ import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import {check, step} from './step.ts';
 
-/** Installs the packages on a host; proven by dpkg's own list. */
+/** Installs the packages on a host, and verifies them in dpkg's list. */
 export function packageStep(stage: string, on: HostName, names: readonly string[]): Step {
   const sorted = [...new Set(names)].sort();
   return step({
@@ -18,8 +18,8 @@ export function packageStep(stage: string, on: HostName, names: readonly string[
 }
 
 /**
- * One installation a host, at the place of its first: dpkg's lock makes several slower, never faster (the budget is a multiple of the raw
- * parallel installation). Nothing needs its packages to come late.
+ * Merges the package steps of each host into its first one. Because of dpkg's lock, several installations are always
+ * slower than one, and no service needs its packages installed late.
  */
 export function mergePackageSteps(steps: readonly Step[]): readonly Step[] {
   const namesByHost = new Map<HostName, string[]>();

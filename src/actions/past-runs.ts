@@ -1,4 +1,5 @@
-// What earlier operations say against a new one: too soon after the last, or a bad end that nobody has acknowledged; and acknowledge.
+// Refuses an operation because of earlier ones: during a cooldown, or after a failed run that no operator has
+// acknowledged.
 
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ActionInput} from '../core/action-form.ts';
@@ -9,46 +10,49 @@ import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
 import {phraseOf} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import type {OperationClass} from './operation-classes.ts';
-import {classesOpenInLab, labCooldownSeconds, operationClasses} from './operation-classes.ts';
+import {labCooldownSeconds, neverBlockedInLab, operationClasses} from './operation-classes.ts';
 
 export {operationClasses} from './operation-classes.ts'; // FORWARD
 
-export type Asked = {
+export type PastRunQuery = {
   readonly action: string;
   readonly input: ActionInput;
   readonly config: ClusterConfig;
   readonly past: readonly PastOperation[];
-  /** The console's clock, as that of the lines in `past`. */
+  /** The console's clock, like the times in `past`. */
   readonly now: Instant;
 };
 
-/** Both may be overridden: whoever means it says so, and why, in the same line of the audit journal. */
-export function pastObjections(asked: Asked): readonly Finding[] {
-  const closing = operationClasses.filter(({closes}) => closes(asked.action, asked.input));
-  const findings = closing.flatMap((each) => [...unresolved(asked, each), ...tooSoon(asked, each)]);
+/** Both kinds of blocker can be overridden. The override and its reason are then recorded in the audit log. */
+export function pastObjections(query: PastRunQuery): readonly Finding[] {
+  const blockingClasses = operationClasses.filter(({closes}) => closes(query.action, query.input));
+  const findings = blockingClasses.flatMap((each) => [
+    ...unacknowledgedFailure(query, each),
+    ...cooldownBlockers(query, each),
+  ]);
   return [...new Map(findings.map((finding) => [`${finding.code} ${finding.params['run']}`, finding])).values()];
 }
 
-/** The newest of the class that did something: a good end after a bad one opens the class again. */
-function unresolved({past, config}: Asked, {members}: OperationClass): readonly Finding[] {
-  if (config.lab && members.every((member) => classesOpenInLab.includes(member))) return [];
-  const newest = newestOf(past.filter(({action, touched, safe}) => members.includes(action) && touched && !safe));
-  if (newest === undefined || !endedBadly(newest) || isSettled(newest, past)) return [];
-  const {runId: run, title, operator, result, stop} = newest;
+/** Only the latest run that changed something counts, so a successful run after a failed one unblocks the class. */
+function unacknowledgedFailure({past, config}: PastRunQuery, {members}: OperationClass): readonly Finding[] {
+  if (config.lab && members.every((member) => neverBlockedInLab.includes(member))) return [];
+  const latest = latestOf(past.filter(({action, touched, safe}) => members.includes(action) && touched && !safe));
+  if (latest === undefined || !endedBadly(latest) || isSettled(latest, past)) return [];
+  const {runId: run, title, operator, result, stop} = latest;
   return [blocker('OperationUnresolved', {run, title, operator, result: phraseOf(result), why: stop ?? '-'})];
 }
 
-function tooSoon({action, past, config, now}: Asked, {cooldown}: OperationClass): readonly Finding[] {
+function cooldownBlockers({action, past, config, now}: PastRunQuery, {cooldown}: OperationClass): readonly Finding[] {
   const seconds = config.lab ? Math.min(labCooldownSeconds, cooldown(config)) : cooldown(config);
-  const last = newestOf(past.filter((each) => each.action === action && each.touched && !each.safe));
+  const last = latestOf(past.filter((each) => each.action === action && each.touched && !each.safe));
   if (last === undefined || seconds === 0) return [];
-  // Another console's clock may be ahead of ours: that is no reason to wait longer than the cooldown.
+  // Another console's clock may be ahead of ours, which must not extend the cooldown.
   const ago = Math.max(0, Math.round((now - last.at) / 1000));
   if (ago >= seconds) return [];
   return [blocker('OperationJustNow', {action, ago, left: seconds - ago, run: last.runId, operator: last.operator})];
 }
 
-function newestOf(past: readonly PastOperation[]): PastOperation | undefined {
+function latestOf(past: readonly PastOperation[]): PastOperation | undefined {
   return past.toSorted((a, b) => b.at - a.at)[0];
 }
 
@@ -56,21 +60,23 @@ function blocker<Code extends FindingCode>(code: Code, params: FindingParams<Cod
   return asFinding({code, level: 'critical', where: 'cluster', params, overridable: true});
 }
 
-type Ask = (context: ActionContext<ActionInput>) => PlanResult;
+type PlanFunction = (context: ActionContext<ActionInput>) => PlanResult;
 
-/** The same action, which also knows what was done before. */
-export function guarded(action: string, ask: Ask): Ask {
+/** Wraps an action's planning function with the blockers from earlier runs. */
+export function withPastRunBlockers(action: string, plan: PlanFunction): PlanFunction {
   return (context) => {
     const {snapshot, config, input, overrides, past = []} = context;
-    const answer = ask(context);
+    const result = plan(context);
     const {blockers, accepted} = applyOverrides(
       pastObjections({action, input, config, past, now: snapshot.at}),
       overrides,
     );
-    if (blockers.length > 0) return refusedToo(answer, blockers);
-    if (answer.kind !== 'plan') return answer;
-    const forced = accepted.length > 0 || (overrides.length > 0 && isRefused(ask({...context, overrides: []})));
-    return forced ? {kind: 'plan', plan: asForced(answer.plan, config.cluster.name, accepted)} : answer;
+    if (blockers.length > 0) return withMoreBlockers(result, blockers);
+    if (result.kind !== 'plan') return result;
+    const forced = accepted.length > 0 || (overrides.length > 0 && isRefused(plan({...context, overrides: []})));
+    return forced
+      ? {kind: 'plan', plan: withDestructiveConfirmation(result.plan, config.cluster.name, accepted)}
+      : result;
   };
 }
 
@@ -78,14 +84,14 @@ function isRefused({kind}: PlanResult): boolean {
   return kind === 'refusal';
 }
 
-/** Every unmet condition at once: its own and those of the past. */
-function refusedToo(answer: PlanResult, blockers: readonly Finding[]): PlanResult {
-  if (answer.kind !== 'refusal') return {kind: 'refusal', findings: blockers};
-  return {...answer, findings: [...answer.findings, ...blockers]};
+/** A refusal lists every unmet condition: the action's own, and those from earlier runs. */
+function withMoreBlockers(result: PlanResult, blockers: readonly Finding[]): PlanResult {
+  if (result.kind !== 'refusal') return {kind: 'refusal', findings: blockers};
+  return {...result, findings: [...result.findings, ...blockers]};
 }
 
-/** An override demands the destructive confirmation: the cluster's name and a reason. */
-function asForced(plan: Plan, cluster: string, accepted: readonly Finding[]): Plan {
+/** An override requires the destructive confirmation: the cluster's name and a reason. */
+function withDestructiveConfirmation(plan: Plan, cluster: string, accepted: readonly Finding[]): Plan {
   const notes = [...plan.notes, ...accepted.map((finding): Finding => ({...finding, level: 'warning'}))];
   return {...plan, danger: 'destructive', target: cluster, notes};
 }

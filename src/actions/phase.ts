@@ -5,7 +5,7 @@ import type {Finding} from '../core/finding.ts';
 import type {Stage, Step} from '../core/plan.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 
-/** The part of a plan that one phase contributes. A refusal stops the whole plan before anything is touched. */
+/** What one phase contributes to a plan. A refusal stops the whole plan before anything changes. */
 export type PhasePart =
   | {
       readonly kind: 'part';
@@ -18,7 +18,7 @@ export type PhasePart =
 
 export type Phase = {
   readonly number: 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7;
-  /** `glusterfs`; the log on the controllers is `phase1_glusterfs.log`. */
+  /** For example `glusterfs`, whose log on the controllers is `phase1_glusterfs.log`. */
   readonly name: string;
   readonly title: {readonly en: string; readonly ko: string};
   plan(snapshot: Snapshot, config: ClusterConfig): PhasePart;

@@ -12,7 +12,10 @@ import {readingOf, type Snapshot} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import {distributionOn, surveyOf} from './platform.ts';
 
-/** Refusals: every controller must be seen (a cluster is never built around one that may be alive), known and sufficient. */
+/**
+ * Every controller must be reachable, because a cluster is never built around one that may be running. It must also
+ * have a supported distribution that can provide its services.
+ */
 export function platformRefusals(
   snapshot: Snapshot,
   config: ClusterConfig,
@@ -21,17 +24,17 @@ export function platformRefusals(
   return config.nodes.controllers.flatMap((controller) => {
     const host = controller.hostname;
     const survey = surveyOf(snapshot, host);
-    if (survey === undefined) return [unseen(snapshot, host)];
+    if (survey === undefined) return [unreachableController(snapshot, host)];
     const distribution = distributionOf(survey);
-    if (distribution === undefined) return [unsupported(host, survey)];
+    if (distribution === undefined) return [unsupportedDistribution(host, survey)];
     return wanted
       .filter((service) => service !== 'host' && controller.services[service])
       .filter((service) => !(service === 'slurm' && config.slurm.prefix !== undefined))
-      .flatMap((service) => lacking(host, distribution, service));
+      .flatMap((service) => outdatedPackages(host, distribution, service));
   });
 }
 
-/** Notes: compute nodes that are left out of this run. */
+/** A note for each compute node that this run skips. */
 export function platformNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return config.nodes.compute_nodes
     .filter(({hostname}) => hostname in snapshot.hosts.survey && distributionOn(snapshot, hostname) === undefined)
@@ -39,30 +42,30 @@ export function platformNotes(snapshot: Snapshot, config: ClusterConfig): readon
       const survey = surveyOf(snapshot, node.hostname);
       const why =
         survey === undefined
-          ? lostReason(snapshot, node.hostname)
+          ? probeFailureReason(snapshot, node.hostname)
           : t('it runs {os} {version}', {os: survey.os.id, version: survey.os.version});
       return {code: 'ComputeNodeSkipped', level: 'warning', where: node.hostname, service: 'slurm', params: {why}};
     });
 }
 
-function lostReason(snapshot: Snapshot, host: HostName): Text {
+function probeFailureReason(snapshot: Snapshot, host: HostName): Text {
   const reading = readingOf(snapshot, 'survey', host);
   return reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
 }
 
-function unseen(snapshot: Snapshot, host: HostName): Finding {
-  const params = {why: lostReason(snapshot, host)};
+function unreachableController(snapshot: Snapshot, host: HostName): Finding {
+  const params = {why: probeFailureReason(snapshot, host)};
   return {code: 'ControllerUnseen', level: 'critical', where: host, service: 'host', params, remedy: 'status'};
 }
 
-function unsupported(host: HostName, survey: SurveyFacts): Finding {
+function unsupportedDistribution(host: HostName, survey: SurveyFacts): Finding {
   const params = {found: `${survey.os.id} ${survey.os.version}`, supported: supportedTitles.join(', ')};
   return {code: 'DistributionUnsupported', level: 'critical', where: host, service: 'host', params};
 }
 
-function lacking(host: HostName, distribution: Distribution, service: ServiceId): readonly Finding[] {
+function outdatedPackages(host: HostName, distribution: Distribution, service: ServiceId): readonly Finding[] {
   return tooOld(distribution.versions)
-    .map(({service, version}) => ({service, reason: t(lacks[service], {version})}))
+    .map(({service, version}) => ({service, reason: t(versionRequirements[service], {version})}))
     .filter((lack) => lack.service === service)
     .map(({reason}) => {
       const params = {service, distribution: distribution.title, reason};
@@ -70,8 +73,8 @@ function lacking(host: HostName, distribution: Distribution, service: ServiceId)
     });
 }
 
-/** What a version lacks that `tooOld` names. */
-const lacks = {
+/** The reason why a version that `tooOld` reports is not sufficient. */
+const versionRequirements = {
   mariadb:
     'MariaDB {version}; 10.5 or later with Galera 4 is required for separate monitoring privileges and safe bootstrap',
   redis: 'Redis {version}; 6.0 or later is required for ACLs',

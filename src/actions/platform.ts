@@ -1,4 +1,4 @@
-// Judges before any phase whether the machines can be set up at all: reachable, a known system, nothing required lacking.
+// What planning needs to know about each host's platform, and which hosts a plan can include.
 
 import {isController} from '../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
@@ -12,20 +12,23 @@ import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
 export {siteText, unreadableFiles} from './site-files.ts'; // FORWARD
 
-/** What was found on a host; undefined where it could not be looked at. */
+/** The survey of a host, or undefined if it could not be probed. */
 export function surveyOf(snapshot: Snapshot, host: HostName): SurveyFacts | undefined {
   return seenValue(readingOf(snapshot, 'survey', host));
 }
 
-/** The distribution's row for a host; undefined where the host was not seen or runs something else. */
+/** The distribution of a host, or undefined if the host could not be probed or runs an unsupported one. */
 export function distributionOn(snapshot: Snapshot, host: HostName): Distribution | undefined {
   const survey = surveyOf(snapshot, host);
-  return survey === undefined ? undefined : rowOf(survey).row;
+  return survey === undefined ? undefined : cachedDistribution(survey).row;
 }
 
-const rowOf = memoized((survey: SurveyFacts) => ({row: distributionOf(survey)}));
+const cachedDistribution = memoized((survey: SurveyFacts) => ({row: distributionOf(survey)}));
 
-/** Whether all of these machines that were seen have, or will get, a version that can do that. */
+/**
+ * Whether all of these hosts have, or will install, a version with that capability. Hosts with an unknown distribution
+ * are ignored.
+ */
 export function allCan(snapshot: Snapshot, hosts: readonly HostName[], capability: Capability): boolean {
   return hosts.every((host) => {
     const versions = distributionOn(snapshot, host)?.versions;
@@ -34,14 +37,14 @@ export function allCan(snapshot: Snapshot, hosts: readonly HostName[], capabilit
 }
 
 /**
- * Compute nodes that can be worked on now. One that is down must not stop the controllers' deployment (a large cluster
- * always has one); `platformNotes` names those that were left out.
+ * The compute nodes that a plan can include now. A large cluster always has a node that is down, which must not block
+ * the deployment. `platformNotes` reports the skipped nodes.
  */
 export function plannedComputeNodes(snapshot: Snapshot, config: ClusterConfig): readonly ComputeNodeConfig[] {
   return config.nodes.compute_nodes.filter((node) => distributionOn(snapshot, node.hostname) !== undefined);
 }
 
-/** Every machine once: controllers and the compute nodes that can be worked on now, in the order of the columns. */
+/** The controllers, followed by the compute nodes that a plan can include now. Each host appears once. */
 export function plannedHosts(
   snapshot: Snapshot,
   config: ClusterConfig,

@@ -1,4 +1,5 @@
-// Installs the single executable on a controller. Several phases run it, and whichever comes first replaces the file.
+// Installs the hpcha-tui executable on a controller. Several phases need it, and the first one to run replaces the
+// file.
 
 import {hasSlurmLease, leaseVoters, observersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -9,7 +10,10 @@ import {check, step} from './step.ts';
 import {timeouts} from './timeouts.ts';
 import {program} from './web/paths.ts';
 
-/** The step leaves the restart marks of every long-running user of the executable on that host, in whichever phase it runs. */
+/**
+ * In whichever phase it runs, the step marks every long-running service on that host that uses the executable for a
+ * restart.
+ */
 export function programStep(stage: string, on: HostName, config: ClusterConfig): Step {
   const isHere = ({hostname}: {readonly hostname: HostName}): boolean => hostname === on;
   const voter = hasSlurmLease(config) ? leaseVoters(config).find(isHere) : undefined;
@@ -24,6 +28,6 @@ export function programStep(stage: string, on: HostName, config: ClusterConfig):
     title: t('install the hpcha-tui executable'),
     operation: {kind: 'program', path: program, marks},
     after: [check('path-exists', {path: program})],
-    timeoutMs: timeouts.transfer,
+    timeoutMs: timeouts.executableUpload,
   });
 }

@@ -16,23 +16,23 @@ import type {Part} from './compose.ts';
 import {part} from './compose.ts';
 import {surveyOf} from './platform.ts';
 
-/** Runs the command unless the machine has that mark, which it leaves when the command has ended well. */
-export function once(mark: string, argv: Argv = ['true']): Operation {
-  const path = `${underWayFolder}/${mark}`;
-  const marking = 'mark=$1; shift; "$@" && mkdir -p "${mark%/*}" && : >"$mark" && sync -f "$mark"';
+/** Runs the command unless the host has this marker, and creates the marker when the command has succeeded. */
+export function once(marker: string, argv: Argv = ['true']): Operation {
+  const path = `${underWayFolder}/${marker}`;
+  const runAndMark = 'mark=$1; shift; "$@" && mkdir -p "${mark%/*}" && : >"$mark" && sync -f "$mark"';
   return {
     kind: 'exec',
-    argv: script('hpcha-once', marking, path, ...argv),
+    argv: script('hpcha-once', runAndMark, path, ...argv),
     unless: succeeds(['test', '-e', path]),
     tells: true,
   };
 }
 
-export function marksOn(snapshot: Snapshot, host: HostName): readonly string[] {
+export function progressMarkers(snapshot: Snapshot, host: HostName): readonly string[] {
   return surveyOf(snapshot, host)?.underWay ?? [];
 }
 
-export function marksCleared(hosts: readonly HostName[]): Part {
+export function removeProgressMarkers(hosts: readonly HostName[]): Part {
   const operation: Operation = {
     kind: 'exec',
     argv: ['rm', '-r', underWayFolder],
@@ -45,12 +45,15 @@ export function marksCleared(hosts: readonly HostName[]): Part {
   );
 }
 
-/** Against everything but `own`, the mark of that work itself: `upgrade`, `upgrade+to_trixie+empty-queue`, `restore+all`. */
-export function unfinished(snapshot: Snapshot, config: ClusterConfig, own = ''): readonly Finding[] {
-  const mark = config.nodes.controllers
-    .flatMap(({hostname}) => marksOn(snapshot, hostname))
+/**
+ * Refuses while another upgrade or restore is unfinished. `own` is the marker of the calling operation, such as
+ * `upgrade`, `upgrade+to_trixie+empty-queue` or `restore+all`. A marker spells the command that resumes the operation.
+ */
+export function unfinishedWorkBlockers(snapshot: Snapshot, config: ClusterConfig, own = ''): readonly Finding[] {
+  const marker = config.nodes.controllers
+    .flatMap(({hostname}) => progressMarkers(snapshot, hostname))
     .find((each) => /^(upgrade|restore)(\+|$)/.test(each) && each !== own);
-  return mark === undefined
+  return marker === undefined
     ? []
-    : [objection('WorkUnfinished', {command: mark.replaceAll('+', ' --').replace('_', ' ')})];
+    : [objection('WorkUnfinished', {command: marker.replaceAll('+', ' --').replace('_', ' ')})];
 }

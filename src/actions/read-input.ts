@@ -13,12 +13,12 @@ import {testNames} from './test/scenario.ts';
 import type {TestInput} from './test.ts';
 import {isUserName, type ResetInput} from './web/reset-web-password.ts';
 
-/** `skip`: numbers with blanks between them, because a value of an input is no list. */
+/** `skip` is a string of numbers separated by spaces, because an input value cannot be a list. */
 export function readRange({from, to, skip = ''}: ActionInput): PhaseRange {
-  const left = argsOf(skip).map(Number);
-  if (!left.every(isPhase))
+  const skipped = splitOnSpaces(skip).map(Number);
+  if (!skipped.every(isPhase))
     throw wrongInput('phases', t('{given}: a phase must be a number from 0 to 7', {given: String(skip)}));
-  if (isPhase(from) && isPhase(to) && from <= to) return left.length === 0 ? {from, to} : {from, to, skip: left};
+  if (isPhase(from) && isPhase(to) && from <= to) return skipped.length === 0 ? {from, to} : {from, to, skip: skipped};
   throw wrongInput(
     'phases',
     t('phases {from} to {to}: expected two numbers from 0 to 7 in ascending order', {
@@ -28,7 +28,7 @@ export function readRange({from, to, skip = ''}: ActionInput): PhaseRange {
   );
 }
 
-function argsOf(value: ActionValue): readonly string[] {
+function splitOnSpaces(value: ActionValue): readonly string[] {
   return String(value)
     .split(' ')
     .filter((word) => word !== '');
@@ -55,7 +55,7 @@ export function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
       t('all, or one of: {names}', {names: testNames.join(', ')}),
     );
   }
-  const left = argsOf(skip).map((name) => {
+  const skipped = splitOnSpaces(skip).map((name) => {
     const known = testNames.find((one) => one === name);
     if (known !== undefined) return known;
     throw wrongInput(
@@ -64,9 +64,9 @@ export function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
       t('one of: {names}', {names: testNames.join(', ')}),
     );
   });
-  const input = left.length === 0 ? {test: found} : {test: found, skip: left};
+  const input = skipped.length === 0 ? {test: found} : {test: found, skip: skipped};
   if (webUser === undefined || webUser === '') return input;
-  // As useradd(8) takes it: it becomes a word of commands and a folder's name.
+  // The name is used in commands and as a directory name, so it must follow the rules of useradd(8).
   if (typeof webUser === 'string' && /^[a-z_][a-z0-9_-]{0,31}$/.test(webUser)) return {...input, webUser};
   throw wrongInput(
     'test',
@@ -84,7 +84,7 @@ export function readDrill({drill, target}: ActionInput): DrillInput {
   return {drill, ...(typeof target === 'string' ? {target} : {})};
 }
 
-/** Hours until the flag counts as forgotten; two where nothing is said. */
+/** `hours` is the time after which the maintenance is reported as overdue. The default is 2. */
 export function readMaintenance({host, mode, hours}: ActionInput): MaintenanceInput {
   if (typeof host !== 'string' || host === '')
     throw wrongInput('maintenance', t('no controller was specified'), '--host HOST');
@@ -107,22 +107,22 @@ export function readUser({user}: ActionInput): ResetInput {
   );
 }
 
-/** Both become words of a script that runs as root: a copy's own form of name, and no database but a plain one. */
+/** `from` and `database` become arguments of a script that runs as root, so both are restricted to plain names. */
 export function readRestore({from, host, database}: ActionInput): RestoreInput {
-  const words = {
+  const restore = {
     ...(typeof from === 'string' && from !== '' ? {from} : {}),
     ...(typeof host === 'string' && host !== '' ? {host} : {}),
     ...(typeof database === 'string' && database !== '' ? {database} : {}),
   };
-  if (words.from !== undefined && !backupName.test(words.from))
+  if (restore.from !== undefined && !backupName.test(restore.from))
     throw wrongInput(
       'restore',
-      t('--from {given}: not a valid backup name', {given: words.from}),
+      t('--from {given}: not a valid backup name', {given: restore.from}),
       t('use a name such as 20261218T023000Z; restore --dry-run lists the backups'),
     );
-  if (words.database !== undefined && !/^[A-Za-z0-9_][A-Za-z0-9_-]{0,63}$/.test(words.database))
-    throw wrongInput('restore', t('--database {name}: use only letters, digits, _ and -', {name: words.database}));
-  return words;
+  if (restore.database !== undefined && !/^[A-Za-z0-9_][A-Za-z0-9_-]{0,63}$/.test(restore.database))
+    throw wrongInput('restore', t('--database {name}: use only letters, digits, _ and -', {name: restore.database}));
+  return restore;
 }
 
 export function readEntry({path, keep}: ActionInput): {readonly path: string; readonly keep: string} {

@@ -10,17 +10,17 @@ import {t} from '../text/phrases.ts';
 import {succeeds} from './command-operations.ts';
 import {step} from './step.ts';
 
-export function filesOf({operation}: Step): readonly ManagedFile[] {
+export function filesWrittenBy({operation}: Step): readonly ManagedFile[] {
   return operation.kind === 'files' ? operation.files : operation.kind === 'file' ? [operation] : [];
 }
 
-/** After each step that writes such a file, one that keeps a copy: only against that is a line known to be somebody else's. */
-export function withCopiesSaved(steps: readonly Step[], config: ClusterConfig): readonly Step[] {
+/** After each step that writes an editable file, adds a step that saves its reference copy. */
+export function withReferenceCopies(steps: readonly Step[], config: ClusterConfig): readonly Step[] {
   const editable = editableFiles(config.slurm.prefix);
   const all: Step[] = [];
   for (const each of steps) {
     all.push(each);
-    for (const {path} of filesOf(each)) if (editable.includes(path)) all.push(copyStep(each, path));
+    for (const {path} of filesWrittenBy(each)) if (editable.includes(path)) all.push(copyStep(each, path));
   }
   return all;
 }

@@ -1,4 +1,5 @@
-// How each action is planned: what must be known beforehand, what its input must be, and the pure function that plans it.
+// The registry of actions: the probes that each one needs, the parser of its input, and the pure function that plans
+// it.
 
 import type {ActionInput} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
@@ -10,8 +11,8 @@ import {acknowledgeNeeds, planAcknowledge} from './acknowledge.ts';
 import type {ActionContext} from './action.ts';
 import {adoptNeeds, planAdopt} from './adopt/plan.ts';
 import {alignNeeds, planAlign} from './align-primary.ts';
-import {planEverything} from './archive/backup.ts';
-import {isOfSnapshot, planFromSnapshot} from './archive/restore.ts';
+import {planClusterBackup} from './archive/backup.ts';
+import {planRestoreFromSnapshot, refersToSnapshot} from './archive/restore.ts';
 import {planClusterRestore} from './archive/restore-cluster.ts';
 import {drillNeeds, planDrill} from './drill.ts';
 import {planHeal, planSettleEntry} from './glusterfs/heal-gluster.ts';
@@ -29,7 +30,7 @@ import {planResolve, resolveNeeds} from './mariadb/resolve-split-brain.ts';
 import {planRestartGalera, restartGaleraNeeds} from './mariadb/restart-galera.ts';
 import {readMembershipInput} from './members/change.ts';
 import {planMembershipChange} from './members/plan.ts';
-import {guarded} from './past-runs.ts';
+import {withPastRunBlockers} from './past-runs.ts';
 import {
   readDrill,
   readEntry,
@@ -63,15 +64,19 @@ import {planUpgrade, readUpgrade} from './upgrade/plan.ts';
 import {planSilence, planTestAlerts} from './web/alerts.ts';
 import {planResetPassword, resetNeeds} from './web/reset-web-password.ts';
 
-/** An action whose input has not been read yet: what faces and the Runner ask. */
+/**
+ * An action that takes unparsed input. The console, the command line, the portal and the Runner all plan through this.
+ */
 export type Planner = {
-  /** Readings that must be fresh (at most 10 s old) before it is asked. */
+  /** The probes whose readings must be at most 10 s old when the action is planned. */
   readonly needs: readonly ProbeId[];
-  /** Throws HpchaError `usage` for an input that it cannot take. */
+  /** Throws an HpchaError with the code `usage` for invalid input. */
   plan(context: ActionContext<ActionInput>): PlanResult;
 };
 
-/** Joins an action with the reading of its input. `read` throws HpchaError `usage`; what is not the action's is ignored. */
+/**
+ * Combines a planning function with the parser of its input. The parser ignores fields that the action does not use.
+ */
 export function planner<Input>(
   needs: readonly ProbeId[],
   read: (given: ActionInput) => Input,
@@ -80,7 +85,10 @@ export function planner<Input>(
   return {needs, plan: (context) => plan({...context, input: read(context.input)})};
 }
 
-/** Besides those that are offered: what only a command can lead through, because it takes several runs or changes the file. */
+/**
+ * The actions in the menus (`ActionId`), and those that only a command can start, because they take several runs or
+ * edit the configuration file.
+ */
 const planners: Readonly<
   Record<ActionId | 'first-contact' | 'node' | 'upgrade' | 'restore-cluster' | 'auto-recover-galera', Planner>
 > = {
@@ -117,12 +125,12 @@ const planners: Readonly<
   silence: {needs: ['reach'], plan: planSilence},
   'repair-vip': planner(repairVipNeeds, () => ({}), planRepairVip),
   'reset-web-password': planner(resetNeeds, readUser, planResetPassword),
-  backup: {needs: backupNeeds, plan: planEverything},
+  backup: {needs: backupNeeds, plan: planClusterBackup},
   restore: {
     needs: restoreNeeds,
     plan: (context) =>
-      isOfSnapshot(context.input)
-        ? planFromSnapshot(context, readRestore({...context.input, from: ''}).database)
+      refersToSnapshot(context.input)
+        ? planRestoreFromSnapshot(context, readRestore({...context.input, from: ''}).database)
         : planRestore({...context, input: readRestore(context.input)}),
   },
   'restore-cluster': {needs: setupNeeds, plan: planClusterRestore},
@@ -130,11 +138,14 @@ const planners: Readonly<
   upgrade: planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
 };
 
-/** The planner of that action; HpchaError `usage` where there is none. */
+/**
+ * Returns the planner of an action, or throws a usage error. Its plans have unique step IDs, and respect the blockers
+ * from earlier runs.
+ */
 export function plannerOf(id: string): Planner {
   const found = Object.entries(planners).find(([name]) => name === id)?.[1];
   if (found !== undefined)
-    return {needs: found.needs, plan: guarded(id, (context) => withUniqueIds(found.plan(context)))};
+    return {needs: found.needs, plan: withPastRunBlockers(id, (context) => withUniqueIds(found.plan(context)))};
   throw wrongInput(
     id,
     t('unknown action {action}', {action: id}),

@@ -1,4 +1,4 @@
-// Renders a template into a Text: everything plain stays text, every secret stays a reference, by the names that stand here.
+// Renders templates into `Content`, in which plain text is a string and every secret remains a reference.
 
 import {isDeepStrictEqual} from 'node:util';
 import {Eta} from 'eta/core';
@@ -8,17 +8,18 @@ import type {Content, SecretForm, SecretRef} from '../core/secret.ts';
 
 export {authPassword, databasePassword, monitorPassword, redisPassword, slurmDatabasePassword} from './secret-refs.ts'; // FORWARD
 
-// Private-use characters: no configuration file contains them, and a value that does is refused below.
-const open = '\uE000';
-const close = '\uE001';
+// These private-use characters delimit a secret reference during rendering. A value that contains one is rejected.
+const markerStart = '\uE000';
+const markerEnd = '\uE001';
 const marker = /\uE000([^\uE001]*)\uE001/;
 
-// Configuration files are not HTML, so nothing is escaped; line breaks stay as written, `-%>` removes one on purpose.
+// Configuration files are not HTML, so nothing is escaped. Line breaks are kept, unless `-%>` removes one.
 const eta = new Eta({autoEscape: false, autoTrim: false, autoFilter: true, filterFunction: printable, useWith: false});
 
 /**
- * Fills `templates/NAME.eta` with `data` (called `it` there), beside `it.quote` for what a person may have chosen. A SecretRef anywhere in the data comes out as a hole of the
- * Text. Throws a plain Error for a hole that has no value: an `undefined` in a configuration file is never what was meant.
+ * Renders `templates/NAME.eta` with `data`, which the template calls `it`. `it.quote` quotes user-supplied values. A
+ * SecretRef anywhere in the data remains a reference. Throws if the template uses a missing value, so that `undefined`
+ * never ends up in a configuration file.
  */
 export function render(name: string, data: object): Content {
   const last = lastRendered.get(name);
@@ -28,10 +29,10 @@ export function render(name: string, data: object): Content {
   return text;
 }
 
-/** One machine after the other gets the same. */
+/** Consecutive hosts usually get the same file, so the last result of each template is cached. */
 const lastRendered = new Map<string, {readonly data: object; readonly text: Content}>();
 
-/** A template without secrets as one string; throws if it has any. */
+/** Renders a template to one string. Throws if it contains a secret. */
 export function renderPlain(name: string, data: object): string {
   const text = render(name, data);
   return text.map((part) => (typeof part === 'string' ? part : failOnSecret(name, part))).join('');
@@ -41,12 +42,12 @@ function failOnSecret(name: string, part: SecretRef): never {
   throw new Error(`the template ${name} holds the secret ${part.secret} where plain text is wanted`);
 }
 
-/** Builds a Text from parts, as a tag: text`SELECT ${ref}`. Strings are joined, references stay. */
-export function text(strings: TemplateStringsArray, ...holes: readonly (string | number | SecretRef)[]): Content {
+/** A template tag that builds `Content`. Strings and numbers are concatenated, and secret references are kept. */
+export function text(strings: TemplateStringsArray, ...values: readonly (string | number | SecretRef)[]): Content {
   const joined = strings
     .map((string, index) => {
-      const hole = holes[index];
-      return string + (hole === undefined ? '' : typeof hole === 'object' ? mark(hole) : String(hole));
+      const value = values[index];
+      return string + (value === undefined ? '' : typeof value === 'object' ? encodeSecretRef(value) : String(value));
     })
     .join('');
   return splitSecrets(joined);
@@ -58,8 +59,8 @@ function printable(value: unknown): string {
   throw new Error(`a template needs text or a number and was given ${value === null ? 'null' : typeof value}`);
 }
 
-function mark(ref: SecretRef): string {
-  return `${open}${ref.form ?? 'plain'}:${ref.secret}${close}`;
+function encodeSecretRef(ref: SecretRef): string {
+  return `${markerStart}${ref.form ?? 'plain'}:${ref.secret}${markerEnd}`;
 }
 
 function isSecretRef(value: object): value is SecretRef {
@@ -68,12 +69,13 @@ function isSecretRef(value: object): value is SecretRef {
 
 function withMarkers(value: unknown): unknown {
   if (typeof value === 'string') {
-    if (value.includes(open) || value.includes(close)) throw new Error('a value holds a private-use character');
+    if (value.includes(markerStart) || value.includes(markerEnd))
+      throw new Error('a value holds a private-use character');
     return value;
   }
   if (Array.isArray(value)) return value.map(withMarkers);
   if (typeof value !== 'object' || value === null) return value;
-  if (isSecretRef(value)) return mark(value);
+  if (isSecretRef(value)) return encodeSecretRef(value);
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withMarkers(inner)]));
 }
 

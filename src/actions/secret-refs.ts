@@ -17,7 +17,7 @@ export function authPassword(config: ClusterConfig, form?: SecretForm): SecretRe
   return ref(config.database.auth_password === undefined ? 'generated.auth_db' : 'database.auth_password', form);
 }
 
-/** Password of the `slurm` account, which owns slurm_acct_db; slurmdbd.conf names the same one. */
+/** Password of the `slurm` account, which owns slurm_acct_db. slurmdbd.conf uses the same reference. */
 export function slurmDatabasePassword(config: ClusterConfig, form?: SecretForm): SecretRef {
   return ref(config.slurm.db_password === undefined ? 'generated.slurm_db' : 'slurm.db_password', form);
 }
@@ -27,12 +27,12 @@ export function monitorPassword(form?: SecretForm): SecretRef {
   return ref('generated.monitor', form);
 }
 
-/** Secret of the access tokens; the key pair is derived from it. */
+/** The secret from which the key pair of the access tokens is derived. */
 export function tokenSecret(config: ClusterConfig, form: SecretForm): SecretRef {
   return ref(config.web.jwt_secret === undefined ? 'generated.web_jwt' : 'web.jwt_secret', form);
 }
 
-/** Key of what the web services sign for themselves (login states of OIDC). */
+/** The key with which the web services sign their own data (OIDC login states). */
 export function sessionSecret(config: ClusterConfig): SecretRef {
   return ref(config.web.session_secret === undefined ? 'generated.web_session' : 'web.session_secret');
 }

@@ -1,4 +1,4 @@
-// How each service is operated: brought up, stopped, left by one controller, and tested.
+// For each service, the functions that deploy it, stop it, take one controller out of it, and test it.
 
 import type {Text} from '../core/message.ts';
 import type {ManagedService} from '../core/service.ts';
@@ -30,12 +30,12 @@ import {stopWeb} from './web/leave.ts';
 export type OperatedService = {
   readonly deploy: Phase;
   /**
-   * The lowest first (docs/services.md#start-and-stop-order): the address, so that it points at nothing that is going down; then
-   * whoever writes, before what they write to.
+   * The lowest number stops first (docs/services.md#start-and-stop-order). The VIP goes first, so that it never points
+   * to a service that is stopping. After that, each service stops before the services that it writes to.
    */
   readonly stopOrder: number;
   stop(context: ActionContext<StopInput>): StopPart;
-  /** What its stop costs, where there is more to say than that it is away. */
+  /** The consequences of stopping the service, if there is more to say than that it is down. */
   readonly mayLose?: Text;
   readonly drain?: Drain;
   readonly test: PlanScenario;

@@ -1,4 +1,4 @@
-// Setup and start: composes the phases of a range into one plan, or refuses with everything that stands against it.
+// Plans `setup` and `start`. It combines a range of phases into one plan, or refuses with the blockers of all of them.
 
 import {isBuiltByOthers} from '../cluster/ownership.ts';
 import {isController} from '../config/order.ts';
@@ -12,16 +12,16 @@ import type {ActionContext} from './action.ts';
 import {handEditFindings, handEdits} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {hostnames} from './hostnames.ts';
-import {fromBundle} from './offline-bundle.ts';
+import {withOfflineBundle} from './offline-bundle.ts';
 import {mergePackageSteps} from './package-step.ts';
 import type {Phase, PhasePart} from './phase.ts';
 import {platformNotes, platformRefusals} from './platform-findings.ts';
-import {unfinished} from './progress-markers.ts';
-import {withCopiesSaved} from './reference-copies.ts';
+import {unfinishedWorkBlockers} from './progress-markers.ts';
+import {withReferenceCopies} from './reference-copies.ts';
 import {operatedServices} from './services.ts';
 import {verifyPhase} from './verify.ts';
 
-// All phases in the order in which they run (README: 0 prepare … 7 verify).
+// All phases in the order in which they run, from 0 (prepare) to 7 (verify).
 
 export const phases: readonly Phase[] = [
   preparePhase,
@@ -29,17 +29,17 @@ export const phases: readonly Phase[] = [
   verifyPhase,
 ];
 
-/** `skip`: phases within the range that are left out. */
+/** `skip` lists phases within the range that are omitted. */
 export type PhaseRange = {readonly from: number; readonly to: number; readonly skip?: readonly number[]};
 
 export const allPhases: PhaseRange = {from: 0, to: 7};
 
-/** What must be known, fresh, before a plan of phases is made. */
+/** The probes whose readings must be fresh when phases are planned. */
 export const setupNeeds: readonly ProbeId[] = [...planningProbes, 'survey', 'glusterVolume'];
 
 /**
- * The plan for phases `from` to `to` (0–7, both included) for everything that the configuration enables. Computable from
- * bare machines; on a deployed cluster every step finds its work done. Refuses with all findings of all phases at once.
+ * Plans the phases `from` to `to` (inclusive) for every enabled service. The same plan works on new hosts and on a
+ * deployed cluster, where every step finds nothing to change.
  */
 export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
   const {snapshot, config, input, overrides} = context;
@@ -54,21 +54,25 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
     .flatMap(({part}) => (part.kind === 'refusal' ? part.findings : []))
     .filter((finding) => !isOverridden(finding, overrides));
   if (blockers.length > 0) return {kind: 'refusal', findings: sortFindings(blockers)};
-  return fromBundle(compose(context, parts, platformNotes(snapshot, config)), snapshot, config);
+  return withOfflineBundle(buildPlan(context, parts, platformNotes(snapshot, config)), snapshot, config);
 }
 
-/** The same, but never on a cluster that others built: its keepalived and Slurm would be changed in an order that they do not survive. */
+/**
+ * Like `planPhases`, but refuses during an unfinished upgrade or restore (other than `ownWork`), and protects manual
+ * edits. It also refuses a cluster that was built with other tools, whose keepalived and Slurm would not survive this
+ * order of changes.
+ */
 export function planSetup(context: ActionContext<PhaseRange>, ownWork?: string): PlanResult {
-  const findings = unfinished(context.snapshot, context.config, ownWork);
+  const findings = unfinishedWorkBlockers(context.snapshot, context.config, ownWork);
   if (findings.length > 0) return {kind: 'refusal', findings};
-  if (!isBuiltByOthers(context.snapshot)) return keepingHandEdits(planPhases(context), context);
+  if (!isBuiltByOthers(context.snapshot)) return refuseOverwritingHandEdits(planPhases(context), context);
   return {
     kind: 'refusal',
     findings: [{code: 'ClusterOfOthers', level: 'critical', where: 'cluster', params: {}, remedy: 'adopt'}],
   };
 }
 
-function keepingHandEdits(result: PlanResult, {snapshot, overrides}: ActionContext<PhaseRange>): PlanResult {
+function refuseOverwritingHandEdits(result: PlanResult, {snapshot, overrides}: ActionContext<PhaseRange>): PlanResult {
   if (result.kind !== 'plan') return result;
   const {blockers, accepted} = applyOverrides(handEditFindings(handEdits(result.plan, snapshot)), overrides);
   return blockers.length > 0
@@ -78,27 +82,27 @@ function keepingHandEdits(result: PlanResult, {snapshot, overrides}: ActionConte
 
 type Planned = {readonly phase: Phase; readonly part: PhasePart};
 
-function compose(
+function buildPlan(
   {config, input, overrides}: ActionContext<PhaseRange>,
   planned: readonly Planned[],
   platform: readonly Finding[],
 ): Plan {
-  const steps = withCopiesSaved(
+  const steps = withReferenceCopies(
     mergePackageSteps(planned.flatMap(({part}) => (part.kind === 'part' ? part.steps : []))),
     config,
   );
   const used = new Set(steps.map(({stage}) => stage));
   const stages = planned.flatMap(stagesOf).filter(({id}) => used.has(id));
-  const whole = planned.length === phases.length;
+  const hasAllPhases = planned.length === phases.length;
   return {
-    action: whole ? 'setup' : 'start',
-    title: whole
+    action: hasAllPhases ? 'setup' : 'start',
+    title: hasAllPhases
       ? t('set up {cluster}', {cluster: config.cluster.name})
       : t('apply {range} to {cluster}', {range: rangeTitle(planned), cluster: config.cluster.name}),
     danger: dangerOf(steps, overrides),
     target: config.cluster.name,
     failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
-    stages: builtSideBySide(planned) ? inLanes(stages) : stages,
+    stages: canRunPhasesConcurrently(planned) ? assignLanes(stages) : stages,
     steps,
     mayLose: t(
       'Nothing. Existing data is kept, and services that need a restart are restarted on one controller at a time.',
@@ -108,7 +112,7 @@ function compose(
   };
 }
 
-/** Part of the plan's hash only where something is left out. */
+/** `skip` enters the plan hash only if a phase is skipped. */
 function skipped({skip = []}: PhaseRange): {readonly skip?: string} {
   return skip.length === 0 ? {} : {skip: skip.join(' ')};
 }
@@ -119,10 +123,11 @@ function rangeTitle(planned: readonly Planned[]): Text {
 }
 
 /**
- * Side by side only where phase 0 has installed all packages and nobody uses the cluster yet (B7, the first bootstrap): on a
- * cluster that serves, restarts of two services must not take two controllers at once.
+ * Phases run concurrently only if phase 0 has installed all packages and the cluster has no users yet (row B7, the
+ * first Galera bootstrap). On a cluster in service, restarts of two services must not affect two controllers at the
+ * same time.
  */
-function builtSideBySide(planned: readonly Planned[]): boolean {
+function canRunPhasesConcurrently(planned: readonly Planned[]): boolean {
   return (
     planned[0]?.phase.number === 0 && planned.some(({part}) => part.kind === 'part' && part.decidedBy['row'] === 'B7')
   );
@@ -133,20 +138,21 @@ function stagesOf({phase, part}: Planned): readonly Stage[] {
 }
 
 /**
- * Gluster, MariaDB, Redis and the files of the web services need nothing of each other; after them, neither do Slurm's daemons and
- * keepalived. Slurm's first stages stand between the two groups, and keep them apart.
+ * Assigns lanes in two groups. Gluster, MariaDB, Redis and the web files are independent of each other. After them, so
+ * are the Slurm daemons and keepalived. The first Slurm stages have no lane, and separate the two groups.
  */
-function inLanes(stages: readonly Stage[]): readonly Stage[] {
-  const ground = stages.findIndex(({id}) => id === 'slurm-ground');
+function assignLanes(stages: readonly Stage[]): readonly Stage[] {
+  const slurmFilesIndex = stages.findIndex(({id}) => id === 'slurm-ground');
   // `mariadb-recovery` installs the same executable as `web-files`, so the two must not run concurrently.
-  const isFirst = ({id, phase = 0}: Stage) =>
+  const isInFirstGroup = ({id, phase = 0}: Stage) =>
     (phase >= 1 && phase <= 3 && id !== 'mariadb-recovery') || id === 'web-files';
-  const isSecond = (stage: Stage) => ground >= 0 && stages.indexOf(stage) > ground && (stage.phase ?? 0) <= 5;
-  const rank = (stage: Stage) => (stage.phase === 0 ? 0 : isFirst(stage) ? 1 : 2);
+  const isInSecondGroup = (stage: Stage) =>
+    slurmFilesIndex >= 0 && stages.indexOf(stage) > slurmFilesIndex && (stage.phase ?? 0) <= 5;
+  const rank = (stage: Stage) => (stage.phase === 0 ? 0 : isInFirstGroup(stage) ? 1 : 2);
   return stages
     .toSorted((a, b) => rank(a) - rank(b))
     .map((stage) =>
-      isFirst(stage) || isSecond(stage) ? {...stage, lane: phases[stage.phase ?? 0]?.name ?? ''} : stage,
+      isInFirstGroup(stage) || isInSecondGroup(stage) ? {...stage, lane: phases[stage.phase ?? 0]?.name ?? ''} : stage,
     );
 }
 
@@ -159,15 +165,15 @@ function decidedBy({phase, part}: Planned): Readonly<Record<string, string | num
   return Object.fromEntries(Object.entries(part.decidedBy).map(([key, value]) => [`${phase.name}.${key}`, value]));
 }
 
-/** A restart is disruptive even behind its gate; an override is always the operator's own risk. */
+/** A restart is disruptive even if checks guard it. An override always requires the destructive confirmation. */
 function dangerOf(steps: readonly Step[], overrides: readonly string[]): Danger {
   if (overrides.length > 0) return 'destructive';
-  return steps.some(({operation}) => operation.kind === 'restart' && servesUsers(operation.unit))
+  return steps.some(({operation}) => operation.kind === 'restart' && isNoticedByUsers(operation.unit))
     ? 'disruptive'
     : 'safe';
 }
 
-/** Our own small units, the clock and the firewall table restart without anybody noticing. */
-function servesUsers(unit: string): boolean {
+/** Users do not notice a restart of chrony or of our own units, such as the firewall. */
+function isNoticedByUsers(unit: string): boolean {
   return !unit.startsWith('hpcha-') && unit !== 'chrony.service';
 }

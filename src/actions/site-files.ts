@@ -3,7 +3,10 @@
 import type {Finding} from '../core/finding.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 
-/** Of a file that the configuration names; `unreadableFiles` has refused the plan where there is none. */
+/**
+ * The content of a file that the configuration refers to. `unreadableFiles` has already refused the plan if it is
+ * missing.
+ */
 export function siteText(snapshot: Snapshot, path: string): string {
   return snapshot.siteFiles?.[path]?.text ?? '';
 }

@@ -1,4 +1,4 @@
-// Makes steps and checks: fills in what most of them share, and gives each an id that two plans of one state agree on.
+// Builds steps and checks, with defaults for what most of them share.
 
 import {type Text, translate} from '../core/message.ts';
 import type {Check, Operation} from '../core/operation.ts';
@@ -11,9 +11,6 @@ import {timeouts} from './timeouts.ts';
 export {converge, never, shellProgram, succeeds} from './command-operations.ts'; // FORWARD
 export {writeStep} from './file-steps.ts'; // FORWARD
 export {packageStep} from './package-step.ts'; // FORWARD
-
-/** Of a step that starts a database node which may receive a full copy. */
-export const awaitsTransfer = {timeoutMs: timeouts.transfer, receives: '/var/lib/mysql'} as const;
 
 const noChecks: readonly Check[] = [];
 
@@ -32,10 +29,10 @@ export type StepSpec = {
 
 /** Builds a step. Its ID is `stage/host/NAME`, where NAME comes from the operation (step-id.ts). */
 export function step(spec: StepSpec): Step {
-  const {title, name, operation, after} = sharedParts(spec);
+  const {title, name, operation, after} = reuseEqualParts(spec);
   const {stage, on, before = noChecks, undo, undoAfter, receives, timeoutMs = defaultTimeout(operation)} = spec;
   const id = [stage, on, name].join('/');
-  // Nearly all of a large plan's steps; spreading would leave garbage behind each.
+  // Nearly all steps of a large plan take this path. The spreads below would allocate garbage for each of them.
   if (undo === undefined && undoAfter === undefined && receives === undefined)
     return {id, stage, on, title, operation, before, after, timeoutMs};
   return {
@@ -50,8 +47,11 @@ export function step(spec: StepSpec): Step {
 type SharedParts = Pick<Step, 'title' | 'operation' | 'after'> & {readonly name: string};
 const lastByTitle = new Map<string, SharedParts>();
 
-/** What ten thousand machines get alike is held in memory once. */
-function sharedParts({title, operation, after = noChecks}: StepSpec): SharedParts {
+/**
+ * Reuses the previous operation with the same title if it is equal, so that 10,000 hosts share one object. The title is
+ * only the cache key.
+ */
+function reuseEqualParts({title, operation, after = noChecks}: StepSpec): SharedParts {
   const english = translate(title, 'en');
   const last = lastByTitle.get(english);
   if (last !== undefined && isSame(last.operation, operation) && isSame(last.after, after)) return last;
@@ -66,7 +66,7 @@ export function check(name: string, args: Check['args'] = {}): Check {
   return {name, args};
 }
 
-/** A check on a named host. */
+/** A check on another host. */
 export function checkOn(on: HostName, name: string, args: Check['args'] = {}): Check {
   return {name, on, args};
 }

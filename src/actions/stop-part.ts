@@ -4,7 +4,7 @@ import type {Finding} from '../core/finding.ts';
 import type {Stage, Step} from '../core/plan.ts';
 import type {ServiceId} from '../core/service.ts';
 
-/** Without a service: all of them. */
+/** Without `service`, all services stop. */
 export type StopInput = {readonly service?: ServiceId};
 
 export type StopPart = {

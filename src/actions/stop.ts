@@ -1,4 +1,4 @@
-// Stop: everything, or one service, in the order in which nothing loses what it knows. `start` brings it back.
+// Plans `stop` for all services or for one, in an order that loses no data. `start` starts them again.
 
 import {controllersOf} from '../config/order.ts';
 import {type Finding, sortFindings} from '../core/finding.ts';
@@ -13,8 +13,8 @@ import {operatedServices} from './services.ts';
 import type {StopInput, StopPart} from './stop-part.ts';
 
 /**
- * Compute nodes are left alone: their jobs go on without a controller. A controller that was not seen stands against it, unless
- * the operator says that it may be left out (`--override ControllerUnseen:HOST`).
+ * Compute nodes are not touched, and their jobs continue without a controller. An unreachable controller blocks the
+ * plan, unless the operator excludes it with `--override ControllerUnseen:HOST`.
  */
 export function planStop(context: ActionContext<StopInput>): PlanResult {
   const {service} = context.input;
@@ -23,15 +23,15 @@ export function planStop(context: ActionContext<StopInput>): PlanResult {
     .map((id) => operatedServices[id])
     .toSorted((a, b) => a.stopOrder - b.stopOrder);
   if (chosen.length === 0) return {kind: 'refusal', findings: [notStoppable(service ?? 'host')]};
-  const unseen = unseenControllers(context);
+  const unreachable = unreachableControllers(context);
   const parts = chosen.map(({stop}) => stop(context));
-  const blockers = [...unseen.blockers, ...parts.flatMap((part) => part.blockers)];
+  const blockers = [...unreachable.blockers, ...parts.flatMap((part) => part.blockers)];
   if (blockers.length > 0) return {kind: 'refusal', findings: sortFindings(blockers)};
-  const steps = parts.flatMap((part) => part.steps).filter(({on}) => !unseen.leftOut.includes(on));
-  return {kind: 'plan', plan: compose(context, parts, steps, unseen.leftOut)};
+  const steps = parts.flatMap((part) => part.steps).filter(({on}) => !unreachable.leftOut.includes(on));
+  return {kind: 'plan', plan: buildPlan(context, parts, steps, unreachable.leftOut)};
 }
 
-function compose(
+function buildPlan(
   {config, input}: ActionContext<StopInput>,
   parts: readonly StopPart[],
   steps: readonly Step[],
@@ -63,17 +63,17 @@ function loss(service: ServiceId | undefined): Text {
   return operatedServices[service].mayLose ?? t('No stored data. {service} is down until the next start.', {service});
 }
 
-function unseenControllers({snapshot, config, overrides, input}: ActionContext<StopInput>): {
+function unreachableControllers({snapshot, config, overrides, input}: ActionContext<StopInput>): {
   readonly blockers: readonly Finding[];
   readonly leftOut: readonly HostName[];
 } {
   const {service} = input;
   const hosts = service === undefined || service === 'host' ? config.nodes.controllers : controllersOf(config, service);
-  const unseen = hosts
+  const unreachable = hosts
     .map(({hostname}) => hostname)
     .filter((host) => readingOf(snapshot, 'reach', host).kind !== 'seen');
-  const leftOut = unseen.filter((host) => overrides.includes(`ControllerUnseen:${host}`));
-  const blockers = unseen
+  const leftOut = unreachable.filter((host) => overrides.includes(`ControllerUnseen:${host}`));
+  const blockers = unreachable
     .filter((host) => !leftOut.includes(host))
     .map((host): Finding => {
       const reading = readingOf(snapshot, 'reach', host);

@@ -1,4 +1,4 @@
-// Test: the scenarios of the reference README's test chapter, end to end and across controllers; they leave nothing behind.
+// Plans `test`: end-to-end scenarios across the controllers, which remove their test data afterwards.
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -14,35 +14,35 @@ import {type Scenario, type TestName, testNames} from './test/scenario.ts';
 /** `all`, or one of `testNames`. */
 export type TestInput = {
   readonly test: 'all' | TestName;
-  /** Unix account that the web test acts as; left out: one that is made for the run. */
+  /** The Unix account that the web test uses. By default, a temporary one is created. */
   readonly webUser?: string;
-  /** Of `all`, these are left out. */
+  /** The tests that `all` omits. */
   readonly skip?: readonly TestName[];
 };
 
 export const testNeeds: readonly ProbeId[] = ['reach', 'keepalived'];
 
 /**
- * Refuses where a controller cannot be reached (a test that leaves one out would say less than it seems to), and where nothing
- * of what was chosen is there to be tested.
+ * Refuses if a controller is unreachable, because a test without it would prove less than it appears to. Also refuses
+ * if none of the chosen services is enabled.
  */
 export function planTest({snapshot, config, input}: ActionContext<TestInput>): PlanResult {
   const chosen = input.test === 'all' ? testNames.filter((name) => input.skip?.includes(name) !== true) : [input.test];
-  const unseen = config.nodes.controllers
+  const unreachable = config.nodes.controllers
     .map(({hostname}) => hostname)
     .filter((host) => readingOf(snapshot, 'reach', host).kind !== 'seen')
-    .map((host): Finding => unseenController(host, readingOf(snapshot, 'reach', host)));
-  if (unseen.length > 0) return {kind: 'refusal', findings: unseen};
+    .map((host): Finding => unreachableController(host, readingOf(snapshot, 'reach', host)));
+  if (unreachable.length > 0) return {kind: 'refusal', findings: unreachable};
   const parts = chosen.map((name) =>
     name === 'backup' ? backupScenario(config) : operatedServices[name].test(config, snapshot, input.webUser ?? null),
   );
   const notRun = chosen.filter((_name, index) => parts[index]?.steps.length === 0).map(notEnabled);
-  // A run of no step would end well, and somebody would take it for a test that passed.
+  // A run without steps would succeed, and look like a passed test.
   if (parts.every(({steps}) => steps.length === 0)) return {kind: 'refusal', findings: notRun};
-  return {kind: 'plan', plan: compose(config, input, parts, notRun)};
+  return {kind: 'plan', plan: buildPlan(config, input, parts, notRun)};
 }
 
-function compose(
+function buildPlan(
   config: ClusterConfig,
   {test, webUser, skip = []}: TestInput,
   parts: readonly Scenario[],
@@ -80,7 +80,7 @@ function notEnabled(name: TestName): Finding {
   return {code: 'TestNotEnabled', level: 'info', where: 'cluster', params: {test: name}};
 }
 
-function unseenController(host: string, reading: ReturnType<typeof readingOf<'reach'>>): Finding {
+function unreachableController(host: string, reading: ReturnType<typeof readingOf<'reach'>>): Finding {
   const why = reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
   return {code: 'ControllerUnseen', level: 'critical', where: host, service: 'host', params: {why}};
 }

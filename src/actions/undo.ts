@@ -1,4 +1,5 @@
-// Undo: the ways back that a run's own plan names, in reverse order, for exactly the steps that changed something.
+// Plans `undo`. It runs, in reverse order, the undo operations that a run's own plan recorded for the steps that
+// changed something.
 
 import type {ActionInput} from '../core/action-form.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../core/finding.ts';
@@ -7,10 +8,12 @@ import type {RunProgress} from '../core/run-event.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 
-/** Reach is all that is asked: what a step finds it looks at itself, every operation does. */
+/** Only reachability is needed, because every operation checks the current state itself before it acts. */
 export const undoNeeds = ['reach'] as const;
 
-/** Offered, never done by itself. Refuses where the run changed nothing that has a way back, or still goes on. */
+/**
+ * Undo never runs automatically. It is refused if the run is still in progress, or changed nothing that can be undone.
+ */
 export function planUndo(
   {input, overrides, config, runIsOver}: ActionContext<ActionInput>,
   progress: RunProgress | undefined,
@@ -19,12 +22,13 @@ export function planUndo(
   const started = progress?.started ?? null;
   if (progress === undefined || started === null) return refused('UndoRunUnknown', run);
   const {plan, cluster} = started;
-  // Runs of all clusters lie on one machine, and controllers are named alike: the ways back would be carried out here.
+  // The runs of all clusters are stored together, and host names repeat between clusters. The undo would hit the wrong
+  // hosts.
   if (cluster !== config.cluster.name) return refused('UndoRunElsewhere', run, {cluster, here: config.cluster.name});
   if (progress.finished === null && runIsOver !== true) return refused('UndoRunGoesOn', run);
-  const undone = undoSteps(plan, progress);
-  if (undone.length === 0) return refused('UndoNothing', run);
-  const stages = undoStages(plan, undone);
+  const steps = undoSteps(plan, progress);
+  if (steps.length === 0) return refused('UndoNothing', run);
+  const stages = undoStages(plan, steps);
   return {
     kind: 'plan',
     plan: {
@@ -33,9 +37,9 @@ export function planUndo(
       danger: overrides.length > 0 ? 'destructive' : plan.danger,
       target: plan.danger === 'destructive' ? config.cluster.name : plan.target,
       stages,
-      steps: undone,
+      steps,
       mayLose: t('The changes of that run. Steps to be undone: {count}. Its other steps cannot be undone.', {
-        count: undone.length,
+        count: steps.length,
       }),
       notes: [],
       decidedBy: {run},
@@ -44,8 +48,8 @@ export function planUndo(
 }
 
 /**
- * Steps of the run that changed something and name how it is taken back, the last one first. In the one that still ran when its Runner
- * was lost the change is most likely made and only its checks were waited for; where it is not, the way back finds nothing to do.
+ * The steps that changed something and have an undo operation, last first. A step that was running when its Runner died
+ * is included: it has most likely made its change, and otherwise its undo finds nothing to do.
  */
 export function undoSteps(plan: Plan, progress: Pick<RunProgress, 'steps'>): readonly Step[] {
   return plan.steps

@@ -1,4 +1,4 @@
-// Steps that stop a unit, hold it down, and let it up again; and what stopping a service adds to a plan.
+// Builds steps that stop a systemd unit, stop and mask it, or unmask and start it.
 
 import type {Check} from '../core/operation.ts';
 import type {Stage, Step} from '../core/plan.ts';
@@ -17,7 +17,7 @@ export type UnitStops = {
   readonly timeoutMs?: number;
 };
 
-/** Units that are not installed are seen at rest. They stay enabled: a stop is not a change of what a boot does. */
+/** A unit that is not installed counts as stopped. The units stay enabled, so they start at the next boot. */
 export function unitStops({stage, unit, hosts, before, timeoutMs}: UnitStops): readonly Step[] {
   return hosts.map((on) =>
     step({
@@ -32,7 +32,9 @@ export function unitStops({stage, unit, hosts, before, timeoutMs}: UnitStops): r
   );
 }
 
-/** Held down until the next boot: neither `Restart=` nor a colleague brings it back in the middle of the work. */
+/**
+ * The mask lasts until the next boot, so neither `Restart=` nor another administrator can start the unit by accident.
+ */
 export function down(
   stage: string,
   on: HostName,

@@ -1,3 +1,5 @@
+// Phase 7 tests every service end to end, and removes its test data afterwards.
+
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Stage} from '../core/plan.ts';
 import type {Snapshot} from '../core/snapshot.ts';
@@ -6,8 +8,15 @@ import {t} from '../text/phrases.ts';
 import type {Phase, PhasePart} from './phase.ts';
 import {plannedComputeNodes} from './platform.ts';
 import {lacksGpus} from './slurm/deploy-site.ts';
-import {addressProof, cleanStage, fileProof, jobProof, proveStage, rowProof} from './verify/proofs.ts';
-import {redisProof} from './verify/redis-proof.ts';
+import {redisTestSteps} from './verify/redis-test.ts';
+import {
+  cleanStage,
+  databaseTestSteps,
+  jobTestSteps,
+  proveStage,
+  vipTestSteps,
+  volumeTestSteps,
+} from './verify/service-tests.ts';
 
 export {keyInRange, keySlot} from './verify/redis-key-slot.ts'; // FORWARD
 
@@ -24,18 +33,18 @@ export const verifyPhase: Phase = {
   plan: planVerify,
 };
 
-/** Only what the configuration enables, and only compute nodes that were seen, is proven. Nothing here counts as a change. */
+/** Tests only the enabled services and the reachable compute nodes. No step counts as a change. */
 function planVerify(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const nodes = plannedComputeNodes(snapshot, config).filter((node) => !lacksGpus(snapshot, node));
   return {
     kind: 'part',
     stages,
     steps: [
-      ...fileProof(config),
-      ...rowProof(config),
-      ...redisProof(config),
-      ...jobProof(config, nodes),
-      ...addressProof(config),
+      ...volumeTestSteps(config),
+      ...databaseTestSteps(config),
+      ...redisTestSteps(config),
+      ...jobTestSteps(config, nodes),
+      ...vipTestSteps(config),
     ],
     notes: [],
     decidedBy: {nodes: nodes.length},

@@ -1,6 +1,6 @@
 // Deep equality for the plain data in plans. It allocates nothing, because a large plan needs millions of comparisons.
 
-/** Equal in depth, but for the own members named in `except`. Called millions of times for a large plan. */
+/** Compares two values deeply, ignoring the top-level members named in `except`. */
 export function isSame(one: unknown, other: unknown, except?: readonly string[]): boolean {
   if (one === other) return true;
   if (!isObject(one) || !isObject(other)) return false;

@@ -3,7 +3,7 @@
 import {createHash} from 'node:crypto';
 import type {Plan, Step} from './plan.ts';
 import type {Packed} from './plan-packing.ts';
-import {copyFor, packPlan} from './plan-packing.ts';
+import {packPlan, stepForHost} from './plan-packing.ts';
 
 /**
  * Covers what a plan does and the facts that decided it. The Runner plans again under the lock and compares the hashes.
@@ -30,7 +30,7 @@ function withoutTexts({title: _title, ...step}: Step): object {
 function packedWithoutTexts({models, hosts, order}: Packed): object {
   const indexByDigest = new Map<string, number>();
   const indexOfModel = models.map((model) => {
-    const digest = sha256(canonicalJson(withoutTexts(copyFor(model, ''))));
+    const digest = sha256(canonicalJson(withoutTexts(stepForHost(model, ''))));
     const index = indexByDigest.get(digest) ?? indexByDigest.size;
     indexByDigest.set(digest, index);
     return index;

@@ -7,12 +7,12 @@ import type {Plan, Step} from './plan.ts';
 import {isSame} from './plan-equality.ts';
 import type {HostName} from './service.ts';
 
-/** Some 150 machines. */
+/** The threshold corresponds to about 150 hosts. */
 export function isLarge({steps}: Plan): boolean {
   return steps.length > 5000;
 }
 
-/** `order`: for each step the place of its model and the place of its host. */
+/** For each step, `order` holds the index of its model and the index of its host. */
 export type Packed = {
   readonly format: 2;
   readonly models: readonly Step[];
@@ -29,10 +29,10 @@ export const packPlan = memoized((plan: Plan): PackedPlan => {
   const modelByName = new Map<string, number>();
   const ifMatching = (index: number | undefined, step: Step): number | undefined => {
     const model = index === undefined ? undefined : models[index];
-    return model !== undefined && isCopyOf(model, step) ? index : undefined;
+    return model !== undefined && matchesModel(model, step) ? index : undefined;
   };
   const findOrAddModel = (step: Step): number => {
-    const name = idFor(step, '');
+    const name = idForHost(step, '');
     const index = ifMatching(modelByName.get(name), step) ?? models.push(step) - 1;
     modelByName.set(name, index);
     modelByOperation.set(step.operation, index);
@@ -54,28 +54,31 @@ export function unpackPlan({packed, ...plan}: PackedPlan): Plan {
     ...plan,
     steps: packed.order.flatMap(([index, host]) => {
       const model = packed.models[index];
-      return model === undefined ? [] : copyFor(model, packed.hosts[host] ?? '');
+      return model === undefined ? [] : stepForHost(model, packed.hosts[host] ?? '');
     }),
   };
 }
 
-/** For `--json`. From some thousand machines on, all operations would not fit into one text: each names the first step that has it. */
+/**
+ * The operation of a step for `--json`. With about a thousand hosts or more, all operations would not fit into one
+ * string, so a repeated one refers to the first step that has it.
+ */
 export function operationJson(plan: Plan, step: Step, index: number): object {
   const {packed} = packPlan(plan);
   const model = plan.steps.length > 35_000 ? packed?.models[packed.order[index]?.[0] ?? -1] : undefined;
   return model === undefined || model.id === step.id ? step.operation : {kind: step.operation.kind, sameAs: model.id};
 }
 
-export function copyFor(model: Step, on: HostName): Step {
-  return {...model, on, id: idFor(model, on)};
+export function stepForHost(model: Step, on: HostName): Step {
+  return {...model, on, id: idForHost(model, on)};
 }
 
-function idFor(model: Step, on: HostName): string {
+function idForHost(model: Step, on: HostName): string {
   return model.id.replace(`/${model.on}/`, `/${on}/`);
 }
 
-function isCopyOf(model: Step, step: Step): boolean {
-  return isSame(model, step, placement) && step.id === idFor(model, step.on);
+function matchesModel(model: Step, step: Step): boolean {
+  return isSame(model, step, placement) && step.id === idForHost(model, step.on);
 }
 
 const placement = ['id', 'on'];

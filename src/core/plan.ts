@@ -1,4 +1,4 @@
-// A Plan is data: dry run prints it, the confirmation shows it, the journal records it, the Runner receives it.
+// A plan is data. The dry run prints it, the confirmation shows it, the run log records it, and the Runner executes it.
 
 import type {Finding} from './finding.ts';
 import type {Text} from './message.ts';
@@ -12,57 +12,69 @@ export {isLarge, operationJson, packPlan, unpackPlan} from './plan-packing.ts'; 
 export type Danger = 'safe' | 'disruptive' | 'destructive';
 
 /**
- * Steps of one stage run at the same time on different hosts and one after another on the same host;
- * a stage starts when the one before it has ended (but see `lane`). `rolling` finishes one host before it begins the next.
+ * The steps of a stage run concurrently on different hosts, and in order on each host. A stage starts when the previous
+ * one has finished, except for stages with a `lane`. In `rolling` mode, one host finishes before the next begins.
  */
 export type Stage = {
   readonly id: string;
   readonly title: Text;
   readonly mode: 'parallel' | 'rolling';
-  /** The phase it belongs to, 0–7, for the log copied to the controllers. Absent for other actions. */
+  /** The phase of `setup` (0 to 7), for the phase logs on the controllers. Absent in other actions. */
   readonly phase?: number;
   /**
-   * Neighbouring stages with lanes run side by side, lane beside lane, in order within a lane. For phases that know nothing of
-   * each other: a database's state transfer has its script's fixed 10 s of sleep, in which Redis can be built.
+   * Adjacent stages with different lanes run concurrently, and stages of one lane run in order. This is for independent
+   * phases. For example, Redis is deployed during the fixed 10 s sleep in Galera's SST script.
    */
   readonly lane?: string;
-  /** At most so many hosts at once (parallel only); default: `hostsAtOnce`. */
+  /** The maximum number of hosts that run concurrently in `parallel` mode. The default is `hostsAtOnce`. */
   readonly atOnce?: number;
   /**
-   * Absent: done while all goes well. `always`: also after a failure or a wish to stop (flags that must not be left behind).
-   * `after-failure`: only then (the way back); in a run in which all went well its steps are no steps at all.
+   * By default, a stage runs only while no step has failed. `always` also runs after a failure or a stop request, for
+   * example to clear flags. `after-failure` runs only then, to roll back; a successful run does not count its steps.
    */
   readonly when?: 'always' | 'after-failure';
-  /** A failure in a stage with a group ends only the stages of that group: scenarios that have nothing to do with each other. */
+  /**
+   * A failure in a stage with a group skips only the remaining stages of that group. Independent test scenarios use
+   * this.
+   */
   readonly group?: string;
 };
 
 export type Step = {
-  /** Unique within the plan and stable between two plans of the same state. */
+  /**
+   * `stage/host/NAME`. It is unique within the plan, equal in two plans of the same state, and independent of the
+   * title.
+   */
   readonly id: string;
   readonly stage: string;
   readonly on: HostName;
   /** Imperative, lower case: `install packages`, `write galera.cnf`. */
   readonly title: Text;
   readonly operation: Operation;
-  /** Asked again at that moment, never remembered; if one does not hold the step fails before it acts. */
+  /**
+   * Preconditions. They are checked immediately before the operation, and the step fails without acting if one does not
+   * hold.
+   */
   readonly before: readonly Check[];
-  /** What proves that it worked; polled until `timeoutMs` is over. */
+  /** The checks that prove success. They are polled until `timeoutMs` has passed. */
   readonly after: readonly Check[];
-  /** Offered afterwards, never done by itself. */
+  /** The operation that reverses this step. `undo` offers it afterwards, and it never runs automatically. */
   readonly undo?: Operation;
-  /** What proves that it was taken back; absent: the operation's own look is the proof. */
+  /** The checks that prove the undo. Without them, the undo operation's own state check is the proof. */
   readonly undoAfter?: readonly Check[];
-  /** For the operation and its `after` checks together. */
+  /** The time limit for the operation and its `after` checks together. */
   readonly timeoutMs: number;
   /**
-   * The folder that a state transfer fills. The unit prolongs its own start while it receives, so systemd alone ends the operation, and
-   * `timeoutMs` counts from there.
+   * The directory that a state transfer (SST or IST) fills on a Galera joiner. The unit extends its own start timeout
+   * during the transfer, so `timeoutMs` starts counting only afterwards (src/core/state-transfer.ts).
    */
   readonly receives?: string;
 };
 
-/** What was seen, as a table: one row a candidate or a node. Shown before anything is asked; no part of the plan's hash. */
+/**
+ * The observations behind a plan or refusal, with one row per candidate or node. It is shown before the confirmation,
+ * and is not part of the plan hash.
+ */
 export type EvidenceTable<Cell = Text> = {
   readonly head: readonly Cell[];
   readonly rows: readonly (readonly Cell[])[];
@@ -72,26 +84,38 @@ export type Plan = {
   readonly action: string;
   readonly title: Text;
   readonly danger: Danger;
-  /** What a disruptive or destructive confirmation must name: a host or the cluster. */
+  /** The host or cluster name that the operator must type to confirm a disruptive or destructive plan. */
   readonly target: string;
   readonly stages: readonly Stage[];
   readonly steps: readonly Step[];
-  /** One sentence: what may be lost. */
+  /** A statement of what may be lost. */
   readonly mayLose: Text;
-  /** What the operator should know beside the steps; warnings do not stop it. */
+  /** Findings that the operator should know about. They do not block the plan. */
   readonly notes: readonly Finding[];
   readonly evidence?: EvidenceTable;
-  /** Controllers that the operator attested to be off: the lock is not asked for there, and its majority is counted without them. */
+  /**
+   * Controllers that the operator has declared to be down. The cluster lock is not acquired on them, and its majority
+   * is counted without them.
+   */
   readonly without?: readonly HostName[];
-  /** What is to be done next depends on what this leaves: the action is asked again, under the same confirmation. */
+  /**
+   * The next steps depend on the result of this plan, so the action is planned again afterwards, under the same
+   * confirmation.
+   */
   readonly continues?: true;
-  /** Compute nodes: a failure there ends only the steps of that machine. */
+  /** Compute nodes. A failure on one of them skips only that host's remaining steps. */
   readonly failAlone?: readonly HostName[];
-  /** The facts that decided the steps, for the hash: not ids, not times, not numbers that move and change nothing. */
+  /**
+   * The facts that decided the steps, for the plan hash. Leave out IDs, times, and numbers that change without changing
+   * the plan.
+   */
   readonly decidedBy: Readonly<Record<string, string | number | boolean>>;
 };
 
-/** A third answer of an action: a small safe plan that collects what is missing, after which it is asked again. */
+/**
+ * `needs-evidence` is a small, safe plan that collects missing information. The action is planned again after it has
+ * run.
+ */
 export type PlanResult =
   | {readonly kind: 'plan'; readonly plan: Plan}
   | {readonly kind: 'needs-evidence'; readonly plan: Plan; readonly why: Text}

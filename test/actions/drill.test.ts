@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {planDrill} from '../../src/actions/drill.ts';
 import {drills} from '../../src/actions/drills/catalogue.ts';
-import {vipTakeover} from '../../src/actions/drills/predictions.ts';
+import {vipFailoverMs} from '../../src/actions/drills/predictions.ts';
 import {sentinelFile} from '../../src/actions/redis/deploy-files.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
 import type {DrillSpec} from '../../src/core/drill/drill.ts';
@@ -244,7 +244,7 @@ it('no canary goes through the target, and the second vantage is another control
 
 describe('predictions', () => {
   it('of the address follow the advert interval and the best remaining priority', () => {
-    expect(vipTakeover(config, 'server1')).toBe(Math.round(600 + ((256 - 90) / 256) * 200));
+    expect(vipFailoverMs(config, 'server1')).toBe(Math.round(600 + ((256 - 90) / 256) * 200));
   });
 
   it('of a lost controller count only the roles that it has', () => {

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {planAcknowledge} from '../../src/actions/acknowledge.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
-import {guarded, pastObjections} from '../../src/actions/past-runs.ts';
+import {pastObjections, withPastRunBlockers} from '../../src/actions/past-runs.ts';
 import type {ActionInput} from '../../src/core/action-form.ts';
 import type {Plan, PlanResult} from '../../src/core/plan.ts';
 import type {PastOperation} from '../../src/core/run-event.ts';
@@ -139,7 +139,7 @@ describe('before every action', () => {
     decidedBy: {},
   };
   const asked = (overrides: readonly string[], past: readonly PastOperation[], answer: PlanResult) =>
-    guarded(
+    withPastRunBlockers(
       'switch-redis',
       () => answer,
     )({snapshot: {...bareSnapshot(config), at: now}, config, input: {}, overrides, past});
@@ -168,7 +168,7 @@ describe('before every action', () => {
       ['server1', 'server2'].map((host) => [host, seen(running({wsrep_cluster_size: '2'}))]),
     );
     const snapshot = withReadings(bareSnapshot(two), 'mariadb', synced);
-    const restart = guarded('restart-galera', planRestartGalera);
+    const restart = withPastRunBlockers('restart-galera', planRestartGalera);
     const context = {snapshot, config: {...two, database: {...two.database, arbitrator: false}}, input: {}};
     expect(codesOf(restart({...context, overrides: []}))).toEqual(['GaleraRestartTooFew@cluster']);
     const forced = planOf(restart({...context, overrides: ['GaleraRestartTooFew']}));

@@ -1,7 +1,7 @@
 // How long a drill is predicted to take, by what the running members say of themselves.
 
 import {expect, it} from 'vitest';
-import {galeraSuspect, predictLoss} from '../../src/actions/drills/predictions.ts';
+import {galeraViewChangeMs, predictControllerFailure} from '../../src/actions/drills/predictions.ts';
 import {rolesOf} from '../../src/actions/drills/roles.ts';
 import {members} from '../probes/support/galera-members.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
@@ -14,18 +14,18 @@ it.each([
 ])('Galera that says "%s" notices a loss within %i ms', (text, ms) => {
   const variables = {wsrep_provider_options: text};
   const told = members({server1: {variables}, server2: {variables}, server3: {variables}});
-  expect(galeraSuspect(told)).toBe(ms);
+  expect(galeraViewChangeMs(told)).toBe(ms);
 });
 
 it('each controller of a Redis cluster with a master is a loss of Redis, one with replicas only is not', async () => {
   const {snapshot, config} = await recordedCluster({mode: 'cluster', redis: 'cluster-colocated'});
   const predicted = config.nodes.controllers.map(
-    ({hostname}) => predictLoss(config, snapshot, rolesOf(snapshot, config), hostname).redis,
+    ({hostname}) => predictControllerFailure(config, snapshot, rolesOf(snapshot, config), hostname).redis,
   );
   expect(predicted.toSorted()).toEqual([0, 6_500, 6_500]);
   const spread = await recordedCluster({mode: 'cluster', redis: 'cluster-healthy'});
   for (const {hostname} of spread.config.nodes.controllers) {
     const roles = rolesOf(spread.snapshot, spread.config);
-    expect(predictLoss(spread.config, spread.snapshot, roles, hostname).redis).toBe(6_500);
+    expect(predictControllerFailure(spread.config, spread.snapshot, roles, hostname).redis).toBe(6_500);
   }
 });

@@ -5,12 +5,15 @@ import {noStages, type Part, part} from '../compose.ts';
 import {knownVolume, wantedShape} from '../glusterfs/deploy-volume.ts';
 import {surveyOf} from '../platform.ts';
 import {check} from '../step.ts';
-import {hostsWith, once, type Takeover} from './takeover.ts';
+import {type Adoption, adoptOnce, hostsWith} from './adoption.ts';
 
 const newBrickHealTimeoutMs = 1_800_000;
 
-/** Bricks that would give one replica set the wanted number of copies; none where the volume has another shape, or their places are in use. */
-export function missingBricks({snapshot, config}: Takeover): readonly string[] {
+/**
+ * The bricks that a single replica set needs to reach the configured replica count. Empty if the volume has another
+ * layout, or if one of those brick directories is in use.
+ */
+export function missingBricks({snapshot, config}: Adoption): readonly string[] {
   const known = knownVolume(snapshot, config);
   const {bricks} = wantedShape(config);
   if (
@@ -25,19 +28,19 @@ export function missingBricks({snapshot, config}: Takeover): readonly string[] {
     : [];
 }
 
-export function addMissingBricks(takeover: Takeover): Part {
-  const missing = missingBricks(takeover);
-  const [on] = hostsWith(takeover, 'glusterfs');
+export function addMissingBricks(adoption: Adoption): Part {
+  const missing = missingBricks(adoption);
+  const [on] = hostsWith(adoption, 'glusterfs');
   if (on === undefined || missing.length === 0) return noStages;
-  const {volume_name: name, arbiter} = takeover.config.storage.gluster;
-  const {replica} = wantedShape(takeover.config);
+  const {volume_name: name, arbiter} = adoption.config.storage.gluster;
+  const {replica} = wantedShape(adoption.config);
   const layout = ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];
   const addBrick = ['gluster', '--mode=script', 'volume', 'add-brick', name, ...layout, ...missing, 'force'] as const;
   return part('adopt-glusterfs', t('GlusterFS: add the missing bricks'), [
     {
       on,
       title: t('add the bricks {bricks}', {bricks: missing.join(', ')}),
-      operation: once(`replica-${replica}`, addBrick),
+      operation: adoptOnce(`replica-${replica}`, addBrick),
       after: [check('gluster-heal-zero', {volume: name})],
       timeoutMs: newBrickHealTimeoutMs,
     },

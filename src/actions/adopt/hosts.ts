@@ -4,7 +4,7 @@ import {takeoverFolder} from '../../core/facts/host.ts';
 import {t} from '../../text/phrases.ts';
 import {type Part, part} from '../compose.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import {once, program, type Takeover, unlessWell} from './takeover.ts';
+import {type Adoption, adoptOnce, adoptProgram, runUnless} from './adoption.ts';
 
 const archivedPaths = [
   'fstab',
@@ -18,7 +18,7 @@ const archivedPaths = [
   'systemd/system',
 ].map((name) => `/etc/${name}`);
 
-export function beginAdoption({config, inventories}: Takeover): Part {
+export function beginAdoption({config, inventories}: Adoption): Part {
   const paths = new Set([...archivedPaths, slurmPaths(config).etc]);
   return part(
     'adopt-begin',
@@ -27,22 +27,22 @@ export function beginAdoption({config, inventories}: Takeover): Part {
       {
         on,
         title: t('archive the configuration files'),
-        operation: once('begun', program('begin', takeoverFolder, ...paths)),
+        operation: adoptOnce('begun', adoptProgram('begin', takeoverFolder, ...paths)),
       },
       {
         on,
         title: t('disable APT sources whose directory is missing'),
-        operation: unlessWell(program('dead-sources', 'mend'), program('dead-sources', 'look')),
+        operation: runUnless(adoptProgram('dead-sources', 'mend'), adoptProgram('dead-sources', 'look')),
       },
     ]),
   );
 }
 
-export function finishAdoption({inventories}: Takeover): Part {
+export function finishAdoption({inventories}: Adoption): Part {
   const title = t('mark the adoption as complete');
   return part(
     'adopt-end',
     title,
-    [...inventories.keys()].map((on) => ({on, title, operation: once('ended', ['true'])})),
+    [...inventories.keys()].map((on) => ({on, title, operation: adoptOnce('ended', ['true'])})),
   );
 }

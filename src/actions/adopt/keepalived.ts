@@ -5,13 +5,16 @@ import {takeoverFolder} from '../../core/facts/host.ts';
 import {t} from '../../text/phrases.ts';
 import {inOrder, type Part, part} from '../compose.ts';
 import {check} from '../step.ts';
-import {hostsWith, once, program, type Takeover} from './takeover.ts';
+import {type Adoption, adoptOnce, adoptProgram, hostsWith} from './adoption.ts';
 
-/** Old and new do not hear each other (another version, password, multicast), so they never run at the same time. */
-export function replaceKeepalived(takeover: Takeover): Part {
-  const {vip} = takeover.config.network;
-  const hosts = hostsWith(takeover, 'keepalived');
-  const [owner] = vipOwners(takeover);
+/**
+ * The old and new instances may not receive each other's advertisements, because VRRP version, password or multicast
+ * differ. So they must never run at the same time.
+ */
+export function replaceKeepalived(adoption: Adoption): Part {
+  const {vip} = adoption.config.network;
+  const hosts = hostsWith(adoption, 'keepalived');
+  const [owner] = vipOwners(adoption);
   const standbys = hosts.filter((host) => host !== owner);
   return inOrder(
     part(
@@ -20,7 +23,7 @@ export function replaceKeepalived(takeover: Takeover): Part {
       standbys.map((on) => ({
         on,
         title: t('stop {unit}', {unit: 'keepalived'}),
-        operation: once('keepalived', ['systemctl', 'stop', 'keepalived']),
+        operation: adoptOnce('keepalived', ['systemctl', 'stop', 'keepalived']),
         before: [check('vip-not-here', {vip})],
       })),
     ),
@@ -33,7 +36,7 @@ export function replaceKeepalived(takeover: Takeover): Part {
             {
               on: owner,
               title: t('restart keepalived and keep the VIP'),
-              operation: once('keepalived', program('hand-over-vip', vip, `${takeoverFolder}/before.tar`)),
+              operation: adoptOnce('keepalived', adoptProgram('hand-over-vip', vip, `${takeoverFolder}/before.tar`)),
               before: [check('vip-owned-once', {vip, hosts})],
               after: [check('vip-owned-once', {vip, hosts})],
             },

@@ -8,12 +8,12 @@ import {noStages, type Part, part} from '../compose.ts';
 import {text} from '../render.ts';
 import {databasePassword} from '../secret-refs.ts';
 import {accountingHosts} from '../slurm/paths.ts';
-import {hostsWith, type Takeover, type Work} from './takeover.ts';
+import {type Adoption, type AdoptionStep, hostsWith} from './adoption.ts';
 
 /** This runs before anything else, because a server that restarts with an empty gcomm:// bootstraps a second cluster. */
-export function makeGaleraRestartSafe(takeover: Takeover): Part {
-  const {config} = takeover;
-  const hosts = hostsWith(takeover, 'mariadb');
+export function makeGaleraRestartSafe(adoption: Adoption): Part {
+  const {config} = adoption;
+  const hosts = hostsWith(adoption, 'mariadb');
   const [firstHost] = hosts;
   if (firstHost === undefined) return noStages;
   const members = controllersOf(config, 'mariadb')
@@ -21,7 +21,7 @@ export function makeGaleraRestartSafe(takeover: Takeover): Part {
     .join(',');
   return part('adopt-mariadb', t('MariaDB: prepare for a safe restart'), [
     ...hosts.map(
-      (on): Work => ({
+      (on): AdoptionStep => ({
         on,
         title: t('list all members in wsrep_cluster_address'),
         operation: {
@@ -50,10 +50,10 @@ export function makeGaleraRestartSafe(takeover: Takeover): Part {
 }
 
 /** Drops the accounts that `setup` has replaced with its own. */
-export function dropObsoleteAccounts(takeover: Takeover): Part {
-  const [on] = hostsWith(takeover, 'mariadb');
+export function dropObsoleteAccounts(adoption: Adoption): Part {
+  const [on] = hostsWith(adoption, 'mariadb');
   if (on === undefined) return noStages;
-  const hasAccounting = accountingHosts(takeover.config).length > 0;
+  const hasAccounting = accountingHosts(adoption.config).length > 0;
   const accounts = [{user: 'sstuser', host: 'localhost'}, ...(hasAccounting ? [{user: 'slurm', host: '%'}] : [])];
   return part(
     'adopt-accounts',

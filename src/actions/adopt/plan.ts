@@ -1,4 +1,5 @@
-// Adopt: setup's own plan, with what it takes in between to bring a running cluster that others built under it.
+// Plans `adopt`, which brings a running cluster that was built with other tools under our management. It is the plan of
+// `setup` with further stages. `orderedStages` lists them, and ../extension-points.ts explains their positions.
 
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
 import {takeoverFolder} from '../../core/facts/host.ts';
@@ -13,12 +14,13 @@ import {extendSetup} from '../extension-points.ts';
 import {surveyOf} from '../platform.ts';
 import {firstInstance} from '../redis/deploy-files.ts';
 import {planPhases, setupNeeds} from '../setup.ts';
+import {type Adoption, hostHasFile, hostsWith} from './adoption.ts';
+import {adoptionBlockers, adoptionNotes} from './findings.ts';
 import {addMissingBricks} from './glusterfs.ts';
 import {beginAdoption, finishAdoption} from './hosts.ts';
 import {replaceKeepalived} from './keepalived.ts';
-import {takeoverBlockers, takeoverNotes} from './losses.ts';
 import {dropObsoleteAccounts, makeGaleraRestartSafe} from './mariadb.ts';
-import {afterMoves} from './predicted-snapshot.ts';
+import {snapshotAfterAdoptionStages} from './predicted-snapshot.ts';
 import {keepRedisRunning} from './redis.ts';
 import {
   copySlurmState,
@@ -27,81 +29,92 @@ import {
   stopOldSlurmdbd,
   usePackagedSlurmUnits,
 } from './slurm.ts';
-import {hasFile, hostsWith, type Takeover} from './takeover.ts';
 import {disableOldPortal} from './web.ts';
 
 export const adoptNeeds: readonly ProbeId[] = [...setupNeeds, 'inventory'];
 
-/** keepalived before the databases: old checks may never move the address away from a server that is restarted. */
+/**
+ * keepalived (5) comes before the databases, because the old health checks might not move the VIP away from a server
+ * that is being restarted.
+ */
 const phaseOrder = [0, 1, 5, 2, 3, 4, 6, 7];
 
-/** Refuses with all that would be lost. On a cluster that is this program's already it is the plan of setup. */
+/** A refusal lists everything that would be lost. On a cluster that is already adopted, this is the plan of `setup`. */
 export function planAdopt(context: ActionContext<unknown>): PlanResult {
   const {snapshot, config, overrides} = context;
   const readings = Object.entries(snapshot.hosts.inventory);
   const inventories = new Map(
     readings.flatMap(([host, reading]) => (reading.kind === 'seen' ? [[host, reading.value] as const] : [])),
   );
-  const takeover = {snapshot, config, inventories};
-  const due = isBuiltByOthers(snapshot) || [...inventories.keys()].some((host) => isDue(takeover, host));
-  const unseen = readings.flatMap(([where, reading]): readonly Finding[] =>
+  const adoption = {snapshot, config, inventories};
+  const isAdoptionNeeded =
+    isBuiltByOthers(snapshot) || [...inventories.keys()].some((host) => needsAdoption(adoption, host));
+  const unreadInventories = readings.flatMap(([where, reading]): readonly Finding[] =>
     reading.kind === 'lost' && surveyOf(snapshot, where) !== undefined
       ? [{code: 'ControllerUnseen', level: 'critical', where, params: {why: reading.error.what}}]
       : [],
   );
-  const {blockers, accepted} = applyOverrides([...unseen, ...(due ? takeoverBlockers(takeover) : [])], overrides);
-  const setup = planPhases({...context, snapshot: due ? afterMoves(takeover) : snapshot, input: {from: 0, to: 7}});
+  const {blockers, accepted} = applyOverrides(
+    [...unreadInventories, ...(isAdoptionNeeded ? adoptionBlockers(adoption) : [])],
+    overrides,
+  );
+  const setup = planPhases({
+    ...context,
+    snapshot: isAdoptionNeeded ? snapshotAfterAdoptionStages(adoption) : snapshot,
+    input: {from: 0, to: 7},
+  });
   if (setup.kind === 'refusal' || blockers.length > 0)
     return {
       kind: 'refusal',
       findings: sortFindings([...blockers, ...(setup.kind === 'refusal' ? setup.findings : [])]),
     };
-  const named = {...setup.plan, action: 'adopt', title: t('adopt {cluster}', {cluster: config.cluster.name})};
-  if (!due) return {kind: 'plan', plan: named};
+  const renamedSetup = {...setup.plan, action: 'adopt', title: t('adopt {cluster}', {cluster: config.cluster.name})};
+  if (!isAdoptionNeeded) return {kind: 'plan', plan: renamedSetup};
   return {
     kind: 'plan',
     plan: {
-      ...named,
-      ...orderedStages(takeover, setup.plan),
+      ...renamedSetup,
+      ...orderedStages(adoption, setup.plan),
       danger: accepted.length > 0 ? 'destructive' : 'disruptive',
       mayLose: t(
         'No data or jobs. Connections to each database node are dropped once, and Slurm accepts no commands for several seconds.',
       ),
-      notes: [...accepted, ...takeoverNotes(takeover), ...setup.plan.notes],
+      notes: [...accepted, ...adoptionNotes(adoption), ...setup.plan.notes],
     },
   };
 }
 
-function isDue(takeover: Takeover, host: HostName): boolean {
-  if (hasFile(takeover, host, `${takeoverFolder}/begun`)) return !hasFile(takeover, host, `${takeoverFolder}/ended`);
-  const {redis, slurm} = takeover.inventories.get(host) ?? {};
-  const isController = hostsWith(takeover, 'slurm').includes(host);
+function needsAdoption(adoption: Adoption, host: HostName): boolean {
+  if (hostHasFile(adoption, host, `${takeoverFolder}/begun`))
+    return !hostHasFile(adoption, host, `${takeoverFolder}/ended`);
+  const {redis, slurm} = adoption.inventories.get(host) ?? {};
+  const isController = hostsWith(adoption, 'slurm').includes(host);
   return (
     (redis?.path ?? firstInstance.file) !== firstInstance.file ||
     (isController &&
       Boolean(slurm?.conf) &&
-      !hasFile(takeover, host, '/etc/systemd/system/slurmctld.service.d/hpcha.conf'))
+      !hostHasFile(adoption, host, '/etc/systemd/system/slurmctld.service.d/hpcha.conf'))
   );
 }
 
-function orderedStages(takeover: Takeover, setup: Part): Part {
+function orderedStages(adoption: Adoption, setup: Part): Part {
   // The old slurmctld daemons must stop before their state is copied, or else before the new daemons start.
-  const movesSlurmState = misplacedSlurmState(takeover) !== undefined;
-  const stopOldControllers = stopOldSlurmctld(takeover);
+  const movesSlurmState = misplacedSlurmState(adoption) !== undefined;
+  const stopOldControllers = stopOldSlurmctld(adoption);
   const {stages, steps} = inOrder(
-    beginAdoption(takeover),
-    makeGaleraRestartSafe(takeover),
-    extendSetup(adaptedSetup(setup), takeover.config, {
-      beforeGlusterVolume: addMissingBricks(takeover),
-      beforeKeepalivedStart: replaceKeepalived(takeover),
-      beforeRedisPhase: keepRedisRunning(takeover),
-      beforeSlurmFiles: movesSlurmState ? inOrder(stopOldControllers, copySlurmState(takeover)) : noStages,
-      beforeMunge: usePackagedSlurmUnits(takeover),
-      beforeSlurmDaemons: inOrder(movesSlurmState ? noStages : stopOldControllers, stopOldSlurmdbd(takeover)),
-      beforeWebPhase: disableOldPortal(takeover),
+    beginAdoption(adoption),
+    makeGaleraRestartSafe(adoption),
+    extendSetup(adaptedSetup(setup), adoption.config, {
+      beforeGlusterVolume: addMissingBricks(adoption),
+      beforeKeepalivedStart: replaceKeepalived(adoption),
+      beforeRedisPhase: keepRedisRunning(adoption),
+      beforeSlurmFiles: movesSlurmState ? inOrder(stopOldControllers, copySlurmState(adoption)) : noStages,
+      beforeMunge: usePackagedSlurmUnits(adoption),
+      beforeSlurmDaemons: inOrder(movesSlurmState ? noStages : stopOldControllers, stopOldSlurmdbd(adoption)),
+      beforeWebPhase: disableOldPortal(adoption),
     }),
-    dropObsoleteAccounts(takeover),
-    finishAdoption(takeover),
+    dropObsoleteAccounts(adoption),
+    finishAdoption(adoption),
   );
   const stepsByStage = Map.groupBy(steps, ({stage}) => stage);
   return {stages, steps: stages.flatMap(({id}) => stepsByStage.get(id) ?? [])};
@@ -116,9 +129,9 @@ function adaptedSetup({stages, steps}: Part): Part {
   };
 }
 
-/** The new unit names the same file as the old one, so no master has to go down for it. */
-function withoutRedisRestart(given: Step): Step {
-  return given.stage === 'redis-files' && given.operation.kind === 'file'
-    ? {...given, operation: {...given.operation, marks: []}}
-    : given;
+/** The new unit refers to the same configuration file as the old one, so no master has to be restarted for it. */
+function withoutRedisRestart(step: Step): Step {
+  return step.stage === 'redis-files' && step.operation.kind === 'file'
+    ? {...step, operation: {...step.operation, marks: []}}
+    : step;
 }

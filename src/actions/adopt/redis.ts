@@ -4,19 +4,22 @@ import {t} from '../../text/phrases.ts';
 import {type Part, part} from '../compose.ts';
 import {firstInstance, sentinelFile} from '../redis/deploy-files.ts';
 import {redisPassword} from '../secret-refs.ts';
-import {hostsWith, type Takeover, unlessWell, type Work} from './takeover.ts';
+import {type Adoption, type AdoptionStep, hostsWith, runUnless} from './adoption.ts';
 
-/** The daemons run on with their own files, which also get our names; settings then change by protocol. */
-export function keepRedisRunning(takeover: Takeover): Part {
-  const work = hostsWith(takeover, 'redis').flatMap((on): readonly Work[] => {
-    const {redis: server, sentinel} = takeover.inventories.get(on) ?? {};
-    const link = (theirs: string, ours: string): Work => ({
+/**
+ * The daemons keep running with their own configuration files, which get symlinks under our names. Phase 3 then changes
+ * their settings through the Redis protocol.
+ */
+export function keepRedisRunning(adoption: Adoption): Part {
+  const steps = hostsWith(adoption, 'redis').flatMap((on): readonly AdoptionStep[] => {
+    const {redis: server, sentinel} = adoption.inventories.get(on) ?? {};
+    const link = (existingPath: string, ourPath: string): AdoptionStep => ({
       on,
-      title: t('keep using {path}', {path: theirs}),
-      operation: unlessWell(['ln', '-s', theirs, ours], ['test', '-e', ours]),
+      title: t('keep using {path}', {path: existingPath}),
+      operation: runUnless(['ln', '-s', existingPath, ourPath], ['test', '-e', ourPath]),
     });
     if (!server) return [];
-    const login: Work = {
+    const setMasterAuth: AdoptionStep = {
       on,
       title: t('set masterauth in Redis'),
       operation: {
@@ -24,12 +27,16 @@ export function keepRedisRunning(takeover: Takeover): Part {
         port: firstInstance.port,
         look: {command: ['CONFIG', 'GET', 'masterauth'], matches: 'masterauth\\s+\\S'},
         commands: [
-          ['CONFIG', 'SET', 'masterauth', redisPassword(takeover.config)],
+          ['CONFIG', 'SET', 'masterauth', redisPassword(adoption.config)],
           ['CONFIG', 'REWRITE'],
         ],
       },
     };
-    return [link(server.path, firstInstance.file), ...(sentinel ? [link(sentinel.path, sentinelFile)] : []), login];
+    return [
+      link(server.path, firstInstance.file),
+      ...(sentinel ? [link(sentinel.path, sentinelFile)] : []),
+      setMasterAuth,
+    ];
   });
-  return part('adopt-redis', t('Redis: keep the existing data and roles'), work);
+  return part('adopt-redis', t('Redis: keep the existing data and roles'), steps);
 }

@@ -3,12 +3,20 @@
 import type {Operation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import {type Part, part} from '../compose.ts';
-import {hasFile, hostsWith, oldSites, oldWebUnitsOn, type Takeover, unlessWell, type Work} from './takeover.ts';
+import {
+  type Adoption,
+  type AdoptionStep,
+  hostHasFile,
+  hostsWith,
+  oldSites,
+  oldWebUnitsOn,
+  runUnless,
+} from './adoption.ts';
 
-export function disableOldPortal(takeover: Takeover): Part {
-  const move = (from: string, to: string): Operation => unlessWell(['mv', from, to], ['test', '!', '-e', from]);
-  const work = hostsWith(takeover, 'web').flatMap((on): readonly Work[] => [
-    ...oldWebUnitsOn(takeover, on).map((name): Work => {
+export function disableOldPortal(adoption: Adoption): Part {
+  const move = (from: string, to: string): Operation => runUnless(['mv', from, to], ['test', '!', '-e', from]);
+  const steps = hostsWith(adoption, 'web').flatMap((on): readonly AdoptionStep[] => [
+    ...oldWebUnitsOn(adoption, on).map((name): AdoptionStep => {
       const unit = `${name}.service`;
       return {
         on,
@@ -18,7 +26,7 @@ export function disableOldPortal(takeover: Takeover): Part {
       };
     }),
     ...oldSites
-      .filter((path) => hasFile(takeover, on, path))
+      .filter((path) => hostHasFile(adoption, on, path))
       .map((path) => ({
         on,
         title: t('move {path} aside', {path}),
@@ -26,5 +34,5 @@ export function disableOldPortal(takeover: Takeover): Part {
         undo: move(`${path}.replaced`, path),
       })),
   ]);
-  return part('adopt-web', t('Web: disable the old portal'), work);
+  return part('adopt-web', t('Web: disable the old portal'), steps);
 }

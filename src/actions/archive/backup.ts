@@ -1,4 +1,5 @@
-// backup: the copies of the databases and, where there is a repository, a snapshot of everything; its list, and its proof.
+// Plans `backup`: the database backups and, if a restic repository is configured, a snapshot of the cluster. Also plans
+// `backup list` and `backup verify`.
 
 import type {ActionInput} from '../../core/action-form.ts';
 import {script} from '../../core/argv.ts';
@@ -14,36 +15,36 @@ import {inOrder, part} from '../compose.ts';
 import {wrongInput} from '../input-validation.ts';
 import {planBackup, upToDate} from '../mariadb/backup.ts';
 import {timeouts} from '../timeouts.ts';
-import {archiveProgram, archivists} from './deploy.ts';
+import {archiveProgram, snapshotHosts} from './deploy.ts';
 
-/** Milliseconds: the first snapshot of a large volume. */
+/** Allows for the first snapshot of a large volume. */
 export const snapshotTimeoutMs = 72 * 3_600_000;
 
-/** A controller that can work on the repository now, or why none can. */
-export function archivist({snapshot, config}: ActionContext<object>): HostName | Finding {
-  const hosts = archivists(config);
+/** A controller that can use the repository now, or the finding that explains why none can. */
+export function chooseSnapshotHost({snapshot, config}: ActionContext<object>): HostName | Finding {
+  const hosts = snapshotHosts(config);
   if (hosts.length === 0) return objection('BackupNoRepository', {});
   return upToDate(snapshot, config).find((host) => hosts.includes(host)) ?? objection('BackupNowhere', {});
 }
 
-export function planEverything(context: ActionContext<ActionInput>): PlanResult {
+export function planClusterBackup(context: ActionContext<ActionInput>): PlanResult {
   const {
     config,
     input: {mode},
   } = context;
   if (mode !== undefined && mode !== 'verify' && mode !== 'list')
     throw wrongInput('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
-  const copies = planBackup(context);
-  const on = archivist(context);
-  if (copies.kind !== 'plan') return copies;
-  if (typeof on !== 'string') return mode === undefined ? copies : {kind: 'refusal', findings: [on]};
+  const databaseBackups = planBackup(context);
+  const on = chooseSnapshotHost(context);
+  if (databaseBackups.kind !== 'plan') return databaseBackups;
+  if (typeof on !== 'string') return mode === undefined ? databaseBackups : {kind: 'refusal', findings: [on]};
   const title =
     mode === undefined
       ? t('take a snapshot of the cluster')
       : mode === 'list'
         ? t('list the latest snapshots')
         : t('verify the latest snapshot');
-  const work = part('archive-work', title, [
+  const snapshotStage = part('archive-work', title, [
     {
       on,
       title,
@@ -56,22 +57,27 @@ export function planEverything(context: ActionContext<ActionInput>): PlanResult 
   return {
     kind: 'plan',
     plan: {
-      ...copies.plan,
+      ...databaseBackups.plan,
       title,
-      ...(mode === undefined ? inOrder(copies.plan, repositoryOpens(on), work) : inOrder(repositoryOpens(on), work)),
+      ...(mode === undefined
+        ? inOrder(databaseBackups.plan, checkRepository(on), snapshotStage)
+        : inOrder(checkRepository(on), snapshotStage)),
       decidedBy: {repository: config.backup.repository ?? ''},
     },
   };
 }
 
-/** Its keys are written by setup alone: a wrong one in some file must not end the nightly snapshots unnoticed. */
-export function repositoryOpens(on: HostName): Part {
-  const opens = script(
+/**
+ * Checks that the repository opens, and writes no keys. Only `setup` writes them, so that a wrong key in one operator's
+ * configuration cannot silently break the nightly snapshots.
+ */
+export function checkRepository(on: HostName): Part {
+  const openRepository = script(
     'hpcha-archive',
-    '[ -x "$1" ] || { echo "first: hpcha-tui start --phase 2" >&2; exit 1; }; "$1" open',
+    '[ -x "$1" ] || { echo "$1 is not installed. Run hpcha-tui start --phase 2." >&2; exit 1; }; "$1" open',
     archiveProgram,
   );
   return part('archive-open', t('open the restic repository'), [
-    {on, title: t('open the restic repository'), operation: act(opens), timeoutMs: timeouts.unit},
+    {on, title: t('open the restic repository'), operation: act(openRepository), timeoutMs: timeouts.unit},
   ]);
 }

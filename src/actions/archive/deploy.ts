@@ -1,4 +1,4 @@
-// Steps that put restic, its keys and its timer on the database controllers.
+// Steps that install restic, its keys and its timer on the database controllers.
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -9,7 +9,7 @@ import {underWayFolder} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import {succeeds} from '../command-operations.ts';
 import type {Part} from '../compose.ts';
-import {inOrder, part} from '../compose.ts';
+import {inOrder, part, unassignedStage} from '../compose.ts';
 import {hostnames} from '../hostnames.ts';
 import {backupProgram} from '../mariadb/backup.ts';
 import {accountsOf} from '../mariadb/deploy-accounts.ts';
@@ -19,19 +19,19 @@ import {redisPassword} from '../secret-refs.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 
 export const archiveProgram = '/usr/local/lib/hpcha/archive';
-export const restoreMark = 'restore+all';
+export const restoreMarker = 'restore+all';
 
 const keys = '/etc/hpcha/archive';
 const timer = 'hpcha-archive.timer';
 
-/** They have both the databases and the volume. None without a repository. */
-export function archivists(config: ClusterConfig): readonly HostName[] {
+/** The controllers that have both the databases and the volume. Empty if no repository is configured. */
+export function snapshotHosts(config: ClusterConfig): readonly HostName[] {
   return config.backup.repository === undefined
     ? []
     : hostnames(controllersOf(config, 'mariadb').filter(({services}) => services.glusterfs));
 }
 
-export function archiveTools(
+export function installArchiveTools(
   config: ClusterConfig,
   hosts: readonly HostName[],
   redisKey: Content = [redisPassword(config)],
@@ -40,7 +40,7 @@ export function archiveTools(
     'archive-tools',
     t('install restic'),
     hosts.flatMap((on) => [
-      packageStep('', on, ['restic']),
+      packageStep(unassignedStage, on, ['restic']),
       {
         on,
         title: t('write the snapshot script, units and keys'),
@@ -50,14 +50,14 @@ export function archiveTools(
   );
 }
 
-/** Only the first makes the repository: a path that is not shared shows by the others not finding it. */
-export function archiveSetup(config: ClusterConfig, hosts = archivists(config)): Part {
-  const wanted =
+/** Only the first host creates the repository. If the path is not shared, the other hosts then fail to open it. */
+export function archiveSetup(config: ClusterConfig, hosts = snapshotHosts(config)): Part {
+  const timerState =
     config.backup.at === false
       ? ({state: 'stopped', enabled: false} as const)
       : ({state: 'started', enabled: true} as const);
   return inOrder(
-    archiveTools(config, hosts),
+    installArchiveTools(config, hosts),
     part(
       'archive-open',
       t('open the restic repository'),
@@ -71,7 +71,7 @@ export function archiveSetup(config: ClusterConfig, hosts = archivists(config)):
             unless: succeeds([archiveProgram, 'open']),
           },
         },
-        {on, title: t('configure the snapshot timer'), operation: {kind: 'unit', unit: timer, ...wanted}},
+        {on, title: t('configure the snapshot timer'), operation: {kind: 'unit', unit: timer, ...timerState}},
       ]),
       {mode: 'rolling'},
     ),
@@ -80,9 +80,9 @@ export function archiveSetup(config: ClusterConfig, hosts = archivists(config)):
 
 function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesOperation['files'] {
   const {backup, redis, network} = config;
-  const hosts = archivists(config);
-  const holders = hostnames(controllersOf(config, 'keepalived'));
-  const byAddress = holders.length > 0 && holders.every((host) => hosts.includes(host));
+  const hosts = snapshotHosts(config);
+  const vipHosts = hostnames(controllersOf(config, 'keepalived'));
+  const runsOnVipOwner = vipHosts.length > 0 && vipHosts.every((host) => hosts.includes(host));
   const isHourly = backup.every === 'hourly';
   const data = {
     keys,
@@ -93,13 +93,13 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     mount: config.storage.gluster.mount_point,
     state: slurmPaths(config).state,
     path: `${backup.path}/${on}`,
-    restoring: `${underWayFolder}/${restoreMark}`,
+    restoring: `${underWayFolder}/${restoreMarker}`,
     instances: controllersOf(config, 'redis').flatMap(({ip_address}) =>
       (redis.mode === 'cluster' ? [6379, 6380] : [6379]).map((port) => `${ip_address}:${port}`),
     ),
     keep: `--keep-last ${isHourly ? 24 : 3} --keep-daily ${backup.keep} --keep-weekly ${backup.keep_weekly ?? 4} --keep-monthly ${backup.keep_monthly ?? 12}`,
     calendar: isHourly ? 'hourly' : `*-*-* ${backup.at || '02:30'}:00`,
-    isDue: byAddress ? `ip -o address | grep -qF ' ${network.vip}/'` : String(on === hosts[0]),
+    isDue: runsOnVipOwner ? `ip -o address | grep -qF ' ${network.vip}/'` : String(on === hosts[0]),
     ourAccounts: ['root', 'mysql', 'mariadb.sys', ...accountsOf(config).map(({user}) => user)].join('|'),
   };
   const file = (path: string, content: Content, mode: string) => ({

@@ -11,62 +11,62 @@ import {inOrder, part} from '../compose.ts';
 import {extendSetup} from '../extension-points.ts';
 import {knownVolume} from '../glusterfs/deploy-volume.ts';
 import {backupProgram} from '../mariadb/backup.ts';
-import {fromBundle} from '../offline-bundle.ts';
-import {marksCleared, marksOn, once} from '../progress-markers.ts';
+import {withOfflineBundle} from '../offline-bundle.ts';
+import {once, progressMarkers, removeProgressMarkers} from '../progress-markers.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {snapshotTimeoutMs} from './backup.ts';
-import {archiveProgram, archiveTools, archivists, restoreMark} from './deploy.ts';
+import {archiveProgram, installArchiveTools, restoreMarker, snapshotHosts} from './deploy.ts';
 import type {Context} from './restore.ts';
-import {snapshotOf} from './restore.ts';
+import {readSnapshotId} from './restore.ts';
 
-/** Two runs: the cluster's secrets have to be back before setup would make new ones. */
+/** This takes two runs, because the cluster's secrets must be restored before `setup` would generate new ones. */
 export function planClusterRestore(context: Context): PlanResult {
   const {snapshot, config, input} = context;
-  const from = snapshotOf(input);
-  const hosts = archivists(config);
+  const from = readSnapshotId(input);
+  const hosts = snapshotHosts(config);
   const [first] = hosts;
   if (first === undefined) return {kind: 'refusal', findings: [objection('BackupNoRepository', {})]};
-  const setup = planSetup({...context, input: allPhases}, restoreMark);
+  const setup = planSetup({...context, input: allPhases}, restoreMarker);
   if (setup.kind !== 'plan') return setup;
-  const head = {
+  const planFields = {
     ...setup.plan,
     action: 'restore',
     title: t('restore {database} from {name}', {database: config.cluster.name, name: from}),
     danger: 'disruptive',
     mayLose: t('Nothing, because these hosts hold no cluster yet. Jobs that were pending in the snapshot will run.'),
   } as const;
-  const back = (on: HostName, what: string, argv: Argv = [archiveProgram, what]) => ({
+  const restoreStep = (on: HostName, what: string, argv: Argv = [archiveProgram, what]) => ({
     on,
     title: t('restore {database}', {database: what}),
     operation: once(what, argv),
     timeoutMs: snapshotTimeoutMs,
   });
-  if (hosts.every((host) => marksOn(snapshot, host).includes(restoreMark))) {
+  if (hosts.every((host) => progressMarkers(snapshot, host).includes(restoreMarker))) {
     const data = part('restore-data', t('restore the data'), [
-      back(first, 'files'),
-      back(first, 'mariadb', [backupProgram, 'restore', 'fetched']),
-      back(first, 'accounts'),
+      restoreStep(first, 'files'),
+      restoreStep(first, 'mariadb', [backupProgram, 'restore', 'fetched']),
+      restoreStep(first, 'accounts'),
       ...(['redis', 'slurm'] as const)
         .filter((service) => controllersOf(config, service).length > 0)
-        .map((service) => back(first, service)),
+        .map((service) => restoreStep(first, service)),
     ]);
     return {
       kind: 'plan',
       plan: {
-        ...head,
-        ...inOrder(extendSetup(setup.plan, config, {beforeClientsStart: data}), marksCleared(hosts)),
+        ...planFields,
+        ...inOrder(extendSetup(setup.plan, config, {beforeClientsStart: data}), removeProgressMarkers(hosts)),
       },
     };
   }
   if (setup.plan.decidedBy['mariadb.row'] !== 'B7' || knownVolume(snapshot, config) !== undefined)
     return {kind: 'refusal', findings: [objection('RestoreNotBare', {})]};
-  return fromBundle(
+  return withOfflineBundle(
     {
-      ...head,
+      ...planFields,
       continues: true,
       notes: [],
       ...inOrder(
-        archiveTools(config, hosts, []),
+        installArchiveTools(config, hosts, []),
         part(
           'archive-fetch',
           t('fetch the snapshot'),
@@ -80,7 +80,10 @@ export function planClusterRestore(context: Context): PlanResult {
         part(
           'restore-secrets',
           t('restore {database}', {database: 'secrets'}),
-          hosts.map((on) => ({...back(on, 'secrets'), operation: once(restoreMark, [archiveProgram, 'secrets'])})),
+          hosts.map((on) => ({
+            ...restoreStep(on, 'secrets'),
+            operation: once(restoreMarker, [archiveProgram, 'secrets']),
+          })),
         ),
       ),
     },

@@ -1,4 +1,4 @@
-// restore from a snapshot: a file, a database, a service, or the whole cluster onto bare machines.
+// Plans `restore` from a restic snapshot, for a path, a database or a service.
 
 import {posix} from 'node:path';
 import {hasSlurmLease} from '../../config/order.ts';
@@ -10,62 +10,65 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {everyTime} from '../command-operations.ts';
-import {inOrder, type Part, part} from '../compose.ts';
+import {inOrder, noStages, type Part, part} from '../compose.ts';
 import {wrongInput} from '../input-validation.ts';
 import {planRestore} from '../mariadb/backup.ts';
 import {controllerSteps, firstController} from '../slurm/deploy-daemons.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
 import {stopSlurm} from '../slurm/leave.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import {archivist, repositoryOpens, snapshotTimeoutMs} from './backup.ts';
+import {checkRepository, chooseSnapshotHost, snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram} from './deploy.ts';
 
 export type Context = ActionContext<ActionInput>;
 
-/** Whether it is about the repository, not about a controller's own copy. A date is no id. */
-export function isOfSnapshot({from, path, service}: ActionInput): boolean {
+/**
+ * Whether the input refers to the restic repository, not to a controller's local backup. An eight-digit date is not a
+ * snapshot ID.
+ */
+export function refersToSnapshot({from, path, service}: ActionInput): boolean {
   return Boolean(path || service) || /^(latest|(?!20\d\d[01]\d[0-3]\d)[0-9a-f]{8})$/.test(String(from));
 }
 
-export function snapshotOf({from}: ActionInput): string {
-  if (!from || isOfSnapshot({from})) return String(from || 'latest');
+export function readSnapshotId({from}: ActionInput): string {
+  if (!from || refersToSnapshot({from})) return String(from || 'latest');
   throw wrongInput('restore', t('--from {id}: not a valid snapshot ID', {id: String(from)}), 'hpcha-tui backup list');
 }
 
-/** `database` has been seen to be a plain name. */
-export function planFromSnapshot(context: Context, database: string | undefined): PlanResult {
+/** The caller has validated `database`. */
+export function planRestoreFromSnapshot(context: Context, database: string | undefined): PlanResult {
   const {snapshot, config, input} = context;
-  const from = snapshotOf(input);
+  const from = readSnapshotId(input);
   if ([input['path'], input['service'], database].filter(Boolean).length > 1)
     throw wrongInput('restore', t('use only one of --path, --service and --database'));
-  const path = input['path'] ? pathOf(String(input['path']), config) : undefined;
+  const path = input['path'] ? readRestorePath(String(input['path']), config) : undefined;
   const service = String(input['service'] || 'mariadb');
   if (!['mariadb', 'redis', 'slurm'].includes(service))
     throw wrongInput(
       'restore',
       t('{given}: must be one of {names}', {given: `--service ${service}`, names: 'mariadb, redis, slurm'}),
     );
-  const on = archivist(context);
+  const on = chooseSnapshotHost(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
   const what = path ?? database ?? service;
-  const run = (id: string, title: Text, ...args: readonly string[]): Part =>
+  const archiveStage = (id: string, title: Text, ...args: readonly string[]): Part =>
     part(id, title, [{on, title, ...everyTime([archiveProgram, ...args]), timeoutMs: snapshotTimeoutMs}]);
-  const load = run(
+  const load = archiveStage(
     'archive-load',
     t('restore {database}', {database: what}),
     ...(path === undefined ? [service] : ['files', path]),
   );
-  let work = load;
+  let restoreStages = load;
   if (path === undefined && service === 'mariadb') {
     const loaded = planRestore({
       ...context,
       input: {from: 'fetched', host: on, ...(database !== undefined && {database})},
     });
     if (loaded.kind !== 'plan') return loaded;
-    work = loaded.plan;
+    restoreStages = loaded.plan;
   }
   if (service === 'slurm')
-    work = inOrder(
+    restoreStages = inOrder(
       part(
         'restore-slurmctld',
         t('stop the Slurm controllers'),
@@ -73,7 +76,7 @@ export function planFromSnapshot(context: Context, database: string | undefined)
         {mode: 'rolling'},
       ),
       load,
-      hasSlurmLease(config) ? importState(on, config) : inOrder(),
+      hasSlurmLease(config) ? importState(on, config) : noStages,
       part(
         'restore-slurm',
         t('start the Slurm controllers'),
@@ -98,7 +101,11 @@ export function planFromSnapshot(context: Context, database: string | undefined)
       title: t('restore {database} from {name}', {database: what, name: from}),
       danger: path === undefined ? 'destructive' : 'disruptive',
       target: config.cluster.name,
-      ...inOrder(repositoryOpens(on), run('archive-fetch', t('fetch the snapshot'), 'fetch', from), work),
+      ...inOrder(
+        checkRepository(on),
+        archiveStage('archive-fetch', t('fetch the snapshot'), 'fetch', from),
+        restoreStages,
+      ),
       mayLose:
         (path === undefined ? losses[service] : undefined) ??
         t('Nothing. The current file or directory is kept under another name.'),
@@ -116,7 +123,7 @@ function importState(on: HostName, config: ClusterConfig): Part {
   ]);
 }
 
-function pathOf(given: string, config: ClusterConfig): string {
+function readRestorePath(given: string, config: ClusterConfig): string {
   const mount = config.storage.gluster.mount_point;
   const path = posix.resolve('/', given);
   if (!path.startsWith(`${mount}/`) || /\p{Cc}/u.test(path))

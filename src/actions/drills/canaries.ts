@@ -10,21 +10,25 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 
 /**
- * At most 50 operations a second and service (docs/services.md#drill-engine). A job is a process and a file: one a second. A knock costs two
- * packets, and its aim is a second: at a tenth of one the pause between knocks would be a part of what is measured.
+ * At most 50 operations per second and service (docs/services.md#drill-engine). A job costs a process and a file, so
+ * there is one per second. A knock costs two packets and measures a target of one second, so a period of 100 ms would
+ * distort the result.
  */
-const pace: Readonly<Record<CanaryWay['kind'], {readonly periodMs: number; readonly timeoutMs: number}>> = {
+const canaryTiming: Readonly<Record<CanaryWay['kind'], {readonly periodMs: number; readonly timeoutMs: number}>> = {
   knock: {periodMs: 40, timeoutMs: 400},
   sql: {periodMs: 100, timeoutMs: 8_000},
   'sql-vip': {periodMs: 100, timeoutMs: 1_500},
   redis: {periodMs: 100, timeoutMs: 400},
   file: {periodMs: 200, timeoutMs: 60_000},
   job: {periodMs: 1_000, timeoutMs: 30_000},
-  // Less than half of what nginx lets one address ask of an API (20 a second).
+  // Less than half of the nginx rate limit for an API, which is 20 requests per second and client address.
   web: {periodMs: 200, timeoutMs: 1_500},
 };
 
-/** Streams through every controller but the target; `vantage` is one of those, or null; `web`: the web services are watched too. */
+/**
+ * The canary streams, which use every controller except the target. `observer` is the controller that watches too, if
+ * any. `web` says whether the web services are watched.
+ */
 export function streamsOf(
   config: ClusterConfig,
   target: HostName,
@@ -38,17 +42,17 @@ export function streamsOf(
   const sql = others('mariadb');
   const [mount] = others('glusterfs');
   const [client] = config.nodes.compute_nodes.length === 0 ? [] : others('slurm');
-  const watched: StreamSpec[] = [];
-  const add = (observer: StreamSpec['vantage'], service: CanaryService, through: string, way: CanaryWay): void => {
-    const {periodMs, timeoutMs} = pace[way.kind];
-    // From this machine a file is a process on the controller; beside the mount it is a system call.
-    const slower = observer === 'console' && way.kind === 'file' ? 2 * periodMs : periodMs;
-    watched.push({
-      id: `${observer} ${service}@${through}`,
+  const streams: StreamSpec[] = [];
+  const add = (observer: StreamSpec['vantage'], service: CanaryService, endpoint: string, way: CanaryWay): void => {
+    const {periodMs, timeoutMs} = canaryTiming[way.kind];
+    // From the console each file write starts a process on the controller. On the controller it is a system call.
+    const effectivePeriodMs = observer === 'console' && way.kind === 'file' ? 2 * periodMs : periodMs;
+    streams.push({
+      id: `${observer} ${service}@${endpoint}`,
       service,
       vantage: observer,
       way,
-      periodMs: slower,
+      periodMs: effectivePeriodMs,
       timeoutMs,
     });
   };
@@ -58,7 +62,7 @@ export function streamsOf(
   if (mount !== undefined) add('console', 'glusterfs', mount, {kind: 'file', host: mount});
   if (client !== undefined) add('console', 'slurm', client, {kind: 'job', host: client});
   if (web) add('console', 'web', 'vip', {kind: 'web'});
-  if (observer === null) return watched;
+  if (observer === null) return streams;
   if (others('keepalived').length > 0) add('controller', 'keepalived', 'vip', {kind: 'knock'});
   if (sql.includes(observer)) add('controller', 'mariadb', observer, {kind: 'sql', host: observer});
   if (sql.length > 0 && others('keepalived').length > 0) add('controller', 'mariadb', 'vip', {kind: 'sql-vip'});
@@ -67,10 +71,10 @@ export function streamsOf(
   if (client !== undefined && others('slurm').includes(observer))
     add('controller', 'slurm', observer, {kind: 'job', host: observer});
   if (web) add('controller', 'web', 'vip', {kind: 'web'});
-  return watched;
+  return streams;
 }
 
-/** null: they can be watched through the address while `target` is broken. Else why not, for plan and report. */
+/** Why the web services cannot be watched through the VIP while `target` is down, or null if they can. */
 export function whyWebUnwatched(config: ClusterConfig, snapshot: Snapshot, target: HostName): Text | null {
   const others = (service: 'web' | 'keepalived'): readonly HostName[] =>
     controllersOf(config, service)
@@ -82,8 +86,8 @@ export function whyWebUnwatched(config: ClusterConfig, snapshot: Snapshot, targe
   return deployed ? null : t('the web services were not found on any other controller; phase 6 deploys them');
 }
 
-/** The last in the columns' order: the address goes to the first, and a watcher should not watch itself. */
-export function observerFor(config: ClusterConfig, target: HostName): HostName | null {
+/** Chooses the last controller, because the VIP fails over to the first, and an observer should not watch itself. */
+export function chooseObserver(config: ClusterConfig, target: HostName): HostName | null {
   const others = config.nodes.controllers.map(({hostname}) => hostname).filter((host) => host !== target);
   return others.at(-1) ?? null;
 }

@@ -1,26 +1,33 @@
-// The catalogue of drills (docs/services.md#drill-classes): fault, class, whom it is about, what is expected. `drill list` prints it.
+// The catalogue of drills (docs/services.md#drill-classes): the fault, class, target and expected downtime of each.
+// `drill list` prints it.
 
 import type {Predictions} from '../../core/drill/drill.ts';
 import {t} from '../../text/phrases.ts';
 import type {DrillContext, DrillDefinition} from './definition.ts';
 import {fillDisk, freezeUnit, killUnit, partition, stopUnit} from './faults.ts';
-import {galeraSuspect, predictLoss, redisFailover, slurmTakeover, vipTakeover} from './predictions.ts';
 import {
-  everyDatabase,
+  galeraViewChangeMs,
+  predictControllerFailure,
+  redisFailoverMs,
+  slurmFailoverMs,
+  vipFailoverMs,
+} from './predictions.ts';
+import {
+  falseSafeToBootstrap,
+  killAllDatabases,
   killBrick,
   killKeepalived,
   killSlurmctld,
   stopGlusterd,
   switchOver,
-  trap,
 } from './service-faults.ts';
 
 export {rolesOf} from './roles.ts'; // FORWARD
 
-const flag = '/run/hpcha/vrrp.maint';
+const vrrpMaintenanceFlag = '/run/hpcha/vrrp.maint';
 
-/** Aims for the abrupt loss of a controller. */
-const aims = ({config}: DrillContext): Predictions => ({
+/** The downtime targets for the sudden failure of a controller, in milliseconds. */
+const powerLossTargets = ({config}: DrillContext): Predictions => ({
   keepalived: 1_000,
   mariadb: 3_000,
   redis: config.redis.mode === 'cluster' ? 8_000 : 4_000,
@@ -28,14 +35,14 @@ const aims = ({config}: DrillContext): Predictions => ({
   slurm: 15_000,
 });
 
-export function aimsOf(definition: DrillDefinition, context: DrillContext): Predictions {
-  return definition.extra?.aims ?? (['D14'].includes(definition.id) ? aims(context) : {});
+export function downtimeTargets(definition: DrillDefinition, context: DrillContext): Predictions {
+  return definition.extra?.aims ?? (['D14'].includes(definition.id) ? powerLossTargets(context) : {});
 }
 
-/** Nothing that the drill does not break may be interrupted. */
-const nothing: Predictions = {keepalived: 0, mariadb: 0, glusterfs: 0, redis: 0, slurm: 0};
+/** A service that the drill does not break must have no downtime. */
+const noDowntime: Predictions = {keepalived: 0, mariadb: 0, glusterfs: 0, redis: 0, slurm: 0};
 
-const slurm = (ms: number) => ({...nothing, slurm: ms});
+const slurmDowntime = (ms: number) => ({...noDowntime, slurm: ms});
 
 export const drills: readonly DrillDefinition[] = [
   {
@@ -43,8 +50,11 @@ export const drills: readonly DrillDefinition[] = [
     class: 'P',
     title: t('planned switchover of the VIP'),
     target: 'vipOwner',
-    fault: () => ({inject: `set -e\necho injecting\necho 1 > ${flag}`, restore: `echo 0 > ${flag}`}),
-    predict: () => ({...nothing, keepalived: 1_000}),
+    fault: () => ({
+      inject: `set -e\necho injecting\necho 1 > ${vrrpMaintenanceFlag}`,
+      restore: `echo 0 > ${vrrpMaintenanceFlag}`,
+    }),
+    predict: () => ({...noDowntime, keepalived: 1_000}),
   },
   {
     id: 'D02',
@@ -52,7 +62,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('switchover of the Redis master and of slurmctld'),
     target: 'redisMaster',
     fault: switchOver,
-    predict: ({roles, target}) => ({...nothing, redis: 3_000, slurm: roles.slurmControl === target ? 15_000 : 0}),
+    predict: ({roles, target}) => ({...noDowntime, redis: 3_000, slurm: roles.slurmControl === target ? 15_000 : 0}),
   },
   {
     id: 'D03',
@@ -60,7 +70,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('keepalived killed on the VIP owner'),
     target: 'vipOwner',
     fault: killKeepalived,
-    predict: ({config, target}) => ({...nothing, keepalived: vipTakeover(config, target)}),
+    predict: ({config, target}) => ({...noDowntime, keepalived: vipFailoverMs(config, target)}),
     lasts: 12,
   },
   {
@@ -69,7 +79,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('mariadbd killed on a node that is not the writer'),
     target: 'bystander',
     fault: () => killUnit('mariadb'),
-    predict: ({snapshot}) => ({...nothing, mariadb: galeraSuspect(snapshot)}),
+    predict: ({snapshot}) => ({...noDowntime, mariadb: galeraViewChangeMs(snapshot)}),
   },
   {
     id: 'D05',
@@ -77,8 +87,8 @@ export const drills: readonly DrillDefinition[] = [
     title: t('mariadbd stopped on the VIP owner'),
     target: 'vipOwner',
     fault: () => stopUnit('mariadb'),
-    // vrrp-check: three failures, two seconds apart; meanwhile the address points at a node without a database.
-    predict: ({config, target}) => ({...nothing, keepalived: vipTakeover(config, target), mariadb: 10_000}),
+    // vrrp-check needs three failures, two seconds apart. Until then the VIP points to a node without a database.
+    predict: ({config, target}) => ({...noDowntime, keepalived: vipFailoverMs(config, target), mariadb: 10_000}),
     lasts: 15,
   },
   {
@@ -87,7 +97,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('active slurmctld killed'),
     target: 'slurmControl',
     fault: killSlurmctld,
-    predict: ({config}) => slurm(slurmTakeover(config)),
+    predict: ({config}) => slurmDowntime(slurmFailoverMs(config)),
   },
   {
     id: 'D07',
@@ -95,7 +105,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('active slurmdbd stopped'),
     target: 'slurmdbd',
     fault: () => stopUnit('slurmdbd'),
-    predict: () => nothing,
+    predict: () => noDowntime,
     lasts: 20,
   },
   {
@@ -104,7 +114,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('Redis master killed'),
     target: 'redisMaster',
     fault: () => killUnit('redis-server'),
-    predict: ({config}) => ({...nothing, redis: redisFailover(config)}),
+    predict: ({config}) => ({...noDowntime, redis: redisFailoverMs(config)}),
   },
   {
     id: 'D09',
@@ -112,7 +122,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('Redis master frozen'),
     target: 'redisMaster',
     fault: () => freezeUnit('redis-server'),
-    predict: ({config}) => ({...nothing, redis: redisFailover(config)}),
+    predict: ({config}) => ({...noDowntime, redis: redisFailoverMs(config)}),
   },
   {
     id: 'D10',
@@ -120,7 +130,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('one brick process killed'),
     target: 'bystander',
     fault: killBrick,
-    predict: () => ({...nothing, glusterfs: 500}),
+    predict: () => ({...noDowntime, glusterfs: 500}),
   },
   {
     id: 'D11',
@@ -128,7 +138,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('glusterd stopped on one controller'),
     target: 'bystander',
     fault: stopGlusterd,
-    predict: () => nothing,
+    predict: () => noDowntime,
   },
   {
     id: 'D12',
@@ -139,14 +149,14 @@ export const drills: readonly DrillDefinition[] = [
       const peers = config.nodes.controllers.filter(({hostname}) => hostname !== target);
       return partition(peers.map(({ip_address}) => ip_address));
     },
-    predict: ({config, snapshot, roles, target}) => predictLoss(config, snapshot, roles, target),
+    predict: ({config, snapshot, roles, target}) => predictControllerFailure(config, snapshot, roles, target),
   },
   {
     id: 'D14',
     class: 'L',
     title: t('one controller powered off'),
     target: 'vipOwner',
-    predict: ({config, snapshot, roles, target}) => predictLoss(config, snapshot, roles, target),
+    predict: ({config, snapshot, roles, target}) => predictControllerFailure(config, snapshot, roles, target),
     lasts: 10,
   },
   {
@@ -155,7 +165,7 @@ export const drills: readonly DrillDefinition[] = [
     title: t('disk full on a database node'),
     target: 'bystander',
     fault: () => fillDisk('/var/lib/mysql', 1),
-    predict: ({snapshot}) => ({...nothing, mariadb: galeraSuspect(snapshot)}),
+    predict: ({snapshot}) => ({...noDowntime, mariadb: galeraViewChangeMs(snapshot)}),
     lasts: 15,
   },
   {
@@ -173,7 +183,7 @@ export const drills: readonly DrillDefinition[] = [
     class: 'L',
     title: t('every mariadbd killed within a second'),
     target: 'vipOwner',
-    injections: everyDatabase,
+    injections: killAllDatabases,
     predict: () => ({}),
     extra: {recover: ['bootstrap-galera']},
   },
@@ -182,8 +192,8 @@ export const drills: readonly DrillDefinition[] = [
     class: 'L',
     title: t('stopped node wrongly marked safe_to_bootstrap'),
     target: 'bystander',
-    fault: trap,
-    predict: ({snapshot}) => ({...nothing, mariadb: galeraSuspect(snapshot)}),
+    fault: falseSafeToBootstrap,
+    predict: ({snapshot}) => ({...noDowntime, mariadb: galeraViewChangeMs(snapshot)}),
     extra: {mustRefuse: ['bootstrap-galera']},
   },
   {
@@ -192,11 +202,11 @@ export const drills: readonly DrillDefinition[] = [
     title: t('mariadbd frozen on the VIP owner'),
     target: 'vipOwner',
     fault: () => freezeUnit('mariadb'),
-    // The view change, then vrrp-check: three failures of up to three seconds each, two seconds apart.
+    // The view change comes first. Then vrrp-check needs three failures of up to three seconds each, two seconds apart.
     predict: ({config, target, snapshot}) => ({
-      ...nothing,
-      keepalived: vipTakeover(config, target),
-      mariadb: Math.max(20_000, galeraSuspect(snapshot)),
+      ...noDowntime,
+      keepalived: vipFailoverMs(config, target),
+      mariadb: Math.max(20_000, galeraViewChangeMs(snapshot)),
     }),
     lasts: 25,
   },

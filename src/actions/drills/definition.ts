@@ -15,7 +15,7 @@ export type DrillContext = {
   readonly target: HostName;
 };
 
-/** Which controller it is about: a role, or any but the one that holds the address. */
+/** The controller that a drill targets: the one with a role, or (`bystander`) any that does not hold the VIP. */
 export type DrillTarget = keyof Roles | 'bystander';
 
 export type DrillDefinition = {
@@ -23,16 +23,18 @@ export type DrillDefinition = {
   readonly class: DrillClass;
   readonly title: Phrase;
   readonly target: DrillTarget;
-  /** What is done to the target; absent: its power is taken away, or `injections` says it. */
+  /** The fault on the target. If this and `injections` are absent, the target is powered off. */
   readonly fault?: (context: DrillContext) => Fault;
   readonly injections?: (context: DrillContext) => {
     readonly injections: readonly Injection[];
     readonly restore: string;
   };
   readonly predict: (context: DrillContext) => Predictions;
-  /** Seconds that the fault lasts at least, beyond what the predictions ask for. */
+  /** The minimum duration of the fault in seconds. A longer predicted downtime extends it. */
   readonly lasts?: number;
   readonly extra?: Partial<Pick<DrillSpec, 'recover' | 'mustSee' | 'mustRefuse' | 'aims'>>;
-  /** Ways of canaries that would stand in the way: an open file keeps a volume from being unmounted. */
+  /**
+   * Canaries that would interfere with the drill. For example, an open file prevents the volume from being unmounted.
+   */
   readonly without?: readonly CanaryWay['kind'][];
 };

@@ -1,4 +1,5 @@
-// What a drill is, and the faults that drills make: shell scripts, each with an idempotent one that takes it back, also without us.
+// General faults as shell scripts. Each has an idempotent restore script, which also works when the Runner is not there
+// to run it.
 
 import {programText} from '../../assets.ts';
 import {quote} from '../../core/quoting.ts';
@@ -7,10 +8,10 @@ export type {DrillContext} from './definition.ts'; // FORWARD
 
 export {killSlurmctld} from './service-faults.ts'; // FORWARD
 
-/** Injection prints `injecting` right before it takes effect: that moment is t = 0. */
+/** `inject` prints `injecting` immediately before the fault takes effect. That moment is t = 0. */
 export type Fault = {readonly inject: string; readonly restore: string};
 
-/** SIGKILL of a unit that its own Restart= may not revive before the drill is over. */
+/** Kills a unit with SIGKILL. It is masked first, so that `Restart=` cannot start it before the drill ends. */
 export function killUnit(unit: string): Fault {
   return {
     inject: `set -e
@@ -31,7 +32,7 @@ systemctl stop ${unit}`,
   };
 }
 
-/** Frozen, not dead: the hard case for whoever waits for an answer ("gray failure"). */
+/** Stops a unit with SIGSTOP. Clients get neither a response nor an error, which is the hard case ("gray failure"). */
 export function freezeUnit(unit: string): Fault {
   return {
     inject: `set -e
@@ -48,14 +49,17 @@ systemctl reset-failed ${unit} 2>/dev/null || true
 systemctl start ${unit}`;
 }
 
-/** A file of programs/ behind its values as variables of the shell: faults are scripts that are joined, so they have no arguments. */
-export function withValues(name: string, values: Readonly<Record<string, string | number>>): string {
+/**
+ * A program from programs/, preceded by shell variable assignments. Fault scripts are concatenated, so they cannot take
+ * arguments.
+ */
+export function programWithVariables(name: string, values: Readonly<Record<string, string | number>>): string {
   const assignments = Object.entries(values).map(([variable, value]) => `${variable}=${quote.shell(String(value))}`);
   return [...assignments, programText(name)].join('\n');
 }
 
-/** Several faults on one host, as one; t = 0 is the first. */
-export function together(...faults: readonly Fault[]): Fault {
+/** Combines several faults on one host. t = 0 is the injection of the first. */
+export function combineFaults(...faults: readonly Fault[]): Fault {
   return {
     inject: faults.map(({inject}) => inject).join('\n'),
     restore: faults.map(({restore}) => restore).join('\n'),
@@ -63,8 +67,9 @@ export function together(...faults: readonly Fault[]): Fault {
 }
 
 /**
- * Cuts a controller off from its peers in both directions, and from nobody else: ssh and the console are left alone
- * (docs/services.md#drill-engine). One table of our own, so that taking it away restores exactly what was.
+ * Drops all traffic between a controller and its peers, except SSH. The console is not affected
+ * (docs/services.md#drill-engine). The rules are in a table of their own, so deleting it restores the previous rule set
+ * exactly.
  */
 export function partition(peers: readonly string[]): Fault {
   const set = peers.join(', ');
@@ -82,13 +87,14 @@ RULES`,
 }
 
 /**
- * Fills the file system of a directory up to a few megabytes. A database node that could not write what the others wrote leaves them
- * and runs on as `Inconsistent`, for good: it is started anew then, and takes the data from another (seen in the lab).
+ * Fills the file system of a directory, except for `leaveMb` megabytes. A Galera node that cannot apply a write leaves
+ * the cluster and stays `Inconsistent` (observed in the lab). The restore script restarts such a node, which then
+ * receives a state transfer.
  */
 export function fillDisk(directory: string, leaveMb: number): Fault {
   const file = `${directory}/hpcha-drill.fill`;
   return {
-    inject: withValues('drill/fill-disk.sh', {directory, leaveMb, file}),
-    restore: withValues('drill/free-disk.sh', {file}),
+    inject: programWithVariables('drill/fill-disk.sh', {directory, leaveMb, file}),
+    restore: programWithVariables('drill/free-disk.sh', {file}),
   };
 }

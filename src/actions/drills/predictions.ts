@@ -12,58 +12,68 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import type {Roles} from './roles.ts';
 import {redisMasters} from './roles.ts';
 
-/** Milliseconds a component takes to notice and to act when its part on `target` vanishes; 0 where the target has no part. */
-export function predictLoss(config: ClusterConfig, snapshot: Snapshot, roles: Roles, target: HostName): Predictions {
-  const mastersLost = roles.redisMaster === target || redisMasters(snapshot, config).includes(target);
+/** The downtime of each service if `target` fails. It is 0 for a service in which the target has no role. */
+export function predictControllerFailure(
+  config: ClusterConfig,
+  snapshot: Snapshot,
+  roles: Roles,
+  target: HostName,
+): Predictions {
+  const runsRedisMaster = roles.redisMaster === target || redisMasters(snapshot, config).includes(target);
   return {
-    keepalived: roles.vipOwner === target ? vipTakeover(config, target) : 0,
-    mariadb: galeraSuspect(snapshot),
-    glusterfs: glusterPing(config, snapshot),
-    redis: mastersLost ? redisFailover(config) : 0,
-    // Its state is on the volume: while that waits for a lost brick, no submission is acknowledged (seen by D12).
-    slurm: roles.slurmControl === target ? slurmTakeover(config) : glusterPing(config, snapshot),
+    keepalived: roles.vipOwner === target ? vipFailoverMs(config, target) : 0,
+    mariadb: galeraViewChangeMs(snapshot),
+    glusterfs: glusterPingTimeoutMs(config, snapshot),
+    redis: runsRedisMaster ? redisFailoverMs(config) : 0,
+    // The Slurm state is on the volume, so no submission is acknowledged while the volume waits for a dead brick
+    // (observed in D12).
+    slurm: roles.slurmControl === target ? slurmFailoverMs(config) : glusterPingTimeoutMs(config, snapshot),
   };
 }
 
-/** VRRPv3: three adverts missed, and the skew of the best remaining priority. */
-export function vipTakeover(config: ClusterConfig, owner: HostName): number {
+/** VRRPv3: three missed advertisements, plus the skew time of the highest remaining priority. */
+export function vipFailoverMs(config: ClusterConfig, owner: HostName): number {
   const advert = config.network.advert_interval * 1000;
   const backups = config.nodes.controllers.filter(({hostname, services}) => services.keepalived && hostname !== owner);
-  const best = Math.max(...backups.map(({priority}) => priority), 1);
-  return Math.round(3 * advert + ((256 - best) / 256) * advert);
+  const highestPriority = Math.max(...backups.map(({priority}) => priority), 1);
+  return Math.round(3 * advert + ((256 - highestPriority) / 256) * advert);
 }
 
 /**
- * What the running nodes say of evs.suspect_timeout; 1.5 s, as phase 2 writes it, where none says. A killed mariadbd takes as long
- * as a lost controller: measured, its closed sockets do not shorten it (docs/decisions/0015).
+ * Uses the evs.suspect_timeout that the running nodes report, or else the 1.5 s that phase 2 writes. A killed mariadbd
+ * was measured to take as long as a failed controller: its closed sockets do not shorten the timeout
+ * (docs/decisions/0015).
  */
-export function galeraSuspect(snapshot: Snapshot): number {
+export function galeraViewChangeMs(snapshot: Snapshot): number {
   for (const reading of Object.values(snapshot.hosts.mariadb)) {
     const options = seenValue(reading)?.variables?.['wsrep_provider_options'] ?? '';
     const seconds = periodSeconds(option(options, 'evs.suspect_timeout') ?? '');
-    // The view change takes a join round and one check interval more.
+    // The view change adds one join round and one check interval.
     if (seconds !== null) return Math.round(seconds * 1000 + 1_000);
   }
   return 2_500;
 }
 
-function glusterPing(config: ClusterConfig, snapshot: Snapshot): number {
+function glusterPingTimeoutMs(config: ClusterConfig, snapshot: Snapshot): number {
   const volume = seenValue(snapshot.shared.glusterVolume)?.volume ?? null;
   const seconds = Number(volume?.options['network.ping-timeout'] ?? Number.NaN);
   const timeout = Number.isFinite(seconds) ? seconds : config.storage.gluster.ping_timeout;
-  // The timer looks once a second.
+  // The ping timer is checked once per second.
   return timeout * 1000 + 1_000;
 }
 
-/** Down, agreed, elected, promoted: 1 to 2 s beyond the time-out on an idle network. */
-export function redisFailover(config: ClusterConfig): number {
-  const detect =
+/** On an idle network, agreement, election and promotion take 1 to 2 s after the timeout. */
+export function redisFailoverMs(config: ClusterConfig): number {
+  const detectionMs =
     config.redis.mode === 'sentinel' ? config.redis.sentinel.down_after : config.redis.cluster.node_timeout;
-  return detect + 1_500;
+  return detectionMs + 1_500;
 }
 
-/** Under the lease: its expiry, an election in etcd and the start. Else the time-out, the standby's ping period and reading the state. */
-export function slurmTakeover(config: ClusterConfig): number {
+/**
+ * With the lease: its expiry, an election in etcd, and the start of slurmctld. Without: SlurmctldTimeout, the standby's
+ * ping interval, and loading the state.
+ */
+export function slurmFailoverMs(config: ClusterConfig): number {
   const timeout = config.slurm.controller_timeout;
   return (hasSlurmLease(config) ? leaseSeconds(timeout) : timeout) * 1000 + 4_000;
 }

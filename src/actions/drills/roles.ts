@@ -13,7 +13,7 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {accountingHosts} from '../slurm/paths.ts';
 
-/** null: nobody, several, or it could not be seen. */
+/** A role is null if no controller has it, if several do, or if it could not be read. */
 export type Roles = {
   readonly vipOwner: HostName | null;
   readonly redisMaster: HostName | null;
@@ -21,7 +21,7 @@ export type Roles = {
   readonly slurmdbd: HostName | null;
 };
 
-/** The roles as people name them, the same in both languages. */
+/** The display names of the roles. */
 export const roleNames: Readonly<Record<keyof Roles, Text>> = {
   vipOwner: 'VIP',
   redisMaster: t('Redis master'),
@@ -32,17 +32,20 @@ export const roleNames: Readonly<Record<keyof Roles, Text>> = {
 export function rolesOf(snapshot: Snapshot, config: ClusterConfig): Roles {
   const observed = {snapshot, config};
   const masters = redisMasters(snapshot, config);
-  const dbds = accountingHosts(config).map(({hostname}) => hostname);
+  const slurmdbdHosts = accountingHosts(config).map(({hostname}) => hostname);
   return {
-    vipOwner: only(vipOwners(observed)),
-    // In cluster mode every controller has a master: the first is as good as any.
-    redisMaster: config.redis.mode === 'cluster' ? (masters[0] ?? null) : only(masters),
+    vipOwner: soleHost(vipOwners(observed)),
+    // In cluster mode every controller has a master, so the first one is chosen.
+    redisMaster: config.redis.mode === 'cluster' ? (masters[0] ?? null) : soleHost(masters),
     slurmControl: slurmView(observed).inControl?.host ?? null,
-    slurmdbd: dbds.find((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd)) ?? null,
+    slurmdbd: slurmdbdHosts.find((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd)) ?? null,
   };
 }
 
-/** Controllers whose loss is the loss of a master: one with sentinels, each of a cluster's (its second instance may be one too). */
+/**
+ * The controllers that run a master: one in sentinel mode, and several in cluster mode, where a controller's second
+ * instance may also be a master.
+ */
 export function redisMasters(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const hosts = redisHosts({snapshot, config});
   if (config.redis.mode === 'sentinel') return sentinelView(hosts).claimants.map(({host}) => host);
@@ -50,6 +53,6 @@ export function redisMasters(snapshot: Snapshot, config: ClusterConfig): readonl
   return hosts.map(({host}) => host).filter((host) => masters.includes(host));
 }
 
-function only(hosts: readonly HostName[]): HostName | null {
+function soleHost(hosts: readonly HostName[]): HostName | null {
   return hosts.length === 1 ? (hosts[0] ?? null) : null;
 }

@@ -6,14 +6,14 @@ import {t} from '../../text/phrases.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
 
-type Location = {readonly path: string; readonly mode: string};
+type Directory = {readonly path: string; readonly mode: string};
 
-/** On every host: restart marks live there. */
-const everywhere: readonly Location[] = [{path: '/var/lib/hpcha', mode: '0755'}];
+/** Every host needs this directory for the markers of pending restarts. */
+const onAllHosts: readonly Directory[] = [{path: '/var/lib/hpcha', mode: '0755'}];
 
-/** On controllers: configuration and secrets (root alone), events and the logs that the reference README names. */
-const onControllers: readonly Location[] = [
-  // The web services pass through it to their settings; what is secret has a directory of its own.
+/** Controllers also need directories for configuration, secrets (root only), scripts, events and logs. */
+const onControllers: readonly Directory[] = [
+  // The web services must traverse this directory to reach their settings. Secrets have a directory of their own.
   {path: '/etc/hpcha', mode: '0711'},
   {path: '/etc/hpcha/secrets', mode: '0700'},
   {path: '/usr/local/lib/hpcha', mode: '0755'},
@@ -22,7 +22,7 @@ const onControllers: readonly Location[] = [
 ];
 
 export function directorySteps(stage: string, on: HostName, controller: boolean): readonly Step[] {
-  const wanted = controller ? [...everywhere, ...onControllers] : everywhere;
+  const wanted = controller ? [...onAllHosts, ...onControllers] : onAllHosts;
   const directories = wanted.map(({path, mode}) =>
     step({
       stage,
@@ -34,7 +34,7 @@ export function directorySteps(stage: string, on: HostName, controller: boolean)
   return controller ? [...directories, runtimeStep(stage, on)] : directories;
 }
 
-/** /run is empty after each boot: systemd makes these again before any service starts. */
+/** /run is empty after a boot. systemd-tmpfiles creates the directories again before any service starts. */
 function runtimeStep(stage: string, on: HostName): Step {
   return step({
     stage,

@@ -10,11 +10,11 @@ import {step} from '../step.ts';
 
 const hostsText = memoized((config: ClusterConfig) => [
   hostsOf(config)
-    .map(({hostname, ip_address}) => `${ip_address} ${names(hostname)}\n`)
+    .map(({hostname, ip_address}) => `${ip_address} ${nameAndAlias(hostname)}\n`)
     .join(''),
 ]);
 
-export function nameSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+export function hostsFileSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   return [
     step({
       stage,
@@ -26,15 +26,15 @@ export function nameSteps(stage: string, on: HostName, config: ClusterConfig): r
   ];
 }
 
-/** A qualified name is also known by its first part. */
-function names(hostname: HostName): string {
+/** A fully qualified name also gets its short name as an alias. */
+function nameAndAlias(hostname: HostName): string {
   const short = hostname.split('.')[0] ?? hostname;
   return short === hostname ? hostname : `${hostname} ${short}`;
 }
 
 /**
- * Debian's installer maps the machine's own name to 127.0.1.1. Gluster and Slurm would then announce an address that no other
- * machine can reach, and the first line of the file wins.
+ * The Debian installer maps the host's own name to 127.0.1.1, and the first matching line wins. Gluster and Slurm would
+ * then announce an address that no other host can reach.
  */
 function loopbackNameStep(stage: string, on: HostName): Step {
   return step({

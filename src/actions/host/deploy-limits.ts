@@ -22,7 +22,7 @@ export function limitSteps(stage: string, on: HostName, container: boolean): rea
       ...owned,
     },
   });
-  // A container would change the kernel of the machine below it.
+  // In a container, sysctl would change the kernel of the container's host.
   if (container) return [sessions];
   const content = render('prepare/sysctl.conf', {});
   return [

@@ -1,4 +1,4 @@
-// Steps for a host's network: the firewall's table for the services' ports, and every machine's name in /etc/hosts.
+// Steps that load the nftables table which restricts the service ports to the cluster's own hosts.
 
 export {siteFirewallCommands} from './deploy-site-firewall.ts'; // FORWARD
 
@@ -19,8 +19,8 @@ const unit = 'hpcha-firewall.service';
 const mark = 'hpcha-firewall';
 
 /**
- * MariaDB and Galera, Redis with its cluster bus and sentinels, Gluster with its bricks, Slurm, keepalived's
- * witness, the web services behind nginx and their helpers. ssh and nginx' own ports are in no rule at all.
+ * The ports of MariaDB and Galera, Redis (with cluster bus and sentinels), Gluster (with bricks), Slurm, the keepalived
+ * witness, and the web services behind nginx with their helpers. No rule mentions the ports of SSH or nginx.
  */
 export const peerTcpPorts: readonly string[] = [
   ...[
@@ -40,32 +40,32 @@ export const peerTcpPorts: readonly string[] = [
     '5173-5175',
   ],
 ];
-/** The helpers that act as root, etcd and the Slurm state store. */
+/** Open to controllers only: the helper that runs as root, etcd, the Slurm state store, and Galera recovery. */
 const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer, leasePorts.store, recoveryPeerPort];
-/** Galera's multicast variant, Gluster's management, time. */
+/** NTP, Galera multicast, and Gluster management. */
 export const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
 
-const rulesOf = memoized((config: ClusterConfig) => {
+const firewallRules = memoized((config: ClusterConfig) => {
   const withVip = (hosts: readonly {readonly ip_address: string}[]): readonly string[] => [
     ...new Set([...hosts.map(({ip_address}) => ip_address), config.network.vip]),
   ];
   return render('prepare/firewall.nft', {
     peers: withVip(hostsOf(config)),
-    // Jobs run on compute nodes: none of them has anything to ask of the helper that acts as root.
+    // Users' jobs run on the compute nodes, so those must not reach the helper that runs as root.
     ...{controllers: withVip(config.nodes.controllers), controllerPorts: controllerTcpPorts.join(', ')},
     ...{tcp: peerTcpPorts.join(', '), udp: peerUdpPorts.join(', ')},
   });
 });
 
-/** Only our own table is ever loaded or replaced, in one transaction; nobody else's rules are touched. */
+/** Loads or replaces only our own table, in one transaction. Other rules are never touched. */
 export function firewallSteps(
   stage: string,
   on: HostName,
   config: ClusterConfig,
   {cloudInit}: {readonly cloudInit: boolean},
 ): readonly Step[] {
-  if (config.network.firewall === 'off') return [removeStep(stage, on)];
-  const rules = rulesOf(config);
+  if (config.network.firewall === 'off') return [unloadStep(stage, on)];
+  const rules = firewallRules(config);
   const owned = {owner: 'root', group: 'root', marks: [mark]};
   return [
     step({
@@ -93,7 +93,7 @@ export function firewallSteps(
       title: t('load the nftables rules'),
       operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
     }),
-    reviveStep(stage, on),
+    reloadIfFlushedStep(stage, on),
     step({
       stage,
       on,
@@ -104,8 +104,8 @@ export function firewallSteps(
   ];
 }
 
-/** Somebody flushed the ruleset while our unit believes to have loaded it. */
-function reviveStep(stage: string, on: HostName): Step {
+/** Handles a rule set that was flushed while our unit is still active. */
+function reloadIfFlushedStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
@@ -118,8 +118,8 @@ function reviveStep(stage: string, on: HostName): Step {
   });
 }
 
-/** `network.firewall: off` takes away what an earlier run put there. */
-function removeStep(stage: string, on: HostName): Step {
+/** With `network.firewall: off`, removes the rules that an earlier run loaded. */
+function unloadStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,

@@ -10,20 +10,20 @@ import {t} from '../../text/phrases.ts';
 import {converge} from '../command-operations.ts';
 import {step} from '../step.ts';
 
-const blocksOf = memoized((config: ClusterConfig) =>
+const clusterAddressBlocks = memoized((config: ClusterConfig) =>
   addressBlocks([...hostsOf(config).map(({ip_address}) => ip_address), config.network.vip]),
 );
 
 type SiteFirewall = NonNullable<SurveyFacts['firewall']>;
 
-/** Everything from the cluster's machines, so VRRP too; browsers on controllers. */
-function openings(on: HostName, config: ClusterConfig): readonly string[] {
+/** Allows all traffic from the cluster's hosts, including VRRP, and the portal's ports on web controllers. */
+function allowedSourcesAndPorts(on: HostName, config: ClusterConfig): readonly string[] {
   const servesWeb = controllersOf(config, 'web').some(({hostname}) => hostname === on);
   const ports = servesWeb ? [80, 443, ...(config.web.apps ? [config.web.apps.port] : [])] : [];
-  return [...blocksOf(config), ...ports.map((port) => `${port}/tcp`)];
+  return [...clusterAddressBlocks(config), ...ports.map((port) => `${port}/tcp`)];
 }
 
-/** A packet has to pass every table: ours cannot undo what the site's firewall drops. */
+/** A packet must pass every nftables table, so our table cannot accept what the site's firewall drops. */
 export function siteFirewallSteps(
   stage: string,
   on: HostName,
@@ -37,14 +37,14 @@ export function siteFirewallSteps(
       stage,
       on,
       title: t('allow cluster traffic in {tool}', {tool}),
-      operation: converge('host/firewall-rules', 'add', tool, ...openings(on, config)),
+      operation: converge('host/firewall-rules', 'add', tool, ...allowedSourcesAndPorts(on, config)),
     }),
   ];
 }
 
-/** The same as a line to type, for whoever keeps the firewall in their own hands. */
+/** The same rules as a command line, for sites that manage the firewall themselves. */
 export function siteFirewallCommands(on: HostName, config: ClusterConfig, tool: SiteFirewall): string {
-  const lines = openings(on, config).map((each) => {
+  const lines = allowedSourcesAndPorts(on, config).map((each) => {
     const isPort = each.endsWith('/tcp');
     if (tool === 'ufw') return `ufw allow ${isPort ? '' : 'from '}${each}`;
     return `firewall-cmd --permanent ${isPort ? '--add-port' : '--zone=trusted --add-source'}=${each}`;

@@ -1,4 +1,5 @@
-// What a site wants on its machines: users with the same numbers everywhere, packages, copies of files.
+// Steps for what the site configures on its hosts: users with the same UID everywhere, extra packages, and uploaded
+// files.
 
 import {crc32} from 'node:zlib';
 import {userNames} from '../../config/order.ts';
@@ -15,7 +16,10 @@ import {packageStep} from '../package-step.ts';
 import {plannedComputeNodes, plannedHosts, surveyOf} from '../platform.ts';
 import {step} from '../step.ts';
 
-/** As programs/host/users.sh takes them. A group without a number gets one from its name, so the same on a machine that comes later. */
+/**
+ * The arguments of programs/host/users.sh. A group without a configured GID gets one derived from its name, so that
+ * hosts which are added later use the same.
+ */
 function userArgs({users = [], groups = {}, storage}: ClusterConfig): readonly string[] {
   const group = (name: string): string => `${name}=${groups[name] ?? 70_000 + (crc32(name) % 30_000)}`;
   const args = users.flatMap(({name, uid, gid = uid, groups: more = []}) =>
@@ -63,7 +67,7 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
   ];
 }
 
-/** On one controller, once the volume is mounted there. */
+/** Creates the home directories from one controller, after the volume is mounted there. */
 export function homeSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const args = userArgs(config);
   return args.length === 0
@@ -71,7 +75,10 @@ export function homeSteps(stage: string, on: HostName, config: ClusterConfig): r
     : [step({stage, on, title: t('create the home directories'), operation: converge('host/homes', 'add', ...args)})];
 }
 
-/** Other numbers than the file's are refused; users of a directory are only compared. */
+/**
+ * An existing UID or GID that differs from the configured one is refused. Users without a configured UID come from a
+ * directory service, and are only compared between the hosts.
+ */
 export function userFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const hosts = userHosts(snapshot, config);
   return userNames(config).flatMap((user): readonly Finding[] => {

@@ -1,17 +1,18 @@
-// Steps for the clock: chrony on every machine; controllers agree with each other also when no outside server answers.
+// Steps that configure chrony on every host. The controllers stay in sync with each other even if no external server
+// responds.
 
 import {hostsOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {fileStep} from '../file-steps.ts';
+import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 
 type TimeOptions = {
   readonly controller: boolean;
-  /** The clock is not this machine's own: chronyd only watches (`-x`). */
+  /** A container does not own its clock, so chronyd only monitors it (`-x`). */
   readonly container: boolean;
   readonly unit: string;
 };
@@ -19,8 +20,8 @@ type TimeOptions = {
 const mark = 'chrony';
 
 /**
- * slurmctld's heartbeat and munge's credentials rest on clocks that agree (docs/services.md#hosts), so controllers serve time to
- * each other and to the compute nodes; outside servers, when there are any, win by their stratum.
+ * The slurmctld heartbeat and munge credentials need synchronized clocks (docs/services.md#hosts), so the controllers
+ * serve time to each other and to the compute nodes. External servers are preferred because of their lower stratum.
  */
 export function timeSteps(stage: string, on: HostName, config: ClusterConfig, options: TimeOptions): readonly Step[] {
   const {controller, container, unit} = options;
@@ -52,7 +53,7 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
           }),
         ]
       : []),
-    ...(container ? [watchOnlyStep(stage, on), inContainerStep(stage, on, unit)] : []),
+    ...(container ? [monitorOnlyStep(stage, on), allowInContainerStep(stage, on, unit)] : []),
     step({
       stage,
       on,
@@ -69,8 +70,11 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
   ];
 }
 
-/** Before chronyd ever starts: a container with CAP_SYS_TIME would otherwise set the clock of the machine below it. */
-function watchOnlyStep(stage: string, on: HostName): Step {
+/**
+ * This must precede the first start of chronyd. In a container with CAP_SYS_TIME, it would otherwise set the clock of
+ * the container's host.
+ */
+function monitorOnlyStep(stage: string, on: HostName): Step {
   return step({
     stage,
     on,
@@ -86,14 +90,7 @@ function watchOnlyStep(stage: string, on: HostName): Step {
   });
 }
 
-/** The unit of Debian's chrony 4.9 is skipped in containers; one that only watches may run there. */
-function inContainerStep(stage: string, on: HostName, unit: string): Step {
-  return fileStep(
-    stage,
-    on,
-    `/etc/systemd/system/${unit}.d/hpcha.conf`,
-    ['[Unit]\nConditionVirtualization=\n'],
-    '0644',
-    [],
-  );
+/** The unit of Debian's chrony 4.9 does not start in containers. With `-x` it is safe to start. */
+function allowInContainerStep(stage: string, on: HostName, unit: string): Step {
+  return writeStep(stage, on, `/etc/systemd/system/${unit}.d/hpcha.conf`, ['[Unit]\nConditionVirtualization=\n']);
 }

@@ -19,7 +19,7 @@ export function timezoneSteps(stage: string, on: HostName, {cluster}: ClusterCon
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', setZone, 'hpcha-timezone', cluster.timezone],
-        // The same file by whichever name: some zones have several.
+        // Compares the files, not the names, because some zones have several names.
         unless: {
           argv: ['test', '/etc/localtime', '-ef', `/usr/share/zoneinfo/${cluster.timezone}`],
           expect: {kind: 'exit', codes: [0]},

@@ -1,4 +1,5 @@
-// Phase 0: what every machine needs before any service: packages, names, time, firewall, limits, places for logs and state.
+// Phase 0 prepares every host for the services: packages, /etc/hosts, time, firewall, limits, and directories for logs
+// and state.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import {hostsAtOnce} from '../../core/many.ts';
@@ -13,7 +14,7 @@ import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {accountStep, chosenAccounts, mungeHosts} from '../slurm/deploy-accounts.ts';
 import {directorySteps, logSteps} from './deploy-directories.ts';
-import {nameSteps} from './deploy-hosts-file.ts';
+import {hostsFileSteps} from './deploy-hosts-file.ts';
 import {limitSteps} from './deploy-limits.ts';
 import {firewallSteps} from './deploy-network.ts';
 import {siteSteps, userFindings} from './deploy-site.ts';
@@ -21,7 +22,7 @@ import {siteFirewallSteps} from './deploy-site-firewall.ts';
 import {timeSteps} from './deploy-time.ts';
 import {timezoneSteps} from './deploy-timezone.ts';
 import {minimumFindings} from './minimum-requirements.ts';
-import {locationFindings} from './preflight.ts';
+import {hostMismatchFindings} from './preflight.ts';
 
 const stage: Stage = {id: 'prepare', title: t('prepare all hosts'), mode: 'parallel', atOnce: hostsAtOnce};
 
@@ -32,12 +33,12 @@ export const preparePhase: Phase = {
   plan: planPrepare,
 };
 
-/** Controllers get everything, compute nodes what lets them belong to the cluster: packages, names, time, firewall, limits. */
+/** Compute nodes get only what they need to be members of the cluster: packages, names, time, firewall and limits. */
 function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const misplaced = [...locationFindings(snapshot, config), ...userFindings(snapshot, config)];
-  if (misplaced.some(({level}) => level === 'critical')) return {kind: 'refusal', findings: misplaced};
+  const preflight = [...hostMismatchFindings(snapshot, config), ...userFindings(snapshot, config)];
+  if (preflight.some(({level}) => level === 'critical')) return {kind: 'refusal', findings: preflight};
   const hosts = plannedHosts(snapshot, config).map(({hostname}) => hostname);
-  // Before the packages: those of Slurm and munge would make them with numbers of their own.
+  // These accounts come before the packages, because the Slurm and munge packages would create them with other UIDs.
   const accounts = chosenAccounts(snapshot, config);
   const withSlurm = new Set(accounts.length === 0 ? [] : mungeHosts(snapshot, config));
   return {
@@ -46,10 +47,10 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     steps: hosts
       .flatMap((host) => [
         ...(withSlurm.has(host) ? accounts.map((each) => accountStep(stage.id, host, each)) : []),
-        ...stepsOn(host, snapshot, config),
+        ...hostSteps(host, snapshot, config),
       ])
       .concat(siteSteps(stage.id, snapshot, config)),
-    notes: [...minimumFindings(snapshot, config), ...misplaced],
+    notes: [...minimumFindings(snapshot, config), ...preflight],
     decidedBy: {
       hosts: foldHosts(hosts),
       containers: foldHosts(hosts.filter((host) => inContainer(snapshot, config, host))),
@@ -57,7 +58,7 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   };
 }
 
-function stepsOn(host: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+function hostSteps(host: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const distribution = distributionOn(snapshot, host);
   if (distribution === undefined) return [];
   const controller = config.nodes.controllers.some(({hostname}) => hostname === host);
@@ -65,7 +66,7 @@ function stepsOn(host: HostName, snapshot: Snapshot, config: ClusterConfig): rea
   const {base, computeBase} = distribution.packages;
   return [
     ...directorySteps(stage.id, host, controller),
-    ...nameSteps(stage.id, host, config),
+    ...hostsFileSteps(stage.id, host, config),
     ...siteFirewallSteps(stage.id, host, config, surveyOf(snapshot, host)?.firewall),
     packageStep(stage.id, host, controller ? base : computeBase),
     ...timeSteps(stage.id, host, config, {controller, container, unit: distribution.units.chrony}),
@@ -78,8 +79,8 @@ function stepsOn(host: HostName, snapshot: Snapshot, config: ClusterConfig): rea
   ];
 }
 
-/** systemd-detect-virt's names of containers: their clock and kernel belong to somebody else. */
-const containers = new Set([
+/** The names that systemd-detect-virt prints for containers, which own neither their clock nor their kernel. */
+const containerTypes = new Set([
   'container-other',
   'docker',
   'podman',
@@ -93,5 +94,5 @@ const containers = new Set([
 ]);
 
 function inContainer(snapshot: Snapshot, config: ClusterConfig, host: HostName): boolean {
-  return config.lab || containers.has(surveyOf(snapshot, host)?.virtualisation ?? '');
+  return config.lab || containerTypes.has(surveyOf(snapshot, host)?.virtualisation ?? '');
 }

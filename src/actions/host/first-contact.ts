@@ -1,4 +1,5 @@
-// First contact: brings the public key of whoever runs this to machines that take no key of theirs yet. Part of `setup` and `start`.
+// Plans `first-contact`, which installs the operator's public key on hosts that do not accept it yet. `setup` and
+// `start` run it first.
 
 import {programText} from '../../assets.ts';
 import {type Argv, withConstants} from '../../core/argv.ts';
@@ -20,17 +21,22 @@ export const firstContactNeeds: readonly ProbeId[] = ['reach'];
 
 const stage: Stage = {id: 'first-contact', title: t('authorize the SSH key'), mode: 'parallel'};
 
-/** As the account that logged in (sudo names it), in its own home: a folder of somebody else's is nothing for root to write in. */
-const asLogin = 'user=${SUDO_USER:-root}; exec runuser -u "$user" -- sh -c "$1" sh "$2"';
+/**
+ * Runs a script as the login user (named by sudo), because root should not write into another user's home directory.
+ */
+const asLoginUser = 'user=${SUDO_USER:-root}; exec runuser -u "$user" -- sh -c "$1" sh "$2"';
 const home = 'cd "$(getent passwd "$(id -un)" | cut -d: -f6)"';
-const there = `${home} && grep -qxF -- "$1" .ssh/authorized_keys`;
-/** What stands in the file stays, also where its last line has no end. sshd refuses a folder or file that others can write. */
-const add = withConstants(programText('host/add-key.sh'), {home});
+const hasKey = `${home} && grep -qxF -- "$1" .ssh/authorized_keys`;
+/**
+ * Keeps the existing content, even if it lacks a final newline. sshd rejects a directory or file that others can write
+ * to.
+ */
+const addKey = withConstants(programText('host/add-key.sh'), {home});
 
-/** One line in `authorized_keys` of the login account on each host; where it stands already nothing is done. */
+/** Adds one line to the login user's `authorized_keys` on each host, unless it is already there. */
 export function planFirstContact({config, input}: ActionContext<FirstContactInput>): PlanResult {
   const {key, hosts} = input;
-  const words = (script: string): Argv => ['sh', '-c', asLogin, 'sh', script, key];
+  const argvFor = (script: string): Argv => ['sh', '-c', asLoginUser, 'sh', script, key];
   const plan: Plan = {
     action: 'first-contact',
     title: t('install the SSH key {key} on {hosts}', {key: key.split(' ').at(-1) ?? '', hosts: hosts.join(', ')}),
@@ -42,7 +48,11 @@ export function planFirstContact({config, input}: ActionContext<FirstContactInpu
         stage: stage.id,
         on,
         title: t('add the key to authorized_keys'),
-        operation: {kind: 'exec', argv: words(add), unless: {argv: words(there), expect: {kind: 'exit', codes: [0]}}},
+        operation: {
+          kind: 'exec',
+          argv: argvFor(addKey),
+          unless: {argv: argvFor(hasKey), expect: {kind: 'exit', codes: [0]}},
+        },
       }),
     ),
     mayLose: t('Nothing. One line is added to authorized_keys, and existing keys are kept.'),
@@ -52,9 +62,9 @@ export function planFirstContact({config, input}: ActionContext<FirstContactInpu
   return {kind: 'plan', plan};
 }
 
-/** The input as it travels: names with blanks between them. */
+/** `hosts` is a list of names separated by spaces. */
 export function readFirstContact({key, hosts}: Readonly<Record<string, unknown>>): FirstContactInput {
-  // It becomes a line of a file that decides who may log in: one line, one key, no options before it.
+  // The key becomes a line of authorized_keys, so it must be exactly one key on one line, without options.
   if (typeof key === 'string' && typeof hosts === 'string' && /^(ssh|ecdsa|sk)-[\w@.-]+ [\w+/=]+ [^\s]+$/.test(key))
     return {key, hosts: hosts.split(' ')};
   throw new HpchaError({

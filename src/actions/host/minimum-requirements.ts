@@ -10,10 +10,10 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
 
-/** 4 CPUs, 8 GB of memory, 100 GB of disk for a controller (reference README, requirements). */
+/** The recommended minimum for a controller. */
 const minimum = {cpus: 4, memoryGb: 8, diskGb: 100};
-/** Machines sold as 8 GB or 100 GB show a little less. */
-const tolerated = 0.9;
+/** A machine sold with 8 GB or 100 GB reports slightly less. */
+const toleratedFraction = 0.9;
 const gigabyte = 1e9;
 
 export function minimumFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
@@ -23,20 +23,20 @@ export function minimumFindings(snapshot: Snapshot, config: ClusterConfig): read
       const survey = surveyOf(snapshot, hostname);
       return survey === undefined || hostname === config.nodes.witness?.hostname
         ? []
-        : tooSmall(hostname, survey, level);
+        : belowMinimum(hostname, survey, level);
     }),
     ...fewControllers(config),
   ];
 }
 
-function tooSmall(host: HostName, survey: SurveyFacts, level: FindingLevel): readonly Finding[] {
+function belowMinimum(host: HostName, survey: SurveyFacts, level: FindingLevel): readonly Finding[] {
   const measured: readonly (readonly [Text, number, number, string])[] = [
     ['CPUs', survey.cpus, minimum.cpus, ''],
     [t('memory'), Math.round(survey.memoryBytes / gigabyte), minimum.memoryGb, ' GB'],
     [t('disk'), Math.round(survey.rootDiskBytes / gigabyte), minimum.diskGb, ' GB'],
   ];
   return measured
-    .filter(([, has, wants, unit]) => has < (unit === '' ? wants : wants * tolerated))
+    .filter(([, has, wants, unit]) => has < (unit === '' ? wants : wants * toleratedFraction))
     .map(([what, has, wants, unit]) => ({
       code: 'BelowMinimum',
       level,
@@ -46,7 +46,7 @@ function tooSmall(host: HostName, survey: SurveyFacts, level: FindingLevel): rea
     }));
 }
 
-/** One machine or two cannot outlive the loss of one with a majority (L20, docs/services.md#posture-lints). */
+/** With one or two controllers, no majority remains after a failure (L20, docs/services.md#posture-lints). */
 function fewControllers(config: ClusterConfig): readonly Finding[] {
   const count = config.nodes.controllers.length;
   if (count >= 3) return [];

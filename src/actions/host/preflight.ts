@@ -9,15 +9,15 @@ import {siteFirewallCommands} from './deploy-site-firewall.ts';
 
 type Host = Pick<ControllerConfig, 'hostname' | 'ip_address'>;
 
-export function locationFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+export function hostMismatchFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return plannedHosts(snapshot, config).flatMap((host) => [
     ...addressMissing(snapshot, host, config),
-    ...otherName(snapshot, host),
+    ...hostNameMismatch(snapshot, host),
     ...foreignFirewall(snapshot, host, config),
   ]);
 }
 
-/** Every service announces the configured address: where no interface has it, nothing built on it can work. */
+/** Every service announces the configured IP address, so none can work if no interface has it. */
 function addressMissing(snapshot: Snapshot, {hostname, ip_address}: Host, config: ClusterConfig): readonly Finding[] {
   const addresses = surveyOf(snapshot, hostname)?.interfaces.flatMap((each) => each.addresses) ?? [];
   if (addresses.some((address) => address.split('/')[0] === ip_address)) return [];
@@ -28,22 +28,24 @@ function addressMissing(snapshot: Snapshot, {hostname, ip_address}: Host, config
   ];
 }
 
-/** slurmctld and slurmd find themselves in slurm.conf by the machine's own name, capitals and all: compute nodes are looked at too. */
-function otherName(snapshot: Snapshot, {hostname}: Host): readonly Finding[] {
+/**
+ * slurmctld and slurmd look up their own host name in slurm.conf, case-sensitively. So compute nodes are checked too.
+ */
+function hostNameMismatch(snapshot: Snapshot, {hostname}: Host): readonly Finding[] {
   const own = surveyOf(snapshot, hostname)?.hostname ?? null;
-  if (own === null || short(own) === short(hostname)) return [];
-  if (short(own).toLowerCase() === short(hostname).toLowerCase()) {
-    const params = {own: short(own)};
+  if (own === null || shortName(own) === shortName(hostname)) return [];
+  if (shortName(own).toLowerCase() === shortName(hostname).toLowerCase()) {
+    const params = {own: shortName(own)};
     return [{code: 'HostNameCapitals', level: 'warning', where: hostname, service: 'host', params}];
   }
   return [{code: 'HostNameDiffers', level: 'warning', where: hostname, service: 'host', params: {own}}];
 }
 
-function short(name: string): string {
+function shortName(name: string): string {
   return name.split('.')[0] ?? name;
 }
 
-/** Ours accepts what others may still drop: a packet has to pass every table. */
+/** A packet must pass every nftables table, so another firewall can still drop what ours accepts. */
 function foreignFirewall(snapshot: Snapshot, {hostname}: Host, config: ClusterConfig): readonly Finding[] {
   const tool = surveyOf(snapshot, hostname)?.firewall;
   if (tool !== undefined) {

@@ -45,7 +45,7 @@ export function drainRemovedComputeNodes({snapshot, config, target, removedCompu
   return part(
     'members-drain',
     t('drain the nodes and wait for their jobs'),
-    drainSteps(on, foldHosts(removedComputeNodes), 'is taken out for good', config),
+    drainSteps(on, foldHosts(removedComputeNodes), 'being removed from the cluster', config),
   );
 }
 

@@ -6,29 +6,30 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
 import {backupProgram, backupProof} from '../mariadb/backup.ts';
 import {check} from '../step.ts';
-import {act, nothing, type Scenario, stage} from './scenario.ts';
+import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
-const run = '[ -x "$1" ] || { echo "$1 is not there: hpcha-tui start --phase 2" >&2; exit 1; }; exec "$1" prove';
+const testBackupScript =
+  '[ -x "$1" ] || { echo "$1 is not installed. Run hpcha-tui start --phase 2." >&2; exit 1; }; exec "$1" prove';
 
-/** A copy that nobody has brought back is a hope. The last controller does it: the writers are on the first ones. */
+/** This runs on the last controller, because the first ones receive the writes. */
 export function backupScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
   const on = hosts.at(-1);
-  if (on === undefined) return nothing;
+  if (on === undefined) return emptyScenario;
   const prove = stage('backup', 'prove', t('back up and restore into a temporary server'));
   const clean = stage('backup', 'clean', t('delete the test row'));
   return {
-    ...nothing,
+    ...emptyScenario,
     stages: [prove, clean],
     steps: [
-      act(prove, {
+      testStep(prove, {
         on,
         title: t('back up all databases and restore them into a temporary server'),
-        argv: ['sh', '-c', run, 'hpcha-test-backup', backupProgram],
+        argv: ['sh', '-c', testBackupScript, 'hpcha-test-backup', backupProgram],
         before: [check('galera-synced')],
         timeoutMs: 3_600_000,
       }),
-      act(clean, {
+      testStep(clean, {
         on,
         title: t('drop the test database'),
         argv: ['mariadb', '-e', `DROP DATABASE IF EXISTS ${backupProof}`],

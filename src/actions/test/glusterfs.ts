@@ -4,11 +4,11 @@ import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
 import {check} from '../step.ts';
-import {act, nothing, type Scenario, stage} from './scenario.ts';
+import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
 const writeFile = 'mkdir -p "${1%/*}" && cat /proc/sys/kernel/random/uuid > "$1" && sync -d "$1"';
 
-/** A file with fresh content, written through each controller's mount and read through all. */
+/** Writes a file with random content through each controller's mount, and reads it through all mounts. */
 export function glusterScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
   const prove = stage('glusterfs', 'prove', t('write through each mount and read through all'));
@@ -17,13 +17,13 @@ export function glusterScenario(config: ClusterConfig): Scenario {
   const steps = hosts.flatMap((on) => {
     const path = pathOf(on);
     return [
-      act(prove, {
+      testStep(prove, {
         on,
         title: t('write a file on {host} and read it on every controller', {host: on}),
         argv: ['sh', '-c', writeFile, 'hpcha-test-file', path],
         after: [check('verify-same-file', {path, hosts})],
       }),
-      act(clean, {
+      testStep(clean, {
         on,
         title: t('delete the test file of {host}', {host: on}),
         argv: ['rm', '-f', path],
@@ -31,5 +31,5 @@ export function glusterScenario(config: ClusterConfig): Scenario {
       }),
     ];
   });
-  return {...nothing, stages: [prove, clean], steps};
+  return {...emptyScenario, stages: [prove, clean], steps};
 }

@@ -10,10 +10,12 @@ import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn} from '../step.ts';
-import {act, nothing, type Scenario, stage} from './scenario.ts';
+import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
-/** The tracked file that makes keepalived give the address away and take none (phase 5). */
-const flag = '/run/hpcha/vrrp.maint';
+/**
+ * The file that keepalived tracks. While it contains 1, the controller releases the VIP and does not take it (phase 5).
+ */
+const vrrpMaintenanceFlag = '/run/hpcha/vrrp.maint';
 
 const stages = {
   prove: stage('keepalived', 'prove', t('check that the VIP has one owner and is reachable from all controllers')),
@@ -24,15 +26,15 @@ const stages = {
 };
 
 function setFlag(value: 0 | 1): Argv {
-  return ['sh', '-c', 'echo "$1" > "$2"', 'hpcha-test-flag', String(value), flag];
+  return ['sh', '-c', 'echo "$1" > "$2"', 'hpcha-test-flag', String(value), vrrpMaintenanceFlag];
 }
 
-/** With fewer than two controllers that keep the address, or without a single owner, only its reachability is proven. */
+/** With fewer than two keepalived controllers, or without exactly one VIP owner, only reachability is tested. */
 export function keepalivedScenario(config: ClusterConfig, snapshot: Snapshot): Scenario {
   const hosts = controllersOf(config, 'keepalived').map(({hostname}) => hostname);
   const {vip} = config.network;
   const prove = hosts.map((on) =>
-    act(stages.prove, {
+    testStep(stages.prove, {
       on,
       title: t('check that the VIP is reachable'),
       argv: ['true'],
@@ -42,19 +44,19 @@ export function keepalivedScenario(config: ClusterConfig, snapshot: Snapshot): S
   const owners = vipOwners({snapshot, config});
   const [owner] = owners;
   if (owner === undefined || owners.length > 1 || hosts.length < 2)
-    return {...nothing, stages: [stages.prove], steps: prove};
+    return {...emptyScenario, stages: [stages.prove], steps: prove};
   const others = hosts.filter((host) => host !== owner);
   return {
-    ...nothing,
+    ...emptyScenario,
     stages: Object.values(stages),
-    steps: [...prove, ...moveAway(owner, others, vip), ...giveBack(owner, others, vip)],
+    steps: [...prove, ...failOverSteps(owner, others, vip), ...moveBackSteps(owner, others, vip)],
     interrupts: owner,
   };
 }
 
-function moveAway(owner: HostName, others: readonly HostName[], vip: string): readonly Step[] {
+function failOverSteps(owner: HostName, others: readonly HostName[], vip: string): readonly Step[] {
   return [
-    act(stages.move, {
+    testStep(stages.move, {
       on: owner,
       title: t('stop keepalived on the VIP owner'),
       argv: ['systemctl', 'stop', 'keepalived'],
@@ -64,7 +66,7 @@ function moveAway(owner: HostName, others: readonly HostName[], vip: string): re
         ...others.map((host) => checkOn(host, 'vip-answers', {vip})),
       ],
     }),
-    act(stages.start, {
+    testStep(stages.start, {
       on: owner,
       title: t('start keepalived again'),
       argv: ['systemctl', 'start', 'keepalived'],
@@ -73,12 +75,12 @@ function moveAway(owner: HostName, others: readonly HostName[], vip: string): re
   ];
 }
 
-/** Flags, not priorities: with them alone the address goes back to the very controller that had it. */
-function giveBack(owner: HostName, others: readonly HostName[], vip: string): readonly Step[] {
+/** Uses the maintenance flags, because priorities alone would not return the VIP to its original owner. */
+function moveBackSteps(owner: HostName, others: readonly HostName[], vip: string): readonly Step[] {
   const hosts = [owner, ...others];
   return [
     ...others.map((on) =>
-      act(stages.back, {
+      testStep(stages.back, {
         on,
         title: t('set the VRRP maintenance flag'),
         argv: setFlag(1),
@@ -87,7 +89,7 @@ function giveBack(owner: HostName, others: readonly HostName[], vip: string): re
       }),
     ),
     ...others.map((on) =>
-      act(stages.clean, {
+      testStep(stages.clean, {
         on,
         title: t('clear the VRRP maintenance flag'),
         argv: setFlag(0),

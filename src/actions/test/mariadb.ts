@@ -4,15 +4,15 @@ import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
 import {check} from '../step.ts';
-import {act, nothing, type Scenario, stage} from './scenario.ts';
+import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
 const database = 'hpcha_test';
 
-/** A database made on one node is there on all, and a row written on each node is read on all. */
+/** Creates a database on one node, then writes a row on each node and reads it on all. */
 export function mariadbScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
   const [first] = hosts;
-  if (first === undefined) return nothing;
+  if (first === undefined) return emptyScenario;
   const prove = stage('mariadb', 'prove', t('create a database on one node'));
   const see = stage('mariadb', 'see', t('write a row on each node and read it on all'));
   const clean = stage('mariadb', 'clean', t('drop the test database'));
@@ -20,19 +20,19 @@ export function mariadbScenario(config: ClusterConfig): Scenario {
     `CREATE DATABASE IF NOT EXISTS ${database};` +
     ` CREATE TABLE IF NOT EXISTS ${database}.proof (id INT PRIMARY KEY, value CHAR(36)) ENGINE=InnoDB;`;
   return {
-    ...nothing,
+    ...emptyScenario,
     stages: [prove, see, clean],
     steps: [
-      act(prove, {on: first, title: t('create the test database and table'), argv: ['mariadb', '-e', create]}),
+      testStep(prove, {on: first, title: t('create the test database and table'), argv: ['mariadb', '-e', create]}),
       ...hosts.map((on, id) =>
-        act(see, {
+        testStep(see, {
           on,
           title: t('write a row on {host} and read it on every node', {host: on}),
           argv: ['mariadb', '-e', `REPLACE INTO ${database}.proof VALUES (${id}, UUID())`],
           after: [check('verify-same-row', {hosts, database, id})],
         }),
       ),
-      act(clean, {
+      testStep(clean, {
         on: first,
         title: t('drop the test database'),
         argv: ['mariadb', '-e', `DROP DATABASE IF EXISTS ${database}`],

@@ -1,4 +1,4 @@
-// What one scenario of `test` is: stages that prove something end to end, and stages that take every trace of it away.
+// A scenario of `test` consists of stages that test one service end to end, and stages that remove the test data.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
@@ -12,7 +12,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';
 
-/** The names that `--test` takes: those of the reference README's test chapter. */
+/** The names that `--test` accepts. */
 export const testNames = [...managedServices, 'backup'] as const;
 export type TestName = (typeof testNames)[number];
 
@@ -20,14 +20,14 @@ export type Scenario = {
   readonly stages: readonly Stage[];
   readonly steps: readonly Step[];
   readonly notes: readonly Finding[];
-  /** Host whose loss of the address everybody feels for a moment; null: nobody feels anything. */
+  /** The VIP owner, if the scenario interrupts it briefly. null if users notice nothing. */
   readonly interrupts: HostName | null;
 };
 
-/** `webUser`: the account that the web test acts as; null: its own. */
+/** `webUser` is the account that the web test uses, or null for a temporary one. */
 export type PlanScenario = (config: ClusterConfig, snapshot: Snapshot, webUser: string | null) => Scenario;
 
-/** Ids of a scenario's stages begin with this, so that its result can be told from its steps. */
+/** The stage IDs of a scenario share a prefix, so that its result can be derived from its steps. */
 export function stageId(test: TestName, part: string): string {
   return `test-${test}-${part}`;
 }
@@ -36,7 +36,7 @@ export function testOfStage(stage: string): TestName | undefined {
   return testNames.find((name) => stage.startsWith(`test-${name}-`));
 }
 
-/** Every scenario is begun whatever became of the others, and cleans up whatever became of itself. */
+/** Each scenario is its own group, so it runs even if another has failed. Its `clean` stage always runs. */
 export function stage(test: TestName, part: string, title: Text, mode: Stage['mode'] = 'parallel'): Stage {
   const cleans = part === 'clean' ? {when: 'always' as const} : {};
   return {
@@ -48,7 +48,7 @@ export function stage(test: TestName, part: string, title: Text, mode: Stage['mo
   };
 }
 
-export type Act = {
+export type TestCommand = {
   readonly on: HostName;
   readonly title: Text;
   readonly argv: Argv;
@@ -57,9 +57,9 @@ export type Act = {
   readonly timeoutMs?: number;
 };
 
-/** A step that proves by doing; it never counts as a change, because the scenario leaves things as they were. */
-export function act(of: Stage, {argv, timeoutMs = 60_000, ...rest}: Act): Step {
-  return step({...rest, stage: of.id, operation: {kind: 'verify', act: {via: 'exec', argv}}, timeoutMs});
+/** A step that runs a test command. It never counts as a change, because the scenario restores the previous state. */
+export function testStep(testStage: Stage, {argv, timeoutMs = 60_000, ...rest}: TestCommand): Step {
+  return step({...rest, stage: testStage.id, operation: {kind: 'verify', act: {via: 'exec', argv}}, timeoutMs});
 }
 
-export const nothing: Scenario = {stages: [], steps: [], notes: [], interrupts: null};
+export const emptyScenario: Scenario = {stages: [], steps: [], notes: [], interrupts: null};

@@ -5,14 +5,14 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
-import {jobScript} from '../verify/proofs.ts';
-import {act, nothing, type Scenario, stage} from './scenario.ts';
+import {jobScript} from '../verify/service-tests.ts';
+import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
-/** Without compute nodes in the configuration there is no Slurm to test. */
+/** Slurm is not tested if the configuration has no compute nodes. */
 export function slurmScenario(config: ClusterConfig): Scenario {
   const hosts = controllersOf(config, 'slurm').map(({hostname}) => hostname);
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
-  if (hosts.length === 0 || partition === undefined || config.nodes.compute_nodes.length === 0) return nothing;
+  if (hosts.length === 0 || partition === undefined || config.nodes.compute_nodes.length === 0) return emptyScenario;
   const {bin} = slurmPaths(config);
   const prove = stage('slurm', 'prove', t('submit a job on each controller and find it on all'));
   const run = stage('slurm', 'run', t('run a job from each controller'), 'rolling');
@@ -21,19 +21,19 @@ export function slurmScenario(config: ClusterConfig): Scenario {
     const job = `hpcha-test-${on}`;
     const held = ['--hold', `--job-name=${job}`, `--partition=${partition.name}`, '--output=/dev/null', '--wrap=true'];
     return [
-      act(prove, {
+      testStep(prove, {
         on,
         title: t('submit a held job on {host} and find it on every controller', {host: on}),
         argv: [`${bin}sbatch`, ...held],
         after: [check('slurm-queue-has', {bin, job, hosts, present: true})],
       }),
-      act(run, {
+      testStep(run, {
         on,
         title: t('run a job from {host} on a compute node', {host: on}),
         argv: ['sh', '-c', jobScript, 'hpcha-test-job', `${bin}sinfo`, `${bin}srun`, partition.name],
         timeoutMs: 90_000,
       }),
-      act(clean, {
+      testStep(clean, {
         on,
         title: t('cancel the held job of {host}', {host: on}),
         argv: [`${bin}scancel`, `--name=${job}`],
@@ -41,5 +41,5 @@ export function slurmScenario(config: ClusterConfig): Scenario {
       }),
     ];
   });
-  return {...nothing, stages: [prove, run, clean], steps};
+  return {...emptyScenario, stages: [prove, run, clean], steps};
 }

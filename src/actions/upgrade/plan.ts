@@ -1,4 +1,5 @@
-// upgrade: several runs, each planned from the marks that those before it left on the machines, so that it goes on after any failure.
+// Plans `upgrade`. It takes several runs. Each is planned from the progress markers that the earlier runs left on the
+// hosts, so the upgrade can resume after any failure.
 
 import type {ActionInput} from '../../core/action-form.ts';
 import {distributionNamed, releaseBefore} from '../../core/distribution.ts';
@@ -7,11 +8,11 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {wrongInput} from '../input-validation.ts';
 import {platformRefusals} from '../platform-findings.ts';
-import {unfinished} from '../progress-markers.ts';
+import {unfinishedWorkBlockers} from '../progress-markers.ts';
 import {planRelease} from './release.ts';
-import {planRolling} from './rolling.ts';
+import {planRollingUpgrade} from './rolling.ts';
 
-/** `to`: the code name of the next release; absent: newer packages of the present one. */
+/** `to` is the code name of the next release. Without it, the packages are upgraded within the current release. */
 export type UpgradeInput = {readonly to?: string; readonly emptyQueue: boolean};
 
 export function readUpgrade({to, emptyQueue}: ActionInput): UpgradeInput {
@@ -33,7 +34,7 @@ export function planUpgrade(context: ActionContext<UpgradeInput>): PlanResult {
     input: {to, emptyQueue},
   } = context;
   const mark = `upgrade${to === undefined ? '' : `+to_${to}`}${emptyQueue ? '+empty-queue' : ''}`;
-  const findings = [...platformRefusals(snapshot, config, []), ...unfinished(snapshot, config, mark)];
+  const findings = [...platformRefusals(snapshot, config, []), ...unfinishedWorkBlockers(snapshot, config, mark)];
   if (findings.length > 0) return {kind: 'refusal', findings};
-  return to === undefined ? planRolling(context) : planRelease({...context, input: {to, emptyQueue, mark}});
+  return to === undefined ? planRollingUpgrade(context) : planRelease({...context, input: {to, emptyQueue, mark}});
 }

@@ -13,36 +13,36 @@ import {shellProgram} from '../command-operations.ts';
 import {distributionOn} from '../platform.ts';
 import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
 
-export type Context = ActionContext<{readonly to: string; readonly emptyQueue: boolean; readonly mark: string}>;
-export function jobsInTheWay(emptyQueue: boolean): readonly string[] {
+export type ReleaseContext = ActionContext<{readonly to: string; readonly emptyQueue: boolean; readonly mark: string}>;
+export function blockingJobStates(emptyQueue: boolean): readonly string[] {
   return ['running', 'suspended', 'completing', 'configuring', ...(emptyQueue ? ['pending'] : [])];
 }
 
-/** Where Slurm is asked, and its exports lie. */
-export function keeperOf(config: ClusterConfig): HostName | undefined {
+/** The host that runs the Slurm commands of the upgrade, and stores the exported accounting data. */
+export function slurmAdminHost(config: ClusterConfig): HostName | undefined {
   return (accountingHosts(config).at(-1) ?? controllersOf(config, 'slurm')[0])?.hostname;
 }
 
-export function exportFolder({config, input}: Context): string {
+export function exportDirectory({config, input}: ReleaseContext): string {
   return `${config.backup.path}/slurm-before-${input.to}`;
 }
 
-export function accounting(context: Context, verb: string): Argv {
+export function accountingCommand(context: ReleaseContext, verb: string): Argv {
   return shellProgram(
     'upgrade/accounting',
     verb,
-    exportFolder(context),
+    exportDirectory(context),
     slurmClusterName(context.config),
     slurmPaths(context.config).state,
   );
 }
 
-export function versionsNow({snapshot, config}: Context): Versions | undefined {
-  return distributionOn(snapshot, keeperOf(config) ?? config.nodes.controllers[0]?.hostname ?? '')?.versions;
+export function currentVersions({snapshot, config}: ReleaseContext): Versions | undefined {
+  return distributionOn(snapshot, slurmAdminHost(config) ?? config.nodes.controllers[0]?.hostname ?? '')?.versions;
 }
 
-export function versionsTable(context: Context): EvidenceTable {
-  const both = [versionsNow(context), distributionNamed(context.input.to)?.versions];
+export function versionsTable(context: ReleaseContext): EvidenceTable {
+  const both = [currentVersions(context), distributionNamed(context.input.to)?.versions];
   const programs = ['slurm', 'mariadb', 'glusterfs', 'redis', 'keepalived'] as const;
   return {
     head: [t('program'), t('now'), t('after the upgrade')],

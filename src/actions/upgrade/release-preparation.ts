@@ -1,22 +1,24 @@
+// The stages that run before a release upgrade stops the cluster: backup, heal, and closing the Slurm partitions.
+
 import {t} from '../../text/phrases.ts';
-import {act, everyTime, shellProgram} from '../command-operations.ts';
+import {everyTime, shellProgram, waitOnly} from '../command-operations.ts';
 import {inOrder, type Part, part} from '../compose.ts';
 import {brickOwners} from '../glusterfs/deploy-volume.ts';
 import {hostnames} from '../hostnames.ts';
 import {copyTimeoutMs} from '../mariadb/backup.ts';
 import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
-import type {Context} from './release-context.ts';
-import {accounting, jobsInTheWay, keeperOf} from './release-context.ts';
-import {copiesFirst} from './steps.ts';
+import type {ReleaseContext} from './release-context.ts';
+import {accountingCommand, blockingJobStates, slurmAdminHost} from './release-context.ts';
+import {backUpCluster} from './steps.ts';
 
-export function preparation(context: Context): Part {
+export function prepareForRelease(context: ReleaseContext): Part {
   const {config, input} = context;
-  const on = keeperOf(config);
+  const on = slurmAdminHost(config);
   const {volume_name: volume, replica_count} = config.storage.gluster;
   const [brick] = hostnames(brickOwners(config));
   return inOrder(
-    copiesFirst(context),
+    backUpCluster(context),
     part(
       'upgrade-healed',
       t('wait for the volume to heal'),
@@ -26,7 +28,7 @@ export function preparation(context: Context): Part {
             {
               on: brick,
               title: t('wait until no heal entries are pending'),
-              operation: act(['true']),
+              operation: waitOnly,
               after: [check('gluster-heal-zero', {volume})],
             },
           ],
@@ -42,7 +44,7 @@ export function preparation(context: Context): Part {
                   {
                     on,
                     title: t('export the Slurm accounts and job history'),
-                    ...everyTime(accounting(context, 'export')),
+                    ...everyTime(accountingCommand(context, 'export')),
                     timeoutMs: copyTimeoutMs,
                   },
                 ]
@@ -55,7 +57,7 @@ export function preparation(context: Context): Part {
                   'upgrade/close-queue',
                   slurmPaths(config).bin,
                   input.emptyQueue ? 'INACTIVE' : 'DOWN',
-                  jobsInTheWay(input.emptyQueue).join(),
+                  blockingJobStates(input.emptyQueue).join(),
                 ),
               ),
             },

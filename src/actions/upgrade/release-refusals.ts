@@ -9,16 +9,16 @@ import {objection} from '../common-findings.ts';
 import {upToDate} from '../mariadb/backup.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {goneSettings} from '../slurm/deploy-site.ts';
-import type {Context} from './release-context.ts';
-import {jobsInTheWay, versionsNow} from './release-context.ts';
+import type {ReleaseContext} from './release-context.ts';
+import {blockingJobStates, currentVersions} from './release-context.ts';
 
-export function objections(context: Context): readonly Finding[] {
+export function releaseBlockers(context: ReleaseContext): readonly Finding[] {
   const {
     snapshot,
     config,
     input: {to, emptyQueue},
   } = context;
-  // What would refuse the start afterwards has to be known before the stop.
+  // Anything that would block the start afterwards must be known before the cluster is stopped.
   const start = planSetup({...context, input: allPhases});
   const found = start.kind === 'refusal' ? [...start.findings] : [];
   if (upToDate(snapshot, config).length < controllersOf(config, 'mariadb').length)
@@ -26,7 +26,7 @@ export function objections(context: Context): readonly Finding[] {
   if (controllersOf(config, 'slurm').length === 0) return found;
   const queue = seenValue(snapshot.shared.slurmCluster)?.jobsByState;
   if (queue === undefined) return [...found, objection('MembersNotServing', {service: 'Slurm'})];
-  const states = jobsInTheWay(emptyQueue);
+  const states = blockingJobStates(emptyQueue);
   const count = Object.entries(queue).reduce(
     (sum, [state, jobs]) => sum + (states.includes(state.toLowerCase()) ? jobs : 0),
     0,
@@ -34,7 +34,7 @@ export function objections(context: Context): readonly Finding[] {
   if (count > 0) found.push(objection('UpgradeJobs', {count, states: states.join()}));
   const next = distributionNamed(to)?.versions.slurm;
   if (next === undefined || config.slurm.prefix !== undefined) return found;
-  const [now, wanted] = [slurmSeries(versionsNow(context)?.slurm ?? ''), slurmSeries(next)];
+  const [now, wanted] = [slurmSeries(currentVersions(context)?.slurm ?? ''), slurmSeries(next)];
   const between = slurmSuccessors(now).filter((each) => slurmSuccessors(each).includes(wanted));
   if (!emptyQueue && !between.includes(now))
     found.push(objection('UpgradeSlurmTooFar', {now, wanted, between: between.join(' / '), to}));

@@ -11,18 +11,18 @@ import {inOrder, noStages, type Part, part} from '../compose.ts';
 import {extendSetup} from '../extension-points.ts';
 import {hostnames} from '../hostnames.ts';
 import {copyTimeoutMs} from '../mariadb/backup.ts';
-import {marksCleared, marksOn, once} from '../progress-markers.ts';
+import {once, progressMarkers, removeProgressMarkers} from '../progress-markers.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {emptyStores} from '../slurm/lease/move-state.ts';
 import {accountingHosts} from '../slurm/paths.ts';
-import type {Context} from './release-context.ts';
-import {accounting, keeperOf} from './release-context.ts';
+import type {ReleaseContext} from './release-context.ts';
+import {accountingCommand, slurmAdminHost} from './release-context.ts';
 
-export function planStartOnNewRelease(context: Context, hosts: readonly HostName[]): PlanResult {
+export function planStartOnNewRelease(context: ReleaseContext, hosts: readonly HostName[]): PlanResult {
   const {snapshot, config, input} = context;
   const setup = planSetup({...context, input: allPhases}, input.mark);
   if (setup.kind !== 'plan') return setup;
-  const upgradedHosts = hosts.filter((host) => marksOn(snapshot, host).includes(input.mark));
+  const upgradedHosts = hosts.filter((host) => progressMarkers(snapshot, host).includes(input.mark));
   return {
     kind: 'plan',
     plan: {
@@ -38,15 +38,20 @@ export function planStartOnNewRelease(context: Context, hosts: readonly HostName
   };
 }
 
-function orderedStages(context: Context, upgradedHosts: readonly HostName[], setup: Part): Part {
+function orderedStages(context: ReleaseContext, upgradedHosts: readonly HostName[], setup: Part): Part {
   const {config, input} = context;
   // With --empty-queue, one host discards the old Slurm state and database, and imports the exported accounts.
-  const resetHosts = upgradedHosts.filter((host) => input.emptyQueue && host === keeperOf(config));
+  const resetHosts = upgradedHosts.filter((host) => input.emptyQueue && host === slurmAdminHost(config));
   const accountingStage = (verb: 'empty' | 'import', title: Text): Part =>
     part(
       `upgrade-${verb}`,
       title,
-      resetHosts.map((on) => ({on, title, operation: once(verb, accounting(context, verb)), timeoutMs: copyTimeoutMs})),
+      resetHosts.map((on) => ({
+        on,
+        title,
+        operation: once(verb, accountingCommand(context, verb)),
+        timeoutMs: copyTimeoutMs,
+      })),
     );
   return inOrder(
     unblockServices(upgradedHosts),
@@ -61,7 +66,7 @@ function orderedStages(context: Context, upgradedHosts: readonly HostName[], set
           ? accountingStage('import', t('import the Slurm accounts and QOS'))
           : noStages,
     }),
-    marksCleared(upgradedHosts),
+    removeProgressMarkers(upgradedHosts),
   );
 }
 
@@ -83,7 +88,7 @@ function withTimeForAccountingConversion({stages, steps}: Part): Part {
   };
 }
 
-function upgradeSystemTables({config}: Context, upgradedHosts: readonly HostName[]): Part {
+function upgradeSystemTables({config}: ReleaseContext, upgradedHosts: readonly HostName[]): Part {
   const title = t('upgrade the MariaDB system tables');
   const operation = once('tables', ['mariadb-upgrade', '--skip-write-binlog', '--silent', '--silent']);
   const hosts = hostnames(controllersOf(config, 'mariadb')).filter((host) => upgradedHosts.includes(host));

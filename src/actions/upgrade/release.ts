@@ -1,4 +1,5 @@
-// The way to a distribution's next release. Everything stops: two series of slurmctld cannot share a state, nor all of MariaDB a cluster.
+// Plans the upgrade to the distribution's next release. The whole cluster stops, because two Slurm versions cannot
+// share their state, and not all MariaDB versions can share a Galera cluster.
 
 import {controllerNamed} from '../../config/order.ts';
 import {slurmSuccessors} from '../../core/capabilities.ts';
@@ -9,21 +10,21 @@ import type {HostName} from '../../core/service.ts';
 import {foldHosts} from '../../core/slurm-conf.ts';
 import {t} from '../../text/phrases.ts';
 import {converge, shellProgram} from '../command-operations.ts';
-import {objection, untried} from '../common-findings.ts';
+import {notTriedYet, objection} from '../common-findings.ts';
 import {inOrder, noStages, type Part, part} from '../compose.ts';
 import {unmountStep} from '../glusterfs/leave.ts';
 import {hostnames} from '../hostnames.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
-import {marksOn, once} from '../progress-markers.ts';
+import {once, progressMarkers} from '../progress-markers.ts';
 import {planStop} from '../stop.ts';
 import {timeouts} from '../timeouts.ts';
-import type {Context} from './release-context.ts';
-import {exportFolder, keeperOf, versionsNow, versionsTable} from './release-context.ts';
-import {preparation} from './release-preparation.ts';
-import {objections} from './release-refusals.ts';
+import type {ReleaseContext} from './release-context.ts';
+import {currentVersions, exportDirectory, slurmAdminHost, versionsTable} from './release-context.ts';
+import {prepareForRelease} from './release-preparation.ts';
+import {releaseBlockers} from './release-refusals.ts';
 import {planStartOnNewRelease} from './release-start.ts';
-import {fetchStep, upgradeStep} from './steps.ts';
+import {downloadStep, upgradeStep} from './steps.ts';
 
 const blockedUnits = [
   'glusterd',
@@ -42,7 +43,7 @@ const blockedUnits = [
 ].map((name) => `${name}.service`);
 
 /** Each call plans the next run: first the installation, and, when no host is left to upgrade, the start. */
-export function planRelease(context: Context): PlanResult {
+export function planRelease(context: ReleaseContext): PlanResult {
   const {snapshot, config, input} = context;
   const {to, mark} = input;
   const hosts = hostnames(plannedHosts(snapshot, config));
@@ -65,17 +66,18 @@ export function planRelease(context: Context): PlanResult {
   });
   const tooOld = pendingHosts.filter((host) => !hasStarted(host) && surveyOf(snapshot, host)?.os.codename !== from);
   if (tooOld.length > 0) return refuse([objection('UpgradeSkipsRelease', {hosts: foldHosts(tooOld), from, to})]);
-  const blockers = isUnderWay ? [] : objections(context);
+  const blockers = isUnderWay ? [] : releaseBlockers(context);
   if (blockers.length > 0) return refuse(blockers);
   const isBlocked = (host: HostName): boolean => hasMarker(context, host, 'held');
   const stop = pendingControllers.every(isBlocked) ? undefined : planStop({...context, input: {}});
   if (stop?.kind === 'refusal') return stop;
 
   const runningNodes = pendingHosts.filter((host) => !pendingControllers.includes(host) && !isBlocked(host));
-  const acceptedSlurmSeries = isUnderWay || input.emptyQueue ? [] : slurmSuccessors(versionsNow(context)?.slurm ?? '');
+  const acceptedSlurmSeries =
+    isUnderWay || input.emptyQueue ? [] : slurmSuccessors(currentVersions(context)?.slurm ?? '');
   const downloads = pendingHosts
     .filter((host) => !hasStarted(host))
-    .map((on) => fetchStep(on, from, to, acceptedSlurmSeries));
+    .map((on) => downloadStep(on, from, to, acceptedSlurmSeries));
   return {
     kind: 'plan',
     plan: {
@@ -86,7 +88,7 @@ export function planRelease(context: Context): PlanResult {
       continues: true,
       ...inOrder(
         part('upgrade-fetch', t('download the packages'), downloads),
-        isUnderWay ? noStages : preparation(context),
+        isUnderWay ? noStages : prepareForRelease(context),
         stopComputeNodes(context, runningNodes),
         stop?.plan ?? noStages,
         blockServices(context, pendingHosts),
@@ -102,11 +104,11 @@ export function planRelease(context: Context): PlanResult {
   };
 }
 
-function hasMarker({snapshot}: Context, host: HostName, marker: string): boolean {
-  return marksOn(snapshot, host).includes(marker);
+function hasMarker({snapshot}: ReleaseContext, host: HostName, marker: string): boolean {
+  return progressMarkers(snapshot, host).includes(marker);
 }
 
-function stopComputeNodes({config}: Context, nodes: readonly HostName[]): Part {
+function stopComputeNodes({config}: ReleaseContext, nodes: readonly HostName[]): Part {
   const operation = converge('members/retire', 'retire', 'slurmd.service', 'hpcha-gluster-keep-mounted.service');
   return part(
     'upgrade-nodes',
@@ -116,7 +118,7 @@ function stopComputeNodes({config}: Context, nodes: readonly HostName[]): Part {
 }
 
 /** A daemon that is half upgraded must not open its data, even if the host reboots. */
-function blockServices({config, input}: Context, hosts: readonly HostName[]): Part {
+function blockServices({config, input}: ReleaseContext, hosts: readonly HostName[]): Part {
   const block = shellProgram('upgrade/hold', 'hold', config.storage.gluster.mount_point, ...blockedUnits);
   return part(
     'upgrade-hold',
@@ -149,13 +151,13 @@ function installPackages(from: string, to: string, hosts: readonly HostName[]): 
   );
 }
 
-function releaseNotes(context: Context, hosts: readonly HostName[]): readonly Finding[] {
+function releaseNotes(context: ReleaseContext, hosts: readonly HostName[]): readonly Finding[] {
   const {snapshot, config, input} = context;
   const hasUbuntu = hosts.some((host) => surveyOf(snapshot, host)?.os.id === 'ubuntu');
-  const historyIsLost = objection('UpgradeForgets', {folder: exportFolder(context)}, keeperOf(config));
+  const historyIsLost = objection('UpgradeForgets', {folder: exportDirectory(context)}, slurmAdminHost(config));
   return [
     ...platformNotes(snapshot, config),
-    ...(hasUbuntu ? [untried] : []),
+    ...(hasUbuntu ? [notTriedYet] : []),
     ...(input.emptyQueue ? [{...historyIsLost, level: 'warning' as const}] : []),
   ];
 }

@@ -5,23 +5,26 @@ import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {inOrder, part} from '../compose.ts';
+import {inOrder, noStages, part} from '../compose.ts';
 import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
-import {marksCleared, marksOn, once} from '../progress-markers.ts';
+import {once, progressMarkers, removeProgressMarkers} from '../progress-markers.ts';
 import type {UpgradeInput} from './plan.ts';
-import {copiesFirst, fetchStep, upgradeStep} from './steps.ts';
+import {backUpCluster, downloadStep, upgradeStep} from './steps.ts';
 
-/** One controller out, upgraded and back; then the compute nodes. An old package can be installed again: no format changes. */
-export function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
+/**
+ * Each controller takes two runs: one for maintenance and the upgrade, and one for its return. No data format changes,
+ * so reinstalling the old packages rolls back.
+ */
+export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanResult {
   const {snapshot, config} = context;
   const controllers = hostnames(config.nodes.controllers).toReversed();
   const hosts = hostnames(plannedHosts(snapshot, config));
-  const host = controllers.find((each) => !marksOn(snapshot, each).includes('returned'));
-  const head = {action: 'upgrade', danger: 'disruptive', target: config.cluster.name} as const;
-  const restarts = (on: HostName, ...units: readonly string[]) => ({
+  const host = controllers.find((each) => !progressMarkers(snapshot, each).includes('returned'));
+  const planFields = {action: 'upgrade', danger: 'disruptive', target: config.cluster.name} as const;
+  const restartStep = (on: HostName, ...units: readonly string[]) => ({
     on,
     title: t('restart services that still run the old version'),
     operation: once('renewed', ['systemctl', 'try-restart', ...units.map((unit) => `${unit}*.service`)]),
@@ -31,7 +34,7 @@ export function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
     return {
       kind: 'plan',
       plan: {
-        ...head,
+        ...planFields,
         title: t('upgrade the compute nodes'),
         mayLose: t('Nothing. Jobs keep running. To load a new kernel, run slurm-node --mode reboot.'),
         notes: platformNotes(snapshot, config),
@@ -41,42 +44,42 @@ export function planRolling(context: ActionContext<UpgradeInput>): PlanResult {
           part(
             'upgrade-nodes',
             t('upgrade the packages'),
-            nodes.flatMap((on) => [upgradeStep(on), restarts(on, 'slurmd', 'chrony')]),
+            nodes.flatMap((on) => [upgradeStep(on), restartStep(on, 'slurmd', 'chrony')]),
           ),
-          marksCleared(hosts),
+          removeProgressMarkers(hosts),
         ),
       },
     };
   }
-  const isInstalled = marksOn(snapshot, host).includes('renewed');
-  const turn = planMaintenance({...context, input: {host, mode: isInstalled ? 'off' : 'on', hours: 2}});
-  if (turn.kind !== 'plan') return turn;
-  const fetches = (host === controllers[0] ? hosts : [host]).map((on) => {
+  const isInstalled = progressMarkers(snapshot, host).includes('renewed');
+  const maintenance = planMaintenance({...context, input: {host, mode: isInstalled ? 'off' : 'on', hours: 2}});
+  if (maintenance.kind !== 'plan') return maintenance;
+  const downloads = (host === controllers[0] ? hosts : [host]).map((on) => {
     const release = surveyOf(snapshot, on)?.os.codename ?? '';
-    return fetchStep(on, release, release, [slurmSeries(distributionOn(snapshot, on)?.versions.slurm ?? '')]);
+    return downloadStep(on, release, release, [slurmSeries(distributionOn(snapshot, on)?.versions.slurm ?? '')]);
   });
-  const whole = isInstalled
+  const stagesAndSteps = isInstalled
     ? inOrder(
-        turn.plan,
+        maintenance.plan,
         part('upgrade-returned', t('record the progress'), [
           {on: host, title: t('record the progress'), operation: once('returned')},
         ]),
       )
     : inOrder(
-        part('upgrade-fetch', t('download the packages'), fetches),
-        host === controllers[0] ? copiesFirst(context) : inOrder(),
-        turn.plan,
+        part('upgrade-fetch', t('download the packages'), downloads),
+        host === controllers[0] ? backUpCluster(context) : noStages,
+        maintenance.plan,
         part('upgrade-packages', t('upgrade the packages'), [
           upgradeStep(host),
-          restarts(host, 'keepalived', 'nginx', 'munge', 'chrony', 'garb'),
+          restartStep(host, 'keepalived', 'nginx', 'munge', 'chrony', 'garb'),
         ]),
       );
   return {
     kind: 'plan',
     plan: {
-      ...turn.plan,
-      ...whole,
-      ...head,
+      ...maintenance.plan,
+      ...stagesAndSteps,
+      ...planFields,
       continues: true,
       ...(!isInstalled && {
         title: t('upgrade {hosts}, one at a time', {

@@ -3,17 +3,20 @@
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {planEverything} from '../archive/backup.ts';
+import {planClusterBackup} from '../archive/backup.ts';
 import {act, shellProgram} from '../command-operations.ts';
-import {inOrder, type Part} from '../compose.ts';
+import {noStages, type Part} from '../compose.ts';
 import {copyTimeoutMs} from '../mariadb/backup.ts';
 import type {StepSpec} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
 
-type Spec = Omit<StepSpec, 'stage'>;
+type UpgradeStep = Omit<StepSpec, 'stage'>;
 
-/** Fails, with nothing changed, where the sources have a Slurm that is not among `slurm`; empty: any. */
-export function fetchStep(on: HostName, from: string, to: string, slurm: readonly string[]): Spec {
+/**
+ * Fails without changing anything if the sources offer a Slurm version that is not in `slurm`. An empty list accepts
+ * any version.
+ */
+export function downloadStep(on: HostName, from: string, to: string, slurm: readonly string[]): UpgradeStep {
   return {
     on,
     title: t('download the packages'),
@@ -22,7 +25,7 @@ export function fetchStep(on: HostName, from: string, to: string, slurm: readonl
   };
 }
 
-export function upgradeStep(on: HostName): Spec {
+export function upgradeStep(on: HostName): UpgradeStep {
   return {
     on,
     title: t('upgrade the packages'),
@@ -31,7 +34,7 @@ export function upgradeStep(on: HostName): Spec {
   };
 }
 
-export function copiesFirst(context: ActionContext<object>): Part {
-  const copies = planEverything({...context, input: {}});
-  return copies.kind === 'plan' ? copies.plan : inOrder();
+export function backUpCluster(context: ActionContext<object>): Part {
+  const backup = planClusterBackup({...context, input: {}});
+  return backup.kind === 'plan' ? backup.plan : noStages;
 }

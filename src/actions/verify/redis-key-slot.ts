@@ -1,6 +1,6 @@
 // Computes Redis Cluster hash slots, so that a test key can be chosen for each master.
 
-/** CRC16 (XMODEM) of the key modulo 16384, as the Redis cluster specification has it; without hash tags. */
+/** CRC16 (XMODEM) of the key modulo 16384, as in the Redis Cluster specification. Hash tags are not supported. */
 export function keySlot(key: string): number {
   let crc = 0;
   for (const byte of new TextEncoder().encode(key)) {

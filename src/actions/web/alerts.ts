@@ -1,4 +1,4 @@
-// test-alerts and silence: what an operator does about the messages that the controllers send.
+// Plans `test-alerts` and `silence`, which act on the alerts that the controllers send.
 
 import {controllerNamed, observersOf} from '../../config/order.ts';
 import type {ActionInput} from '../../core/action-form.ts';
@@ -16,13 +16,13 @@ import {check, step} from '../step.ts';
 import {program} from './paths.ts';
 
 export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult {
-  return onObservers(context, 'test-alerts', t('send a test alert'), {
+  return planOnAlertingHosts(context, 'test-alerts', t('send a test alert'), {
     operation: {kind: 'verify', act: {via: 'exec', argv: [program, 'send-test-alert']}},
     timeoutMs: 90_000,
   });
 }
 
-/** Throws HpchaError `usage`. */
+/** Throws an HpchaError with the code `usage` for invalid input. */
 export function planSilence(context: ActionContext<ActionInput>): PlanResult {
   const {hours, host} = context.input;
   if (typeof hours !== 'number' || hours < 0 || hours > 720)
@@ -36,17 +36,17 @@ export function planSilence(context: ActionContext<ActionInput>): PlanResult {
     path,
     String(Math.round(hours * 3600)),
   );
-  return onObservers(context, 'silence', t('silence alerts about {about} for {hours} h', {about, hours}), {
+  return planOnAlertingHosts(context, 'silence', t('silence alerts about {about} for {hours} h', {about, hours}), {
     operation: {kind: 'exec', argv, unless: never},
     after: [check('path-exists', {path})],
   });
 }
 
-function onObservers(
+function planOnAlertingHosts(
   {snapshot, config}: ActionContext<ActionInput>,
   action: string,
   title: Text,
-  work: Omit<StepSpec, 'stage' | 'on' | 'title'>,
+  stepFields: Omit<StepSpec, 'stage' | 'on' | 'title'>,
 ): PlanResult {
   const hosts = observersOf(config)
     .map(({hostname}) => hostname)
@@ -61,7 +61,7 @@ function onObservers(
       danger: 'safe',
       target: config.cluster.name,
       stages: [{id: action, title, mode: 'parallel'}],
-      steps: hosts.map((on) => step({stage: action, on, title, ...work})),
+      steps: hosts.map((on) => step({stage: action, on, title, ...stepFields})),
       mayLose: t('Nothing.'),
       notes: [],
       decidedBy: {},

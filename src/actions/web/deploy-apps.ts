@@ -18,15 +18,15 @@ import {render} from '../render.ts';
 import {step} from '../step.ts';
 import {scripts, system} from './paths.ts';
 
-const folders = 'web-app-folders';
-const nodes = 'web-app-nodes';
+const directoriesStage = 'web-app-folders';
+const nodesStage = 'web-app-nodes';
 const timer = 'hpcha-inventory.timer';
 
 export function appStages({web}: ClusterConfig): readonly Stage[] {
   if (web.apps === undefined) return [];
   return [
-    {id: folders, title: t('Web: create the directories for apps and templates'), mode: 'parallel'},
-    {id: nodes, title: t('Web: prepare the compute nodes for apps'), mode: 'parallel'},
+    {id: directoriesStage, title: t('Web: create the directories for apps and templates'), mode: 'parallel'},
+    {id: nodesStage, title: t('Web: prepare the compute nodes for apps'), mode: 'parallel'},
   ];
 }
 
@@ -38,14 +38,16 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
   const script = `${scripts}/inventory`;
   const file = (path: string, content: Content): RootFile => ({path, content, mode: '0644', marks: []});
   return [
-    ...Object.values(paths).map((path) => directory(folders, first, path, path === paths.templates ? '1777' : '0755')),
+    ...Object.values(paths).map((path) =>
+      directory(directoriesStage, first, path, path === paths.templates ? '1777' : '0755'),
+    ),
     ...plannedComputeNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
       const args = [paths.nodes, on, apps.images];
       const installed = apps.install && node_type === 'viz' ? apps.built_in : [];
       return [
-        packageStep(nodes, on, [...sessionPackages, ...installed.flatMap((name) => appPackages[name])]),
-        directory(nodes, on, scripts, '0755'),
-        filesStep(nodes, on, t('write the software inventory script and units'), [
+        packageStep(nodesStage, on, [...sessionPackages, ...installed.flatMap((name) => appPackages[name])]),
+        directory(nodesStage, on, scripts, '0755'),
+        filesStep(nodesStage, on, t('write the software inventory script and units'), [
           file(script, [programText('apps/inventory.sh'), '\n']),
           file(
             `${system}/hpcha-inventory.service`,
@@ -54,13 +56,13 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
           file(`${system}/${timer}`, render('web/inventory.timer', {})),
         ]),
         step({
-          stage: nodes,
+          stage: nodesStage,
           on,
           title: t('list the installed programs and images'),
           operation: converge('apps/inventory', 'write', ...args),
         }),
         step({
-          stage: nodes,
+          stage: nodesStage,
           on,
           title: t('enable the software inventory timer'),
           operation: {kind: 'unit', unit: timer, state: 'started', enabled: true},

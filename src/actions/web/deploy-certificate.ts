@@ -1,3 +1,5 @@
+// Deploys the TLS certificate of nginx: the script that creates, copies or requests it, and the timer that renews it.
+
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import {quote} from '../../core/quoting.ts';
@@ -12,25 +14,25 @@ import {siteAddresses, siteNames} from './settings-file.ts';
 
 const script = `${scripts}/web-certificate`;
 const timer = 'hpcha-web-certificate.timer';
-/** An authority answers within seconds, or not at all. */
+/** An ACME server responds within seconds, or not at all. */
 const acmeTimeoutMs = 180_000;
 
 export function certificateFiles(config: ClusterConfig): readonly RootFile[] {
   const file = (path: string, content: Content, mode: string): RootFile => ({path, content, mode, marks: []});
   return [
     file(script, certificateScript(config), '0755'),
-    // Made once for the cluster: a browser that trusts it trusts every controller.
+    // The cluster has one CA, so a browser that trusts it trusts every controller.
     file(`${tls}/ca.pem`, [{secret: 'generated.web_ca'}, '\n'], '0600'),
     file(`${system}/hpcha-web-certificate.service`, render('web/certificate.service', {scripts}), '0644'),
     file(`${system}/${timer}`, render('web/certificate.timer', {}), '0644'),
   ];
 }
 
-/** A certificate that nginx can start with; with an authority that is one of our own at first. */
+/** Installs a certificate with which nginx can start. In ACME mode, the first one comes from our own CA. */
 export function certificateSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const byAcme = config.web.tls.mode === 'acme';
+  const usesAcme = config.web.tls.mode === 'acme';
   return [
-    ...(byAcme ? [acme.root, acme.config, '/var/lib/hpcha/certbot', '/var/log/hpcha/certbot'] : []).map((path) =>
+    ...(usesAcme ? [acme.root, acme.config, '/var/lib/hpcha/certbot', '/var/log/hpcha/certbot'] : []).map((path) =>
       directory(stage, on, path, path === acme.root ? '0755' : '0700'),
     ),
     step({
@@ -53,8 +55,11 @@ export function certificateSteps(stage: string, on: HostName, config: ClusterCon
   ];
 }
 
-/** Once nginx answers on every controller: the authority looks at whichever has the address. */
-export function authoritySteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+/**
+ * This runs after nginx responds on every controller, because the ACME server validates against whichever holds the
+ * VIP.
+ */
+export function acmeSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   if (config.web.tls.mode !== 'acme') return [];
   return [
     step({
@@ -72,7 +77,7 @@ export function authoritySteps(stage: string, on: HostName, config: ClusterConfi
 }
 
 function certificateScript(config: ClusterConfig): Content {
-  const {mode, cert_file, key_file, acme: authority} = config.web.tls;
+  const {mode, cert_file, key_file, acme: acmeSettings} = config.web.tls;
   const names = siteNames(config);
   const subjects = [...names.map((name) => `DNS:${name}`), ...siteAddresses(config).map((each) => `IP:${each}`)];
   return render('web/certificate.sh', {
@@ -84,11 +89,11 @@ function certificateScript(config: ClusterConfig): Content {
     keyFile: key_file ?? '',
     acmeDir: acme.config,
     acmeRoot: acme.root,
-    acmeServer: authority.directory,
+    acmeServer: acmeSettings.directory,
     acmeAccount:
-      authority.email === undefined
+      acmeSettings.email === undefined
         ? '--register-unsafely-without-email'
-        : `--email ${quote.shellQuoted(authority.email)}`,
-    caFile: authority.ca_file ?? '',
+        : `--email ${quote.shellQuoted(acmeSettings.email)}`,
+    caFile: acmeSettings.ca_file ?? '',
   });
 }

@@ -1,4 +1,4 @@
-// What lies on a controller before any web service starts: account, places, program, settings, secrets.
+// What a controller needs before any web service starts: the account, directories, executable, settings and secrets.
 
 import {controllersOf} from '../../config/order.ts';
 import {publicConfigPath, publicConfigText} from '../../config/public-config.ts';
@@ -14,16 +14,16 @@ import {programStep} from '../program-step.ts';
 import {text} from '../render.ts';
 import {authPassword, redisPassword, sessionSecret, tokenSecret} from '../secret-refs.ts';
 import {step} from '../step.ts';
-import {account, folder, secrets, tls} from './paths.ts';
+import {account, secrets, settingsDirectory, tls} from './paths.ts';
 import {settingsText} from './settings-file.ts';
 
 export type {RootFile} from '../file-steps.ts'; // FORWARD
 export {directory, filesStep} from '../file-steps.ts'; // FORWARD
 
-/** Pending restart of all web services of a controller. */
+/** Marks a pending restart of all web services on a controller. */
 export const servicesMark = 'hpcha-web';
 
-export function groundSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+export function baseSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   return [
     step({
       stage,
@@ -34,17 +34,17 @@ export function groundSteps(stage: string, on: HostName, config: ClusterConfig):
         shell: '/usr/sbin/nologin',
       },
     }),
-    directory(stage, on, folder, '0755'),
+    directory(stage, on, settingsDirectory, '0755'),
     directory(stage, on, secrets, '0700'),
     directory(stage, on, tls, '0755'),
     programStep(stage, on, config),
   ];
 }
 
-export function groundFiles(config: ClusterConfig, controller: ControllerConfig): readonly RootFile[] {
+export function baseFiles(config: ClusterConfig, controller: ControllerConfig): readonly RootFile[] {
   const marks = [servicesMark];
   return [
-    {path: `${folder}/web.json`, content: settingsText(config, controller), mode: '0644', marks},
+    {path: `${settingsDirectory}/web.json`, content: settingsText(config, controller), mode: '0644', marks},
     {path: publicConfigPath, content: [publicConfigText(config)], mode: '0644', marks},
     ...secretFiles(config),
   ];
@@ -72,7 +72,7 @@ function secretFiles(config: ClusterConfig): readonly RootFile[] {
   ];
   return all.map(([name, value]) => ({
     ...{path: `${secrets}/${name}`, content: text`${value}`, mode: '0600'},
-    // Helpers read the peers' key when they start, and one starts with each connection.
+    // A helper starts for each connection and reads the peer key then, so no restart is needed.
     marks: name === 'peer_key' ? [] : [servicesMark],
   }));
 }

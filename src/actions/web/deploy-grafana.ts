@@ -8,24 +8,24 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {directory, fileStep, filesStep, type RootFile} from '../file-steps.ts';
+import {directory, filesStep, type RootFile, writeStep} from '../file-steps.ts';
 import {surveyOf} from '../platform.ts';
 import {render, text} from '../render.ts';
 import {check, step} from '../step.ts';
-import {folder, grafana, prometheus, scripts, secrets, system} from './paths.ts';
+import {grafana, prometheus, scripts, secrets, settingsDirectory, system} from './paths.ts';
 import {siteNames} from './settings-file.ts';
 
 const grafanaMark = 'hpcha-grafana';
 const password = `${secrets}/grafana_password`;
 const script = `${scripts}/grafana-password`;
 
-/** Not one that somebody else has made: its address and its password would change under those who use it. */
+/** A Grafana that the site installed is never touched, because its URL and password would change for its users. */
 export function deploysGrafana(snapshot: Snapshot, config: ClusterConfig, on: HostName): boolean {
   const presence = surveyOf(snapshot, on)?.grafana ?? null;
   return config.web.grafana_password !== undefined && (presence === 'ours' || presence === 'offered');
 }
 
-/** Info, one a controller: a password for Grafana was given, and there is no Grafana of ours. */
+/** A note for each controller on which a Grafana password is configured, but Grafana cannot be deployed. */
 export function grafanaNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   if (config.web.grafana_password === undefined) return [];
   const codes = {
@@ -51,7 +51,7 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
     ...{path, content: render(template, data), mode: '0644', marks: [grafanaMark]},
   });
   return [
-    directory(stage, on, folder, '0755'),
+    directory(stage, on, settingsDirectory, '0755'),
     directory(stage, on, files, '0755'),
     filesStep(stage, on, t('write the Grafana settings'), [
       {path: password, content: text`${{secret: 'web.grafana_password'}}`, mode: '0600', marks: [grafanaMark]},
@@ -60,7 +60,7 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
       file(`${provisioning}/dashboards/hpcha.yaml`, 'web/grafana-dashboards.yml'),
       file(`${system}/${unit}.d/hpcha.conf`, 'web/grafana-unit.conf'),
     ]),
-    fileStep(stage, on, script, render('web/grafana-password.sh', {...data, group}), '0755', []),
+    writeStep(stage, on, script, render('web/grafana-password.sh', {...data, group}), [], '0755'),
     step({
       stage,
       on,
@@ -75,7 +75,8 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
       operation: {kind: 'restart', unit, mark: grafanaMark, how: 'restart'},
       after: [check('unit-active', {unit})],
     }),
-    // The unit gives the password to a Grafana that starts for the first time; one that has its database keeps the one there.
+    // The unit passes the password only to a new Grafana. One that already has a database keeps the password stored
+    // there.
     step({
       stage,
       on,

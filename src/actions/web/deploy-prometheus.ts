@@ -8,11 +8,11 @@ import {t} from '../../text/phrases.ts';
 import {directory, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {folder, prometheus, system} from './paths.ts';
+import {prometheus, settingsDirectory, system} from './paths.ts';
 
 const mark = 'hpcha-prometheus';
 
-export function historyFiles(on: HostName, config: ClusterConfig): readonly RootFile[] {
+export function prometheusFiles(on: HostName, config: ClusterConfig): readonly RootFile[] {
   if (!config.web.metrics.prometheus) return [];
   const metrics = webServices.find(({name}) => name === 'metrics');
   const {retention_days, retention_gb} = config.web.metrics;
@@ -21,7 +21,7 @@ export function historyFiles(on: HostName, config: ClusterConfig): readonly Root
     host: on,
     target: `127.0.0.1:${metrics?.port ?? 0}`,
     path: `${metrics?.path ?? ''}/metrics`,
-    config: `${folder}/prometheus`,
+    config: `${settingsDirectory}/prometheus`,
     ...prometheus,
     days: retention_days,
     gigabytes: retention_gb,
@@ -30,17 +30,17 @@ export function historyFiles(on: HostName, config: ClusterConfig): readonly Root
     ...{path, content: render(template, data), mode: '0644', marks: [mark]},
   });
   return [
-    file(`${folder}/prometheus/prometheus.yml`, 'web/prometheus.yml'),
-    file(`${folder}/prometheus/rules.yml`, 'web/prometheus-rules.yml'),
+    file(`${settingsDirectory}/prometheus/prometheus.yml`, 'web/prometheus.yml'),
+    file(`${settingsDirectory}/prometheus/rules.yml`, 'web/prometheus-rules.yml'),
     file(`${system}/${prometheus.unit}`, 'web/prometheus.service'),
   ];
 }
 
-export function historySteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+export function prometheusSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   if (!config.web.metrics.prometheus) return [];
   const {unit} = prometheus;
   return [
-    directory(stage, on, `${folder}/prometheus`, '0755'),
+    directory(stage, on, `${settingsDirectory}/prometheus`, '0755'),
     directory(stage, on, prometheus.data, '0750', 'prometheus'),
     step({
       stage,

@@ -1,4 +1,4 @@
-// nginx in front of the web services of all controllers, and the certificate that it shows.
+// Deploys nginx as the reverse proxy for the web services of all controllers.
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
@@ -29,13 +29,13 @@ export function proxyFiles(
   withGrafana: boolean,
 ): readonly RootFile[] {
   const on = controller.hostname;
-  const own = config.web.nginx_include;
+  const siteInclude = config.web.nginx_include;
   const peers = controllersOf(config, 'web').filter(({hostname}) => hostname !== on);
   const site = render('web/nginx.conf', {
     host: on,
     tls,
     http2Directive: allCan(snapshot, [on], 'http2Directive'),
-    include: own && includeFile,
+    include: siteInclude && includeFile,
     services: webServices,
     bodyBytes: bodyBytesByName(),
     peers: peers.map(({ip_address}) => ip_address),
@@ -48,9 +48,9 @@ export function proxyFiles(
     grafana: withGrafana ? grafana : null,
   });
   return [
-    ...(own === undefined
+    ...(siteInclude === undefined
       ? []
-      : [{path: includeFile, content: [siteText(snapshot, own)], mode: '0644', marks: [siteMark]}]),
+      : [{path: includeFile, content: [siteText(snapshot, siteInclude)], mode: '0644', marks: [siteMark]}]),
     {path: nginxSiteFile, content: site, mode: '0644', marks: [siteMark]},
     {
       path: `${system}/nginx.service.d/hpcha.conf`,
@@ -59,10 +59,11 @@ export function proxyFiles(
   ];
 }
 
-/** What of the distribution's own nginx has to change. */
-export function proxyGroundSteps(stage: string, on: HostName): readonly Step[] {
+/** Adjusts the distribution's default nginx configuration. */
+export function nginxDefaultsSteps(stage: string, on: HostName): readonly Step[] {
   return [
-    // The distribution's page answers on port 80 as well; a site that somebody wrote there is a file, and stays.
+    // The default site also listens on port 80. Only the symlink is removed; a regular file was written by the site,
+    // and stays.
     step({
       stage,
       on,
@@ -74,7 +75,7 @@ export function proxyGroundSteps(stage: string, on: HostName): readonly Step[] {
         marks: [siteMark],
       },
     }),
-    // Each browser with a live view holds two connections; the distribution's 768 a worker are few.
+    // Each browser with a live view holds two connections, so the default of 768 per worker is too low.
     step({
       stage,
       on,
@@ -103,7 +104,7 @@ export function proxyStart(stage: string, on: HostName): readonly Step[] {
   ];
 }
 
-/** Reloaded only with a configuration that nginx itself accepts; connections that are open stay. */
+/** nginx must accept the new configuration first. A reload keeps open connections. */
 export function proxyRestarts(stage: string, on: HostName): readonly Step[] {
   const restart = (title: Text, mark: string, how: 'reload' | 'restart'): Step =>
     step({

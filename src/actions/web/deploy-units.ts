@@ -12,7 +12,7 @@ import {check, step} from '../step.ts';
 import {alertSecrets, servicesMark} from './deploy-files.ts';
 import {type HelperName, helpersTarget, peerPort, program, secrets, system, unitOf, webTarget} from './paths.ts';
 
-/** Each service is given its own secrets only; only Auth has the private key of the tokens and the database. */
+/** Each service gets only its own secrets. Only Auth has the private key of the tokens and the database password. */
 const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> = {
   auth: ['jwt_seed', 'session_key', 'db_auth', 'redis'],
   jobs: ['redis'],
@@ -24,20 +24,23 @@ const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> =
   admin: [],
 };
 
-/** `as` acts for Jobs and Files, `act` and `peer` for Metrics, `look` for the live view (docs/architecture.md#web-services). */
+/**
+ * `as` serves Jobs and Files, `act` and `peer` serve Metrics, and `look` serves the live view
+ * (docs/architecture.md#web-services).
+ */
 export const helpers: readonly HelperName[] = ['act', 'as', 'look', 'peer'];
 
-/** A witness only watches, and tells. */
+/** A witness runs only the service that monitors the cluster and sends alerts. */
 function servicesOn({services}: ControllerConfig): readonly WebServiceName[] {
   return services.web ? webServices.map(({name}) => name) : ['realtime'];
 }
 
-/** Pending restart of the helpers' sockets. */
+/** Marks a pending restart of the helper sockets. */
 const helpersMark = 'hpcha-helpers';
 
 export function unitFiles(config: ClusterConfig, controller: ControllerConfig): readonly RootFile[] {
   const oidc: readonly CredentialName[] = config.web.oidc?.client_secret === undefined ? [] : ['oidc_secret'];
-  const given = (name: WebServiceName) => [
+  const credentialsOf = (name: WebServiceName) => [
     ...credentials[name],
     ...(name === 'auth' ? oidc : []),
     ...(name === 'realtime' ? alertSecrets(config).map(([each]) => each) : []),
@@ -50,15 +53,15 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
   return [
     unit('hpcha-web@.service', 'web/service.service', {program}, [servicesMark]),
     ...names
-      .filter((name) => given(name).length > 0)
+      .filter((name) => credentialsOf(name).length > 0)
       .map((name) => {
-        const data = {credentials: given(name), secrets};
+        const data = {credentials: credentialsOf(name), secrets};
         return unit(`${unitOf(name)}.d/credentials.conf`, 'web/service-credentials.conf', data, [servicesMark]);
       }),
     unit(webTarget, 'web/web.target', {services: names}, [servicesMark]),
     ...helpers.map((name) => unit(socketUnit(name), 'web/helper.socket', socketOf(name, controller), [helpersMark])),
     unit(helpersTarget, 'web/helpers.target', {helpers}, [helpersMark]),
-    // Every connection starts a helper anew: it is the one that is written now.
+    // Each connection starts a new helper process, so a changed unit needs no restart.
     ...helpers.map((name) => unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program, mount}, [])),
   ];
 }
@@ -73,7 +76,7 @@ function socketUnit(name: HelperName): string {
   return `hpcha-${name}.socket`;
 }
 
-/** Sockets of the helpers: listening from now on, and after each boot. */
+/** Starts and enables the helper sockets. */
 export function helperSteps(stage: string, on: HostName): readonly Step[] {
   const unit = helpersTarget;
   const members = helpers.map(socketUnit);
@@ -95,8 +98,9 @@ export function helperSteps(stage: string, on: HostName): readonly Step[] {
 }
 
 /**
- * The target starts all of them at once, also one that was stopped by hand beside a running target. Whether they answer is not asked yet:
- * one whose restart is still due may be unable to (Redis has moved), and its restart comes after this.
+ * The target starts all services, including one that was stopped manually while the target kept running. There is no
+ * health check yet, because a service with a pending restart may be unable to respond (for example, if Redis has
+ * moved).
  */
 export function startSteps(stage: string, controller: ControllerConfig): readonly Step[] {
   const [on, names] = [controller.hostname, servicesOn(controller)];
@@ -111,7 +115,9 @@ export function startSteps(stage: string, controller: ControllerConfig): readonl
   ];
 }
 
-/** One controller at a time, and the next only when all services of this one answer: peers serve meanwhile. */
+/**
+ * Restarts one controller at a time, and waits until all its services respond. The other controllers serve meanwhile.
+ */
 export function restartSteps(stage: string, controller: ControllerConfig): readonly Step[] {
   const [on, names] = [controller.hostname, servicesOn(controller)];
   return [
@@ -120,14 +126,14 @@ export function restartSteps(stage: string, controller: ControllerConfig): reado
       on,
       title: t('restart the web services if their files changed'),
       operation: {kind: 'restart', unit: webTarget, members: names.map(unitOf), mark: servicesMark, how: 'restart'},
-      after: [answers(names)],
+      after: [servicesRespond(names)],
       timeoutMs: 120_000,
     }),
   ];
 }
 
-/** The services answer at their own ports on that controller, and call themselves healthy. */
-export function answers(services: readonly WebServiceName[]): Check {
+/** Checks that the services respond on their own ports on that controller, and report that they are healthy. */
+export function servicesRespond(services: readonly WebServiceName[]): Check {
   const ports = webServices.filter(({name}) => services.includes(name)).map(({name, port}) => `${name}:${port}`);
   return check('web-answers', {services: ports});
 }

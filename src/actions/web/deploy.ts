@@ -1,4 +1,4 @@
-// Phase 6: the web services behind nginx on every controller, from the same program.
+// Phase 6 deploys the web services behind nginx on every controller. They all run from the hpcha-tui executable.
 
 import {controllersOf, observersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -7,19 +7,20 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {sessionPackages, webServices} from '../../core/web/services.ts';
 import {word} from '../../text/cells.ts';
 import {t} from '../../text/phrases.ts';
-import {fileStep, filesStep} from '../file-steps.ts';
+import {waitOnly} from '../command-operations.ts';
+import {filesStep, writeStep} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn} from '../platform.ts';
 import {unreadableFiles} from '../site-files.ts';
 import {check, step} from '../step.ts';
 import {appStages, appSteps} from './deploy-apps.ts';
-import {authoritySteps, certificateFiles, certificateSteps} from './deploy-certificate.ts';
-import {groundFiles, groundSteps} from './deploy-files.ts';
+import {acmeSteps, certificateFiles, certificateSteps} from './deploy-certificate.ts';
+import {baseFiles, baseSteps} from './deploy-files.ts';
 import {deploysGrafana, grafanaNotes, grafanaSteps} from './deploy-grafana.ts';
-import {historyFiles, historySteps} from './deploy-prometheus.ts';
-import {proxyFiles, proxyGroundSteps, proxyRestarts, proxyStart} from './deploy-proxy.ts';
-import {answers, helperSteps, restartSteps, startSteps, unitFiles} from './deploy-units.ts';
+import {prometheusFiles, prometheusSteps} from './deploy-prometheus.ts';
+import {nginxDefaultsSteps, proxyFiles, proxyRestarts, proxyStart} from './deploy-proxy.ts';
+import {helperSteps, restartSteps, servicesRespond, startSteps, unitFiles} from './deploy-units.ts';
 import {administratorSteps} from './first-administrator.ts';
 import {inService} from './paths.ts';
 
@@ -59,7 +60,7 @@ function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...observers.flatMap((each) => restartSteps('web-restart', each)),
       ...hosts.flatMap((on) => proxyStart('web-proxy', on)),
       ...hosts.flatMap((on) => proxyRestarts('web-proxy-reload', on)),
-      ...hosts.flatMap((on) => authoritySteps('web-authority', on, config)),
+      ...hosts.flatMap((on) => acmeSteps('web-authority', on, config)),
       ...hosts.flatMap((on) => readySteps('web-ready', on)),
       ...appSteps(snapshot, config),
     ],
@@ -77,11 +78,11 @@ function fileSteps(
   const on = controller.hostname;
   const sets = distributionOn(snapshot, on)?.packages;
   const title = t('write the settings, secrets and units of the web services');
-  const common = [...groundFiles(config, controller), ...unitFiles(config, controller)];
+  const common = [...baseFiles(config, controller), ...unitFiles(config, controller)];
   if (!controller.services.web)
     return [
       packageStep(stage, on, ['curl', 'iputils-ping']),
-      ...groundSteps(stage, on, config),
+      ...baseSteps(stage, on, config),
       filesStep(stage, on, title, common),
     ];
   const withGrafana = deploysGrafana(snapshot, config, on);
@@ -89,36 +90,36 @@ function fileSteps(
     ...(sets?.web ?? []),
     ...(config.web.apps ? sessionPackages : []),
     ...(config.web.tls.mode === 'acme' ? (sets?.acme ?? []) : []),
-    ...(historySteps(stage, on, config).length > 0 ? (sets?.history ?? []) : []),
+    ...(prometheusSteps(stage, on, config).length > 0 ? (sets?.history ?? []) : []),
     ...(withGrafana ? (sets?.grafana ?? []) : []),
   ];
   return [
     packageStep(stage, on, packages),
-    ...groundSteps(stage, on, config),
+    ...baseSteps(stage, on, config),
     filesStep(stage, on, title, [
       ...common,
       ...certificateFiles(config),
       ...proxyFiles(config, controller, snapshot, withGrafana),
-      ...historyFiles(on, config),
+      ...prometheusFiles(on, config),
     ]),
     ...certificateSteps(stage, on, config),
-    ...proxyGroundSteps(stage, on),
-    ...historySteps(stage, on, config),
+    ...nginxDefaultsSteps(stage, on),
+    ...prometheusSteps(stage, on, config),
     ...(withGrafana ? grafanaSteps(stage, on, config) : []),
   ];
 }
 
-/** Last of all: from now on the address goes where nginx answers (keepalived's check looks at the mark). */
+/** The in-service marker is written last. From then on, keepalived's health check requires nginx to respond. */
 function readySteps(stage: string, on: string): readonly Step[] {
   return [
     step({
       stage,
       on,
       title: t('wait until all services respond'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
-      after: [answers(webServices.map(({name}) => name)), check('web-front-answers')],
+      operation: waitOnly,
+      after: [servicesRespond(webServices.map(({name}) => name)), check('web-front-answers')],
       timeoutMs: 90_000,
     }),
-    fileStep(stage, on, inService, ['The web services are part of what this controller offers.\n'], '0644', []),
+    writeStep(stage, on, inService, ['The web services are part of what this controller offers.\n']),
   ];
 }

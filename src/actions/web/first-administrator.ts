@@ -7,11 +7,14 @@ import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';
 import {program} from './paths.ts';
 
-/** The one-time password, which is never kept: it is made by whoever starts the run, who shows it when the step has changed something. */
+/**
+ * The one-time password is never stored. The process that starts the run generates it, and shows it if the step made a
+ * change.
+ */
 export const firstPassword = 'once.web_administrator';
 export const administratorStep = t('create the first administrator');
 
-/** The program itself makes the tables of auth_db and, where there is no administrator yet, the first one. */
+/** The executable creates the tables of auth_db and, if there is no administrator yet, the first one. */
 export function administratorSteps(stage: string, config: ClusterConfig): readonly Step[] {
   const host = controllersOf(config, 'web').find(({services}) => services.mariadb) ?? controllersOf(config, 'web')[0];
   if (host === undefined) return [];

@@ -1,4 +1,5 @@
-// Stops the web services: nginx first, so that browsers are told at once; then the services, their helpers and the history.
+// Stops the web services. nginx stops first, so that browsers get an error immediately. The services, their helpers and
+// Prometheus follow.
 
 import {controllersOf, observersOf} from '../../config/order.ts';
 import type {Stage, Step} from '../../core/plan.ts';
@@ -13,20 +14,24 @@ import {unitStops} from '../unit-steps.ts';
 import {helpers} from './deploy-units.ts';
 import {inService, prometheus, proxyUnit, webTarget} from './paths.ts';
 
-const away: Stage = {id: 'stop-web-mark', title: t('exclude nginx from the VIP health check'), mode: 'parallel'};
-const front: Stage = {id: 'stop-web-front', title: t('stop nginx'), mode: 'parallel'};
+const removeMarkerStage: Stage = {
+  id: 'stop-web-mark',
+  title: t('exclude nginx from the VIP health check'),
+  mode: 'parallel',
+};
+const nginxStage: Stage = {id: 'stop-web-front', title: t('stop nginx'), mode: 'parallel'};
 const services: Stage = {id: 'stop-web-services', title: t('stop the web services'), mode: 'parallel'};
 
 export function stopWeb(context: ActionContext<StopInput>): StopPart {
   const hosts = controllersOf(context.config, 'web').map(({hostname}) => hostname);
-  const others = [webTarget, ...helpers.map((name) => `hpcha-${name}.socket`), prometheus.unit];
-  const everywhere = stopsItEverywhere(context, hosts);
+  const backendUnits = [webTarget, ...helpers.map((name) => `hpcha-${name}.socket`), prometheus.unit];
+  const everywhere = stopsOnlyWebEverywhere(context, hosts);
   return {
-    stages: [away, front, services],
+    stages: [removeMarkerStage, nginxStage, services],
     steps: [
-      ...(everywhere ? hosts.map(takeMarkAway) : []),
-      ...unitStops({stage: front, unit: proxyUnit, hosts}),
-      ...others.flatMap((unit) =>
+      ...(everywhere ? hosts.map(removeMarkerStep) : []),
+      ...unitStops({stage: nginxStage, unit: proxyUnit, hosts}),
+      ...backendUnits.flatMap((unit) =>
         unitStops({
           stage: services,
           unit,
@@ -40,18 +45,21 @@ export function stopWeb(context: ActionContext<StopInput>): StopPart {
 }
 
 /**
- * Only a decision that web shall be nowhere is one that keepalived's check need not call a fault. While a controller that was left
- * out may still serve, the address belongs there; a stop of everything stops keepalived itself, and a boot after it must find the
- * mark, because the services come back with it.
+ * The in-service marker is removed only when the web services alone are stopped on every controller. If an excluded
+ * controller may still serve them, the VIP belongs there. After a stop of all services, the marker must remain, because
+ * the web services start again at the next boot.
  */
-function stopsItEverywhere({snapshot, input}: ActionContext<StopInput>, hosts: readonly HostName[]): boolean {
+function stopsOnlyWebEverywhere({snapshot, input}: ActionContext<StopInput>, hosts: readonly HostName[]): boolean {
   return input.service === 'web' && hosts.every((host) => readingOf(snapshot, 'reach', host).kind === 'seen');
 }
 
-/** Before nginx goes anywhere, so that no check fails on the way. Phase 6 leaves the mark again as its last step. */
-function takeMarkAway(on: HostName): Step {
+/**
+ * This runs before nginx stops anywhere, so that no health check fails. The last step of phase 6 creates the marker
+ * again.
+ */
+function removeMarkerStep(on: HostName): Step {
   return step({
-    stage: away.id,
+    stage: removeMarkerStage.id,
     on,
     title: t('remove the in-service marker of the web services'),
     operation: {

@@ -1,4 +1,4 @@
-// reset-web-password: a user of the web services gets a new password for one use, told to whoever started the run and kept by nobody.
+// Plans `reset-web-password`. A portal user gets a one-time password, which is shown to the operator and never stored.
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -17,20 +17,22 @@ export type ResetInput = {readonly user: string};
 
 export const resetNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'web'];
 
-/** Made by whoever starts the run (src/runner/generated-secrets.ts); in the plan only this name. */
+/** The process that starts the run generates the password. The plan contains only this name. */
 export const newPassword = 'once.web_password';
 
-/** What Auth takes for a name (src/web/auth/user.ts); it begins with no dash, so it can be no flag. */
+/**
+ * The user names that Auth accepts (src/web/auth/user.ts). None starts with a dash, so none can be mistaken for a flag.
+ */
 const userName = /^[a-z0-9][a-z0-9._@-]{0,63}$/;
 
 export function isUserName(text: string): boolean {
   return userName.test(text);
 }
 
-/** Asked of one controller, whose database is shared by all. Refused where none has the web services and is seen. */
+/** Runs on one controller, because all share the database. Refuses if no reachable controller has the web services. */
 export function planResetPassword({snapshot, config, input: {user}}: ActionContext<ResetInput>): PlanResult {
-  const on = whereToAsk(snapshot, config);
-  if (on === undefined) return {kind: 'refusal', findings: [nowhere(user)]};
+  const on = chooseHost(snapshot, config);
+  if (on === undefined) return {kind: 'refusal', findings: [noHostAvailable(user)]};
   const stage = {
     id: 'reset-web-password',
     title: t('issue a one-time password for {user}', {user}),
@@ -53,7 +55,7 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
             kind: 'exec',
             argv: [program, 'administrator', 'reset', user],
             stdin: [{secret: newPassword}],
-            // Each run gives another one: whoever lost the last cannot be helped by its still being there.
+            // Every run sets a new password, because an operator who lost the last one needs another.
             unless: never,
           },
           after: [check('web-password-pending', {program, user})],
@@ -69,17 +71,19 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
   };
 }
 
-/** One that was seen to have the services; its own database first: no other one's loss then touches it. */
-function whereToAsk(snapshot: Snapshot, config: ClusterConfig): HostName | undefined {
-  const able = controllersOf(config, 'web')
+/**
+ * Prefers a controller with its own database node, so that the failure of another controller cannot affect the reset.
+ */
+function chooseHost(snapshot: Snapshot, config: ClusterConfig): HostName | undefined {
+  const candidates = controllersOf(config, 'web')
     .map(({hostname}) => hostname)
     .filter(
       (host) => readingOf(snapshot, 'reach', host).kind === 'seen' && readingOf(snapshot, 'web', host).kind === 'seen',
     );
-  return able.find((host) => readingOf(snapshot, 'mariadb', host).kind === 'seen') ?? able[0];
+  return candidates.find((host) => readingOf(snapshot, 'mariadb', host).kind === 'seen') ?? candidates[0];
 }
 
-function nowhere(user: string): Finding {
+function noHostAvailable(user: string): Finding {
   return {
     code: 'WebPasswordNowhere',
     level: 'critical',

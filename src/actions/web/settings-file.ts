@@ -11,16 +11,20 @@ import {slurmPaths} from '../slurm/paths.ts';
 import {prometheus} from './paths.ts';
 
 const bytesPerGb = 1024 ** 3;
-/** Stands where the public key will be; nothing else in the file can look like it. */
-const keyHole = '@token-key@';
+/** A placeholder for the public key. Nothing else in the file can look like it. */
+const keyPlaceholder = '@token-key@';
 
-/** The text of web.json; the public key of the tokens is derived from a secret, so only the Runner can write it. */
+/**
+ * The content of web.json. The public key of the tokens is derived from a secret, so only the Runner can fill it in.
+ */
 export function settingsText(config: ClusterConfig, controller: ControllerConfig): Content {
-  const [before = '', after = ''] = `${JSON.stringify(settingsOf(config, controller), null, 2)}\n`.split(keyHole);
+  const [before = '', after = ''] = `${JSON.stringify(settingsOf(config, controller), null, 2)}\n`.split(
+    keyPlaceholder,
+  );
   return text`${before}${tokenSecret(config, `token-key/${config.cluster.name}`)}${after}`;
 }
 
-/** What the file says, with `@token-key@` for the key; a test holds it against the schema of the services. */
+/** The settings, with a placeholder for the key. A test validates them against the services' schema. */
 function settingsOf(config: ClusterConfig, controller: ControllerConfig): object {
   const {web, storage, network} = config;
   const members = controllersOf(config, 'web');
@@ -32,7 +36,7 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
     listen: ['127.0.0.1', controller.ip_address],
     vip: network.vip,
     origins: [...siteNames(config), ...siteAddresses(config)].map((name) => `https://${name}`),
-    tokenKey: keyHole,
+    tokenKey: keyPlaceholder,
     database: {host: databaseHost(config, controller), port: 3306, name: 'auth_db', user: 'auth'},
     redis: redisOf(config),
     files: {
@@ -55,7 +59,7 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
   };
 }
 
-/** Names that the certificate and the site answer to: the domain first, it is what people type. */
+/** The names for the certificate and the site. The domain comes first, because that is what users type. */
 export function siteNames(config: ClusterConfig): readonly string[] {
   const hosts = controllersOf(config, 'web').map(({hostname}) => hostname);
   return [...new Set([...(config.web.domain === undefined ? [] : [config.web.domain]), ...hosts])];
@@ -75,7 +79,7 @@ export function maxUploadBytes(config: ClusterConfig): number {
   return Math.round(config.web.files.max_upload_gb * bytesPerGb);
 }
 
-/** Its own server where it has one: no other one's loss then touches it. */
+/** Prefers the local database node, so that the failure of another controller does not affect this one. */
 function databaseHost(config: ClusterConfig, controller: ControllerConfig): string {
   if (controller.services.mariadb) return '127.0.0.1';
   return controllersOf(config, 'mariadb')[0]?.ip_address ?? config.network.vip;

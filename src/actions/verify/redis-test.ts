@@ -5,24 +5,25 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
+import {waitOnly} from '../command-operations.ts';
 import {slotRange} from '../redis/deploy-cluster.ts';
 import {check, step} from '../step.ts';
-import {cleanStage, proveStage} from './proofs.ts';
 import {keyInRange} from './redis-key-slot.ts';
+import {cleanStage, proveStage} from './service-tests.ts';
 
-export type RedisProofLocation = {
+export type RedisTestOptions = {
   readonly stages: {readonly prove: string; readonly see: string; readonly clean: string};
-  /** Names of the keys begin with it. */
+  /** The prefix of the test keys. */
   readonly key: string;
 };
 
-const verifyLocation: RedisProofLocation = {
+const phaseOptions: RedisTestOptions = {
   stages: {prove: proveStage, see: 'verify-see', clean: cleanStage},
   key: 'hpcha:verify',
 };
 
-/** A counter that goes up: its new value is on the master, whoever that is, and on its replicas. */
-export function redisProof(config: ClusterConfig, {stages, key: prefix} = verifyLocation): readonly Step[] {
+/** Increments a counter on the current master, and reads the new value there and on its replicas. */
+export function redisTestSteps(config: ClusterConfig, {stages, key: prefix} = phaseOptions): readonly Step[] {
   const controllers = controllersOf(config, 'redis');
   const cluster = config.redis.mode === 'cluster';
   const keys = cluster
@@ -30,7 +31,7 @@ export function redisProof(config: ClusterConfig, {stages, key: prefix} = verify
     : [prefix];
   const ports = cluster ? [6379, 6380] : [6379];
   const hosts = controllers.map(({hostname}) => hostname);
-  const act = (
+  const redisSteps = (
     stage: string,
     title: 'increment the test counter on {instance}' | 'delete the test counter from {instance}',
     commands: readonly (readonly string[])[],
@@ -47,26 +48,26 @@ export function redisProof(config: ClusterConfig, {stages, key: prefix} = verify
         }),
       ),
     );
-  // A counter that outlives a run that failed half-way ends by itself.
-  const count = keys.flatMap((key) => [
+  // The counter expires, in case the run fails before its cleanup.
+  const increments = keys.flatMap((key) => [
     ['INCR', key],
     ['EXPIRE', key, '300'],
   ]);
-  const seen = cluster
+  const readBackChecks = cluster
     ? keys.map((key) => check('verify-one-owner', {key, hosts, ports: ports.map(String)}))
     : [check('verify-same-value', {key: prefix, hosts})];
   return [
-    ...act(stages.prove, 'increment the test counter on {instance}', count, []),
+    ...redisSteps(stages.prove, 'increment the test counter on {instance}', increments, []),
     ...hosts.slice(0, 1).map((on) =>
       step({
         stage: stages.see,
         on,
         title: t('read the test counters back'),
-        operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
-        after: seen,
+        operation: waitOnly,
+        after: readBackChecks,
       }),
     ),
-    ...act(
+    ...redisSteps(
       stages.clean,
       'delete the test counter from {instance}',
       keys.map((key) => ['DEL', key]),

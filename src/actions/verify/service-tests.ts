@@ -12,13 +12,18 @@ import {t} from '../../text/phrases.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check, step} from '../step.ts';
 
-/** Every proof is made in the first stage and taken away in the second. */
+/** The first stage creates the test data, and the second removes it. */
 export const proveStage = 'verify-prove';
 export const cleanStage = 'verify-clean';
 
-type Proof = {readonly on: HostName; readonly title: Text; readonly argv: Argv; readonly after?: readonly Check[]};
+type TestCommand = {
+  readonly on: HostName;
+  readonly title: Text;
+  readonly argv: Argv;
+  readonly after?: readonly Check[];
+};
 
-function proof(stage: string, {on, title, argv, after = []}: Proof, timeoutMs = 60_000): Step {
+function testStep(stage: string, {on, title, argv, after = []}: TestCommand, timeoutMs = 60_000): Step {
   return step({stage, on, title, operation: {kind: 'verify', act: {via: 'exec', argv}}, after, timeoutMs});
 }
 
@@ -26,20 +31,23 @@ function hostsOfService(config: ClusterConfig, service: ManagedService): readonl
   return controllersOf(config, service).map(({hostname}) => hostname);
 }
 
-/** A file with fresh content, written through one mount and read through all. The directory is the write check's. */
-export function fileProof(config: ClusterConfig): readonly Step[] {
+/**
+ * Writes a file with random content through one mount, and reads it through all. The write check has created the
+ * directory.
+ */
+export function volumeTestSteps(config: ClusterConfig): readonly Step[] {
   const hosts = hostsOfService(config, 'glusterfs');
   const [on] = hosts;
   if (on === undefined) return [];
   const path = `${config.storage.gluster.mount_point}/.hpcha/verify`;
   return [
-    proof(proveStage, {
+    testStep(proveStage, {
       on,
       title: t('write a file and read it on every controller'),
       argv: ['cp', '/proc/sys/kernel/random/uuid', path],
       after: [check('verify-same-file', {path, hosts})],
     }),
-    proof(cleanStage, {on, title: t('delete the test file'), argv: ['rm', '-f', path]}),
+    testStep(cleanStage, {on, title: t('delete the test file'), argv: ['rm', '-f', path]}),
   ];
 }
 
@@ -48,19 +56,19 @@ const rowSql =
   ' CREATE TABLE IF NOT EXISTS hpcha_verify.proof (id INT PRIMARY KEY, value CHAR(36)) ENGINE=InnoDB;' +
   ' REPLACE INTO hpcha_verify.proof VALUES (1, UUID());';
 
-/** A row with a fresh value, written on one controller and read on all. */
-export function rowProof(config: ClusterConfig): readonly Step[] {
+/** Writes a row with a random value on one controller, and reads it on all. */
+export function databaseTestSteps(config: ClusterConfig): readonly Step[] {
   const hosts = hostsOfService(config, 'mariadb');
   const [on] = hosts;
   if (on === undefined) return [];
   return [
-    proof(proveStage, {
+    testStep(proveStage, {
       on,
       title: t('write a row and read it on every controller'),
       argv: ['mariadb', '-e', rowSql],
       after: [check('verify-same-row', {hosts})],
     }),
-    proof(cleanStage, {
+    testStep(cleanStage, {
       on,
       title: t('drop the test database'),
       argv: ['mariadb', '-e', 'DROP DATABASE IF EXISTS hpcha_verify'],
@@ -68,28 +76,28 @@ export function rowProof(config: ClusterConfig): readonly Step[] {
   ];
 }
 
-/** Runs a job where a node is idle; a cluster that is full of work has proven itself already and is not held up. */
+/** Runs a job if a node is idle. A cluster that is fully busy evidently works, and is not delayed. */
 export const jobScript =
   '[ "$("$1" --noheader --states=idle --format=%D --partition="$3" | head -n 1)" -gt 0 ] 2>/dev/null ||' +
-  ' { echo "no node is idle: no job was run"; exit 0; };' +
+  ' { echo "skipped the test job, because no node is idle"; exit 0; };' +
   ' exec timeout 60 "$2" --partition="$3" --immediate=30 --time=1 --nodes=1 --ntasks=1 hostname';
 
-export function jobProof(config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
+export function jobTestSteps(config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
   const [on] = hostsOfService(config, 'slurm');
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
   if (on === undefined || partition === undefined || nodes.length === 0) return [];
   const {bin} = slurmPaths(config);
   const argv: Argv = ['sh', '-c', jobScript, 'hpcha-verify-job', `${bin}sinfo`, `${bin}srun`, partition.name];
   const usable = check('slurm-nodes-usable', {bin, nodes: nodes.map(({hostname}) => hostname)});
-  return [proof(proveStage, {on, title: t('run a job on a compute node'), argv, after: [usable]}, 90_000)];
+  return [testStep(proveStage, {on, title: t('run a job on a compute node'), argv, after: [usable]}, 90_000)];
 }
 
-/** Exactly one controller holds the address, and it answers all of them. */
-export function addressProof(config: ClusterConfig): readonly Step[] {
+/** Checks that exactly one controller holds the VIP, and that every controller can reach it. */
+export function vipTestSteps(config: ClusterConfig): readonly Step[] {
   const hosts = hostsOfService(config, 'keepalived');
   const vip = config.network.vip;
   return hosts.map((on) =>
-    proof(proveStage, {
+    testStep(proveStage, {
       on,
       title: t('check that the VIP is reachable'),
       argv: ['true'],

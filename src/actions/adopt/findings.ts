@@ -1,4 +1,5 @@
-// What a takeover would lose or cannot do, and what it leaves behind: said before anything is touched.
+// The findings of `adopt`: what prevents the adoption, what it would lose, and what it leaves behind. All of them are
+// reported before anything changes.
 
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {controllerNamed} from '../../config/order.ts';
@@ -19,10 +20,12 @@ import {webServices} from '../../core/web/services.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {slurmMeaning} from '../hand-edits.ts';
 import {processTracking, scriptKeeping, slurmConf} from '../slurm/conf.ts';
-import {hasFile, hostsWith, oldWebUnitsOn, type Takeover} from './takeover.ts';
+import {type Adoption, hostHasFile, hostsWith, oldWebUnitsOn} from './adoption.ts';
 
-/** One finding for all of `items`, none where there is none. A loss can be accepted by --override, an obstacle cannot. */
-function finding(
+/**
+ * One finding that lists all `items`, or none if there are none. `--override` can accept a loss, but not an obstacle.
+ */
+function listFinding(
   kind: 'obstacle' | 'loss' | 'note',
   code: CodeWith<'list'>,
   items: readonly string[],
@@ -42,55 +45,55 @@ function finding(
       ];
 }
 
-function onEach(
-  takeover: Takeover,
+function collectFromHosts(
+  adoption: Adoption,
   service: ManagedService,
   find: (inventory: InventoryFacts, host: HostName) => readonly string[],
 ): readonly string[] {
-  return [...takeover.inventories].flatMap(([host, inventory]) =>
-    hostsWith(takeover, service).includes(host) ? find(inventory, host) : [],
+  return [...adoption.inventories].flatMap(([host, inventory]) =>
+    hostsWith(adoption, service).includes(host) ? find(inventory, host) : [],
   );
 }
 
-export function takeoverBlockers(takeover: Takeover): readonly Finding[] {
-  const {config} = takeover;
+export function adoptionBlockers(adoption: Adoption): readonly Finding[] {
+  const {config} = adoption;
   return [
-    ...finding('obstacle', 'AdoptNotWhole', unwell(takeover)),
-    ...finding('obstacle', 'AdoptUnsupported', unsupported(takeover)),
-    ...finding(
+    ...listFinding('obstacle', 'AdoptNotWhole', unhealthyMembers(adoption)),
+    ...listFinding('obstacle', 'AdoptUnsupported', unsupportedSettings(adoption)),
+    ...listFinding(
       'obstacle',
       'AdoptRedisOpen',
-      onEach(takeover, 'redis', ({redis}, host) =>
+      collectFromHosts(adoption, 'redis', ({redis}, host) =>
         redis !== null && redisDirective(redis, 'requirepass') === undefined ? [host] : [],
       ),
     ),
-    ...finding(
+    ...listFinding(
       'obstacle',
       'AdoptOptionsWin',
-      hostsWith(takeover, 'mariadb').flatMap((host) => {
-        const file = seenValue(readingOf(takeover.snapshot, 'mariadb', host))?.addressFile ?? '';
+      hostsWith(adoption, 'mariadb').flatMap((host) => {
+        const file = seenValue(readingOf(adoption.snapshot, 'mariadb', host))?.addressFile ?? '';
         return file > serverSettingsFile && file.startsWith('/etc/mysql/') ? [`${host}:${file}`] : [];
       }),
     ),
-    ...finding(
+    ...listFinding(
       'obstacle',
       'AdoptPortTaken',
-      onEach(takeover, 'web', ({listening}, host) =>
+      collectFromHosts(adoption, 'web', ({listening}, host) =>
         listening
           .filter(({port}) => [80, 443, ...webServices.map((each) => each.port)].includes(port))
-          .filter(({unit}) => !unit.startsWith('hpcha-') && !['nginx', ...oldWebUnitsOn(takeover, host)].includes(unit))
+          .filter(({unit}) => !unit.startsWith('hpcha-') && !['nginx', ...oldWebUnitsOn(adoption, host)].includes(unit))
           .map(({port, unit}) => `${host}:${port} (${unit})`),
       ),
     ),
-    ...finding(
+    ...listFinding(
       'loss',
       'AdoptSlurmSettings',
-      onEach(takeover, 'slurm', ({slurm}) => changedSettings(slurm.conf, takeover)),
+      collectFromHosts(adoption, 'slurm', ({slurm}) => changedSettings(slurm.conf, adoption)),
     ),
-    ...finding(
+    ...listFinding(
       'loss',
       'AdoptAccountingSettings',
-      onEach(takeover, 'slurm', ({slurm}) =>
+      collectFromHosts(adoption, 'slurm', ({slurm}) =>
         slurmGlobals(slurm.accountingConf)
           .filter(
             ([key]) =>
@@ -100,40 +103,43 @@ export function takeoverBlockers(takeover: Takeover): readonly Finding[] {
           .map(([key, value]) => slurmSetting(key, value)),
       ),
     ),
-    ...finding(
+    ...listFinding(
       'loss',
       'AdoptAccountsByName',
-      onEach(takeover, 'mariadb', ({accounts}) =>
+      collectFromHosts(adoption, 'mariadb', ({accounts}) =>
         (accounts ?? [])
           .filter(({user, host}) => user !== '' && /[a-z]/i.test(host) && host !== 'localhost' && !host.includes(':'))
           .map(({user, host}) => `${user}@${host}`),
       ),
     ),
-    ...finding('loss', 'AdoptOtherClients', otherClients(takeover)),
-    ...finding(
+    ...listFinding('loss', 'AdoptOtherClients', otherClients(adoption)),
+    ...listFinding(
       'loss',
       'AdoptOtherAddresses',
-      onEach(takeover, 'keepalived', ({vrrp}) =>
+      collectFromHosts(adoption, 'keepalived', ({vrrp}) =>
         vrrp.flatMap(({addresses}) => addresses).filter((each) => each.split('/')[0] !== config.network.vip),
       ),
     ),
   ];
 }
 
-/** Restarts take the cluster's one spare controller, so it must have it. A takeover that was begun may have stopped these itself. */
-function unwell(takeover: Takeover): readonly string[] {
-  const {snapshot} = takeover;
-  const fresh = (service: 'mariadb' | 'redis'): readonly HostName[] =>
-    hostsWith(takeover, service).filter((host) => !hasFile(takeover, host, `${takeoverFolder}/begun`));
-  const owners = vipOwners(takeover);
+/**
+ * The rolling restarts use up the cluster's fault tolerance, so every member must be healthy. Hosts on which an
+ * adoption has begun are skipped, because that run may have stopped their services.
+ */
+function unhealthyMembers(adoption: Adoption): readonly string[] {
+  const {snapshot} = adoption;
+  const untouchedHosts = (service: 'mariadb' | 'redis'): readonly HostName[] =>
+    hostsWith(adoption, service).filter((host) => !hostHasFile(adoption, host, `${takeoverFolder}/begun`));
+  const owners = vipOwners(adoption);
   return [
-    ...fresh('mariadb')
+    ...untouchedHosts('mariadb')
       .filter((host) => {
         const facts = seenValue(readingOf(snapshot, 'mariadb', host));
         return facts !== undefined && facts.status?.['wsrep_local_state_comment'] !== 'Synced';
       })
       .map((host) => `MariaDB ${host}`),
-    ...fresh('redis')
+    ...untouchedHosts('redis')
       .filter((host) => seenValue(readingOf(snapshot, 'redis', host))?.instances[0]?.info === null)
       .map((host) => `Redis ${host}`),
     ...(seenValue(snapshot.shared.glusterVolume)?.volume?.bricks ?? [])
@@ -143,104 +149,112 @@ function unwell(takeover: Takeover): readonly string[] {
   ];
 }
 
-function unsupported(takeover: Takeover): readonly string[] {
-  const {config, snapshot} = takeover;
-  const other = (text: string, fixed: Readonly<Record<string, string>>): readonly string[] =>
+function unsupportedSettings(adoption: Adoption): readonly string[] {
+  const {config, snapshot} = adoption;
+  const differentFrom = (text: string, fixed: Readonly<Record<string, string>>): readonly string[] =>
     Object.entries(fixed).flatMap(([key, only]) => {
       const value = slurmValue(slurmGlobals(text), key) ?? only;
       return value === only ? [] : [slurmSetting(key, value)];
     });
-  const elsewhere = (text: string, key: string): readonly string[] => {
+  const externalHost = (text: string, key: string): readonly string[] => {
     const host = slurmValue(slurmGlobals(text), key) ?? 'localhost';
-    const here =
+    const isLocal =
       ['localhost', '127.0.0.1', config.network.vip].includes(host) ||
       [host, ...host.split('.', 1)].some((name) => controllerNamed(config, name));
-    return here ? [] : [slurmSetting(key, host)];
+    return isLocal ? [] : [slurmSetting(key, host)];
   };
   return [
     ...Object.entries(config.units ?? {}).map(([usual, name]) => `units.${usual}=${name}`),
-    ...onEach(takeover, 'slurm', ({slurm}) => [
-      ...other(slurm.conf, fixedSlurmSettings),
-      ...other(slurm.accountingConf, {StorageLoc: 'slurm_acct_db'}),
-      ...elsewhere(slurm.conf, 'AccountingStorageHost'),
-      ...elsewhere(slurm.accountingConf, 'StorageHost'),
+    ...collectFromHosts(adoption, 'slurm', ({slurm}) => [
+      ...differentFrom(slurm.conf, fixedSlurmSettings),
+      ...differentFrom(slurm.accountingConf, {StorageLoc: 'slurm_acct_db'}),
+      ...externalHost(slurm.conf, 'AccountingStorageHost'),
+      ...externalHost(slurm.accountingConf, 'StorageHost'),
       ...(slurm.conf !== '' && slurm.prefix !== (config.slurm.prefix ?? null)
         ? [`slurm.prefix=${slurm.prefix ?? '/usr'}`]
         : []),
     ]),
-    ...hostsWith(takeover, 'mariadb').flatMap((host) => {
+    ...hostsWith(adoption, 'mariadb').flatMap((host) => {
       const {otherDatadir: path, variables} = seenValue(readingOf(snapshot, 'mariadb', host)) ?? {};
-      // Our provider options replace theirs: a node without TLS could not join those with it.
+      // Our provider options replace the existing ones, and a node without TLS could not join the nodes that use it.
       const encrypted = variables?.['wsrep_provider_options']?.match(/socket\.ssl = (?:YES|true)/i) ?? [];
       return [...(path === undefined ? [] : [`datadir=${path}`]), ...encrypted];
     }),
   ];
 }
 
-/** Settings of the running slurm.conf that ours would drop or give another value, and those that ours would set against Slurm's default. */
-function changedSettings(conf: string, {snapshot, config}: Takeover): readonly string[] {
+/**
+ * The settings of the running slurm.conf that ours would drop or change, and the Slurm defaults that ours would
+ * override.
+ */
+function changedSettings(conf: string, {snapshot, config}: Adoption): readonly string[] {
   if (conf === '') return [];
   const ours = slurmConf(config, processTracking(snapshot, config), scriptKeeping(snapshot, config)).join('');
-  const differing = (theirs: SlurmLine, wanted: SlurmLine): readonly string[] =>
-    theirs.flatMap(([key]) => {
-      const value = slurmValue(theirs, key) ?? '';
+  const changedOptions = (existing: SlurmLine, wanted: SlurmLine): readonly string[] =>
+    existing.flatMap(([key]) => {
+      const value = slurmValue(existing, key) ?? '';
       return !isSlurmOption(key) || slurmMeaning(key, value) === slurmMeaning(key, slurmValue(wanted, key) ?? '')
         ? []
         : [slurmSetting(key, value)];
     });
   return [
-    ...differing([...presetSlurmSettings.map((key) => [key, ''] as const), ...slurmGlobals(conf)], slurmGlobals(ours)),
+    ...changedOptions(
+      [...presetSlurmSettings.map((key) => [key, ''] as const), ...slurmGlobals(conf)],
+      slurmGlobals(ours),
+    ),
     ...(['NodeName', 'PartitionName', 'NodeSet'] as const).flatMap((kind) => {
       const wanted = slurmEntities(ours, kind);
       return [...slurmEntities(conf, kind)].flatMap(([name, settings]) => {
         const same = wanted.get(name);
         return same === undefined
           ? [`${kind}=${name}`]
-          : differing(settings, same).map((setting) => `${name} ${setting}`);
+          : changedOptions(settings, same).map((setting) => `${name} ${setting}`);
       });
     }),
   ];
 }
 
-/** The volume's auth.allow and the firewall let only the configuration's machines in. */
-function otherClients({config, inventories}: Takeover): readonly string[] {
+/** Clients that would be locked out: the volume's auth.allow and the firewall admit only the configured hosts. */
+function otherClients({config, inventories}: Adoption): readonly string[] {
   const known = [
     config.network.vip,
     ...[...config.nodes.controllers, ...config.nodes.compute_nodes].map(({ip_address}) => ip_address),
   ];
-  const guarded = config.network.firewall === 'off' ? [24007] : [24007, 3306, 4567, 6379, 26379, 6817, 6819];
+  const restrictedPorts = config.network.firewall === 'off' ? [24007] : [24007, 3306, 4567, 6379, 26379, 6817, 6819];
   return [...inventories.values()]
     .flatMap(({connections}) => connections)
-    .filter(({port, peer}) => guarded.includes(port) && !known.includes(peer) && !/^127\.|^\[::1\]/.test(peer))
+    .filter(({port, peer}) => restrictedPorts.includes(port) && !known.includes(peer) && !/^127\.|^\[::1\]/.test(peer))
     .map(({peer, port}) => `${peer} → ${port}`)
     .sort();
 }
 
-export function takeoverNotes(takeover: Takeover): readonly Finding[] {
-  const {config, inventories} = takeover;
+export function adoptionNotes(adoption: Adoption): readonly Finding[] {
+  const {config, inventories} = adoption;
   const hosts = [...inventories.keys()];
-  const machines = [...config.nodes.controllers, ...config.nodes.compute_nodes];
-  const addresses = new Map(machines.map(({hostname, ip_address}) => [hostname, ip_address]));
+  const configuredHosts = [...config.nodes.controllers, ...config.nodes.compute_nodes];
+  const addresses = new Map(configuredHosts.map(({hostname, ip_address}) => [hostname, ip_address]));
   return [
-    ...finding('note', 'AdoptLeftovers', [`${takeoverFolder}/before.tar`]),
-    ...finding(
+    ...listFinding('note', 'AdoptLeftovers', [`${takeoverFolder}/before.tar`]),
+    ...listFinding(
       'note',
       'AdoptOldSite',
-      hosts.filter((host) => oldWebUnitsOn(takeover, host).length > 0),
+      hosts.filter((host) => oldWebUnitsOn(adoption, host).length > 0),
     ),
-    ...finding(
+    ...listFinding(
       'note',
       'AdoptSecondSlurm',
-      hosts.filter((host) => config.slurm.prefix === undefined && hasFile(takeover, host, '/etc/profile.d/slurm.sh')),
+      hosts.filter(
+        (host) => config.slurm.prefix === undefined && hostHasFile(adoption, host, '/etc/profile.d/slurm.sh'),
+      ),
     ),
-    ...finding(
+    ...listFinding(
       'note',
       'AdoptRedisEviction',
-      onEach(takeover, 'redis', ({redis}) => redisDirective(redis, 'maxmemory-policy') ?? []).filter(
+      collectFromHosts(adoption, 'redis', ({redis}) => redisDirective(redis, 'maxmemory-policy') ?? []).filter(
         (policy) => policy !== 'noeviction',
       ),
     ),
-    ...finding(
+    ...listFinding(
       'note',
       'AdoptHostsDiffer',
       [...inventories].flatMap(([host, inventory]) =>
