@@ -1,4 +1,5 @@
-// The composition root: this process's arguments, streams and signals to one command, and its exit code. It loads no more than that command needs.
+// The entry point. It dispatches the arguments to one command, loads only what that command needs, and sets the exit
+// code.
 
 import {supervisorCommand} from './core/slurm-lease.ts';
 import {version} from './version.ts';

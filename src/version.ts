@@ -1,4 +1,4 @@
-// The version that the program says it has; package.json is where it is kept.
+// The program's version, from package.json.
 
 import packageJson from '../package.json' with {type: 'json'};
 

@@ -1,4 +1,4 @@
-// The table of commands as it is typed into a shell, for what packages carry beside the program: manual page and completion.
+// Produces the man page and the completion scripts of the packages from the command definitions.
 
 import type {Command} from 'commander';
 import type {CliIo} from '../../src/cli/io.ts';
@@ -17,14 +17,14 @@ export function manualPage(): string {
   return manPage(commandTable());
 }
 
-/** The script for Tab, as `hpcha-tui completion SHELL` prints it. */
+/** The output of `hpcha-tui completion SHELL`. */
 export async function completionScript(shell: 'bash' | 'zsh' | 'fish'): Promise<string> {
   let text = '';
   const exitCode = await runProgram(
     ['completion', shell],
     quietIo((part) => (text += part)),
   );
-  if (exitCode !== 0) throw new Error(`completion ${shell} ended with ${exitCode}`);
+  if (exitCode !== 0) throw new Error(`completion ${shell} exited with ${exitCode}`);
   return text;
 }
 
@@ -36,7 +36,7 @@ function quietIo(stdout: (text: string) => void): CliIo {
     cwd: '/',
     stdoutIsTty: false,
     stdinIsTty: false,
-    ask: () => Promise.reject(new Error('nobody is there to be asked')),
+    ask: () => Promise.reject(new Error('cannot prompt during packaging')),
     signal: new AbortController().signal,
   };
 }

@@ -1,4 +1,5 @@
-// The package for Debian and Ubuntu: the single executable with its manual page and completion, and the folder of the configuration.
+// Builds the Debian package: the single executable, its man page, its completion scripts and the configuration
+// directory.
 
 import {spawnSync} from 'node:child_process';
 import {createHash} from 'node:crypto';
@@ -24,7 +25,7 @@ import {completionScript, manualPage} from './command-table.ts';
 const architectures: Readonly<Record<string, string>> = {x64: 'amd64', arm64: 'arm64'};
 
 /** Writes hpcha-tui_VERSION_ARCHITECTURE.deb into `place` and returns its path. The same inputs give the same bytes. */
-export async function makeDebPackage(executable: string, place: string): Promise<string> {
+export async function makeDebPackage(executable: string, outputDirectory: string): Promise<string> {
   const architecture = architectures[process.arch];
   if (architecture === undefined) throw new Error(`Debian has no name for ${process.arch} here`);
   const root = mkdtempSync(path.join(tmpdir(), 'hpcha-deb-'));
@@ -32,16 +33,16 @@ export async function makeDebPackage(executable: string, place: string): Promise
     chmodSync(root, 0o755);
     await fill(root, executable);
     const control = path.join(root, 'DEBIAN');
-    const files = filesBelow(root);
+    const files = listFiles(root);
     mkdirSync(control);
     writeFileSync(path.join(control, 'control'), controlText(architecture, files));
     writeFileSync(path.join(control, 'md5sums'), files.map((file) => sumLine(root, file)).join(''));
-    const deb = path.join(place, `hpcha-tui_${packageJson.version}_${architecture}.deb`);
-    // Debian 11 reads xz, not yet zstd; a higher level takes three times as long for a tenth less.
+    const deb = path.join(outputDirectory, `hpcha-tui_${packageJson.version}_${architecture}.deb`);
+    // Debian 11 supports xz but not zstd. A higher level takes three times as long and saves only a tenth.
     const args = ['--root-owner-group', '-Zxz', '-z0', '--build', root, deb];
     const {status, stderr, error} = spawnSync('dpkg-deb', args, {
       encoding: 'utf8',
-      env: {...process.env, SOURCE_DATE_EPOCH: process.env['SOURCE_DATE_EPOCH'] ?? lastChange()},
+      env: {...process.env, SOURCE_DATE_EPOCH: process.env['SOURCE_DATE_EPOCH'] ?? lastCommitTime()},
     });
     if (status !== 0) throw new Error(`dpkg-deb: ${error?.message ?? stderr}`);
     return deb;
@@ -59,7 +60,7 @@ async function fill(root: string, executable: string): Promise<void> {
   const man = gzipSync(manualPage(), {level: 9});
   write('usr/share/man/man1/hpcha-tui.1.gz', man);
   write('usr/share/bash-completion/completions/hpcha-tui', await completionScript('bash'));
-  // zsh loads this file at the first Tab, which is to be answered too.
+  // zsh loads this file on the first Tab, so the file must also complete that Tab.
   write(
     'usr/share/zsh/vendor-completions/_hpcha-tui',
     `${(await completionScript('zsh')).trimEnd()}\n_hpcha_tui "$@"\n`,
@@ -69,13 +70,14 @@ async function fill(root: string, executable: string): Promise<void> {
     'usr/share/doc/hpcha-tui/examples/failover.hpcha',
     readFileSync(path.join(projectRoot, 'examples/failover.hpcha')),
   );
-  // The replaced scripts by their old names, to be copied or linked to where a site calls them.
+  // Wrappers with the names of the legacy scripts. A site can copy or link them to where it called those scripts.
   cpSync(path.join(projectRoot, 'compat'), path.join(root, 'usr/share/hpcha-tui/compat'), {recursive: true});
   write('usr/share/doc/hpcha-tui/copyright', copyright);
   mkdirSync(path.join(root, 'usr/bin'));
   copyFileSync(executable, path.join(root, 'usr/bin/hpcha-tui'));
   chmodSync(path.join(root, 'usr/bin/hpcha-tui'), 0o755);
-  // As phase 0 makes it on controllers: what lies there is named, not listed. It goes with the package only when it is empty.
+  // The mode is the same as in phase 0: others may open a file by name but cannot list the directory. dpkg removes the
+  // directory only if it is empty.
   mkdirSync(path.join(root, 'etc/hpcha'), {recursive: true});
   chmodSync(path.join(root, 'etc/hpcha'), 0o711);
 }
@@ -91,7 +93,7 @@ License: UNLICENSED
  All rights reserved.
 `;
 
-/** The runtime asks for glibc 2.28 and GLIBCXX_3.4.21; Debian 11 and Ubuntu 20.04 have 2.31. */
+/** Node requires glibc 2.28 and GLIBCXX_3.4.21. Debian 11 and Ubuntu 20.04 have glibc 2.31. */
 function controlText(architecture: string, files: readonly string[]): string {
   const kibibytes = files.reduce((sum, file) => sum + Math.ceil(statSync(file).size / 1024), 0);
   return `Package: hpcha-tui
@@ -113,15 +115,15 @@ function sumLine(root: string, file: string): string {
   return `${createHash('md5').update(readFileSync(file)).digest('hex')}  ${path.relative(root, file)}\n`;
 }
 
-function filesBelow(folder: string): readonly string[] {
-  return readdirSync(folder, {recursive: true, encoding: 'utf8'})
-    .map((name) => path.join(folder, name))
+function listFiles(directory: string): readonly string[] {
+  return readdirSync(directory, {recursive: true, encoding: 'utf8'})
+    .map((name) => path.join(directory, name))
     .filter((file) => statSync(file).isFile())
     .sort();
 }
 
-/** Seconds since 1970 of the newest commit; a source without its history gives 0. */
-function lastChange(): string {
+/** The Unix time of the latest commit, or 0 if the sources have no Git history. */
+function lastCommitTime(): string {
   const {status, stdout} = spawnSync('git', ['log', '-1', '--format=%ct'], {cwd: projectRoot, encoding: 'utf8'});
   return status === 0 && stdout.trim() !== '' ? stdout.trim() : '0';
 }

@@ -1,4 +1,4 @@
-// Makes the single executable from the parts in dist/: in a checkout, and where the program was installed from a package.
+// Builds the single executable from the parts in dist/, both in a checkout and in an installed package.
 
 import {spawnSync} from 'node:child_process';
 import {chmodSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync} from 'node:fs';
@@ -6,26 +6,27 @@ import path from 'node:path';
 import {withoutLibatomic} from '../build/without-libatomic.ts';
 import {withoutSymbols} from '../build/without-symbols.ts';
 
-/** Below dist/: the program as one file, and what makes an executable of it where there is no bundler. */
-export const partsFolder = 'executable';
+/** The directory in dist/ with the bundled program and the script that builds the executable without a bundler. */
+export const partsDirectory = 'executable';
 export const mainName = 'program.mjs';
 
 /**
- * Puts the parts below `dist` into the runtime that runs this, and the result to `place`, whole or not at all: a run may be sending the one
- * that is there. Returns the version that it says. Throws where the runtime cannot do that (older than 25.5) or the result does not start.
+ * Embeds the parts from `dist` in a copy of the current Node runtime, and returns the version that the result reports.
+ * The destination is replaced atomically, because a run may be uploading the existing file. Throws if Node is older
+ * than 25.5 or the result does not start.
  */
-export function makeExecutable(dist: string, place: string): string {
-  const work = `${place}.${process.pid}`;
+export function makeExecutable(dist: string, destination: string): string {
+  const work = `${destination}.${process.pid}`;
   rmSync(work, {recursive: true, force: true});
   mkdirSync(work, {recursive: true});
   try {
     const made = path.join(work, 'hpcha-tui');
     build(dist, work, made);
-    // Without a PATH: nothing of this machine may be needed.
-    const tried = spawnSync(made, ['version'], {encoding: 'utf8', env: {PATH: '/nonexistent'}});
-    if (tried.status !== 0) throw new Error(`the executable does not start: ${tried.stderr}`);
-    renameSync(made, place);
-    return tried.stdout.trim();
+    // An unusable PATH proves that the executable needs no other program.
+    const trialRun = spawnSync(made, ['version'], {encoding: 'utf8', env: {PATH: '/nonexistent'}});
+    if (trialRun.status !== 0) throw new Error(`the executable does not start: ${trialRun.stderr}`);
+    renameSync(made, destination);
+    return trialRun.stdout.trim();
   } finally {
     rmSync(work, {recursive: true, force: true});
   }
@@ -34,7 +35,7 @@ export function makeExecutable(dist: string, place: string): string {
 function build(dist: string, work: string, output: string): void {
   const runtime = path.join(work, 'runtime');
   const original = readFileSync(process.execPath);
-  // On arm64 the same instruction comes from libgcc, which every Debian has.
+  // On arm64, the atomic function comes from libgcc, which every Debian system has.
   writeFileSync(runtime, withoutSymbols(process.arch === 'x64' ? withoutLibatomic(original) : original));
   chmodSync(runtime, 0o755);
   const config = path.join(work, 'sea.json');
@@ -42,14 +43,14 @@ function build(dist: string, work: string, output: string): void {
   writeFileSync(
     config,
     JSON.stringify({
-      main: path.join(dist, partsFolder, mainName),
+      main: path.join(dist, partsDirectory, mainName),
       mainFormat: 'module',
       executable: runtime,
       output,
       disableExperimentalSEAWarning: true,
       useSnapshot: false,
       useCodeCache: true,
-      // Options of the runtime belong to the command line of hpcha-tui, not to Node.
+      // Node must not interpret any of hpcha-tui's options as its own.
       execArgvExtension: 'none',
       // The pages of the web services (src/web/pages/register-pages.ts).
       assets: Object.fromEntries(pageFiles(pages).map((file) => [`web/${path.relative(pages, file)}`, file])),
@@ -58,15 +59,15 @@ function build(dist: string, work: string, output: string): void {
   const {status, stderr} = spawnSync(process.execPath, ['--build-sea', config], {encoding: 'utf8'});
   if (stderr.includes('bad option'))
     throw new Error(
-      `Node ${process.version} cannot do it: install again without --omit=optional, which brings one that can`,
+      `Node ${process.version} cannot build a single executable; reinstall without --omit=optional to get a Node that can`,
     );
-  if (status !== 0) throw new Error(`node --build-sea ended with ${status}: ${stderr.trim()}`);
+  if (status !== 0) throw new Error(`node --build-sea exited with ${status}: ${stderr.trim()}`);
 }
 
-/** Each front end has a folder; what lies beside them is no page. */
+/** Each front end has its own directory. Files next to those directories are not pages. */
 function pageFiles(pages: string): readonly string[] {
-  const folders = readdirSync(pages, {withFileTypes: true}).filter((entry) => entry.isDirectory());
-  return folders
+  const directories = readdirSync(pages, {withFileTypes: true}).filter((entry) => entry.isDirectory());
+  return directories
     .flatMap(({name}) =>
       readdirSync(path.join(pages, name), {recursive: true, encoding: 'utf8'}).map((file) =>
         path.join(pages, name, file),
@@ -76,12 +77,12 @@ function pageFiles(pages: string): readonly string[] {
     .sort();
 }
 
-// `node make.mjs PLACE`, as src/cli/own-program.ts calls it in an installed package: its last words are shown to whoever waits.
+// src/cli/own-program.ts runs `node make.mjs DESTINATION` in an installed package, and shows its stderr on failure.
 if (import.meta.main) {
   try {
-    const [place] = process.argv.slice(2);
-    if (place === undefined) throw new Error('where to?');
-    makeExecutable(path.resolve(import.meta.dirname, '..'), path.resolve(place));
+    const [destination] = process.argv.slice(2);
+    if (destination === undefined) throw new Error('usage: node make.mjs DESTINATION');
+    makeExecutable(path.resolve(import.meta.dirname, '..'), path.resolve(destination));
   } catch (thrown) {
     console.error(thrown instanceof Error ? thrown.message : thrown);
     process.exitCode = 1;

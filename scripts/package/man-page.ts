@@ -1,4 +1,4 @@
-// The manual page hpcha-tui(1), from the table of commands that `--help` prints.
+// The man page hpcha-tui(1), made from the same texts as `--help`.
 
 import type {Command} from 'commander';
 import {
@@ -56,7 +56,7 @@ function entryLines(entries: readonly HelpEntry[]): readonly string[] {
   return entries.flatMap(({term, text}) => ['.TP', `\\fB${roff(term)}\\fR`, roff(text)]);
 }
 
-/** A line of text: nothing in it is a request or an escape. */
+/** Escapes a line, so that roff reads nothing in it as a request or an escape sequence. */
 function roff(text: string): string {
   const escaped = text.replaceAll('\\', '\\e').replaceAll('-', '\\-').replaceAll("'", '\\(aq');
   return /^[.']/.test(escaped) ? `\\&${escaped}` : escaped;

@@ -1,4 +1,4 @@
-// The npm package: what `files` of package.json names, with a package.json that asks for nothing but the runtime.
+// Builds the npm package: the `files` of package.json, with a manifest whose only dependency is the Node runtime.
 
 import {spawnSync} from 'node:child_process';
 import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -9,17 +9,17 @@ import {projectRoot} from '../build/bundle.ts';
 
 const manifestSchema = z.looseObject({name: z.string(), version: z.string()});
 
-/** Writes NAME-VERSION.tgz into `place` and returns its path. */
-export function makeNpmPackage(place: string): string {
+/** Writes NAME-VERSION.tgz into the given directory and returns its path. */
+export function makeNpmPackage(outputDirectory: string): string {
   const work = mkdtempSync(path.join(tmpdir(), 'hpcha-npm-'));
   try {
     return withContent(path.join(work, pack(projectRoot, work)), (content) => {
       const file = path.join(content, 'package.json');
       const manifest = manifestSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
-      // Nothing is left to build, so there are no scripts; and whatever Node npm itself runs on, the program brings its own.
+      // The package is already built, so it needs no scripts. It brings its own Node, so it needs no `engines`.
       const {scripts: _scripts, devDependencies: _dev, engines: _engines, files: _files, ...rest} = manifest;
       writeFileSync(file, `${JSON.stringify(rest, null, 2)}\n`);
-      return path.join(place, pack(content, place));
+      return path.join(outputDirectory, pack(content, outputDirectory));
     });
   } finally {
     rmSync(work, {recursive: true, force: true});
@@ -27,15 +27,15 @@ export function makeNpmPackage(place: string): string {
 }
 
 /**
- * Commits the content of that package to that branch, without touching the work tree: `npm install git+URL#BRANCH` has nothing to build then,
- * which matters where npm runs no scripts. Returns the commit; an unchanged content makes none.
+ * Commits the contents of the package to a branch without touching the working tree. `npm install git+URL#BRANCH` then
+ * works even if npm runs no scripts. Returns the commit; no commit is made if the contents are unchanged.
  */
 export function commitNpmPackage(tarball: string, branch: string, repository: string = projectRoot): string {
   return withContent(tarball, (content) => {
     const index = path.join(content, '..', 'index');
-    const gitFolder = run('git', ['rev-parse', '--absolute-git-dir'], repository);
+    const gitDirectory = run('git', ['rev-parse', '--absolute-git-dir'], repository);
     const git = (args: readonly string[]): string =>
-      run('git', [`--git-dir=${gitFolder}`, `--work-tree=${content}`, ...args], content, {GIT_INDEX_FILE: index});
+      run('git', [`--git-dir=${gitDirectory}`, `--work-tree=${content}`, ...args], content, {GIT_INDEX_FILE: index});
     const ref = `refs/heads/${branch}`;
     const before = git(['for-each-ref', '--format=%(objectname)', ref]);
     git(['add', '--all', '--force', '.']);
@@ -59,9 +59,13 @@ function withContent<T>(tarball: string, use: (content: string) => T): T {
   }
 }
 
-/** Name of the file that npm wrote into `place`. Scripts stay off: they would build again what is built. */
-function pack(folder: string, place: string): string {
-  const printed = run('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', place], folder);
+/** Returns the name of the tarball. Scripts are disabled, because they would build everything again. */
+function pack(directory: string, outputDirectory: string): string {
+  const printed = run(
+    'npm',
+    ['pack', '--silent', '--ignore-scripts', '--pack-destination', outputDirectory],
+    directory,
+  );
   return printed.split('\n').at(-1) ?? '';
 }
 

@@ -20,5 +20,5 @@ export function code(text: string): string {
 
 /** Marks up options, paths, variables and key names in plain text, so that Markdown shows them literally. */
 export function prose(text: string): string {
-  return text.replaceAll(/(?<![^\s(])(?:--?[a-z]|[~$/{[]|[\w./]+[_[@])[^\s,;()]*(?<![.:])/g, code);
+  return text.replaceAll(/(?<![^\s(])(?:--lang ko|--?[a-z]|[~$/{[]|[\w./]+[_[@])[^\s,;()]*(?<![.:])/g, code);
 }

@@ -17,7 +17,10 @@ type PortUse = readonly [service: string, hosts: string];
 const on = (service: string): string => `Controllers with \`${service}\``;
 const voters = 'Controllers and the witness';
 
-/** A port without an entry, or an entry without a port, fails the generation. By `PORTS/PROTOCOL`, or by the ports alone if the use is the same for TCP and UDP. */
+/**
+ * A port without an entry, or an entry without a port, fails the generation. By `PORTS/PROTOCOL`, or by the ports alone
+ * if the use is the same for TCP and UDP.
+ */
 const portUses: Readonly<Record<string, PortUse>> = {
   80: ['Portal: redirect to HTTPS, and ACME challenges', on('web')],
   123: ['NTP (chrony)', 'Controllers'],
@@ -68,7 +71,7 @@ export function portsPage(): string {
     'With `network.firewall: managed` (the default), `setup` loads the nftables table `inet hpcha` on every host. ' +
       'The table drops connections to the ports below unless they come from an allowed source. It accepts all other traffic.',
     '"Cluster hosts" are the controllers, the witness and the compute nodes in the configuration file, and the VIP. ' +
-      '"Controllers" include the witness and the VIP.',
+      'As a source, "Controllers" include the witness and the VIP.',
     '> **Warning:** A host that is not in the configuration file, such as a login node, cannot reach Slurm, MariaDB, Redis or GlusterFS.',
     table(
       ['Port', 'Protocol', 'Service', 'Listens on', 'Allowed from'],
@@ -117,9 +120,13 @@ function firewallRules(config: ClusterConfig): string {
 }
 
 function restrictedPorts(firewall: string): readonly PortRule[] {
-  return [...firewall.matchAll(/(@controllers )?(tcp|udp) dport \{ (.*) \} drop/g)].flatMap(
+  const rules = [...firewall.matchAll(/(@controllers )?(tcp|udp) dport \{ (.*) \} drop/g)].flatMap(
     ([, controllersOnly, protocol = '', list = '']) =>
       list.split(', ').map((ports) => ({ports, protocol, source: controllersOnly ? 'Controllers' : 'Cluster hosts'})),
+  );
+  // As in nftables, the first rule for a port decides.
+  return rules.filter(
+    (rule) => rule === rules.find(({ports, protocol}) => ports === rule.ports && protocol === rule.protocol),
   );
 }
 

@@ -1,9 +1,9 @@
-// The one cause in what apt and dpkg print when they fail, and what to do about it.
+// Finds the root cause in the output of a failed apt or dpkg command, and suggests a fix.
 
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 
-/** The first that fits: a source that cannot be read is why a package is unknown. */
+/** The first match wins, so causes precede their effects: an unreadable repository explains an unknown package. */
 const causes: readonly (readonly [RegExp, Text])[] = [
   [/No space left|enough free space/i, t('free disk space (df -h /, apt-get clean), then run the command again')],
   [
@@ -34,24 +34,24 @@ const causes: readonly (readonly [RegExp, Text])[] = [
   [/^dpkg: error|subprocess returned error/, t('see /var/log/apt/term.log on that host')],
 ];
 
-/** `what` is at most three lines, and the same on machines that fail for the same reason. */
+/** `what` has at most three lines, and is identical on hosts that fail for the same reason. */
 export function aptFailure(output: string): {readonly what: Text; readonly hint: Text} {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   const [pattern, hint] = causes.find(([each]) => lines.some((line) => each.test(line))) ?? [
     /^E: /,
     t('see /var/log/apt/term.log on that host'),
   ];
-  const telling = [
+  const relevantLines = [
     ...new Set(
       lines
         .filter((line) => pattern.test(line))
         .map((line) => line.trim().replace(/ \[IP: .*|\. It is held by process.*/, '')),
     ),
   ];
-  const unknown = telling.flatMap(
+  const unknown = relevantLines.flatMap(
     (line) => /^E: (?:Unable to locate package |Package ')([^\s']+)/.exec(line)?.[1] ?? [],
   );
   if (unknown.length > 0)
     return {what: t('the package repositories do not provide {names}', {names: unknown.join(', ')}), hint};
-  return {what: (telling.length > 0 ? telling.slice(0, 3) : lines.slice(-3)).join('\n'), hint};
+  return {what: (relevantLines.length > 0 ? relevantLines.slice(0, 3) : lines.slice(-3)).join('\n'), hint};
 }

@@ -1,4 +1,4 @@
-// The sources of a release. Debian's are on the mirror that this machine itself uses, read from its apt sources (one-line or deb822).
+// Generates the apt sources for a release. For Debian, it uses the mirror that is configured on this host.
 
 import {readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
@@ -38,7 +38,7 @@ export function parseDeb822(text: string): readonly AptEntry[] {
   });
 }
 
-/** By their names in small letters. */
+/** The fields of a stanza, by their lower-case names. */
 export function stanzaFields(stanza: string): ReadonlyMap<string, string> {
   const fields = new Map<string, string>();
   let last = '';
@@ -60,8 +60,8 @@ function words(text: string): readonly string[] {
 }
 
 /**
- * The Debian archive and security mirrors among a host's entries. A host that is no Debian (Ubuntu) has none, so it gets
- * deb.debian.org; the security mirror next to a private archive is guessed only from that archive's own entries.
+ * Finds the Debian archive and security mirrors in a host's apt entries. A host that has none, such as Ubuntu, gets
+ * deb.debian.org. A private security mirror is used only if the entries list it.
  */
 export function mirrorsOf(entries: readonly AptEntry[]): Mirrors {
   const usable = entries.filter((entry) => /^https?:/.test(entry.uri) && entry.components.includes('main'));
@@ -81,11 +81,11 @@ export function mirrorsOf(entries: readonly AptEntry[]): Mirrors {
 
 /** The host's mirrors, from /etc/apt. */
 export async function hostMirrors(etc = '/etc/apt'): Promise<Mirrors> {
-  const parts = await readdir(join(etc, 'sources.list.d')).catch(nothing<string[]>([]));
+  const parts = await readdir(join(etc, 'sources.list.d')).catch(fallbackIfMissing<string[]>([]));
   const texts = await Promise.all(
     parts.sort().map(async (name) => ({name, text: await readFile(join(etc, 'sources.list.d', name), 'utf8')})),
   );
-  const list = await readFile(join(etc, 'sources.list'), 'utf8').catch(nothing(''));
+  const list = await readFile(join(etc, 'sources.list'), 'utf8').catch(fallbackIfMissing(''));
   return mirrorsOf([
     ...parseOneLine(list),
     ...texts.flatMap(({name, text}) =>
@@ -94,14 +94,14 @@ export async function hostMirrors(etc = '/etc/apt'): Promise<Mirrors> {
   ]);
 }
 
-function nothing<T>(value: T): (error: unknown) => T {
+function fallbackIfMissing<T>(value: T): (error: unknown) => T {
   return (error) => {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return value;
     throw error;
   };
 }
 
-/** Where the packages debian-archive-keyring and ubuntu-keyring put it. */
+/** The path at which debian-archive-keyring or ubuntu-keyring installs the keyring. */
 export function archiveKeyring(family: string): string {
   return `/usr/share/keyrings/${family}-archive-keyring.gpg`;
 }

@@ -1,4 +1,5 @@
-// Fetches packages with all that they depend on into a folder that apt can install from: a bundle, and the lab's package store.
+// Downloads packages with their dependencies into a directory that apt can install from. Bundles and the lab's package
+// store both use it.
 
 import {createHash} from 'node:crypto';
 import {existsSync, writeFileSync} from 'node:fs';
@@ -17,38 +18,38 @@ export type Collection = {
   readonly folder: string;
   readonly system: string;
   readonly architecture: string;
-  /** As sources.list has them. */
+  /** In the format of sources.list. */
   readonly sources: string;
-  /** Each is resolved by itself, so that groups which exclude each other can stand side by side. */
+  /** Each group is resolved separately, so that conflicting packages can be in the same bundle. */
   readonly groups: readonly (readonly string[])[];
-  /** dpkg's status file of the machines, where it is known; else they are taken to have nothing. */
+  /** The dpkg status file of the target hosts. Without it, nothing is assumed to be installed. */
   readonly installed?: string;
-  /** Also the newer versions of all that is installed. */
+  /** Also download upgrades for every installed package. */
   readonly upgrade?: true;
   readonly progress?: (doneBytes: number, totalBytes: number) => void;
   readonly signal?: AbortSignal | undefined;
 };
 
-type Apt = (program: 'apt-get' | 'apt-cache', ...words: readonly string[]) => Promise<string>;
+type Apt = (program: 'apt-get' | 'apt-cache', ...args: readonly string[]) => Promise<string>;
 type Entry = BundleFile & {readonly name: string; readonly version: string; readonly stanza: string};
 
-/** So many packages in one call of apt: the steps of the progress bar. */
-const batch = 25;
+/** The number of packages per apt call. Progress is reported after each call. */
+const batchSize = 25;
 
 /**
- * Files that are there with the archive's checksum are kept, so an interrupted collection goes on. bundle.json comes last.
- * Rejects with HpchaError: `missing` names the packages that the sources lack, `unreachable` has apt's own reason.
+ * Existing files with the right checksum are reused, so an interrupted download resumes. bundle.json is written last.
+ * Rejects with `missing` for packages that the repositories lack, and with `unreachable` if apt fails.
  */
-export async function collectPackages(wanted: Collection): Promise<Manifest> {
-  const {folder, system, architecture} = wanted;
+export async function collectPackages(collection: Collection): Promise<Manifest> {
+  const {folder, system, architecture} = collection;
   const work = join(folder, '.apt');
   for (const each of ['lists/partial', 'archives/partial']) await mkdir(join(work, each), {recursive: true});
-  await writeFile(join(work, 'sources.list'), wanted.sources);
+  await writeFile(join(work, 'sources.list'), collection.sources);
   await writeFile(join(work, 'status'), '');
-  const apt = privateApt(wanted, work);
+  const apt = privateApt(collection, work);
   await apt('apt-get', 'update');
-  const entries = await closure(apt, wanted);
-  await download(apt, entries, wanted, work);
+  const entries = await resolveDependencies(apt, collection);
+  await download(apt, entries, collection, work);
   const index = Buffer.from(
     entries.map(({stanza, file}) => `${stanza.replace(/^Filename: .*/m, `Filename: ./${file}`)}\n\n`).join(''),
   );
@@ -66,14 +67,14 @@ export async function collectPackages(wanted: Collection): Promise<Manifest> {
   return manifest;
 }
 
-async function closure(apt: Apt, {groups, upgrade}: Collection): Promise<readonly Entry[]> {
+async function resolveDependencies(apt: Apt, {groups, upgrade}: Collection): Promise<readonly Entry[]> {
   const known = new Set((await apt('apt-cache', 'pkgnames')).split('\n'));
-  const lacking = [...new Set(groups.flat())].filter((name) => !known.has(name) && !isOptionalPackage(name));
-  if (lacking.length > 0)
+  const missing = [...new Set(groups.flat())].filter((name) => !known.has(name) && !isOptionalPackage(name));
+  if (missing.length > 0)
     throw new HpchaError({
       code: 'missing',
       where: 'bundle',
-      what: t('the package repositories do not provide {names}', {names: lacking.join(', ')}),
+      what: t('the package repositories do not provide {names}', {names: missing.join(', ')}),
       hint: t('correct the package names, or select a complete mirror with --mirror'),
     });
   const simulate = (names: readonly string[]) =>
@@ -93,7 +94,7 @@ async function closure(apt: Apt, {groups, upgrade}: Collection): Promise<readonl
     .map((stanza): Entry => {
       const field = (key: string): string => stanzaFields(stanza).get(key) ?? '';
       const [name, version] = [field('package'), field('version')];
-      // Without the epoch's colon: the folder may travel on a disk formatted for Windows.
+      // The epoch is dropped, because its colon is invalid on a disk that is formatted for Windows.
       const file = `${name}_${version.replace(/^\d+:/, '')}_${field('architecture')}.deb`;
       return {name, version, file, bytes: Number(field('size')), sha256: field('sha256'), stanza: stanza.trim()};
     });
@@ -106,15 +107,15 @@ async function download(
   {folder, progress}: Collection,
   work: string,
 ): Promise<void> {
-  const open: Entry[] = [];
+  const pending: Entry[] = [];
   for (const entry of entries) {
     const path = join(folder, entry.file);
-    if (!existsSync(path) || sha256(await readFile(path)) !== entry.sha256) open.push(entry);
+    if (!existsSync(path) || sha256(await readFile(path)) !== entry.sha256) pending.push(entry);
   }
   const bytes = (some: readonly Entry[]): number => some.reduce((sum, entry) => sum + entry.bytes, 0);
   for (;;) {
-    progress?.(bytes(entries) - bytes(open), bytes(entries));
-    const next = open.splice(0, batch);
+    progress?.(bytes(entries) - bytes(pending), bytes(entries));
+    const next = pending.splice(0, batchSize);
     if (next.length === 0) return;
     await apt('apt-get', 'download', ...next.map(({name, version}) => `${name}=${version}`));
     for (const {name, version, file} of next)
@@ -122,7 +123,10 @@ async function download(
   }
 }
 
-/** apt with lists, cache, status and sources of its own: this machine's are neither read nor touched (its proxy settings are). */
+/**
+ * Runs apt with private lists, cache, status and sources. Of this host's apt setup, only settings such as the proxy
+ * apply.
+ */
 function privateApt({architecture, installed, signal}: Collection, work: string): Apt {
   const settings = {
     'APT::Architecture': architecture,
@@ -153,8 +157,8 @@ function privateApt({architecture, installed, signal}: Collection, work: string)
     join(work, 'apt.conf'),
     ...Object.entries(settings).flatMap(([key, value]) => ['-o', `${key}=${value}`]),
   ];
-  return async (program, ...words) => {
-    const result = await execa(program, ['-q', ...options, ...words], {
+  return async (program, ...args) => {
+    const result = await execa(program, ['-q', ...options, ...args], {
       cwd: work,
       env: {LC_ALL: 'C.UTF-8'},
       reject: false,

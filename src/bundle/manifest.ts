@@ -1,4 +1,5 @@
-// What a bundle holds: bundle.json, beside the packages themselves and their index for apt (docs/formats.md#bundles).
+// The manifest of a bundle, bundle.json, which is stored with the packages and their apt index
+// (docs/formats.md#bundles).
 
 import {existsSync} from 'node:fs';
 import {readFile} from 'node:fs/promises';
@@ -20,16 +21,16 @@ export type BundleFile = z.output<typeof fileSchema>;
 
 const manifestSchema = z.object({
   format: z.literal(1),
-  /** `debian-12` */
+  /** Such as `debian-12`. */
   system: z.string(),
-  /** Debian's word: amd64, arm64. */
+  /** A Debian architecture name: amd64 or arm64. */
   architecture: z.string(),
   index: fileSchema,
   packages: z.record(z.string(), fileSchema.extend({version: z.string()})),
 });
 export type Manifest = z.output<typeof manifestSchema>;
 
-/** Rejects with HpchaError `missing` where the folder holds none that this version reads. */
+/** Rejects with `missing` if the directory has no manifest that this version can read. */
 export async function readManifest(folder: string): Promise<Manifest> {
   try {
     return manifestSchema.parse(JSON.parse(await readFile(join(folder, manifestName), 'utf8')));
@@ -48,7 +49,7 @@ export async function readManifest(folder: string): Promise<Manifest> {
   }
 }
 
-/** The snapshot as it is for machines whose only source is that folder. A package whose file did not come along is not offered. */
+/** Adjusts a snapshot for hosts that install only from the bundle. A package whose file is missing is not offered. */
 export async function withBundle(snapshot: Snapshot, folder: string | undefined): Promise<Snapshot> {
   if (folder === undefined) return snapshot;
   const added = await readManifest(folder).then(
@@ -62,17 +63,20 @@ export async function withBundle(snapshot: Snapshot, folder: string | undefined)
     }),
     (thrown: unknown) => ({bundle: {unreadable: toHpchaError(thrown, folder).what}}),
   );
-  const sourced = (survey: SurveyFacts): SurveyFacts => {
-    const isOpen = 'offered' in added && survey.grafana !== null && !['ours', 'foreign'].includes(survey.grafana);
+  const withBundleSource = (survey: SurveyFacts): SurveyFacts => {
+    const dependsOnBundle =
+      'offered' in added && survey.grafana !== null && !['ours', 'foreign'].includes(survey.grafana);
     return {
       ...survey,
       ...added,
-      ...(isOpen && {grafana: (added.offered['grafana'] ?? survey.packages['grafana']) ? 'offered' : 'not-offered'}),
+      ...(dependsOnBundle && {
+        grafana: (added.offered['grafana'] ?? survey.packages['grafana']) ? 'offered' : 'not-offered',
+      }),
     };
   };
   const survey = Object.entries(snapshot.hosts.survey).map(
     ([host, reading]) =>
-      [host, reading.kind === 'seen' ? {...reading, value: sourced(reading.value)} : reading] as const,
+      [host, reading.kind === 'seen' ? {...reading, value: withBundleSource(reading.value)} : reading] as const,
   );
   return {...snapshot, hosts: {...snapshot.hosts, survey: Object.fromEntries(survey)}};
 }

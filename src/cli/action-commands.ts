@@ -1,4 +1,5 @@
-// The commands that are made from the list of actions: a word an action, a flag a field (src/text/action-forms.ts).
+// Defines `node`, `upgrade` and the commands that are generated from src/text/action-forms.ts, with one command per
+// action and one option per field.
 
 import type {Command} from 'commander';
 import {nearestWord} from '../config/nearest.ts';
@@ -18,7 +19,7 @@ async function runAction(io: CliIo, options: CommandOptions, action: string, inp
   return planAndRun(io, {request: {action, input, overrides: flags.overrides}, options, flags, rolling: false});
 }
 
-function addLifeCommands(program: Command, bind: Bind): void {
+function addLifecycleCommands(program: Command, bind: Bind): void {
   const node = program.command('node');
   const commands = [
     ['add', node.command('add <hosts>').option('--address <ip>').option('--like <host>')],
@@ -38,12 +39,12 @@ function addLifeCommands(program: Command, bind: Bind): void {
 }
 
 export function addActionCommands(program: Command, bind: Bind): void {
-  addLifeCommands(program, bind);
+  addLifecycleCommands(program, bind);
   const generated: readonly ActionForm[] = forms;
   for (const form of generated) {
     if (form.command === 'own') continue;
     const command = addRunFlags(program.command(form.id));
-    for (const field of form.fields) command.option(flagWords(field));
+    for (const field of form.fields) command.option(optionSyntax(field));
     if (form.id === 'backup') command.argument('[verify|list]');
     if (form.id === 'restore') command.option('--all');
     bind(command, async (io, options, [mode]) => {
@@ -57,16 +58,16 @@ export function addActionCommands(program: Command, bind: Bind): void {
   }
 }
 
-function flagWords(field: ActionField): string {
-  return field.kind === 'flag' ? flagOf(field) : `${flagOf(field)} <${wordOf(field)}>`;
+function optionSyntax(field: ActionField): string {
+  return field.kind === 'flag' ? flagOf(field) : `${flagOf(field)} <${valuePlaceholder(field)}>`;
 }
 
-function wordOf(field: ActionField): string {
+function valuePlaceholder(field: ActionField): string {
   const words = {controller: 'host', node: 'node', service: 'service', choice: 'choice', text: 'text', number: 'n'};
   return field.kind === 'flag' ? '' : words[field.kind];
 }
 
-/** What was given on the command line as the action's input. HpchaError `usage` for what is missing or no such choice. */
+/** Converts the options to the action's input. Throws a usage error for missing options and invalid values. */
 export function inputOf(form: ActionForm, options: CommandOptions): ActionInput {
   const isGiven = ({name}: ActionField): boolean => options[name] !== undefined && options[name] !== false;
   const missing = form.fields
@@ -74,11 +75,11 @@ export function inputOf(form: ActionForm, options: CommandOptions): ActionInput 
     .map((field) => t('{flag} is required: {title}', {flag: flagOf(field), title: asPhrase(field.title)}));
   if (missing.length > 0) throw usage(form, joinTexts(missing, '; '));
   return Object.fromEntries(
-    form.fields.filter(isGiven).map((field) => [field.name, givenValue(form, field, options[field.name])]),
+    form.fields.filter(isGiven).map((field) => [field.name, parseFieldValue(form, field, options[field.name])]),
   );
 }
 
-function givenValue(form: ActionForm, field: ActionField, value: unknown): ActionValue {
+function parseFieldValue(form: ActionForm, field: ActionField, value: unknown): ActionValue {
   if (field.kind === 'flag') return true;
   const text = String(value);
   if (field.kind === 'number') {

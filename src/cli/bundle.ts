@@ -1,4 +1,4 @@
-// The command `bundle`: all that machines without the Internet will need, in one folder.
+// `bundle`: downloads everything that hosts without Internet access need into one directory.
 
 import {existsSync} from 'node:fs';
 import {copyFile, mkdir, writeFile} from 'node:fs/promises';
@@ -34,8 +34,8 @@ const flagsSchema = z.object({
   add: z.array(z.string()).default([]),
 });
 
-/** Every server has them, and they depend on exact versions of libraries that ours may raise. */
-const companions = [
+/** Packages that every server has, and that depend on exact versions of libraries which our packages may upgrade. */
+const basePackages = [
   'systemd',
   'systemd-sysv',
   'libpam-systemd',
@@ -68,46 +68,46 @@ export async function runBundle(io: CliIo, options: CommandOptions): Promise<num
       where: `--release ${release}`,
       what: bundleText(language, 'release', {known: supportedTitles.join(', ')}),
     });
-  const odd = add.find((name) => !isPackageName(name));
-  if (odd !== undefined)
-    throw new HpchaError({code: 'usage', where: `--add ${odd}`, what: bundleText(language, 'name')});
+  const invalidName = add.find((name) => !isPackageName(name));
+  if (invalidName !== undefined)
+    throw new HpchaError({code: 'usage', where: `--add ${invalidName}`, what: bundleText(language, 'name')});
   const {id, title} = distribution;
-  const sources = await sourcesOf(distribution, mirror, language);
-  const folder = resolve(io.cwd, output ?? `hpcha-bundle-${id}`);
-  await mkdir(folder, {recursive: true}).catch((cause: Error) => {
+  const sources = await aptSources(distribution, mirror, language);
+  const directory = resolve(io.cwd, output ?? `hpcha-bundle-${id}`);
+  await mkdir(directory, {recursive: true}).catch((cause: Error) => {
     throw new HpchaError({code: 'usage', where: '--output', what: cause.message, cause});
   });
   const program = await freshProgram(io.stderr);
   if (program.path === null) throw new HpchaError({code: 'missing', where: 'bundle', what: program.why});
   io.stderr(`${bundleText(language, 'reading', {title})}\n`);
   const manifest = await collectPackages({
-    folder,
+    folder: directory,
     system: id,
     architecture: debianArch(process.arch),
     sources,
-    groups: [...packageGroups, companions, add, ...(options['apps'] === true ? Object.values(appPackages) : [])],
+    groups: [...packageGroups, basePackages, add, ...(options['apps'] === true ? Object.values(appPackages) : [])],
     signal: io.signal,
     progress: (done, total) =>
       io.stderr(`${byteProgress(done, total)}  ${io.stdoutIsTty && done < total ? '\r' : '\n'}`),
   });
-  await copyFile(program.path, join(folder, 'hpcha-tui'));
+  await copyFile(program.path, join(directory, 'hpcha-tui'));
   const packages = Object.values(manifest.packages);
   const own = await Promise.all(
-    ['hpcha-tui', manifestName].map(async (file) => ({file, sha256: await digestOf(join(folder, file))})),
+    ['hpcha-tui', manifestName].map(async (file) => ({file, sha256: await digestOf(join(directory, file))})),
   );
   await writeFile(
-    join(folder, 'SHA256SUMS'),
+    join(directory, 'SHA256SUMS'),
     [...own, manifest.index, ...packages].map(({sha256, file}) => `${sha256}  ${file}\n`).join(''),
   );
   const bytes = packages.reduce((sum, each) => sum + each.bytes, 0);
   const count = packages.length;
   io.stdout(
-    `${options.json ? JSON.stringify({schema: 1, folder, system: id, packages: count, bytes}) : bundleText(language, 'done', {count, title, folder, size: formatBytes(bytes)})}\n`,
+    `${options.json ? JSON.stringify({schema: 1, folder: directory, system: id, packages: count, bytes}) : bundleText(language, 'done', {count, title, folder: directory, size: formatBytes(bytes)})}\n`,
   );
   return 0;
 }
 
-async function sourcesOf(
+async function aptSources(
   {id, codename}: Distribution,
   mirror: string | undefined,
   language: Language,

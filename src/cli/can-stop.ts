@@ -9,23 +9,26 @@ import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
 import {withSession} from './run/session.ts';
 
-/** Exit code 0: nothing but moves; 1: something would be left without a spare; 2: something would stop, or it cannot be known. */
+/**
+ * Exit code 0: services only fail over. 1: a service would have no fault tolerance left. 2: a service would stop, or
+ * its state is unknown.
+ */
 export async function runCanStop(io: CliIo, options: CommandOptions, host: string): Promise<number> {
   return withSession(io, options, async ({loaded, transport}) => {
     const {config} = loaded;
     const snapshot = await collect(maintenanceNeeds, {config, transport, now: () => Date.now()}, io.signal);
     const effects = drainEffects(snapshot, config, host);
-    const stops = effects.filter(({level}) => level === 'critical');
-    const bare = effects.filter(({level}) => level === 'warning');
-    const exitCode = stops.length > 0 ? 2 : bare.length > 0 ? 1 : 0;
+    const outages = effects.filter(({level}) => level === 'critical');
+    const withoutTolerance = effects.filter(({level}) => level === 'warning');
+    const exitCode = outages.length > 0 ? 2 : withoutTolerance.length > 0 ? 1 : 0;
     if (options.json) {
       const verdict = (['ok', 'warning', 'critical'] as const)[exitCode];
       io.stdout(`${JSON.stringify({schema: 1, host, verdict, effects})}\n`);
       return exitCode;
     }
     const language = languageOf(options, io.env);
-    const marks = {critical: '✘', unknown: '?', warning: '▲', ok: '✔', info: '·'} as const;
-    for (const effect of effects) io.stdout(`${marks[effect.level]} ${findingText(effect, language)}\n`);
+    const glyphs = {critical: '✘', unknown: '?', warning: '▲', ok: '✔', info: '·'} as const;
+    for (const effect of effects) io.stdout(`${glyphs[effect.level]} ${findingText(effect, language)}\n`);
     io.stdout(`${verdictText(language, `canStop.${exitCode}`, {host})}\n`);
     return exitCode;
   });

@@ -10,7 +10,7 @@ import type {ClusterNames} from './next-words.ts';
 import {nextWords} from './next-words.ts';
 import type {Bind} from './options.ts';
 
-/** The words go through as arguments, never through `eval`: what stands on the line is not run by a Tab. */
+/** The scripts pass the line as arguments and never use `eval`, so pressing Tab cannot execute any part of it. */
 const scripts = {
   bash: [
     '_hpcha_tui() {',
@@ -49,7 +49,7 @@ export function addCompletionCommand(program: Command, bind: Bind): void {
     io.stdout(`${script.join('\n')}\n`);
     return 0;
   });
-  // Not for people: what those scripts ask. The last word is the one that is being typed, and may be empty.
+  // Internal command for the completion scripts. The last argument is the word being typed, and may be empty.
   bind(program.command('__complete [words...]', {hidden: true}), async (io, _options, args) => {
     const found = await candidates(program, args, io);
     io.stdout(found.map((word) => `${word}\n`).join(''));
@@ -58,20 +58,21 @@ export function addCompletionCommand(program: Command, bind: Bind): void {
 }
 
 async function candidates(program: Command, given: readonly string[], io: CliIo): Promise<readonly string[]> {
-  // Bash makes three words of `--service=web`.
+  // Bash splits `--service=web` into three words.
   const args = [...given.filter((word) => word !== '=')];
   const last = given.at(-1) === '=' ? '' : (args.pop() ?? '');
-  const found = args.at(-1) === 'lab' ? await labArgs() : nextWords(program, args, last, await namesFor(args, io));
+  const found =
+    args.at(-1) === 'lab' ? await labCommands() : nextWords(program, args, last, await clusterNames(args, io));
   return found.filter((word) => word.startsWith(last));
 }
 
-/** The lab reads its words by itself: the program's table knows none of them. */
-async function labArgs(): Promise<readonly string[]> {
+/** The lab parses its own arguments, so its commands are not among the program's definitions. */
+async function labCommands(): Promise<readonly string[]> {
   return (await import('../lab/arguments.ts')).COMMANDS;
 }
 
-/** A file that cannot be read has no names to offer, and a Tab is no place to say why. */
-async function namesFor(args: readonly string[], io: CliIo): Promise<ClusterNames> {
+/** An unusable configuration yields no names. Tab completion must not print an error. */
+async function clusterNames(args: readonly string[], io: CliIo): Promise<ClusterNames> {
   const {loadConfig} = await import('../config/load.ts');
   const flag = args.indexOf('--config');
   const path = findConfig(flag === -1 ? undefined : args[flag + 1], io.env, io.cwd);

@@ -1,4 +1,4 @@
-// The words of `config` on the command line.
+// Defines `config` with its subcommands, `discover` and `bundle`.
 
 import type {Command} from 'commander';
 import {languageOf} from './language.ts';

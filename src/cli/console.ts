@@ -7,7 +7,7 @@ import {mayRing} from './console/bell.ts';
 import {composeDeps} from './console/compose-deps.ts';
 import {openMemory} from './console/console-memory.ts';
 import type {OpenCluster} from './console/open-cluster.ts';
-import {openCluster, refuseSameName} from './console/open-cluster.ts';
+import {openCluster, refuseDuplicateNames} from './console/open-cluster.ts';
 import {runPlainConsole} from './console/plain-console.ts';
 import type {ConsoleSite} from './console/run-console.ts';
 import {runConsole} from './console/run-console.ts';
@@ -15,7 +15,7 @@ import {chooseScreen, screenFlags} from './console/terminal.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
-import {ShownOnce} from './run/first-password.ts';
+import {OneTimePasswords} from './run/first-password.ts';
 
 /** Opens the console on this process's terminal. Resolves to its exit code. */
 export async function runConsoleCommand(io: CliIo, options: CommandOptions): Promise<number> {
@@ -30,13 +30,13 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
   const paths = options.config.length > 1 ? options.config : [options.config[0]];
   const language = languageOf(options, io.env);
   const opened: OpenCluster[] = [];
-  const shownOnce = new ShownOnce();
+  const pendingPasswords = new OneTimePasswords();
   try {
     for (const path of paths) opened.push(await openCluster(path, io, language));
-    refuseSameName(opened);
+    refuseDuplicateNames(opened);
     for (const cluster of opened) await cluster.askForPasswords(options.watch);
     const [first, ...others] = await Promise.all(
-      opened.map((cluster) => siteOf(cluster, io, options.watch, shownOnce)),
+      opened.map((cluster) => createSite(cluster, io, options.watch, pendingPasswords)),
     );
     if (first === undefined) return 0;
     const mode = options.watch ? 'watch-only' : options.operate ? 'operate' : 'watch';
@@ -51,17 +51,17 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
   } finally {
     await Promise.all(opened.map(({recorder}) => recorder.close()));
     await Promise.all(opened.map(({transport}) => transport.close()));
-    await shownOnce.tell(io, language);
+    await pendingPasswords.print(io, language);
   }
 }
 
-async function siteOf(
+async function createSite(
   {loaded, transport, answers, recorder}: OpenCluster,
   io: CliIo,
   watchOnly: boolean,
-  reported: ShownOnce,
+  oneTimePasswords: OneTimePasswords,
 ): Promise<ConsoleSite> {
   const memory = await openMemory(loaded.config.cluster.name, io.env);
-  const deps = composeDeps({loaded, transport, answers, io, watchOnly, memory, recorder, told: reported});
+  const deps = composeDeps({loaded, transport, answers, io, watchOnly, memory, recorder, oneTimePasswords});
   return {deps, history: memory.history, alerts: memory.alerts, incidents: memory.incidents};
 }

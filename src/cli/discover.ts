@@ -1,4 +1,4 @@
-// The command `discover`: reads a cluster that exists, asks what cannot be read, and writes its configuration.
+// `discover`: inspects an existing cluster, prompts for what it cannot read, and writes a configuration file.
 
 import {randomBytes} from 'node:crypto';
 import {resolve} from 'node:path';
@@ -31,17 +31,24 @@ export type DiscoverOptions = Readonly<
 };
 
 type Location = {readonly hostname: string; readonly address: string};
-/** Opens a connection that can only look, for as long as `use` takes. */
-type Visit = <T>(location: Location, use: (reader: HostReader) => Promise<T>, databasePassword?: string) => Promise<T>;
+/** Opens a read-only connection for the duration of `use`. */
+type WithReader = <T>(
+  location: Location,
+  use: (reader: HostReader) => Promise<T>,
+  databasePassword?: string,
+) => Promise<T>;
 
-/** 0, or 1 where a part had to be guessed. Rejects as the first machine's connection does, and with `config` where the written file needs a hand. */
+/**
+ * Exit code 0, or 1 if a part had to be guessed. Rejects if the first host cannot be reached, and with `config` if the
+ * written file needs manual changes.
+ */
 export async function runDiscover(io: CliIo, target: string, options: DiscoverOptions): Promise<number> {
   const {language} = options;
-  const {host, ssh} = loginOf(target, io, options);
-  const visit = visitor(io, ssh, options);
+  const {host, ssh} = parseTarget(target, io, options);
+  const withReader = readerFactory(io, ssh, options);
   const read = (location: Location): Promise<Machine> => {
     io.stderr(`${discoverText(language, 'reading', {host: location.hostname})}\n`);
-    return visit(location, (reader) => readMachine(reader, io.signal));
+    return withReader(location, (reader) => readMachine(reader, io.signal));
   };
   const entry = {hostname: host, address: host};
   const first = await read(entry);
@@ -53,27 +60,28 @@ export async function runDiscover(io: CliIo, target: string, options: DiscoverOp
       hint: discoverText(language, 'nothingHint'),
     });
   const members = await explore(first, ({name, address}) => read({hostname: name, address}));
-  // By its own address, as the file will name it: it may have been reached by the virtual one, under which its key is known.
-  const nodes = await visit(members.find(({machine}) => machine === first) ?? entry, (reader) =>
+  // Connect by the host's own address, as the file will. The first connection may have used the VIP, and its host key
+  // may be known only under that address.
+  const nodes = await withReader(members.find(({machine}) => machine === first) ?? entry, (reader) =>
     computeNodes(reader, members, io.signal),
   );
-  const database = await databasePassword(io, members, visit, language);
-  const made = (): string => randomBytes(18).toString('base64url');
+  const database = await databasePassword(io, members, withReader, language);
+  const randomSecret = (): string => randomBytes(18).toString('base64url');
   const found = (name: keyof Machine['passwords']): string =>
-    members.map(({machine}) => machine?.passwords[name]).find(Boolean) ?? made();
+    members.map(({machine}) => machine?.passwords[name]).find(Boolean) ?? randomSecret();
   const tree = describeCluster({
     members,
     ssh,
     nodeAddresses: nodes.addresses,
-    ...(await choices(io, members, options)),
+    ...(await chooseVipAndVolume(io, members, options)),
     passwords: {
-      DB_ROOT_PASSWORD: database.password ?? made(),
+      DB_ROOT_PASSWORD: database.password ?? randomSecret(),
       DB_SLURM_PASSWORD: found('accounting'),
       REDIS_PASSWORD: found('redis'),
-      SESSION_SECRET: made(),
+      SESSION_SECRET: randomSecret(),
     },
   });
-  const doubts = [
+  const warnings = [
     ...members.flatMap(({hostname, unreached}) =>
       unreached === undefined ? [] : [discoverText(language, 'unreached', {host: hostname, why: unreached})],
     ),
@@ -83,7 +91,9 @@ export async function runDiscover(io: CliIo, target: string, options: DiscoverOp
     ...(database.why === undefined ? [] : [discoverText(language, 'noPassword', {why: database.why})]),
   ];
   const file = options.output ?? configFileName;
-  const head = [`hpcha-tui discover ${target}`, ...doubts].map((line) => `# ${line.replaceAll('\n', ' ')}\n`).join('');
+  const head = [`hpcha-tui discover ${target}`, ...warnings]
+    .map((line) => `# ${line.replaceAll('\n', ' ')}\n`)
+    .join('');
   await writePrivate(resolve(io.cwd, file), head + configText(tree), options.force);
   for (const {hostname, address, services} of members)
     io.stdout(
@@ -91,13 +101,13 @@ export async function runDiscover(io: CliIo, target: string, options: DiscoverOp
         .flatMap(([name, has]) => (has ? [name] : []))
         .join(' ')}\n`,
     );
-  for (const doubt of doubts) io.stderr(`${doubt}\n`);
+  for (const warning of warnings) io.stderr(`${warning}\n`);
   io.stdout(`${discoverText(language, 'written', {file})}\n`);
   await reviewFile(resolve(io.cwd, file), io.env);
-  return doubts.length === 0 ? 0 : 1;
+  return warnings.length === 0 ? 0 : 1;
 }
 
-function loginOf(
+function parseTarget(
   target: string,
   io: CliIo,
   {identity, knownHosts, language}: DiscoverOptions,
@@ -116,7 +126,7 @@ function loginOf(
   };
 }
 
-function visitor(io: CliIo, ssh: Partial<SshConfig>, {acceptNew, language}: DiscoverOptions): Visit {
+function readerFactory(io: CliIo, ssh: Partial<SshConfig>, {acceptNew, language}: DiscoverOptions): WithReader {
   let sudo: Secret | null = null;
   const askPassword = async (prompt: Text, isFirstTry: boolean): Promise<Secret> => {
     sudo = await sudoAnswer(io, language, {}, sudo)(prompt, isFirstTry);
@@ -124,7 +134,7 @@ function visitor(io: CliIo, ssh: Partial<SshConfig>, {acceptNew, language}: Disc
   };
   return async ({hostname, address}, use, password) => {
     const any = '0.0.0.0';
-    const bare = resolveConfig(
+    const minimalConfig = resolveConfig(
       clusterSchema.parse({
         cluster: {name: 'unknown'},
         ssh,
@@ -134,17 +144,22 @@ function visitor(io: CliIo, ssh: Partial<SshConfig>, {acceptNew, language}: Disc
       }),
       {},
     );
-    // Past the schema: the first machine may be known by a name alone.
-    const controllers = bare.nodes.controllers.map((each) => ({...each, hostname, ip_address: address}));
+    // This bypasses the schema, because only the name of the first host may be known.
+    const controllers = minimalConfig.nodes.controllers.map((each) => ({...each, hostname, ip_address: address}));
     const transport = openTransport(
-      {...bare, nodes: {...bare.nodes, controllers}},
-      {secrets: secretValues(bare), signal: io.signal, askPassword, hostKey: acceptNew ? 'accept-new' : 'strict'},
+      {...minimalConfig, nodes: {...minimalConfig.nodes, controllers}},
+      {
+        secrets: secretValues(minimalConfig),
+        signal: io.signal,
+        askPassword,
+        hostKey: acceptNew ? 'accept-new' : 'strict',
+      },
     );
     try {
       return await use(transport.connection(hostname).reader);
     } catch (thrown) {
       if (!isHpchaError(thrown) || thrown.hint === undefined) throw thrown;
-      // There is no file yet in which these could be set.
+      // No configuration file exists yet, so the hint must name options instead of keys.
       const hint = mapText(thrown.hint, (text) =>
         text
           .replace('set host_key: accept-new', 'give --accept-new')
@@ -173,11 +188,14 @@ async function computeNodes(reader: HostReader, members: readonly Member[], sign
   return {addresses, unresolved};
 }
 
-/** Neither a password nor a reason: root needs none. The replaced scripts gave root the password of Slurm's accounting. */
+/**
+ * An empty result means that root needs no password. The legacy scripts gave root the password of Slurm's accounting
+ * database, so that one is tried too.
+ */
 async function databasePassword(
   io: CliIo,
   members: readonly Member[],
-  visit: Visit,
+  withReader: WithReader,
   language: Language,
 ): Promise<{readonly password?: string; readonly why?: Text}> {
   const servers = members.filter(({machine}) => machine?.services.mariadb);
@@ -187,11 +205,11 @@ async function databasePassword(
   const {databaseRoot, accounting} = member.machine.passwords;
   const known = [...new Set([io.env['DB_ROOT_PASSWORD'], databaseRoot, accounting])].filter(Boolean);
   let why: Text = 'root';
-  for (let turn = 0; turn < known.length + (io.stdinIsTty ? 3 : 0); turn += 1) {
+  for (let attempt = 0; attempt < known.length + (io.stdinIsTty ? 3 : 0); attempt += 1) {
     const password =
-      known[turn] ?? (await io.ask(discoverText(language, 'password', {host: member.hostname}), {hidden: true}));
+      known[attempt] ?? (await io.ask(discoverText(language, 'password', {host: member.hostname}), {hidden: true}));
     if (password === '') break;
-    const failure = await visit(
+    const failure = await withReader(
       member,
       (reader) => reader.query("SHOW STATUS LIKE 'Uptime'", io.signal),
       password,
@@ -206,8 +224,8 @@ async function databasePassword(
   return {why};
 }
 
-/** Where there is exactly one, nobody is asked. */
-async function choices(
+/** Selects the VIP and the volume. The operator is prompted unless there is exactly one candidate. */
+async function chooseVipAndVolume(
   io: CliIo,
   members: readonly Member[],
   options: DiscoverOptions,

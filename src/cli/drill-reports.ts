@@ -32,29 +32,31 @@ export async function runDrillReport(io: CliIo, options: CommandOptions, given: 
   return 0;
 }
 
-/** Newest first; below, for each drill that was run more than once, the figures of every service from old to new. */
+/**
+ * Lists the drills, newest first. For each drill that ran more than once, the trend of each service's downtime follows.
+ */
 export async function runDrillHistory(io: CliIo, options: CommandOptions, given: string | undefined): Promise<number> {
   const all = await readReports(stateDirectory(io.env));
   const reports = given === undefined ? all : all.filter(({drill}) => drill === given.toUpperCase());
   if (options.json) {
     const rows = reports.map(({timeline: _timeline, streams: _streams, ...rest}) => rest);
-    io.stdout(`${JSON.stringify({schema: 1, drills: rows, trends: trendsOf(reports)})}\n`);
+    io.stdout(`${JSON.stringify({schema: 1, drills: rows, trends: computeTrends(reports)})}\n`);
     return 0;
   }
   const language = languageOf(options, io.env);
   if (reports.length === 0) io.stdout(`${drillText(language, 'noDrills')}\n`);
   for (const report of reports) io.stdout(`${rowText(report, language)}\n`);
-  for (const trend of trendsOf(reports)) io.stdout(`${trendText(trend, language)}\n`);
+  for (const trend of computeTrends(reports)) io.stdout(`${trendText(trend, language)}\n`);
   return 0;
 }
 
 function rowText(report: DrillReport, language: Language): string {
   const {runId, startedAt, cluster, drill, target, by, result, services, healMs, reason} = report;
-  const figures = services.map((service) => `${service.service} ${seconds(worstRto(service), language)}`).join('  ');
+  const downtimes = services.map((service) => `${service.service} ${seconds(worstRto(service), language)}`).join('  ');
   const lost = services.reduce((sum, {loss}) => sum + (loss?.lost ?? 0), 0);
   const why = reason === null ? '' : `  ${reason}`;
   const ended = padTo(drillText(language, `result.${result}`), 7);
-  return `${runId}  ${startedAt.slice(0, 19)}Z  ${cluster}  ${drill} ${target}  ${by}  ${ended} ${figures}  ${drillText(language, 'row', {lost, healed: seconds(healMs, language)})}${why}`;
+  return `${runId}  ${startedAt.slice(0, 19)}Z  ${cluster}  ${drill} ${target}  ${by}  ${ended} ${downtimes}  ${drillText(language, 'row', {lost, healed: seconds(healMs, language)})}${why}`;
 }
 
 type Trend = {
@@ -65,7 +67,7 @@ type Trend = {
   readonly medianMs: number | null;
 };
 
-function trendsOf(reports: readonly DrillReport[]): readonly Trend[] {
+function computeTrends(reports: readonly DrillReport[]): readonly Trend[] {
   const byDrill = Map.groupBy(reports.toReversed(), ({cluster, drill}) => `${cluster} ${drill}`);
   return [...byDrill.values()].flatMap((list) => {
     const [first] = list;
@@ -78,7 +80,7 @@ function trendsOf(reports: readonly DrillReport[]): readonly Trend[] {
   });
 }
 
-/** null where any of them did not come back: a median would hide it. */
+/** Null if the service failed to recover in any run, because a median would hide that. */
 function median(values: readonly (number | null)[]): number | null {
   const known = values.filter((value) => value !== null).sort((a, b) => a - b);
   return known.length === values.length ? (known[Math.floor((known.length - 1) / 2)] ?? null) : null;
@@ -87,8 +89,8 @@ function median(values: readonly (number | null)[]): number | null {
 const bars = '▁▂▃▄▅▆▇█';
 
 function trendText({cluster, drill, service, values, medianMs}: Trend, language: Language): string {
-  const most = Math.max(1, ...values.map((value) => value ?? 0));
-  const bar = values.map((value) => (value === null ? '!' : (bars[Math.round((value / most) * 7)] ?? '▁'))).join('');
+  const maximum = Math.max(1, ...values.map((value) => value ?? 0));
+  const bar = values.map((value) => (value === null ? '!' : (bars[Math.round((value / maximum) * 7)] ?? '▁'))).join('');
   const last = seconds(values.at(-1) ?? null, language);
   return `${cluster} ${drill} ${service.padEnd(10)} ${bar}  ${drillText(language, 'trend', {median: seconds(medianMs, language), last, runs: values.length})}`;
 }

@@ -27,7 +27,7 @@ export async function runDrillList(io: CliIo, options: CommandOptions): Promise<
   const {config} = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   const language = languageOf(options, io.env);
   const rows = drills.map((drill) => {
-    const predictedMs = drill.predict(contextOf(config));
+    const predictedMs = drill.predict(worstCaseContext(config));
     const {id, class: kind, title, target} = drill;
     return {id, class: kind, title, target, predictedMs, allowed: kind !== 'L' || config.lab};
   });
@@ -45,8 +45,8 @@ export async function runDrillList(io: CliIo, options: CommandOptions): Promise<
   return 0;
 }
 
-/** As if the first controller had every role: what its loss would cost. */
-function contextOf(config: ClusterConfig): DrillContext {
+/** Assumes that the first controller has every role, which gives the cost of the worst case. */
+function worstCaseContext(config: ClusterConfig): DrillContext {
   const target = config.nodes.controllers[0]?.hostname ?? '';
   const roles = {vipOwner: target, redisMaster: target, slurmControl: target, slurmdbd: target};
   return {config, snapshot: emptySnapshot(config.cluster.name, 0), roles, target};

@@ -12,12 +12,12 @@ import type {CliIo} from './io.ts';
 export type EditableConfig = {
   readonly file: string;
   readonly text: string;
-  /** Where `write` keeps what was there. */
+  /** The path at which `write` saves the previous version. */
   readonly before: string;
   write(text: string): Promise<void>;
 };
 
-/** Rejects with `refused` for a file of the old scripts. */
+/** Rejects with `refused` for a legacy file. */
 export async function editableConfig(io: CliIo, path: string, language: Language): Promise<EditableConfig> {
   const file = await realpath(path);
   const {text} = decodeFile(await readFile(file));

@@ -4,7 +4,6 @@
 import {hostnames} from '../actions/compose.ts';
 import {sshPasswordOf} from '../config/legacy/ssh-password.ts';
 import {hostsOf} from '../config/order.ts';
-import type {HpchaError as Failure} from '../core/error.ts';
 import {HpchaError} from '../core/error.ts';
 import {hostsAtOnce} from '../core/many.ts';
 import type {Language} from '../core/message.ts';
@@ -20,73 +19,85 @@ import {ownKey} from '../transport/identities.ts';
 import {takesNoPassword} from '../transport/ssh-connect.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
-import {refusals, stillRefusing} from './login-refusals.ts';
+import {findLoginRefusals, stillRefusing} from './login-refusals.ts';
 import type {CommandOptions} from './options.ts';
-import type {Wish} from './run/plan-and-run.ts';
-import {carryOut, runPlan} from './run/plan-and-run.ts';
-import type {Known, Session} from './run/session.ts';
+import type {Invocation} from './run/plan-and-run.ts';
+import {planInSession, runPlan} from './run/plan-and-run.ts';
+import type {Session, SessionPresets} from './run/session.ts';
 import {withSession} from './run/session.ts';
 
-/** As often as ssh itself asks; more could lock the account (pam_faillock). */
-const tries = 3;
+/** The same number of prompts as ssh. More could lock the account (pam_faillock). */
+const maxPasswordPrompts = 3;
 
 /**
- * Carries out `wish`. Where machines refuse our keys, their password is asked for first (or taken from a file of the replaced scripts),
- * and the key is brought there by a plan of its own. The password goes to sshd and sudo through their channels, and nowhere else.
+ * Plans and runs the invocation. If hosts reject our keys, their password is requested first (or read from a legacy
+ * file), and a separate plan installs the key. The password is sent only to sshd and sudo, through their channels.
  */
-export async function runWithFirstContact(io: CliIo, wish: Wish, known: Known = {}): Promise<number> {
-  const contact = new FirstContact(io, wish);
-  const done = await withSession(io, wish.options, (session) => contact.orElse(session), known);
-  return typeof done === 'number' ? done : contact.make(done);
+export async function runWithFirstContact(
+  io: CliIo,
+  invocation: Invocation,
+  known: SessionPresets = {},
+): Promise<number> {
+  const contact = new FirstContact(io, invocation);
+  const done = await withSession(io, invocation.options, (session) => contact.runOrFindNewHosts(session), known);
+  return typeof done === 'number' ? done : contact.installKeyAndRun(done);
 }
 
-type Strangers = {
-  readonly known: Known;
-  /** They let us in by no key. */
-  readonly refusing: readonly Failure[];
-  /** Never seen before: nobody has said yet that their host keys are theirs. */
-  readonly unseen: readonly Failure[];
+type NewHosts = {
+  readonly known: SessionPresets;
+  /** Hosts that accept none of our keys. */
+  readonly refusing: readonly HpchaError[];
+  /** Hosts whose host keys are not trusted yet. */
+  readonly untrusted: readonly HpchaError[];
 };
 
 class FirstContact {
   readonly #io: CliIo;
-  readonly #wish: Wish;
+  readonly #invocation: Invocation;
   readonly #options: CommandOptions;
   readonly #language: Language;
 
-  constructor(io: CliIo, wish: Wish) {
+  constructor(io: CliIo, invocation: Invocation) {
     this.#io = io;
-    this.#wish = wish;
-    this.#options = wish.options;
-    this.#language = languageOf(wish.options, io.env);
+    this.#invocation = invocation;
+    this.#options = invocation.options;
+    this.#language = languageOf(invocation.options, io.env);
   }
 
-  /** The exit code of the wish, where every machine that answers lets us in; else those that do not. */
-  async orElse(session: Session, known: Known = {}): Promise<number | Strangers> {
+  /**
+   * Runs the invocation and returns its exit code, unless some hosts need a first login. In that case, returns those
+   * hosts.
+   */
+  async runOrFindNewHosts(session: Session, known: SessionPresets = {}): Promise<number | NewHosts> {
     const failures: HpchaError[] = [];
-    const hosts = hostnames(hostsOf(narrowed(session.loaded.config, this.#wish.request)));
+    const hosts = hostnames(hostsOf(narrowed(session.loaded.config, this.#invocation.request)));
     for (let at = 0; at < hosts.length; at += hostsAtOnce)
-      failures.push(...(await refusals(hosts.slice(at, at + hostsAtOnce), pingOf(session))));
-    const unseen = failures.filter(isFirstSight);
+      failures.push(...(await findLoginRefusals(hosts.slice(at, at + hostsAtOnce), loginProbe(session))));
+    const untrusted = failures.filter(isFirstSight);
     const refusing = failures.filter((error) => error.code === 'auth');
-    const mayAsk = !this.#options.watch && (this.#io.stdinIsTty || this.#canGoOn(session));
-    if (mayAsk && (refusing.length > 0 || (unseen.length > 0 && this.#io.stdinIsTty)))
-      return {known: {...known, loaded: session.loaded}, refusing, unseen};
-    return carryOut(session, this.#wish, runPlan);
+    const canLogIn = !this.#options.watch && (this.#io.stdinIsTty || this.#canRunUnattended(session));
+    if (canLogIn && (refusing.length > 0 || (untrusted.length > 0 && this.#io.stdinIsTty)))
+      return {known: {...known, loaded: session.loaded}, refusing, untrusted};
+    return planInSession(session, this.#invocation, runPlan);
   }
 
-  /** Without a terminal: only where nothing has to be asked. */
-  #canGoOn({loaded}: Session): boolean {
-    return this.#wish.flags.yes && sshPasswordOf(loaded) !== null;
+  /** Without a terminal, a first login is possible only if nothing has to be asked. */
+  #canRunUnattended({loaded}: Session): boolean {
+    return this.#invocation.flags.yes && sshPasswordOf(loaded) !== null;
   }
 
-  async make(strangers: Strangers): Promise<number> {
-    const {known, refusing, unseen} = strangers;
-    if (unseen.length > 0 && this.#io.stdinIsTty) {
-      await this.#believe(unseen);
-      const trusting: Known = {...known, hostKey: 'accept-new'};
-      const next = await withSession(this.#io, this.#options, (session) => this.orElse(session, trusting), trusting);
-      return typeof next === 'number' ? next : this.make({...next, unseen: []});
+  async installKeyAndRun(newHosts: NewHosts): Promise<number> {
+    const {known, refusing, untrusted} = newHosts;
+    if (untrusted.length > 0 && this.#io.stdinIsTty) {
+      await this.#confirmHostKeys(untrusted);
+      const trusting: SessionPresets = {...known, hostKey: 'accept-new'};
+      const next = await withSession(
+        this.#io,
+        this.#options,
+        (session) => this.runOrFindNewHosts(session, trusting),
+        trusting,
+      );
+      return typeof next === 'number' ? next : this.installKeyAndRun({...next, untrusted: []});
     }
     const hosts = refusing.map(({where}) => where);
     const login = {hosts, password: await this.#password(hosts, known)};
@@ -96,52 +107,59 @@ class FirstContact {
       this.#options,
       async (session) => {
         const code = await this.#install(session, hosts, key);
-        // With the password the rest can be looked at too, without anything having been changed.
-        return code === 0 && this.#wish.flags.dryRun ? carryOut(session, this.#wish, runPlan) : code;
+        // With the password, the dry run can inspect the hosts although the key has not been installed.
+        return code === 0 && this.#invocation.flags.dryRun ? planInSession(session, this.#invocation, runPlan) : code;
       },
       {...known, login},
     );
-    if (installed !== 0 || this.#wish.flags.dryRun) return installed;
+    if (installed !== 0 || this.#invocation.flags.dryRun) return installed;
     const later = {...known, login: {hosts: [], password: login.password}};
-    return withSession(this.#io, this.#options, (session) => this.#afterwards(session, hosts), later);
+    return withSession(this.#io, this.#options, (session) => this.#runWithKey(session, hosts), later);
   }
 
-  async #believe(unseen: readonly Failure[]): Promise<void> {
-    for (const {where, what} of unseen) this.#io.stderr(`${where}: ${translate(what, this.#language)}\n`);
+  async #confirmHostKeys(untrusted: readonly HpchaError[]): Promise<void> {
+    for (const {where, what} of untrusted) this.#io.stderr(`${where}: ${translate(what, this.#language)}\n`);
     const answer = await this.#io.ask(loginText(this.#language, 'believe'));
     if (/^y(es)?$/i.test(answer.trim())) return;
     const what = t('the host keys were not accepted; nothing was changed');
     throw new HpchaError({code: 'refused', where: 'ssh', what});
   }
 
-  /** Seen to be right on all of them. The one of the file is tried first; a person has three tries. */
-  async #password(hosts: readonly HostName[], known: Known): Promise<Secret> {
+  /**
+   * Returns a password that works on all hosts. The one in the file is tried first, and then the operator has three
+   * tries.
+   */
+  async #password(hosts: readonly HostName[], known: SessionPresets): Promise<Secret> {
     const written = known.loaded === undefined ? null : sshPasswordOf(known.loaded);
-    let wrong: readonly Failure[] = [];
+    let rejections: readonly HpchaError[] = [];
     if (written !== null) {
-      wrong = await this.#wrongOn(hosts, written, known);
-      if (wrong.length === 0) return written;
+      rejections = await this.#hostsRejecting(hosts, written, known);
+      if (rejections.length === 0) return written;
     }
-    for (let round = 1; round <= tries && this.#io.stdinIsTty && !wrong.some(takesNoPassword); round += 1) {
-      for (const {where, what} of wrong) this.#io.stderr(`${where}: ${translate(what, this.#language)}\n`);
+    for (
+      let round = 1;
+      round <= maxPasswordPrompts && this.#io.stdinIsTty && !rejections.some(takesNoPassword);
+      round += 1
+    ) {
+      for (const {where, what} of rejections) this.#io.stderr(`${where}: ${translate(what, this.#language)}\n`);
       const typed = new Secret(
         await this.#io.ask(loginText(this.#language, 'password', {hosts: hosts.join(', ')}), {hidden: true}),
       );
-      wrong = await this.#wrongOn(hosts, typed, known);
-      if (wrong.length === 0) return typed;
+      rejections = await this.#hostsRejecting(hosts, typed, known);
+      if (rejections.length === 0) return typed;
     }
-    const [first] = wrong;
+    const [first] = rejections;
     if (first !== undefined) throw first;
     throw new HpchaError({code: 'auth', where: hosts.join(', '), what: t('no password was entered')});
   }
 
-  #wrongOn(hosts: readonly HostName[], password: Secret, known: Known): Promise<readonly Failure[]> {
+  #hostsRejecting(hosts: readonly HostName[], password: Secret, known: SessionPresets): Promise<readonly HpchaError[]> {
     const login = {hosts, password};
-    const ask = async (session: Session): Promise<readonly Failure[]> => stillRefusing(hosts, pingOf(session));
+    const ask = async (session: Session): Promise<readonly HpchaError[]> => stillRefusing(hosts, loginProbe(session));
     return withSession(this.#io, this.#options, ask, {...known, login});
   }
 
-  async #key(hosts: readonly HostName[], {loaded}: Known): Promise<OwnKey> {
+  async #key(hosts: readonly HostName[], {loaded}: SessionPresets): Promise<OwnKey> {
     const nodes = [...(loaded?.config.nodes.controllers ?? []), ...(loaded?.config.nodes.compute_nodes ?? [])];
     const node = nodes.find(({hostname}) => hostname === hosts[0]);
     if (node === undefined)
@@ -151,28 +169,38 @@ class FirstContact {
     return key;
   }
 
-  /** A plan like any other: shown, confirmed, journaled. A new key is written when the plan was confirmed. */
+  /**
+   * Installs the key with an ordinary plan that is shown, confirmed and logged. A newly generated key is saved only
+   * after confirmation.
+   */
   async #install(session: Session, hosts: readonly HostName[], {publicKey, made}: OwnKey): Promise<number> {
-    const {options, flags} = this.#wish;
+    const {options, flags} = this.#invocation;
     const request = {action: 'first-contact', input: {key: publicKey, hosts: hosts.join(' ')}, overrides: []};
-    const wish: Wish = {request, options, flags, rolling: true, prelude: true, confirmed: async () => made?.write()};
-    // One document is promised on stdout: the plan of the setup itself.
+    const invocation: Invocation = {
+      request,
+      options,
+      flags,
+      rolling: true,
+      prelude: true,
+      confirmed: async () => made?.write(),
+    };
+    // With --json, stdout must contain exactly one document: the plan of the setup itself.
     if (flags.dryRun && options.json) return 0;
-    return carryOut(session, wish, runPlan);
+    return planInSession(session, invocation, runPlan);
   }
 
-  async #afterwards(session: Session, hosts: readonly HostName[]): Promise<number> {
-    const [still] = await stillRefusing(hosts, pingOf(session));
-    if (still === undefined) return carryOut(session, this.#wish, runPlan);
+  async #runWithKey(session: Session, hosts: readonly HostName[]): Promise<number> {
+    const [rejection] = await stillRefusing(hosts, loginProbe(session));
+    if (rejection === undefined) return planInSession(session, this.#invocation, runPlan);
     throw new HpchaError({
       code: 'auth',
-      where: still.where,
+      where: rejection.where,
       what: t('the SSH key was installed, but sshd still rejects it'),
       hint: t('on that host, check AuthorizedKeysFile and PubkeyAuthentication (sshd -T) and journalctl -u ssh'),
     });
   }
 }
 
-function pingOf({transport, io}: Session): (host: HostName) => Promise<unknown> {
+function loginProbe({transport, io}: Session): (host: HostName) => Promise<unknown> {
   return (host) => transport.connection(host).reader.ping(io.signal);
 }

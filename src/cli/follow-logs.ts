@@ -52,7 +52,7 @@ export function followLogs(
   };
 }
 
-/** A stream that is begun again tells its last lines again: each is taken once. */
+/** Filters duplicates: a restarted stream repeats its last lines. */
 export function newLines(): (read: {readonly micros: number; readonly cursor: string}) => boolean {
   let latest = 0;
   let cursors = new Set<string>();

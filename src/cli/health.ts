@@ -1,4 +1,5 @@
-// The command `health`: the web services on every controller, each with status, latency and version; its exit code is the verdict.
+// `health`: the status, latency and version of each web service on each controller. The exit code is the overall
+// status.
 
 import stringWidth from 'string-width';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -16,17 +17,17 @@ import {healthText, levelText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
 import {compactHealth, oldHealthJson} from './old-lines/health-shapes.ts';
-import {secondsOf} from './old-lines/json-shapes.ts';
+import {isoSeconds} from './old-lines/json-shapes.ts';
 import {padTo} from './run/plan-text.ts';
 import type {StatusDeps} from './status.ts';
 
 export type HealthOptions = {
-  /** `old-json`, `compact`: as the replaced script printed it. */
+  /** `old-json` and `compact` are the formats of the legacy script. */
   readonly output: 'table' | 'json' | 'old-json' | 'compact';
-  /** One of the eight alone. */
+  /** Check only this web service. */
   readonly service?: string;
   readonly lang?: Language;
-  /** Seconds; no probe takes longer. */
+  /** The time limit of each probe, in seconds. */
   readonly timeout?: number;
 };
 
@@ -38,27 +39,27 @@ type Row = {
   readonly version: string | null;
 };
 
-/** Prints the health and resolves to 0 ok, 1 warning, 2 critical, 3 unknown. A service that was not heard is never ok. */
+/** Resolves to 0 ok, 1 warning, 2 critical or 3 unknown. A service that could not be queried is never ok. */
 export async function runHealth(deps: StatusDeps, options: HealthOptions): Promise<0 | 1 | 2 | 3> {
-  const wanted = chosen(options.service);
+  const selected = selectServices(options.service);
   const {config, transport, now} = deps;
   if (!config.nodes.controllers.some(({services}) => services.web)) return notEnabled(deps, options);
   const timeout = options.timeout === undefined ? {} : {timeoutMs: options.timeout * 1000};
   const {judgement, snapshot} = await readTwice(probesOf('web'), {config, transport, now, ...timeout}, deps.signal);
   if (deps.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'health', what: 'cancelled'});
-  const rows = rowsOf(config, snapshot, wanted);
-  const level = levelOf(judgement, wanted);
+  const rows = healthRows(config, snapshot, selected);
+  const level = overallLevel(judgement, selected);
   const texts: {readonly [O in HealthOptions['output']]: () => string} = {
     json: () => `${JSON.stringify(healthJson(judgement, snapshot, config, {rows, level}))}\n`,
-    table: () => healthTable(judgement, config, wanted, rows, options.lang ?? 'en'),
-    'old-json': () => `${oldHealthJson(snapshot, config, wanted)}\n`,
-    compact: () => `${compactHealth(snapshot, config, wanted)}\n`,
+    table: () => healthTable(judgement, config, selected, rows, options.lang ?? 'en'),
+    'old-json': () => `${oldHealthJson(snapshot, config, selected)}\n`,
+    compact: () => `${compactHealth(snapshot, config, selected)}\n`,
   };
   deps.stdout(texts[options.output]());
   return exitCodeOf(level);
 }
 
-/** Nobody wants them, so nothing is wrong; and nothing is called ok that is not there. */
+/** Disabled web services are not a problem, but they are not reported as ok either. */
 function notEnabled({config, now, stdout}: StatusDeps, {output, lang}: HealthOptions): 0 {
   const {name: cluster} = config.cluster;
   const note = {code: 'WebNotEnabled', level: 'info', where: 'cluster', service: 'web', params: {}} as const;
@@ -66,7 +67,7 @@ function notEnabled({config, now, stdout}: StatusDeps, {output, lang}: HealthOpt
   const findings = [{...note, what: findingText(note, 'en')}];
   const json =
     output === 'old-json'
-      ? {timestamp: secondsOf(now()), checks: []}
+      ? {timestamp: isoSeconds(now()), checks: []}
       : {schema: 1, cluster, at, verdict: 'none', services: {}, certificates: {}, findings};
   stdout(
     output === 'json' || output === 'old-json' ? `${JSON.stringify(json)}\n` : `${findingText(note, lang ?? 'en')}\n`,
@@ -74,7 +75,7 @@ function notEnabled({config, now, stdout}: StatusDeps, {output, lang}: HealthOpt
   return 0;
 }
 
-function chosen(name: string | undefined): readonly WebService[] {
+function selectServices(name: string | undefined): readonly WebService[] {
   if (name === undefined) return webServices;
   const found = webServices.filter((service) => service.name === name);
   if (found.length > 0) return found;
@@ -86,15 +87,15 @@ function chosen(name: string | undefined): readonly WebService[] {
   });
 }
 
-function rowsOf(config: ClusterConfig, snapshot: Snapshot, wanted: readonly WebService[]): readonly Row[] {
-  return wanted.flatMap((service) =>
+function healthRows(config: ClusterConfig, snapshot: Snapshot, selected: readonly WebService[]): readonly Row[] {
+  return selected.flatMap((service) =>
     config.nodes.controllers
       .filter(({services}) => services.web)
       .map(({hostname}) => {
         const reading = readingOf(snapshot, 'web', hostname);
         if (reading.kind === 'none') return {...empty(service, hostname), status: reading.why};
         if (reading.kind === 'lost') return {...empty(service, hostname), status: 'lost'};
-        return rowOf(service, hostname, reading.value);
+        return healthRow(service, hostname, reading.value);
       }),
   );
 }
@@ -103,45 +104,48 @@ function empty(service: WebService, host: string): Omit<Row, 'status'> {
   return {service, host, latencyMs: null, version: null};
 }
 
-function rowOf(service: WebService, host: string, facts: WebFacts): Row {
+function healthRow(service: WebService, host: string, facts: WebFacts): Row {
   const seen = facts.services[service.name];
   if (seen === undefined) return {...empty(service, host), status: 'not-deployed'};
-  return {service, host, status: statusOf(seen), latencyMs: seen.latencyMs, version: seen.version};
+  return {service, host, status: serviceStatus(seen), latencyMs: seen.latencyMs, version: seen.version};
 }
 
-function statusOf(facts: WebServiceFacts): string {
+function serviceStatus(facts: WebServiceFacts): string {
   if (facts.http === null) return isRunning(facts.unit) ? 'silent' : facts.unit.active;
   return facts.status ?? `http ${facts.http}`;
 }
 
-/** Of the services asked about: a finding that names another one has no say here; one that names none has. */
-function levelOf(judgement: Judgement, wanted: readonly WebService[]): Level {
-  const names = new Set<string>(wanted.map(({name}) => name));
+/**
+ * The status of the selected services. Findings about other web services are ignored; findings that name no service
+ * count.
+ */
+function overallLevel(judgement: Judgement, selected: readonly WebService[]): Level {
+  const names = new Set<string>(selected.map(({name}) => name));
   const verdict = judgement.services.web;
   if (verdict.level === 'none') return 'unknown';
   const own = judgement.findings.filter(({service, params}) => {
     const {name} = params;
     return service === 'web' && (typeof name !== 'string' || names.has(name));
   });
-  const unheard = Object.values(verdict.controllers).filter(({reading}) => reading === 'lost');
-  return rollUp([...own.map(({level}) => level), ...unheard.map(({level}) => level)]);
+  const unreachable = Object.values(verdict.controllers).filter(({reading}) => reading === 'lost');
+  return rollUp([...own.map(({level}) => level), ...unreachable.map(({level}) => level)]);
 }
 
 function healthTable(
   judgement: Judgement,
   config: ClusterConfig,
-  wanted: readonly WebService[],
+  selected: readonly WebService[],
   rows: readonly Row[],
   language: Language,
 ): string {
   const hosts = config.nodes.controllers.filter(({services}) => services.web).map(({hostname}) => hostname);
   const head = [...(['service', 'port', 'path'] as const).map((id) => healthText(language, id)), ...hosts];
-  const lines = wanted.map((service) => [
+  const lines = selected.map((service) => [
     service.name,
     String(service.port),
     service.path === '' ? '/' : service.path,
     ...hosts.map((host) =>
-      cellOf(
+      cellText(
         rows.find((row) => row.service === service && row.host === host),
         language,
       ),
@@ -170,7 +174,7 @@ const translatedStatuses = [
   'not-enabled',
 ] as const;
 
-function cellOf(row: Row | undefined, language: Language): string {
+function cellText(row: Row | undefined, language: Language): string {
   if (row === undefined) return '-';
   const known = translatedStatuses.find((status) => status === row.status);
   const status = known === undefined ? row.status : healthText(language, `status.${known}`);
@@ -197,7 +201,11 @@ function healthJson(
     services: Object.fromEntries(
       [...new Set(rows.map(({service}) => service))].map((service) => [
         service.name,
-        {port: service.port, path: service.path === '' ? '/' : service.path, controllers: controllersOf(rows, service)},
+        {
+          port: service.port,
+          path: service.path === '' ? '/' : service.path,
+          controllers: controllersJson(rows, service),
+        },
       ]),
     ),
     certificates: Object.fromEntries(certificates),
@@ -207,7 +215,7 @@ function healthJson(
   };
 }
 
-function controllersOf(rows: readonly Row[], service: WebService): object {
+function controllersJson(rows: readonly Row[], service: WebService): object {
   return Object.fromEntries(
     rows
       .filter((row) => row.service === service)

@@ -1,4 +1,4 @@
-// `incidents [show ID]`: what the consoles of this machine saw happen. It asks no controller.
+// `incidents` and `incidents show`: the incidents that consoles on this host recorded. No controller is contacted.
 
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
@@ -14,13 +14,13 @@ import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
 import {oneConfig} from './options.ts';
 
-/** Rejects with HpchaError `usage` where `id` names no incident, or several. */
+/** Rejects with `usage` unless `id` matches exactly one incident. */
 export async function runIncidents(io: CliIo, options: CommandOptions, id: string | undefined): Promise<number> {
   const {config} = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   const all = await incidentLog(config.cluster.name, io.env).read();
-  const shown = id === undefined ? all : [named(all, id)];
+  const shown = id === undefined ? all : [findIncident(all, id)];
   const voice = {language: languageOf(options, io.env), zoneOffsetMinutes: -new Date().getTimezoneOffset()};
-  const linesOf = (incident: Incident): readonly string[] => {
+  const incidentLines = (incident: Incident): readonly string[] => {
     if (options['markdown'] === true) return incidentMarkdown(incident, voice);
     return id === undefined
       ? [`${incident.id}  ${summaryLine(incident, voice)}`, `  ${findingText(incident.cause, voice.language)}`]
@@ -28,11 +28,11 @@ export async function runIncidents(io: CliIo, options: CommandOptions, id: strin
   };
   if (options.json)
     io.stdout(`${JSON.stringify({schema: 1, cluster: config.cluster.name, incidents: shown.map(incidentJson)})}\n`);
-  else io.stdout(`${shown.flatMap(linesOf).join('\n') || incidentText(voice.language, 'none')}\n`);
+  else io.stdout(`${shown.flatMap(incidentLines).join('\n') || incidentText(voice.language, 'none')}\n`);
   return 0;
 }
 
-function named(all: readonly Incident[], id: string): Incident {
+function findIncident(all: readonly Incident[], id: string): Incident {
   if (all.length === 0)
     throw new HpchaError({
       code: 'usage',

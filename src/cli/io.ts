@@ -7,7 +7,7 @@ export type CliIo = {
   readonly cwd: string;
   readonly stdoutIsTty: boolean;
   readonly stdinIsTty: boolean;
-  /** Asks on the terminal; `hidden` does not echo. Rejects with HpchaError 'usage' where there is no terminal. */
+  /** Prompts on the terminal, without echo if `hidden` is set. Rejects with `usage` if there is no terminal. */
   readonly ask: (question: string, options?: {readonly hidden?: boolean}) => Promise<string>;
   /** Aborts on the first Ctrl-C or SIGTERM. */
   readonly signal: AbortSignal;

@@ -1,4 +1,4 @@
-// The command `journal`: what was done to this cluster, by whom and why, from every copy; and whether a copy was rewritten.
+// `journal` and `journal verify`: shows the audit log, merged from all its replicas, and checks it for tampering.
 
 import {operationClasses} from '../actions/past-runs.ts';
 import {concat, type Text, translate} from '../core/message.ts';
@@ -14,9 +14,9 @@ import type {CommandOptions} from './options.ts';
 import {tableLines} from './run/plan-text.ts';
 import {withSession} from './run/session.ts';
 
-const shown = 30;
+const shownEntries = 30;
 
-/** Newest last; `--json` has all of them with every field. */
+/** The table shows the latest entries, newest last. `--json` prints every entry with all fields. */
 export async function runJournal(io: CliIo, options: CommandOptions): Promise<number> {
   return withSession(io, options, async ({loaded, transport}) => {
     const {config} = loaded;
@@ -24,25 +24,25 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
     const copies = await readAudit(stateDirectory(io.env), config.cluster.name, connections, io.signal);
     const lines = mergeAudit(copies);
     const language = languageOf(options, io.env);
-    const textOf = (text: Text): string => translate(text, language);
+    const translated = (text: Text): string => translate(text, language);
     for (const {name, text} of copies)
-      if (text === null) io.stderr(`${textOf(t('cannot read the audit log on {name}', {name}))}\n`);
+      if (text === null) io.stderr(`${translated(t('cannot read the audit log on {name}', {name}))}\n`);
     if (options.json) io.stdout(`${JSON.stringify({schema: 1, operations: lines})}\n`);
     else {
       io.stdout(
-        `${tableLines({head: head.map(textOf), rows: lines.slice(-shown).map((line) => rowOf(line, textOf))}).join('\n')}\n`,
+        `${tableLines({head: head.map(translated), rows: lines.slice(-shownEntries).map((line) => auditRow(line, translated))}).join('\n')}\n`,
       );
-      for (const {runId, action} of heldBack(lines.map(asPast)))
+      for (const {runId, action} of blockingRuns(lines.map(asPast)))
         io.stdout(
-          `${textOf(t('run {run} did not finish successfully and has not been acknowledged: {command}', {run: runId, command: `hpcha-tui acknowledge --run ${runId} (${action})`}))}\n`,
+          `${translated(t('run {run} did not finish successfully and has not been acknowledged: {command}', {run: runId, command: `hpcha-tui acknowledge --run ${runId} (${action})`}))}\n`,
         );
     }
     return 0;
   });
 }
 
-/** Newest bad ends that keep their class closed. */
-function heldBack(past: readonly PastOperation[]): readonly PastOperation[] {
+/** The unacknowledged failed runs that block further operations of their class. */
+function blockingRuns(past: readonly PastOperation[]): readonly PastOperation[] {
   return operationClasses.flatMap(({members}) => {
     const newest = past.findLast(({action, touched, safe}) => members.includes(action) && touched && !safe);
     return newest === undefined || !endedBadly(newest) || isSettled(newest, past) ? [] : [newest];
@@ -51,24 +51,24 @@ function heldBack(past: readonly PastOperation[]): readonly PastOperation[] {
 
 const head = (['when', 'operation', 'who', 'why', 'result', 'took', 'run'] as const).map((id) => t(id));
 
-/** What a person has written (the reason) stays as it was written. */
-function rowOf(
+/** The reason is the operator's own text, so it is not translated. */
+function auditRow(
   {at, title, operator, reason, result, tookMs, opId}: AuditLine,
-  textOf: (text: Text) => string,
+  translated: (text: Text) => string,
 ): readonly string[] {
   const when = `${at.slice(0, 10)} ${at.slice(11, 19)}`;
   return [
     when,
-    textOf(recognized(title)),
+    translated(recognized(title)),
     operator,
     reason ?? '',
-    textOf(phraseOf(result)),
+    translated(phraseOf(result)),
     `${(tookMs / 1000).toFixed(1)} s`,
     opId,
   ];
 }
 
-/** Exit code 0: every copy that was read is whole and agrees with what the others remember; 2: one was changed; 3: one was not read. */
+/** Exit code 0: all replicas are intact and consistent. 2: one was modified. 3: one could not be read. */
 export async function runJournalVerify(io: CliIo, options: CommandOptions): Promise<number> {
   return withSession(io, options, async ({loaded, transport}) => {
     const {config} = loaded;
@@ -86,7 +86,6 @@ export async function runJournalVerify(io: CliIo, options: CommandOptions): Prom
   });
 }
 
-/** In English: the reader's language is the caller's business. */
 export function verifyLines(
   copies: number,
   problems: readonly AuditProblem[],

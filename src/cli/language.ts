@@ -3,14 +3,14 @@
 import type {Language} from '../core/message.ts';
 import type {CliIo} from './io.ts';
 
-/** `--lang`, then `LC_ALL`, `LC_MESSAGES`, `LANG` in that order, as programs do. */
+/** The order of precedence is `--lang`, `LC_ALL`, `LC_MESSAGES` and `LANG`. */
 export function languageOf(options: {readonly lang?: Language | undefined}, env: CliIo['env']): Language {
   if (options.lang !== undefined) return options.lang;
   const locale = env['LC_ALL'] || env['LC_MESSAGES'] || env['LANG'] || '';
   return locale.startsWith('ko') ? 'ko' : 'en';
 }
 
-/** The same from arguments that nothing has parsed: of a command that failed before or while it was carried out. */
+/** The same for unparsed arguments, which is needed when parsing itself has failed. */
 export function languageOfArguments(argv: readonly string[], env: CliIo['env']): Language {
   const at = argv.indexOf('--lang');
   const given = at < 0 ? argv.find((word) => word.startsWith('--lang='))?.slice('--lang='.length) : argv[at + 1];

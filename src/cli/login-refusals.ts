@@ -5,37 +5,45 @@ import {type HpchaError, isHpchaError} from '../core/error.ts';
 import {fewAtATime} from '../core/many.ts';
 import type {HostName} from '../core/service.ts';
 
-/** Resolves where somebody may log in. */
+/** Resolves if the login succeeds. */
 type Ping = (host: HostName) => Promise<unknown>;
 
-/** Who refuses a key says so about as soon as others let us in; a machine that is off would hold up every setup by seconds. */
-const laterMs = 1500;
-/** sshd answers a wrong password late (PAM's delay), so that one look may end without an answer: each waits for the same attempt. */
-const reads = 4;
+/**
+ * How long to wait after the first successful login. A rejection arrives about as quickly as a success, whereas a
+ * powered-off host would delay every setup by seconds.
+ */
+const graceMs = 1500;
+/**
+ * PAM delays the response to a wrong password, so a probe may time out first. Each repetition waits for the same login
+ * attempt.
+ */
+const maxProbes = 4;
 
-/** Why machines do not let us log in. One that is off, or on the way to which a jump host refuses us, is none of ours to solve. */
-export async function refusals(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
+/**
+ * The errors of hosts that reject our login. Hosts that are down, or behind a jump host that rejects us, are ignored.
+ */
+export async function findLoginRefusals(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
   const found: HpchaError[] = [];
-  const isIn = Promise.withResolvers<void>();
-  const asked = hosts.map(async (host) => {
+  const firstLogin = Promise.withResolvers<void>();
+  const attempts = hosts.map(async (host) => {
     const error = await loginError(host, ping);
-    if (error === null) isIn.resolve();
+    if (error === null) firstLogin.resolve();
     else if (isRefusal(error) && error.where === host) found.push(error);
   });
   const done = new AbortController();
-  const late = isIn.promise.then(() => delay(laterMs, undefined, {signal: done.signal}));
-  // Ended by `done`, which is no failure.
+  const late = firstLogin.promise.then(() => delay(graceMs, undefined, {signal: done.signal}));
+  // The timer is aborted through `done`, which is not a failure.
   late.catch(() => undefined);
-  await Promise.race([Promise.all(asked), late]);
+  await Promise.race([Promise.all(attempts), late]);
   done.abort();
   return [...found];
 }
 
-/** The same of machines that have refused us before: whether they do now. Throws where one gives no answer at all. */
+/** Checks again hosts that rejected us before. Throws if one of them does not respond at all. */
 export async function stillRefusing(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
   const errors = await fewAtATime(hosts, async (host) => {
     let error = await loginError(host, ping);
-    for (let round = 1; round < reads && error !== null && !isRefusal(error); round += 1)
+    for (let round = 1; round < maxProbes && error !== null && !isRefusal(error); round += 1)
       error = await loginError(host, ping);
     return error;
   });

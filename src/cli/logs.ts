@@ -24,13 +24,16 @@ import {sudoAnswer} from './sudo-answer.ts';
 
 export {newLines} from './follow-logs.ts'; // FORWARD
 
-/** One line of text or of JSON a line of log. Exit code 0; 69 where not every controller could be asked (those that could are printed). */
+/**
+ * Prints each log entry as a line of text or JSON. If a controller cannot be queried, the others are still printed and
+ * the exit code is 69.
+ */
 export async function runLogs(io: CliIo, options: CommandOptions): Promise<number> {
   const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   const all = loaded.config.nodes.controllers.map(({hostname}) => hostname);
-  const hosts = hostsWanted(options['host'], all);
-  const filter = filterOf(options);
-  const sinceMs = typeof options['since'] === 'string' ? durationOf(options['since']) : null;
+  const hosts = selectHosts(options['host'], all);
+  const filter = logFilter(options);
+  const sinceMs = typeof options['since'] === 'string' ? parseDuration(options['since']) : null;
   const span = spanFor(sinceMs);
   const oldest = sinceMs === null ? 0 : Date.now() - sinceMs;
   const print = printer(io, options.json, Math.max(...hosts.map((host) => host.length)));
@@ -42,7 +45,7 @@ export async function runLogs(io: CliIo, options: CommandOptions): Promise<numbe
   try {
     if (options['follow'] === true)
       return await follow({io, transport, hosts, span, wanted, print}, languageOf(options, io.env));
-    return await once({io, transport, hosts, span, wanted, print}, languageOf(options, io.env));
+    return await printOnce({io, transport, hosts, span, wanted, print}, languageOf(options, io.env));
   } finally {
     await transport.close();
   }
@@ -57,8 +60,8 @@ type Job = {
   print(line: LogLine): void;
 };
 
-async function once({io, transport, hosts, span, wanted, print}: Job, language: Language): Promise<number> {
-  const answers = await Promise.all(
+async function printOnce({io, transport, hosts, span, wanted, print}: Job, language: Language): Promise<number> {
+  const results = await Promise.all(
     hosts.map(async (host) => {
       try {
         const {stdout, truncated} = await transport.connection(host).reader.read(logCommand(span, false), io.signal);
@@ -80,12 +83,12 @@ async function once({io, transport, hosts, span, wanted, print}: Job, language: 
       }
     }),
   );
-  const lines = answers.flatMap((one) => one ?? []).filter(wanted);
+  const lines = results.flatMap((one) => one ?? []).filter(wanted);
   for (const line of lines.sort((a, b) => a.at - b.at)) print(line);
-  return answers.includes(null) ? 69 : 0;
+  return results.includes(null) ? 69 : 0;
 }
 
-/** Until Ctrl-C. */
+/** Runs until Ctrl-C. */
 function follow({io, transport, hosts, span, wanted, print}: Job, language: Language): Promise<number> {
   return new Promise((resolve) => {
     const stop = followLogs(transport, hosts, span, {
@@ -118,7 +121,7 @@ function printer(io: CliIo, json: boolean, hostWidth: number): (line: LogLine) =
   };
 }
 
-function hostsWanted(given: unknown, all: readonly HostName[]): readonly HostName[] {
+function selectHosts(given: unknown, all: readonly HostName[]): readonly HostName[] {
   if (typeof given !== 'string') return all;
   if (all.includes(given)) return [given];
   throw usage(
@@ -127,17 +130,17 @@ function hostsWanted(given: unknown, all: readonly HostName[]): readonly HostNam
   );
 }
 
-function filterOf(options: CommandOptions): LogFilter {
+function logFilter(options: CommandOptions): LogFilter {
   const {unit, priority, grep} = {unit: options['unit'], priority: options['priority'], grep: options['grep']};
   return {
     host: null,
     unit: typeof unit === 'string' ? unit : null,
-    priority: typeof priority === 'string' ? priorityOf(priority) : 7,
+    priority: typeof priority === 'string' ? parsePriority(priority) : 7,
     words: typeof grep === 'string' ? grep : '',
   };
 }
 
-function priorityOf(given: string): number {
+function parsePriority(given: string): number {
   const names: readonly string[] = priorityNames;
   const found = /^[0-7]$/.test(given) ? Number(given) : names.indexOf(given);
   if (found >= 0) return found;
@@ -145,7 +148,7 @@ function priorityOf(given: string): number {
 }
 
 /** `90s`, `10min`, `2h`, `1d`, in milliseconds. */
-function durationOf(given: string): number {
+function parseDuration(given: string): number {
   const read = /^-?(\d+(?:\.\d+)?)\s*(s|sec|m|min|h|d)$/.exec(given.trim());
   const units: Readonly<Record<string, number>> = {s: 1, sec: 1, m: 60, min: 60, h: 3600, d: 86_400};
   const ms = Number(read?.[1]) * (units[read?.[2] ?? ''] ?? Number.NaN) * 1000;
@@ -156,7 +159,7 @@ function durationOf(given: string): number {
   );
 }
 
-/** The shortest of the catalogue's spans that reaches so far back. */
+/** The shortest predefined period that covers the requested one. */
 function spanFor(sinceMs: number | null): LogSpan {
   if (sinceMs === null) return 'recent';
   return spanNames.find((name) => (logSpans[name].ms ?? 0) >= sinceMs) ?? '1d';

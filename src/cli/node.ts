@@ -1,7 +1,7 @@
-// `node add|replace|remove`: changes the list of machines in the file and on the cluster together.
+// `node add`, `node replace` and `node remove`: change the hosts of the cluster and of the configuration file together.
 
 import {knownHosts, textOf, wrongInput} from '../actions/action.ts';
-import {textWith, textWithout, textWithSuccessor} from '../config/edit.ts';
+import {addHostToText, replaceHostInText, textWithout} from '../config/edit.ts';
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {controllerNamed, hostOf} from '../config/order.ts';
@@ -20,10 +20,16 @@ import {oneConfig} from './options.ts';
 import {planAndRun} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
 
-/** `edit` is absent where the file says so already, as after a run that failed. */
+/**
+ * `edit` is absent if the file already has the change, for example after a failed run. `comes` and `goes` are the
+ * action's stored input: the added and the removed hosts.
+ */
 type Change = {readonly comes: string; readonly goes: string; readonly edit?: (text: string) => string};
 
-/** The file gains a machine when the plan is confirmed, and loses one when the run has ended well: so the same can be run again. */
+/**
+ * A host is added to the file when the plan is confirmed, and removed from it only after the run has succeeded. A
+ * failed command can therefore be repeated.
+ */
 export async function runNode(
   io: CliIo,
   options: CommandOptions,
@@ -55,22 +61,22 @@ export async function runNode(
     );
   const write = async (): Promise<void> => (text === undefined ? undefined : file?.write(text));
   const flags = runFlags(options);
-  const wish = {request: {action: 'node', input, overrides: flags.overrides}, options, flags, rolling: true};
-  if (verb !== 'remove') return runWithFirstContact(io, {...wish, confirmed: write}, {loaded: next});
-  const exitCode = await planAndRun(io, {...wish, rolling: false});
+  const invocation = {request: {action: 'node', input, overrides: flags.overrides}, options, flags, rolling: true};
+  if (verb !== 'remove') return runWithFirstContact(io, {...invocation, confirmed: write}, {loaded: next});
+  const exitCode = await planAndRun(io, {...invocation, rolling: false});
   if (exitCode === 0 && !flags.dryRun) await write();
   return exitCode;
 }
 
 function add(config: ClusterConfig, hostname: string, options: CommandOptions): Change {
   const [first = '', ...more] = expandHosts(hostname);
-  if (hostOf(config, first) !== undefined) return {comes: known(config, hostname), goes: ''};
+  if (hostOf(config, first) !== undefined) return {comes: requireKnownHosts(config, hostname), goes: ''};
   requireAddOptions(config, hostname, options);
   const ip_address = textOf('node', 'address', options['address']);
-  const like = known(config, textOf('node', 'like', options['like']));
+  const like = requireKnownHosts(config, textOf('node', 'like', options['like']));
   if (more.length > 0 && controllerNamed(config, like) !== undefined)
     throw wrongInput('node', t('controllers can only be added or removed one at a time'));
-  return {comes: hostname, goes: '', edit: (text) => textWith(text, config, {hostname, ip_address}, like)};
+  return {comes: hostname, goes: '', edit: (text) => addHostToText(text, config, {hostname, ip_address}, like)};
 }
 
 /** Reports all missing options together, with an example that uses a host of this cluster. */
@@ -89,10 +95,10 @@ function replace(config: ClusterConfig, old: string, options: CommandOptions): C
   const hostname = String(options['with'] ?? old);
   if (hostname === old && options['address'] !== undefined)
     throw wrongInput('node', t('a replacement with a new IP address also needs a new host name'), '--with NAME');
-  if (hostname === old) return {comes: known(config, old), goes: ''};
+  if (hostname === old) return {comes: requireKnownHosts(config, old), goes: ''};
   if (hostOf(config, old) === undefined && controllerNamed(config, hostname) !== undefined)
     return {comes: hostname, goes: old};
-  const controller = controllerNamed(config, known(config, old));
+  const controller = controllerNamed(config, requireKnownHosts(config, old));
   if (controller === undefined)
     throw wrongInput(
       'node',
@@ -100,14 +106,18 @@ function replace(config: ClusterConfig, old: string, options: CommandOptions): C
       `hpcha-tui node add ${hostname} --like ${old} --address …; hpcha-tui node remove ${old}`,
     );
   const ip_address = String(options['address'] ?? controller.ip_address);
-  return {comes: hostname, goes: old, edit: (text) => textWithSuccessor(text, old, {hostname, ip_address})};
+  return {comes: hostname, goes: old, edit: (text) => replaceHostInText(text, old, {hostname, ip_address})};
 }
 
 function remove(config: ClusterConfig, hosts: string): Change {
-  return {comes: '', goes: known(config, hosts), edit: (text) => textWithout(text, config, expandHosts(hosts))};
+  return {
+    comes: '',
+    goes: requireKnownHosts(config, hosts),
+    edit: (text) => textWithout(text, config, expandHosts(hosts)),
+  };
 }
 
-function known(config: ClusterConfig, hosts: string): string {
+function requireKnownHosts(config: ClusterConfig, hosts: string): string {
   const names = knownHosts(config, hosts, 'node');
   if (names.length > 1 && names.some((name) => controllerNamed(config, name) !== undefined))
     throw wrongInput('node', t('controllers can only be added or removed one at a time'));

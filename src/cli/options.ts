@@ -8,7 +8,7 @@ import type {Language} from '../core/message.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 
-/** The flags that every command knows, wherever they stand, and the command's own beside them. commander has checked their values. */
+/** The global options together with the command's own. Commander has already validated their values. */
 export type CommandOptions = {
   readonly [own: string]: unknown;
   readonly config: string[];
@@ -24,7 +24,7 @@ export type CommandOptions = {
 export type RunCommand = (io: CliIo, options: CommandOptions, args: readonly string[]) => Promise<number>;
 export type Bind = (command: Command, run: RunCommand) => Command;
 
-/** The flags of a command that was parsed, with the common ones. */
+/** The options of a parsed command, including the global ones. */
 export function readOptions(command: Command): CommandOptions {
   return {
     config: [],
@@ -37,7 +37,7 @@ export function readOptions(command: Command): CommandOptions {
   };
 }
 
-/** `done` receives the exit code. Words are the command's positional arguments; missing optional ones are left out. */
+/** `done` receives the exit code. A handler gets the positional arguments, without optional ones that were omitted. */
 export function makeBind(io: CliIo, done: (exitCode: number) => void): Bind {
   return (command, run) =>
     command
@@ -57,8 +57,9 @@ export function repeatableOption(flags: string): Option {
 }
 
 /**
- * Undefined where none was given: then findConfig looks for it. HpchaError `usage` for several, which only the console takes:
- * with `--config prod.yaml` in an alias, `setup --config test.yaml` would deploy on prod.
+ * The file given with --config, or undefined if `findConfig` should search for it. Several files are a usage error,
+ * because only the console accepts them: with `--config prod.yaml` in an alias, `setup --config test.yaml` would
+ * otherwise deploy to production.
  */
 export function oneConfig({config}: Pick<CommandOptions, 'config'>): string | undefined {
   const [only, ...more] = config;

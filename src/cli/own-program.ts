@@ -1,4 +1,4 @@
-// The single executable of this very build: itself where the program is one file, else what lies, or is made, beside the bundle.
+// Finds or builds the single executable of this version, which is sent to the controllers.
 
 import {spawn} from 'node:child_process';
 import {createHash} from 'node:crypto';
@@ -11,11 +11,11 @@ import {t} from '../text/phrases.ts';
 
 export type Program = {readonly path: string} | {readonly path: null; readonly why: Text};
 
-/** What is there already, whether or not it is of this build: enough to watch with (drills). */
+/** The existing executable, even if it is from an older build. That is sufficient for the observer of a drill. */
 export function existingProgram(): Program {
   if (isSea()) return {path: process.execPath};
   const build = ownBuild();
-  const path = build === null ? null : locationOf(build);
+  const path = build === null ? null : executablePath(build);
   if (path !== null && existsSync(path)) return {path};
   const how = build?.kind === 'package' ? 'hpcha-tui setup --dry-run' : 'npm run package';
   return {
@@ -25,47 +25,51 @@ export function existingProgram(): Program {
 }
 
 /**
- * What controllers get to keep. In a checkout the sources may be newer than what `npm run build` last made of them: then it is
- * made now, once, because services of another build than the console that deployed them would be judged by rules they do not know.
- * `say` gets a line where somebody has to wait for that.
+ * The executable to install on the controllers. It is built once if it is missing or older than the bundle, because the
+ * console must not evaluate services of another build with rules that they do not know. `report` is called if the
+ * operator has to wait for the build.
  */
 export const freshProgram = (report?: (line: string) => void): Promise<Program> => {
-  made ??= isSea() ? Promise.resolve({path: process.execPath}) : makeProgram(report);
-  return made;
+  pendingBuild ??= isSea() ? Promise.resolve({path: process.execPath}) : makeProgram(report);
+  return pendingBuild;
 };
 
-let made: Promise<Program> | undefined;
+let pendingBuild: Promise<Program> | undefined;
 const makeTimeoutMs = 600_000;
 
 async function makeProgram(report?: (line: string) => void): Promise<Program> {
   const build = ownBuild();
-  if (build === null) return {path: null, why: 'cannot tell how this program was started'};
-  const path = locationOf(build);
-  const isMade =
+  if (build === null) return {path: null, why: 'cannot determine how this program was started'};
+  const path = executablePath(build);
+  const isUpToDate =
     existsSync(path) && (build.kind === 'package' || statSync(path).mtimeMs >= statSync(build.main).mtimeMs);
-  if (isMade) return {path};
-  report?.(
-    'making the executable that controllers get, once for this version: some seconds, on a busy machine a minute …\n',
-  );
+  if (isUpToDate) return {path};
+  report?.('building the executable for the controllers; this is needed once per version and takes up to a minute …\n');
   const why = await run(process.execPath, build.kind === 'package' ? [build.maker, path] : [build.script]);
   if (why === null && existsSync(path)) return {path};
-  return {path: null, why: t('building the single executable failed: {why}', {why: why ?? 'nothing came of it'})};
+  return {
+    path: null,
+    why: t('building the single executable failed: {why}', {why: why ?? 'the build produced no file'}),
+  };
 }
 
-/** null: it ended well; else its last words. */
+/** Resolves to null on success, otherwise to the end of the program's stderr. */
 function run(program: string, args: readonly string[]): Promise<string | null> {
   return new Promise((resolve) => {
     const child = spawn(program, [...args], {stdio: ['ignore', 'ignore', 'pipe'], timeout: makeTimeoutMs});
-    let sentence = '';
+    let stderr = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      sentence = `${sentence}${text}`.slice(-2000);
+      stderr = `${stderr}${text}`.slice(-2000);
     });
     child.once('error', (error) => resolve(error.message));
-    child.once('close', (code) => resolve(code === 0 ? null : sentence.trim().slice(-600) || `it ended with ${code}`));
+    child.once('close', (code) => resolve(code === 0 ? null : stderr.trim().slice(-600) || `exit code ${code}`));
   });
 }
 
-/** A checkout makes it from its sources, an installed package from the parts that it carries (scripts/package/make-executable.ts). */
+/**
+ * A checkout builds the executable from its sources, and an installed package from its parts
+ * (scripts/package/make-executable.ts).
+ */
 type Build =
   | {readonly kind: 'checkout'; readonly main: string; readonly script: string}
   | {readonly kind: 'package'; readonly main: string; readonly maker: string};
@@ -78,8 +82,11 @@ function ownBuild(): Build | null {
   return {kind: 'package', main, maker: join(dirname(main), 'executable', 'make.mjs')};
 }
 
-/** Beside the bundle; where an installed package belongs to somebody else, with our own state, named after the very build. */
-function locationOf(build: Build): string {
+/**
+ * The executable is stored next to the bundle. If an installed package is not writable, it goes to the state directory,
+ * named by the hash of the build.
+ */
+function executablePath(build: Build): string {
   const beside = join(dirname(build.main), 'package', 'hpcha-tui');
   if (build.kind === 'checkout' || existsSync(beside) || isWritable(dirname(build.main))) return beside;
   const parts = readFileSync(join(dirname(build.maker), 'program.mjs'));
@@ -87,9 +94,9 @@ function locationOf(build: Build): string {
   return join(stateDirectory(process.env), 'executables', name);
 }
 
-function isWritable(folder: string): boolean {
+function isWritable(directory: string): boolean {
   try {
-    accessSync(folder, constants.W_OK);
+    accessSync(directory, constants.W_OK);
     return true;
   } catch {
     return false;

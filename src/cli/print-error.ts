@@ -1,10 +1,10 @@
-// Prints the one error type the same way everywhere: a sentence, where, what to do; or as JSON.
+// Formats every error in the same way: where, what happened and what to do, as text or as JSON.
 
 import {type ErrorCode, isHpchaError, toHpchaError} from '../core/error.ts';
 import {type Language, type Text, translate} from '../core/message.ts';
 import {runText} from '../text/commands.ts';
 
-// Exit codes that never collide: 0–3 verdicts and run results, sysexits for errors, 128+n for signals.
+// The exit codes never collide: 0 to 3 are statuses and run results, errors use sysexits, and signals 128+n.
 
 const codes: Readonly<Record<ErrorCode, number>> = {
   usage: 64,

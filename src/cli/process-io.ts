@@ -5,7 +5,7 @@ import {HpchaError} from '../core/error.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 
-/** The io of this process. `signal` aborts on the first SIGINT, SIGTERM or SIGHUP; the second SIGINT ends at once. */
+/** `signal` aborts on the first SIGINT or SIGTERM. The second one exits immediately. */
 export function processIo(): CliIo {
   const controller = new AbortController();
   const abort = (): void => {
@@ -14,10 +14,10 @@ export function processIo(): CliIo {
   };
   process.on('SIGINT', abort);
   process.on('SIGTERM', abort);
-  // `hpcha-tui status | head`: the reader has gone, which is no fault of ours.
+  // In `hpcha-tui status | head`, the reader closes the pipe early. That is not an error.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit(0);
-    // A terminal that has hung up (tty_ioctl(4)) says so by SIGHUP; what could not be written to it is no second fault.
+    // A terminal that has hung up (tty_ioctl(4)) also sends SIGHUP, so the failed write needs no handling of its own.
     if (error.code === 'EIO') return;
     throw error;
   });
@@ -27,7 +27,7 @@ export function processIo(): CliIo {
     env: process.env,
     cwd: process.cwd(),
     stdoutIsTty: process.stdout.isTTY === true,
-    // Opens stdin now: after a helper has taken its descriptor, execa's look at it would throw EEXIST.
+    // This opens stdin now. After a helper has taken over its descriptor, execa's access to it would throw EEXIST.
     stdinIsTty: process.stdin.isTTY === true,
     ask: (question, options) => ask(question, {...options, signal: controller.signal}),
     signal: controller.signal,
@@ -58,7 +58,7 @@ async function ask(question: string, options: AskOptions): Promise<string> {
   try {
     return await lines.question(hidden ? '' : question, {signal: options.signal});
   } catch (thrown) {
-    // Ctrl-C reaches the question as a key, and another signal by way of ours.
+    // Both Ctrl-C, which readline receives as a key, and our own signal abort the prompt.
     if (!(thrown instanceof Error) || thrown.name !== 'AbortError') throw thrown;
     throw new HpchaError({
       code: 'cancelled',

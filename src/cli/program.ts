@@ -1,4 +1,5 @@
-// The command line: words and flags to functions. Everything heavy is imported only by the command that needs it.
+// Defines and runs the command line. Heavy modules are imported only by the commands that need them. The help texts are
+// in src/text/help.
 
 import {type Command, CommanderError, InvalidArgumentError, Option} from 'commander';
 import {clusterFiles} from '../config/find-config.ts';
@@ -19,12 +20,12 @@ import {HelpRequest, ParseFailure, Parser} from './parser.ts';
 import {addReadCommands} from './read-commands.ts';
 import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
-import {refuseChangesInWatch, refuseRepeatedValues, refuseSpareArgs} from './usage-guards.ts';
+import {refuseChangesInWatch, refuseRepeatedValues, refuseUnexpectedArguments} from './usage-guards.ts';
 import {addAdministratorCommand, addServeCommand, addWebRoundTripCommand} from './web-commands.ts';
 
 /** Runs one command line and returns its exit code. Never throws. */
 export async function runProgram(argv: readonly string[], io: CliIo): Promise<number> {
-  // `lab ssh HOST CMD --flag` belongs to the lab and the remote command: it is not parsed here.
+  // The lab parses its own arguments, because in `lab ssh HOST COMMAND --flag` they belong to the remote command.
   if (argv[0] === 'lab') {
     const {runLab} = await import('../lab/command.ts');
     return runLab(argv.slice(1), io, languageOfArguments(argv, io.env));
@@ -34,22 +35,22 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
     exitCode = code;
   });
   try {
-    const today = translateLine(program, argv);
+    const translated = translateLine(program, argv);
     const language = languageOfArguments(argv, io.env);
 
-    for (const note of today.notes) io.stderr((await import('./print-error.ts')).describeNote(note, language));
-    await program.parseAsync([...today.argv], {from: 'user'});
+    for (const note of translated.notes) io.stderr((await import('./print-error.ts')).describeNote(note, language));
+    await program.parseAsync([...translated.argv], {from: 'user'});
   } catch (thrown) {
-    exitCode = await failed(thrown, argv, io);
+    exitCode = await reportFailure(thrown, argv, io);
   }
   return exitCodeFor(program, argv, exitCode);
 }
 
 /** Prints the help or the error that ended a command line, and returns its exit code. */
-async function failed(thrown: unknown, argv: readonly string[], io: CliIo): Promise<number> {
+async function reportFailure(thrown: unknown, argv: readonly string[], io: CliIo): Promise<number> {
   if (thrown instanceof HelpRequest) return printHelp(thrown, io, languageOfArguments(argv, io.env));
   if (thrown instanceof ParseFailure)
-    return failed((await import('./help/parse-failure.ts')).usageError(thrown), argv, io);
+    return reportFailure((await import('./help/parse-failure.ts')).usageError(thrown), argv, io);
   // Commander has already printed the version.
   if (thrown instanceof CommanderError && thrown.exitCode === 0) return 0;
   const json = argv.includes('--json');
@@ -67,7 +68,7 @@ async function printHelp({command, exitCode}: HelpRequest, io: CliIo, language: 
   return exitCode === 0 ? 0 : 64;
 }
 
-/** The whole table of commands; `done` receives the exit code of the one that ran. */
+/** Defines all commands. `done` receives the exit code of the command that ran. */
 export function buildProgram(io: CliIo, done: (exitCode: number) => void): Command {
   const program = new Parser('hpcha-tui')
     .version(version, '-V, --version')
@@ -106,10 +107,10 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
     io.stdout(`${version}\n`);
     return 0;
   });
-  return refuseChangesInWatch(refuseSpareArgs(refuseRepeatedValues(program)));
+  return refuseChangesInWatch(refuseUnexpectedArguments(refuseRepeatedValues(program)));
 }
 
-/** Comes here only with flags before it, which are none of its own. */
+/** `runProgram` normally dispatches `lab` itself. This handler is reached only if global options precede it. */
 function addLab(program: Command): void {
   program
     .command('lab [words...]')

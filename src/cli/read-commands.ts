@@ -23,7 +23,7 @@ export function addReadCommands(program: Command, bind: Bind): void {
       .option('--all')
       .addOption(new Option('--keep').conflicts(['service', 'format']))
       .option('--service <name>')
-      // As the replaced script had it.
+      // An option of the legacy script.
       .addOption(new Option('--format <format>').choices(['full', 'compact', 'json']).hideHelp()),
     readStatus,
   );
@@ -44,9 +44,9 @@ async function openConsole(io: CliIo, options: CommandOptions): Promise<number> 
   return runConsoleCommand(io, options);
 }
 
-const againAfterMs = 2000;
+const refreshIntervalMs = 2000;
 
-/** Loads the configuration, opens the connections, and closes them whatever comes of the look. */
+/** Loads the configuration, opens the connections, and always closes them afterwards. */
 async function withStatusDeps(
   io: CliIo,
   options: CommandOptions,
@@ -72,7 +72,7 @@ async function withStatusDeps(
 
 async function readStatus(io: CliIo, options: CommandOptions): Promise<number> {
   const {runStatus} = await import('./status.ts');
-  const wanted = {
+  const settings = {
     json: options.json,
     color: options.color,
     oldJson: options['format'] === 'json',
@@ -85,18 +85,18 @@ async function readStatus(io: CliIo, options: CommandOptions): Promise<number> {
     const keeper = options['keep'] === true && !options.watch ? await import('./status-keeper.ts') : null;
     const argv = process.argv.slice(2);
     if (keeper !== null && io.env['HPCHA_KEEPER'] !== undefined)
-      return keeper.keepWatching(argv, io, deps, options, wanted);
-    let exitCode = await runStatus(deps, wanted);
-    if (exitCode === 0) await keeper?.leaveKeeper(argv, io);
-    while (options.watch && (await pause(againAfterMs, io.signal))) {
-      if (!options.json && !wanted.oldJson) io.stdout('\n');
-      exitCode = await runStatus(deps, wanted);
+      return keeper.runKeeper(argv, io, deps, options, settings);
+    let exitCode = await runStatus(deps, settings);
+    if (exitCode === 0) await keeper?.startKeeper(argv, io);
+    while (options.watch && (await pause(refreshIntervalMs, io.signal))) {
+      if (!options.json && !settings.oldJson) io.stdout('\n');
+      exitCode = await runStatus(deps, settings);
     }
     return exitCode;
   });
 }
 
-/** Waits; false when it was cancelled meanwhile. */
+/** Resolves to false if the wait was cancelled. */
 async function pause(milliseconds: number, signal: AbortSignal): Promise<boolean> {
   return sleep(milliseconds, true, {signal}).catch((thrown: unknown) => {
     if (signal.aborted) return false;
@@ -112,11 +112,11 @@ function healthOutput(options: CommandOptions): 'json' | 'table' | 'old-json' | 
 
 async function readHealth(io: CliIo, options: CommandOptions): Promise<number> {
   const {runHealth} = await import('./health.ts');
-  const wanted = {
+  const settings = {
     output: healthOutput(options),
     lang: languageOf(options, io.env),
     ...(typeof options['service'] === 'string' ? {service: options['service']} : {}),
     ...(options.timeout === undefined ? {} : {timeout: options.timeout}),
   };
-  return withStatusDeps(io, options, (deps) => runHealth(deps, wanted));
+  return withStatusDeps(io, options, (deps) => runHealth(deps, settings));
 }

@@ -17,8 +17,8 @@ import {decodeValue, recordingSchema, withDelta} from '../state/recording.ts';
 import type {RecordedEvent, Recording} from '../state/replay-player.ts';
 import {t} from '../text/phrases.ts';
 
-/** A recorder closes its file at 8 MiB; more than this unpacked is no recording. */
-const largest = 512 * 1024 * 1024;
+/** The limit for decompressed data. The recorder closes a file at 8 MiB, so a real recording is far smaller. */
+const maxUnpackedBytes = 512 * 1024 * 1024;
 
 const level = z.enum(['ok', 'warning', 'critical', 'unknown']);
 const cellLevel = z.enum(['ok', 'warning', 'critical', 'unknown', 'none']);
@@ -86,8 +86,10 @@ const judgedSchema = z.object({
   judgement: z.custom<Judgement>(isA<Judgement>(judgement)),
   snapshot: z.custom<Snapshot>(isA<Snapshot>(snapshot)).optional(),
 });
-/** Of the events that a replay plays every member that the reducer reads is checked; the others are only marked. */
-const played: Readonly<Record<string, z.ZodType>> = {
+/**
+ * For the events that a replay plays, every field that the reducer reads is validated. Other events need only a type.
+ */
+const playedEvents: Readonly<Record<string, z.ZodType>> = {
   heard: z.looseObject({at: z.number(), host: z.string(), open: z.boolean(), why: text.nullable()}),
   tick: z.looseObject({at: z.number(), zoneOffsetMinutes: z.number()}),
   'runs-listed': z.looseObject({
@@ -105,38 +107,38 @@ const played: Readonly<Record<string, z.ZodType>> = {
 };
 const eventSchema = z.custom<ConsoleEvent>((value) => {
   const read = z.looseObject({type: z.string()}).safeParse(value);
-  return read.success && (played[read.data.type]?.safeParse(value).success ?? true);
+  return read.success && (playedEvents[read.data.type]?.safeParse(value).success ?? true);
 });
 const lineSchema = z.union([
   z.strictObject({t: z.number().min(0), j: deltaSchema}),
   z.strictObject({t: z.number().min(0), e: eventSchema}),
 ]);
 
-/** Rejects with HpchaError: `missing` (no such file), `bad-data` (no recording, or damaged: the line is named). */
+/** Rejects with `missing` if the file does not exist, and with `bad-data` and a line number if it is invalid. */
 export async function readRecording(path: string): Promise<Recording> {
-  const lines = unpack(await bytesOf(path), path).split('\n');
-  const head = headOf(lines[0] ?? '', path);
+  const lines = unpack(await readBytes(path), path).split('\n');
+  const head = parseHead(lines[0] ?? '', path);
   const events: RecordedEvent[] = [];
   let last: RecordedJudgement | undefined;
-  // After the last newline there is nothing, or a line that was cut short with its file.
+  // The text after the last newline is either empty or an incomplete line.
   for (const [index, line] of lines.slice(1, -1).entries()) {
     const number = index + 2;
     const read = lineSchema.safeParse(decoded(line, path, number));
-    if (!read.success) throw damaged(path, number, t('this line is not a valid recording event'));
+    if (!read.success) throw corruptLineError(path, number, t('this line is not a valid recording event'));
     const at = head.at + read.data.t;
     if (at < (events.at(-1)?.at ?? 0))
-      throw damaged(path, number, t('this line has an earlier timestamp than the previous line'));
+      throw corruptLineError(path, number, t('this line has an earlier timestamp than the previous line'));
     if ('e' in read.data) {
       events.push({at, event: read.data.e});
       continue;
     }
-    last = judgedAfter(last, read.data.j, path, number);
+    last = applyDelta(last, read.data.j, path, number);
     events.push({at, event: {type: 'judged', ...last}});
   }
   return {head, events};
 }
 
-async function bytesOf(path: string): Promise<Buffer> {
+async function readBytes(path: string): Promise<Buffer> {
   try {
     return await readFile(path);
   } catch (thrown) {
@@ -150,11 +152,14 @@ async function bytesOf(path: string): Promise<Buffer> {
   }
 }
 
-/** Plain lines or gzip; a gzip file without its end, as a killed console leaves it, gives what is whole. */
+/**
+ * Accepts plain text or gzip. A gzip file without its trailer, as a killed console leaves it, yields its complete
+ * blocks.
+ */
 function unpack(bytes: Buffer, path: string): string {
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes.toString('utf8');
   try {
-    return gunzipSync(bytes, {finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: largest}).toString('utf8');
+    return gunzipSync(bytes, {finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxUnpackedBytes}).toString('utf8');
   } catch (thrown) {
     throw new HpchaError({
       code: 'bad-data',
@@ -165,10 +170,10 @@ function unpack(bytes: Buffer, path: string): string {
   }
 }
 
-function headOf(line: string, path: string): RecordingHead {
+function parseHead(line: string, path: string): RecordingHead {
   const read = headSchema.safeParse(jsonOrUndefined(line, decodeValue));
   if (read.success) return read.data;
-  throw damaged(
+  throw corruptLineError(
     path,
     1,
     t('not a recording file (expected a header with schema version {schema})', {schema: recordingSchema}),
@@ -179,11 +184,11 @@ function decoded(line: string, path: string, number: number): unknown {
   try {
     return decodeValue(line);
   } catch {
-    throw damaged(path, number, t('this line is not valid JSON'));
+    throw corruptLineError(path, number, t('this line is not valid JSON'));
   }
 }
 
-function judgedAfter(
+function applyDelta(
   last: RecordedJudgement | undefined,
   delta: Delta,
   path: string,
@@ -193,10 +198,10 @@ function judgedAfter(
     const {judgement: judged, snapshot: seen} = judgedSchema.parse(withDelta(last, delta));
     return seen === undefined ? {judgement: judged} : {judgement: judged, snapshot: seen};
   } catch {
-    throw damaged(path, number, t('this line is inconsistent with the earlier lines of the recording'));
+    throw corruptLineError(path, number, t('this line is inconsistent with the earlier lines of the recording'));
   }
 }
 
-function damaged(path: string, line: number, what: Text): HpchaError {
+function corruptLineError(path: string, line: number, what: Text): HpchaError {
   return new HpchaError({code: 'bad-data', where: `${path}:${line}`, what});
 }

@@ -17,7 +17,7 @@ import {summariseRecording} from './replay/summary.ts';
 export {judgeRecording, verdictsOf} from './replay/rejudge.ts'; // FORWARD
 export {replayDeps} from './replay/replay-session.ts'; // FORWARD
 
-/** Without a terminal it tells in lines what happened. Resolves to the exit code. */
+/** Without a terminal, prints the events as text instead of playing them. Resolves to the exit code. */
 export async function runReplay(io: CliIo, options: CommandOptions, path: string): Promise<number> {
   const recording = await readRecording(path);
   const speed = typeof options['speed'] === 'number' ? options['speed'] : 1;
@@ -40,7 +40,7 @@ export async function runReplay(io: CliIo, options: CommandOptions, path: string
   });
 }
 
-/** The recordings that consoles left on this machine, newest first. Exit code 0, also when there is none. */
+/** Lists the recordings on this host, newest first. The exit code is 0 even if there are none. */
 export async function listRecordings(io: CliIo, options: CommandOptions): Promise<number> {
   const root = join(stateDirectory(io.env), 'recordings');
   const entries = await readdir(root, {recursive: true, withFileTypes: true}).catch((thrown: unknown) => {

@@ -1,4 +1,4 @@
-// The words of `setup`, `start`, `stop` and `runs` on the command line.
+// Defines `setup`, `start`, `stop`, `test`, `maintenance`, `can-stop`, `drill`, `runs` and `journal`.
 
 import type {Command} from 'commander';
 import {type Bind, repeatableOption} from './options.ts';
@@ -42,7 +42,7 @@ export function addRunCommands(program: Command, bind: Bind): void {
   bind(program.command('can-stop <host>'), async (io, options, args) =>
     (await import('./can-stop.ts')).runCanStop(io, options, args[0] ?? ''),
   );
-  // Not for people: what a run is carried out by. Its input comes through a pipe.
+  // Internal: the Runner's process, which reads its input from a pipe.
   bind(program.command('__runner <id>', {hidden: true}), async () => {
     return (await import('./run/runner-process.ts')).runRunnerProcess();
   });
@@ -62,7 +62,7 @@ function addDrills(program: Command, bind: Bind): void {
   bind(drill.command('history [id]'), async (io, options, args) => {
     return (await import('./drill-reports.ts')).runDrillHistory(io, options, args[0]);
   });
-  // Not for people: the second vantage of a drill, started on a controller with its order on stdin.
+  // Internal: the second observer of a drill. It runs on a controller and reads its instructions from stdin.
   bind(program.command('__vantage', {hidden: true}), async (io) => {
     return (await import('../runner/drill/observer-program.ts')).runObserverProcess(io.signal);
   });

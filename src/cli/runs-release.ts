@@ -26,20 +26,20 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
   const transport = openTransport(config, {secrets, signal: io.signal, askPassword});
   try {
     const connections = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
-    const sights = await seeLocks(
+    const locks = await seeLocks(
       connections.map(({inspector}) => inspector),
       io.signal,
     );
-    for (const {host, seen} of sights) {
+    for (const {host, seen} of locks) {
       if (seen.kind === 'lost')
         io.stderr(`${runText(language, 'lock.unseen', {host, why: translate(seen.error.what, language)})}\n`);
     }
-    const found = holders(sights);
+    const found = holders(locks);
     if (found.length === 0) {
       io.stdout(`${runText(language, 'lock.none')}\n`);
       return 0;
     }
-    const holder = chosen(found, given);
+    const holder = selectHolder(found, given);
     await refuseRunning(io, holder);
     await confirm(io, options, holder);
     const hosts = await releaseOrphan(holder, connections, io.signal);
@@ -51,19 +51,19 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
   }
 }
 
-function chosen(found: readonly Holder[], given: string | undefined): Holder {
+function selectHolder(found: readonly Holder[], given: string | undefined): Holder {
   const matching = given === undefined ? found : found.filter(({lock}) => lock.record?.opId.startsWith(given) ?? false);
   const [only, ...others] = matching;
   if (only !== undefined && others.length === 0) return only;
   throw new HpchaError({
     code: 'usage',
     where: 'runs release',
-    what: t('the lock is held by {who}', {who: joinTexts(found.map(holderText), '; and by ')}),
+    what: t('the lock is held by {who}', {who: joinTexts(found.map(holderText), '; ')}),
     hint: `hpcha-tui runs release ${found[0]?.lock.record?.opId ?? ''}`.trim(),
   });
 }
 
-/** On the machine that started it the process itself can be asked for, which is better than any clock. */
+/** On the host that started the run, the process itself can be checked, which is more reliable than a heartbeat. */
 async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
   const id = holder.lock.record?.opId;
   const meta = id === undefined ? null : await readMeta(stateDirectory(io.env), id);

@@ -19,11 +19,11 @@ import {
 } from '../runner/record/run-directory.ts';
 import {actorText, currentActor} from '../runner/run-request.ts';
 import {runText} from '../text/commands.ts';
-import {t} from '../text/phrases.ts';
+import {phraseOf, t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
-import {linesOf} from './run/event-lines.ts';
+import {eventLines} from './run/event-lines.ts';
 import {attachRun} from './run/follow-run.ts';
 
 export async function runRunsList(io: CliIo, options: CommandOptions): Promise<number> {
@@ -46,7 +46,7 @@ export async function runRunsList(io: CliIo, options: CommandOptions): Promise<n
 
 function rowText(row: RunMeta & {readonly state: 'running' | 'ended' | 'gone'}, language: Language): string {
   const how = translate(
-    row.state === 'gone' ? t('unknown (the Runner exited unexpectedly)') : (row.result ?? 'running'),
+    row.state === 'gone' ? t('unknown (the Runner exited unexpectedly)') : phraseOf(row.result ?? 'running'),
     language,
   );
   const took = row.endedAt === undefined ? '' : ` ${((row.endedAt - row.startedAt) / 1000).toFixed(0)} s`;
@@ -54,7 +54,7 @@ function rowText(row: RunMeta & {readonly state: 'running' | 'ended' | 'gone'}, 
   return `${row.runId}  ${new Date(row.startedAt).toISOString().slice(0, 19)}Z  ${row.cluster}  ${row.action.padEnd(8)} ${row.user}@${row.console}  ${how}${took}${reason}`;
 }
 
-/** Prints everything that the journal holds, with diffs, and does not wait. */
+/** Prints the run log as it is now, with diffs. */
 export async function runRunsShow(io: CliIo, options: CommandOptions, given: string | undefined): Promise<number> {
   const state = stateDirectory(io.env);
   const meta = await findRun(state, given);
@@ -62,13 +62,13 @@ export async function runRunsShow(io: CliIo, options: CommandOptions, given: str
   const language = languageOf(options, io.env);
   let progress: RunProgress = noProgress;
   let plan: Plan | null = null;
-  // Aborted from the start: it yields what is there and does not wait for more.
+  // With a signal that is already aborted, this reads the existing events and does not wait for more.
   for await (const followed of followJournal(state, meta.runId, systemClock, AbortSignal.abort())) {
     if (followed.kind === 'gone') break;
     progress = foldRunEvent(progress, followed.event);
     plan = progress.started?.plan ?? null;
     if (!options.json)
-      for (const line of linesOf(followed.event, plan, {verbose: true, language})) io.stdout(`${line}\n`);
+      for (const line of eventLines(followed.event, plan, {verbose: true, language})) io.stdout(`${line}\n`);
   }
   if (options.json) io.stdout(`${JSON.stringify(runJson(meta.runId, progress, gone))}\n`);
   else if (gone) io.stdout(`${runText(language, 'noEnd')}\n`);
@@ -76,14 +76,14 @@ export async function runRunsShow(io: CliIo, options: CommandOptions, given: str
   return 0;
 }
 
-/** The same as live, from the beginning. Ctrl-C leaves; the run goes on. */
+/** Prints the run from its beginning and follows it. Ctrl-C detaches, and the run continues. */
 export async function runRunsAttach(io: CliIo, options: CommandOptions, given: string | undefined): Promise<number> {
   const meta = await findRun(stateDirectory(io.env), given);
   const {json, verbose} = options;
   return attachRun(io, meta.runId, {json, verbose, language: languageOf(options, io.env), cancelOnInterrupt: false});
 }
 
-/** Asks; the run itself decides where it can stop, and its journal says that it was asked and by whom. */
+/** Requests cancellation. The run stops at its next safe point, and its log records who made the request. */
 export async function runRunsCancel(io: CliIo, options: CommandOptions, given: string | undefined): Promise<number> {
   const state = stateDirectory(io.env);
   const meta = await findRun(state, given);
@@ -91,7 +91,7 @@ export async function runRunsCancel(io: CliIo, options: CommandOptions, given: s
   if (now !== 'running') {
     const what =
       now === 'ended'
-        ? t('run {run} has already finished ({result})', {run: meta.runId, result: meta.result ?? ''})
+        ? t('run {run} has already finished ({result})', {run: meta.runId, result: phraseOf(meta.result ?? 'unknown')})
         : t('the Runner of run {run} is no longer running', {run: meta.runId});
     throw new HpchaError({code: 'refused', where: 'runs', what, hint: `hpcha-tui runs show ${meta.runId}`});
   }

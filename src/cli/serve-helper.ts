@@ -1,4 +1,6 @@
-// `helper NAME` without the rest of the command line: starting a helper is half a second of a processor's time, most of it loading.
+// `helper NAME`: the privileged helpers of the web services. systemd starts one per connection, with the connection as
+// stdin. main.ts bypasses the command-line parser for them, because loading modules takes most of a helper's half
+// second of CPU time.
 
 import type {Command} from 'commander';
 import {HpchaError} from '../core/error.ts';
@@ -6,9 +8,7 @@ import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
 
-// The parts with rights of the web services, by name; systemd starts each with a connection as stdin.
-
-/** Each loads only what it needs: they are started for single questions. */
+/** Each helper imports only what it needs, because it is started for a single request. */
 export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = {
   act: async () => (await import('../web/helpers/act/run-act-helper.ts')).runActHelper(),
   peer: async () => (await import('../web/helpers/peer/run-peer-helper.ts')).runPeerHelper(),
@@ -18,7 +18,7 @@ export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = 
   'galera-peer': async () => (await import('../web/helpers/galera/run-recovery-peer.ts')).runRecoveryPeer(),
 };
 
-/** As `runProgram` of the whole command line, which also has the answers to wrong words. Never throws. */
+/** Runs a helper directly. Any other command line goes to the full parser, which reports the error. Never throws. */
 export async function runProgram(argv: readonly string[], io: CliIo): Promise<number> {
   const [, name = ''] = argv;
   const run = argv.length === 2 && Object.hasOwn(helperProcesses, name) ? helperProcesses[name] : undefined;
@@ -33,13 +33,11 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
   }
 }
 
-// The command `helper NAME`: the parts with rights of the web services, started by systemd with a connection as stdin.
-
 export function addHelperCommand(program: Command, bind: Bind): void {
   bind(program.command('helper <name>', {hidden: true}), async (_io, _options, [name = '']) => {
     const run = Object.entries(helperProcesses).find(([one]) => one === name)?.[1];
     if (run !== undefined) return run();
     const hint = t('valid values: {names}', {names: Object.keys(helperProcesses).join(', ')});
-    throw new HpchaError({code: 'usage', where: 'helper', what: `there is no helper ${name}`, hint});
+    throw new HpchaError({code: 'usage', where: 'helper', what: `unknown helper ${name}`, hint});
   });
 }

@@ -21,7 +21,7 @@ export async function runSetup(io: CliIo, options: CommandOptions): Promise<numb
   });
 }
 
-/** All phases, or one half of them. */
+/** All phases, only phase 0, or all except phase 0. */
 export function setupRange(options: CommandOptions): PhasesInput {
   const skipBase = options['skipBase'] === true;
   const skipMultihead = options['skipMultihead'] === true;
@@ -35,8 +35,6 @@ export function setupRange(options: CommandOptions): PhasesInput {
   return withoutSkipped({from: skipBase ? 1 : 0, to: skipMultihead ? 0 : 7}, options);
 }
 
-// The command `start`: converges one phase or a range of them.
-
 export async function runStart(io: CliIo, options: CommandOptions): Promise<number> {
   const flags = runFlags(options);
   const input = startRange(options);
@@ -48,7 +46,7 @@ export async function runStart(io: CliIo, options: CommandOptions): Promise<numb
   });
 }
 
-/** `--phase N`, or `--start-phase A --end-phase B` with 0 and 7 where one is left out. */
+/** `--phase N`, or `--start-phase A --end-phase B`, which default to 0 and 7. */
 export function startRange(options: CommandOptions): PhasesInput {
   const one = phaseNumber(options['phase'], '--phase');
   const from = phaseNumber(options['startPhase'], '--start-phase');
@@ -69,8 +67,6 @@ export function startRange(options: CommandOptions): PhasesInput {
   });
 }
 
-// The command `stop`: everything or one service, in the safe order; remembers the last Galera node out.
-
 export async function runStop(io: CliIo, options: CommandOptions): Promise<number> {
   const flags = runFlags(options);
   return (await import('./run/plan-and-run.ts')).planAndRun(io, {
@@ -82,11 +78,11 @@ export async function runStop(io: CliIo, options: CommandOptions): Promise<numbe
 }
 
 export function stopInput(options: CommandOptions): {readonly service?: ServiceId} {
-  const service = serviceOf(options['service']);
+  const service = parseService(options['service']);
   return service === undefined ? {} : {service};
 }
 
-function serviceOf(given: unknown): ServiceId | undefined {
+function parseService(given: unknown): ServiceId | undefined {
   if (given === undefined) return undefined;
   const found = services.find((service) => service === given);
   if (found !== undefined && found !== 'host') return found;

@@ -1,4 +1,5 @@
-// `status --keep`, the side that stays: watches as a console does, and answers while it is sure that all is well.
+// The server side of `status --keep`: a background monitor (the keeper) that polls like the console, and responds only
+// while it is certain that the status is ok.
 
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
@@ -25,21 +26,21 @@ import {parseUnitShow, withUnitNames} from '../probes/units.ts';
 import {readEarlierDrills} from '../runner/drill/drill-store.ts';
 import {ownCommand} from '../runner/spawn-runner.ts';
 import type {CliIo} from './io.ts';
-import type {KeeperQuestion} from './kept-status.ts';
-import {keeperFolder, keeperSocket} from './kept-status.ts';
+import type {KeeperRequest} from './kept-status.ts';
+import {keeperDirectory, keeperSocket} from './kept-status.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
 import {oneConfig} from './options.ts';
 import type {StatusDeps, StatusOptions} from './status.ts';
 import {statusOutput} from './status.ts';
 
-/** After the last question. */
-const lifeMs = 600_000;
+/** The keeper exits this long after the last request. */
+const idleTimeoutMs = 600_000;
 const pingMs = 500;
 
-/** The socket, where no keeper listens at it. */
+/** The socket path, or null if a keeper is already listening on it. */
 async function freeSocket(argv: readonly string[], io: CliIo): Promise<string | null> {
-  mkdirSync(keeperFolder(io.env), {recursive: true, mode: 0o700});
+  mkdirSync(keeperDirectory(io.env), {recursive: true, mode: 0o700});
   const path = keeperSocket(argv, io);
   if (path === null) return null;
   const socket = connect(path);
@@ -51,8 +52,8 @@ async function freeSocket(argv: readonly string[], io: CliIo): Promise<string | 
     .finally(() => socket.destroy());
 }
 
-/** Starts this very command line once more, detached, to stay. */
-export async function leaveKeeper(argv: readonly string[], io: CliIo): Promise<void> {
+/** Starts the same command line again as a detached keeper. */
+export async function startKeeper(argv: readonly string[], io: CliIo): Promise<void> {
   if ((await freeSocket(argv, io)) === null) return;
   const [program, ...args] = ownCommand();
   const child = spawn(program, [...args, ...argv], {
@@ -64,46 +65,46 @@ export async function leaveKeeper(argv: readonly string[], io: CliIo): Promise<v
   child.unref();
 }
 
-/** Resolves when nobody has asked for ten minutes, the configuration has changed, or anything has failed here. */
-export async function keepWatching(
+/** Resolves after ten minutes without a request, when the configuration has changed, or on any failure. */
+export async function runKeeper(
   argv: readonly string[],
   io: CliIo,
   deps: StatusDeps,
   options: CommandOptions,
-  wanted: StatusOptions,
+  settings: StatusOptions,
 ): Promise<number> {
   const path = await freeSocket(argv, io);
   if (path === null) return 0;
-  const over = Promise.withResolvers<unknown>();
-  const life = setTimeout(over.resolve, lifeMs);
-  const watch = watchCluster(deps, over.resolve);
+  const finished = Promise.withResolvers<unknown>();
+  const idleTimer = setTimeout(finished.resolve, idleTimeoutMs);
+  const watch = watchCluster(deps, finished.resolve);
   const configured = publicConfigText(deps.config);
-  const answer = async (socket: Socket): Promise<string> => {
-    const asked: KeeperQuestion | null = JSON.parse((await text(socket.iterator({destroyOnReturn: false}))) || 'null');
-    if (asked === null || !isDeepStrictEqual([asked.argv, asked.cwd], [argv, io.cwd])) return '';
-    life.refresh();
-    const [looked, status, loaded] = await Promise.all([
-      watch.ifSure(),
-      readEarlierDrills(deps.config.cluster.name, asked.env),
-      loadConfig(findConfig(oneConfig(options), asked.env, asked.cwd), asked.env),
+  const respond = async (socket: Socket): Promise<string> => {
+    const request: KeeperRequest | null = JSON.parse((await text(socket.iterator({destroyOnReturn: false}))) || 'null');
+    if (request === null || !isDeepStrictEqual([request.argv, request.cwd], [argv, io.cwd])) return '';
+    idleTimer.refresh();
+    const [result, earlierDrills, loaded] = await Promise.all([
+      watch.currentIfCertain(),
+      readEarlierDrills(deps.config.cluster.name, request.env),
+      loadConfig(findConfig(oneConfig(options), request.env, request.cwd), request.env),
     ]);
-    if (publicConfigText(loaded.config) !== configured) throw new Error('another configuration');
-    if (looked === null) return '';
-    const judgement = withHistory(looked.judgement, status);
+    if (publicConfigText(loaded.config) !== configured) throw new Error('the configuration has changed');
+    if (result === null) return '';
+    const judgement = withHistory(result.judgement, earlierDrills);
     if (judgement.level !== 'ok') return '';
-    return `${statusOutput({...looked, judgement}, {...deps, ...asked}, {...wanted, lang: languageOf(options, asked.env)}, looked.ageMs)}\0`;
+    return `${statusOutput({...result, judgement}, {...deps, ...request}, {...settings, lang: languageOf(options, request.env)}, result.ageMs)}\0`;
   };
   rmSync(path, {force: true});
   const server = createServer({allowHalfOpen: true}, (socket) => {
     socket.on('error', () => socket.destroy());
-    // Whoever gets no answer looks for themselves, and is told there what is wrong.
-    void answer(socket)
-      .then((text) => socket.write(text), over.resolve)
+    // A client that gets no response runs a full check, which then reports the problem.
+    void respond(socket)
+      .then((text) => socket.write(text), finished.resolve)
       .finally(() => socket.end());
   });
-  server.on('error', over.resolve).listen(path);
-  await Promise.race([over.promise, once(io.signal, 'abort')]);
-  clearTimeout(life);
+  server.on('error', finished.resolve).listen(path);
+  await Promise.race([finished.promise, once(io.signal, 'abort')]);
+  clearTimeout(idleTimer);
   server.close();
   watch.stop();
   return 0;
@@ -124,8 +125,11 @@ function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unk
       latest = {judgement, snapshot};
     },
   });
-  /** Also the ping. Asked, not waited for: journald wakes its readers up to 250 ms after it has written. */
-  const runsTheSame = async ({hostname}: ControllerConfig): Promise<boolean> => {
+  /**
+   * Checks that a controller responds and runs the same processes. It queries systemd, because journald notifies its
+   * readers up to 250 ms after a write.
+   */
+  const runsSameProcesses = async ({hostname}: ControllerConfig): Promise<boolean> => {
     const reader = withUnitNames(transport.connection(hostname).reader, config);
     const units = await attempt(
       async (signal) => [
@@ -140,9 +144,12 @@ function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unk
     );
   };
   return {
-    /** Sure: every controller runs the processes that were judged, all would have told of a change, none has, and no reading is overdue. */
-    async ifSure(): Promise<(JudgedSnapshot & {readonly ageMs: number}) | null> {
-      const same = await Promise.all(config.nodes.controllers.map(runsTheSame));
+    /**
+     * The latest result, if it is certainly current: every controller runs the processes that were evaluated, all
+     * change streams are open, none has reported a change, and no reading is overdue.
+     */
+    async currentIfCertain(): Promise<(JudgedSnapshot & {readonly ageMs: number}) | null> {
+      const same = await Promise.all(config.nodes.controllers.map(runsSameProcesses));
       if (
         latest === null ||
         !poller.isSettled() ||

@@ -18,13 +18,13 @@ import {incidentText} from '../text/incidents.ts';
 import {factLines} from './fact-table.ts';
 import type {Paint} from './paint.ts';
 
-/** null: not known, which must not read like a number. */
-function mayLoseText(language: Language, count: number | null): string {
+/** Null means unknown, which must not read like a number. */
+function toleranceText(language: Language, count: number | null): string {
   if (count === null || count === 0 || count === 1) return verdictText(language, `mayLose.${count ?? 'unknown'}`);
   return verdictText(language, 'mayLose.several', {count});
 }
 
-/** One cell wide each, so that columns stay columns. */
+/** Each glyph is one column wide, so that the table stays aligned. */
 export const glyphs: Readonly<Record<FindingLevel | CellLevel, string>> = {
   ok: '✔',
   warning: '▲',
@@ -37,7 +37,7 @@ export const glyphs: Readonly<Record<FindingLevel | CellLevel, string>> = {
 export type StatusTextOptions = {
   readonly language: Language;
   readonly paint: Paint;
-  /** Also each controller's facts, and evidence under the findings. */
+  /** Also show the facts of each controller and the evidence of each finding. */
   readonly all: boolean;
   readonly only?: ServiceId;
 };
@@ -58,15 +58,15 @@ function headLines(judgement: Judgement, {language, paint, only}: StatusTextOpti
   const verdict = paint.level(judgement.level, `${glyphs[judgement.level]} ${levelText(language, judgement.level)}`);
   const time = formatDateTime(judgement.at);
   return [
-    `${paint.bold(judgement.cluster)}  ${verdict} · ${isBare(judgement) ? verdictText(language, 'bare') : mayLoseText(language, judgement.tolerance)}`,
+    `${paint.bold(judgement.cluster)}  ${verdict} · ${isUndeployed(judgement) ? verdictText(language, 'bare') : toleranceText(language, judgement.tolerance)}`,
     ...(only === undefined || only === 'keepalived'
-      ? [`${addressText(judgement, language)} · ${time} UTC`]
+      ? [`${vipText(judgement, language)} · ${time} UTC`]
       : [`${time} UTC`]),
   ];
 }
 
-/** As in the console's header: that nobody holds it is said only where everybody was seen. */
-function addressText(judgement: Judgement, language: Language): string {
+/** As in the console's header, "no owner" is reported only if every controller was queried. */
+function vipText(judgement: Judgement, language: Language): string {
   const location = vipLocationOf(judgement);
   const vip = judgement.vip.address;
   return typeof location === 'string'
@@ -74,20 +74,20 @@ function addressText(judgement: Judgement, language: Language): string {
     : uiText(language, 'header.vip-on', {vip, owners: location.join(' + ')});
 }
 
-/** Every service was asked or is off, and none is there: then a tolerance has no meaning. */
-function isBare(judgement: Judgement): boolean {
+/** Whether no service is deployed. Fault tolerance has no meaning then. */
+function isUndeployed(judgement: Judgement): boolean {
   return allServices.every((id) => id === 'host' || judgement.services[id].level === 'none');
 }
 
-type Text = {readonly plain: string; readonly painted: string};
+type Cell = {readonly plain: string; readonly painted: string};
 
 function tableLines(judgement: Judgement, shown: readonly ServiceId[], options: StatusTextOptions): readonly string[] {
   const {paint, language} = options;
   const hosts = Object.keys(judgement.controllers);
   const head = ['', ...hosts, verdictText(language, 'tolerance'), ''].map(
-    (text): Text => ({plain: text, painted: paint.dim(text)}),
+    (text): Cell => ({plain: text, painted: paint.dim(text)}),
   );
-  const rows = shown.map((id) => rowOf(id, judgement.services[id], hosts, options));
+  const rows = shown.map((id) => serviceRow(id, judgement.services[id], hosts, options));
   const widths = head.map((_each, column) =>
     Math.max(...[head, ...rows].map((row) => stringWidth(row[column]?.plain ?? ''))),
   );
@@ -99,13 +99,13 @@ function tableLines(judgement: Judgement, shown: readonly ServiceId[], options: 
   );
 }
 
-function rowOf(
+function serviceRow(
   id: ServiceId,
   verdict: ServiceVerdict,
   hosts: readonly string[],
   {paint, language}: StatusTextOptions,
-): readonly Text[] {
-  const cells = hosts.map((host): Text => {
+): readonly Cell[] {
+  const cells = hosts.map((host): Cell => {
     const cell = verdict.controllers[host];
     const level = cell?.level ?? 'none';
     const word = cell?.word[language] ?? '';
@@ -120,7 +120,7 @@ function rowOf(
   ];
 }
 
-function padded(text: Text, width: number): string {
+function padded(text: Cell, width: number): string {
   return text.painted + ' '.repeat(Math.max(0, width - stringWidth(text.plain)));
 }
 
@@ -130,7 +130,7 @@ function findingLines(judgement: Judgement, options: StatusTextOptions): readonl
   const voice = {language: options.language, zoneOffsetMinutes: 0};
   const blocks = headlines(judgement).flatMap((head) => {
     const effects = consequencesOf(head.heads, judgement);
-    // What is critical is never one step away.
+    // Critical consequences are always shown, even without --all.
     const shown = effects.filter(({level}) => options.all || level === 'critical');
     const rest = [...new Set(effects.filter((each) => !shown.includes(each)).map(({code}) => code))];
     const count = incidentText(options.language, 'consequences', {count: effects.length});
@@ -152,7 +152,7 @@ function findingBlock(
   const head = `${paint.level(finding.level, level)}  ${finding.where}  ${sentence}  ${paint.dim(finding.code)}`;
   const remedy =
     finding.remedy === undefined ? [] : [`    ${runText(language, 'remedy')}: ${remedyCommand(finding.remedy)}`];
-  const proof =
+  const evidence =
     !all || finding.evidence === undefined ? [] : [finding.evidence.command, ...finding.evidence.raw.split('\n')];
-  return [head, ...remedy, ...proof.map((line) => paint.dim(`    | ${line}`))];
+  return [head, ...remedy, ...evidence.map((line) => paint.dim(`    | ${line}`))];
 }

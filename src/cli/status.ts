@@ -1,4 +1,4 @@
-// The command `status`: one look at the cluster, judged; its exit code is the verdict.
+// `status`: probes the cluster once and evaluates the result. The exit code is the overall status.
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {withHistory} from '../core/drill/report.ts';
@@ -35,43 +35,44 @@ export type StatusOptions = {
   readonly all?: boolean;
   readonly service?: string;
   readonly json?: boolean;
-  /** The JSON of the replaced script instead, about one machine; always of all services. */
+  /** Print the legacy script's JSON instead, which describes all services of one host. */
   readonly oldJson?: boolean;
   readonly color?: boolean;
   readonly lang?: Language;
-  /** Seconds; no probe takes longer. */
+  /** The time limit of each probe, in seconds. */
   readonly timeout?: number;
 };
 
-/** Prints one judged look and resolves to its exit code: 0 ok, 1 warning, 2 critical, 3 unknown. */
+/** Prints the status and resolves to its exit code: 0 ok, 1 warning, 2 critical or 3 unknown. */
 export async function runStatus(deps: StatusDeps, options: StatusOptions): Promise<0 | 1 | 2 | 3> {
   const named = options.service === undefined ? undefined : serviceNamed(options.service);
   const only = options.oldJson === true ? undefined : named;
   const probes = only === undefined ? statusProbes : probesOf(only);
-  const [looked, status] = await Promise.all([
+  const [result, earlierDrills] = await Promise.all([
     readTwice(probes, collectDeps(deps, options), deps.signal),
     readEarlierDrills(deps.config.cluster.name, deps.env),
   ]);
   const judgement = withHistory(
-    new IncidentTracker(deps.config).follow(looked.judgement, looked.snapshot),
-    status.filter(({service}) => only === undefined || service === only),
+    new IncidentTracker(deps.config).follow(result.judgement, result.snapshot),
+    earlierDrills.filter(({service}) => only === undefined || service === only),
   );
-  // Cancelled half-way: what was not read is lost, and a verdict on that would be about us, not about the cluster.
+  // After a cancellation, the interrupted probes have failed. A status based on them would say nothing about the
+  // cluster.
   if (deps.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'status', what: 'cancelled'});
-  deps.stdout(statusOutput({...looked, judgement}, deps, options));
+  deps.stdout(statusOutput({...result, judgement}, deps, options));
   return exitCodeOf(judgement.level);
 }
 
-/** `ageMs`: of the oldest reading, where they were not made just now. */
-export function statusOutput(looked: JudgedSnapshot, deps: StatusDeps, options: StatusOptions, ageMs?: number): string {
+/** `ageMs` is the age of the oldest reading, and is given only for a cached result. */
+export function statusOutput(result: JudgedSnapshot, deps: StatusDeps, options: StatusOptions, ageMs?: number): string {
   const {lang: language = 'en', service} = options;
   if (options.oldJson === true) {
     const here = deps.config.nodes.controllers.find(({ip_address}) => isLocalAddress(ip_address));
-    return `${oldStatusJson(looked, deps.config, here?.hostname)}\n`;
+    return `${oldStatusJson(result, deps.config, here?.hostname)}\n`;
   }
-  if (options.json === true) return `${statusJson(looked.judgement, ageMs)}\n`;
+  if (options.json === true) return `${statusJson(result.judgement, ageMs)}\n`;
   const paint = makePaint({tty: deps.stdoutIsTty, color: options.color ?? true, noColor: deps.env['NO_COLOR']});
-  const text = statusText(looked.judgement, {
+  const text = statusText(result.judgement, {
     language,
     paint,
     all: options.all === true,

@@ -9,8 +9,8 @@ import type {AskPassword} from '../transport/root-rights.ts';
 import type {CliIo} from './io.ts';
 
 /**
- * `known`: the one that the account has just logged in with; else the one in a file of the replaced scripts. Where sudo wants another, its
- * next question reaches the terminal.
+ * `known` is the password that the account just logged in with, or the one in a legacy file. If sudo rejects it, the
+ * operator is prompted.
  */
 export function sudoAnswer(
   io: Pick<CliIo, 'ask'>,

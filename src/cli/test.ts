@@ -1,4 +1,4 @@
-// The command `test`: the scenarios of the reference README, run as a plan, summed up scenario by scenario.
+// `test`: runs the end-to-end tests as a plan, and summarises the result of each.
 
 import {access, constants, writeFile} from 'node:fs/promises';
 import {dirname, resolve} from 'node:path';
@@ -21,7 +21,7 @@ export async function runTest(io: CliIo, options: CommandOptions): Promise<numbe
   const skip = skippedTests(options, test);
   const webUser = options['webUser'];
   if (webUser !== undefined && test !== 'web' && test !== 'all')
-    throw wrong(t('--web-user applies only to the web test'));
+    throw usageError(t('--web-user applies only to the web test'));
   const input = {test, ...(typeof webUser === 'string' ? {webUser} : {}), ...(skip === '' ? {} : {skip})};
   const request = {action: 'test', input, overrides: flags.overrides} as const;
   const report = typeof options['report'] === 'string' ? resolve(io.cwd, options['report']) : null;
@@ -43,32 +43,32 @@ export async function runTest(io: CliIo, options: CommandOptions): Promise<numbe
 function chosenTest(options: CommandOptions): 'all' | TestName {
   const given = options['test'];
   if (given === undefined) return 'all';
-  if (options['all'] === true) throw wrong(t('--all and --test cannot be used together'));
-  return named(String(given));
+  if (options['all'] === true) throw usageError(t('--all and --test cannot be used together'));
+  return parseTestName(String(given));
 }
 
-function named(given: string): TestName {
+function parseTestName(given: string): TestName {
   const found = testNames.find((name) => name === given);
-  if (found === undefined) throw wrong(t('unknown test {test}', {test: given}));
+  if (found === undefined) throw usageError(t('unknown test {test}', {test: given}));
   return found;
 }
 
-/** Names with blanks between them, as the action takes them. */
+/** Returns the names separated by spaces, as the action expects them. */
 function skippedTests(options: CommandOptions, test: 'all' | TestName): string {
   const given = z.array(z.string()).parse(options['skipTest'] ?? []);
-  const names = [...new Set(given.map(named))];
-  if (names.length > 0 && test !== 'all') throw wrong(t('--test and --skip-test cannot be used together'));
-  if (names.length === testNames.length) throw wrong(t('--skip-test excludes every test'));
+  const names = [...new Set(given.map(parseTestName))];
+  if (names.length > 0 && test !== 'all') throw usageError(t('--test and --skip-test cannot be used together'));
+  if (names.length === testNames.length) throw usageError(t('--skip-test excludes every test'));
   return names.join(' ');
 }
 
-/** Said before the tests are run, not after them. */
+/** Checks the report path before the tests run rather than after. */
 async function refuseUnwritable(path: string): Promise<void> {
-  const there = await access(path).then(
+  const exists = await access(path).then(
     () => true,
     () => false,
   );
-  await access(there ? path : dirname(path), constants.W_OK).catch((cause: unknown) => {
+  await access(exists ? path : dirname(path), constants.W_OK).catch((cause: unknown) => {
     throw new HpchaError({code: 'usage', where: '--report', what: t('cannot write to {path}', {path}), cause});
   });
 }
@@ -83,7 +83,7 @@ async function writeReport(path: string, progress: RunProgress, language: Langua
   await writeFile(path, text);
 }
 
-function wrong(what: Text): HpchaError {
+function usageError(what: Text): HpchaError {
   return new HpchaError({
     code: 'usage',
     where: 'test',
@@ -96,11 +96,11 @@ type TestResult = {
   readonly test: string;
   readonly result: 'passed' | 'failed' | 'unknown' | 'not run';
   readonly steps: number;
-  /** Why it was not run, or what of it was not tried: a finding's code. */
+  /** The code of a finding that says why the test, or a part of it, was not run. */
   readonly note: string | null;
 };
 
-/** What came of each test, in the order of the plan; those that were not run last. */
+/** The result of each test in plan order, followed by the tests of disabled services. */
 export function resultsOf({started, steps}: RunProgress): readonly TestResult[] {
   const notes = started?.plan.notes ?? [];
   const byTest = Map.groupBy(started?.plan.steps ?? [], ({stage}) => testOfStage(stage) ?? '');
@@ -113,17 +113,17 @@ export function resultsOf({started, steps}: RunProgress): readonly TestResult[] 
     const ended = states.every((state) => state === 'changed' || state === 'unchanged');
     return {...of, result: ended ? 'passed' : 'not run'};
   });
-  const later = notes.flatMap(({code, params}) =>
+  const disabled = notes.flatMap(({code, params}) =>
     code === 'TestNotEnabled' ? [{test: String(params['test']), result: 'not run' as const, steps: 0, note: code}] : [],
   );
-  return [...run, ...later];
+  return [...run, ...disabled];
 }
 
 function testsJson(progress: RunProgress): object {
   return {tests: resultsOf(progress)};
 }
 
-/** A line a test; beneath it what of it was not tried, because a tick alone would promise more. */
+/** One line per test. A part that was not tested is noted below it, because the tick alone would promise too much. */
 export function testsText(progress: RunProgress, language: Language): string {
   const glyphs = {passed: '✔', failed: '✖', unknown: '?', 'not run': '-'} as const;
   const lines = resultsOf(progress).map(({test, result, note}) => {

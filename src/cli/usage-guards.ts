@@ -7,8 +7,9 @@ import {readOptions} from './options.ts';
 import {commandPath} from './parser.ts';
 
 /**
- * Of a whole table of commands, when it is complete. HpchaError `usage` while parsing: whoever types `--phase 3 --phase 6` means
- * both, and would be told of one. Flags that gather their values (`--override`, `--config`) and flags without a value may repeat.
+ * Makes a repeated single-value option a usage error. Commander would silently use the last value, although `--phase 3
+ * --phase 6` clearly means both. Repeatable options and options without a value are not affected. Call this after all
+ * commands have been defined.
  */
 export function refuseRepeatedValues(command: Command): Command {
   for (const option of command.options) if (takesOneValue(option)) refuseSecond(command, option);
@@ -17,14 +18,14 @@ export function refuseRepeatedValues(command: Command): Command {
 }
 
 function takesOneValue(option: Option): boolean {
-  const gathers = option.variadic || Array.isArray(option.defaultValue);
-  return (option.required || option.optional) && !gathers;
+  const isRepeatable = option.variadic || Array.isArray(option.defaultValue);
+  return (option.required || option.optional) && !isRepeatable;
 }
 
 function refuseSecond(command: Command, option: Option): void {
   const read = option.parseArg;
   option.argParser((value: string, before: unknown): unknown => {
-    // Commander writes down where a value came from once it has it: a default is not the command line.
+    // Commander records the source of a value after parsing it, so `cli` here means an earlier occurrence.
     if (command.getOptionValueSource(option.attributeName()) === 'cli') throw givenTwice(command, option);
     return read === undefined ? value : read.call(option, value, before);
   });
@@ -40,29 +41,29 @@ function givenTwice(command: Command, option: Option): HpchaError {
 }
 
 /**
- * Of a whole table of commands: HpchaError `usage` before any of them runs. Commander's own check is off, because the program itself
- * takes any word to say which command was meant.
+ * Makes an unexpected argument a usage error: `stop redis` would stop everything, although `--service redis` was meant.
+ * Commander's own check is disabled, because the default command accepts any word in order to suggest a command.
  */
-export function refuseSpareArgs(program: Command): Command {
+export function refuseUnexpectedArguments(program: Command): Command {
   return program.hook('preAction', (_program, command) => {
     const taken = command.registeredArguments;
-    const spare = command.args[taken.length];
-    if (command === program || spare === undefined || taken.at(-1)?.variadic === true) return;
+    const unexpected = command.args[taken.length];
+    if (command === program || unexpected === undefined || taken.at(-1)?.variadic === true) return;
     const path = commandPath(command);
     throw new HpchaError({
       code: 'usage',
       where: path,
-      what: t('unexpected argument {word}', {word: spare}),
+      what: t('unexpected argument {word}', {word: unexpected}),
       hint: t('see hpcha-tui {command} --help', {command: path}),
     });
   });
 }
 
-/** Of a whole table of commands: HpchaError `usage` before any of them runs. A dry run only looks. */
+/** Makes --watch a usage error for commands that change something. A dry run is allowed. */
 export function refuseChangesInWatch(program: Command): Command {
   return program.hook('preAction', (_program, command) => {
     const options = readOptions(command);
-    if (!options.watch || options['dryRun'] === true || !changes(command)) return;
+    if (!options.watch || options['dryRun'] === true || !changesSomething(command)) return;
     throw new HpchaError({
       code: 'usage',
       where: command.name(),
@@ -72,7 +73,7 @@ export function refuseChangesInWatch(program: Command): Command {
   });
 }
 
-/** Whatever asks before it does something can be told not to ask; `runs cancel` asks nobody. */
-function changes(command: Command): boolean {
+/** Every command that changes something has --yes, except `runs cancel`, which never prompts. */
+function changesSomething(command: Command): boolean {
   return command.options.some(({long}) => long === '--yes') || command.name() === 'cancel';
 }

@@ -1,4 +1,5 @@
-// The command `serve NAME`: one of the eight web services, in this process, until SIGTERM.
+// Defines the internal commands that run on a controller as root or under systemd: `serve`, `send-test-alert`,
+// `administrator` and `web-round-trip`. Passwords are passed to them only on stdin.
 
 import {isIP} from 'node:net';
 import type {Command} from 'commander';
@@ -23,15 +24,15 @@ export function addServeCommand(program: Command, bind: Bind): void {
   );
 }
 
-/** Time for the reason to be written, after a service could not start. */
-const endsWithinMs = 1_000;
+/** The time allowed for printing the error after a service has failed to start. */
+const exitDelayMs = 1_000;
 
 async function runServe(io: CliIo, options: CommandOptions, name: string): Promise<number> {
   const {settingsPath} = await import('../web/settings.ts');
   const file = typeof options['settings'] === 'string' ? options['settings'] : settingsPath;
   const credentials = options['credentials'];
   const env = typeof credentials === 'string' ? {...io.env, CREDENTIALS_DIRECTORY: credentials} : io.env;
-  const task = taskOf(options);
+  const task = authTask(options);
   if (task !== undefined) {
     const {runAuthTask} = await import('../web/auth/administrator.ts');
     return runAuthTask(name, task, file, {stdout: io.stdout, env, readStdin});
@@ -40,32 +41,31 @@ async function runServe(io: CliIo, options: CommandOptions, name: string): Promi
   try {
     return await serve(name, file, {stdout: io.stdout, env, signal: io.signal});
   } catch (error) {
-    // A client that still connects would keep a process alive that listens nowhere, and systemd would never start another.
-    setTimeout(() => process.exit(), endsWithinMs).unref();
+    // A client that keeps reconnecting would keep the process alive without a listener, and systemd would never restart
+    // it.
+    setTimeout(() => process.exit(), exitDelayMs).unref();
     throw error;
   }
 }
 
-function taskOf(options: CommandOptions): AuthTask | undefined {
+function authTask(options: CommandOptions): AuthTask | undefined {
   if (options['migrate'] === true) return {kind: 'migrate'};
   if (options['anyAdmin'] === true) return {kind: 'any-admin'};
   const name = options['firstAdmin'];
   return typeof name === 'string' ? {kind: 'first-admin', name} : undefined;
 }
 
-/** A password is one line; more than this is a mistake. */
-const longestInput = 4096;
+/** A password is a single line, so longer input is a mistake. */
+const maxInputLength = 4096;
 
 async function readStdin(): Promise<string> {
   let text = '';
   for await (const chunk of process.stdin) {
     text += String(chunk);
-    if (text.length > longestInput) break;
+    if (text.length > maxInputLength) break;
   }
   return text;
 }
-
-// The command `administrator`: for phase 6 and reset-web-password, on a controller and as root; passwords come by stdin alone.
 
 export function addAdministratorCommand(program: Command, bind: Bind): void {
   bind(
@@ -81,18 +81,16 @@ export function addAdministratorCommand(program: Command, bind: Bind): void {
         return what === 'reset' ? resetFromStdin(file, user, io) : passwordPending(file, user, io);
       }
       const hint =
-        'one of exists, first, reset USER, pending USER; for an operator: hpcha-tui reset-web-password --user NAME';
+        'use exists, first, reset USER or pending USER; operators should run: hpcha-tui reset-web-password --user NAME';
       throw new HpchaError({
         code: 'usage',
         where: 'administrator',
-        what: `there is no ${what}${user === '' ? '' : ` ${user}`}`,
+        what: `unknown operation ${what}${user === '' ? '' : ` ${user}`}`,
         hint,
       });
     },
   );
 }
-
-// The command `web-round-trip`: for `test --test web`, on a controller and as root.
 
 export function addWebRoundTripCommand(program: Command, bind: Bind): void {
   bind(
@@ -103,17 +101,21 @@ export function addWebRoundTripCommand(program: Command, bind: Bind): void {
       .option('--settings <file>'),
     async (io, options, [what = '']) => {
       const {settingsPath} = await import('../web/settings.ts');
-      const word = (name: string): string | null => (typeof options[name] === 'string' ? options[name] : null);
-      const wish = {
-        settingsFile: word('settings') ?? settingsPath,
-        account: word('account'),
-        partition: word('partition'),
+      const optionValue = (name: string): string | null => (typeof options[name] === 'string' ? options[name] : null);
+      const request = {
+        settingsFile: optionValue('settings') ?? settingsPath,
+        account: optionValue('account'),
+        partition: optionValue('partition'),
       };
       const {prepareRoundTrip, runRoundTrip, sweepRoundTrip} = await import('../web/round-trip/run-round-trip.ts');
-      if (what === 'prepare') return prepareRoundTrip(wish, io);
-      if (what === 'sweep') return sweepRoundTrip(wish, io);
-      if (isIP(what) !== 0) return runRoundTrip(wish, what, io);
-      throw new HpchaError({code: 'usage', where: 'web-round-trip', what: `${what} is no address, prepare or sweep`});
+      if (what === 'prepare') return prepareRoundTrip(request, io);
+      if (what === 'sweep') return sweepRoundTrip(request, io);
+      if (isIP(what) !== 0) return runRoundTrip(request, what, io);
+      throw new HpchaError({
+        code: 'usage',
+        where: 'web-round-trip',
+        what: `${what} is not an IP address, prepare or sweep`,
+      });
     },
   );
 }

@@ -6,35 +6,35 @@ import {reviewConfig} from './load.ts';
 import type {KeyPath} from './message.ts';
 import type {Variables} from './substitute.ts';
 
-/** `key`: below `compute_nodes` and `partitions` a name stands for the place in the list. */
-type Found = {readonly key?: readonly string[]; readonly value?: string};
+/** Under `compute_nodes` and `partitions`, `key` contains the item's name instead of its index. */
+type FoundSetting = {readonly key?: readonly string[]; readonly value?: string};
 
-/** `left`: those for which the file has no key, that it would refuse, or on which the machines disagree. */
-export function absorb<T extends Found>(
+/** `left` lists the settings that have no key, would make the file invalid, or differ between hosts. */
+export function absorb<T extends FoundSetting>(
   text: string,
   found: readonly T[],
   env: Variables,
 ): {readonly text: string; readonly left: readonly T[]} {
   const written = (some: readonly T[]): string | undefined => {
     const document = parseDocument(text);
-    if (!some.every((each) => put(document, each))) return undefined;
+    if (!some.every((each) => addSetting(document, each))) return undefined;
     const next = document.toString({lineWidth: 0});
     return reviewConfig('', next, env).messages.some(({level}) => level === 'error') ? undefined : next;
   };
   const byKey = Map.groupBy(found, ({key}) => key?.join());
   const agreed = found.filter(({key}) => key?.[1] === 'lines' || byKey.get(key?.join())?.length === 1);
-  const usable = (some: readonly T[]): readonly T[] => {
+  const validSubset = (some: readonly T[]): readonly T[] => {
     if (written(some) !== undefined) return some;
     return some.length <= 1
       ? []
-      : [...usable(some.slice(0, some.length >> 1)), ...usable(some.slice(some.length >> 1))];
+      : [...validSubset(some.slice(0, some.length >> 1)), ...validSubset(some.slice(some.length >> 1))];
   };
-  const taken = usable(agreed);
+  const taken = validSubset(agreed);
   const next = taken.length === 0 ? undefined : written(taken);
   return next === undefined ? {text, left: found} : {text: next, left: found.filter((each) => !taken.includes(each))};
 }
 
-function put(document: Document, {key, value: given = ''}: Found): boolean {
+function addSetting(document: Document, {key, value: given = ''}: FoundSetting): boolean {
   const [section = '', list = '', name, ...rest] = key ?? [];
   if (key === undefined) return false;
   const value = given.replaceAll('$', '$$$$');
@@ -53,7 +53,7 @@ function put(document: Document, {key, value: given = ''}: Found): boolean {
   );
 }
 
-/** Not into an alias: that would change it for all who share it. */
+/** Refuses to write into a YAML alias, because that would change every place that shares it. */
 function set(document: Document, path: KeyPath, value: string): boolean {
   const parent = document.getIn(path.slice(0, -1));
   if (parent !== undefined && !isMap(parent)) return false;

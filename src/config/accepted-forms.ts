@@ -11,9 +11,9 @@ import {messageAt} from './yaml-source.ts';
 
 export type Accepted = {readonly value: unknown; readonly messages: readonly ConfigMessage[]};
 
-/** Only where the meaning is clear; everything else stays for the schema to refuse. Pure. */
+/** Converts only values whose meaning is unambiguous. The schema rejects the rest. */
 export function acceptForms(given: unknown, source: YamlSource): Accepted {
-  const value = accepted(given, [], source);
+  const value = normalised(given, [], source);
   const network = property(value, 'network');
   const messages: ConfigMessage[] = [];
   if (typeof network === 'object' && network !== null) {
@@ -35,54 +35,61 @@ export function acceptForms(given: unknown, source: YamlSource): Accepted {
   return {value, messages};
 }
 
-/** A copy, so that it may be changed. */
-function accepted(value: unknown, path: KeyPath, source: YamlSource): unknown {
-  // Variables are text as it stands; one without a value is empty, and missed only where it is used.
+/** Returns a deep copy, which the caller may modify. */
+function normalised(value: unknown, path: KeyPath, source: YamlSource): unknown {
+  // Variables stay text. One without a value is empty, which is an error only where it is used.
   if (path[0] === 'environment' && path.length > 1) return value ?? '';
-  if (Array.isArray(value)) return value.map((inner: unknown, index) => accepted(inner, [...path, index], source));
+  if (Array.isArray(value)) return value.map((inner: unknown, index) => normalised(inner, [...path, index], source));
   if (typeof value === 'object' && value !== null) {
     return Object.fromEntries(
-      Object.entries(value).map(([key, inner]) => [key, accepted(inner, [...path, key], source)]),
+      Object.entries(value).map(([key, inner]) => [key, normalised(inner, [...path, key], source)]),
     );
   }
   if (value === null || value === undefined) return value;
-  const kinds = new Set(kindsAt(clusterSchema, path));
-  if (typeof value === 'string') return fromText(value, kinds);
-  if (kinds.has(typeof value) || !kinds.has('string')) return value;
-  // The password 0123 is no number: it keeps its zero.
+  const types = new Set(typesAt(clusterSchema, path));
+  if (typeof value === 'string') return fromText(value, types);
+  if (types.has(typeof value) || !types.has('string')) return value;
+  // A password such as 0123 is not a number, and keeps its leading zero.
   return source.written(path) ?? String(value);
 }
 
-const words: Readonly<Record<string, boolean>> = {yes: true, on: true, true: true, no: false, off: false, false: false};
+const booleanWords: Readonly<Record<string, boolean>> = {
+  yes: true,
+  on: true,
+  true: true,
+  no: false,
+  off: false,
+  false: false,
+};
 
-function fromText(text: string, kinds: ReadonlySet<unknown>): unknown {
+function fromText(text: string, types: ReadonlySet<unknown>): unknown {
   const plain = text.trim();
-  const truth = words[plain.toLowerCase()];
-  if (truth !== undefined && (kinds.has('boolean') || kinds.has(truth))) return truth;
-  if (kinds.has('string') || !kinds.has('number') || !/^-?\d+(\.\d+)?$/.test(plain)) return text;
+  const flag = booleanWords[plain.toLowerCase()];
+  if (flag !== undefined && (types.has('boolean') || types.has(flag))) return flag;
+  if (types.has('string') || !types.has('number') || !/^-?\d+(\.\d+)?$/.test(plain)) return text;
   return Number(plain);
 }
 
 /**
- * `string`, `number`, `boolean`, and `true` or `false` where only that one is allowed. Asked of zod's own tree: making the JSON schema
- * takes longer than checking a file.
+ * The types that the schema accepts at a path: `string`, `number`, `boolean`, or a literal `true` or `false`. This
+ * walks zod's internal tree, because generating the JSON Schema takes longer than validating a file.
  */
-function kindsAt(schema: z.core.$ZodType | undefined, path: KeyPath): readonly unknown[] {
+function typesAt(schema: z.core.$ZodType | undefined, path: KeyPath): readonly unknown[] {
   if (schema === undefined) return [];
   const {def} = (schema as z.core.$ZodTypes)._zod;
-  if ('innerType' in def) return kindsAt(def.innerType, path);
-  if (def.type === 'pipe') return kindsAt(def.in._zod.def.type === 'transform' ? def.out : def.in, path);
-  if (def.type === 'union') return def.options.flatMap((each) => kindsAt(each, path));
+  if ('innerType' in def) return typesAt(def.innerType, path);
+  if (def.type === 'pipe') return typesAt(def.in._zod.def.type === 'transform' ? def.out : def.in, path);
+  if (def.type === 'union') return def.options.flatMap((each) => typesAt(each, path));
   const [key, ...rest] = path;
   if (key === undefined)
     return def.type === 'literal'
       ? def.values.map((each) => (typeof each === 'boolean' ? each : typeof each))
       : [def.type === 'enum' ? 'string' : def.type];
-  if (def.type === 'object') return kindsAt(Object.hasOwn(def.shape, key) ? def.shape[key] : def.catchall, rest);
-  return kindsAt(def.type === 'array' ? def.element : def.type === 'record' ? def.valueType : undefined, rest);
+  if (def.type === 'object') return typesAt(Object.hasOwn(def.shape, key) ? def.shape[key] : def.catchall, rest);
+  return typesAt(def.type === 'array' ? def.element : def.type === 'record' ? def.valueType : undefined, rest);
 }
 
-/** `24`, `/24` or `255.255.255.0`; undefined where nothing is written, and as it stands where it is no prefix. */
+/** Accepts `24`, `/24` and `255.255.255.0`. Any other value is returned unchanged. */
 function prefixLength(written: unknown): unknown {
   const text = typeof written === 'string' ? written.trim().replace(/^\//, '') : written;
   if (typeof text !== 'string') return text;
@@ -94,14 +101,14 @@ function prefixLength(written: unknown): unknown {
   return /^1+0*$/.test(bits) && bits.length === 32 ? bits.replace(/0+$/, '').length : written;
 }
 
-/** A cluster may have a name in Korean; Slurm's has to be of ASCII letters. */
+/** A cluster may have a Korean name, but Slurm's cluster name must be ASCII. */
 function nameForSlurm(value: unknown): void {
   const name = property(property(value, 'cluster'), 'name');
   const slurm = property(value, 'slurm') ?? {};
   if (typeof name !== 'string' || typeof value !== 'object' || value === null || typeof slurm !== 'object') return;
   if (/^[\x20-\x7e]*$/.test(name)) return;
-  const made = property(slurm, 'cluster_name') === undefined ? romanized(name) : undefined;
-  // macOS writes Hangul in parts: the same name has to be the same text everywhere.
+  const slurmName = property(slurm, 'cluster_name') === undefined ? romanized(name) : undefined;
+  // macOS stores Hangul decomposed. Normalising it makes the name identical on every system.
   Object.assign(value, {cluster: {name: name.trim().normalize('NFC')}});
-  if (made !== undefined) Object.assign(value, {slurm: {...slurm, cluster_name: made}});
+  if (slurmName !== undefined) Object.assign(value, {slurm: {...slurm, cluster_name: slurmName}});
 }

@@ -6,10 +6,10 @@ import {roles} from '../core/web/accounts.ts';
 import {builtInApps, fieldTypes} from '../core/web/services.ts';
 import {unixText} from './file-text.ts';
 
-const words = z.string().min(1).max(120);
+const shortText = z.string().min(1).max(120);
 const message = z.union([
-  words,
-  z.strictObject({en: words.describe('English text.'), ko: words.describe('Korean text.')}),
+  shortText,
+  z.strictObject({en: shortText.describe('English text.'), ko: shortText.describe('Korean text.')}),
 ]);
 const value = z.union([z.string().max(4096), z.number()]);
 
@@ -44,11 +44,11 @@ export const appSchema = z.strictObject({
     .describe('Run the app as a Slurm job on a node, or directly on a controller.'),
   role: z.enum(roles).default('user').describe('Lowest portal role that may start the app.'),
   needs: z
-    .array(words)
+    .array(shortText)
     .max(32)
     .default([])
     .describe('Commands that a node must have in /usr/bin or /usr/local/bin. Write a|b if either is enough.'),
-  /** Lower case, so that none is a variable that programs obey. */
+  /** Field names are lower case, so that none can set an environment variable such as PATH. */
   fields: z
     .record(z.string().regex(/^[a-z][a-z0-9_]{0,31}$/), fieldSchema)
     .default({})
@@ -92,7 +92,7 @@ export const appsSchema = z.strictObject({
     .describe('Directory on the nodes whose .sif container images are offered.'),
 });
 
-/** The app, or the first thing that is wrong with its file. */
+/** Returns the app, or the first error in its file. */
 export function parseApp(bytes: Buffer): App | {readonly fault: string} {
   const document = parseDocument(unixText(bytes));
   try {

@@ -12,13 +12,13 @@ import type {ClusterConfig} from './schema.ts';
 import type {YamlSource} from './yaml-source.ts';
 import {messageAt} from './yaml-source.ts';
 
-/** All messages about the cluster as a whole. `config` is resolved; positions come from the source. Pure. */
+/** `config` is the resolved configuration. `source` provides the line numbers. */
 export function checkCluster(config: ClusterConfig, source: YamlSource): readonly ConfigMessage[] {
   const messages: ConfigMessage[] = [];
   const report: Report = (level, path, what, hint) => {
     messages.push(messageAt(source, path, level, what, hint));
   };
-  const locations = locationsOf(source);
+  const locations = hostLocations(source);
   checkHosts(config, locations, report);
   checkDataServices(config, report);
   checkSlurm(config, locations, report);
@@ -29,8 +29,8 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   return messages;
 }
 
-/** The resolved controllers are sorted; the file's order gives the positions. */
-function locationsOf(source: YamlSource): Locations {
+/** The resolved controllers are sorted by priority, so their positions must be looked up in the file. */
+function hostLocations(source: YamlSource): Locations {
   const names = (section: 'controllers' | 'compute_nodes'): readonly unknown[] => {
     const nodes =
       isRecord(source.value) && isRecord(source.value['nodes']) ? source.value['nodes'][section] : undefined;

@@ -77,7 +77,7 @@ function checkDuplicates(config: ClusterConfig, locations: Locations, report: Re
   }
 }
 
-/** What /etc/hosts, Slurm and Gluster go by: the first part, in which only Slurm tells capitals from small letters. */
+/** /etc/hosts, Slurm and Gluster use the first label of a name, and only Slurm distinguishes its case. */
 function shortName(hostname: string): string {
   return (hostname.split('.')[0] ?? hostname).toLowerCase();
 }
@@ -104,11 +104,11 @@ function checkVip(config: ClusterConfig, locations: Locations, report: Report): 
       t('enable keepalived on that controller, or choose another vip_owner'),
     );
   }
-  const holders = controllersOf(config, 'keepalived');
+  const candidates = controllersOf(config, 'keepalived');
   const {vip, vip_prefix: prefix} = config.network;
-  if (holders.length > 0 && !holders.some((controller) => sameNetwork(controller.ip_address, vip, prefix))) {
+  if (candidates.length > 0 && !candidates.some((controller) => sameNetwork(controller.ip_address, vip, prefix))) {
     const networks = [
-      ...new Set(holders.map((controller) => `${networkOf(controller.ip_address, prefix)}/${prefix}`)),
+      ...new Set(candidates.map((controller) => `${networkOf(controller.ip_address, prefix)}/${prefix}`)),
     ].join(', ');
     report(
       'error',

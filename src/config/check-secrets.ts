@@ -8,12 +8,12 @@ import {secretValues} from './public-config.ts';
 import type {ClusterConfig} from './schema.ts';
 
 export function checkSecrets(config: ClusterConfig, report: Report): void {
-  const need = (missing: boolean, path: KeyPath, what: Text, hint: Text): void => {
+  const reportIf = (missing: boolean, path: KeyPath, what: Text, hint: Text): void => {
     if (missing) report('error', path, what, hint);
   };
   const database = controllersOf(config, 'mariadb').length > 0;
   const slurmDb = controllersOf(config, 'slurm').length > 0 && config.slurm.accounting;
-  need(
+  reportIf(
     database && config.database.password === undefined,
     ['database', 'password'],
     t('MariaDB requires an administrator password'),
@@ -23,13 +23,13 @@ export function checkSecrets(config: ClusterConfig, report: Report): void {
       name: 'DB_ROOT_PASSWORD',
     }),
   );
-  need(
+  reportIf(
     slurmDb && config.slurm.db_password === undefined,
     ['slurm', 'db_password'],
     t('slurmdbd requires a database password'),
     t('define {name} under environment:', {name: 'DB_SLURM_PASSWORD'}),
   );
-  need(
+  reportIf(
     controllersOf(config, 'redis').length > 0 && config.redis.password === undefined,
     ['redis', 'password'],
     t('Redis requires a password'),
@@ -41,7 +41,10 @@ export function checkSecrets(config: ClusterConfig, report: Report): void {
   );
 }
 
-/** What stands in our example and in the reference README's. The web services' signing key comes from such a secret and the cluster's name. */
+/**
+ * The values in our template and in the legacy scripts' example. They are dangerous because the portal's signing key is
+ * derived from such a secret and the cluster name.
+ */
 const placeholder = /^(change-me|your_\w+)$/;
 
 export function checkPlaceholders(config: ClusterConfig, report: Report): void {

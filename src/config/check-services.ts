@@ -65,7 +65,7 @@ function checkGluster(config: ClusterConfig, report: Report): void {
     report('warning', path, t('replica 1 has no redundancy: the files are lost if that controller fails'));
 }
 
-/** The volume mounted over its own brick, or kept in itself. */
+/** The volume must not be mounted over its own brick, and the brick must not be inside the volume. */
 function checkPaths({storage}: ClusterConfig, report: Report): void {
   const {mount_point: mount, brick_path: brick} = storage.gluster;
   if (!`${brick}/`.startsWith(`${mount}/`) && !`${mount}/`.startsWith(`${brick}/`)) return;
@@ -79,7 +79,7 @@ function checkPaths({storage}: ClusterConfig, report: Report): void {
 
 function checkDatabase(config: ClusterConfig, report: Report): void {
   const members = controllersOf(config, 'mariadb').length;
-  const spare = config.nodes.controllers.length - members;
+  const withoutDatabase = config.nodes.controllers.length - members;
   if (members > 0 && isReservedDatabaseUser(config.database.user)) {
     report(
       'error',
@@ -89,7 +89,7 @@ function checkDatabase(config: ClusterConfig, report: Report): void {
     );
   }
   if (members === 0 || members % 2 === 1) return;
-  if (!config.database.arbitrator || spare === 0) {
+  if (!config.database.arbitrator || withoutDatabase === 0) {
     report(
       'warning',
       ['nodes', 'controllers'],
@@ -101,12 +101,12 @@ function checkDatabase(config: ClusterConfig, report: Report): void {
 
 function checkRedisPassword({redis}: ClusterConfig, report: Report): void {
   const password = redis.password?.reveal() ?? '';
-  const print = (what: Text): void =>
+  const reportPassword = (what: Text): void =>
     report('error', ['redis', 'password'], what, t('choose another password; all other characters are allowed'));
   if (isUnusableInRedis(password))
-    print(t('the password contains a double quote or a backslash, which cannot be used in redis.conf'));
+    reportPassword(t('the password contains a double quote or a backslash, which cannot be used in redis.conf'));
   else if (redis.mode === 'sentinel' && isUnusableInSentinel(password)) {
-    print(t('the password contains a single quote or a space, which prevents Redis Sentinel from restarting'));
+    reportPassword(t('the password contains a single quote or a space, which prevents Redis Sentinel from restarting'));
   }
 }
 

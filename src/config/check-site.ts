@@ -19,7 +19,7 @@ export function checkSite(config: ClusterConfig, report: Report): void {
       what,
       t('add {key} to {section}', {key: String(path.at(-1)), section: keyName(path.slice(0, -1))}),
     );
-  const need = (path: KeyPath, value: unknown, cause: string): void => {
+  const requireKey = (path: KeyPath, value: unknown, cause: string): void => {
     if (value === undefined)
       reportMissing(path, t('{key} is required because {cause} is set', {key: String(path.at(-1)), cause}));
   };
@@ -33,8 +33,8 @@ export function checkSite(config: ClusterConfig, report: Report): void {
   for (const [index, channel] of (config.alerts?.channels ?? []).entries()) {
     const path = ['alerts', 'channels', index];
     for (const key of channel.type === 'email' ? (['to', 'smtp_host'] as const) : (['url'] as const))
-      need([...path, key], channel[key], `type: ${channel.type}`);
-    if (channel.user !== undefined) need([...path, 'password'], channel.password, 'user');
+      requireKey([...path, key], channel[key], `type: ${channel.type}`);
+    if (channel.user !== undefined) requireKey([...path, 'password'], channel.password, 'user');
     if (channel.url !== undefined && !/^https?:$/.test(URL.parse(channel.url.reveal())?.protocol ?? ''))
       report('error', [...path, 'url'], t('expected an http:// or https:// URL'));
     if (observersOf(config).length === 0)
@@ -46,7 +46,7 @@ export function checkSite(config: ClusterConfig, report: Report): void {
     for (const key of ['sso_url', 'certificate'] as const)
       if (web.saml[key] === undefined)
         reportMissing(['web', 'saml', key], t('{key} is required unless {other} is set', {key, other: 'metadata_url'}));
-  if (backup.repository !== undefined) need(['backup', 'password'], backup.password, 'backup.repository');
+  if (backup.repository !== undefined) requireKey(['backup', 'password'], backup.password, 'backup.repository');
   if (`${backup.repository}/`.startsWith(`${config.storage.gluster.mount_point}/`))
     report('error', ['backup', 'repository'], t('the repository must not be on the Gluster volume that it backs up'));
   const known = new Set(hostsOf(config).map(({hostname}) => hostname));
@@ -57,10 +57,10 @@ export function checkSite(config: ClusterConfig, report: Report): void {
   const included = (slurm.include ?? []).map((path) => basename(path));
   if (new Set(included).size < included.length)
     report('error', ['slurm', 'include'], t('two of these files have the same name'));
-  checkPeople(config, report);
+  checkUsersAndAccounts(config, report);
 }
 
-function checkPeople({users = [], slurm}: ClusterConfig, report: Report): void {
+function checkUsersAndAccounts({users = [], slurm}: ClusterConfig, report: Report): void {
   const taken = new Set<string | number>();
   for (const [index, {name, uid}] of users.entries())
     for (const each of uid === undefined ? [name] : [name, uid]) {

@@ -19,12 +19,12 @@ export function checkWeb(config: ClusterConfig, locations: Locations, report: Re
       t('enable {service} on a controller, or set web: false on every controller', {service}),
     );
   }
-  checkDoors(config, locations, report);
+  checkVipHostsServeWeb(config, locations, report);
   checkTls(config, report);
 }
 
-/** The address goes to every controller with keepalived; where no nginx is, nobody answers browsers there. */
-function checkDoors({nodes}: ClusterConfig, locations: Locations, report: Report): void {
+/** Any controller with keepalived can hold the VIP. If it has no nginx, browsers get no response while it does. */
+function checkVipHostsServeWeb({nodes}: ClusterConfig, locations: Locations, report: Report): void {
   for (const {hostname, services} of nodes.controllers) {
     if (services.web || !services.keepalived) continue;
     const what = t(

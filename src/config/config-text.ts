@@ -2,12 +2,15 @@
 
 import {stringify} from 'yaml';
 
-/** A configuration as its file. Only `password` and `session_secret` name variables; words such as `off` are quoted for every reader of YAML. */
+/**
+ * Only `password` and `session_secret` may refer to variables. Words such as `off` are quoted, so that YAML 1.1 parsers
+ * read them as text.
+ */
 export function configText(tree: object): string {
   return stringify(tree, withPlainDollars, {aliasDuplicateObjects: false, version: '1.1'});
 }
 
-/** A dollar sign in what was found is no variable. */
+/** A dollar sign in a discovered value is literal, so it is escaped. */
 function withPlainDollars(key: string, value: unknown): unknown {
   return typeof value === 'string' && !['password', 'session_secret'].includes(key)
     ? value.replaceAll('$', () => '$$')

@@ -7,10 +7,10 @@ import {expandHosts} from '../core/slurm-conf.ts';
 import {controllerNamed, hostOf, rangesWithout, withoutHosts} from './order.ts';
 import type {ClusterConfig} from './schema.ts';
 
-type Machine = {readonly hostname: HostName; readonly ip_address: string};
+type Host = {readonly hostname: HostName; readonly ip_address: string};
 
-/** A copy of the entry of `like`; a controller comes last in priority. */
-export function textWith(text: string, config: ClusterConfig, machine: Machine, like: HostName): string {
+/** Adds a host as a copy of the entry of `like`. A new controller gets the lowest priority. */
+export function addHostToText(text: string, config: ClusterConfig, host: Host, like: HostName): string {
   const document = parseDocument(text);
   const list = controllerNamed(config, like) === undefined ? 'compute_nodes' : 'controllers';
   const model = entries(document, list).find((each) => namesIn(each).includes(like));
@@ -25,14 +25,14 @@ export function textWith(text: string, config: ClusterConfig, machine: Machine, 
     ['nodes', list],
     document.createNode({
       ...shared,
-      ...machine,
+      ...host,
       ...(list === 'controllers' && {priority: lowest - (lowest > 10 ? 10 : 1)}),
     }),
   );
   return document.toString({lineWidth: 0});
 }
 
-export function textWithSuccessor(text: string, old: HostName, {hostname, ip_address}: Machine): string {
+export function replaceHostInText(text: string, old: HostName, {hostname, ip_address}: Host): string {
   const document = parseDocument(text);
   for (const entry of [
     ...entries(document, 'controllers'),
@@ -47,18 +47,20 @@ export function textWithSuccessor(text: string, old: HostName, {hostname, ip_add
   return document.toString({lineWidth: 0});
 }
 
-/** Those that stay keep their priorities and addresses, also where these followed from their places. */
+/**
+ * Removes hosts. The remaining ones keep their priorities and addresses, even if those were implied by their positions.
+ */
 export function textWithout(text: string, config: ClusterConfig, hosts: readonly HostName[]): string {
   const document = parseDocument(text);
-  const gone = new Set(hosts);
+  const removed = new Set(hosts);
   for (const list of ['controllers', 'compute_nodes'] as const) {
     const items = document.getIn(['nodes', list]);
-    if (!isSeq(items) || !config.nodes[list].some(({hostname}) => gone.has(hostname))) continue;
+    if (!isSeq(items) || !config.nodes[list].some(({hostname}) => removed.has(hostname))) continue;
     items.items = entries(document, list).flatMap((entry) => {
       const written = String(entry.get('hostname'));
       if (list === 'controllers' && !entry.has('priority'))
         entry.set('priority', controllerNamed(config, written)?.priority);
-      return rangesWithout([written], gone).map((hostname) =>
+      return rangesWithout([written], removed).map((hostname) =>
         hostname === written
           ? entry
           : document.createNode({

@@ -16,7 +16,7 @@ import {messageAt} from './yaml-source.ts';
 
 type Issue = z.core.$ZodIssue;
 
-/** One message a problem; an unknown key gets one of its own, at the key's own line. */
+/** One message per issue. Each unknown key gets its own message, at the line of the key. */
 export function shapeMessages(issues: readonly Issue[], source: YamlSource): readonly ConfigMessage[] {
   return issues.flatMap((issue) => {
     const path = issue.path.filter((part) => typeof part !== 'symbol');
@@ -31,7 +31,7 @@ export function shapeMessages(issues: readonly Issue[], source: YamlSource): rea
       const hint = t('set a value or remove the key; a value that begins with # must be quoted');
       return [messageAt(source, path, 'error', t('this key has no value'), hint)];
     }
-    // A wrong value is shown, unless it stands where a password stands.
+    // The invalid value is quoted, unless it may be a secret.
     return [messageAt(source, path, 'error', expectation(issue, holdsSecret(path) ? '•••' : value))];
   });
 }
@@ -99,24 +99,24 @@ function unknownKey(path: KeyPath, source: YamlSource): ConfigMessage {
 
 function expectation(issue: Issue, given: unknown): Text {
   if (issue.code === 'invalid_type' && given === undefined)
-    return t('this key is required; expected {kind}', {kind: article(issue.expected)});
-  const expected = expectedBy(issue);
+    return t('this key is required; expected {kind}', {kind: typeDescription(issue.expected)});
+  const expected = expectedValue(issue);
   return given === undefined
     ? expected
     : t('{expected}, got {given}', {expected, given: String(JSON.stringify(given)).slice(0, 60)});
 }
 
-function expectedBy(issue: Issue): Text {
-  if (issue.code === 'invalid_type') return t('expected {kind}', {kind: article(issue.expected)});
+function expectedValue(issue: Issue): Text {
+  if (issue.code === 'invalid_type') return t('expected {kind}', {kind: typeDescription(issue.expected)});
   if (issue.code === 'invalid_value')
     return t('expected one of {values}', {values: issue.values.map((value) => JSON.stringify(value)).join(', ')});
   if (issue.code === 'too_small') return t('expected at least {least}', {least: String(issue.minimum)});
   if (issue.code === 'too_big') return t('expected at most {most}', {most: String(issue.maximum)});
-  // The schemas name what they take by a phrase's id.
+  // A schema's custom message is the ID of a phrase that describes the expected value.
   return t('expected {kind}', {kind: phraseOf(issue.message.replace(/^Invalid [^:]*: /, ''))});
 }
 
-function article(type: string): Text {
+function typeDescription(type: string): Text {
   const kinds: Readonly<Record<string, PhraseId>> = {
     int: 'a whole number',
     number: 'a number',

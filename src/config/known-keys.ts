@@ -1,4 +1,4 @@
-// The keys of today's file, as its schema has them.
+// Looks up the keys of the current format in its JSON Schema.
 
 import * as z from 'zod';
 import type {KeyPath} from './message.ts';
@@ -12,7 +12,10 @@ export function jsonSchema(): Readonly<Record<string, unknown>> {
   return schema;
 }
 
-/** The schema of the value at a path; undefined where the file has no such key. List positions are passed over. */
+/**
+ * The schema of the value at a path, or undefined if there is no such key. A list index selects the schema of the
+ * items.
+ */
 export function schemaAt(path: KeyPath): unknown {
   return path.reduce<unknown>((node, part) => {
     if (typeof part === 'number')
@@ -29,13 +32,13 @@ export function knownKeys(path: KeyPath): readonly string[] {
   return typeof properties === 'object' && properties !== null ? Object.keys(properties) : [];
 }
 
-/** A schema with several kinds of value, one by one. */
+/** The alternatives of a union, or the schema itself. */
 export function alternatives(node: unknown): readonly unknown[] {
   const several = property(node, 'anyOf');
   return Array.isArray(several) ? several : [node];
 }
 
-/** The section `environment` has keys of any name. */
+/** The schema of the values in a section with arbitrary keys, such as `environment`. */
 function extraProperty(node: unknown): unknown {
   const extra = property(node, 'additionalProperties');
   return typeof extra === 'object' ? extra : undefined;

@@ -16,7 +16,7 @@ import {decodeFile} from './file-text.ts';
 import {groupMessages} from './group-messages.ts';
 import {readSshPassword} from './legacy/ssh-password.ts';
 import type {Translation} from './legacy/translate.ts';
-import {isOldFile, translateOldFile} from './legacy/translate.ts';
+import {isLegacyFile, translateLegacyFile} from './legacy/translate.ts';
 import type {ConfigMessage, KeyPath} from './message.ts';
 import {fileMessage, formatMessage, keyName} from './message.ts';
 import {secretValues} from './public-config.ts';
@@ -37,51 +37,51 @@ export type LoadedConfig = {
   readonly config: ClusterConfig;
   readonly secrets: SecretValues;
   readonly warnings: readonly ConfigMessage[];
-  /** Of a file of the replaced scripts; read it through `sshPasswordOf`. */
+  /** Only legacy files have it. Read it through `sshPasswordOf`. */
   readonly sshPassword?: Secret;
 };
 
 export type ConfigReview = {
   readonly messages: readonly ConfigMessage[];
   readonly config: ClusterConfig | undefined;
-  /** The file as the schema was given it, with variables as they are written; undefined for what is no YAML. */
+  /** The file as it was validated, before variables were substituted. Undefined if it is not valid YAML. */
   readonly source?: YamlSource;
-  /** The same before a translation, with dollar signs as today's format writes them. */
+  /** The same before translation, with dollar signs escaped as the current format requires. */
   readonly written?: object;
-  /** Of a file of the replaced scripts. */
+  /** Set only for a legacy file. */
   readonly translation?: Translation;
   readonly sshPassword?: Secret;
 };
 
-export type GoodReview = ConfigReview & {readonly config: ClusterConfig; readonly source: YamlSource};
+export type ValidReview = ConfigReview & {readonly config: ClusterConfig; readonly source: YamlSource};
 
 /**
- * Reads and checks the file. Throws HpchaError 'config' naming every error with line, key and fix (exit code 78).
- * `env` is the real environment, which wins over the file's own section. `edited` is read in the place of its text.
+ * Reads and validates the file. Throws a `config` error (exit code 78) that lists every problem with its line and key.
+ * `env` is the process environment, which overrides the file's variables. `edited` replaces the file's text.
  */
 export async function loadConfig(path: string, env: Variables, edited?: string): Promise<LoadedConfig> {
   const {config, messages, source, translation, sshPassword} = await reviewFile(path, env, false, edited);
   const decisions = translation?.messages ?? [];
-  const others = messages.filter((message) => !decisions.includes(message));
+  const others = messages.filter((inputMessages) => !decisions.includes(inputMessages));
   return {
     path,
     config,
     secrets: secretValues(config),
-    warnings: [...decisionsAhead(path, groupMessages(decisions, source)), ...groupMessages(others, source)],
+    warnings: [...decisionsSummary(path, groupMessages(decisions, source)), ...groupMessages(others, source)],
     ...(sshPassword === undefined ? {} : {sshPassword}),
   };
 }
 
-/** As `loadConfig`, with everything that a check shows. `all`: errors that are alike one by one. */
-export async function reviewFile(path: string, env: Variables, all = false, edited?: string): Promise<GoodReview> {
+/** Like `loadConfig`, but returns everything that `config check` shows. With `all`, similar errors are not grouped. */
+export async function reviewFile(path: string, env: Variables, all = false, edited?: string): Promise<ValidReview> {
   const {text, encoding} = await readPrivateFile(path);
   const review = reviewConfig(path, edited ?? text, env);
   const {config, source} = review;
-  const letters = source === undefined ? [] : letterMessages(path, encoding, source);
-  const messages = [...letters, ...review.messages];
-  const isError = (message: ConfigMessage): boolean => message.level === 'error';
-  // Letters that were lost explain every other error.
-  const errors = letters.some(isError) ? letters : messages.filter(isError);
+  const encodingProblems = source === undefined ? [] : encodingMessages(path, encoding, source);
+  const messages = [...encodingProblems, ...review.messages];
+  const isError = (inputMessages: ConfigMessage): boolean => inputMessages.level === 'error';
+  // An encoding error explains all other errors, so only it is shown.
+  const errors = encodingProblems.some(isError) ? encodingProblems : messages.filter(isError);
   if (errors.length > 0 || config === undefined || source === undefined) {
     const count =
       errors.length === 1
@@ -98,8 +98,8 @@ export async function reviewFile(path: string, env: Variables, all = false, edit
   return {...review, messages, config: withLocalPaths(config, dirname(path)), source};
 }
 
-/** Every command would repeat them; `config check` shows each. */
-function decisionsAhead(file: string, decisions: readonly ConfigMessage[]): readonly ConfigMessage[] {
+/** One warning stands for all of them, because every command prints it. `config check` lists them individually. */
+function decisionsSummary(file: string, decisions: readonly ConfigMessage[]): readonly ConfigMessage[] {
   if (decisions.length === 0) return [];
   const what = t('this file is in the legacy format and was translated; keys that need a decision: {count}', {
     count: decisions.length,
@@ -114,8 +114,8 @@ function decisionsAhead(file: string, decisions: readonly ConfigMessage[]): read
   ];
 }
 
-/** In comments it does not matter which letters stand there. */
-function letterMessages(file: string, encoding: FileText['encoding'], source: YamlSource): readonly ConfigMessage[] {
+/** The encoding matters only if it affects values, not comments. */
+function encodingMessages(file: string, encoding: FileText['encoding'], source: YamlSource): readonly ConfigMessage[] {
   const values = JSON.stringify(source.value) ?? '';
   const hint = t('save it as UTF-8');
   if (encoding === 'unknown' && values.includes('\ufffd')) {
@@ -127,7 +127,7 @@ function letterMessages(file: string, encoding: FileText['encoding'], source: Ya
   return [fileMessage(file, 'warning', what, hint)];
 }
 
-/** Everything that can be said about a text without the network or the disk. Pure. */
+/** Runs every check that needs neither the network nor the disk. */
 export function reviewConfig(file: string, text: string, env: Variables): ConfigReview {
   const written = parseYaml(file, text);
   const template = unfilledTemplate(file, text);
@@ -137,7 +137,7 @@ export function reviewConfig(file: string, text: string, env: Variables): Config
     const what = t('expected key: value pairs, but the file is empty or contains a list');
     return {messages: [messageAt(written, [], 'error', what)], config: undefined};
   }
-  const translation = isOldFile(written.value) ? translateOldFile(written, written.value, env) : undefined;
+  const translation = isLegacyFile(written.value) ? translateLegacyFile(written, written.value, env) : undefined;
   const {messages, config} = reviewSource(translation?.source ?? written, env);
   if (translation === undefined) return {messages, config, source: written, written: written.value};
   const sshPassword = readSshPassword(translation, written, env);
@@ -156,29 +156,32 @@ function reviewSource(source: YamlSource, env: Variables): Pick<ConfigReview, 'm
   const tree = typeof source.value === 'object' && source.value !== null ? source.value : {};
   const {value, undefinedVariables, unreadable} = substitute(tree, env);
   const accepted = acceptForms(value, source);
-  const message = [
+  const inputMessages = [
     ...undefinedVariableMessages(undefinedVariables, unreadable, source),
     ...unreadableVariableMessages(unreadable, source),
     ...accepted.messages,
   ];
-  // Compiling a checker for one file takes longer than it saves.
+  // Compiling a validator takes longer than it saves for a single file.
   const parsed = clusterSchema.safeParse(accepted.value, {jitless: true});
   if (!parsed.success)
-    return {messages: [...shapeMessages(parsed.error.issues, source), ...message], config: undefined};
+    return {messages: [...shapeMessages(parsed.error.issues, source), ...inputMessages], config: undefined};
   const config = resolveConfig(parsed.data, env);
   const faulty: readonly KeyPath[] = [...undefinedVariables.map(({path}) => path), ...unreadable];
   const faultyNames = new Set(faulty.map(keyName));
   const withoutDefault = Object.entries(environmentDefaults)
     .filter(([, variable]) => faultyNames.has(`environment.${variable}`))
     .map(([key]) => key.split('.'));
-  const alreadyText = new Set([...faulty, ...withoutDefault].map(source.nameOf));
-  return {messages: [...message, ...checkCluster(config, source).filter(({key}) => !alreadyText.has(key))], config};
+  const alreadyReported = new Set([...faulty, ...withoutDefault].map(source.nameOf));
+  return {
+    messages: [...inputMessages, ...checkCluster(config, source).filter(({key}) => !alreadyReported.has(key))],
+    config,
+  };
 }
 
-/** With blanks inside, or as a whole value: a password may have two braces too. */
+/** A placeholder has spaces inside its braces or is a whole value, because a password may contain braces too. */
 const placeholder = /^[^#]*(\{\{\s+[\w.]+\s+\}\}|:\s*["']?\{\{\s*[\w.]+\s*\}\}["']?\s*(#.*)?$)/;
 
-/** `{{ NAME }}` of a template that a program was to fill in: one sentence instead of an error a line. */
+/** Reports unfilled `{{ NAME }}` placeholders with one message instead of one error per line. */
 function unfilledTemplate(file: string, text: string): ConfigMessage | undefined {
   const lines = text.split(/\r\n|\r|\n/);
   const line = lines.findIndex((each) => placeholder.test(each));

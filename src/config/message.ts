@@ -1,4 +1,4 @@
-// A message about the configuration: where in the file, which key, what was expected, and what to do.
+// A message about the configuration: its position, the key, the problem and the fix.
 
 import {concat, type Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
@@ -9,7 +9,7 @@ export type ConfigMessage = {
   /** 1-based; 0 when the message is about the whole file. */
   readonly line: number;
   readonly column: number;
-  /** `nodes.controllers[1].priority`; '' for the whole file. */
+  /** Such as `nodes.controllers[1].priority`. Empty for the whole file. */
   readonly key: string;
   readonly what: Text;
   readonly hint?: Text;
@@ -36,15 +36,13 @@ export function formatMessage({file, line, column, key, what, hint}: ConfigMessa
   return concat`${position}:${key === '' ? '' : ` ${key}:`} ${what}${remedy}`;
 }
 
-/** Whether a password or a key may stand there: what is written there is never shown. */
+/** Whether the key may hold a secret. Its value is then never shown. */
 export function holdsSecret(path: KeyPath): boolean {
   return path[0] === 'environment' || /password|secret|webhook/.test(String(path.at(-1)));
 }
 
-// What a check of the whole configuration hands its messages to, and how it finds a host's place in the file.
-
-/** The position in the file comes from the path. */
+/** Receives the messages of a check. The position in the file is derived from the path. */
 export type Report = (level: ConfigMessage['level'], path: KeyPath, what: Text, hint?: Text) => void;
 
-/** Resolved hosts are sorted; this finds where the file has them. */
+/** Finds the path of a host in the file, whose order differs from that of the resolved configuration. */
 export type Locations = {readonly controller: (name: string) => KeyPath; readonly compute: (name: string) => KeyPath};

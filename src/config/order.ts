@@ -1,4 +1,4 @@
-// Which hosts there are and in which order: the columns of every screen, the order of every rolling change.
+// The hosts of a cluster, their roles and their order. Screens and rolling changes all use this order.
 
 import {memoized} from '../core/many.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
@@ -10,14 +10,14 @@ export function controllersOf(config: ClusterConfig, service: ManagedService): r
   return config.nodes.controllers.filter((controller) => controller.services[service]);
 }
 
-type Machine = {readonly hostname: HostName; readonly ip_address: string};
+type Host = {readonly hostname: HostName; readonly ip_address: string};
 
-/** The same name and address among controllers and compute nodes is one machine with two roles. */
-export function isSameMachine(a: Machine, b: Machine): boolean {
+/** A controller and a compute node with the same name and address are one host with two roles. */
+export function isSameMachine(a: Host, b: Host): boolean {
   return a.hostname === b.hostname && a.ip_address === b.ip_address;
 }
 
-export function isController({nodes}: ClusterConfig, node: Machine): boolean {
+export function isController({nodes}: ClusterConfig, node: Host): boolean {
   return nodes.controllers.some((each) => isSameMachine(each, node));
 }
 
@@ -28,7 +28,7 @@ export function isComputeNode({nodes}: ClusterConfig, host: HostName): boolean {
   );
 }
 
-/** All machines, each once: controllers in column order, then the compute nodes that are none. */
+/** Every host once: the controllers in column order, then the other compute nodes. */
 export const hostsOf = memoized((config: ClusterConfig): readonly (ControllerConfig | ComputeNodeConfig)[] => [
   ...config.nodes.controllers,
   ...config.nodes.compute_nodes.filter((node) => !isController(config, node)),
@@ -54,7 +54,7 @@ export function brickControllers(config: ClusterConfig): readonly ControllerConf
   return controllersOf(config, 'glusterfs').slice(0, replica_count + (arbiter ? 1 : 0));
 }
 
-/** The controller that a service means by that name or address. */
+/** Finds a controller by any name or address that a service may use for it. */
 export function controllerNamed(config: ClusterConfig, name: string): ControllerConfig | undefined {
   const wanted = name.toLowerCase();
   return config.nodes.controllers.find(({hostname, ip_address, aliases = []}) =>
@@ -62,7 +62,7 @@ export function controllerNamed(config: ClusterConfig, name: string): Controller
   );
 }
 
-/** Controllers that watch themselves for the pages and for alerts: those with web services, and beside them the witness. */
+/** The controllers that monitor the cluster for the portal and for alerts: those with web services, and the witness. */
 export function observersOf(config: ClusterConfig): readonly ControllerConfig[] {
   const {controllers, witness} = config.nodes;
   return controllersOf(config, 'web').length === 0
@@ -74,12 +74,12 @@ export function hasGpus(node: ComputeNodeConfig): boolean {
   return gpusOf(node).length > 0;
 }
 
-/** `gpu:a100:4,nic:1` has four of the type a100. */
+/** For example, `gpu:a100:4,nic:1` yields four GPUs of the type a100. */
 export function gpusOf({gres, options = {}}: ComputeNodeConfig): readonly Gpus[] {
   return parseGpus(String(Object.entries(options).find(([key]) => sameKey(key, 'Gres'))?.[1] ?? gres ?? ''));
 }
 
-/** All whom the file names, as users or as members of Slurm's accounts. */
+/** Every user that the file names, under `users` or in a Slurm account. */
 export function userNames({users = [], slurm}: ClusterConfig): readonly string[] {
   return [
     ...new Set([
@@ -90,33 +90,37 @@ export function userNames({users = [], slurm}: ClusterConfig): readonly string[]
 }
 
 export function withoutHosts(config: ClusterConfig, hosts: readonly HostName[]): ClusterConfig {
-  const gone = new Set(hosts);
-  const stays = ({hostname}: Machine): boolean => !gone.has(hostname);
+  const removed = new Set(hosts);
+  const remains = ({hostname}: Host): boolean => !removed.has(hostname);
   const {nodes, slurm} = config;
   return {
     ...config,
-    nodes: {...nodes, controllers: nodes.controllers.filter(stays), compute_nodes: nodes.compute_nodes.filter(stays)},
+    nodes: {
+      ...nodes,
+      controllers: nodes.controllers.filter(remains),
+      compute_nodes: nodes.compute_nodes.filter(remains),
+    },
     slurm: {
       ...slurm,
       partitions: slurm.partitions.map((each) =>
-        each.nodes === 'ALL' ? each : {...each, nodes: rangesWithout(each.nodes, gone)},
+        each.nodes === 'ALL' ? each : {...each, nodes: rangesWithout(each.nodes, removed)},
       ),
     },
   };
 }
 
-export function rangesWithout(ranges: readonly string[], gone: ReadonlySet<HostName>): string[] {
+export function rangesWithout(ranges: readonly string[], removed: ReadonlySet<HostName>): string[] {
   return ranges.flatMap((range) => {
     const names = expandHosts(range);
-    return names.some((name) => gone.has(name))
-      ? foldHosts(names.filter((name) => !gone.has(name)))
+    return names.some((name) => removed.has(name))
+      ? foldHosts(names.filter((name) => !removed.has(name)))
           .split(',')
           .filter(Boolean)
       : [range];
   });
 }
 
-/** As slurmctld keeps it beside its state and slurmdbd in its tables: in small letters, however slurm.conf writes it. */
+/** In lower case, as slurmctld and slurmdbd store it regardless of the spelling in slurm.conf. */
 export function slurmClusterName(config: ClusterConfig): string {
   return (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
 }
@@ -127,8 +131,8 @@ export function leaseVoters(config: ClusterConfig): readonly ControllerConfig[] 
 }
 
 /**
- * Whether a majority lease decides where slurmctld runs. A single slurmctld needs none, and two voters have no majority once one of
- * them is down (docs/slurm-failover.md#two-controllers).
+ * Whether a majority lease decides where slurmctld runs. A single slurmctld needs none, and two voters have no majority
+ * once one of them is down (docs/slurm-failover.md#two-controllers).
  */
 export function hasSlurmLease(config: ClusterConfig): boolean {
   return controllersOf(config, 'slurm').length > 1 && leaseVoters(config).length > 2;

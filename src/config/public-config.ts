@@ -9,10 +9,10 @@ import {t} from '../text/phrases.ts';
 import {resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
 
-/** Where phase 6 puts it on every controller (docs/architecture.md#web-services); anybody may read it. */
+/** Phase 6 writes this world-readable file on every controller (docs/architecture.md#web-services). */
 export const publicConfigPath = '/etc/hpcha/web/cluster.json';
 
-/** Of a large site, because a managed file has at most 1 MiB. */
+/** Folds the nodes of a large cluster into ranges, because a managed file is limited to 1 MiB. */
 const asRanges = memoized((nodes: ClusterConfig['nodes']['compute_nodes']): readonly object[] => {
   if (nodes.length <= 1000) return nodes;
   const runs: {first: (typeof nodes)[number]; names: string[]}[] = [];
@@ -32,12 +32,12 @@ const asRanges = memoized((nodes: ClusterConfig['nodes']['compute_nodes']): read
   return runs.map(({first, names}) => ({...first, hostname: foldHosts(names)}));
 });
 
-/** JSON in the shape of the YAML file; every secret is left out, as if it had not been written. Ends with a newline. */
+/** JSON with the structure of the YAML file, without any secret. Ends with a newline. */
 export function publicConfigText(config: ClusterConfig): string {
   const text = JSON.stringify(
     {...config, nodes: {...config.nodes, compute_nodes: asRanges(config.nodes.compute_nodes)}},
     function (this: Record<string, unknown>, key: string, value: unknown) {
-      // `value` has been through Secret.toJSON already; the holder still has the Secret itself.
+      // `value` has already been through Secret.toJSON, but the parent object still has the Secret itself.
       return this[key] instanceof Secret ? undefined : value;
     },
     2,
@@ -45,7 +45,7 @@ export function publicConfigText(config: ClusterConfig): string {
   return `${text}\n`;
 }
 
-/** Throws HpchaError `config` where the text is not what `publicConfigText` writes. */
+/** Throws a `config` error if the text is not the output of `publicConfigText`. */
 export function readPublicConfig(text: string, where = publicConfigPath): ClusterConfig {
   const parsed = clusterSchema.safeParse(parseJson(text, where));
   if (parsed.success) return resolveConfig(parsed.data, {});
@@ -62,9 +62,9 @@ function parseJson(text: string, where: string): unknown {
   }
 }
 
-// Collects the configuration's secrets under the names that plans refer to them by.
-
-/** Names as in SecretRef; only those that the configuration defines. `generated.*` is the Runner's business. */
+/**
+ * The configured secrets, by the names that plans use in a SecretRef. The Runner provides the `generated.*` secrets.
+ */
 export function secretValues(config: ClusterConfig): SecretValues {
   const named: readonly (readonly [string, Secret | undefined])[] = [
     ['database.password', config.database.password],
@@ -81,7 +81,7 @@ export function secretValues(config: ClusterConfig): SecretValues {
   return new Map(named.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])));
 }
 
-/** For recordings, which are passed on: without secrets, and without how the machines are logged in to. One line. */
+/** The configuration for recordings, on one line. They get shared, so it has neither secrets nor SSH settings. */
 export function recordedConfig(config: ClusterConfig): string {
   return JSON.stringify(
     JSON.parse(publicConfigText(config), (key, value: unknown) => (key === 'ssh' ? undefined : value)),

@@ -1,23 +1,26 @@
-// One value of a configuration by the name of its key: today's, or that of the replaced scripts' files.
+// Looks up one value of a configuration by its current or its legacy key.
 
 import {Secret} from '../core/secret.ts';
 import {knownKeys, schemaAt} from './known-keys.ts';
 import {matchPath, targetPath} from './legacy/key-pattern.ts';
 import {valueAt} from './legacy/old-file.ts';
 import {rules} from './legacy/rules.ts';
-import {holdsValue} from './legacy/values.ts';
-import type {GoodReview} from './load.ts';
+import {keepsValue} from './legacy/values.ts';
+import type {ValidReview} from './load.ts';
 import {holdsSecret, type KeyPath} from './message.ts';
 import {nearestWord} from './nearest.ts';
 import {substitute, type Variables} from './substitute.ts';
 
-/** `unknown`: neither format has that key; `near` is the one that was probably meant. */
+/** `unknown` means that neither format has the key. `near` is the key that was probably meant. */
 export type FoundKey =
   | {readonly kind: 'value'; readonly value: unknown; readonly isSecret: boolean}
   | {readonly kind: 'unset'}
   | {readonly kind: 'unknown'; readonly near: string | undefined; readonly validKeys: readonly string[]};
 
-/** `nodes.controllers[0].ip_address`; a place may also stand between dots. Empty brackets: every element of the list. */
+/**
+ * Parses `nodes.controllers[0].ip_address`. An index may also be written between dots, and empty brackets select every
+ * item.
+ */
 export function keyPathOf(text: string): KeyPath {
   const parts = text
     .replaceAll(/\[(\d*|\*)\]/g, (_, location: string) => `.${location === '' ? '*' : location}`)
@@ -26,44 +29,44 @@ export function keyPathOf(text: string): KeyPath {
 }
 
 /**
- * The single value that an old file has under that name comes first: scripts expect what they always read. Then today's
- * configuration with its defaults, in the file's order of machines. Pure.
+ * A scalar that a legacy file has under this name takes precedence, because scripts expect the value they have always
+ * read. Otherwise the resolved configuration is used, with the hosts in file order.
  */
-export function readKey(review: GoodReview, key: string, env: Variables): FoundKey {
+export function readKey(review: ValidReview, key: string, env: Variables): FoundKey {
   const path = keyPathOf(key);
   const own = substitute(review.written ?? {}, env).value;
-  const today = inFileOrder(review);
+  const resolved = inFileOrder(review);
   const single = valuesAt(own, path);
   const candidates = [
     ...(isSection(single) ? [] : [single]),
-    valuesAt(today, path),
-    ...counterparts(path).map((other) => valuesAt(today, other)),
+    valuesAt(resolved, path),
+    ...currentKeys(path).map((other) => valuesAt(resolved, other)),
     single,
   ];
   const value = candidates.find((each) => each !== undefined && each !== null && each !== '');
   if (value !== undefined) return {kind: 'value', value, isSecret: value instanceof Secret || holdsSecret(path)};
   const firstPath = path.map((part) => (part === '*' ? 0 : part));
-  // Also for a section that only old files have.
-  const isOld = rules.some(
+  // This also matches a section that exists only in the legacy format.
+  const isLegacyKey = rules.some(
     ({keys}) => (matchPath(keys, firstPath) ?? matchPath(keys.slice(0, firstPath.length), firstPath)) !== undefined,
   );
-  if (schemaAt(firstPath) !== undefined || isOld) return {kind: 'unset'};
+  if (schemaAt(firstPath) !== undefined || isLegacyKey) return {kind: 'unset'};
   return unknownKey(firstPath);
 }
 
-/** Today's names of an old key whose value is the same. */
-function counterparts(path: KeyPath): readonly KeyPath[] {
+/** The current keys that have the same value as a legacy key. */
+function currentKeys(path: KeyPath): readonly KeyPath[] {
   const rule = rules.find(({keys}) => matchPath(keys, path) !== undefined);
   const found = rule === undefined ? undefined : matchPath(rule.keys, path);
   if (rule === undefined || found === undefined) return [];
   return rule.targets
-    .filter(({convert}) => holdsValue(convert))
+    .filter(({convert}) => keepsValue(convert))
     .map((target) => targetPath(target.path, found))
     .toReversed();
 }
 
-/** The configuration has controllers by priority; whoever counts them counts in the file. */
-function inFileOrder({config, source}: GoodReview): unknown {
+/** The resolved configuration sorts controllers by priority, but an index in a key refers to the file's order. */
+function inFileOrder({config, source}: ValidReview): unknown {
   const written = valuesAt(source.value, ['nodes', 'controllers', '*', 'hostname']);
   const names: readonly unknown[] = Array.isArray(written) ? written : [];
   const controllers = config.nodes.controllers.toSorted(

@@ -1,4 +1,4 @@
-// Fills in what may be left out: priorities by order, ssh settings a host, passwords from the environment section.
+// Fills in the computed defaults: priorities, the SSH settings of each host, and passwords from variables.
 
 import type * as z from 'zod';
 import {addressAfter} from '../core/many.ts';
@@ -12,7 +12,7 @@ import {firstFilled} from './substitute.ts';
 
 type Parsed = z.output<typeof clusterSchema>;
 
-/** The reference README's variables and the keys that they stand for when the key itself is not written. */
+/** The variable that provides each of these keys if the key is not set. */
 export const environmentDefaults = {
   'slurm.db_password': 'DB_SLURM_PASSWORD',
   'database.auth_password': 'DB_AUTH_PASSWORD',
@@ -20,7 +20,7 @@ export const environmentDefaults = {
   'web.grafana_password': 'GRAFANA_PASSWORD',
 } as const;
 
-/** Pure. `real` is the real environment, which wins over the file's section. */
+/** `real` is the process environment, which overrides the file's variables. */
 export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, string | undefined>>): ClusterConfig {
   const {environment, nodes, ...rest} = parsed;
   const controllers = withPriorities(withWitness(nodes)).map((controller) => ({
@@ -52,7 +52,7 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
     nodes: {
       controllers,
       ...(nodes.witness && {witness: {hostname: nodes.witness.hostname, ip_address: nodes.witness.ip_address}}),
-      // A node that is a controller too is reached as the controller is.
+      // A node that is also a controller uses the controller's SSH settings.
       compute_nodes: nodes.compute_nodes.flatMap(eachOfRange).map((node) => ({
         ...node,
         ssh: controllers.find((each) => isSameMachine(each, node))?.ssh ?? mergeSsh(rest.ssh, node.ssh),
@@ -61,11 +61,14 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
   };
 }
 
-/** Last, so that its brick is the arbiter; without a database, so that it gets the arbitrator. A resolved configuration lists it already. */
+/**
+ * Appends the witness to the controllers. It is last, so its brick is the arbiter, and it has no database, so it runs
+ * the arbitrator. A configuration that was resolved before already lists it.
+ */
 function withWitness({controllers, witness}: Parsed['nodes']): Parsed['nodes']['controllers'] {
   if (witness === undefined || controllers.some((each) => isSameMachine(each, witness) && each.priority === 1))
     return controllers;
-  // It votes with a brick and a sentinel, where the others have those, and runs nothing else.
+  // The witness runs only a brick and Redis with its sentinel, and each only if the other controllers have it.
   const services = servicesSchema.parse(
     Object.fromEntries(
       managedServices.map((id) => [
@@ -77,12 +80,15 @@ function withWitness({controllers, witness}: Parsed['nodes']): Parsed['nodes']['
   return [...controllers, {...witness, services, vip_owner: false, priority: 1}];
 }
 
-/** Slurm's own limit (Slurm, slurmdb_defs.h: cluster names have 40 letters in the accounting tables); it reads capitals as small ones. */
+/**
+ * Slurm's accounting tables limit a cluster name to 40 characters (slurmdb_defs.h), and Slurm converts it to lower
+ * case.
+ */
 function slurmName(cluster: string): string {
   return cluster.slice(0, 40).toLowerCase();
 }
 
-/** Missing priorities become 100, 90, 80 … by position; then sorted, highest first, which is the columns' order. */
+/** Assigns missing priorities by position, and sorts by descending priority, which is the column order. */
 export function withPriorities<T extends {readonly priority?: number | undefined}>(
   controllers: readonly T[],
 ): readonly (T & {readonly priority: number})[] {

@@ -1,6 +1,6 @@
 // Transliterates Hangul, for services that require an ASCII name.
 
-/** Revised Romanization of Korean, syllable by syllable: the letters of Unicode's table, in its order. */
+/** The Revised Romanization of the initials, vowels and finals of Hangul syllables, in Unicode order. */
 const initials = 'g kk n d tt r m b pp s ss  j jj ch k t p h'.split(' ');
 const vowels = 'a ae ya yae eo e yeo ye o wa wae oe yo u wo we wi yu eu ui i'.split(' ');
 const finals = ' k k k n n n t l k m l l l p l m p p t t ng t t k t p t'.split(' ');
@@ -8,7 +8,7 @@ const finals = ' k k k n n n t l k m l l l p l m p p t t ng t t k t p t'.split('
 const firstSyllable = 0xac00;
 const lastSyllable = 0xd7a3;
 
-/** Small letters, digits and `_`, at most 40; undefined where nothing of the name has a Latin form. */
+/** Returns up to 40 lower-case letters, digits and `_`, or undefined if no part of the name can be transliterated. */
 export function romanized(name: string): string | undefined {
   const text = [...name.normalize('NFC')]
     .map((letter) => {

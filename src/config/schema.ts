@@ -14,7 +14,7 @@ import {sshSchema} from './ssh-schema.ts';
 import {accountNumber} from './value-schemas.ts';
 import {webSchema} from './web-schema.ts';
 
-/** People see it as it is; where a service needs ASCII, `slurm.cluster_name` stands for a name of other letters. */
+/** The name may be non-ASCII. Services that require ASCII then use `slurm.cluster_name`. */
 const clusterName = z
   .string()
   .regex(
@@ -139,7 +139,7 @@ export const clusterSchema = z.strictObject({
 
 type Parsed = z.output<typeof clusterSchema>;
 
-/** One controller, with everything that may be left out filled in. */
+/** A controller with all defaults filled in. */
 export type ControllerConfig = Omit<Parsed['nodes']['controllers'][number], 'priority' | 'ssh'> & {
   readonly priority: number;
   readonly ssh: SshConfig;
@@ -155,7 +155,7 @@ export type ClusterConfig = Omit<Parsed, 'nodes' | 'environment'> & {
   readonly nodes: {
     readonly controllers: readonly ControllerConfig[];
     readonly compute_nodes: readonly ComputeNodeConfig[];
-    /** It is the last of `controllers` too. */
+    /** The witness is also the last entry of `controllers`. */
     readonly witness?: {readonly hostname: string; readonly ip_address: string};
   };
 };

@@ -8,24 +8,29 @@ import type {ClusterConfig} from './schema.ts';
 
 const slurmKeys = ['prolog', 'epilog', 'job_submit', 'topology'] as const;
 
-/** Their paths count from the configuration file, wherever the command is typed. */
-export function withLocalPaths(config: ClusterConfig, folder: string): ClusterConfig {
+/** Resolves local paths from the directory of the configuration file rather than the working directory. */
+export function withLocalPaths(config: ClusterConfig, directory: string): ClusterConfig {
   const {packages, slurm, web, files} = config;
-  const whole = (path: string): string => resolve(folder, path);
+  const absolute = (path: string): string => resolve(directory, path);
   return {
     ...config,
-    ...(packages?.offline && {packages: {...packages, offline: whole(packages.offline)}}),
-    ...(files && {files: files.map((rule) => ({...rule, source: whole(rule.source)}))}),
-    ...(web.nginx_include && {web: {...web, nginx_include: whole(web.nginx_include)}}),
+    ...(packages?.offline && {packages: {...packages, offline: absolute(packages.offline)}}),
+    ...(files && {files: files.map((rule) => ({...rule, source: absolute(rule.source)}))}),
+    ...(web.nginx_include && {web: {...web, nginx_include: absolute(web.nginx_include)}}),
     slurm: {
       ...slurm,
-      ...(slurm.include && {include: slurm.include.map(whole)}),
-      ...Object.fromEntries(slurmKeys.flatMap((key) => (slurm[key] === undefined ? [] : [[key, whole(slurm[key])]]))),
+      ...(slurm.include && {include: slurm.include.map(absolute)}),
+      ...Object.fromEntries(
+        slurmKeys.flatMap((key) => (slurm[key] === undefined ? [] : [[key, absolute(slurm[key])]])),
+      ),
     },
   };
 }
 
-/** Read only for plans: a look must not fail for them. Line ends become those of Unix, or a prolog would not start. */
+/**
+ * The files are read only for planning, so that `status` cannot fail because of them. Line endings are converted to
+ * Unix, or a prolog would not start.
+ */
 export async function readSiteFiles({slurm, web}: ClusterConfig): Promise<NonNullable<Snapshot['siteFiles']>> {
   const read = async (path: string) => {
     if ((await stat(path)).size > 1024 * 1024) return {unreadable: '> 1 MiB'};

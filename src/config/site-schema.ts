@@ -1,4 +1,5 @@
-// The sections in which a site describes what is its own: users, Slurm's accounts and files, copied files, alerts.
+// The optional sections for a site's own needs: users, Slurm accounts and files, service settings, copied files and
+// alerts.
 
 import * as z from 'zod';
 import {isAccountingOption} from './slurm-options.ts';

@@ -1,18 +1,18 @@
-// Which settings of slurm.conf a site may choose itself (`options`), and which follow from the rest of the configuration.
+// Which slurm.conf settings a site may set under `options`, and which ones hpcha-tui manages.
 
 import {sameKey} from '../core/slurm-conf.ts';
 
-/** Redundancy rests on them, or the units do. */
-const replaced = [
+/** Settings that high availability or the systemd units depend on. */
+const managedSettings = [
   ...['ClusterName', 'SlurmctldHost', 'ControlMachine', 'ControlAddr', 'BackupController', 'BackupAddr'],
   ...['StateSaveLocation', 'SlurmctldTimeout', 'SlurmdTimeout', 'AccountingStorageType', 'AccountingStorageHost'],
   ...['AccountingStorageBackupHost', 'SlurmctldPidFile', 'SlurmdPidFile', 'SlurmctldLogFile', 'SlurmdLogFile'],
   ...['Include', 'NodeName', 'NodeAddr', 'PartitionName', 'NodeSet', 'DownNodes'],
-  // One address for all controllers would have to follow the one in control.
+  // A single address for all controllers would have to follow the active slurmctld.
   'SlurmctldAddr',
 ];
 
-/** Probes, firewall and file owners know no other value. */
+/** The probes, the firewall and the file ownership assume these values. */
 export const fixedSlurmSettings = {
   SlurmUser: 'slurm',
   AuthType: 'auth/munge',
@@ -21,7 +21,7 @@ export const fixedSlurmSettings = {
   AccountingStoragePort: '6819',
 } as const;
 
-/** The template sets them to something else than Slurm's default, unless an option says otherwise. */
+/** The template overrides Slurm's default for these, unless `options` sets them. */
 export const presetSlurmSettings = [
   ...['SlurmdSpoolDir', 'ReturnToService', 'MpiDefault', 'ProctrackType', 'TaskPlugin', 'JobAcctGatherType'],
   ...['SchedulerType', 'SelectType', 'SelectTypeParameters'],
@@ -35,7 +35,8 @@ export function disablesBackupScheduling(value: string): boolean {
 export function isSlurmOption(key: string, value = ''): boolean {
   if (disablesBackupScheduling(value)) return false;
   return (
-    /^[A-Za-z]\w*$/.test(key) && ![...replaced, ...Object.keys(fixedSlurmSettings)].some((each) => sameKey(each, key))
+    /^[A-Za-z]\w*$/.test(key) &&
+    ![...managedSettings, ...Object.keys(fixedSlurmSettings)].some((each) => sameKey(each, key))
   );
 }
 

@@ -1,6 +1,6 @@
-// Values that people write in more than one way and that a service reads in one: times and GRES of Slurm, time servers, time zones.
+// Normalises values that can be written in several ways: Slurm times and GRES, time servers and time zones.
 
-const minutesOf: Readonly<Record<string, number>> = {
+const minutesPerUnit: Readonly<Record<string, number>> = {
   w: 10_080,
   d: 1440,
   h: 60,
@@ -10,20 +10,20 @@ const minutesOf: Readonly<Record<string, number>> = {
   시: 60,
   분: 1,
 };
-const oneTime = /(\d+)\s*(w|weeks?|d|days?|h|hours?|hrs?|m|mins?|minutes?|주|일|시간|분)(?![a-z])/giu;
-/** Also `7-`, which slurmctld reads as seven days. */
+const durationPart = /(\d+)\s*(w|weeks?|d|days?|h|hours?|hrs?|m|mins?|minutes?|주|일|시간|분)(?![a-z])/giu;
+/** This includes `7-`, which slurmctld reads as seven days. */
 const slurmTimes = /^(-1|infinite|unlimited|\d+(:\d+){0,2}|\d+-(\d+(:\d+){0,2})?)$/i;
 
 /**
- * A time limit as slurm.conf has it (`7-00:00:00`): what is one already stays as it is, `24h`, `7 days` and `1d 12h` become one. undefined
- * where it is neither, such as `none`, which may mean no limit or no time.
+ * Converts `24h`, `7 days` or `1d 12h` to the slurm.conf format (`7-00:00:00`), which passes unchanged. Returns
+ * undefined for anything else, such as `none`, which could mean either no limit or no time.
  */
 export function slurmTime(written: string): string | undefined {
   const text = written.trim();
   if (slurmTimes.test(text)) return text;
-  if (text.replaceAll(oneTime, '').replaceAll(/[\s,]|\band\b/g, '') !== '') return undefined;
-  const minutes = [...text.matchAll(oneTime)].reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (minutesOf[unit.charAt(0).toLowerCase()] ?? 0),
+  if (text.replaceAll(durationPart, '').replaceAll(/[\s,]|\band\b/g, '') !== '') return undefined;
+  const minutes = [...text.matchAll(durationPart)].reduce(
+    (sum, [, count, unit = '']) => sum + Number(count) * (minutesPerUnit[unit.charAt(0).toLowerCase()] ?? 0),
     0,
   );
   if (minutes === 0) return undefined;
@@ -32,7 +32,7 @@ export function slurmTime(written: string): string | undefined {
   return `${days}-${two(hours)}:${two(rest)}:00`;
 }
 
-/** `gpu:a100:4, nic: 1` without its blanks; undefined where an entry is not NAME[:TYPE][:COUNT]. */
+/** Removes the spaces from `gpu:a100:4, nic: 1`. Returns undefined if an entry is not NAME[:TYPE][:COUNT]. */
 export function slurmGres(written: string): string | undefined {
   const text = written.replaceAll(/\s*([,:])\s*/g, '$1').trim();
   return /^[A-Za-z_][^\s,:"'=#\\]*(:[^\s,:"'=#\\]+)*(,[A-Za-z_][^\s,:"'=#\\]*(:[^\s,:"'=#\\]+)*)*$/.test(text)
@@ -41,12 +41,12 @@ export function slurmGres(written: string): string | undefined {
 }
 
 const serverName = /^[A-Za-z0-9:][A-Za-z0-9:._-]*$/;
-/** Every server is written with these anyway. */
+/** These options are ignored, because every server gets them anyway. */
 const usualOptions = new Set(['iburst', 'prefer']);
 
 /**
- * The servers of one entry, each `NAME` or `pool NAME`: people copy whole lines of chrony.conf, or write several names in one entry.
- * undefined where it holds anything else.
+ * Parses an entry into servers of the form `NAME` or `pool NAME`. The entry may be a line copied from chrony.conf, or
+ * several names. Returns undefined for anything else.
  */
 export function timeServers(written: string): readonly string[] | undefined {
   const parts = written.split(/[,;]/).map((part) => part.trim().split(/\s+/));
@@ -60,10 +60,12 @@ export function timeServers(written: string): readonly string[] | undefined {
   return servers.every((server) => server !== undefined) ? servers : undefined;
 }
 
-/** The IANA name as its file is called, whatever the capitals: `asia/seoul` is Asia/Seoul. undefined where there is no such zone. */
+/**
+ * Corrects the case of an IANA time zone, so `asia/seoul` becomes Asia/Seoul. Returns undefined for an unknown zone.
+ */
 export function timeZone(written: string): string | undefined {
   const text = written.trim();
-  // Offsets such as +09:00 are time zones to JavaScript, and to no machine.
+  // JavaScript accepts an offset such as +09:00 as a time zone, but Linux does not.
   if (!/^[A-Za-z][A-Za-z0-9_+-]*(\/[A-Za-z0-9_+-]+)*$/.test(text)) return undefined;
   try {
     const known = new Intl.DateTimeFormat('en', {timeZone: text}).resolvedOptions().timeZone;

@@ -1,4 +1,4 @@
-// Fills ${VARIABLE} and ${VARIABLE:-default}: the real environment wins over the file's environment section.
+// Substitutes ${VARIABLE} and ${VARIABLE:-default}. The process environment overrides the file's environment section.
 
 import type {KeyPath} from './message.ts';
 
@@ -7,20 +7,23 @@ export type Variables = Readonly<Record<string, string | undefined>>;
 export type UndefinedVariable = {readonly path: KeyPath; readonly name: string};
 
 export type Substituted = {
-  /** The same tree with every variable filled; a string with one that cannot be is left out (its key becomes undefined). */
+  /** The tree with all variables substituted. A key whose value cannot be substituted is omitted. */
   readonly value: unknown;
   readonly undefinedVariables: readonly UndefinedVariable[];
-  /** Where something stands that looks like a variable and is none: taken as it is, it would be somebody's password. */
+  /** The paths of malformed references. Taken literally, such text could become a password. */
   readonly unreadable: readonly KeyPath[];
 };
 
-/** The last alternative is a `${` with anything else behind it: a dash in the name, `:?`, no end. */
+/**
+ * The last alternative matches a malformed reference, such as one with a hyphen in its name, `:?` or no closing brace.
+ */
 const pattern = /\$\$|\$\{([A-Za-z_][A-Za-z0-9_]*)(?::-([^}]*))?\}|\$\{/g;
 const withoutBraces = /^\$[A-Za-z_][A-Za-z0-9_]*$/;
 
 /**
- * Substitutes in all strings of a file. `$$` is a plain dollar sign. A default applies when the variable is unset or empty, as in a
- * shell. The `environment` section comes first and refers to the real environment only; everything else sees it filled.
+ * Substitutes in every string of a file. `$$` is a literal dollar sign. As in a shell, a default applies if the
+ * variable is unset or empty. The `environment` section is processed first and can refer only to the process
+ * environment.
  */
 export function substitute(file: object, real: Variables): Substituted {
   const undefinedVariables: UndefinedVariable[] = [];
@@ -52,7 +55,7 @@ function fill(given: string, own: Variables, real: Variables): Filled {
   let readable = !withoutBraces.test(given);
   const text = given.replace(pattern, (match: string, name: string | undefined, fallback: string | undefined) => {
     if (match === '$$') return '$';
-    // A default with a variable in it would end at that variable's brace.
+    // A nested variable is not supported, because its closing brace would end the default.
     if (name === undefined || fallback?.includes('${') === true) readable = false;
     else {
       const value = firstFilled(real[name], own[name]) ?? fallback;
@@ -73,7 +76,7 @@ function asRecord(node: unknown): object {
   return typeof node === 'object' && node !== null ? node : {};
 }
 
-/** An empty variable counts as none. */
+/** The first value that is neither undefined nor empty. */
 export function firstFilled(...values: readonly (string | undefined)[]): string | undefined {
   return values.find((value) => value !== undefined && value !== '');
 }

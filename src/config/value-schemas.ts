@@ -1,4 +1,4 @@
-// Kinds of values that several sections of the configuration have.
+// Schemas of the values that occur in several sections of the configuration.
 
 import * as z from 'zod';
 import {Secret} from '../core/secret.ts';
@@ -17,15 +17,15 @@ export const secret = z
   .transform((value) => new Secret(value))
   .describe('A password, or ${VARIABLE} filled from the environment section or the real environment.');
 
-/** As the kernel's table of mounts writes it, with which it is compared: no slash at the end, none twice. */
+/** Normalised as in the kernel's mount table, with which it is compared: no trailing or repeated slashes. */
 export const absolutePath = z
   .string()
   .regex(/^\/+[^/\p{Cc}\uE000\uE001][^\p{Cc}\uE000\uE001]*$/u, 'an absolute path other than /')
   .transform((path) => path.replaceAll(/\/{2,}/g, '/').replace(/\/+$/, ''));
 
 /**
- * For paths that fstab, Slurm, Gluster and systemd all read, each with quotes of its own or none: what none of them takes for
- * anything but a letter of the name. Letters are those of any script.
+ * A path that fstab, Slurm, Gluster and systemd all read. Their quoting rules differ, so only characters that none of
+ * them treats specially are allowed. Letters of any script are fine.
  */
 export const sharedPath = z
   .string()
@@ -37,12 +37,12 @@ export const sharedPath = z
 
 export const port = z.int().min(1).max(65535);
 
-/** Names that end up in SQL, in file names and in service configurations: nothing that needs quoting anywhere. */
+/** A name that needs no quoting in SQL, file names or service configurations. */
 export const plainName = z
   .string()
   .regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}$/, 'letters, digits, _ and -, beginning with a letter');
 
-/** 0 is root; 65534 and 65535 stand for nobody. */
+/** 0 is root, and 65534 and 65535 are reserved for the account `nobody`. */
 export const accountNumber = z
   .int()
   .min(1)
@@ -52,7 +52,7 @@ export const accountNumber = z
     'a UID or GID other than 65534 and 65535, which are reserved',
   );
 
-/** On the machine that runs this program, from the configuration file on. */
+/** A path on the host that runs hpcha-tui, relative to the configuration file. */
 export const localPath = z.string().min(1);
 
 /** The value of a service's own setting. */
@@ -81,7 +81,7 @@ export function ownSettings(isAllowed: (key: string, value: string) => boolean) 
     .optional();
 }
 
-/** A name, or many as Slurm writes them. */
+/** A host name, or a range in Slurm's notation. */
 export const hostRange = z
   .string()
   .superRefine((text, context) => {

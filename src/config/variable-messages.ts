@@ -18,13 +18,13 @@ const serviceOfSection: Readonly<Record<string, ServiceId>> = {
   storage: 'glusterfs',
 };
 
-/** Each names the variable, the key that wants it, and the defined variable that it may have been meant to be. */
+/** Each message names the variable and the key that uses it, and suggests a similar variable that is defined. */
 export function undefinedVariableMessages(
   missing: readonly UndefinedVariable[],
   unreadable: readonly KeyPath[],
   source: YamlSource,
 ): readonly ConfigMessage[] {
-  // Those have a line of their own that says what is wrong.
+  // These variables already have a message of their own.
   const faulty = new Set([...missing.map(({path}) => path), ...unreadable].map(keyName));
   const section = at(source.value, 'environment');
   const defined = typeof section === 'object' && section !== null ? Object.keys(section) : [];
@@ -58,7 +58,7 @@ export function undefinedVariableMessages(
   });
 }
 
-/** What stands there is not shown: it may be a password with a dollar sign. */
+/** The value is not quoted, because it may be a password with a dollar sign. */
 export function unreadableVariableMessages(paths: readonly KeyPath[], source: YamlSource): readonly ConfigMessage[] {
   const what = t('invalid variable reference');
   const hint = t('use {plain} or {withDefault}; write $$ for a literal dollar sign', {
@@ -68,7 +68,9 @@ export function unreadableVariableMessages(paths: readonly KeyPath[], source: Ya
   return paths.map((path) => messageAt(source, path, 'error', what, hint));
 }
 
-/** Read from the raw tree, because the file may not be valid yet. A service that is not mentioned is enabled by default. */
+/**
+ * Read from the raw tree, because the file may not be valid yet. A service that is not mentioned is enabled by default.
+ */
 function isEnabledAnywhere(tree: unknown, service: ServiceId): boolean {
   const controllers = at(at(tree, 'nodes'), 'controllers');
   if (!Array.isArray(controllers)) return true;

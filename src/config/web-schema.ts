@@ -9,13 +9,13 @@ export type {App, AppField} from './app-schema.ts'; // FORWARD
 export {appNameSchema, appSchema, appsSchema, parseApp} from './app-schema.ts'; // FORWARD
 
 const absolutePath = z.string().regex(/^\/[A-Za-z0-9_./-]*$/, 'an absolute path of letters, digits, _ . - and /');
-/** Ends up in nginx' and openssl's configuration: nothing that needs quoting in either. */
+/** The name is written into the configurations of nginx and OpenSSL, so it must not need quoting. */
 const domainName = z
   .string()
   .regex(/^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$/, {
     message: 'a domain name such as hpc.example.org',
   });
-/** Folders divided by slashes, with {user} anywhere in them; neither `.` nor `..`. */
+/** A relative path that may contain {user}, without `.` or `..` components. */
 const rootPattern = /^(?!.*(^|\/)\.{1,2}(\/|$))([A-Za-z0-9_]|\{user\})([A-Za-z0-9_./-]|\{user\})*$/;
 const httpsUrl = z.url({protocol: /^https$/, message: 'an https:// URL'});
 

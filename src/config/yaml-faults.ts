@@ -17,7 +17,7 @@ const structure: Pick<YamlFault, 'what' | 'hint'> = {
   hint: t('write it as key: value'),
 };
 
-/** By the parser's code. Whatever is not here stands in the middle of a value. */
+/** By the parser's error code. Any other error is caused by a character inside a value. */
 const byCode: Readonly<Partial<Record<YAMLError['code'], Pick<YamlFault, 'what' | 'hint'>>>> = {
   TAB_AS_INDENT: {what: t('YAML does not allow tabs for indentation'), hint: t('replace the tab with spaces')},
   BAD_INDENT: {
@@ -31,31 +31,33 @@ const byCode: Readonly<Partial<Record<YAMLError['code'], Pick<YamlFault, 'what' 
   MISSING_CHAR: structure,
 };
 
-/** Syntax errors, the first of each line, and tabs alone: the others follow from them. `text` is what was parsed. */
+/**
+ * Keeps the first error of each line. If there are tabs, only they are reported, because they cause the other errors.
+ */
 export function syntaxFaults(errors: readonly YAMLError[], text: string): readonly YamlFault[] {
   const lines = new Set<number>();
   const tabs = errors.filter(({code}) => code === 'TAB_AS_INDENT');
   return (tabs.length > 0 ? tabs : errors).flatMap((error) => {
-    const offset = beginningOf(error, text);
+    const offset = errorOffset(error, text);
     const start = text.lastIndexOf('\n', offset - 1) + 1;
     if (lines.has(start)) return [];
     lines.add(start);
-    return [{offset, ...sentenceOf(error, text, start)}];
+    return [{offset, ...explain(error, text, start)}];
   });
 }
 
-/** An open bracket is only missed at the next key: the fault is where it was opened. */
-function beginningOf(error: YAMLError, text: string): number {
+/** The parser notices an unclosed bracket only at the next key, so the error is moved to the opening bracket. */
+function errorOffset(error: YAMLError, text: string): number {
   const offset = error.pos[0];
   if (!/^Flow/.test(error.message)) return offset;
   return Math.max(text.lastIndexOf('{', offset), text.lastIndexOf('[', offset), 0);
 }
 
-function sentenceOf(error: YAMLError, text: string, start: number): Pick<YamlFault, 'what' | 'hint'> {
+function explain(error: YAMLError, text: string, start: number): Pick<YamlFault, 'what' | 'hint'> {
   if (/closing/.test(error.message)) {
     return {what: t('a quotation mark is not closed'), hint: quotes};
   }
-  // `key: {abc`: the parser misses the end of the brackets, at the next line or here.
+  // For example `key: {abc`.
   if (/^Flow/.test(error.message))
     return {
       what: t('a bracket is not closed'),
@@ -69,8 +71,8 @@ function sentenceOf(error: YAMLError, text: string, start: number): Pick<YamlFau
 }
 
 /**
- * What YAML takes without a word and nobody meant: a value that begins with `*`, `&` or `!`, or stands in typographic quotation marks.
- * `isSecret`: whether a password stands there, which no anchor may shorten.
+ * Finds values that YAML accepts silently but misreads: those that begin with `*`, `&` or `!`, or are in typographic
+ * quotes. `isSecret` identifies keys whose value must not lose its beginning to an anchor.
  */
 export function misreadValues(document: Document.Parsed, isSecret: (key: unknown) => boolean): readonly YamlFault[] {
   const faults: YamlFault[] = [];
@@ -93,8 +95,8 @@ export function misreadValues(document: Document.Parsed, isSecret: (key: unknown
     },
     Pair: (_key, {key, value}) => {
       if (!isScalar(value)) return;
-      const lost = value.anchor !== undefined && !used.has(value.anchor);
-      if (lost && (value.value === null || isSecret(isScalar(key) ? key.value : key))) fault(value, '&');
+      const isUnusedAnchor = value.anchor !== undefined && !used.has(value.anchor);
+      if (isUnusedAnchor && (value.value === null || isSecret(isScalar(key) ? key.value : key))) fault(value, '&');
     },
     Node: (_key, node) => {
       if (isAlias(node)) return;

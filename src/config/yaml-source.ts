@@ -13,20 +13,22 @@ export type Position = {readonly line: number; readonly column: number};
 
 export type YamlSource = {
   readonly file: string;
-  /** Syntax errors, duplicate keys; with any of them `value` is not to be used. */
+  /** Syntax errors and duplicate keys. If there are any, `value` must not be used. */
   readonly errors: readonly ConfigMessage[];
   readonly value: unknown;
-  /** Where the value at that path stands, or the nearest parent that exists. */
+  /** The position of the value, or of its nearest existing parent. The line is 0 if there is none. */
   position(path: KeyPath): Position;
-  /** Where the key itself stands. */
+  /** The position of the key itself. */
   keyPosition(path: KeyPath): Position;
-  /** What the file calls that path: in a file of the replaced scripts another name than in the schema. */
+  /** The name of a path as the file spells it. In a legacy file, it differs from the schema's name. */
   nameOf(path: KeyPath): string;
-  /** The characters of a single value, before YAML made a number or a truth value of them. */
+  /** The source text of a scalar, before YAML converted it to a number or a boolean. */
   written(path: KeyPath): string | undefined;
 };
 
-/** Parses YAML 1.2, with the merge keys (`<<`) of 1.1. Aliases are bounded. Never throws: errors are messages, without values. */
+/**
+ * Parses YAML 1.2 with the merge keys (`<<`) of YAML 1.1 and a limit on aliases. Never throws: errors become messages.
+ */
 export function parseYaml(file: string, given: string): YamlSource {
   const counter = new LineCounter();
   const text = yamlText(given);
@@ -73,14 +75,14 @@ export function parseYaml(file: string, given: string): YamlSource {
   return {file, ...plain, position, keyPosition, nameOf: keyName, written};
 }
 
-/** The key of the same line, where it has one: a file that is no YAML has no paths. */
+/** Names the key on the same line, if any, because an invalid file has no key paths. */
 function faultMessage(file: string, {what, hint}: YamlFault, location: Position, text: string): ConfigMessage {
   const line = text.split('\n')[location.line - 1] ?? '';
   const [, key = ''] = /^\s*(?:- +)*([\w.-]+):(?:\s|$)/.exec(line) ?? [];
   return {level: 'error', file, ...location, key, what, hint};
 }
 
-/** Variables are text, whatever they look like: as a number, the password 0123456 would lose its zero and a long one its end. */
+/** Variables are always text. As a number, the password 0123456 would lose its zero, and a long one its last digits. */
 function keepAsWritten(section: unknown): void {
   if (!isMap(section)) return;
   for (const {value} of section.items) {
@@ -92,7 +94,7 @@ function toPlain(file: string, document: ReturnType<typeof parseDocument>): Pick
   try {
     return {value: document.toJS({maxAliasCount: 100}), errors: []};
   } catch (error) {
-    // The parser's way to say that aliases refer to aliases without end.
+    // The parser throws a ReferenceError if aliases expand excessively.
     if (!(error instanceof ReferenceError)) throw error;
     const what = t('the file expands too many YAML aliases');
     const hint = t('replace the aliases (*NAME) with their values');

@@ -1,6 +1,6 @@
-// Every action there is, as data: the menu, `:`, the command line and the remedies of findings are made from this list.
-//
-// A new action: describe it here, and say in registry.ts how it is planned. Nothing else has to know it.
+// The forms of all actions. The console's menu, its `:` line, the command line and the remedies of findings are
+// generated from them. To add an action, describe it here, register its planner in src/actions/registry.ts, and give it
+// a group and examples in src/text/help.
 
 import type {ActionForm} from '../core/action-form.ts';
 import {drillIds} from '../core/drill/drill.ts';
@@ -107,8 +107,6 @@ const storageForms = [
   },
 ] as const satisfies readonly ActionForm[];
 
-// What can be done about the virtual address, as data for menus and the command line.
-
 export const vipForms = [
   {
     id: 'failover-vip',
@@ -134,8 +132,6 @@ export const vipForms = [
   },
 ] as const satisfies readonly ActionForm[];
 
-// What can be done about Galera, as data for menus and the command line.
-
 export const galeraForms = [
   {
     id: 'bootstrap-galera',
@@ -149,8 +145,6 @@ export const galeraForms = [
     fields: [],
   },
 ] as const satisfies readonly ActionForm[];
-
-// What can be done about the web services, as data for menus and the command line.
 
 export const webForms = [
   {
@@ -175,8 +169,6 @@ export const webForms = [
     ],
   },
 ] as const satisfies readonly ActionForm[];
-
-// Copies of the databases and the way back, as data.
 
 export const backupForms = [
   {
@@ -228,8 +220,6 @@ export const backupForms = [
     ],
   },
 ] as const satisfies readonly ActionForm[];
-
-// What can be done to move services between controllers and to take one out, as data for menus and the command line.
 
 const to = {
   name: 'to',

@@ -1,4 +1,4 @@
-// What commands say besides plans and findings.
+// The output of commands, apart from plans and findings.
 
 import type {FindingLevel} from '../core/finding.ts';
 import {defineTexts, type Language} from '../core/message.ts';
@@ -192,8 +192,6 @@ export function levelText(language: Language, level: FindingLevel): string {
   return level === 'info' ? verdictText(language, level) : runText(language, `level.${level}`);
 }
 
-// What `config absorb` says.
-
 export const absorbText = defineTexts({
   old: {
     en: 'hpcha-tui does not edit a legacy configuration file; convert it first',
@@ -211,8 +209,6 @@ export const absorbText = defineTexts({
   },
 });
 
-// What the command `bundle` says.
-
 export const bundleText = defineTexts({
   release: {
     en: 'unknown release; supported releases: {known}',
@@ -229,8 +225,6 @@ export const bundleText = defineTexts({
     ko: '{title} 패키지 {count}개({size})와 hpcha-tui를 {folder}에 모았습니다\n디렉터리를 폐쇄망으로 옮긴 뒤 sha256sum --quiet -c SHA256SUMS로 검증하고 설정에 적으십시오:\n  packages:\n    offline: {folder}',
   },
 });
-
-// What `discover` says and asks.
 
 export const discoverText = defineTexts({
   reading: {en: 'reading {host} …', ko: '{host} 읽는 중 …'},

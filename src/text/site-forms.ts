@@ -1,4 +1,4 @@
-// What can be done about Slurm's nodes, jobs and reservations, and about alerts, as data.
+// The forms of the actions on Slurm nodes, jobs and reservations, and on alerts.
 
 import type {ActionForm} from '../core/action-form.ts';
 

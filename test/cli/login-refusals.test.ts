@@ -1,7 +1,7 @@
 // Who lets nobody in, found without waiting for machines that are off.
 
 import {describe, expect, it} from 'vitest';
-import {refusals, stillRefusing} from '../../src/cli/login-refusals.ts';
+import {findLoginRefusals, stillRefusing} from '../../src/cli/login-refusals.ts';
 import {type ErrorCode, HpchaError} from '../../src/core/error.ts';
 
 const refuse = (host: string, code: ErrorCode, where = host): Promise<never> =>
@@ -17,18 +17,18 @@ describe('machines that refuse our keys', () => {
       off: () => refuse('off', 'unreachable'),
       behind: () => refuse('behind', 'auth', 'gateway'),
     };
-    const found = await refusals(Object.keys(answers), async (host) => answers[host]?.());
+    const found = await findLoginRefusals(Object.keys(answers), async (host) => answers[host]?.());
     expect(found.map(({where}) => where)).toEqual(['key', 'stranger']);
   });
 
   it('are not waited for behind one that says nothing, once another lets us in', async () => {
     const ping = (host: string): Promise<unknown> =>
       host === 'silent' ? silent : host === 'key' ? refuse(host, 'auth') : Promise.resolve();
-    expect((await refusals(['silent', 'key', 'in'], ping)).map(({where}) => where)).toEqual(['key']);
+    expect((await findLoginRefusals(['silent', 'key', 'in'], ping)).map(({where}) => where)).toEqual(['key']);
   });
 
   it('a fault of our own is thrown', async () => {
-    await expect(refusals(['a'], () => refuse('a', 'bug'))).rejects.toMatchObject({code: 'bug'});
+    await expect(findLoginRefusals(['a'], () => refuse('a', 'bug'))).rejects.toMatchObject({code: 'bug'});
   });
 });
 

@@ -11,7 +11,7 @@ import type {CommandOptions} from '../options.ts';
 import {refusalText} from '../run/plan-text.ts';
 import {withSession} from '../run/session.ts';
 
-/** 0; 1 where some could not be taken; 77 where the cluster cannot be planned for. */
+/** Exit code 0 on success, 1 if some settings could not be imported, and 77 if planning is refused. */
 export function runConfigAbsorb(io: CliIo, options: CommandOptions): Promise<number> {
   const language = languageOf(options, io.env);
   return withSession(io, options, async ({loaded, plan}) => {

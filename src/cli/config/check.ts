@@ -15,8 +15,8 @@ import {languageOf} from '../language.ts';
 import {printWarnings} from '../loaded-config.ts';
 
 /**
- * Validates without touching the network; warnings on stderr, the answer on stdout, exit 78 on errors.
- * `all`: messages that are alike one by one, and every key of an old file by its name.
+ * Prints warnings to stderr and the result to stdout, and rejects with `config` on errors. With `all`, similar messages
+ * are not grouped, and every key of a legacy file is listed.
  */
 export async function runConfigCheck(
   io: CliIo,
@@ -40,62 +40,66 @@ export async function runConfigCheck(
     all ? some : groupMessages(some, source);
   const decisions = translation?.messages ?? [];
   if (translation !== undefined) {
-    const toDecide = shown(decisions);
-    const report = translationReport(translation.fates, toDecide.length, language, all);
+    const openDecisions = shown(decisions);
+    const report = translationReport(translation.fates, openDecisions.length, language, all);
     io.stdout(`${path}: ${report.join('\n')}\n`);
-    for (const message of toDecide) io.stdout(`${translate(formatDecision(message), language)}\n`);
+    for (const message of openDecisions) io.stdout(`${translate(formatDecision(message), language)}\n`);
   }
   printWarnings(io, shown(messages.filter((message) => !decisions.includes(message))), language);
   const nodes = config.nodes.compute_nodes.length;
-  const about = {
+  const summary = {
     path,
     cluster: config.cluster.name,
     controllers: config.nodes.controllers.length,
     vip: config.network.vip,
   };
-  const good =
+  const success =
     nodes === 1
-      ? t('{path}: valid. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}', about)
-      : t('{path}: valid. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}', {...about, nodes});
-  io.stdout(`${translate(good, language)}\n`);
+      ? t('{path}: valid. {cluster}: {controllers} controllers, 1 compute node, VIP {vip}', summary)
+      : t('{path}: valid. {cluster}: {controllers} controllers, {nodes} compute nodes, VIP {vip}', {...summary, nodes});
+  io.stdout(`${translate(success, language)}\n`);
   if (translation !== undefined) io.stdout(`${oldFileText(language, 'next')}\n`);
   return 0;
 }
 
-/** The file stands in the line above. */
+/** The file name is omitted, because the report's first line has it. */
 function formatDecision({line, key, what, hint}: ConfigMessage): Text {
   const decision = concat`    ${t('line {line}, {key}: {what}', {line, key, what})}`;
   return hint === undefined ? decision : concat`${decision}\n      ${t('do: {hint}', {hint})}`;
 }
 
-/** Lines of the report; those to decide follow it. `all`: with the name of every key. */
+/** Summarises what happened to the keys of a legacy file. With `all`, each key is listed by name. */
 function translationReport(
   fates: Translation['fates'],
   decisions: number,
   language: Language,
   all: boolean,
 ): readonly string[] {
-  const keysOf = (fate: Fate): readonly string[] => [...fates].filter(([, each]) => each === fate).map(([key]) => key);
-  const named = (keys: readonly string[]): readonly string[] => (all ? keys.map((key) => `      ${key}`) : []);
+  const keysWithFate = (fate: Fate): readonly string[] =>
+    [...fates].filter(([, each]) => each === fate).map(([key]) => key);
+  const keyLines = (keys: readonly string[]): readonly string[] => (all ? keys.map((key) => `      ${key}`) : []);
   const reasons = (['unread', 'fixed', 'seen', 'site', 'own-words'] as const)
-    .map((fate) => ({fate, keys: keysOf(fate)}))
+    .map((fate) => ({fate, keys: keysWithFate(fate)}))
     .filter(({keys}) => keys.length > 0)
     .toSorted((a, b) => b.keys.length - a.keys.length);
   const count = (list: readonly {readonly keys: readonly string[]}[]): number =>
     list.reduce((sum, {keys}) => sum + keys.length, 0);
 
-  const [taken, translated, unknown] = [keysOf('taken'), keysOf('translated'), keysOf('unknown')];
+  const [taken, translated, unknown] = [keysWithFate('taken'), keysWithFate('translated'), keysWithFate('unknown')];
 
   return [
     oldFileText(language, 'head', {keys: fates.size}),
     `  ${oldFileText(language, 'used', {used: taken.length + translated.length, translated: translated.length})}`,
-    ...named([...taken, ...translated]),
+    ...keyLines([...taken, ...translated]),
     ...(reasons.length === 0 ? [] : [`  ${oldFileText(language, 'without', {count: count(reasons)})}`]),
-    ...reasons.flatMap(({fate, keys}) => [`    ${oldFileText(language, fate, {count: keys.length})}`, ...named(keys)]),
+    ...reasons.flatMap(({fate, keys}) => [
+      `    ${oldFileText(language, fate, {count: keys.length})}`,
+      ...keyLines(keys),
+    ]),
 
     ...(unknown.length === 0
       ? []
-      : [`  ${oldFileText(language, 'unknown', {count: unknown.length})}`, ...named(unknown)]),
+      : [`  ${oldFileText(language, 'unknown', {count: unknown.length})}`, ...keyLines(unknown)]),
     ...(decisions === 0 ? [] : [`  ${oldFileText(language, 'decisions', {count: decisions})}:`]),
   ];
 }

@@ -11,8 +11,8 @@ import {t} from '../../text/phrases.ts';
 import type {CliIo} from '../io.ts';
 
 /**
- * Prints a single value as it is, a list of them one a line, a section as JSON. Exit code 1 and no output for a key without a value.
- * Errors: `usage` for a key that no format has, `refused` for a password without `reveal`.
+ * Prints a scalar as it is, a list of scalars with one per line, and a section as JSON. A key that is not set gives
+ * exit code 1. Rejects with `usage` for an unknown key, and with `refused` for a secret without `reveal`.
  */
 export async function runConfigGet(
   io: CliIo,
@@ -44,11 +44,11 @@ export async function runConfigGet(
     });
   }
   const value = options.reveal ? revealed(found.value) : masked(found.value, '');
-  io.stdout(`${options.json ? JSON.stringify(value) : textOf(value)}\n`);
+  io.stdout(`${options.json ? JSON.stringify(value) : plainText(value)}\n`);
   return 0;
 }
 
-function textOf(value: unknown): string {
+function plainText(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
   const isPlain = Array.isArray(value) && value.every((each) => typeof each !== 'object' || each === null);
   return isPlain ? value.join('\n') : JSON.stringify(value);
@@ -56,16 +56,16 @@ function textOf(value: unknown): string {
 
 function revealed(value: unknown): unknown {
   if (value instanceof Secret) return value.reveal();
-  return mapped(value, revealed);
+  return mapValues(value, revealed);
 }
 
-/** Old files hold their secrets as plain text: the name of the key tells them. */
+/** Legacy files contain secrets as plain strings, which can be recognised only by the name of the key. */
 function masked(value: unknown, key: string): unknown {
   const isSecret = value instanceof Secret || (typeof value === 'string' && /password|secret|webhook/i.test(key));
-  return isSecret ? '•••' : mapped(value, masked);
+  return isSecret ? '•••' : mapValues(value, masked);
 }
 
-function mapped(value: unknown, change: (inner: unknown, key: string) => unknown): unknown {
+function mapValues(value: unknown, change: (inner: unknown, key: string) => unknown): unknown {
   if (Array.isArray(value)) return value.map((inner: unknown) => change(inner, ''));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, change(inner, key)]));

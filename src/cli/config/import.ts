@@ -11,8 +11,8 @@ import type {CliIo} from '../io.ts';
 import {writePrivate} from './write-private.ts';
 
 /**
- * The old file stays as it is. Errors: `config` for an old file with errors, `refused` where the new one is there already
- * (unless `force`) or the file is one of today.
+ * Never changes the original. Rejects with `config` if it has errors, and with `refused` if it is not a legacy file or
+ * the output exists and `force` is not set.
  */
 export async function runConfigImport(
   io: CliIo,

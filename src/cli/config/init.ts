@@ -8,7 +8,7 @@ import type {Language} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {CliIo} from '../io.ts';
 
-/** Of the template: known to everybody, so that every file gets secrets of its own (144 bits, in letters that nothing has to quote). */
+/** Each occurrence in the template is replaced with 144 random bits, in characters that never need quoting. */
 const placeholder = 'change-me';
 
 /** The templates differ only in their comments. */
@@ -17,7 +17,7 @@ const templates: Readonly<Record<Language, string>> = {
   ko: 'config/my_multihead_cluster.ko.yaml',
 };
 
-/** Writes the commented example with mode 0600. Never overwrites. */
+/** Writes the example with mode 0600. Never overwrites a file. */
 export async function runConfigInit(
   io: CliIo,
   path: string = configFileName,

@@ -10,7 +10,7 @@ export function runConfigSchema(io: CliIo): number {
   return 0;
 }
 
-/** Which file would be used. */
+/** Prints the path of the file that would be used. The exit code is 78 if it cannot be read. */
 export async function runConfigPath(io: CliIo, given: string | undefined): Promise<number> {
   const path = findConfig(given, io.env, io.cwd);
   const exists = await readFile(path).then(

@@ -6,15 +6,15 @@ import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
 import type {CliIo} from '../io.ts';
 
-const usualUser = 'hpcha-watch';
+const defaultUser = 'hpcha-watch';
 
-/** Touches no network. The file differs from cluster to cluster: it names this one's volume, VIP and places. */
+/** The output depends on the configuration, because the allowed commands name the volume, the VIP and paths. */
 export async function runConfigSudoers(
   io: CliIo,
   given: string | undefined,
-  user: string = usualUser,
+  user: string = defaultUser,
 ): Promise<number> {
-  // useradd(8): what is no name of an account could be a line of its own in the file.
+  // Only names that useradd(8) accepts are allowed. Anything else could inject a line into the sudoers file.
   if (!/^[a-z_][a-z0-9_-]{0,31}$/.test(user)) {
     throw new HpchaError({
       code: 'usage',

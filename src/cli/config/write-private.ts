@@ -5,7 +5,7 @@ import {open, rename, rm} from 'node:fs/promises';
 import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
 
-/** Whole or not at all. */
+/** Creates the file with mode 0600. With `force`, an existing file is replaced atomically. */
 export async function writePrivate(path: string, text: string, force: boolean): Promise<void> {
   const partial = force ? `${path}.${randomBytes(4).toString('hex')}` : path;
   const handle = await open(partial, 'wx', 0o600).catch((cause: unknown) => {

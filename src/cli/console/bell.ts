@@ -1,6 +1,6 @@
 // The console's bell: BEL for the terminal, and OSC 9 for desktop notifications. Neither moves the cursor.
 
-/** Rings on that terminal. What a controller said is in the text: anything that could end the sequence is taken out. */
+/** The text may contain output from a controller, so control characters that could end the sequence are removed. */
 export function ringOn(stdout: NodeJS.WriteStream, isStalled: () => boolean): (text: string) => void {
   return (text) => {
     if (isStalled()) return;
@@ -9,7 +9,7 @@ export function ringOn(stdout: NodeJS.WriteStream, isStalled: () => boolean): (t
   };
 }
 
-/** By flag or by HPCHA_BELL=off (0, no): some consoles stand in a room where people sleep. */
+/** The bell is disabled by --no-bell, or by HPCHA_BELL set to off, 0 or no. */
 export function mayRing(flag: boolean, env: Readonly<Record<string, string | undefined>>): boolean {
   return flag && !/^(off|0|no)$/i.test(env['HPCHA_BELL'] ?? '');
 }

@@ -35,8 +35,8 @@ async function summarise(meta: RunMeta): Promise<RunSummary> {
 }
 
 /**
- * Replays the journal and follows it. Letting go does nothing to the run. The history of `:` is shared by all clusters: a run
- * of another one is not shown under this one's name.
+ * Replays a run log and then follows it. Detaching does not affect the run. All clusters share the `:` history, so a
+ * run ID may belong to another cluster, and such a run is rejected.
  */
 export function attachRun(
   runId: string,
@@ -48,9 +48,10 @@ export function attachRun(
   const follow = async (): Promise<void> => {
     for await (const followed of followJournal(stateDirectory(env), runId, systemClock, abort.signal)) {
       if (abort.signal.aborted) return;
-      if (followed.kind === 'gone') return failed(runnerGone(runId));
+      if (followed.kind === 'gone') return failed(runnerExitedError(runId));
       const {event} = followed;
-      if (event.type === 'run-started' && event.cluster !== cluster) return failed(ofAnother(runId, event.cluster));
+      if (event.type === 'run-started' && event.cluster !== cluster)
+        return failed(wrongClusterError(runId, event.cluster));
       listener(event);
     }
   };
@@ -60,7 +61,7 @@ export function attachRun(
   return () => abort.abort();
 }
 
-function ofAnother(runId: string, cluster: string): HpchaError {
+function wrongClusterError(runId: string, cluster: string): HpchaError {
   return new HpchaError({
     code: 'refused',
     where: `run ${runId}`,
@@ -69,7 +70,7 @@ function ofAnother(runId: string, cluster: string): HpchaError {
   });
 }
 
-function runnerGone(runId: string): HpchaError {
+function runnerExitedError(runId: string): HpchaError {
   return new HpchaError({
     code: 'missing',
     where: `run ${runId}`,
@@ -78,10 +79,10 @@ function runnerGone(runId: string): HpchaError {
   });
 }
 
-/** Never asks a run of another cluster: what is about to stop would not be what the screen shows. */
+/** Refuses a run of another cluster, because it is not the run that the screen shows. */
 export async function cancelRun(runId: string, {cluster, env}: RunsOfCluster): Promise<void> {
   const state = stateDirectory(env);
   const meta = await readMeta(state, runId);
-  if (meta !== null && meta.cluster !== cluster) throw ofAnother(runId, meta.cluster);
+  if (meta !== null && meta.cluster !== cluster) throw wrongClusterError(runId, meta.cluster);
   await requestCancel(state, runId, actorText(currentActor(env)));
 }

@@ -23,7 +23,7 @@ import {addReadCommands} from '../read-commands.ts';
 import {runFlags} from '../run/run-flags.ts';
 import {addRunCommands} from '../run-commands.ts';
 import {setupRange, startRange, stopInput} from '../setup.ts';
-import {refuseRepeatedValues, refuseSpareArgs} from '../usage-guards.ts';
+import {refuseRepeatedValues, refuseUnexpectedArguments} from '../usage-guards.ts';
 
 export {completeLine} from './complete-line.ts'; // FORWARD
 
@@ -44,11 +44,11 @@ export function splitWords(line: string): readonly string[] {
   return args;
 }
 
-/** A command as it was typed: the words of its name, its flags, and its other words. */
-type Typed = {readonly name: string; readonly options: CommandOptions; readonly words: readonly string[]};
+/** A parsed command: its path, options and positional arguments. */
+type ParsedCommand = {readonly name: string; readonly options: CommandOptions; readonly words: readonly string[]};
 
-/** Other names for what the console can do; they are words of the console alone. */
-const shortWords: Readonly<Record<string, LineMeaning>> = {
+/** Commands that exist only in the console. */
+const consoleCommands: Readonly<Record<string, LineMeaning>> = {
   q: {kind: 'quit'},
   quit: {kind: 'quit'},
   exit: {kind: 'quit'},
@@ -59,18 +59,18 @@ const shortWords: Readonly<Record<string, LineMeaning>> = {
   status: {kind: 'page', page: 'overview'},
 };
 
-/** What the line means. Never throws: what cannot be read is `wrong`, in the words of the command line. */
+/** Interprets a line. Never throws: an invalid line yields `wrong`, with the command line's error message. */
 export function readLine(line: string, summary: ConsoleSummary): LineMeaning {
   try {
     const words = splitWords(line);
     const [first, second, ...rest] = words;
     if (first === undefined) return {kind: 'wrong', what: t('no command was entered')};
     if (words.length === 1) {
-      const alone = shortWords[first] ?? aloneMeaning(first, summary);
+      const alone = consoleCommands[first] ?? meaningOfName(first, summary);
       if (alone !== undefined) return alone;
     }
-    if (first === 'service' || first === 'controller') return pageOf(first, second, rest, summary);
-    return meaningOf(parse(words, summary));
+    if (first === 'service' || first === 'controller') return detailPage(first, second, rest, summary);
+    return meaningOfCommand(parse(words, summary));
   } catch (thrown) {
     if (thrown instanceof CommanderError) {
       return isHelp(thrown) ? helpMeaning(splitWords(line)[0] ?? '') : {kind: 'wrong', what: plainMessage(thrown)};
@@ -80,8 +80,8 @@ export function readLine(line: string, summary: ConsoleSummary): LineMeaning {
   }
 }
 
-/** A page, a service or a controller by its bare name. */
-function aloneMeaning(word: string, {controllers}: ConsoleSummary): LineMeaning | undefined {
+/** Opens a page, a service or a controller when only its name was typed. */
+function meaningOfName(word: string, {controllers}: ConsoleSummary): LineMeaning | undefined {
   const page: PageWord | undefined = pageNames.find((one) => one === word);
   if (page !== undefined) return {kind: 'page', page};
   const service = services.find((one) => one === word);
@@ -89,7 +89,7 @@ function aloneMeaning(word: string, {controllers}: ConsoleSummary): LineMeaning 
   return controllers.includes(word) ? {kind: 'controller', host: word} : undefined;
 }
 
-function pageOf(
+function detailPage(
   kind: 'service' | 'controller',
   name: string | undefined,
   rest: readonly string[],
@@ -107,20 +107,20 @@ function pageOf(
   };
 }
 
-function parse(args: readonly string[], summary: ConsoleSummary): Typed {
-  let typed: Typed | undefined;
+function parse(args: readonly string[], summary: ConsoleSummary): ParsedCommand {
+  let parsed: ParsedCommand | undefined;
   const program = commandTree((command) => {
-    typed = command;
+    parsed = command;
   });
   program.parse([...args], {from: 'user'});
-  // The program without a command is the console itself: the first word was meant to be a command.
-  if (typed === undefined || typed.name === '')
+  // The default command matched, so the first word is not a known command.
+  if (parsed === undefined || parsed.name === '')
     throw new HpchaError({code: 'usage', where: 'console', what: unknownText(args[0] ?? '', program, summary)});
-  return typed;
+  return parsed;
 }
 
-/** The commands of the command line, each of which only says that it was typed. */
-export function commandTree(found: (typed: Typed) => void): Command {
+/** The program's command definitions, with handlers that only report what was parsed. */
+export function commandTree(found: (parsed: ParsedCommand) => void): Command {
   const noOutput = {writeOut: () => undefined, writeErr: () => undefined};
   const bind: Bind = (command) =>
     command
@@ -137,10 +137,10 @@ export function commandTree(found: (typed: Typed) => void): Command {
   addRunCommands(program, bind);
   addActionCommands(program, bind);
   addConfigCommands(program, bind);
-  return refuseSpareArgs(refuseRepeatedValues(program));
+  return refuseUnexpectedArguments(refuseRepeatedValues(program));
 }
 
-function meaningOf({name, options, words}: Typed): LineMeaning {
+function meaningOfCommand({name, options, words}: ParsedCommand): LineMeaning {
   switch (name) {
     case 'status': {
       const service = services.find((one) => one === options['service']);
@@ -152,31 +152,31 @@ function meaningOf({name, options, words}: Typed): LineMeaning {
     case 'runs attach':
       return words[0] === undefined ? {kind: 'page', page: 'runs'} : {kind: 'run', runId: words[0]};
     case 'setup':
-      return planOf('phases', setupRange(options), options);
+      return planRequest('phases', setupRange(options), options);
     case 'start':
-      return planOf('phases', startRange(options), options);
+      return planRequest('phases', startRange(options), options);
     case 'stop':
-      return planOf('stop', stopInput(options), options);
+      return planRequest('stop', stopInput(options), options);
     default:
-      return generatedMeaning(name, options, words);
+      return meaningOfAction(name, options, words);
   }
 }
 
-/** An action's own word. What it needs and was not given is asked for, as from the menu. */
-function generatedMeaning(name: string, options: CommandOptions, args: readonly string[]): LineMeaning {
+/** A command that is named after an action. If required fields are missing, the console prompts for them. */
+function meaningOfAction(name: string, options: CommandOptions, args: readonly string[]): LineMeaning {
   const form = formOf(name) ?? formOf(name.replace(/ run$/, ''));
   if (form === undefined) {
     return {kind: 'elsewhere', command: [name, ...args].join(' ')};
   }
-  // `drill run D01`: what the command line takes as a word is the action's first field.
+  // In `drill run D01`, the positional argument is the action's first field.
   const [first] = form.fields;
   const given = first === undefined || args[0] === undefined ? options : {...options, [first.name]: args[0]};
   const missing = form.fields.some((field) => field.required && given[field.name] === undefined);
   if (missing) return {kind: 'begin', action: form.id};
-  return planOf(form.id, inputOf(form, given), given);
+  return planRequest(form.id, inputOf(form, given), given);
 }
 
-function planOf(action: string, input: Readonly<Record<string, unknown>>, options: CommandOptions): LineMeaning {
+function planRequest(action: string, input: Readonly<Record<string, unknown>>, options: CommandOptions): LineMeaning {
   const given = Object.entries(input).flatMap(([key, value]) =>
     typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? [[key, value] as const] : [],
   );
@@ -190,12 +190,12 @@ function unknownText(word: string, program: Command, summary: ConsoleSummary): T
   return near === undefined ? unknown : concat`${unknown}; ${t('did you mean {word}?', {word: near})}`;
 }
 
-/** Everything that may stand first on the line. */
+/** Every word that a line may begin with. */
 export function firstWords(program: Command, {controllers}: ConsoleSummary): readonly string[] {
   const commands = program.commands.map((command) => command.name()).filter((name) => !name.startsWith('_'));
   const all = [
     ...commands,
-    ...Object.keys(shortWords),
+    ...Object.keys(consoleCommands),
     ...pageNames,
     ...services,
     ...controllers,
@@ -209,7 +209,7 @@ function isHelp({code}: CommanderError): boolean {
   return code === 'commander.help' || code === 'commander.helpDisplayed';
 }
 
-/** A word that wants more, or its help: an action asks for what it wants to know, a group of commands says which there are. */
+/** Handles `--help` and a missing subcommand: an action prompts for its fields, and a group lists its subcommands. */
 function helpMeaning(word: string): LineMeaning {
   if (formOf(word) !== undefined) return {kind: 'begin', action: word};
   const group = commandTree(() => undefined).commands.find((command) => command.name() === word);
@@ -218,7 +218,7 @@ function helpMeaning(word: string): LineMeaning {
   return {kind: 'wrong', what: t('{given}: expected one of {names}', {given: word, names: names.join(', ')})};
 }
 
-/** Commander's own complaint without its prefix and its second line. */
+/** The first line of Commander's error message, without its prefix. */
 function plainMessage({message}: CommanderError): Text {
   return recognized((message.split('\n')[0] ?? message).replace(/^error: /, ''));
 }

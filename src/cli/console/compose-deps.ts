@@ -21,13 +21,13 @@ import type {Transport} from '../../transport/host.ts';
 import {followLogs} from '../follow-logs.ts';
 import type {CliIo} from '../io.ts';
 import {freshProgram} from '../own-program.ts';
-import type {ShownOnce} from '../run/first-password.ts';
+import type {OneTimePasswords} from '../run/first-password.ts';
 import {attachRun, cancelRun, listRuns} from './cluster-runs.ts';
 import {readLine} from './command-line.ts';
 import {completeLine} from './complete-line.ts';
 import type {ConsoleMemory} from './console-memory.ts';
 import type {ConsoleRecorder} from './open-cluster.ts';
-import {summaryOf, wallClock} from './open-cluster.ts';
+import {consoleSummary, wallClock} from './open-cluster.ts';
 import {saveTicket} from './save-ticket.ts';
 
 type Composition = {
@@ -38,7 +38,7 @@ type Composition = {
   readonly watchOnly: boolean;
   readonly recorder: ConsoleRecorder;
   readonly memory: ConsoleMemory;
-  readonly told: ShownOnce;
+  readonly oneTimePasswords: OneTimePasswords;
 };
 
 export function composeDeps(composition: Composition): ConsoleDeps {
@@ -47,7 +47,7 @@ export function composeDeps(composition: Composition): ConsoleDeps {
   let poller: Poller | undefined;
   const exchanges = new ExchangeLog();
   const requests = new WeakMap<Plan, ActionRequest>();
-  const summary = summaryOf(loaded, actorText(currentActor(io.env)));
+  const summary = consoleSummary(loaded, actorText(currentActor(io.env)));
   const runsHere = {cluster: config.cluster.name, env: io.env};
   return {
     summary,
@@ -57,16 +57,16 @@ export function composeDeps(composition: Composition): ConsoleDeps {
     },
     memory: composition.memory,
     watch(listener, failed, received) {
-      composition.recorder.complainTo(failed);
+      composition.recorder.reportFailureTo(failed);
       const poke = (keys: readonly string[] | undefined): void => poller?.poke(keys);
-      const status = new EarlierDrills(() => readEarlierDrills(config.cluster.name, io.env), failed);
+      const earlierDrills = new EarlierDrills(() => readEarlierDrills(config.cluster.name, io.env), failed);
       const changes = watchChanges({config, transport: composition.transport, poke, reported: received});
       const tracker = new IncidentTracker(config);
       poller = startPoller({
         tasks: pollTasks({config, transport: composition.transport, now: Date.now, exchanges}),
         isWatched: changes.covers,
         initial: initialSnapshot({config, now: Date.now}),
-        judge: (snapshot, history) => withHistory(judge({snapshot, config, history}), status.at(Date.now())),
+        judge: (snapshot, history) => withHistory(judge({snapshot, config, history}), earlierDrills.at(Date.now())),
         now: Date.now,
         listener: (judgement, snapshot) => listener(tracker.follow(judgement, snapshot), snapshot),
         failed,
@@ -91,12 +91,12 @@ export function composeDeps(composition: Composition): ConsoleDeps {
     planAction: (request, progress, signal) => planAction(request, {...composition, signal}, requests, progress),
     listRuns: () => listRuns(runsHere),
     attachRun: (runId, listener, failed) => attachRun(runId, runsHere, listener, failed),
-    operator: composition.watchOnly ? null : operatorOf(composition, requests),
+    operator: composition.watchOnly ? null : createOperator(composition, requests),
     now: wallClock,
   };
 }
 
-/** Fresh evidence, the plan, and what each of its steps would do now: the same as the command with --dry-run. */
+/** Collects fresh evidence, makes the plan and previews its steps, like a command with --dry-run. */
 async function planAction(
   request: ActionRequest,
   {loaded, transport, io, watchOnly, signal: closed}: Composition & {readonly signal: AbortSignal},
@@ -110,8 +110,8 @@ async function planAction(
   const result: PlanResult = await askAction(request, {config, transport, state: stateDirectory(io.env)}, signal);
   if (result.kind === 'refusal') return {result, preview: []};
   requests.set(result.plan, request);
-  // A preview looks with root's eyes at every file that a step would write. A console that can only watch may run under an
-  // account that may do nothing but the catalogue of looks: it shows the plan, not the difference.
+  // A preview reads, as root, every file that a step would write. A read-only console may use an account that is
+  // allowed only the probe commands, so it shows the plan without diffs.
   if (watchOnly) return {result, preview: []};
   progress('previewing');
   const controllers = config.nodes.controllers.map(({hostname}) => hostname);
@@ -122,16 +122,19 @@ async function planAction(
     {secrets, controllers, inspector, program: () => freshProgram()},
     signal,
   );
-  return {result, preview: previews.map(({step, would, diff, why}) => previewOf(step.id, would, diff ?? why ?? ''))};
+  return {result, preview: previews.map(({step, would, diff, why}) => stepPreview(step.id, would, diff ?? why ?? ''))};
 }
 
-function previewOf(step: string, would: 'change' | 'later' | 'nothing' | 'fail', diff: Text): StepPreview {
+function stepPreview(step: string, would: 'change' | 'later' | 'nothing' | 'fail', diff: Text): StepPreview {
   const verdicts = {change: 'change', later: 'unknown', nothing: 'same', fail: 'fail'} as const;
   return {step, verdict: verdicts[would], diff};
 }
 
-/** The only hands that the console has; without them (--watch) nothing in it can start anything. */
-function operatorOf({loaded, answers, io, told}: Composition, requests: WeakMap<Plan, ActionRequest>): Operator {
+/** The console's only way to change anything. With --watch, it is not created. */
+function createOperator(
+  {loaded, answers, io, oneTimePasswords}: Composition,
+  requests: WeakMap<Plan, ActionRequest>,
+): Operator {
   return {
     async startRun(plan, reason) {
       const request = requests.get(plan);
@@ -143,7 +146,7 @@ function operatorOf({loaded, answers, io, told}: Composition, requests: WeakMap<
         ...{loaded, answers, request, plan, env: io.env},
         ...(reason === null ? {} : {reason}),
       });
-      told.note(started);
+      oneTimePasswords.remember(started);
       return started.runId;
     },
     cancelRun: (runId) => cancelRun(runId, {cluster: loaded.config.cluster.name, env: io.env}),

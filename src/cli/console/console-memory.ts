@@ -52,7 +52,9 @@ export type ConsoleMemory = ConsoleDeps['memory'] & {
   readonly incidents: readonly Incident[];
 };
 
-/** A console opens also where nothing can be kept (no HOME, a full disk): what it cannot keep, it says when it should. */
+/**
+ * The console opens even if nothing can be stored (no HOME, or a full disk). Each later write then reports the error.
+ */
 export async function openMemory(
   cluster: string,
   env: Readonly<Record<string, string | undefined>>,
@@ -60,12 +62,12 @@ export async function openMemory(
   try {
     return await readMemory(cluster, env);
   } catch (thrown) {
-    const refuse = (): Promise<never> => Promise.reject(toHpchaError(thrown, 'state directory'));
-    return {history: [], alerts: [], keepLine: refuse, incidents: [], keepIncident: refuse, keepAlert: refuse};
+    const reject = (): Promise<never> => Promise.reject(toHpchaError(thrown, 'state directory'));
+    return {history: [], alerts: [], keepLine: reject, incidents: [], keepIncident: reject, keepAlert: reject};
   }
 }
 
-/** Reads what is there. A damaged line (a console that was killed while it wrote) is left out: the others still count. */
+/** Skips corrupt lines, which a console leaves if it is killed while writing. */
 async function readMemory(cluster: string, env: Readonly<Record<string, string | undefined>>): Promise<ConsoleMemory> {
   const state = stateDirectory(env);
   const lines = storedLines(join(state, 'command-history'), historyLimit);
@@ -85,7 +87,7 @@ async function readMemory(cluster: string, env: Readonly<Record<string, string |
   };
 }
 
-/** A cluster's name is free text; a file's is not. */
+/** Encodes a cluster name, which is free text, as a safe file name. */
 function fileName(cluster: string): string {
   return encodeURIComponent(cluster).replaceAll('.', '%2E').slice(0, 100);
 }
@@ -107,7 +109,7 @@ const incidentLine = z.object({
   outages: z.array(z.object({service, from: z.number(), until: z.number().nullable()})),
 });
 
-/** A line whenever an incident takes a turn; the last one of an id counts (docs/formats.md). */
+/** Appends a line whenever an incident changes. The last line of each ID is current (docs/formats.md). */
 export function incidentLog(cluster: string, env: Readonly<Record<string, string | undefined>>) {
   const lines = storedLines(
     join(stateDirectory(env), 'incidents', `${fileName(cluster)}.jsonl`),

@@ -1,4 +1,5 @@
-// The flight recorder: everything that the reducer sees, compressed, in files of bounded size and number that only their owner reads.
+// Records every event that reaches the console's reducer, for `replay`. The files are compressed, limited in size and
+// number, and readable only by their owner.
 
 import {chmod, type FileHandle, mkdir, open, readdir, rm} from 'node:fs/promises';
 import {join} from 'node:path';
@@ -9,18 +10,18 @@ import type {ConsoleEvent} from '../../state/console-state.ts';
 import {RecordLines} from '../../state/recording.ts';
 import {version} from '../../version.ts';
 
-/** A file is closed when it is this long or this old, and only so many are kept: at most 64 MiB a cluster. */
-const fileBytes = 8 * 1024 * 1024;
-const fileMs = 6 * 60 * 60_000;
+/** A file is closed at this size or age. With the number of retained files, a cluster uses at most 64 MiB. */
+const maxFileBytes = 8 * 1024 * 1024;
+const maxFileAgeMs = 6 * 60 * 60_000;
 const retainedFiles = 8;
-/** What is not written after this long is lost with a crash. */
+/** A crash loses at most this much of the recording. */
 const flushMs = 5000;
-/** A disk that takes no more is not waited for: beyond this nothing is recorded until it does. */
-const waitingBytes = 4 * 1024 * 1024;
+/** If the disk stalls, events beyond this backlog are dropped so that the console does not wait. */
+const maxBacklogBytes = 4 * 1024 * 1024;
 
 export type FlightRecorder = {
   record(event: ConsoleEvent): void;
-  /** Writes what is left. Never rejects. */
+  /** Flushes the remaining events. Never rejects. */
   close(): Promise<void>;
 };
 
@@ -29,7 +30,7 @@ export type FlightRecorderOptions = {
   readonly summary: ConsoleSummary;
   readonly config?: string;
   now(): {readonly at: number; readonly zoneOffsetMinutes: number};
-  /** Told once, when recording is over because it cannot be written. */
+  /** Called once, when recording stops because of a write error. */
   failed(thrown: unknown): void;
 };
 
@@ -37,7 +38,7 @@ export function recordingsDirectory(env: FlightRecorderOptions['env'], cluster: 
   return join(stateDirectory(env), 'recordings', cluster.replaceAll(/[^\w.-]/g, '_'));
 }
 
-/** Starts with the first event. A recorder that fails says so and stops; the console goes on. */
+/** Recording begins with the first event. On failure, the recorder reports it and stops, and the console continues. */
 export function startFlightRecorder(options: FlightRecorderOptions): FlightRecorder {
   let current: RecordingFile | undefined;
   let broken = false;
@@ -46,7 +47,7 @@ export function startFlightRecorder(options: FlightRecorderOptions): FlightRecor
     broken = true;
     options.failed(thrown);
   };
-  const fileNow = (): RecordingFile => {
+  const currentFile = (): RecordingFile => {
     if (current !== undefined && !current.isFull()) return current;
     void current?.close();
     current = new RecordingFile(options, fail);
@@ -56,7 +57,7 @@ export function startFlightRecorder(options: FlightRecorderOptions): FlightRecor
     record(event) {
       if (broken) return;
       try {
-        fileNow().add(event);
+        currentFile().add(event);
       } catch (thrown) {
         fail(thrown);
       }
@@ -74,7 +75,7 @@ class RecordingFile {
   readonly #written: Promise<void>;
   #dirty = false;
   #bytes = 0;
-  #waiting = 0;
+  #backlogBytes = 0;
 
   constructor({env, summary, config, now}: FlightRecorderOptions, failed: (thrown: unknown) => void) {
     const {at, zoneOffsetMinutes} = now();
@@ -88,11 +89,11 @@ class RecordingFile {
   }
 
   isFull(): boolean {
-    return this.#bytes >= fileBytes || this.#now().at - this.#startedAt >= fileMs;
+    return this.#bytes >= maxFileBytes || this.#now().at - this.#startedAt >= maxFileAgeMs;
   }
 
   add(event: ConsoleEvent): void {
-    if (this.#waiting > waitingBytes) return;
+    if (this.#backlogBytes > maxBacklogBytes) return;
     this.#put(this.#lines.line(event, this.#now().at));
   }
 
@@ -105,13 +106,13 @@ class RecordingFile {
   #put(line: string): void {
     if (line === '') return;
     this.#dirty = true;
-    this.#waiting += line.length;
+    this.#backlogBytes += line.length;
     this.#gzip.write(line, () => {
-      this.#waiting -= line.length;
+      this.#backlogBytes -= line.length;
     });
   }
 
-  /** Whole blocks reach the file, so that a console that is killed leaves a recording that can be read. */
+  /** Writes complete gzip blocks, so that the recording is readable even if the console is killed. */
   #flush(): void {
     if (!this.#dirty) return;
     this.#dirty = false;

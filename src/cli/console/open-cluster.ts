@@ -22,7 +22,7 @@ import {printWarnings} from '../loaded-config.ts';
 import type {FlightRecorder} from './flight-recorder.ts';
 import {startFlightRecorder} from './flight-recorder.ts';
 
-/** One configuration with its connections. Passwords are asked for before the console has the keyboard, never afterwards. */
+/** A configuration with its connections. Passwords are requested before the console takes over the keyboard. */
 export type OpenCluster = {
   readonly loaded: LoadedConfig;
   readonly transport: Transport;
@@ -35,11 +35,11 @@ export async function openCluster(path: string | undefined, io: CliIo, language:
   const loaded = await loadConfig(findConfig(path, io.env, io.cwd), io.env);
   printWarnings(io, loaded.warnings, language);
   const answers = new Map<string, Secret>();
-  let asked = false;
+  let isConsoleOpen = false;
   const transport = openTransport(loaded.config, {
     secrets: loaded.secrets,
     askPassword: async (prompt) => {
-      if (asked) throw noPromptNow(prompt);
+      if (isConsoleOpen) throw promptUnavailableError(prompt);
       const answer = new Secret(await io.ask(translate(prompt, language), {hidden: true}));
       answers.set(String(prompt), answer);
       return answer;
@@ -49,16 +49,16 @@ export async function openCluster(path: string | undefined, io: CliIo, language:
     loaded,
     transport,
     answers,
-    recorder: recorderOf(loaded, io),
+    recorder: startRecorder(loaded, io),
     async askForPasswords(watchOnly) {
       await askForPasswords(loaded, transport, watchOnly, io.signal);
-      asked = true;
+      isConsoleOpen = true;
     },
   };
 }
 
-/** A confirmation names its cluster: two of one name could be taken for each other. */
-export function refuseSameName(clusters: readonly OpenCluster[]): void {
+/** A confirmation identifies its cluster by name, so two clusters with the same name could be confused. */
+export function refuseDuplicateNames(clusters: readonly OpenCluster[]): void {
   const names = clusters.map(({loaded}) => loaded.config.cluster.name);
   const twice = names.find((name, index) => names.indexOf(name) !== index);
   if (twice === undefined) return;
@@ -71,8 +71,8 @@ export function refuseSameName(clusters: readonly OpenCluster[]): void {
   });
 }
 
-/** Once the console has the keyboard nobody else can ask on it. */
-function noPromptNow(prompt: Text): HpchaError {
+/** Once the console has the keyboard, no password prompt can be shown. */
+function promptUnavailableError(prompt: Text): HpchaError {
   return new HpchaError({
     code: 'auth',
     where: 'console',
@@ -82,8 +82,9 @@ function noPromptNow(prompt: Text): HpchaError {
 }
 
 /**
- * Where sudo may ask for a password, one privileged command before the console opens lets it ask. A watching console asks no more
- * than a look: an account that may do nothing else would be refused `true`, and its administrator told of a trespass.
+ * Runs one privileged command on each controller before the console opens, so that sudo can prompt for a password. A
+ * read-only console runs a probe instead of `true`: sudo would refuse `true` to a restricted account and report the
+ * attempt to the administrator.
  */
 async function askForPasswords(
   loaded: LoadedConfig,
@@ -91,38 +92,38 @@ async function askForPasswords(
   watchOnly: boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  const asking = loaded.config.nodes.controllers.filter(({ssh}) => ssh.user !== 'root' && ssh.become !== 'none');
-  for (const {hostname} of asking) {
+  const sudoHosts = loaded.config.nodes.controllers.filter(({ssh}) => ssh.user !== 'root' && ssh.become !== 'none');
+  for (const {hostname} of sudoHosts) {
     const {inspector, reader} = transport.connection(hostname);
     try {
       if (watchOnly) await reader.read(hostTablesCommand(), signal);
       else await inspector.inspect(['true'], {timeoutMs: 20_000}, signal);
     } catch {
-      // Not reachable, or refused: the console says so on its own screen, for every controller.
+      // The console shows unreachable controllers and rejected logins on its own screen.
     }
   }
 }
 
-export type ConsoleRecorder = FlightRecorder & {complainTo(failed: (thrown: unknown) => void): void};
+export type ConsoleRecorder = FlightRecorder & {reportFailureTo(failed: (thrown: unknown) => void): void};
 
-/** What goes wrong with it before the console is open is told as soon as it is. */
-function recorderOf(loaded: LoadedConfig, io: CliIo): ConsoleRecorder {
+/** A failure that occurs before the console is open is reported as soon as it opens. */
+function startRecorder(loaded: LoadedConfig, io: CliIo): ConsoleRecorder {
   const first = Promise.withResolvers<unknown>();
   const recorder = startFlightRecorder({
     env: io.env,
-    summary: summaryOf(loaded, actorText(currentActor(io.env))),
+    summary: consoleSummary(loaded, actorText(currentActor(io.env))),
     config: recordedConfig(loaded.config),
     now: wallClock,
     failed: first.resolve,
   });
-  return {...recorder, complainTo: (failed) => void first.promise.then(failed)};
+  return {...recorder, reportFailureTo: (failed) => void first.promise.then(failed)};
 }
 
 export function wallClock(): ReturnType<ConsoleDeps['now']> {
   return {at: Date.now(), zoneOffsetMinutes: -new Date().getTimezoneOffset()};
 }
 
-export function summaryOf({config}: LoadedConfig, actor: string): ConsoleSummary {
+export function consoleSummary({config}: LoadedConfig, actor: string): ConsoleSummary {
   return {
     cluster: config.cluster.name,
     vip: config.network.vip,

@@ -10,43 +10,43 @@ import type {ConsoleSite, RunConsoleOptions} from './run-console.ts';
 
 export type OpenSite = {readonly deps: ConsoleDeps; readonly store: Store; readonly effects: EffectPerformer};
 
-/** What the reducer of a site may want of the console as a whole. */
+/** The effects of a site's reducer that concern the whole console. */
 export type SiteTargets = Omit<EffectTargets, 'deps' | 'dispatch'>;
 
 export const tickMs = 5000;
 
-export type SiteLife = Pick<RunConsoleOptions, 'choice' | 'mode'> & {
+export type SiteSettings = Pick<RunConsoleOptions, 'choice' | 'mode'> & {
   readonly size: {readonly columns: number; readonly rows: number};
   isStalled(): boolean;
 };
 
 export function openSite(
   {deps, history = [], alerts = [], incidents = []}: ConsoleSite,
-  life: SiteLife,
+  settings: SiteSettings,
   targets: SiteTargets,
 ): OpenSite {
   const {at, zoneOffsetMinutes} = deps.now();
   const store: Store = createStore({
     initial: initialState({
       summary: deps.summary,
-      language: life.choice.language,
-      size: life.size,
+      language: settings.choice.language,
+      size: settings.size,
       now: at,
       zoneOffsetMinutes,
-      mode: life.mode,
+      mode: settings.mode,
       history,
       alerts,
       incidents,
     }),
     perform: (effect) => effects.perform(effect),
     observe: (event) => deps.record?.(event),
-    isStalled: life.isStalled,
+    isStalled: settings.isStalled,
   });
   const effects = performEffects({deps, dispatch: (event) => store.dispatch(event), ...targets});
   return {deps, store, effects};
 }
 
-/** Time and judgements as events, until the returned function is called. */
+/** Dispatches ticks and judgements as events until the returned function is called. */
 export function feedSite({store, deps}: OpenSite): () => void {
   const tick = (): void => store.dispatch({type: 'tick', ...deps.now()});
   const ticking = setInterval(tick, tickMs);

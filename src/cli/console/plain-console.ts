@@ -1,4 +1,4 @@
-// The console in lines, for a screen reader or a terminal that can nothing else: changes come as lines, commands go in as lines.
+// The plain console, for screen readers and simple terminals. It prints changes as lines and reads commands as lines.
 
 import {createInterface} from 'node:readline';
 import type {Readable} from 'node:stream';
@@ -7,7 +7,7 @@ import type {Language} from '../../core/message.ts';
 import type {Plan} from '../../core/plan.ts';
 import {type ConsoleState, topLayer} from '../../state/console-state.ts';
 import type {Layer} from '../../state/layers.ts';
-import {linesOf} from '../run/event-lines.ts';
+import {eventLines} from '../run/event-lines.ts';
 import {feedSite, openSite, type SiteTargets, tickMs} from './open-site.ts';
 import {type ConsoleSite, onSignals, type RunConsoleOptions} from './run-console.ts';
 import {siteFront} from './sites.ts';
@@ -17,7 +17,7 @@ export type PlainConsoleOptions = Pick<RunConsoleOptions, 'sites' | 'mode' | 'ch
   readonly print: (text: string) => void;
 };
 
-/** Resolves with the exit code when it was left: 0 by `quit` or the end of the input, 128+n by a signal. */
+/** Resolves to the exit code: 0 after `quit` or the end of input, and 128+n after a signal. */
 export async function runPlainConsole(options: PlainConsoleOptions): Promise<number> {
   const {changeLines, pageLines} = await import('../../views/plain-lines.ts');
   const {makeStyle} = await import('../../views/kit/style.ts');
@@ -32,31 +32,37 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
     ring: (text) => report([text]),
     enterSite: (name) => front.enter(name),
   };
-  const life = {choice: options.choice, mode: options.mode, size: {columns: 160, rows: 300}, isStalled: () => false};
+  const settings = {
+    choice: options.choice,
+    mode: options.mode,
+    size: {columns: 160, rows: 300},
+    isStalled: () => false,
+  };
   const [firstSite, ...otherSites] = options.sites.map((site) => withRunLines(site, report, style.language));
   if (firstSite === undefined) return 0;
-  const first = openSite(firstSite, life, targets);
-  const sites = [first, ...otherSites.map((site) => openSite(site, life, targets))];
+  const first = openSite(firstSite, settings, targets);
+  const sites = [first, ...otherSites.map((site) => openSite(site, settings, targets))];
   const front = siteFront(first, sites.slice(1));
   let announced = front.store.current();
   let items: readonly string[] = [];
   const showPage = (): void => {
     const page = pageLines(front.store.current(), style);
     items = page.items;
-    report([...page.lines, ...asking(front.store.current(), style.text('plain.confirm'))]);
+    report([...page.lines, ...promptLines(front.store.current(), style.text('plain.confirm'))]);
   };
   const announce = (): void => {
     const now = front.store.current();
-    // Between two clusters nothing has changed: what is wrong in one would be told as over because the other is well.
+    // Changes are not announced across clusters. A problem in one would be reported as resolved just because the other
+    // is healthy.
     if (announced.summary.cluster === now.summary.cluster) report(changeLines(announced, now, style));
-    const turned = pageOf(announced) !== pageOf(now);
+    const isNewPage = pageIdentity(announced) !== pageIdentity(now);
     announced = now;
-    if (turned) showPage();
+    if (isNewPage) showPage();
   };
   const stopListening = onSignals((code) => ended.resolve(code));
   const stopFeeding = sites.map(feedSite);
   front.store.subscribe(announce);
-  const telling = setInterval(() => front.reportSites(), tickMs);
+  const reportTimer = setInterval(() => front.reportSites(), tickMs);
   const lines = createInterface({input: options.input, terminal: false});
   lines.on('line', (line) => {
     const at = front.store.current().now;
@@ -67,7 +73,7 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
         at: Math.max(at, first.deps.now().at),
         extent: {items: item === undefined ? null : [item], last: 0, page: 1},
       });
-    takeLine(line.trim(), {state: front.store.current(), items, command, showPage, front});
+    handleLine(line.trim(), {state: front.store.current(), items, command, showPage, front});
   });
   lines.on('close', () => ended.resolve(0));
   report([style.text('plain.welcome')]);
@@ -75,7 +81,7 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
     return await ended.promise;
   } finally {
     stopListening();
-    clearInterval(telling);
+    clearInterval(reportTimer);
     lines.close();
     for (const stop of stopFeeding) stop();
     for (const {effects} of sites) effects.close();
@@ -83,7 +89,7 @@ export async function runPlainConsole(options: PlainConsoleOptions): Promise<num
   }
 }
 
-/** What the run that is followed says, as it says it: the same lines as on the command line. */
+/** Prints the events of the followed run in the same form as the command line. */
 function withRunLines(site: ConsoleSite, report: (lines: readonly string[]) => void, language: Language): ConsoleSite {
   const {deps} = site;
   return {
@@ -96,7 +102,7 @@ function withRunLines(site: ConsoleSite, report: (lines: readonly string[]) => v
           runId,
           (event) => {
             if (event.type === 'run-started') plan = event.plan;
-            report(linesOf(event, plan, {verbose: false, language}));
+            report(eventLines(event, plan, {verbose: false, language}));
             listener(event);
           },
           failed,
@@ -106,7 +112,7 @@ function withRunLines(site: ConsoleSite, report: (lines: readonly string[]) => v
   };
 }
 
-type Taking = {
+type LineContext = {
   readonly state: ConsoleState;
   readonly items: readonly string[];
   command(id: CommandId, item?: string): void;
@@ -114,8 +120,8 @@ type Taking = {
   readonly front: ReturnType<typeof siteFront>;
 };
 
-/** A line is an answer where one is wanted, a number where something can be opened, else a command. */
-function takeLine(line: string, {state, items, command, showPage, front}: Taking): void {
+/** A line answers an open prompt, opens an item by its number, or is a command. */
+function handleLine(line: string, {state, items, command, showPage, front}: LineContext): void {
   const layer = topLayer(state);
   const {store} = front;
   if (layer.kind === 'confirm' || layer.kind === 'field' || layer.kind === 'acknowledge') {
@@ -142,14 +148,14 @@ function asksYesOrNo({kind}: Layer): boolean {
   return ['operate', 'plan', 'cancel', 'quit', 'attach'].includes(kind);
 }
 
-/** After a dialog: what can be answered. A list says itself that its numbers open something. */
-function asking(state: ConsoleState, confirm: string): readonly string[] {
+/** The prompt to print after a confirmation dialog. Lists print their own instructions. */
+function promptLines(state: ConsoleState, confirm: string): readonly string[] {
   const layer = topLayer(state);
   return layer.kind === 'confirm' ? [confirm] : [];
 }
 
-/** What makes it another page: another layer, another stage of a plan, another field. */
-function pageOf(state: ConsoleState): string {
+/** Changes whenever the page must be printed again: for another layer, plan status or field. */
+function pageIdentity(state: ConsoleState): string {
   const layer = topLayer(state);
   const more =
     layer.kind === 'plan' ? layer.status.kind : layer.kind === 'confirm' ? `${layer.field} ${layer.fault ?? ''}` : '';

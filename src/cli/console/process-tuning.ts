@@ -4,21 +4,22 @@ import {flushCompileCache} from 'node:module';
 import {setFlagsFromString} from 'node:v8';
 
 /**
- * Lets the collector run often rather than grow the young generation. Trading code speed for memory as well
- * (`--optimize-for-size`) saved another 40 MiB and cost a third of the processor time of each key and each poll.
+ * Makes the garbage collector run more often instead of growing the young generation. `--optimize-for-size` would save
+ * another 40 MiB, but makes every key press and poll use a third more CPU time.
  */
 export function keepHeapSmall(): void {
-  // Node holds the compiled code of every file until it has written it.
+  // Node keeps the compiled code of every file in memory until the cache is written.
   flushCompileCache();
   setFlagsFromString('--semi-space-growth-factor=1');
 }
 
 /**
- * Node writes to a terminal synchronously; this makes it queue instead. The handle is private, so every step is guarded:
- * without it only this protection is lost. Returns whether the terminal has yet to take what was written.
+ * Keeps a terminal that does not read (Ctrl-S, a frozen SSH session) from blocking the process. Node writes to
+ * terminals synchronously, and this makes it queue instead. The handle is private, so a missing one only disables the
+ * protection. The returned function reports whether output is still queued.
  */
 export function unblockTerminal(stdout: NodeJS.WriteStream, stderr: NodeJS.WriteStream): () => boolean {
-  // stderr is the same terminal: one last escape sequence on it would hang a console that is told to leave.
+  // stderr is the same terminal, and a final escape sequence written to it would block the exit.
   for (const stream of [stdout, stderr]) setNonBlocking(Reflect.get(stream, '_handle'));
   return () => stdout.writableNeedDrain;
 }

@@ -20,7 +20,7 @@ export type ConsoleTerminal = {
   readonly stderr: NodeJS.WriteStream;
 };
 
-/** One cluster, and what is remembered about it from earlier. */
+/** One cluster, with the state that earlier sessions stored. */
 export type ConsoleSite = {
   readonly deps: ConsoleDeps;
   readonly history?: readonly string[];
@@ -29,7 +29,7 @@ export type ConsoleSite = {
 };
 
 export type RunConsoleOptions = {
-  /** The one that is shown first, and the others. */
+  /** The first site is shown initially. */
   readonly sites: readonly [ConsoleSite, ...ConsoleSite[]];
   readonly mode: 'watch' | 'operate' | 'watch-only';
   readonly bell: boolean;
@@ -37,16 +37,16 @@ export type RunConsoleOptions = {
   readonly terminal: ConsoleTerminal;
 };
 
-/** A terminal that does not take its last words is left behind after this. */
-const farewellMs = 1000;
-/** A size that has not changed for so long is the one to draw for. */
+/** After a signal, the process exits after this time even if the terminal has not read the final output. */
+const exitGraceMs = 1000;
+/** The screen is redrawn once its size has been stable for this long. */
 const resizeSettlesMs = 150;
 const signals = {SIGHUP: 129, SIGINT: 130, SIGTERM: 143} as const;
 
-/** Resolves with the exit code when the console has been left: 0, 70 for a bug, 128+n for a signal. */
+/** Resolves to the exit code: 0, 70 after a bug, or 128+n after a signal. */
 export async function runConsole(options: RunConsoleOptions): Promise<number> {
   const {terminal} = options;
-  // Ink and React are loaded here and nowhere else: no other command pays for them.
+  // Ink and React are imported only here, so that other commands start quickly.
   const {openConsole} = await import('../../views/open-console.tsx');
   const isStalled = unblockTerminal(terminal.stdout, terminal.stderr);
   let exitCode = 0;
@@ -57,82 +57,82 @@ export async function runConsole(options: RunConsoleOptions): Promise<number> {
     ring: options.bell ? ringOn(terminal.stdout, isStalled) : () => undefined,
     enterSite: (name) => front.enter(name),
   };
-  const life = {choice: options.choice, mode: options.mode, size: sizeOf(terminal.stdout), isStalled};
+  const settings = {choice: options.choice, mode: options.mode, size: terminalSize(terminal.stdout), isStalled};
   const [firstSite, ...otherSites] = options.sites;
-  const first = openSite(firstSite, life, targets);
-  const sites = [first, ...otherSites.map((site) => openSite(site, life, targets))];
+  const first = openSite(firstSite, settings, targets);
+  const sites = [first, ...otherSites.map((site) => openSite(site, settings, targets))];
   const front = siteFront(first, sites.slice(1));
   const ui = openConsole({store: front.store, now: () => first.deps.now().at, ...options.choice, ...terminal});
-  // Only now: with another flag V8 refuses the compiled code of what is still to be loaded.
+  // This must follow the imports: once a flag changes, V8 rejects the cached code of modules that are loaded later.
   keepHeapSmall();
   const stopFeeding = sites.map((site) => feed(site, terminal));
-  const stopMending = mendAfterResize(terminal.stdout, isStalled, () => ui.redraw());
-  const stopTelling = reportSites(front, sites.length > 1);
+  const stopRedrawing = redrawAfterResize(terminal.stdout, isStalled, () => ui.redraw());
+  const stopReporting = reportSites(front, sites.length > 1);
   const leave = (code: number): void => {
     exitCode = code;
     ui.close();
-    setTimeout(() => process.exit(code), farewellMs).unref();
+    setTimeout(() => process.exit(code), exitGraceMs).unref();
   };
   const stopListening = onSignals(leave);
-  const stopMinding = onHangUp(terminal, () => leave(signals.SIGHUP));
+  const stopWatchingHangUp = onHangUp(terminal, () => leave(signals.SIGHUP));
   try {
     await ui.closed;
   } catch (thrown) {
-    // After the alternate screen is gone, or the message would go with it.
+    // Printed after the alternate screen has closed, or the message would disappear with it.
     terminal.stderr.write(
       `hpcha-tui: the console failed: ${thrown instanceof Error ? thrown.stack : String(thrown)}\n`,
     );
     exitCode = 70;
   } finally {
-    stopTelling();
-    stopMending();
+    stopReporting();
+    stopRedrawing();
     for (const stop of stopFeeding) stop();
     for (const {effects} of sites) effects.close();
     front.store.close();
     stopListening();
-    stopMinding();
+    stopWatchingHangUp();
   }
   for (const {store} of sites) printProgress(store, terminal);
   return exitCode;
 }
 
-/** Several clusters begin with the list of them; how they are is told with every tick and whenever one of them changes. */
+/** With several clusters, the console opens on their list. Their status is refreshed on every tick and every change. */
 function reportSites(front: SiteFront, several: boolean): () => void {
   front.reportSites();
-  const nowhere = {items: null, last: 0, page: 1};
-  if (several) front.store.dispatch({type: 'command', id: 'sites', at: front.store.current().now, extent: nowhere});
+  const emptyExtent = {items: null, last: 0, page: 1};
+  if (several) front.store.dispatch({type: 'command', id: 'sites', at: front.store.current().now, extent: emptyExtent});
   const telling = setInterval(() => front.reportSites(), tickMs);
   return () => clearInterval(telling);
 }
 
 /**
- * What was drawn for one size may reach a terminal that has another by then: it lies where Ink does not look for it, and
- * nothing would ever take it away. So everything is drawn anew once the size has settled.
+ * Output for one size may arrive after the terminal has been resized again. Ink does not know about those leftovers and
+ * would never erase them, so the whole screen is redrawn once the size is stable.
  */
-function mendAfterResize(stdout: NodeJS.WriteStream, isStalled: () => boolean, redraw: () => void): () => void {
+function redrawAfterResize(stdout: NodeJS.WriteStream, isStalled: () => boolean, redraw: () => void): () => void {
   let timer: NodeJS.Timeout | undefined;
-  const mend = (): void => {
-    if (isStalled()) later();
+  const redrawUnlessStalled = (): void => {
+    if (isStalled()) schedule();
     else redraw();
   };
-  const later = (): void => {
+  const schedule = (): void => {
     clearTimeout(timer);
-    timer = setTimeout(mend, resizeSettlesMs);
+    timer = setTimeout(redrawUnlessStalled, resizeSettlesMs);
   };
-  stdout.on('resize', later);
+  stdout.on('resize', schedule);
   return () => {
-    stdout.off('resize', later);
+    stdout.off('resize', schedule);
     clearTimeout(timer);
   };
 }
 
-function sizeOf(stdout: NodeJS.WriteStream): {readonly columns: number; readonly rows: number} {
+function terminalSize(stdout: NodeJS.WriteStream): {readonly columns: number; readonly rows: number} {
   return {columns: stdout.columns ?? 80, rows: stdout.rows ?? 24};
 }
 
-/** Time, size and judgements as events, until the returned function is called. */
+/** Dispatches ticks, terminal sizes and judgements as events until the returned function is called. */
 function feed(site: OpenSite, {stdout}: ConsoleTerminal): () => void {
-  const resized = (): void => site.store.dispatch({type: 'resized', ...sizeOf(stdout)});
+  const resized = (): void => site.store.dispatch({type: 'resized', ...terminalSize(stdout)});
   stdout.on('resize', resized);
   const stopFeeding = feedSite(site);
   return () => {
@@ -149,23 +149,23 @@ export function onSignals(leave: (exitCode: number) => void): () => void {
   };
 }
 
-/** A terminal that is gone fails every write; that is leaving, not a fault. Listens on until the process ends. */
+/** After a hang-up, every write to the terminal fails. That is a normal exit rather than an error. */
 function onHangUp({stdin, stdout, stderr}: ConsoleTerminal, leave: () => void): () => void {
   let open = true;
-  const gone = (): void => {
+  const onError = (): void => {
     if (open) leave();
   };
-  // Whichever comes first: the signal, a write that fails, or a read that does (EIO).
-  stdin.on('error', gone);
-  stdout.on('error', gone);
-  stderr.on('error', gone);
+  // A hang-up may first appear as the signal, a failed write or a failed read (EIO).
+  stdin.on('error', onError);
+  stdout.on('error', onError);
+  stderr.on('error', onError);
   return () => {
-    // The listeners stay: last words may still fail after the console has closed.
+    // The listeners stay installed, because the final output may still fail after the console has closed.
     open = false;
   };
 }
 
-/** Leaving never stops a run; the last line says how to see it again. */
+/** Quitting never stops a run, so this prints how to attach to it again. */
 export function printProgress(store: Store, terminal: Pick<ConsoleTerminal, 'stderr'>): void {
   const runId = runGoingOn(store.current());
   if (runId !== null) terminal.stderr.write(`run ${runId} continues: hpcha-tui runs attach ${runId}\n`);

@@ -8,7 +8,7 @@ import type {ConsoleState} from '../../state/console-state.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Resolves to the path of the text; the JSON has the same name. Rejects where it cannot be written. */
+/** Resolves to the path of the text file. The JSON file has the same base name. */
 export async function saveTicket(
   screen: string,
   state: ConsoleState,
@@ -19,7 +19,7 @@ export async function saveTicket(
   await chmod(directory, 0o700);
   const name = join(directory, new Date(world.at).toISOString().replaceAll(':', '-'));
   const {summary, judgement, snapshot, feed, runs} = state;
-  // 64-bit seqnos are no JSON numbers: they are written as text.
+  // JSON numbers cannot hold 64-bit seqnos, so they are written as strings.
   const known = JSON.stringify(
     {schema: 1, at: new Date(world.at).toISOString(), summary, judgement, snapshot, feed, runs},
     (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value),

@@ -11,20 +11,20 @@ import {sameValue} from '../../state/store.ts';
 import type {OpenSite} from './open-site.ts';
 
 export type SiteFront = {
-  /** The store of whichever site is shown. */
+  /** The store of the site that is shown. */
   readonly store: Store;
   /** Shows that site; an unknown name changes nothing. */
   enter(name: string): void;
-  /** Reads a line with the words of the site that is shown. */
+  /** Parses a command line in the context of the site that is shown. */
   read(line: string): LineMeaning;
-  /** Tells the site that is shown how all of them are. */
+  /** Sends the status of all sites to the one that is shown. */
   reportSites(): void;
 };
 
-const nothing: ReadonlySet<string> = new Set();
-const moments: ReadonlySet<string> = new Set(['at']);
+const noFields: ReadonlySet<string> = new Set();
+const timestampFields: ReadonlySet<string> = new Set(['at']);
 
-/** `sites` is never empty; the first one is shown. */
+/** The first site is shown initially. */
 export function siteFront(first: OpenSite, others: readonly OpenSite[]): SiteFront {
   const sites = [first, ...others];
   let active = first;
@@ -32,9 +32,9 @@ export function siteFront(first: OpenSite, others: readonly OpenSite[]): SiteFro
   const reportSites = (): void => {
     const summaries = sites.map(({store}) => summarise(store.current()));
     const {sites: known} = active.store.current();
-    // When a cluster was last judged moves all the time; that is told to whoever looks at the list, and to nobody else.
-    const looking = topLayer(active.store.current()).kind === 'sites';
-    if (sameValue(known, summaries, looking ? nothing : moments)) return;
+    // The time of the last judgement changes constantly, so it triggers an update only while the list of sites is open.
+    const isListOpen = topLayer(active.store.current()).kind === 'sites';
+    if (sameValue(known, summaries, isListOpen ? noFields : timestampFields)) return;
     active.store.dispatch({type: 'sites-seen', sites: summaries});
   };
   for (const site of sites) {

@@ -4,16 +4,19 @@ import {appendFile, mkdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 
 export type StoredLines = {
-  /** The newest lines, oldest first; [] where there is no file yet. */
+  /** The newest lines, oldest first. Empty if the file does not exist. */
   read(): Promise<readonly string[]>;
   append(line: string): Promise<void>;
 };
 
-/** At most twice `limit` lines lie in the file: then the newest `limit` are written anew. Consoles side by side only append. */
+/**
+ * When the file exceeds twice `limit` lines, it is rewritten with the newest `limit`. Otherwise it is only appended to,
+ * so concurrent consoles can share it.
+ */
 export function storedLines(path: string, limit: number): StoredLines {
   let written = Promise.resolve();
   const read = async (): Promise<readonly string[]> => {
-    const text = await readIfThere(path);
+    const text = await readIfExists(path);
     return text
       .split('\n')
       .filter((line) => line !== '')
@@ -22,7 +25,7 @@ export function storedLines(path: string, limit: number): StoredLines {
   const append = async (line: string): Promise<void> => {
     await mkdir(dirname(path), {recursive: true, mode: 0o700});
     await appendFile(path, `${line.replaceAll('\n', ' ')}\n`, {mode: 0o600});
-    const text = await readIfThere(path);
+    const text = await readIfExists(path);
     if (text.split('\n').length <= limit * 2) return;
     await writeFile(`${path}.new`, `${(await read()).join('\n')}\n`, {mode: 0o600});
     await rename(`${path}.new`, path);
@@ -30,7 +33,7 @@ export function storedLines(path: string, limit: number): StoredLines {
   return {
     read,
     append(line) {
-      // One after the other: two lines at once must not be mixed with a rewriting of the file.
+      // Appends are serialised, so that none overlaps a rewrite of the file.
       const next = written.then(() => append(line));
       written = next.catch(() => undefined);
       return next;
@@ -38,7 +41,7 @@ export function storedLines(path: string, limit: number): StoredLines {
   };
 }
 
-async function readIfThere(path: string): Promise<string> {
+async function readIfExists(path: string): Promise<string> {
   try {
     return await readFile(path, 'utf8');
   } catch (thrown) {

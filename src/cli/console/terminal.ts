@@ -12,7 +12,7 @@ export type ScreenChoice = {
 
 export type ScreenFlags = {readonly lang?: Language; readonly theme?: ThemeName; readonly color: boolean};
 
-/** The flags of a command line that say how the screen shall look. */
+/** The command-line options that affect the screen. */
 export function screenFlags({
   lang,
   theme,
@@ -29,20 +29,20 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 /** NO_COLOR (any non-empty value) and --no-color win over everything else, then --theme over HPCHA_THEME. */
 export function chooseScreen(env: Environment, flags: ScreenFlags): ScreenChoice {
-  // POSIX: LC_ALL over LC_CTYPE over LANG for characters; LC_MESSAGES for words.
+  // POSIX: LC_ALL overrides LC_CTYPE (characters) and LC_MESSAGES (language), and those override LANG.
   const characters = firstSet(env['LC_ALL'], env['LC_CTYPE'], env['LANG']);
   const words = firstSet(env['LC_ALL'], env['LC_MESSAGES'], env['LANG']);
   const utf8 = /utf-?8/i.test(characters);
   const colourless = (env['NO_COLOR'] ?? '') !== '' || !flags.color || env['TERM'] === 'dumb';
   return {
     language: flags.lang ?? (/^ko/i.test(words) ? 'ko' : 'en'),
-    // Asking for Korean by a flag is asking for a terminal that shows it.
+    // An operator who passes --lang ko has a terminal that can show Unicode.
     glyphs: utf8 || flags.lang === 'ko' ? 'unicode' : 'ascii',
     theme: colourless ? 'mono' : (flags.theme ?? themeNamed(env['HPCHA_THEME']) ?? 'dark'),
   };
 }
 
-/** A name that is none is no reason to keep an operator out: the default is used. */
+/** An unknown theme name falls back to the default instead of keeping the console from opening. */
 function themeNamed(name: string | undefined): ThemeName | undefined {
   return themeNames.find((one) => one === name);
 }

@@ -1,23 +1,26 @@
-// The one table of what people typed before: names of the replaced scripts, their flags, and their names for services and phases.
+// The vocabulary of the legacy shell scripts: their file names, their options, and their names for services and phases.
 
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases/command-line.ts';
 
-/** What an old word means today. */
+/** What a legacy script or option means now. */
 export type Meaning =
-  /** Other words in its place; `=` stands for the value that was given. `command`: words that belong in front of all flags. */
+  /** Replaced by other arguments, in which `=` stands for the given value. `command` goes before all options. */
   | {readonly becomes: readonly string[]; readonly command?: readonly string[]}
-  /** Accepted without an effect; the sentence says why on stderr, null: it asks for what is done anyway. */
+  /** Accepted and ignored. The text explains why on stderr; it is null if the option asks for the default behaviour. */
   | {readonly accepted: Text | null}
-  /** Not done. One sentence, and the line to type instead. `refused`: it would have deleted data (exit code 77 instead of 64). */
-  | {readonly answer: Text; readonly type: Text; readonly refused?: true};
+  /**
+   * Rejected, with an explanation and what to do instead. `refused` marks options that would have
+   * deleted data, which exit with 77 instead of 64.
+   */
+  | {readonly explanation: Text; readonly instead: Text; readonly refused?: true};
 
 export type OldWord = {
-  /** Commands of today and old scripts that know it. */
+  /** The current commands and legacy scripts that accept it. */
   readonly of: readonly string[];
-  /** A flag, or a plain word of an old script. */
+  /** An option, or a positional argument of a legacy script. */
   readonly word: string;
-  /** It takes a value; with a list: only these values are meant, others are today's. */
+  /** Set if it takes a value. With a list, the entry applies only to those values. */
   readonly value?: true | readonly string[];
   readonly means: Meaning;
 };
@@ -25,7 +28,7 @@ export type OldWord = {
 export type OldScript = {
   readonly names: readonly string[];
   readonly means: Meaning;
-  /** Exit codes that callers of the script rely on; left out: those of today's command. */
+  /** The exit codes that callers of the script rely on. Default: those of the current command. */
   readonly exits?: 'always 0' | '0 or 1';
 };
 
@@ -41,10 +44,10 @@ const phaseScripts = [
 const images = t('container images are distributed through the files section of the configuration file');
 
 const backupPhase = {
-  answer: t(
+  explanation: t(
     'the backup phase of the legacy scripts no longer exists; it only checked that the backup scripts were installed',
   ),
-  type: 'hpcha-tui backup',
+  instead: 'hpcha-tui backup',
 };
 
 export const oldWords: readonly OldWord[] = [
@@ -76,8 +79,10 @@ export const oldWords: readonly OldWord[] = [
     word: '--reset-all',
     means: {
       refused: true,
-      answer: t('--reset-all would delete data, which hpcha-tui never does; running setup again repairs what differs'),
-      type: t('run hpcha-tui setup; to restore a backup, run hpcha-tui restore'),
+      explanation: t(
+        '--reset-all would delete data, which hpcha-tui never does; running setup again repairs what differs',
+      ),
+      instead: t('run hpcha-tui setup; to restore a backup, run hpcha-tui restore'),
     },
   },
   {
@@ -85,8 +90,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--reset-db',
     means: {
       refused: true,
-      answer: t('--reset-db would delete the databases, which hpcha-tui never does'),
-      type: t('to restore a backup, run hpcha-tui restore'),
+      explanation: t('--reset-db would delete the databases, which hpcha-tui never does'),
+      instead: t('to restore a backup, run hpcha-tui restore'),
     },
   },
   {
@@ -94,8 +99,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--reset-redis',
     means: {
       refused: true,
-      answer: t('--reset-redis would delete the Redis data, which hpcha-tui never does'),
-      type: t('hpcha-tui start --phase 3 repairs Redis and keeps its keys'),
+      explanation: t('--reset-redis would delete the Redis data, which hpcha-tui never does'),
+      instead: t('hpcha-tui start --phase 3 repairs Redis and keeps its keys'),
     },
   },
   {
@@ -103,8 +108,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--reset-gluster',
     means: {
       refused: true,
-      answer: t('--reset-gluster would delete the files of the volume, which hpcha-tui never does'),
-      type: t('hpcha-tui replace-brick --host HOST rebuilds one failed brick from the other replicas'),
+      explanation: t('--reset-gluster would delete the files of the volume, which hpcha-tui never does'),
+      instead: t('hpcha-tui replace-brick --host HOST rebuilds one failed brick from the other replicas'),
     },
   },
   {of: ['start'], word: '--phase', value: ['backup'], means: backupPhase},
@@ -114,10 +119,10 @@ export const oldWords: readonly OldWord[] = [
     word: '--phase',
     value: ['8', 'containers'],
     means: {
-      answer: t('--phase {phase}: the phase must be a number from 0 to 7', {
+      explanation: t('--phase {phase}: the phase must be a number from 0 to 7', {
         phase: '=',
       }),
-      type: t(
+      instead: t(
         'hpcha-tui help start lists the phases. To distribute container images (phase 8 of the legacy scripts), list them under files and run hpcha-tui setup',
       ),
     },
@@ -127,15 +132,15 @@ export const oldWords: readonly OldWord[] = [
     word: '--phase',
     value: ['9', 'software'],
     means: {
-      answer: t('--phase {phase}: the phase must be a number from 0 to 7', {
+      explanation: t('--phase {phase}: the phase must be a number from 0 to 7', {
         phase: '=',
       }),
-      type: t(
+      instead: t(
         'hpcha-tui help start lists the phases. To install MPI or Apptainer (phase 9 of the legacy scripts), list them under packages.nodes and run hpcha-tui setup',
       ),
     },
   },
-  // What is not there needs no skipping.
+  // Skipping a phase that no longer exists has no effect.
   {
     of: ['setup', 'start'],
     word: '--skip-phase',
@@ -164,16 +169,16 @@ export const oldWords: readonly OldWord[] = [
     word: '--service',
     value: true,
     means: {
-      answer: t('the services of each controller are listed in its entry in the configuration file'),
-      type: 'hpcha-tui config get nodes.controllers',
+      explanation: t('the services of each controller are listed in its entry in the configuration file'),
+      instead: 'hpcha-tui config get nodes.controllers',
     },
   },
   {
     of: ['parser.py'],
     word: '--current',
     means: {
-      answer: t('hpcha-tui behaves the same on every controller'),
-      type: 'hpcha-tui config get nodes.controllers',
+      explanation: t('hpcha-tui behaves the same on every controller'),
+      instead: 'hpcha-tui config get nodes.controllers',
     },
   },
 
@@ -184,8 +189,8 @@ export const oldWords: readonly OldWord[] = [
     word: '--backup-dir',
     value: true,
     means: {
-      answer: t('the backup directory is configured in the file: set backup.path to {path}', {path: '='}),
-      type: t('hpcha-tui start --phase 2, then hpcha-tui backup'),
+      explanation: t('the backup directory is configured in the file: set backup.path to {path}', {path: '='}),
+      instead: t('hpcha-tui start --phase 2, then hpcha-tui backup'),
     },
   },
   {
@@ -193,8 +198,10 @@ export const oldWords: readonly OldWord[] = [
     word: '--retention',
     value: true,
     means: {
-      answer: t('the number of backups to keep is configured in the file: set backup.keep to {count}', {count: '='}),
-      type: t('hpcha-tui start --phase 2, then hpcha-tui backup'),
+      explanation: t('the number of backups to keep is configured in the file: set backup.keep to {count}', {
+        count: '=',
+      }),
+      instead: t('hpcha-tui start --phase 2, then hpcha-tui backup'),
     },
   },
   {
@@ -202,10 +209,10 @@ export const oldWords: readonly OldWord[] = [
     word: '--services',
     value: true,
     means: {
-      answer: t(
+      explanation: t(
         'a local backup always contains the databases, the configuration and the Slurm state; Redis and the Gluster volume are backed up only to backup.repository',
       ),
-      type: 'hpcha-tui backup',
+      instead: 'hpcha-tui backup',
     },
   },
   {of: ['restore'], word: '--list', means: {becomes: ['--dry-run']}},
@@ -216,10 +223,12 @@ export const oldWords: readonly OldWord[] = [
     word: '--backup-path',
     value: true,
     means: {
-      answer: t(
+      explanation: t(
         'a backup is identified by its timestamp and controller; backups made by the legacy scripts cannot be restored',
       ),
-      type: t('list the backups with hpcha-tui restore --dry-run, then run hpcha-tui restore --from NAME --host HOST'),
+      instead: t(
+        'list the backups with hpcha-tui restore --dry-run, then run hpcha-tui restore --from NAME --host HOST',
+      ),
     },
   },
   {
@@ -227,8 +236,10 @@ export const oldWords: readonly OldWord[] = [
     word: '--services',
     value: true,
     means: {
-      answer: t('--services is not supported: restore one database with --database, or one service with --service'),
-      type: 'hpcha-tui restore --database NAME',
+      explanation: t(
+        '--services is not supported: restore one database with --database, or one service with --service',
+      ),
+      instead: 'hpcha-tui restore --database NAME',
     },
   },
   {of: ['db_backup.sh'], word: '--type', value: ['full'], means: {accepted: null}},
@@ -237,12 +248,12 @@ export const oldWords: readonly OldWord[] = [
     word: '--type',
     value: ['incremental'],
     means: {
-      answer: t('incremental database backups are not supported; every backup is a full backup'),
-      type: 'hpcha-tui backup',
+      explanation: t('incremental database backups are not supported; every backup is a full backup'),
+      instead: 'hpcha-tui backup',
     },
   },
 
-  // How a service comes up is decided by what is seen of it.
+  // How a service is started is now decided from its observed state.
   {of: phaseScripts, word: '--bootstrap', means: {accepted: null}},
   {of: phaseScripts, word: '--join', means: {accepted: null}},
   {of: phaseScripts, word: '--mode', value: true, means: {accepted: null}},
@@ -253,8 +264,8 @@ export const oldWords: readonly OldWord[] = [
     of: ['start_all_services.sh', 'start.sh'],
     word: '--mock',
     means: {
-      answer: t('there are no mock services; the lab runs the real services on this host'),
-      type: 'hpcha-tui lab up',
+      explanation: t('there are no mock services; the lab runs the real services on this host'),
+      instead: 'hpcha-tui lab up',
     },
   },
   {of: ['install_slurm.py'], word: '-c', value: true, means: {becomes: ['--config', '=']}},
@@ -275,15 +286,15 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['node_add.sh'],
     means: {
-      answer: t('the node command updates both the configuration file and the cluster'),
-      type: 'hpcha-tui node add HOST --address IP --like OTHER',
+      explanation: t('the node command updates both the configuration file and the cluster'),
+      instead: 'hpcha-tui node add HOST --address IP --like OTHER',
     },
   },
   {
     names: ['node_remove.sh'],
     means: {
-      answer: t('the node command updates both the configuration file and the cluster'),
-      type: 'hpcha-tui node remove HOST',
+      explanation: t('the node command updates both the configuration file and the cluster'),
+      instead: 'hpcha-tui node remove HOST',
     },
   },
   {names: ['backup.sh', 'db_backup.sh'], means: {becomes: ['backup']}},
@@ -291,8 +302,8 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['redis_backup.sh', 'redis_restore.sh'],
     means: {
-      answer: t('Redis is part of every snapshot in backup.repository'),
-      type: 'hpcha-tui backup; hpcha-tui restore --service redis',
+      explanation: t('Redis is part of every snapshot in backup.repository'),
+      instead: 'hpcha-tui backup; hpcha-tui restore --service redis',
     },
   },
   ...phaseScripts.map(
@@ -301,15 +312,15 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['wait_for_slurmctld.sh'],
     means: {
-      answer: t('the exit code of status shows whether Slurm is ready'),
-      type: 'until hpcha-tui status --service slurm; do sleep 2; done',
+      explanation: t('the exit code of status shows whether Slurm is ready'),
+      instead: 'until hpcha-tui status --service slurm; do sleep 2; done',
     },
   },
   {
     names: ['setup_ssh_passwordless_multihead.sh', 'quick_sudo_setup.sh'],
     means: {
-      answer: t('setup installs the SSH key on hosts that lack it, and prompts for the sudo password if needed'),
-      type: 'hpcha-tui setup',
+      explanation: t('setup installs the SSH key on hosts that lack it, and prompts for the sudo password if needed'),
+      instead: 'hpcha-tui setup',
     },
   },
   {names: ['setup_time_sync.sh'], means: {becomes: ['start', '--phase', '0']}},
@@ -322,19 +333,19 @@ export const oldScripts: readonly OldScript[] = [
       'verify_offline_deployment.sh',
     ],
     means: {
-      answer: t('for offline installation, create a package bundle and set packages.offline to its directory'),
-      type: 'hpcha-tui bundle --release 22.04 --output offline_packages; hpcha-tui setup',
+      explanation: t('for offline installation, create a package bundle and set packages.offline to its directory'),
+      instead: 'hpcha-tui bundle --release 22.04 --output offline_packages; hpcha-tui setup',
     },
   },
   {
     names: ['deploy_apptainers.sh', 'sync_apptainers_to_nodes.sh', 'phase8_containers.sh'],
-    means: {answer: images, type: t('list them under files, then run hpcha-tui setup')},
+    means: {explanation: images, instead: t('list them under files, then run hpcha-tui setup')},
   },
   {
     names: ['start_license_update.sh'],
     means: {
-      answer: t('licence files are distributed through the files section of the configuration file'),
-      type: t('list them under files, then run hpcha-tui setup'),
+      explanation: t('licence files are distributed through the files section of the configuration file'),
+      instead: t('list them under files, then run hpcha-tui setup'),
     },
   },
   {names: ['start_all_services.sh'], means: {becomes: ['start']}},
@@ -344,15 +355,15 @@ export const oldScripts: readonly OldScript[] = [
   {
     names: ['setup_letsencrypt.sh'],
     means: {
-      answer: t('the certificate is configured with web.domain and web.tls.mode: acme'),
-      type: 'hpcha-tui start --phase 6',
+      explanation: t('the certificate is configured with web.domain and web.tls.mode: acme'),
+      instead: 'hpcha-tui start --phase 6',
     },
   },
   {
     names: ['generate_env_files.sh'],
     means: {
-      answer: t('the web services are configured in the web section of the configuration file'),
-      type: 'hpcha-tui start --phase 6',
+      explanation: t('the web services are configured in the web section of the configuration file'),
+      instead: 'hpcha-tui start --phase 6',
     },
   },
   {
@@ -364,7 +375,10 @@ export const oldScripts: readonly OldScript[] = [
   {names: ['galera_new_cluster'], means: {becomes: ['bootstrap-galera']}},
   {
     names: ['mysql'],
-    means: {answer: t('the MariaDB root account has no password; log in locally on a controller'), type: 'sudo mysql'},
+    means: {
+      explanation: t('the MariaDB root account has no password; log in locally on a controller'),
+      instead: 'sudo mysql',
+    },
   },
 ];
 
@@ -374,7 +388,7 @@ const phaseNames = {
 };
 const serviceNames = {database: 'mariadb', storage: 'glusterfs'};
 
-/** Other names for the values of today's flags, by command and flag. */
+/** Legacy names for option values, by command and option. */
 export const oldValues: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, string>>>>>> = {
   setup: {'--skip-phase': phaseNames},
   start: {

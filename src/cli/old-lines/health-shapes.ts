@@ -5,7 +5,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {WebService} from '../../core/web/services.ts';
 import {oldValues} from './aliases.ts';
-import {secondsOf, unitWord} from './json-shapes.ts';
+import {isoSeconds, unitWord} from './json-shapes.ts';
 
 type OldCheck = {
   readonly node: string;
@@ -13,7 +13,7 @@ type OldCheck = {
   readonly type: 'frontend' | 'backend';
   readonly port: number;
   readonly status: 'healthy' | 'unhealthy';
-  /** 0: no answer. */
+  /** 0 if there was no response. */
   readonly http_code: number;
   /** Seconds. */
   readonly response_time: number;
@@ -22,24 +22,24 @@ type OldCheck = {
 };
 
 export function oldHealthJson(snapshot: Snapshot, config: ClusterConfig, wanted: readonly WebService[]): string {
-  return JSON.stringify({timestamp: secondsOf(snapshot.at), checks: checksOf(snapshot, config, wanted)}, null, 2);
+  return JSON.stringify({timestamp: isoSeconds(snapshot.at), checks: legacyChecks(snapshot, config, wanted)}, null, 2);
 }
 
 /** `✓ server1 auth_service`, `✗ server2 auth_service: no answer`. */
 export function compactHealth(snapshot: Snapshot, config: ClusterConfig, wanted: readonly WebService[]): string {
-  return checksOf(snapshot, config, wanted)
+  return legacyChecks(snapshot, config, wanted)
     .map(({status, node, service, message}) =>
       status === 'healthy' ? `✓ ${node} ${service}` : `✗ ${node} ${service}: ${message}`,
     )
     .join('\n');
 }
 
-function checksOf(snapshot: Snapshot, config: ClusterConfig, wanted: readonly WebService[]): readonly OldCheck[] {
+function legacyChecks(snapshot: Snapshot, config: ClusterConfig, wanted: readonly WebService[]): readonly OldCheck[] {
   const hosts = config.nodes.controllers.filter(({services}) => services.web).map(({hostname}) => hostname);
-  return hosts.flatMap((host) => wanted.map((service) => checkOf(snapshot, host, service)));
+  return hosts.flatMap((host) => wanted.map((service) => legacyCheck(snapshot, host, service)));
 }
 
-function checkOf(snapshot: Snapshot, node: string, {name, port, kind}: WebService): OldCheck {
+function legacyCheck(snapshot: Snapshot, node: string, {name, port, kind}: WebService): OldCheck {
   const about = {node, service: oldName(name), type: kind === 'pages' ? 'frontend' : 'backend', port} as const;
   const none = {...about, status: 'unhealthy', http_code: 0, response_time: 0} as const;
   const reading = readingOf(snapshot, 'web', node);
@@ -59,7 +59,7 @@ function checkOf(snapshot: Snapshot, node: string, {name, port, kind}: WebServic
   };
 }
 
-/** The other way round in the table of names; the dashboard has kept its own. */
+/** The reverse lookup in the table of legacy names. The dashboard's name has not changed. */
 function oldName(name: string): string {
   const names = Object.entries(oldValues['health']?.['--service'] ?? {});
   return names.find(([, today]) => today === name)?.[0] ?? name;

@@ -9,7 +9,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
 
-/** `here`: the controller that this program runs on, where it runs on one; otherwise whoever holds the virtual address is described. */
+/** Describes `here`, the controller that this program runs on. If it runs elsewhere, the VIP owner is described. */
 export function oldStatusJson(
   {judgement, snapshot}: {readonly judgement: Judgement; readonly snapshot: Snapshot},
   config: ClusterConfig,
@@ -18,49 +18,52 @@ export function oldStatusJson(
   const {controllers} = config.nodes;
   const host = here ?? judgement.vip.owners[0] ?? controllers[0]?.hostname ?? '';
   const machine = readingOf(snapshot, 'host', host);
-  const answer = {
+  const status = {
     hostname: host,
     ip: controllers.find(({hostname}) => hostname === host)?.ip_address ?? '',
-    timestamp: secondsOf(judgement.at),
+    timestamp: isoSeconds(judgement.at),
     uptime: machine.kind === 'seen' ? uptimeText(machine.value.uptimeSeconds) : '',
-    services: servicesOf(snapshot, host),
+    services: legacyServices(snapshot, host),
   };
-  return JSON.stringify(answer, null, 2);
+  return JSON.stringify(status, null, 2);
 }
 
 /** A time as `date -u +%Y-%m-%dT%H:%M:%SZ` writes it. */
-export function secondsOf(at: number): string {
+export function isoSeconds(at: number): string {
   return new Date(at).toISOString().replace(/\.\d+Z$/, 'Z');
 }
 
-/** What was not heard is neither: old readers compare with `running`. */
-type UnitWord = 'running' | 'stopped' | 'unknown';
+/**
+ * A unit that could not be queried is `unknown`. Legacy consumers compare with `running`, so they do not mistake it for
+ * healthy.
+ */
+type UnitStatus = 'running' | 'stopped' | 'unknown';
 
-/** As `systemctl is-active --quiet` has it. */
+/** The same result as `systemctl is-active --quiet`. */
 export function unitWord(unit: UnitFacts | null | undefined): 'running' | 'stopped' {
   return isRunning(unit) ? 'running' : 'stopped';
 }
 
-function wordOf<T>(reading: Reading<T>, unit: (value: T) => UnitFacts | null | undefined): UnitWord {
+function unitStatus<T>(reading: Reading<T>, unit: (value: T) => UnitFacts | null | undefined): UnitStatus {
   if (reading.kind === 'lost') return 'unknown';
   return reading.kind === 'seen' ? unitWord(unit(reading.value)) : 'stopped';
 }
 
-/** The names of the old units, each answered by what does its work today. */
-function servicesOf(snapshot: Snapshot, host: HostName): Readonly<Record<string, UnitWord>> {
+/** Uses the legacy unit names, each with the state of the unit that has replaced it. */
+function legacyServices(snapshot: Snapshot, host: HostName): Readonly<Record<string, UnitStatus>> {
   const slurm = readingOf(snapshot, 'slurm', host);
   const web = readingOf(snapshot, 'web', host);
   return {
-    glusterd: wordOf(readingOf(snapshot, 'glusterfs', host), ({unit}) => unit),
-    mariadb: wordOf(readingOf(snapshot, 'mariadb', host), ({unit}) => unit),
-    'redis-server': wordOf(readingOf(snapshot, 'redis', host), ({instances}) => instances[0]?.unit),
-    slurmctld: wordOf(slurm, ({slurmctld}) => slurmctld),
-    slurmdbd: wordOf(slurm, ({slurmdbd}) => slurmdbd),
-    keepalived: wordOf(readingOf(snapshot, 'keepalived', host), ({unit}) => unit),
-    nginx: wordOf(web, ({proxy}) => proxy.unit),
-    dashboard: wordOf(web, ({services}) => services['dashboard']?.unit),
-    auth_service: wordOf(web, ({services}) => services['auth']?.unit),
-    job_api: wordOf(web, ({services}) => services['jobs']?.unit),
+    glusterd: unitStatus(readingOf(snapshot, 'glusterfs', host), ({unit}) => unit),
+    mariadb: unitStatus(readingOf(snapshot, 'mariadb', host), ({unit}) => unit),
+    'redis-server': unitStatus(readingOf(snapshot, 'redis', host), ({instances}) => instances[0]?.unit),
+    slurmctld: unitStatus(slurm, ({slurmctld}) => slurmctld),
+    slurmdbd: unitStatus(slurm, ({slurmdbd}) => slurmdbd),
+    keepalived: unitStatus(readingOf(snapshot, 'keepalived', host), ({unit}) => unit),
+    nginx: unitStatus(web, ({proxy}) => proxy.unit),
+    dashboard: unitStatus(web, ({services}) => services['dashboard']?.unit),
+    auth_service: unitStatus(web, ({services}) => services['auth']?.unit),
+    job_api: unitStatus(web, ({services}) => services['jobs']?.unit),
   };
 }
 

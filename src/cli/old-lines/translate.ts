@@ -1,49 +1,49 @@
-// Reads a command line in the words of the replaced scripts, and says it in today's. What is today's spelling passes unchanged.
+// Translates a command line of the legacy scripts. A current command line passes through unchanged.
 
 import type {Command} from 'commander';
 import {HpchaError} from '../../core/error.ts';
 import {mapText, type Text} from '../../core/message.ts';
 import {type Meaning, type OldScript, type OldWord, oldScripts, oldValues, oldWords} from './aliases.ts';
 
-export type TodaysLine = {
+export type TranslatedLine = {
   readonly argv: readonly string[];
-  /** What was accepted without an effect,  for stderr. */
+  /** Notes about ignored options, for stderr. */
   readonly notes: readonly Text[];
 };
 
-/** HpchaError `usage` or `refused` for an old line that is answered and not carried out; its hint is the line to type. */
-export function translateLine(program: Command, argv: readonly string[]): TodaysLine {
-  const {script, name, at} = scriptOf(program, argv);
-  if (script === undefined) return new Line(program, commandOf(program, argv)).read(argv);
+/** Throws `usage` or `refused` for a legacy line that is no longer supported. The hint says what to do instead. */
+export function translateLine(program: Command, argv: readonly string[]): TranslatedLine {
+  const {script, name, at} = findScript(program, argv);
+  if (script === undefined) return new LineTranslator(program, findCommand(program, argv)).read(argv);
   const {means} = script;
-  if ('answer' in means) throw answered(name, means, '');
+  if ('explanation' in means) throw unsupportedError(name, means, '');
   const args = 'becomes' in means ? means.becomes : [];
   const rest = argv.toSpliced(at, 1);
-  const {argv: read, notes, command} = new Line(program, commandOf(program, args), name).read(rest);
+  const {argv: read, notes, command} = new LineTranslator(program, findCommand(program, args), name).read(rest);
   return {argv: command.length === 0 ? [...args, ...read] : read, notes};
 }
 
-/** How an exit code of today reads for the callers of the old script whose name stands on the line. Codes of signals stay. */
+/** Maps an exit code to what callers of the named legacy script expect. The codes of signals are kept. */
 export function exitCodeFor(program: Command, argv: readonly string[], code: number): number {
-  const exits = scriptOf(program, argv).script?.exits;
+  const exits = findScript(program, argv).script?.exits;
   if (exits === undefined || code === 0 || code >= 128) return code;
   return exits === 'always 0' ? 0 : 1;
 }
 
-type Named = {readonly script: OldScript | undefined; readonly name: string; readonly at: number};
+type ScriptMatch = {readonly script: OldScript | undefined; readonly name: string; readonly at: number};
 
-/** The old script that is called, also by its path; `at`: where its name stands. */
-function scriptOf(program: Command, argv: readonly string[]): Named {
+/** Finds the legacy script that the line names, with or without a path. `at` is the index of that argument. */
+function findScript(program: Command, argv: readonly string[]): ScriptMatch {
   const at = argv.findIndex((word, index) => !word.startsWith('-') && !takesValue(argv[index - 1] ?? '', [program]));
   const name = argv[at]?.split('/').at(-1) ?? '';
   return {script: oldScripts.find(({names}) => names.includes(name)), name, at};
 }
 
-/** One pass over the words behind a command, with the names that the table knows it by. */
-class Line {
+/** Translates the arguments of one command in a single pass. */
+class LineTranslator {
   readonly #program: Command;
   readonly #command: Command;
-  /** The old script first: its words may mean something else there. */
+  /** The names to look up in the table. The legacy script is first, because an option may mean something else there. */
   readonly #names: readonly string[];
   readonly #notes: Text[] = [];
   readonly #front: string[] = [];
@@ -66,31 +66,35 @@ class Line {
       const old = this.#find(flag, value);
       const takesNext = !inOne && (old === undefined ? this.#takesValue(flag) : old.value !== undefined);
       if (takesNext) index += 1;
-      lines.push(...(old === undefined ? this.#todays(word, flag, value, takesNext) : this.#meant(old, value ?? '')));
+      lines.push(
+        ...(old === undefined
+          ? this.#passThrough(word, flag, value, takesNext)
+          : this.#translateLegacy(old, value ?? '')),
+      );
     }
     return {argv: [...this.#front, ...lines], notes: this.#notes, command: this.#front};
   }
 
   #find(flag: string, value: string | undefined): OldWord | undefined {
-    const fits = ({word, value: wanted}: OldWord): boolean =>
+    const matches = ({word, value: wanted}: OldWord): boolean =>
       word === flag && (wanted === undefined || (value !== undefined && (wanted === true || wanted.includes(value))));
     return this.#names
-      .map((name) => oldWords.find((old) => old.of.includes(name) && fits(old)))
+      .map((name) => oldWords.find((old) => old.of.includes(name) && matches(old)))
       .find((old) => old !== undefined);
   }
 
-  #meant({means}: OldWord, value: string): readonly string[] {
-    if ('answer' in means) throw answered(this.#command.name(), means, value);
+  #translateLegacy({means}: OldWord, value: string): readonly string[] {
+    if ('explanation' in means) throw unsupportedError(this.#command.name(), means, value);
     if ('accepted' in means) {
       if (means.accepted !== null) this.#notes.push(means.accepted);
       return [];
     }
-    this.#front.push(...(means.command ?? []).map((word) => filled(word, value)));
-    return means.becomes.map((word) => filled(word, value));
+    this.#front.push(...(means.command ?? []).map((word) => withValue(word, value)));
+    return means.becomes.map((word) => withValue(word, value));
   }
 
-  /** A word that today's program reads itself, with its value in today's name; a file's name alone is the configuration. */
-  #todays(word: string, flag: string, value: string | undefined, takesNext: boolean): readonly string[] {
+  /** Passes on a current argument, and translates a legacy value. A bare YAML file name becomes `--config FILE`. */
+  #passThrough(word: string, flag: string, value: string | undefined, takesNext: boolean): readonly string[] {
     const named = value === undefined ? undefined : oldValues[this.#command.name()]?.[flag]?.[value];
     if (takesNext) return [word, ...(value === undefined ? [] : [named ?? value])];
     if (named !== undefined && word.startsWith(`${flag}=`)) return [`${flag}=${named}`];
@@ -103,28 +107,32 @@ class Line {
   }
 }
 
-/** `--flag=value` and `--flag value` alike; what follows a word is its value only if the word takes one. */
+/** Handles both `--flag=value` and `--flag value`. The caller decides whether the next argument really is a value. */
 function split(word: string, next: string | undefined): {flag: string; value: string | undefined; inOne: boolean} {
   const equals = word.startsWith('--') ? word.indexOf('=') : -1;
   if (equals === -1) return {flag: word, value: next, inOne: false};
   return {flag: word.slice(0, equals), value: word.slice(equals + 1), inOne: true};
 }
 
-function filled(word: string, value: string): string {
+function withValue(word: string, value: string): string {
   return word.replace('=', () => value);
 }
 
-function answered(where: string, {answer, type, refused}: Extract<Meaning, {answer: Text}>, value: string): HpchaError {
+function unsupportedError(
+  where: string,
+  {explanation, instead, refused}: Extract<Meaning, {explanation: Text}>,
+  value: string,
+): HpchaError {
   return new HpchaError({
     code: refused ? 'refused' : 'usage',
     where,
-    what: mapText(answer, (text) => filled(text, value)),
-    hint: type,
+    what: mapText(explanation, (text) => withValue(text, value)),
+    hint: instead,
   });
 }
 
-/** The command that the words lead to. */
-function commandOf(program: Command, args: readonly string[]): Command {
+/** The command that the arguments name. */
+function findCommand(program: Command, args: readonly string[]): Command {
   let command = program;
   for (const [index, word] of args.entries()) {
     if (word.startsWith('-') || takesValue(args[index - 1] ?? '', [command, program])) continue;

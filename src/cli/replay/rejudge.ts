@@ -37,7 +37,7 @@ export function judgeRecording({head, events}: Recording, path: string): Rejudge
   const [first] = judged;
   if (first === undefined)
     throw new HpchaError({code: 'bad-data', where: path, what: t('the recording contains no readings to evaluate')});
-  const config = readPublicConfig(head.config ?? JSON.stringify(configBehind(first.recorded, first.snapshot)), path);
+  const config = readPublicConfig(head.config ?? JSON.stringify(inferConfig(first.recorded, first.snapshot)), path);
   const today = rejudge(
     judged.map(({snapshot}) => snapshot),
     config,
@@ -50,8 +50,8 @@ export function judgeRecording({head, events}: Recording, path: string): Rejudge
   };
 }
 
-/** Older recordings have no configuration: what their first moment shows of it, and defaults for the rest. */
-function configBehind({cluster, vip, controllers}: Judgement, snapshot: Snapshot): object {
+/** Older recordings contain no configuration. This infers one from the first snapshot, with defaults for the rest. */
+function inferConfig({cluster, vip, controllers}: Judgement, snapshot: Snapshot): object {
   const isOn = (service: ServiceId, host: HostName): boolean => {
     const reading = readingOf(snapshot, service, host);
     return reading.kind !== 'none' || reading.why === 'not-deployed';
@@ -89,22 +89,25 @@ function configBehind({cluster, vip, controllers}: Judgement, snapshot: Snapshot
   };
 }
 
-/** The verdicts one after another, each once for as long as it stood. */
+/** The sequence of overall statuses, without consecutive duplicates. */
 export function verdictsOf({moments}: Rejudged, side: 'recorded' | 'today'): readonly Level[] {
   return moments.map((moment) => moment[side].level).filter((level, index, all) => level !== all[index - 1]);
 }
 
 export function rejudgedText(result: Rejudged, json: boolean, voice: Voice): string {
-  const turns = result.moments
+  const transitions = result.moments
     .map(({recorded, today}) => ({at: today.at, recorded: recorded.level, today: today.level}))
-    .filter((turn, index, all) => turn.recorded !== all[index - 1]?.recorded || turn.today !== all[index - 1]?.today);
+    .filter(
+      (transition, index, all) =>
+        transition.recorded !== all[index - 1]?.recorded || transition.today !== all[index - 1]?.today,
+    );
   const changes = {recorded: verdictsOf(result, 'recorded').length - 1, today: verdictsOf(result, 'today').length - 1};
   if (json) {
-    const verdicts = turns.map((turn) => ({...turn, at: new Date(turn.at).toISOString()}));
+    const verdicts = transitions.map((transition) => ({...transition, at: new Date(transition.at).toISOString()}));
     return `${JSON.stringify({schema: 1, changes, alarms: result.alarms, verdicts, incidents: result.incidents.map(incidentJson)})}\n`;
   }
   const level = (name: Level): string => uiText(voice.language, `level.${name}`);
-  const lines = turns.map(({at, recorded, today}) => {
+  const lines = transitions.map(({at, recorded, today}) => {
     const verdict =
       recorded === today
         ? level(today)

@@ -21,7 +21,7 @@ export type ReplayOptions = {readonly speed: number; readonly playing: boolean};
 
 export function replayDeps(recording: Recording, options: ReplayOptions): ConsoleDeps {
   const session = new ReplaySession(recording, options);
-  const nothing = async (): Promise<never> => {
+  const refuse = async (): Promise<never> => {
     throw new HpchaError({
       code: 'refused',
       where: 'replay',
@@ -32,12 +32,12 @@ export function replayDeps(recording: Recording, options: ReplayOptions): Consol
   return {
     summary,
     commandLine: {read: (line) => readLine(line, summary), complete: (line) => completeLine(line, summary)},
-    // What is typed over a recording leaves nothing behind.
+    // Commands and alerts of a replay are not stored.
     memory: {keepLine: async () => undefined, keepAlert: async () => undefined},
     watch: () => () => undefined,
     recall: (probe, host) => session.recall(probe, host),
     refresh: () => undefined,
-    planAction: nothing,
+    planAction: refuse,
     listRuns: async () => session.runs(),
     attachRun: (runId, listener) => session.attachRun(runId, listener),
     operator: null,
@@ -52,7 +52,7 @@ class ReplaySession implements ReplaySource {
   #speed: number;
   #playing: boolean;
   #dispatch: ((event: ConsoleEvent) => void) | undefined;
-  #attached: {readonly runId: string; readonly listener: (event: RunEvent) => void; told: number} | undefined;
+  #attached: {readonly runId: string; readonly listener: (event: RunEvent) => void; deliveredCount: number} | undefined;
   #shownAt: Instant | undefined;
 
   constructor(recording: Recording, {speed, playing}: ReplayOptions) {
@@ -71,7 +71,7 @@ class ReplaySession implements ReplaySource {
       before = now;
       if (this.#playing) this.#goTo(this.#at + passed * this.#speed);
     }, frameMs);
-    // The first answers of a recording come a moment after its head: it opens with something to see.
+    // The first readings follow the header by a moment. Start there, so that the screen is not empty.
     this.#goTo(this.#player.recording.events.find(({event}) => event.type === 'judged')?.at ?? this.#at);
     return () => {
       clearInterval(timer);
@@ -82,7 +82,7 @@ class ReplaySession implements ReplaySource {
   control(control: ReplayControl): void {
     if (control === 'pause') {
       this.#playing = !this.#playing;
-      // At the end there is nothing to go on with but the beginning.
+      // At the end of the recording, playing starts again from the beginning.
       if (this.#playing && this.#at >= this.#player.until) this.#at = this.#player.from;
     }
     if (control === 'faster') this.#speed = clamp(this.#speed * 2, slowest, fastest);
@@ -99,7 +99,7 @@ class ReplaySession implements ReplaySource {
     return this.#player.world().runs ?? [];
   }
 
-  /** What an operator opened then is kept; nothing else was ever recorded of a conversation. */
+  /** A recording contains the commands and output of a probe only if the operator viewed them at the time. */
   recall(...[probe, host]: Parameters<ConsoleDeps['recall']>): ReturnType<ConsoleDeps['recall']> {
     const found = this.#player.recording.events.findLast(
       ({at, event}) =>
@@ -109,9 +109,9 @@ class ReplaySession implements ReplaySource {
   }
 
   attachRun(runId: string, listener: (event: RunEvent) => void): Stop {
-    const attached = {runId, listener, told: 0};
+    const attached = {runId, listener, deliveredCount: 0};
     this.#attached = attached;
-    this.#tellRun();
+    this.#deliverRunEvents();
     return () => {
       if (this.#attached === attached) this.#attached = undefined;
     };
@@ -147,16 +147,16 @@ class ReplaySession implements ReplaySource {
       world: {...this.#player.world(), now: target},
       rewound,
     });
-    if (rewound && this.#attached !== undefined) this.#attached.told = 0;
-    this.#tellRun();
+    if (rewound && this.#attached !== undefined) this.#attached.deliveredCount = 0;
+    this.#deliverRunEvents();
   }
 
-  #tellRun(): void {
+  #deliverRunEvents(): void {
     const attached = this.#attached;
     if (attached === undefined) return;
     const events = this.#player.runEvents(attached.runId);
-    const unreported = events.slice(attached.told);
-    attached.told = events.length;
+    const unreported = events.slice(attached.deliveredCount);
+    attached.deliveredCount = events.length;
     for (const event of unreported) attached.listener(event);
   }
 }

@@ -23,19 +23,19 @@ export function summariseRecording(
   const {cluster} = recording.head.summary;
   const iso = (at: number): string => new Date(at).toISOString();
   if (options.json) {
-    const events = feed.map((entry) => ({...entry, ...holders(entry), at: iso(entry.at)}));
+    const events = feed.map((entry) => ({...entry, ...vipOwners(entry), at: iso(entry.at)}));
     return `${JSON.stringify({schema: 1, cluster, from: iso(player.from), until: iso(player.until), events})}\n`;
   }
   const {zoneOffsetMinutes} = recording.head;
   const lines = feed.map(
     (entry) =>
-      `${formatClock(entry.at, zoneOffsetMinutes)}  ${padTo(severityText(entry.level, options.language), 9)} ${report(entry, options.language)}`,
+      `${formatClock(entry.at, zoneOffsetMinutes)}  ${padTo(severityText(entry.level, options.language), 9)} ${entryText(entry, options.language)}`,
   );
   return `${[`${cluster}  ${iso(player.from)} – ${iso(player.until)}`, ...lines].join('\n')}\n`;
 }
 
-/** In the JSON `from` and `to` are always lists; that an empty one means `not known` is what the level says. */
-function holders(entry: FeedEntry): object {
+/** In JSON, `from` and `to` are always lists. The level distinguishes an unknown owner from none. */
+function vipOwners(entry: FeedEntry): object {
   const listed = (location: VipLocation): readonly string[] => (typeof location === 'string' ? [] : location);
   return entry.kind === 'vip' ? {from: listed(entry.from), to: listed(entry.to)} : {};
 }
@@ -44,18 +44,18 @@ function severityText(level: FeedEntry['level'], language: Language): string {
   return level === 'none' ? uiText(language, 'level.none') : levelText(language, level);
 }
 
-function positionText(location: VipLocation, language: Language): string {
+function vipLocationText(location: VipLocation, language: Language): string {
   return typeof location === 'string' ? uiText(language, `vip-place.${location}`) : location.join('+');
 }
 
-function report(entry: FeedEntry, language: Language): string {
+function entryText(entry: FeedEntry, language: Language): string {
   const level = (name: 'ok' | 'warning' | 'critical' | 'unknown' | 'none'): string => uiText(language, `level.${name}`);
-  const wordOf = (cell: CellSummary): string => cell.word[language] || level(cell.level);
+  const cellText = (cell: CellSummary): string => cell.word[language] || level(cell.level);
   switch (entry.kind) {
     case 'verdict':
       return `${level(entry.from)} → ${level(entry.to)}`;
     case 'vip':
-      return `VIP ${positionText(entry.from, language)} → ${positionText(entry.to, language)}`;
+      return `VIP ${vipLocationText(entry.from, language)} → ${vipLocationText(entry.to, language)}`;
     case 'reach':
       return `${entry.host} ${uiText(language, entry.answers ? 'feed.reach-seen' : 'feed.reach-lost')}`;
     case 'incident':
@@ -63,7 +63,7 @@ function report(entry: FeedEntry, language: Language): string {
     case 'stream':
       return `${entry.host} ${uiText(language, entry.open ? 'feed.stream-open' : 'feed.stream-lost')}`;
     case 'cell':
-      return `${entry.host} ${entry.service}: ${wordOf(entry.from)} → ${wordOf(entry.to)}`;
+      return `${entry.host} ${entry.service}: ${cellText(entry.from)} → ${cellText(entry.to)}`;
     case 'run':
       return `${entry.runId} ${translate(entry.title, language)}: ${uiText(language, `run.state.${entry.state}`)}`;
     case 'mode':

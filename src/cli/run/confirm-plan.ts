@@ -12,12 +12,12 @@ export type ConfirmFlags = {
   readonly yes: boolean;
   readonly confirm?: string;
   readonly reason?: string;
-  /** setup and start roll behind health gates: for them a disruptive plan needs no more than --yes. */
+  /** `setup` and `start` change one host at a time with health checks, so their disruptive plans need only --yes. */
   readonly rolling: boolean;
   readonly language: Language;
 };
 
-/** Resolves to the reason, if one was given. Rejects with `refused` where the answer is not the one that is wanted. */
+/** Resolves to the reason, if one was given. Rejects with `refused` if the plan is not confirmed. */
 export async function confirmPlan(io: CliIo, plan: Plan, flags: ConfirmFlags): Promise<string | undefined> {
   const tier: Danger = plan.danger === 'disruptive' && flags.rolling ? 'safe' : plan.danger;
   const language = flags.language;
@@ -25,22 +25,24 @@ export async function confirmPlan(io: CliIo, plan: Plan, flags: ConfirmFlags): P
   refuseWithoutTerminal(io, plan, tier);
   if (tier === 'safe') {
     const answer = await io.ask(runText(language, 'carryOut'));
-    if (!/^y(es)?$/i.test(answer.trim())) throw notConfirmed(t('nothing was changed'));
+    if (!/^y(es)?$/i.test(answer.trim())) throw notConfirmedError(t('nothing was changed'));
     return flags.reason;
   }
   const reason =
     tier === 'destructive' ? (flags.reason ?? (await io.ask(runText(language, 'reason'))).trim()) : flags.reason;
-  if (tier === 'destructive' && reason === '') throw notConfirmed(t('a reason is required; nothing was changed'));
+  if (tier === 'destructive' && reason === '') throw notConfirmedError(t('a reason is required; nothing was changed'));
   const typed = await io.ask(runText(language, 'type', {name: plan.target}));
   if (typed.trim() !== plan.target)
-    throw notConfirmed(t('the name you entered does not match {target}; nothing was changed', {target: plan.target}));
+    throw notConfirmedError(
+      t('the name you entered does not match {target}; nothing was changed', {target: plan.target}),
+    );
   return reason;
 }
 
 function confirmByFlags(plan: Plan, tier: Danger, {confirm, reason}: ConfirmFlags): string | undefined {
   if (tier === 'safe') return reason;
   if (confirm !== plan.target) {
-    throw notConfirmed(
+    throw notConfirmedError(
       confirm === undefined
         ? t(`this operation is ${tier}, so --yes alone is not enough`)
         : t('--confirm {given} does not match the target, {target}', {given: confirm, target: plan.target}),
@@ -48,7 +50,7 @@ function confirmByFlags(plan: Plan, tier: Danger, {confirm, reason}: ConfirmFlag
     );
   }
   if (reason === undefined || reason.trim() === '') {
-    throw notConfirmed(
+    throw notConfirmedError(
       t(`this operation is ${tier}, so a reason is required`),
       `--yes --confirm ${plan.target} --reason "why"`,
     );
@@ -67,6 +69,6 @@ function refuseWithoutTerminal(io: CliIo, plan: Plan, tier: Danger): void {
   });
 }
 
-function notConfirmed(what: Text, hint?: Text): HpchaError {
+function notConfirmedError(what: Text, hint?: Text): HpchaError {
   return new HpchaError({code: 'refused', where: 'confirmation', what, ...(hint === undefined ? {} : {hint})});
 }

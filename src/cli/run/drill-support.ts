@@ -13,7 +13,7 @@ import type {Transport} from '../../transport/host.ts';
 import {existingProgram} from '../own-program.ts';
 import {labPower} from './lab-power.ts';
 
-/** Words of a drill's recovery to actions and their input. */
+/** Maps a drill's recovery command to an action and its input, if the names differ. */
 const recoveries: Readonly<
   Record<string, {readonly action: string; readonly input: Readonly<Record<string, number>>}>
 > = {
@@ -26,7 +26,7 @@ export async function drillSupport(config: ClusterConfig, transport: Transport, 
     config,
     power,
     program: existingProgram,
-    read: rememberingRead(config, transport),
+    read: healthCheckWithHistory(config, transport),
     ask(word, signal) {
       const {action, input} = recoveries[word] ?? {action: word, input: {}};
       return askAction({action, input, overrides: []}, {config, transport, state}, signal);
@@ -34,24 +34,29 @@ export async function drillSupport(config: ClusterConfig, transport: Transport, 
   };
 }
 
-/** So many looks show that two write in turn; one alone cannot (docs/services.md#slurm-control). */
-const rememberedReads = 4;
+/**
+ * It takes this many snapshots to show that two slurmctld write the state alternately (docs/services.md#slurm-control).
+ */
+const historyLength = 4;
 
-/** A whole look, judged; what only several looks together show (two slurmctld in control at once) is judged over the last ones. */
-function rememberingRead(config: ClusterConfig, transport: Transport): DrillSupport['read'] {
+/**
+ * A full health check that also evaluates recent snapshots together, because only they can reveal two active slurmctld.
+ */
+function healthCheckWithHistory(config: ClusterConfig, transport: Transport): DrillSupport['read'] {
   let history: readonly Snapshot[] = [];
   const tracker = new IncidentTracker(config);
   return async (signal) => {
     const {judgement, snapshot} = await readTwice(statusProbes, {config, transport, now: () => Date.now()}, signal);
-    const together = judge({snapshot, config, history}).findings.filter(({code}) => code === 'SlurmDualControl');
-    history = [snapshot, ...history].slice(0, rememberedReads);
-    const known = judgement.findings.some(({code}) => code === 'SlurmDualControl');
-    // A drill ends on the first sign of harm, so its findings are never held back; incidents are for its report.
+    const dualControl = judge({snapshot, config, history}).findings.filter(({code}) => code === 'SlurmDualControl');
+    history = [snapshot, ...history].slice(0, historyLength);
+    const isAlreadyReported = judgement.findings.some(({code}) => code === 'SlurmDualControl');
+    // A drill aborts at the first sign of harm, so its findings are never delayed. The incidents are only for its
+    // report.
     const {incidents = []} = tracker.follow(judgement, snapshot);
     return {
       incidents,
       level: judgement.level,
-      findings: known ? judgement.findings : [...together, ...judgement.findings],
+      findings: isAlreadyReported ? judgement.findings : [...dualControl, ...judgement.findings],
     };
   };
 }

@@ -7,12 +7,17 @@ import {countsLine} from '../../core/run-event.ts';
 import {previewPlan} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {freshProgram} from '../own-program.ts';
-import type {Planned, Wish} from './plan-and-run.ts';
+import type {Invocation, Planned} from './plan-and-run.ts';
 import {planText, previewCounts, previewText} from './plan-text.ts';
 import type {Session} from './session.ts';
 
-/** Shows exactly what would change, and changes nothing: there is no writer anywhere in here. */
-export async function dryRun(session: Session, answer: Planned, wish: Wish, language: Language): Promise<number> {
+/** Nothing in this function is able to write to a host. */
+export async function dryRun(
+  session: Session,
+  answer: Planned,
+  invocation: Invocation,
+  language: Language,
+): Promise<number> {
   const {io, loaded, transport} = session;
   const {plan} = answer;
   const controllers = loaded.config.nodes.controllers.map(({hostname}) => hostname);
@@ -23,7 +28,7 @@ export async function dryRun(session: Session, answer: Planned, wish: Wish, lang
     io.signal,
   );
   const counts = previewCounts(previews);
-  if (wish.options.json) {
+  if (invocation.options.json) {
     const steps = previews.map(({step, would, diff, why}, index) => {
       const {id, on, title, stage} = step;
       const operation = operationJson(plan, step, index);

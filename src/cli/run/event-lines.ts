@@ -14,13 +14,13 @@ import {padTo} from './plan-text.ts';
 const glyphs = {changed: '✔', unchanged: '·', failed: '✖', unknown: '?', skipped: '-'} as const;
 
 export type LineOptions = {
-  /** Also steps that had nothing to do, and diffs. */
+  /** Also show unchanged steps and diffs. */
   readonly verbose: boolean;
   readonly language: Language;
 };
 
-/** The lines for one event; most events of a quiet run have none. */
-export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions): readonly string[] {
+/** Most events produce no lines unless `verbose` is set. */
+export function eventLines(event: RunEvent, plan: Plan | null, options: LineOptions): readonly string[] {
   const {verbose, language} = options;
   switch (event.type) {
     case 'run-started':
@@ -30,7 +30,9 @@ export function linesOf(event: RunEvent, plan: Plan | null, options: LineOptions
     case 'stage-started':
       return plan === null ? [] : [stageLine(plan, event.stage, language)];
     case 'step-progress':
-      return plan === null ? [] : [`     ${who(plan, event.step, language)} … ${translate(event.line, language)}`];
+      return plan === null
+        ? []
+        : [`     ${stepLabel(plan, event.step, language)} … ${translate(event.line, language)}`];
     case 'step-finished':
       return plan === null ? [] : stepLines(event, stepOf(plan, event.step), options);
     case 'cancel-requested':
@@ -70,18 +72,18 @@ function stepLines(
   const {result, tookMs, saw, diff} = event;
   if (step === undefined) return [];
   const {language} = options;
-  // What a proof or a measurement has seen is the reason for making it.
-  const reports = saw !== undefined && saw !== '' && isReported(step.operation, result);
-  if (!options.verbose && !reports && (result === 'unchanged' || result === 'skipped')) return [];
+  // The output of a verification or a measurement is its purpose, so it is always shown.
+  const showsOutput = saw !== undefined && saw !== '' && isReported(step.operation, result);
+  if (!options.verbose && !showsOutput && (result === 'unchanged' || result === 'skipped')) return [];
   const took = result === 'skipped' ? runText(language, 'notBegun') : `${(tookMs / 1000).toFixed(1)} s`;
   const title = padTo(translate(step.title, language), 44);
   const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${runText(language, `step.${result}`)} ${took}`}`;
-  // An installation fails alike on all machines: the account at the end says why, once.
-  const bad = (result === 'failed' || result === 'unknown') && step.operation.kind !== 'package';
+  // A package installation fails in the same way on every host, so the summary at the end explains it once.
+  const showsError = (result === 'failed' || result === 'unknown') && step.operation.kind !== 'package';
   return [
     line,
     ...(options.verbose && diff !== undefined ? indented(diff, language) : []),
-    ...((bad || reports || options.verbose) && saw !== undefined ? indented(saw, language) : []),
+    ...((showsError || showsOutput || options.verbose) && saw !== undefined ? indented(saw, language) : []),
   ];
 }
 
@@ -96,7 +98,7 @@ function endLines(event: RunEventOf<'run-finished'>, options: LineOptions): read
   ];
 }
 
-function who(plan: Plan, id: string, language: Language): string {
+function stepLabel(plan: Plan, id: string, language: Language): string {
   const step = stepOf(plan, id);
   return step === undefined ? id : `${step.on} ${translate(step.title, language)}`;
 }
@@ -108,13 +110,16 @@ function indented(text: Text, language: Language): readonly string[] {
     .map((line) => `       ${line}`);
 }
 
-/** What a proof saw, and what a command says that was asked for its answer. */
+/** Whether the step's output is a result: a verification that passed, or a command that is run for its output. */
 function isReported(operation: Operation, result: StepResult): boolean {
   if (operation.kind === 'verify') return result === 'unchanged';
   return operation.kind === 'exec' && operation.tells === true;
 }
 
-/** With many compute nodes their good steps become a bar, a line for each twentieth; undefined: the event has its own lines. */
+/**
+ * With many compute nodes, their successful steps are shown as a progress bar, one line per 5 %. The returned function
+ * yields undefined for events that should be printed normally.
+ */
 export function nodesBar(plan: Plan): (event: RunEvent) => readonly string[] | undefined {
   const nodes = new Set(plan.failAlone);
   const total = plan.steps.filter(({on}) => nodes.has(on)).length;

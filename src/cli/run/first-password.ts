@@ -1,4 +1,4 @@
-// Tells the operator a one-time password of the web services, once, and only when this very run has written it.
+// Shows a one-time portal password exactly once, and only if this run has set it.
 
 import {firstPassword} from '../../actions/web/deploy.ts';
 import {newPassword} from '../../actions/web/reset-web-password.ts';
@@ -13,61 +13,61 @@ import {stateDirectory} from '../../runner/record/run-directory.ts';
 import {loginText} from '../../text/commands.ts';
 import type {CliIo} from '../io.ts';
 
-type Reported = {
-  readonly says: 'firstPassword' | 'newPassword';
-  /** Whose it is, by the run's target. */
+type PasswordKind = {
+  readonly textId: 'firstPassword' | 'newPassword';
+  /** The user name, given the run's target. */
   readonly name: (target: string) => string;
 };
 
-const passwords: Readonly<Record<string, Reported>> = {
+const passwords: Readonly<Record<string, PasswordKind>> = {
   [firstPassword]: {
-    says: 'firstPassword',
+    textId: 'firstPassword',
     name: () => 'admin',
   },
   [newPassword]: {
-    says: 'newPassword',
+    textId: 'newPassword',
     name: (target) => target,
   },
 };
 
-/** Empty where there is nothing to tell. A step whose end is not known may have written it: then it is told, with that doubt. */
+/** Empty if the run set no password. If the step's outcome is unknown, the password is shown with a warning. */
 export function firstPasswordText(progress: RunProgress, once: SecretValues, language: Language): string {
   return Object.entries(passwords)
-    .map(([name, {says, name: whose}]) => {
+    .map(([name, {textId, name: userName}]) => {
       const password = once.get(name)?.reveal();
-      const state = stateOf(progress, name);
+      const state = stepState(progress, name);
       if (password === undefined || (state !== 'changed' && state !== 'unknown')) return '';
       const target = progress.started?.plan.target ?? '';
-      return `\n${loginText(language, says)}\n${state === 'changed' ? '' : `${loginText(language, 'doubt')}\n`}    name      ${whose(target)}\n    password  ${password}\n`;
+      return `\n${loginText(language, textId)}\n${state === 'changed' ? '' : `${loginText(language, 'doubt')}\n`}    name      ${userName(target)}\n    password  ${password}\n`;
     })
     .join('');
 }
 
-function stateOf({started, steps}: RunProgress, secret: string): string | undefined {
+function stepState({started, steps}: RunProgress, secret: string): string | undefined {
   const found = started?.plan.steps.find(({operation}) => secretNames(operation).includes(secret));
   return found === undefined ? undefined : steps[found.id]?.state;
 }
 
-// What runs of this console made for one use: told in the plain terminal when the console has closed, never on a screen that is recorded.
+// The one-time passwords of a console's runs are printed after the console has closed, because its screen is recorded.
 
-export class ShownOnce {
+export class OneTimePasswords {
   readonly #runs = new Map<string, SecretValues>();
 
-  note({runId, once}: StartedRun): void {
+  remember({runId, once}: StartedRun): void {
     if (once.size > 0) this.#runs.set(runId, once);
   }
 
-  /** Writes what there is to tell, by the journals of those runs as they are now. */
-  async tell(io: CliIo, language: Language = 'en'): Promise<void> {
+  /** Prints the passwords, according to the current state of the run logs. */
+  async print(io: CliIo, language: Language = 'en'): Promise<void> {
     for (const [runId, once] of this.#runs) {
-      io.stderr(firstPasswordText(await progressOf(runId, io), once, language));
+      io.stderr(firstPasswordText(await readProgress(runId, io), once, language));
     }
   }
 }
 
-async function progressOf(runId: string, io: CliIo): Promise<RunProgress> {
+async function readProgress(runId: string, io: CliIo): Promise<RunProgress> {
   let progress: RunProgress = noProgress;
-  // Aborted from the start: it yields what is there and does not wait for more.
+  // With a signal that is already aborted, this reads the existing events and does not wait for more.
   for await (const followed of followJournal(stateDirectory(io.env), runId, systemClock, AbortSignal.abort())) {
     if (followed.kind === 'event') progress = foldRunEvent(progress, followed.event);
   }

@@ -15,41 +15,41 @@ import {runText} from '../../text/commands.ts';
 import {t} from '../../text/phrases.ts';
 import type {CliIo} from '../io.ts';
 import {exitCodeOfError} from '../print-error.ts';
-import {linesOf, nodesBar} from './event-lines.ts';
+import {eventLines, nodesBar} from './event-lines.ts';
 
 export type AttachOptions = {
   readonly json: boolean;
   readonly verbose: boolean;
   readonly language: Language;
-  /** Ctrl-C asks the run to stop after its current steps (setup); otherwise it only leaves (runs attach). */
+  /** If true, Ctrl-C cancels the run after its current steps. Otherwise it only detaches, as in `runs attach`. */
   readonly cancelOnInterrupt: boolean;
-  /** Evidence for an answer that is still to come: where it ended well, that answer is the one document on stdout. */
+  /** Another run follows this one. If this one succeeds, it prints no JSON, so that stdout has a single document. */
   readonly prelude?: boolean;
   readonly summary?: RunSummary;
-  /** Called when it has ended or we left it, after its own lines. */
+  /** Called after the run's last line, when it has finished or we have detached. */
   readonly ended?: (progress: RunProgress) => void;
 };
 
-/** What a command adds to a run's own answer when it has ended. */
+/** What a command appends to the output of a finished run. */
 export type RunSummary = {
   json(progress: RunProgress): object | Promise<object>;
   text(progress: RunProgress): string | Promise<string>;
 };
 
-/** Resolves to the run's exit code when it ended; to 3 when its Runner is gone; to 130 when we left and it goes on. */
+/** Resolves to the run's exit code, to 3 if its Runner exited without a result, or to 130 if we detached. */
 export async function attachRun(io: CliIo, runId: string, options: AttachOptions): Promise<number> {
   const {progress, gone} = await follow(io, runId, options);
   const {finished} = progress;
   const language = options.language;
   options.ended?.(progress);
-  const exitCode = finished === null ? null : exitCodeOf(finished);
+  const exitCode = finished === null ? null : runExitCode(finished);
   if (options.json) {
     const added = await options.summary?.json(progress);
-    const another = options.prelude === true && exitCode === 0;
-    if (!another) io.stdout(`${JSON.stringify({...runJson(runId, progress, gone), ...added})}\n`);
+    const isFollowedByAnother = options.prelude === true && exitCode === 0;
+    if (!isFollowedByAnother) io.stdout(`${JSON.stringify({...runJson(runId, progress, gone), ...added})}\n`);
   } else if (finished !== null) {
     io.stdout((await options.summary?.text(progress)) ?? '');
-    const stop = stopOf(finished);
+    const stop = stopError(finished);
     if (stop !== null) io.stderr(stopText(stop, options.language));
   }
   if (exitCode !== null) return exitCode;
@@ -65,17 +65,17 @@ export async function attachRun(io: CliIo, runId: string, options: AttachOptions
 
 type Finished = NonNullable<RunProgress['finished']>;
 
-/** What other than a step has ended it, and nobody has asked for. */
-function stopOf({stop}: Finished): RunStop | null {
+/** The error that stopped the run, if it was neither a failed step nor a cancellation. */
+function stopError({stop}: Finished): RunStop | null {
   return stop?.code === 'cancelled' ? null : stop;
 }
 
-function exitCodeOf(finished: Finished): number {
-  const stop = stopOf(finished);
+function runExitCode(finished: Finished): number {
+  const stop = stopError(finished);
   return stop === null ? {done: 0, failed: 1, unknown: 3, cancelled: 130}[finished.result] : exitCodeOfError(stop.code);
 }
 
-/** In the shape of every other error: what happened, and what to do. */
+/** Uses the format of every other error: what happened, and what to do. */
 function stopText({what, hint}: RunStop, language: Language): string {
   const error = `${runText(language, 'error')}: ${translate(what, language)}\n`;
   return hint === undefined ? error : `${error}  ${runText(language, 'remedy')}: ${translate(hint, language)}\n`;
@@ -83,13 +83,13 @@ function stopText({what, hint}: RunStop, language: Language): string {
 
 async function follow(io: CliIo, runId: string, options: AttachOptions) {
   const state = stateDirectory(io.env);
-  const leaving = new AbortController();
-  // Ctrl-C is a person at the keyboard; SIGTERM wants this process gone, and the run is none of its business.
-  const leave = (): void => leaving.abort();
-  process.prependOnceListener('SIGTERM', leave);
+  const detaching = new AbortController();
+  // Ctrl-C comes from the operator and may cancel the run. SIGTERM is meant for this process only, so it just detaches.
+  const detach = (): void => detaching.abort();
+  process.prependOnceListener('SIGTERM', detach);
   const onInterrupt = (): void => {
-    if (leaving.signal.aborted || !options.cancelOnInterrupt) {
-      leave();
+    if (detaching.signal.aborted || !options.cancelOnInterrupt) {
+      detach();
       return;
     }
     io.stderr(`\n${runText(options.language, 'asking', {run: runId})}\n`);
@@ -105,7 +105,7 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
   let gone = false;
   let bar: ReturnType<typeof nodesBar> | undefined;
   try {
-    for await (const followed of followJournal(state, runId, systemClock, leaving.signal)) {
+    for await (const followed of followJournal(state, runId, systemClock, detaching.signal)) {
       if (followed.kind === 'gone') {
         gone = true;
         break;
@@ -114,7 +114,7 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
       plan = progress.started?.plan ?? null;
       if (options.json) continue;
       if (plan !== null && !options.verbose) bar ??= nodesBar(plan);
-      for (const line of bar?.(followed.event) ?? linesOf(followed.event, plan, options)) io.stdout(`${line}\n`);
+      for (const line of bar?.(followed.event) ?? eventLines(followed.event, plan, options)) io.stdout(`${line}\n`);
     }
   } catch (thrown) {
     if (thrown instanceof SyntaxError) {
@@ -123,7 +123,7 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
     throw thrown;
   } finally {
     io.signal.removeEventListener('abort', onInterrupt);
-    process.removeListener('SIGTERM', leave);
+    process.removeListener('SIGTERM', detach);
   }
   return {progress, gone};
 }

@@ -12,7 +12,7 @@ import {ownCommand} from '../../runner/spawn-runner.ts';
 
 const supervise = programText('drill/supervise.sh');
 
-/** null unless the configuration says `lab: true` and a lab of that name on this machine has exactly these controllers. */
+/** Null unless the configuration has `lab: true` and a lab of that name on this host contains its controllers. */
 export async function labPower(config: ClusterConfig): Promise<Power | null> {
   if (!config.lab) return null;
   const {openLab} = await import('../../lab/handle.ts');
@@ -30,7 +30,7 @@ export async function labPower(config: ClusterConfig): Promise<Power | null> {
       arm: async (host, seconds) => arm(name, host, seconds),
     };
   } catch (thrown) {
-    // A cluster that calls itself a lab and is none of this machine's: its power is beyond us.
+    // The cluster is marked as a lab but is not on this host, so its power cannot be controlled.
     if (isHpchaError(thrown) && thrown.code === 'usage') return null;
     throw thrown;
   }

@@ -26,80 +26,115 @@ import type {RunFlags} from './run-flags.ts';
 import type {Session} from './session.ts';
 import {withSession} from './session.ts';
 
-export type Wish = {
+export type Invocation = {
   readonly request: ActionRequest;
   readonly options: CommandOptions;
   readonly flags: RunFlags;
-  /** setup and start: a disruptive plan needs no more than --yes. */
+  /** Set for rolling commands such as `setup` and `start`, whose disruptive plans need only --yes. */
   readonly rolling: boolean;
-  /** Another answer follows: where this run ends well, stdout has only that one as JSON. */
+  /** Another run follows this one. If this one succeeds, it prints no JSON. */
   readonly prelude?: true;
-  /** What has to be done on this machine once the plan is confirmed and before it begins. */
+  /** Local work to do after the plan is confirmed and before it starts. */
   readonly confirmed?: () => Promise<void>;
-  /** What is said and returned of a finished run beside its own lines. */
+  /** Additional output for the finished run. */
   readonly summary?: RunSummary;
 };
 
-/** Evidence that an action asks for leads to another plan, but not for ever. */
-const mostEvidence = 4;
+/** The number of runs that may collect evidence before planning is given up. */
+const maxEvidenceRuns = 4;
 
-/** Resolves to the exit code: 0, 1, 3, 130 of a run, 77 refused, 75 locked. */
-export async function planAndRun(io: CliIo, wish: Wish): Promise<number> {
-  return withSession(io, wish.options, (session) => carryOut(session, wish, runPlan));
+/**
+ * Resolves to the exit code of the run (0, 1, 3 or 130), or to 77 if it is refused. Rejects if the cluster is locked.
+ */
+export async function planAndRun(io: CliIo, invocation: Invocation): Promise<number> {
+  return withSession(io, invocation.options, (session) => planInSession(session, invocation, runPlan));
 }
 
-/** Asks the action, and again after each run that only collected evidence for it; one answer at the end, 3 where none was found. */
-export async function carryOut(session: Session, wish: Wish, run: typeof runPlan): Promise<number> {
+/**
+ * Plans and runs the action, and plans again after each run that only collected evidence. Resolves to 3 if that never
+ * leads to a final plan.
+ */
+export async function planInSession(session: Session, invocation: Invocation, run: typeof runPlan): Promise<number> {
   const {io} = session;
-  const language = languageOf(wish.options, io.env);
+  const language = languageOf(invocation.options, io.env);
   for (let collected = 0; ; collected += 1) {
-    const {answer, snapshot, holders} = await session.plan(wish.request);
+    const {answer, snapshot, holders} = await session.plan(invocation.request);
     if (answer.kind === 'refusal') {
-      // An action that shows its evidence says itself what an unreachable machine means for it.
+      // A refusal that includes evidence explains unreachable hosts itself.
       if (answer.evidence === undefined) refuseUnreachable(answer.findings, snapshot);
-      return refused(io, answer, wish, language);
+      return refused(io, answer, invocation, language);
     }
-    if (wish.flags.dryRun) return dryRun(session, answer, wish, language);
-    if (answer.kind === 'needs-evidence' && collected === mostEvidence) return undecided(io, answer, wish, language);
-    // Said before anybody is asked to confirm; the Runner finds out again, under the lock itself.
+    if (invocation.flags.dryRun) return dryRun(session, answer, invocation, language);
+    if (answer.kind === 'needs-evidence' && collected === maxEvidenceRuns)
+      return undecided(io, answer, invocation, language);
+    // Report the lock before asking for confirmation. The Runner checks again when it acquires the lock.
     if (holders.length > 0) throw lockedError(holders);
-    const exitCode = await run(session, answer, wish, language);
-    if (exitCode === 0 && answer.plan.continues) return goOn(session, wish, answer.plan, run);
+    const exitCode = await run(session, answer, invocation, language);
+    if (exitCode === 0 && answer.plan.continues) return continueWhenUnblocked(session, invocation, answer.plan, run);
     if (answer.kind === 'plan' || exitCode !== 0) return exitCode;
   }
 }
 
-/** Services that have just come back need a moment before the next one may go. */
+/** How long a multi-part operation waits for restarted services to become healthy before it plans its next part. */
 const settleMs = 180_000;
 
-async function goOn(session: Session, wish: Wish, done: Plan, run: typeof runPlan): Promise<number> {
+const replanIntervalMs = 3000;
+
+/** Waits until the next part of a multi-part operation is no longer refused, and runs it without a new confirmation. */
+async function continueWhenUnblocked(
+  session: Session,
+  invocation: Invocation,
+  done: Plan,
+  run: typeof runPlan,
+): Promise<number> {
   const {signal} = session.io;
-  const until = performance.now() + settleMs;
-  for (let text = ''; performance.now() < until && !signal.aborted; await pauseUnlessAborted(3000, signal)) {
-    const {answer} = await session.plan(wish.request);
+  const deadline = performance.now() + settleMs;
+  let lastBlockerCode = '';
+  while (performance.now() < deadline && !signal.aborted) {
+    const {answer} = await session.plan(invocation.request);
     if (answer.kind !== 'refusal') break;
-    const [first] = answer.findings;
-    if (first !== undefined && first.code !== text)
-      session.io.stderr(`… ${findingText(first, languageOf(wish.options, session.io.env))}\n`);
-    text = first?.code ?? '';
+    const [blocker] = answer.findings;
+    if (blocker !== undefined && blocker.code !== lastBlockerCode)
+      session.io.stderr(`… ${findingText(blocker, languageOf(invocation.options, session.io.env))}\n`);
+    lastBlockerCode = blocker?.code ?? '';
+    await pauseUnlessAborted(replanIntervalMs, signal);
   }
   if (signal.aborted) return 130;
-  return carryOut(
+  return planInSession(
     session,
-    {...wish, flags: {...wish.flags, yes: true, confirm: done.target, reason: wish.flags.reason ?? String(done.title)}},
+    {
+      ...invocation,
+      flags: {
+        ...invocation.flags,
+        yes: true,
+        confirm: done.target,
+        reason: invocation.flags.reason ?? String(done.title),
+      },
+    },
     run,
   );
 }
 
-/** All that ran has ended well, but what was asked for has not been done: that is no 0. */
-function undecided(io: CliIo, {plan, why}: NeedsEvidence, {options}: Wish, language: Language): number {
-  if (options.json) io.stdout(`${JSON.stringify({schema: 1, action: plan.action, result: 'unknown', why})}\n`);
-  else io.stderr(runText(language, 'undecided', {times: mostEvidence, why: translate(why, language)}));
+/** Every run succeeded, but the requested operation was not done, so the exit code must not be 0. */
+function undecided(
+  io: CliIo,
+  {plan, why: reasonField}: NeedsEvidence,
+  {options}: Invocation,
+  language: Language,
+): number {
+  if (options.json)
+    io.stdout(`${JSON.stringify({schema: 1, action: plan.action, result: 'unknown', why: reasonField})}\n`);
+  else io.stderr(runText(language, 'undecided', {times: maxEvidenceRuns, why: translate(reasonField, language)}));
   return 3;
 }
 
-function refused(io: CliIo, answer: Extract<PlanResult, {kind: 'refusal'}>, wish: Wish, language: Language): number {
-  if (wish.options.json) io.stdout(`${JSON.stringify(refusalJson(answer))}\n`);
+function refused(
+  io: CliIo,
+  answer: Extract<PlanResult, {kind: 'refusal'}>,
+  invocation: Invocation,
+  language: Language,
+): number {
+  if (invocation.options.json) io.stdout(`${JSON.stringify(refusalJson(answer))}\n`);
   else io.stderr(refusalText(answer.findings, language, answer.evidence));
   return 77;
 }
@@ -111,32 +146,37 @@ function refusalJson({findings, evidence}: Extract<PlanResult, {kind: 'refusal'}
 export type Planned = Exclude<PlanResult, {kind: 'refusal'}>;
 type NeedsEvidence = Extract<PlanResult, {kind: 'needs-evidence'}>;
 
-export async function runPlan(session: Session, answer: Planned, wish: Wish, language: Language): Promise<number> {
+export async function runPlan(
+  session: Session,
+  answer: Planned,
+  invocation: Invocation,
+  language: Language,
+): Promise<number> {
   const {io, loaded, answers, login} = session;
   const {plan} = answer;
-  const asks = !wish.flags.yes && io.stdinIsTty;
-  if (!wish.options.json || asks) showPlan(io, plan, answer, language, wish);
-  const reason = await confirmPlan(io, plan, {...wish.flags, rolling: wish.rolling, language});
-  await wish.confirmed?.();
-  const why = reason === undefined ? {} : {reason};
-  // The Runner would make it without a word.
+  const willPrompt = !invocation.flags.yes && io.stdinIsTty;
+  if (!invocation.options.json || willPrompt) showPlan(io, plan, answer, language, invocation);
+  const reason = await confirmPlan(io, plan, {...invocation.flags, rolling: invocation.rolling, language});
+  await invocation.confirmed?.();
+  const reasonField = reason === undefined ? {} : {reason};
+  // Build the executable here, where progress can be shown. The Runner would build it silently.
   if (plan.steps.some(({operation}) => operation.kind === 'program')) await freshProgram(io.stderr);
   const {runId, once} = await startRun({
-    ...{loaded, answers, request: wish.request, plan, ...why, env: io.env},
+    ...{loaded, answers, request: invocation.request, plan, ...reasonField, env: io.env},
     ...(login === undefined ? {} : {login}),
   });
-  const {json, verbose} = wish.options;
-  const summary = wish.summary === undefined ? {} : {summary: wish.summary};
+  const {json, verbose} = invocation.options;
+  const summary = invocation.summary === undefined ? {} : {summary: invocation.summary};
   const ended = (progress: RunProgress): void => io.stderr(firstPasswordText(progress, once, language));
-  const prelude = answer.kind === 'needs-evidence' || wish.prelude === true || plan.continues === true;
+  const prelude = answer.kind === 'needs-evidence' || invocation.prelude === true || plan.continues === true;
   return attachRun(io, runId, {json, verbose, language, cancelOnInterrupt: true, prelude, ended, ...summary});
 }
 
-/** Whoever confirms has seen it; with --yes the run's own lines tell the same story. */
-function showPlan(io: CliIo, plan: Plan, answer: Planned, language: Language, wish: Wish): void {
+/** An operator who confirms sees the whole plan. With --yes, the run's own output shows the steps. */
+function showPlan(io: CliIo, plan: Plan, answer: Planned, language: Language, invocation: Invocation): void {
   if (answer.kind === 'needs-evidence')
     io.stderr(`${runText(language, 'evidenceFirst', {why: translate(answer.why, language)})}\n`);
-  if (!wish.flags.yes || wish.options.verbose) io.stderr(planText(plan, language));
+  if (!invocation.flags.yes || invocation.options.verbose) io.stderr(planText(plan, language));
   else {
     for (const line of [...evidenceLines(plan.evidence, language), lossText(plan, language)]) io.stderr(`${line}\n`);
     for (const note of plan.notes) if (note.level !== 'info') io.stderr(`${noteText(note, language)}\n`);

@@ -1,4 +1,4 @@
-// A plan, a refusal and a preview as text: what will be done, in which order, and what may be lost.
+// Renders plans, refusals and previews as text.
 
 import stringWidth from 'string-width';
 import type {Finding} from '../../core/finding.ts';
@@ -11,7 +11,7 @@ import type {StepPreview} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
 
-/** One line a stage: where, and how many steps. */
+/** One line per stage, with its hosts and its number of steps. */
 export function planText(plan: Plan, language: Language): string {
   const lines = [
     ...evidenceLines(plan.evidence, language),
@@ -27,11 +27,11 @@ export function lossText({mayLose}: Plan, language: Language): string {
   return `${runText(language, 'mayLose')}: ${translate(mayLose, language)}`;
 }
 
-/** What was seen, with heads and judgements in that language. */
+/** The evidence table in the given language. */
 export function evidenceLines(table: EvidenceTable | undefined, language: Language): readonly string[] {
   if (table === undefined) return [];
-  const textOf = (cells: readonly Text[]): readonly string[] => cells.map((cell) => translate(cell, language));
-  return tableLines({head: textOf(table.head), rows: table.rows.map(textOf)});
+  const translated = (cells: readonly Text[]): readonly string[] => cells.map((cell) => translate(cell, language));
+  return tableLines({head: translated(table.head), rows: table.rows.map(translated)});
 }
 
 /** Columns as wide as their widest cell. */
@@ -41,7 +41,7 @@ export function tableLines(table: EvidenceTable<string>): readonly string[] {
   return all.map((row) => `  ${row.map((cell, column) => padTo(cell, widths[column] ?? 0)).join('  ')}`.trimEnd());
 }
 
-/** Filled with spaces to that many columns of a terminal; Hangul takes two each. */
+/** Pads the text to a number of terminal columns. A Hangul syllable takes two. */
 export function padTo(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - stringWidth(text)));
 }
@@ -50,7 +50,7 @@ export function refusalText(findings: readonly Finding[], language: Language, ev
   const table = evidenceLines(evidence, language);
   const lines = findings.flatMap((finding, at) => [
     `✖ ${findingText(finding, language)}`,
-    ...(namesOverride(findings, at, language)
+    ...(showsOverrideHint(findings, at, language)
       ? [`    ${runText(language, 'override')} --override ${finding.code}:${finding.where}`]
       : []),
   ]);
@@ -58,10 +58,10 @@ export function refusalText(findings: readonly Finding[], language: Language, ev
 }
 
 /**
- * How to override is said once: most sentences say it themselves, with what it costs, and one override counts for every finding
- * of its code and place (two earlier runs that ended badly).
+ * Whether to print the --override option under this finding. It is printed only once: most messages mention it
+ * themselves, and one override covers all findings with the same code and location.
  */
-function namesOverride(findings: readonly Finding[], at: number, language: Language): boolean {
+function showsOverrideHint(findings: readonly Finding[], at: number, language: Language): boolean {
   const finding = findings[at];
   if (finding?.overridable !== true) return false;
   const {code, where} = finding;
@@ -76,13 +76,13 @@ export function previewText(plan: Plan, previews: readonly StepPreview[], langua
     const shown = previews.filter(({step, would}) => step.stage === stage.id && would !== 'nothing');
     if (shown.length === 0) continue;
     const rolling = stage.mode === 'rolling' ? ` (${runText(language, 'rolling')})` : '';
-    lines.push(`── ${phaseWord(stage, language)}${translate(stage.title, language)}${rolling}`);
+    lines.push(`── ${phaseLabel(stage, language)}${translate(stage.title, language)}${rolling}`);
     for (const preview of isLarge(plan) ? folded(shown) : shown) lines.push(...previewLines(preview, language));
   }
   return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
 }
 
-/** Counts of a dry run, phrased as those of a run: what would be changed, what is as it shall be, what would fail. */
+/** The counts of a dry run, in the form of a real run's counts. */
 export function previewCounts(previews: readonly StepPreview[]): RunCounts {
   const count = (would: StepPreview['would']): number => previews.filter((preview) => preview.would === would).length;
   return {
@@ -111,10 +111,10 @@ function stageText(plan: Plan, stage: Stage, language: Language): string {
   const hosts = [...new Set(steps.map((step) => step.on))].join(' ');
   const rolling = stage.mode === 'rolling' ? `, ${runText(language, 'rolling')}` : '';
   const title = padTo(translate(stage.title, language), 44);
-  return `  ${padTo(phaseWord(stage, language), 9)}${title} ${hosts}${rolling} (${steps.length})`;
+  return `  ${padTo(phaseLabel(stage, language), 9)}${title} ${hosts}${rolling} (${steps.length})`;
 }
 
-function phaseWord(stage: Stage, language: Language): string {
+function phaseLabel(stage: Stage, language: Language): string {
   return stage.phase === undefined ? '' : `${runText(language, 'phase', {number: stage.phase})}  `;
 }
 
@@ -122,7 +122,7 @@ export function noteText(note: Finding, language: Language): string {
   return `${runText(language, `level.${note.level}`)}: ${findingText(note, language)}`;
 }
 
-/** What is the same on many machines, once. */
+/** Merges previews that are identical on many hosts. */
 function folded(previews: readonly StepPreview[]): readonly StepPreview[] {
   const groups = Map.groupBy(previews, ({step, would, diff, why}) => [step.title, would, diff, why].join());
   return [...groups.values()].flatMap((same) =>

@@ -6,12 +6,12 @@ import {concat, joinTexts} from '../../core/message.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 
-const waysToFail = ['unreachable', 'auth', 'host-key', 'timeout'] as const;
+const connectionErrorCodes = ['unreachable', 'auth', 'host-key', 'timeout'] as const;
 
-/** Throws (exit code 69) when every finding is about a host whose login failed; otherwise the refusal speaks for itself. */
+/** Throws (exit code 69) if every finding concerns a host whose login failed. */
 export function refuseUnreachable(findings: readonly Finding[], snapshot: Snapshot): void {
   const failed = Object.entries(snapshot.hosts.reach).flatMap(([host, reading]) =>
-    reading.kind === 'lost' && waysToFail.some((code) => code === reading.error.code)
+    reading.kind === 'lost' && connectionErrorCodes.some((code) => code === reading.error.code)
       ? [{host, error: reading.error}]
       : [],
   );

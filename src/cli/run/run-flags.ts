@@ -1,4 +1,4 @@
-// The flags that every command that changes something shares.
+// The options that all commands that change the cluster share, and the parsing of phase numbers.
 
 import type {Command} from 'commander';
 import {HpchaError} from '../../core/error.ts';
@@ -27,33 +27,33 @@ export function runFlags({dryRun, yes, confirm, reason, override}: CommandOption
   if (typeof reason === 'string' && reason.length > 500)
     throw new HpchaError({code: 'usage', where: '--reason', what: t('the text must not exceed 500 characters')});
   const named = {...(typeof confirm === 'string' && {confirm}), ...(typeof reason === 'string' && {reason})};
-  return {dryRun: dryRun === true, yes: yes === true, overrides: listOf(override), ...named};
+  return {dryRun: dryRun === true, yes: yes === true, overrides: stringList(override), ...named};
 }
 
-function listOf(flag: unknown): readonly string[] {
+function stringList(flag: unknown): readonly string[] {
   return Array.isArray(flag) ? flag.map(String) : [];
 }
 
-export const phaseWords: readonly string[] = [...'01234567'];
+export const phaseNumbers: readonly string[] = [...'01234567'];
 
-/** A phase number, 0–7, and nothing that JavaScript reads as one: the empty text of a variable that is not set would be phase 0. */
+/** Accepts only the digits 0 to 7. `Number('')` is 0, so an unset shell variable would otherwise select phase 0. */
 export function phaseNumber(text: unknown, flag: string): number | undefined {
   if (text === undefined) return undefined;
-  if (typeof text === 'string' && phaseWords.includes(text)) return Number(text);
+  if (typeof text === 'string' && phaseNumbers.includes(text)) return Number(text);
   const what = t('{flag} {phase}: the phase must be a number from 0 to 7', {flag, phase: String(text)});
   const hint = '0 prepare, 1 glusterfs, 2 mariadb, 3 redis, 4 slurm, 5 keepalived, 6 web, 7 verify';
   throw new HpchaError({code: 'usage', where: 'phases', what, hint});
 }
 
-/** What the action `phases` is asked for; `skip`: numbers with blanks between them. */
+/** The input of the `phases` action. `skip` is a space-separated list of numbers. */
 export type PhasesInput = {readonly from: number; readonly to: number; readonly skip?: string};
 
-/** The range without the phases of `--skip-phase`. HpchaError `usage` where none is left. */
+/** Applies `--skip-phase` to a range. Throws a usage error if no phase remains. */
 export function withoutSkipped(
   range: {readonly from: number; readonly to: number},
   options: CommandOptions,
 ): PhasesInput {
-  const given = listOf(options['skipPhase']);
+  const given = stringList(options['skipPhase']);
   const numbers = new Set(given.map((one) => phaseNumber(one, '--skip-phase') ?? -1));
   const skip = [...numbers].filter((one) => one >= range.from && one <= range.to).sort();
   if (skip.length === 0) return range;

@@ -15,20 +15,22 @@ import {openTransport} from '../../transport/open-transport.ts';
 import {freshProgram} from '../own-program.ts';
 import {drillSupport} from './drill-support.ts';
 
-/** Exit codes as of any run; nobody may be listening any more, the journal holds the same. */
+/** The usual exit codes of a run. The parent may have exited, so the run log records the same result. */
 const exitCodes = {done: 0, failed: 1, unknown: 3, cancelled: 130} as const;
 
-/** Called for the hidden word `__runner`. Hang-ups and the keyboard of a console that is gone mean nothing to it. */
+/** The hidden command `__runner`. It ignores hang-ups and Ctrl-C, so that a run outlives its console. */
 export async function runRunnerProcess(): Promise<number> {
-  const ending = new AbortController();
+  const termination = new AbortController();
   for (const signal of ['SIGHUP', 'SIGINT', 'SIGPIPE'] as const) process.on(signal, () => undefined);
-  process.on('SIGTERM', () => ending.abort(new HpchaError({code: 'cancelled', where: 'runner', what: 'terminated'})));
+  process.on('SIGTERM', () =>
+    termination.abort(new HpchaError({code: 'cancelled', where: 'runner', what: 'terminated'})),
+  );
   const input = unpackSecrets<RunnerInput>(await readStdin());
   const secrets = new Map(input.secrets);
   const answers = new Map(input.answers);
   const transport = openTransport(input.config, {
     secrets,
-    askPassword: (prompt) => answered(prompt, answers),
+    askPassword: (prompt) => storedAnswer(prompt, answers),
     ...(input.peers === undefined ? {} : {peers: input.peers}),
     ...(input.login === undefined ? {} : {login: input.login}),
   });
@@ -47,7 +49,7 @@ export async function runRunnerProcess(): Promise<number> {
         program: () => freshProgram(),
         ...(plan.action === 'drill' ? {drill: await drillSupport(config, transport, state)} : {}),
       },
-      ending.signal,
+      termination.signal,
     );
     return exitCodes[result];
   } finally {
@@ -55,7 +57,7 @@ export async function runRunnerProcess(): Promise<number> {
   }
 }
 
-async function answered(prompt: Text, answers: ReadonlyMap<string, Secret>): Promise<Secret> {
+async function storedAnswer(prompt: Text, answers: ReadonlyMap<string, Secret>): Promise<Secret> {
   const answer = answers.get(String(prompt));
   if (answer !== undefined) return answer;
   throw new HpchaError({

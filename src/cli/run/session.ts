@@ -1,4 +1,4 @@
-// One sitting of a command that changes something: configuration, connections, and every answer given on the way.
+// The session of a command that changes the cluster: its configuration, its connections and the passwords entered.
 
 import {findConfig} from '../../config/find-config.ts';
 import {type LoadedConfig, loadConfig} from '../../config/load.ts';
@@ -20,22 +20,22 @@ export type Session = {
   readonly io: CliIo;
   readonly loaded: LoadedConfig;
   readonly transport: Transport;
-  /** Prompts and answers so far; the Runner gets them through its pipe. */
+  /** The passwords entered so far, by prompt. The Runner receives them through its pipe. */
   readonly answers: ReadonlyMap<string, Secret>;
   readonly login?: PasswordLogin;
-  /** Collects fresh evidence and asks the action; also looks whether somebody holds the lock. */
+  /** Collects fresh evidence and plans the action. It also checks who holds the cluster lock. */
   plan(request: ActionRequest): Promise<Asked & {readonly holders: readonly Holder[]}>;
 };
 
-/** What an earlier sitting of the same command has found out. */
-export type Known = Pick<TransportOptions, 'login' | 'hostKey'> & {readonly loaded?: LoadedConfig};
+/** What an earlier session of the same command has established. */
+export type SessionPresets = Pick<TransportOptions, 'login' | 'hostKey'> & {readonly loaded?: LoadedConfig};
 
-/** Opens a session, hands it to `use`, and closes its connections whatever happens. */
+/** Opens a session, passes it to `use`, and always closes its connections afterwards. */
 export async function withSession<T>(
   io: CliIo,
   options: Pick<CommandOptions, 'config' | 'lang'>,
   use: (session: Session) => Promise<T>,
-  {loaded: before, ...first}: Known = {},
+  {loaded: before, ...first}: SessionPresets = {},
 ): Promise<T> {
   const loaded = before ?? (await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env));
   if (before === undefined) printWarnings(io, loaded.warnings, languageOf(options, io.env));

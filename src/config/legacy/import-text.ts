@@ -1,4 +1,4 @@
-// An old file in today's format, with comments: what `config import` writes.
+// Renders a translated legacy file in the current format, with comments, for `config import`.
 
 import {Document, isCollection, isMap, isScalar, Scalar, type YAMLMap} from 'yaml';
 import {knownKeys, property, schemaAt} from '../known-keys.ts';
@@ -6,27 +6,27 @@ import {holdsSecret, type KeyPath} from '../message.ts';
 import type {Fate} from './rules.ts';
 import type {Translation} from './translate.ts';
 
-/** What stands above a section. Its keys have the schema's own descriptions beside them. */
+/** The comments above the sections. Individual keys get their descriptions from the schema. */
 const titles: Readonly<Record<string, string>> = {
   cluster: '',
-  accounts: 'Numbers of the service accounts, the same on every machine',
+  accounts: 'IDs of the service accounts, which must be the same on every host',
   environment:
-    'Variables for ${NAME} below. A variable of the same name in the real environment wins. $$ is a dollar sign.',
-  nodes: 'Columns of every screen stand in the order of priority, highest first.',
-  network: 'The VIP is a free address in the network of the controllers.',
+    'Variables for ${NAME} below. A shell variable of the same name takes precedence. $$ is a literal dollar sign.',
+  nodes: 'The controllers (head nodes) and the compute nodes',
+  network: "The VIP must be an unused address in the controllers' subnet.",
   database: 'MariaDB Galera',
   redis: 'Redis: sessions and caches of the web services',
   web: 'Web services',
   storage: 'The shared volume',
   slurm: 'Slurm',
-  backup: 'Copies of databases and settings',
-  ssh: 'How to reach the machines; a machine may have a section ssh of its own.',
+  backup: 'Backups',
+  ssh: 'How hpcha-tui logs in to the hosts. A host may have its own ssh section.',
 };
 
-/** Ends with a newline. Holds the passwords of the old file, but not the one for ssh. `from`: the old file's name. */
+/** The result contains the passwords of the legacy file, except the SSH password. `from` is the legacy file's name. */
 export function importText({source, messages, fates}: Translation, from: string): string {
   const document = new Document(inSchemaOrder(source.value, []), {compat: 'yaml-1.1'});
-  document.commentBefore = headOf(messages, fates, from);
+  document.commentBefore = headerComment(messages, fates, from);
   if (isMap(document.contents)) {
     describeKeys(document.contents, []);
     quoteVariables(document.get('environment', true));
@@ -40,21 +40,23 @@ export function importText({source, messages, fates}: Translation, from: string)
   return document.toString({lineWidth: 0, flowCollectionPadding: false});
 }
 
-function headOf(messages: Translation['messages'], fates: Translation['fates'], from: string): string {
-  const later = [...fates].filter(([, fate]) => !settled.has(fate)).map(([key]) => key);
+function headerComment(messages: Translation['messages'], fates: Translation['fates'], from: string): string {
+  const untranslated = [...fates].filter(([, fate]) => !settled.has(fate)).map(([key]) => key);
   return [
     `Written by hpcha-tui config import from ${from}.`,
-    'It holds passwords: keep it at mode 0600. Check it with: hpcha-tui config check',
-    ...(messages.length === 0 ? [] : ['', 'Decided in the translation:']),
+    'This file contains passwords: keep it at mode 0600. Check it with: hpcha-tui config check',
+    ...(messages.length === 0 ? [] : ['', 'Review these decisions of the translation:']),
     ...messages.map(({key, what}) => `- ${key}: ${what}`),
-    ...(later.length === 0 ? [] : ['', 'Not in this file; write them under slurm.options, alerts, packages or files:']),
-    ...bySection(later),
+    ...(untranslated.length === 0
+      ? []
+      : ['', 'Not translated; configure these under slurm.options, alerts, packages or files:']),
+    ...bySection(untranslated),
   ]
     .map((line) => (line === '' ? '' : ` ${line}`))
     .join('\n');
 }
 
-/** `- monitoring.alerting: enabled, rules`. */
+/** Groups keys by section, as in `- monitoring.alerting: enabled, rules`. */
 function bySection(keys: readonly string[]): readonly string[] {
   const sections = new Map<string, string[]>();
   for (const key of keys) {
@@ -65,7 +67,7 @@ function bySection(keys: readonly string[]): readonly string[] {
   return [...sections].map(([section, names]) => `- ${section}: ${names.join(', ')}`);
 }
 
-/** Fates of keys that nobody waits for. */
+/** The outcomes that need no further work from the operator. */
 const settled: ReadonlySet<Fate> = new Set(['taken', 'translated', 'unread', 'fixed', 'seen', 'site']);
 
 function inSchemaOrder(node: unknown, path: KeyPath): unknown {
@@ -79,7 +81,7 @@ function inSchemaOrder(node: unknown, path: KeyPath): unknown {
   );
 }
 
-/** In a list the first element tells it for all. */
+/** In a list, only the first item gets comments. */
 function describeKeys(map: YAMLMap, path: KeyPath): void {
   for (const {key, value} of map.items) {
     if (!isScalar(key)) continue;

@@ -2,7 +2,7 @@
 
 import type {KeyPath} from '../message.ts';
 
-/** `any`: one key, whatever its name; `names`: one of these; `index`: a place in a list; `rest`: everything below. */
+/** `any` matches any one key, `names` one of the listed keys, `index` a list index, and `rest` everything below. */
 type Segment =
   | {readonly kind: 'any' | 'index' | 'rest'}
   | {readonly kind: 'names'; readonly names: readonly string[]; readonly varies: boolean};
@@ -11,7 +11,9 @@ export type KeyPattern = readonly Segment[];
 
 const piece = /"([^"]+)"|\{([^}]+)\}|\[\]|\*\*|\*|[^.[\]{}"]+/g;
 
-/** Dots separate keys; a key with a dot of its own stands in quotation marks. `**` matches all keys below, also none. */
+/**
+ * Dots separate keys, and a key that contains a dot is quoted. `**` matches any number of further keys, including none.
+ */
 export function keyPattern(text: string): KeyPattern {
   return [...text.matchAll(piece)].map(([whole, quoted, names]): Segment => {
     if (whole === '[]') return {kind: 'index'};
@@ -22,7 +24,7 @@ export function keyPattern(text: string): KeyPattern {
   });
 }
 
-/** What stood for the parts that vary, in order; undefined where the path is another one. */
+/** Returns the parts of the path that matched wildcards, in order, or undefined if the path does not match. */
 export function matchPath(pattern: KeyPattern, path: KeyPath): KeyPath | undefined {
   const found: (string | number)[] = [];
   for (const [index, segment] of pattern.entries()) {
@@ -38,18 +40,18 @@ export function matchPath(pattern: KeyPattern, path: KeyPath): KeyPath | undefin
   return path.length === pattern.length ? found : undefined;
 }
 
-/** The path that a target names: each `*` and `[]` takes the next key and the next place of what was found. */
+/** Fills in a target pattern: each `*` takes the next matched key, and each `[]` the next matched index. */
 export function targetPath(target: KeyPattern, found: KeyPath): KeyPath {
   const keys = found.filter((part) => typeof part === 'string').values();
   const indexes = found.filter((part) => typeof part === 'number').values();
   return target.map((segment) => {
     const part = segment.kind === 'names' ? segment.names[0] : (segment.kind === 'index' ? indexes : keys).next().value;
-    if (part === undefined) throw new Error('a target has more holes than its pattern');
+    if (part === undefined) throw new Error('a target has more wildcards than its pattern');
     return part;
   });
 }
 
-/** The same name for every element of a list: `nodes.controllers[].priority`. */
+/** The name of a path without list indexes, such as `nodes.controllers[].priority`. */
 export function patternName(path: KeyPath): string {
   return path
     .map((part, index) => {

@@ -9,18 +9,18 @@ import {type OldFile, serviceNames} from './old-file.ts';
 type Missing = {
   readonly path: KeyPath;
   readonly value: unknown;
-  /** The place in the old file that a message about it names. */
+  /** The path in the legacy file that messages about this value refer to. */
   readonly near: KeyPath;
-  /** Where the default is hardly what anybody wants. */
+  /** Set if the default is unlikely to be what the operator wants. */
   readonly warning?: {readonly what: Text; readonly hint: Text};
 };
 
 export function missingValues(old: OldFile): readonly Missing[] {
   const gluster = ['storage', 'gluster'];
   const glusterNear = ['shared_storage', 'glusterfs'];
-  const copies = Math.max(1, Math.min(3, old.members('glusterfs')));
+  const replicaCount = Math.max(1, Math.min(3, old.members('glusterfs')));
   return [
-    // Nothing can stand for these: the message names the old key.
+    // These have no default. The null value makes the error message name the legacy key.
     {path: ['cluster', 'name'], value: null, near: ['cluster_info', 'cluster_name']},
     {path: ['network', 'vip'], value: null, near: ['network', 'vip', 'address']},
     ...old.controllers.flatMap(({index}) =>
@@ -41,8 +41,8 @@ export function missingValues(old: OldFile): readonly Missing[] {
     {path: [...gluster, 'volume_name'], value: 'shared_data', near: [...glusterNear, 'volume_name']},
     {path: [...gluster, 'brick_path'], value: '/srv/glusterfs/brick', near: [...glusterNear, 'brick_path']},
     {path: [...gluster, 'mount_point'], value: '/mnt/gluster', near: [...glusterNear, 'mount_point']},
-    {path: [...gluster, 'replica_count'], value: copies, near: [...glusterNear, 'replica_count']},
-    // A sentinel alone has nobody to agree with.
+    {path: [...gluster, 'replica_count'], value: replicaCount, near: [...glusterNear, 'replica_count']},
+    // A single sentinel can only reach a quorum of 1.
     ...(old.members('redis') === 1 ? [{path: ['redis', 'sentinel', 'quorum'], value: 1, near: ['redis', 'type']}] : []),
     {path: ['redis', 'mode'], value: old.redisMode(), near: ['redis', 'type']},
   ];

@@ -5,16 +5,16 @@ import type {KeyPath} from '../message.ts';
 export const serviceNames = ['glusterfs', 'mariadb', 'redis', 'slurm', 'web', 'keepalived'] as const;
 type ServiceName = (typeof serviceNames)[number];
 
-export type OldMachine = {
-  /** Its place in the list of the file. */
+export type LegacyHost = {
+  /** The host's index in the file's list. */
   readonly index: number;
-  /** Empty where it is missing, which the schema refuses. */
+  /** Empty if the name is missing, which the schema then rejects. */
   readonly name: string;
   readonly address: unknown;
   readonly type: unknown;
 };
 
-/** Where the old files switch a service off for all controllers. */
+/** The keys with which a legacy file disables a service on all controllers. */
 const switches: Readonly<Record<string, KeyPath>> = {
   mariadb: ['database', 'enabled'],
   redis: ['redis', 'enabled'],
@@ -22,7 +22,7 @@ const switches: Readonly<Record<string, KeyPath>> = {
   keepalived: ['high_availability', 'keepalived', 'enabled'],
 };
 
-/** Keys of machines and those of today's section `ssh`. */
+/** Maps the legacy SSH keys of a host to the keys of the `ssh` section. */
 const loginKeys: Readonly<Record<string, string>> = {
   ssh_user: 'user',
   ssh_port: 'port',
@@ -30,46 +30,46 @@ const loginKeys: Readonly<Record<string, string>> = {
 };
 
 export class OldFile {
-  readonly controllers: readonly OldMachine[];
-  readonly computeNodes: readonly OldMachine[];
+  readonly controllers: readonly LegacyHost[];
+  readonly computeNodes: readonly LegacyHost[];
   readonly #tree: unknown;
   readonly #commonest = new Map<unknown, unknown>();
 
   constructor(tree: unknown) {
     this.#tree = tree;
-    this.controllers = machines(this.at('nodes', 'controllers')).filter(
-      ({index}) => truth(this.at('nodes', 'controllers', index, 'enabled')) !== false,
+    this.controllers = parseHosts(this.at('nodes', 'controllers')).filter(
+      ({index}) => parseBoolean(this.at('nodes', 'controllers', index, 'enabled')) !== false,
     );
-    this.computeNodes = machines(this.at('nodes', 'compute_nodes'));
+    this.computeNodes = parseHosts(this.at('nodes', 'compute_nodes'));
   }
 
   at(...path: KeyPath): unknown {
     return valueAt(this.#tree, path);
   }
 
-  /** false: off on every controller, whatever stands there. */
+  /** False means that the service is disabled on every controller, whatever the controller's entry says. */
   switchOf(service: unknown): boolean | undefined {
     const path = switches[String(service)];
-    return path === undefined ? undefined : truth(this.at(...path));
+    return path === undefined ? undefined : parseBoolean(this.at(...path));
   }
 
-  /** How many controllers run it. A missing switch is off, as the old scripts read it. */
+  /** The number of controllers that run a service. As in the legacy scripts, a missing switch means disabled. */
   members(service: ServiceName): number {
     if (this.switchOf(service) === false) return 0;
     return this.controllers.filter(
-      ({index}) => truth(this.at('nodes', 'controllers', index, 'services', service)) === true,
+      ({index}) => parseBoolean(this.at('nodes', 'controllers', index, 'services', service)) === true,
     ).length;
   }
 
-  /** The first owner of the VIP: of several the one with the highest priority. */
-  owner(): OldMachine | undefined {
-    const priority = ({index}: OldMachine): number => Number(this.at('nodes', 'controllers', index, 'priority') ?? 0);
+  /** The initial VIP owner. If several are marked, the one with the highest priority. */
+  owner(): LegacyHost | undefined {
+    const priority = ({index}: LegacyHost): number => Number(this.at('nodes', 'controllers', index, 'priority') ?? 0);
     return this.controllers
-      .filter(({index}) => truth(this.at('nodes', 'controllers', index, 'vip_owner')) === true)
+      .filter(({index}) => parseBoolean(this.at('nodes', 'controllers', index, 'vip_owner')) === true)
       .toSorted((a, b) => priority(b) - priority(a))[0];
   }
 
-  /** What holds for machines without that key: the section `ssh`, or the value that most of them have. */
+  /** The value for hosts that lack this key: the one in the `ssh` section, or else the most common one. */
   commonest(key: unknown): unknown {
     const shared = this.at('ssh', loginKeys[String(key)] ?? '');
     if (shared !== undefined) return shared;
@@ -78,7 +78,7 @@ export class OldFile {
       for (const section of ['controllers', 'compute_nodes']) {
         for (const {index} of section === 'controllers' ? this.controllers : this.computeNodes) {
           const value = this.at('nodes', section, index, String(key));
-          if (filled(value) !== undefined) counts.set(value, (counts.get(value) ?? 0) + 1);
+          if (nonEmptyText(value) !== undefined) counts.set(value, (counts.get(value) ?? 0) + 1);
         }
       }
       this.#commonest.set(key, [...counts].toSorted((a, b) => b[1] - a[1])[0]?.[0]);
@@ -86,22 +86,22 @@ export class OldFile {
     return this.#commonest.get(key);
   }
 
-  /** As the scripts chose it. */
+  /** The mode that the legacy scripts chose. */
   redisMode(): 'cluster' | 'sentinel' {
     return this.members('redis') >= 3 ? 'cluster' : 'sentinel';
   }
 
   mountPoint(): string {
     const own = this.at('storage', 'gluster', 'mount_point') ?? this.at('shared_storage', 'glusterfs', 'mount_point');
-    return filled(own) ?? '/mnt/gluster';
+    return nonEmptyText(own) ?? '/mnt/gluster';
   }
 }
 
-function machines(list: unknown): readonly OldMachine[] {
+function parseHosts(list: unknown): readonly LegacyHost[] {
   if (!Array.isArray(list)) return [];
   return list.flatMap((entry: unknown, index) => {
     if (typeof entry !== 'object' || entry === null) return [];
-    const name = filled(valueAt(entry, ['hostname'])) ?? '';
+    const name = nonEmptyText(valueAt(entry, ['hostname'])) ?? '';
     return [{index, name, address: valueAt(entry, ['ip_address']), type: valueAt(entry, ['node_type'])}];
   });
 }
@@ -113,8 +113,8 @@ export function valueAt(tree: unknown, path: KeyPath): unknown {
   );
 }
 
-/** The words that YAML 1.1, which the old scripts read, takes for truth values. undefined for anything else. */
-export function truth(value: unknown): boolean | undefined {
+/** Parses a boolean of YAML 1.1, which the legacy scripts used. Undefined for any other value. */
+export function parseBoolean(value: unknown): boolean | undefined {
   if (typeof value === 'boolean') return value;
   if (typeof value !== 'string') return undefined;
   const word = value.trim().toLowerCase();
@@ -122,8 +122,8 @@ export function truth(value: unknown): boolean | undefined {
   return ['no', 'off', 'false'].includes(word) ? false : undefined;
 }
 
-/** Empty text counts as missing: old files leave keys standing that they do not use. */
-export function filled(value: unknown): string | undefined {
+/** Empty text counts as missing, because legacy files keep unused keys with empty values. */
+export function nonEmptyText(value: unknown): string | undefined {
   if (typeof value === 'number') return String(value);
   return typeof value === 'string' && value.trim() !== '' ? value.trim() : undefined;
 }

@@ -1,26 +1,29 @@
 // Translates the node list of a legacy partition. It is often a pattern copied from an example that matches no host.
 
 import {t} from '../../text/phrases.ts';
-import type {OldMachine} from './old-file.ts';
-import {filled, truth} from './old-file.ts';
+import type {LegacyHost} from './old-file.ts';
+import {nonEmptyText, parseBoolean} from './old-file.ts';
 import type {Context} from './values.ts';
 
-/** `ALL`, or the names that the file knows; without a known one the machines that the partition was meant for. */
+/**
+ * Returns `ALL` or the listed nodes that exist. If none exists, returns the nodes that the partition was probably meant
+ * for.
+ */
 export function nodesOfPartition(value: unknown, {old, path, warn, leaveOut}: Context): unknown {
-  // A section is refused as it is.
+  // A section is passed on unchanged, and the schema rejects it.
   if (value === 'ALL' || (typeof value === 'object' && !Array.isArray(value))) return value;
   const nodes = old.computeNodes;
-  const names = namesOf(nodes);
-  const written = Array.isArray(value) ? value.map(String) : expandNodes(filled(value) ?? '');
+  const names = hostNames(nodes);
+  const written = Array.isArray(value) ? value.map(String) : expandNodes(nonEmptyText(value) ?? '');
   const known = written.filter((name) => names.includes(name));
   if (known.length > 0 && known.length === written.length) return known;
 
   const partition = old.at(...path.slice(0, -1));
-  const meant = known.length > 0 ? known : namesOf(nodes.filter((node) => belongsTo(partition, node)));
-  const called = Array.isArray(value) ? value.join(',') : String(value);
-  if (meant.length === 0) {
+  const intended = known.length > 0 ? known : hostNames(nodes.filter((node) => belongsTo(partition, node)));
+  const asWritten = Array.isArray(value) ? value.join(',') : String(value);
+  if (intended.length === 0) {
     warn(
-      t('{nodes} matches no compute node, so this partition is ignored', {nodes: called}),
+      t('{nodes} matches no compute node, so this partition is ignored', {nodes: asWritten}),
       t('list the nodes of the partition here'),
     );
     leaveOut();
@@ -30,23 +33,26 @@ export function nodesOfPartition(value: unknown, {old, path, warn, leaveOut}: Co
   if (known.length > 0)
     warn(
       t('{nodes} includes nodes that are not in the file; using only {names}', {
-        nodes: called,
-        names: shortList(meant),
+        nodes: asWritten,
+        names: shortList(intended),
       }),
       hint,
     );
   else
-    warn(t('{nodes} matches no compute node; using {names} instead', {nodes: called, names: shortList(meant)}), hint);
-  return meant;
+    warn(
+      t('{nodes} matches no compute node; using {names} instead', {nodes: asWritten, names: shortList(intended)}),
+      hint,
+    );
+  return intended;
 }
 
-function belongsTo(partition: unknown, {type}: OldMachine): boolean {
+function belongsTo(partition: unknown, {type}: LegacyHost): boolean {
   if (typeof partition !== 'object' || partition === null) return false;
   if (Reflect.get(partition, 'name') === 'viz') return type === 'viz';
-  return truth(Reflect.get(partition, 'default')) === true && type !== 'viz';
+  return parseBoolean(Reflect.get(partition, 'default')) === true && type !== 'viz';
 }
 
-function namesOf(nodes: readonly OldMachine[]): readonly string[] {
+function hostNames(nodes: readonly LegacyHost[]): readonly string[] {
   return nodes.map(({name}) => name);
 }
 
@@ -54,10 +60,10 @@ function shortList(names: readonly string[]): string {
   return names.length <= 4 ? names.join(', ') : `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;
 }
 
-/** Ranges longer than any cluster are a slip of the pen. */
+/** A range that is longer than any cluster is a typing mistake. */
 const longestRange = 100_000;
 
-/** Slurm's notation: `node[001-003,007],login1`. What is not in it comes back as it is. */
+/** Expands Slurm's notation, such as `node[001-003,007],login1`. Other text is returned unchanged. */
 export function expandNodes(text: string): readonly string[] {
   return text.split(/,(?![^[]*\])/).flatMap((part) => {
     const [, before, ranges, after] = /^([^[\]]*)\[([\d,-]+)\]([^[\]]*)$/.exec(part.trim()) ?? [];

@@ -5,11 +5,11 @@ import {valueAt} from './old-file.ts';
 
 export type UsualNames = {
   readonly tree: unknown;
-  /** The path in the file itself. */
+  /** Maps a path back to the path in the original file. */
   readonly written: (path: KeyPath) => KeyPath;
 };
 
-/** One for the other, where the usual one is missing. A single controller is a list of one. */
+/** Each move applies only if the destination is missing. A single controller becomes a list with one item. */
 const moves: readonly {readonly from: KeyPath; readonly to: KeyPath}[] = [
   {from: ['nodes', 'controller'], to: ['nodes', 'controllers', 0]},
   {from: ['controllers'], to: ['nodes', 'controllers']},
@@ -61,7 +61,7 @@ function startsWith(path: KeyPath, beginning: KeyPath): boolean {
   return beginning.every((part, index) => path[index] === part);
 }
 
-/** A copy with that value at a path; undefined takes the key away, and sections that are empty without it. */
+/** Returns a copy with the value at the path. Undefined deletes the key, and any section that becomes empty. */
 function withValue(tree: unknown, [key, ...below]: KeyPath, value: unknown): unknown {
   if (key === undefined) return value;
   const section = typeof tree === 'object' && tree !== null ? tree : {};

@@ -2,23 +2,23 @@
 // them, so a value that could do harm when it first takes effect is reported or omitted.
 
 import {t} from '../../text/phrases.ts';
-import {filled, truth} from './old-file.ts';
+import {nonEmptyText, parseBoolean} from './old-file.ts';
 import type {Convert} from './values.ts';
 
-export const setting: Convert = (value) => (typeof value === 'boolean' ? (value ? 'yes' : 'no') : filled(value));
+export const setting: Convert = (value) => (typeof value === 'boolean' ? (value ? 'yes' : 'no') : nonEmptyText(value));
 
-export const whereOn =
+export const ifEnabled =
   (section: string, convert: Convert): Convert =>
   (value, context) =>
-    truth(context.old.at(section, 'enabled')) === true ? convert(value, context) : undefined;
+    parseBoolean(context.old.at(section, 'enabled')) === true ? convert(value, context) : undefined;
 
-export const whereSaml = whereOn('sso', (value, {old}) =>
-  old.at('sso', 'type') === 'saml' ? filled(value) : undefined,
+export const ifSaml = ifEnabled('sso', (value, {old}) =>
+  old.at('sso', 'type') === 'saml' ? nonEmptyText(value) : undefined,
 );
 
 /** A count of 0 means none. */
 export const gres: Convert = (_value, {old, path}) => {
-  const of = (...keys: readonly string[]) => filled(old.at(...path.slice(0, 4), ...keys));
+  const of = (...keys: readonly string[]) => nonEmptyText(old.at(...path.slice(0, 4), ...keys));
   const text =
     of('gres') ??
     ['gpu', of('gpu_type') ?? of('gpu', 'type'), of('gpus') ?? of('gpu', 'count') ?? '0'].filter(Boolean).join(':');
@@ -48,16 +48,16 @@ export const maxNodes: Convert = (value, {warn}) => {
   return value;
 };
 
-export const backupPace: Convert = (value) =>
+export const backupFrequency: Convert = (value) =>
   /^(hourly|\S+ \* \* \* \*)$/.test(String(value).trim()) ? 'hourly' : undefined;
 
-/** A channel that still has the example's address, or none, reaches nobody. */
-export const ofChannel: Convert = (value, {old, path, warn}) => {
-  if (truth(old.at('monitoring', 'alerting', 'enabled')) === false) return undefined;
-  const of = (key: string) => filled(old.at(...path.slice(0, -1), key));
+/** A channel without an address, or with the example's address, is omitted. */
+export const channelSetting: Convert = (value, {old, path, warn}) => {
+  if (parseBoolean(old.at('monitoring', 'alerting', 'enabled')) === false) return undefined;
+  const of = (key: string) => nonEmptyText(old.at(...path.slice(0, -1), key));
   const address = (of('webhook_url') ?? of('smtp_host') ?? '').replace(
     /^\$\{(\w+)\}$/,
-    (_, name: string) => filled(old.at('environment', name)) ?? '',
+    (_, name: string) => nonEmptyText(old.at('environment', name)) ?? '',
   );
   if (address !== '' && !/\bexample\.(com|org)\b|YOUR/.test(address)) return value;
   if (path.at(-1) === 'type')
@@ -69,9 +69,9 @@ export const ofChannel: Convert = (value, {old, path, warn}) => {
 };
 
 export const images: Convert = (_value, {old}) => {
-  const of = (key: string) => filled(old.at('container_support', 'apptainer', key));
+  const of = (key: string) => nonEmptyText(old.at('container_support', 'apptainer', key));
   const isOff =
-    truth(old.at('container_support', 'apptainer', 'enabled')) !== true || of('sif_deployment_mode') === 'skip';
+    parseBoolean(old.at('container_support', 'apptainer', 'enabled')) !== true || of('sif_deployment_mode') === 'skip';
   const source = of('master_images_path');
   return isOff || source === undefined
     ? undefined
@@ -80,7 +80,7 @@ export const images: Convert = (_value, {old}) => {
 
 export const nodePackages: Convert = (_value, {old}) => {
   const names = Object.entries({install_mpi: 'openmpi-bin', install_apptainer: 'apptainer'}).flatMap(([key, name]) =>
-    truth(old.at('installation', key)) === true ? [name] : [],
+    parseBoolean(old.at('installation', key)) === true ? [name] : [],
   );
   return names.length === 0 ? undefined : names;
 };

@@ -7,7 +7,7 @@ type Entry = {readonly path: KeyPath; readonly value: unknown; readonly from: Ke
 
 export type Built = {
   readonly value: unknown;
-  /** Today's path of each value to the old one. */
+  /** Maps the current path of each value to its legacy path. */
   readonly origins: ReadonlyMap<string, KeyPath>;
 };
 
@@ -15,7 +15,10 @@ export class TargetTree {
   readonly #entries = new Map<string, Entry>();
   readonly #leftOut = new Set<string>();
 
-  /** `own`: the file has the key under today's name, which wins. Returns the entry that stands there with another value. */
+  /**
+   * An entry with `own` set comes from a key that the file has under its current name, and takes precedence. Returns
+   * the existing entry if its value differs.
+   */
   write(entry: Entry): Entry | undefined {
     const name = keyName(entry.path);
     const before = this.#entries.get(name);
@@ -27,7 +30,7 @@ export class TargetTree {
     return this.#entries.has(keyName(path));
   }
 
-  /** An element of a list that is not to be: those behind it move up. */
+  /** Omits a list item. The items after it move up. */
   leaveOut(element: KeyPath): void {
     this.#leftOut.add(keyName(element));
   }

@@ -21,18 +21,18 @@ import {translatedSource} from './translated-source.ts';
 import type {Context} from './values.ts';
 
 export type Translation = {
-  /** Looks like a file of today; positions and names are those of the old one. */
+  /** Has the structure of the current format, but the positions and key names of the legacy file. */
   readonly source: YamlSource;
-  /** The file itself, with its dollar signs as today's format writes them. */
+  /** The original file, with its dollar signs escaped as the current format requires. */
   readonly written: object;
-  /** What needs a decision, and what no translation can make right. */
+  /** Warnings that need a decision, and errors that no translation can fix. */
   readonly messages: readonly ConfigMessage[];
-  /** What became of each key, elements of lists counted once: `nodes.controllers[].priority`. */
+  /** What became of each key. List items count once, as in `nodes.controllers[].priority`. */
   readonly fates: ReadonlyMap<string, Fate>;
 };
 
-/** Keys that no file of today has, and every old one has some of. */
-const signs: readonly KeyPath[] = [
+/** Keys that identify the legacy format. Every legacy file has some of them, and no current file has any. */
+const legacyKeys: readonly KeyPath[] = [
   ['cluster_info'],
   ['config_version'],
   ['shared_storage'],
@@ -40,23 +40,23 @@ const signs: readonly KeyPath[] = [
   ['nodes', 'controller'],
   ['network', 'vip', 'address'],
 ];
-const signsOfMachines = ['ssh_user', 'ssh_key_path', 'os_type', 'hardware'];
+const legacyHostKeys = ['ssh_user', 'ssh_key_path', 'os_type', 'hardware'];
 
-export function isOldFile(tree: unknown): boolean {
-  if (signs.some((path) => valueAt(tree, path) !== undefined)) return true;
-  const machines = [valueAt(tree, ['nodes', 'controllers']), valueAt(tree, ['nodes', 'compute_nodes'])].flat();
-  return machines.some((machine) => signsOfMachines.some((key) => valueAt(machine, [key]) !== undefined));
+export function isLegacyFile(tree: unknown): boolean {
+  if (legacyKeys.some((path) => valueAt(tree, path) !== undefined)) return true;
+  const hosts = [valueAt(tree, ['nodes', 'controllers']), valueAt(tree, ['nodes', 'compute_nodes'])].flat();
+  return hosts.some((host) => legacyHostKeys.some((key) => valueAt(host, [key]) !== undefined));
 }
 
-/** Pure. `source` must be free of errors and hold a section of keys; `env` is the real environment. */
-export function translateOldFile(source: YamlSource, file: object, env: Variables): Translation {
+/** `source` must have no errors and contain a mapping. `env` is the process environment. */
+export function translateLegacyFile(source: YamlSource, file: object, env: Variables): Translation {
   const translation = new Translator(source, file).result();
-  const messages = [...translation.messages, ...otherValues(source, env)];
+  const messages = [...translation.messages, ...overriddenVariables(source, env)];
   return {...translation, messages: messages.toSorted((a, b) => a.line - b.line)};
 }
 
-/** The old scripts took a variable from the file, whatever the shell said. */
-function otherValues(source: YamlSource, env: Variables): readonly ConfigMessage[] {
+/** Warns about shell variables that override the file. The legacy scripts always used the file's value. */
+function overriddenVariables(source: YamlSource, env: Variables): readonly ConfigMessage[] {
   const section = valueAt(source.value, ['environment']);
   if (typeof section !== 'object' || section === null) return [];
   return Object.entries(section).flatMap(([name, value]) => {
@@ -79,7 +79,9 @@ class Translator {
   readonly #fates = new Map<string, Fate>();
   readonly #preferred = new Set<string>();
   readonly #rules = new Map<string, Rule | undefined>();
-  /** With `cluster.name` somebody writes today's format and has kept old keys: what is missing means what it means today. */
+  /**
+   * A file with `cluster.name` is in the current format with some legacy keys left over, so the current defaults apply.
+   */
   readonly #isMixed: boolean;
 
   constructor(source: YamlSource, file: object) {
@@ -91,12 +93,12 @@ class Translator {
   }
 
   result(): Translation {
-    for (const {path, value} of leavesOf(this.#names.tree, [])) this.#translate(path, value);
+    for (const {path, value} of leaves(this.#names.tree, [])) this.#translate(path, value);
     if (!this.#isMixed) {
       for (const {path, value, near, warning} of missingValues(this.#old)) {
         if (this.#target.has(path)) continue;
         this.#target.write({path, value, from: near, own: false});
-        if (warning !== undefined) this.#say('warning', near, warning.what, warning.hint);
+        if (warning !== undefined) this.#report('warning', near, warning.what, warning.hint);
       }
     }
     const {value, origins} = this.#target.build();
@@ -104,7 +106,7 @@ class Translator {
       source: translatedSource(this.#source, value, origins, this.#names.written),
       written: this.#isMixed
         ? this.#file
-        : Object.fromEntries(Object.entries(this.#file).map(([key, each]) => [key, withDollars(each)])),
+        : Object.fromEntries(Object.entries(this.#file).map(([key, each]) => [key, escapeDollars(each)])),
       messages: this.#messages,
       fates: this.#fates,
     };
@@ -112,15 +114,15 @@ class Translator {
 
   #translate(path: KeyPath, value: unknown): void {
     const written = this.#names.written(path);
-    // What a moved section was given on its way is no key of the file.
+    // Skip keys that were added while a section was moved, because they are not in the file.
     if (valueAt(this.#source.value, written) === undefined) return;
     const name = patternName(written);
-    const rule = this.#ruleOf(name, path);
+    const rule = this.#findRule(name, path);
     if (rule === undefined) this.#withoutRule(name, path, value);
     else this.#byRule(rule, name, path, value);
   }
 
-  #ruleOf(name: string, path: KeyPath): Rule | undefined {
+  #findRule(name: string, path: KeyPath): Rule | undefined {
     if (!this.#rules.has(name)) {
       this.#rules.set(
         name,
@@ -137,10 +139,10 @@ class Translator {
       this.#write(path, path, value, true);
       return;
     }
-    const near = nearestWord(String(path.at(-1)), siblingsOf(path));
+    const near = nearestWord(String(path.at(-1)), siblingKeys(path));
     const hint =
       near === undefined ? t('remove it, or correct its name') : t('did you mean {word}?', {word: `"${near}"`});
-    this.#say('warning', path, t('this key is unknown to both the legacy scripts and hpcha-tui'), hint);
+    this.#report('warning', path, t('this key is unknown to both the legacy scripts and hpcha-tui'), hint);
   }
 
   #byRule(rule: Rule, name: string, path: KeyPath, value: unknown): void {
@@ -148,10 +150,10 @@ class Translator {
     const context: Context = {
       old: this.#old,
       path,
-      warn: (what, hint) => this.#say('warning', path, what, hint),
-      refuse: (what, hint) => this.#say('error', path, what, hint),
+      warn: (what, hint) => this.#report('warning', path, what, hint),
+      refuse: (what, hint) => this.#report('error', path, what, hint),
 
-      leaveOut: () => this.#target.leaveOut(this.#elementOf(rule, found, path)),
+      leaveOut: () => this.#target.leaveOut(this.#listItemPath(rule, found, path)),
     };
     const targets = rule.targets.map(({path: target, convert}) => ({path: targetPath(target, found), convert}));
     if (!this.#fates.has(name)) this.#fates.set(name, rule.fate);
@@ -163,31 +165,31 @@ class Translator {
     }
   }
 
-  /** The element of today's list that an old key belongs to. */
-  #elementOf(rule: Rule, found: KeyPath, path: KeyPath): KeyPath {
+  /** The item of the translated list that a legacy key belongs to. */
+  #listItemPath(rule: Rule, found: KeyPath, path: KeyPath): KeyPath {
     const [target] = rule.targets;
     const full = target === undefined ? path : targetPath(target.path, found);
     return full.slice(0, full.findLastIndex((part) => typeof part === 'number') + 1);
   }
 
   #write(path: KeyPath, from: KeyPath, value: unknown, own: boolean): void {
-    const [list, oldList] = [listOf(path), listOf(from)];
-    // Elements of two lists would mix.
+    const [list, oldList] = [firstListPath(path), firstListPath(from)];
+    // The file has the list under both names, and their items must not be mixed.
     if (!own && keyName(list) !== keyName(oldList) && list.length > 0 && Array.isArray(this.#old.at(...list))) {
       this.#prefer(list, oldList);
       return;
     }
-    const other = this.#target.write({path, from, value: this.#isMixed ? value : withDollars(value), own});
+    const other = this.#target.write({path, from, value: this.#isMixed ? value : escapeDollars(value), own});
     if (other === undefined || other.own === own) return;
     this.#prefer(path, own ? other.from : from);
   }
 
-  /** Today's name of a thing wins over the old one. */
+  /** Warns that a key's current name takes precedence over its legacy name. */
   #prefer(own: KeyPath, old: KeyPath): void {
     const names = `${keyName(own)} ${keyName(old)}`;
     if (this.#preferred.has(names)) return;
     this.#preferred.add(names);
-    this.#say(
+    this.#report(
       'warning',
       old,
       t('{key} has a different value and takes precedence', {key: keyName(own)}),
@@ -195,13 +197,13 @@ class Translator {
     );
   }
 
-  #say(level: ConfigMessage['level'], path: KeyPath, what: Text, hint: Text): void {
+  #report(level: ConfigMessage['level'], path: KeyPath, what: Text, hint: Text): void {
     this.#messages.push(messageAt(this.#source, this.#names.written(path), level, what, hint));
   }
 }
 
-/** The first list on the way; empty where there is none. */
-function listOf(path: KeyPath): KeyPath {
+/** The path of the first list on the path, or an empty path if there is none. */
+function firstListPath(path: KeyPath): KeyPath {
   return path.slice(
     0,
     Math.max(
@@ -211,8 +213,8 @@ function listOf(path: KeyPath): KeyPath {
   );
 }
 
-/** Single values, lists of single values, and sections without any. */
-function* leavesOf(node: unknown, path: KeyPath): Generator<{readonly path: KeyPath; readonly value: unknown}> {
+/** Yields scalars, lists of scalars and empty sections. */
+function* leaves(node: unknown, path: KeyPath): Generator<{readonly path: KeyPath; readonly value: unknown}> {
   const children: readonly (readonly [string | number, unknown])[] = Array.isArray(node)
     ? node.map((inner: unknown, index) => [index, inner] as const)
     : typeof node === 'object' && node !== null
@@ -220,24 +222,24 @@ function* leavesOf(node: unknown, path: KeyPath): Generator<{readonly path: KeyP
       : [];
   const isList = Array.isArray(node) && children.every(([, inner]) => typeof inner !== 'object' || inner === null);
   if (children.length === 0 || isList) yield {path, value: node};
-  else for (const [key, inner] of children) yield* leavesOf(inner, [...path, key]);
+  else for (const [key, inner] of children) yield* leaves(inner, [...path, key]);
 }
 
-/** Keys that a rule names in the same section. */
-function siblingsOf(path: KeyPath): readonly string[] {
+/** The keys that the rules know in the same section. */
+function siblingKeys(path: KeyPath): readonly string[] {
   const above = path.slice(0, -1);
   return rules.flatMap(({keys}) => {
     const last = keys[path.length - 1];
-    const isBeside = matchPath(keys.slice(0, above.length), above) !== undefined;
-    return isBeside && last?.kind === 'names' ? last.names : [];
+    const isSibling = matchPath(keys.slice(0, above.length), above) !== undefined;
+    return isSibling && last?.kind === 'names' ? last.names : [];
   });
 }
 
-/** The old scripts knew `${NAME}` and nothing else: every other dollar sign is one, which is `$$` today. */
-function withDollars(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withDollars);
+/** The legacy scripts expanded only `${NAME}`. Every other dollar sign is literal, and is now written `$$`. */
+function escapeDollars(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(escapeDollars);
   if (typeof value === 'object' && value !== null) {
-    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withDollars(inner)]));
+    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, escapeDollars(inner)]));
   }
   return typeof value === 'string' ? value.replaceAll(/\$(?!\{[A-Za-z_]\w*(:-[^}]*)?\})/g, '$$$$') : value;
 }

@@ -6,8 +6,8 @@ import type {YamlSource} from '../yaml-source.ts';
 import type {UsualNames} from './section-aliases.ts';
 
 /**
- * `value` is the file in today's format, `origins` the old path of each value in it, `written` the path as the file itself has it.
- * Messages about today's keys then name the old ones, at their lines.
+ * `value` is the translated file, and `origins` has the legacy path of each of its values. `written` maps such a path
+ * to its spelling in the original file.
  */
 export function translatedSource(
   source: YamlSource,
@@ -15,9 +15,9 @@ export function translatedSource(
   origins: ReadonlyMap<string, KeyPath>,
   written: UsualNames['written'],
 ): YamlSource {
-  /** Sections of today, by the old place of the first value in them. */
+  /** Maps each translated section to the legacy section of its first value. */
   const sections = new Map<string, KeyPath>();
-  /** The old path of a value, or of the nearest one around it, with what is left of the path. */
+  /** The legacy path of a value, or of its nearest translated ancestor followed by the rest of the path. */
   const exact = (path: KeyPath): KeyPath | undefined => {
     for (let length = path.length; length > 0; length--) {
       const from = origins.get(keyName(path.slice(0, length)));
@@ -43,7 +43,7 @@ export function translatedSource(
   };
 }
 
-/** Returns the old path of the section, or of the value, that stands at `path`. */
+/** Returns the legacy path of the section or value at `path`. */
 function addSections(
   sections: Map<string, KeyPath>,
   node: unknown,

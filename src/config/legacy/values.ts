@@ -4,53 +4,56 @@ import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {KeyPath} from '../message.ts';
 import type {OldFile} from './old-file.ts';
-import {filled, truth} from './old-file.ts';
+import {nonEmptyText, parseBoolean} from './old-file.ts';
 import {nodesOfPartition} from './partition-nodes.ts';
 
-/** The place of a value, the file around it, and ways to say something about it. */
+/** The path of a value, the file that contains it, and functions to report problems with it. */
 export type Context = {
   readonly old: OldFile;
   readonly path: KeyPath;
-  /** Needs a decision; the translation goes on. */
+  /** Reports something that needs a decision. The translation continues. */
   readonly warn: (what: Text, hint: Text) => void;
-  /** No translation can be right. */
+  /** Reports a value that cannot be translated. */
   readonly refuse: (what: Text, hint: Text) => void;
 
-  /** Takes the element of the list, in which the key stands, out of the translation. */
+  /** Omits the list item that contains the key. */
   readonly leaveOut: () => void;
 };
 
 export type Convert = (value: unknown, context: Context) => unknown;
 
 export const same: Convert = (value) => value;
-export const textOrNone: Convert = (value) => filled(value);
+export const textOrNone: Convert = (value) => nonEmptyText(value);
 
-/** As the scripts wrote it into slurm.conf: a state of another name is refused later. A name in Korean has no such form. */
+/**
+ * The name that the legacy scripts wrote into slurm.conf. It must match, because state saved under another name is
+ * refused. A non-ASCII name has no such form.
+ */
 export const slurmName: Convert = (value) => {
-  const name = filled(value);
+  const name = nonEmptyText(value);
   return name === undefined || !/^[\x21-\x7e]+$/.test(name) || name.includes('${')
     ? undefined
     : name.replaceAll('-', '_');
 };
 
 export const domainUnlessNamed: Convert = (value, {old}) => {
-  const named = filled(old.at('web', 'ssl', 'domain')) ?? hostOfUrl(old.at('web', 'public_url'));
-  return named === undefined || isAddress(named) ? filled(value) : undefined;
+  const named = nonEmptyText(old.at('web', 'ssl', 'domain')) ?? hostOfUrl(old.at('web', 'public_url'));
+  return named === undefined || isAddress(named) ? nonEmptyText(value) : undefined;
 };
 export const emailUnlessNamed: Convert = (value, {old}) =>
-  filled(old.at('web', 'ssl', 'email')) === undefined ? filled(value) : undefined;
+  nonEmptyText(old.at('web', 'ssl', 'email')) === undefined ? nonEmptyText(value) : undefined;
 export const timezoneUnlessNamed: Convert = (value, {old}) =>
-  filled(old.at('time_synchronization', 'timezone')) === undefined ? filled(value) : undefined;
+  nonEmptyText(old.at('time_synchronization', 'timezone')) === undefined ? nonEmptyText(value) : undefined;
 
 export const serviceSwitch: Convert = (value, {old, path}) => {
   const service = path.at(-1);
   const everywhere = old.switchOf(service);
-  return everywhere === false ? false : (truth(value) ?? value);
+  return everywhere === false ? false : (parseBoolean(value) ?? value);
 };
 
-/** The old files often name two; the scripts started both as master, and the priority decided. */
+/** Legacy files often mark two owners. The scripts started both as MASTER, so the priority decided. */
 export const oneOwner: Convert = (value, {old, path, warn}) => {
-  if (truth(value) !== true) return truth(value) ?? value;
+  if (parseBoolean(value) !== true) return parseBoolean(value) ?? value;
   const owner = old.owner();
   if (owner === undefined || owner.index === path[2]) return true;
   warn(
@@ -64,11 +67,11 @@ export const oneOwner: Convert = (value, {old, path, warn}) => {
 
 export const commonest: Convert = (value, {old, path}) => (old.commonest(path.at(-1)) === value ? value : undefined);
 export const unlessCommonest: Convert = (value, {old, path}) =>
-  old.commonest(path.at(-1)) === value ? undefined : filled(value);
+  old.commonest(path.at(-1)) === value ? undefined : nonEmptyText(value);
 
-/** A controller that is switched off as a whole was skipped by the scripts. */
+/** The legacy scripts skipped a controller with `enabled: false`. */
 export const checkEnabled: Convert = (value, {leaveOut}) => {
-  if (truth(value) === false) leaveOut();
+  if (parseBoolean(value) === false) leaveOut();
 };
 export const checkCores: Convert = (cores, {old, path, warn}) => {
   const of = (key: string): number => Number(old.at(...path.slice(0, -1), key) ?? 1);
@@ -84,18 +87,18 @@ export const checkCores: Convert = (cores, {old, path, warn}) => {
 export const choose =
   (whenTrue: string, whenFalse: string): Convert =>
   (value) => {
-    const on = truth(value);
+    const on = parseBoolean(value);
     return on === undefined ? value : on ? whenTrue : whenFalse;
   };
 
 export const checkOnly =
   (word: string): Convert =>
   (value, {refuse}) => {
-    if (filled(value) === undefined || value === word) return;
+    if (nonEmptyText(value) === undefined || value === word) return;
     refuse(t('only {word} is supported here', {word}), t('use {word}, or remove the key', {word}));
   };
 
-/** `auto`: a copy on each controller with GlusterFS, at most three. */
+/** `auto` means one replica per controller with GlusterFS, up to three. */
 export const replicas: Convert = (value, {old}) =>
   value === 'auto' ? Math.max(1, Math.min(3, old.members('glusterfs'))) : value;
 
@@ -107,12 +110,13 @@ export const pingTimeout: Convert = (value, {warn}) => {
   return value;
 };
 
-export const offWhereFalse: Convert = (value) => (truth(value) === false ? false : undefined);
+export const disableIfFalse: Convert = (value) => (parseBoolean(value) === false ? false : undefined);
 
-/** From a schedule of cron, or a time, to the time of a copy each night. */
+/** Converts a cron schedule or a time of day to the time of the nightly backup. */
 export const timeOfDay: Convert = (value, {old, path, warn}) => {
-  if (truth(old.at('shared_storage', 'backup', 'enabled')) === false && path[0] === 'shared_storage') return undefined;
-  const text = filled(value) ?? '';
+  if (parseBoolean(old.at('shared_storage', 'backup', 'enabled')) === false && path[0] === 'shared_storage')
+    return undefined;
+  const text = nonEmptyText(value) ?? '';
   const [, minute, hour, rest] = /^(\d{1,2})\s+(\d{1,2})\s+(.*)$/.exec(text) ?? [];
   const [, clock] = /\b(\d{1,2}:\d{2})\b/.exec(text) ?? [];
   const time = minute === undefined ? clock : `${hour}:${minute.padStart(2, '0')}`;
@@ -133,7 +137,7 @@ export const passwordOf =
     old.at(...path.slice(0, -1), 'name') === database ? value : undefined;
 
 export const checkDatabase: Convert = (value, {warn}) => {
-  const name = filled(value);
+  const name = nonEmptyText(value);
   if (name === undefined || knownDatabases.includes(name)) return;
   warn(
     t('hpcha-tui does not create the database {name}', {name}),
@@ -142,9 +146,9 @@ export const checkDatabase: Convert = (value, {warn}) => {
 };
 
 export const administratorPassword: Convert = (value, {old}) =>
-  filled(old.at('database', 'username')) === undefined ? value : undefined;
+  nonEmptyText(old.at('database', 'username')) === undefined ? value : undefined;
 export const slurmPassword: Convert = (value, {old}) =>
-  filled(old.at('database', 'username')) === undefined ? undefined : value;
+  nonEmptyText(old.at('database', 'username')) === undefined ? undefined : value;
 
 /** `8G`, `8GB`, `512m`. */
 export const megaOrGiga: Convert = (value) =>
@@ -156,11 +160,13 @@ export const redisMemory: Convert = (value) =>
     ? value.trim().replace(/^(\d+)\s*([mg])b?$/i, (_, size, unit) => `${size}${unit.toLowerCase()}b`)
     : value;
 
-/** As the scripts chose it, whatever the file says: another mode than the running one is refused. */
+/**
+ * Uses the mode that the legacy scripts chose, whatever the file says, because a change of the running mode is refused.
+ */
 export const redisMode: Convert = (_value, {old}) => old.redisMode();
 
 export const checkInstallation: Convert = (value, {old, warn}) => {
-  const path = filled(value);
+  const path = nonEmptyText(value);
   if (path === undefined || path === '/usr' || old.at('slurm', 'prefix') !== undefined) return;
   const hint = t('set slurm.prefix: {path} only if slurmctld runs from that directory (ps -C slurmctld -o cmd)', {
     path,
@@ -169,7 +175,7 @@ export const checkInstallation: Convert = (value, {old, warn}) => {
 };
 
 export const checkStateLocation: Convert = (value, {old, refuse}) => {
-  const given = filled(value);
+  const given = nonEmptyText(value);
   const expected = `${old.mountPoint().replace(/\/+$/, '')}/slurm/state`;
   if (given === undefined || given.replace(/\/+$/, '') === expected) return;
   refuse(
@@ -182,10 +188,10 @@ export const accounting: Convert = (value) => (/\/none$/.test(String(value)) ? f
 
 export const partitionNodes: Convert = (value, context) => nodesOfPartition(value, context);
 
-/** An address as the base of all links: browsers reach the cluster by a name, or by the VIP. */
+/** Takes the domain from the public URL, unless the URL has an IP address or a domain is set explicitly. */
 export const nameOfUrl: Convert = (value, {old}) => {
   const host = hostOfUrl(value);
-  return host === undefined || isAddress(host) || filled(old.at('web', 'ssl', 'domain')) !== undefined
+  return host === undefined || isAddress(host) || nonEmptyText(old.at('web', 'ssl', 'domain')) !== undefined
     ? undefined
     : host;
 };
@@ -202,7 +208,7 @@ export const addressOfUrl: Convert = (value, {old}) => {
 };
 
 function hostOfUrl(value: unknown): string | undefined {
-  return filled(value)
+  return nonEmptyText(value)
     ?.replace(/^\w+:\/\//, '')
     .replace(/[:/].*$/, '');
 }
@@ -214,7 +220,7 @@ function isAddress(host: string): boolean {
 const tlsModes: Readonly<Record<string, string>> = {self_signed: 'self-signed', letsencrypt: 'acme'};
 
 export const tlsMode: Convert = (value, {refuse}) => {
-  const mode = filled(value);
+  const mode = nonEmptyText(value);
   if (mode === 'none')
     refuse(
       t('TLS cannot be disabled; the portal always uses HTTPS'),
@@ -223,16 +229,19 @@ export const tlsMode: Convert = (value, {refuse}) => {
   return mode === undefined ? undefined : (tlsModes[mode] ?? mode);
 };
 
-/** Empty texts of a sign-in that is off are no settings. */
-export const whereOidc: Convert = (value, {old}) =>
-  truth(old.at('sso', 'enabled')) === true && old.at('sso', 'type') === 'oidc'
+/** Ignores the values unless single sign-on with OIDC is enabled. */
+export const ifOidc: Convert = (value, {old}) =>
+  parseBoolean(old.at('sso', 'enabled')) === true && old.at('sso', 'type') === 'oidc'
     ? Array.isArray(value)
       ? value
-      : filled(value)
+      : nonEmptyText(value)
     : undefined;
 
-/** Whether today's value is the old one, perhaps spelled another way: then it answers for the old key. */
-export function holdsValue(convert: Convert): boolean {
+/**
+ * Whether a conversion keeps the value, apart from its spelling. `config get` can then use the result for the legacy
+ * key.
+ */
+export function keepsValue(convert: Convert): boolean {
   return sameValue.has(convert);
 }
 
@@ -251,5 +260,5 @@ const sameValue: ReadonlySet<Convert> = new Set([
   replicas,
 ]);
 
-export const whereOffline: Convert = (value, {old}) =>
-  truth(old.at('installation', 'offline_mode')) === false ? undefined : filled(value);
+export const ifOffline: Convert = (value, {old}) =>
+  parseBoolean(old.at('installation', 'offline_mode')) === false ? undefined : nonEmptyText(value);

@@ -1,4 +1,4 @@
-// The Korean for the phrases of the commands in src/cli.
+// The Korean translations of the phrases in src/cli and src/bundle.
 
 import {definePhrases} from '../../core/message.ts';
 

@@ -1,5 +1,5 @@
-// The phrases of the code that reads the command line. It has a `t` of its own, so that `--help` and `status --keep` start
-// without the whole catalogue.
+// The phrases of the command-line parser. They have their own `t`, so that `--help` and `status --keep` start without
+// loading the whole catalogue.
 
 import {definePhrases, phraseMaker} from '../../core/message.ts';
 

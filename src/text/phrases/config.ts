@@ -1,4 +1,4 @@
-// The Korean for the phrases of the configuration file and its checks.
+// The Korean translations of the phrases in src/config.
 
 import {definePhrases} from '../../core/message.ts';
 

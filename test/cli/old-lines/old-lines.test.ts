@@ -80,7 +80,7 @@ describe('a flag without an effect', () => {
 
 describe('the table of old words', () => {
   const sentences = ({means}: {readonly means: Meaning}): readonly Text[] => {
-    if ('answer' in means) return [means.answer, means.type];
+    if ('explanation' in means) return [means.explanation, means.instead];
     return 'accepted' in means && means.accepted !== null ? [means.accepted] : [];
   };
   const command = /^(sudo |scp IMAGE|redis-cli |until |hpcha-tui [\w.; -]+$)/;

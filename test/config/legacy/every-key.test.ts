@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {patternName} from '../../../src/config/legacy/key-pattern.ts';
 import {valueAt} from '../../../src/config/legacy/old-file.ts';
-import {translateOldFile} from '../../../src/config/legacy/translate.ts';
+import {translateLegacyFile} from '../../../src/config/legacy/translate.ts';
 import {keyPathOf} from '../../../src/config/read-key.ts';
 import {parseYaml} from '../../../src/config/yaml-source.ts';
 
@@ -311,7 +311,7 @@ describe.each(Object.entries(tables))('keys of old files: %s', (_name, rows) => 
     rows.flatMap(([keys, value, fate, today]) => expanded(keys).map((key) => [key, value, fate, today ?? {}] as const)),
   )('%s: %j is %s', (key, value, fate, today) => {
     const file = fileWith(key, value);
-    const {source, fates} = translateOldFile(parseYaml('old.yaml', JSON.stringify(file)), file, {});
+    const {source, fates} = translateLegacyFile(parseYaml('old.yaml', JSON.stringify(file)), file, {});
     expect([...fates.values()], [...fates.keys()].join()).toEqual([fate]);
     for (const [path, expected] of Object.entries(today)) {
       expect(valueAt(source.value, keyPathOf(path)), path).toEqual(expected);
