@@ -1,4 +1,4 @@
-// The admin pages: nodes, jobs of all, actions and drills, runs, users, logs, configuration.
+// The entry point of the admin pages: nodes, all jobs, actions, runs, users, logs and configuration.
 
 import {
   IconBolt,

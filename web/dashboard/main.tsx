@@ -1,4 +1,4 @@
-// The dashboard: the cluster at a glance, my jobs, submitting, my files, my profile.
+// The entry point of the dashboard: overview, jobs, apps, submitting, files and profile.
 
 import {IconApps, IconFolder, IconLayoutDashboard, IconListCheck, IconPlayerPlay, IconUser} from '@tabler/icons-react';
 import {start} from '../shared/frame/start.tsx';

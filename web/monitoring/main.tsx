@@ -1,4 +1,4 @@
-// The monitoring pages: the matrix, the services, findings, charts and events.
+// The entry point of the monitoring pages: matrix, services, findings, charts and events.
 
 import {IconBell, IconChartLine, IconGridDots, IconListDetails, IconServer2} from '@tabler/icons-react';
 import {lazy} from 'react';
@@ -9,7 +9,7 @@ import {MatrixPage} from './matrix/matrix-page.tsx';
 import {ServicePage} from './services/service-page.tsx';
 import {ServicesPage} from './services/services-page.tsx';
 
-// Drawing charts needs as much code as all else together.
+// The charts are loaded lazily, because the chart library is as large as the rest of the code.
 const ChartsPage = lazy(async () => ({default: (await import('./charts/charts-page.tsx')).ChartsPage}));
 
 start('monitoring', [

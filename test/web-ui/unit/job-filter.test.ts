@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
-import {dayChoices, filterOf, readShown, writeShown} from '../../../web/shared/jobs/job-filter.ts';
+import {dayChoices, filterOf, formatListView, parseListView} from '../../../web/shared/jobs/job-filter.ts';
 
 const first = {phase: 'all', name: '', user: '', days: 7, page: 1} as const;
 
@@ -15,15 +15,15 @@ it('is in the address, and a list as it begins has none', () => {
     page: fc.integer({min: 1, max: 100_000}),
   });
   const comesBack = fc.property(shown, (one) => {
-    expect(readShown(new URLSearchParams(writeShown(one)))).toEqual(one);
+    expect(parseListView(new URLSearchParams(formatListView(one)))).toEqual(one);
   });
   fc.assert(comesBack, {seed: 18, numRuns: 200});
-  expect(writeShown(first)).toBe('');
+  expect(formatListView(first)).toBe('');
 });
 
 it('is as a list begins where an address says anything else', () => {
   for (const query of ['', 'page=0&days=8&phase=dead', 'page=-1', 'page=1.5&days=x', 'page=1e99']) {
-    expect(readShown(new URLSearchParams(query))).toEqual(first);
+    expect(parseListView(new URLSearchParams(query))).toEqual(first);
   }
 });
 

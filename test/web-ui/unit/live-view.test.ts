@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {statusOf} from '../../../src/web/realtime/status-channel.ts';
 import {applyPatch} from '../../../web/shared/live/json-patch.ts';
-import {freshness, noView, staleMs, withFrame, withLink} from '../../../web/shared/live/live-view.ts';
+import {freshness, initialView, staleMs, withFrame, withLink} from '../../../web/shared/live/live-view.ts';
 import {judgementAt} from '../browser/site/cluster.ts';
 
 const hello = JSON.stringify({type: 'hello', node: 'server1', cluster: 'lab', seq: 1, last: '5-0'});
@@ -13,13 +13,13 @@ const delta = (from: number, seq: number, at: string): string =>
   JSON.stringify({type: 'delta', seq, from, at: Date.parse(at), patch: [{op: 'replace', path: '/at', value: at}]});
 
 function opened() {
-  return withFrame(withFrame(withLink(noView(0), 'connecting', 0), hello, 10), snapshot(1, 1_000_000), 20);
+  return withFrame(withFrame(withLink(initialView(0), 'connecting', 0), hello, 10), snapshot(1, 1_000_000), 20);
 }
 
 describe('the live view', () => {
   it('waits, and is not ok, before the first look has arrived', () => {
-    expect(freshness(noView(0), 500)).toEqual({kind: 'waiting'});
-    expect(freshness(withLink(noView(0), 'lost', 100), 5100)).toEqual({kind: 'stale', why: 'link', ageMs: 5000});
+    expect(freshness(initialView(0), 500)).toEqual({kind: 'waiting'});
+    expect(freshness(withLink(initialView(0), 'lost', 100), 5100)).toEqual({kind: 'stale', why: 'link', ageMs: 5000});
   });
 
   it('is live while newer looks arrive', () => {

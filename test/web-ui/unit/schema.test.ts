@@ -2,8 +2,8 @@
 
 import {expect, it} from 'vitest';
 import {translate} from '../../../src/core/message.ts';
-import {askPlan} from '../../../web/shared/api/actions.ts';
-import {askApps, endSession} from '../../../web/shared/api/apps.ts';
+import {planAction} from '../../../web/shared/api/actions.ts';
+import {endSession, listApps} from '../../../web/shared/api/apps.ts';
 import {readFrame} from '../../../web/shared/api/live-frames.ts';
 import {
   maybe,
@@ -40,13 +40,13 @@ it('rejects a response that lacks a required text', () => {
 });
 
 it('accepts an empty body where the API sends none', () => {
-  expect(parseResponse(askApps().schema, null, '/x')).toBeNull();
+  expect(parseResponse(listApps().schema, null, '/x')).toBeNull();
   expect(parseResponse(endSession('1').schema, null, '/x')).toBeNull();
 });
 
 it('reads a refusal in place of a plan', () => {
   const body = {kind: 'refusal', findings: [{code: 'X', level: 'critical', where: 'cluster'}]};
-  expect(parseResponse(askPlan('stop', {}).schema, body, '/x')).toMatchObject({
+  expect(parseResponse(planAction('stop', {}).schema, body, '/x')).toMatchObject({
     kind: 'refusal',
     findings: [{params: {}}],
   });

@@ -6,7 +6,7 @@ import {bilingualStatusJson} from '../../../src/monitor/status-json.ts';
 import {uiTexts} from '../../../src/text/console.ts';
 import {status} from '../../../web/shared/api/status.ts';
 import {pageTexts} from '../../../web/shared/words/catalogue.ts';
-import {spokenFinding} from '../../../web/shared/words/spoken.ts';
+import {localizedFinding} from '../../../web/shared/words/spoken.ts';
 import {recordedCluster} from '../../support/recorded-cluster.ts';
 
 const holesOf = (text: string): readonly string[] =>
@@ -52,6 +52,6 @@ describe('what the cluster says in English', () => {
       evidence: '',
       remedy: null,
     } as const;
-    expect(spokenFinding('ko', {...finding, what: 'something new', params: {}})).toBe('something new');
+    expect(localizedFinding('ko', {...finding, what: 'something new', params: {}})).toBe('something new');
   });
 });

@@ -1,20 +1,20 @@
-// The fields of an action, made from its description: from a list wherever there is one, typed where there is none.
+// Renders an action's input fields from its description, using a select wherever the choices are known.
 
 import {Checkbox, NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {isAsked} from '../../../src/core/action-form.ts';
-import type {ActionInput, Offer, OfferField} from '../../shared/api/actions.ts';
+import type {ActionField, ActionInfo, ActionInput} from '../../shared/api/actions.ts';
 import {useLive} from '../../shared/live/use-live.tsx';
-import {headOf} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/head-of.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './action-fields.module.css';
 
 type ActionFieldsProps = {
-  readonly offer: Offer;
-  /** What the link to this page already said. */
+  readonly offer: ActionInfo;
+  /** The initial values from the URL. */
   readonly given: URLSearchParams;
-  /** The field that is needed and empty. */
+  /** The required field that is empty, if any. */
   readonly missing: string | null;
 };
 
@@ -39,28 +39,33 @@ export function ActionFields({offer, given, missing}: ActionFieldsProps): ReactN
   );
 }
 
-type OneFieldProps = {readonly field: OfferField; readonly given: string; readonly missing: boolean};
+type OneFieldProps = {readonly field: ActionField; readonly given: string; readonly missing: boolean};
 
 function OneField({field, given, missing}: OneFieldProps): ReactNode {
   const say = useSay();
   const {language} = useWords();
   const choices = useChoices(field);
-  // Held here and not by the list itself: when its entries arrive or change, what was chosen must stay what it was.
+  // The selection is held here, so that it survives when the choices load or change.
   const [chosen, setChosen] = useState(given);
   const common = {
     name: field.name,
-    label: headOf(field.title[language]),
+    label: capitalize(field.title[language]),
     withAsterisk: field.required,
     error: missing ? say('actions.required') : undefined,
     description: field.required ? undefined : say('field.optional'),
   };
   if (field.kind === 'flag') {
     return (
-      <Checkbox name={field.name} label={headOf(field.title[language])} value="yes" defaultChecked={given === 'yes'} />
+      <Checkbox
+        name={field.name}
+        label={capitalize(field.title[language])}
+        value="yes"
+        defaultChecked={given === 'yes'}
+      />
     );
   }
   if (choices !== null) {
-    // The cluster's names may arrive after the page: what the link named must not be lost until then.
+    // The choices may load after the page, and the value from the URL must survive until then.
     const known = chosen === '' || choices.includes(chosen) ? choices : [chosen, ...choices];
     const none = {value: '', label: field.required ? '–' : say('actions.decide')};
     return (
@@ -82,27 +87,27 @@ function OneField({field, given, missing}: OneFieldProps): ReactNode {
   );
 }
 
-/** null: it is typed. */
-function useChoices({kind, choices}: OfferField): readonly string[] | null {
+/** Returns null for a free-text field. */
+function useChoices({kind, choices}: ActionField): readonly string[] | null {
   const {status} = useLive();
   if (kind === 'controller') return Object.keys(status?.controllers ?? {});
   if (kind === 'service') return Object.keys(status?.services ?? {});
   return kind === 'choice' ? (choices ?? []) : null;
 }
 
-/** What was filled in, in the kinds that the action wants; what was left empty is absent. */
-export function inputOf(offer: Offer, form: FormData): ActionInput {
+/** Converts the form's values to the types that the action expects, omitting empty fields. */
+export function inputOf(offer: ActionInfo, form: FormData): ActionInput {
   const given = offer.fields.flatMap((field): readonly (readonly [string, string | number | boolean])[] => {
     const text = String(form.get(field.name) ?? '').trim();
     if (text === '') return [];
     if (field.kind === 'flag') return [[field.name, true]];
-    // What is no number is sent as it was typed: the action says what is wrong with it.
+    // A value that is not a number is sent as typed, so that the action can report the error.
     return [[field.name, field.kind === 'number' && Number.isFinite(Number(text)) ? Number(text) : text]];
   });
   return Object.fromEntries(given);
 }
 
-/** Name of the first field that is needed and empty. */
-export function missingIn(offer: Offer, input: ActionInput): string | null {
+/** Returns the name of the first required field that is empty. */
+export function missingIn(offer: ActionInfo, input: ActionInput): string | null {
   return offer.fields.find(({name, required}) => required && input[name] === undefined)?.name ?? null;
 }

@@ -1,35 +1,35 @@
-// One action: what it is told, its plan, its confirmation. Nothing can be confirmed before its plan was shown.
+// The page of one action: its inputs, its plan and the confirmation, which appears only after the plan.
 
 import {Button} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import type {ActionInput, Offer, PlanAnswer} from '../../shared/api/actions.ts';
-import {askOffers, askPlan} from '../../shared/api/actions.ts';
-import {ask} from '../../shared/api/ask.ts';
+import type {ActionInfo, ActionInput, PlanResponse} from '../../shared/api/actions.ts';
+import {listActions, planAction} from '../../shared/api/actions.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {DangerMark} from '../../shared/plan/danger-mark.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
-import {headOf} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/head-of.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import {ActionFields, inputOf, missingIn} from './action-fields.tsx';
 import {PlanPanel} from './plan-panel.tsx';
 
 export function ActionPage({id}: {readonly id: string}): ReactNode {
   const say = useSay();
-  const resource = useResource(askOffers());
+  const resource = useResource(listActions());
   return (
-    <Asked resource={resource} lines={6}>
+    <ResourceView resource={resource} lines={6}>
       {(offers) => {
         const offer = offers.find((one) => one.id === id);
         if (offer !== undefined) return <OneAction offer={offer} />;
         return <PageHead title={say('actions.unknown', {id})} lead={<Link to="actions">{say('actions.all')}</Link>} />;
       }}
-    </Asked>
+    </ResourceView>
   );
 }
 
@@ -37,9 +37,9 @@ type Stage =
   | {readonly kind: 'asking'}
   | {readonly kind: 'planning'}
   | {readonly kind: 'failed'; readonly failure: Failure}
-  | {readonly kind: 'planned'; readonly input: ActionInput; readonly answer: PlanAnswer};
+  | {readonly kind: 'planned'; readonly input: ActionInput; readonly answer: PlanResponse};
 
-function OneAction({offer}: {readonly offer: Offer}): ReactNode {
+function OneAction({offer}: {readonly offer: ActionInfo}): ReactNode {
   const say = useSay();
   const {language} = useWords();
   const {query} = useRoute();
@@ -47,7 +47,7 @@ function OneAction({offer}: {readonly offer: Offer}): ReactNode {
   const [fault, setFault] = useState<string | null>(null);
   const plan = async (input: ActionInput): Promise<void> => {
     setStage({kind: 'planning'});
-    const answer = await ask(askPlan(offer.id, input));
+    const answer = await callApi(planAction(offer.id, input));
     setStage(
       answer.kind === 'ok' ? {kind: 'planned', input, answer: answer.value} : {kind: 'failed', failure: answer.failure},
     );
@@ -61,7 +61,7 @@ function OneAction({offer}: {readonly offer: Offer}): ReactNode {
   };
   return (
     <>
-      <PageHead title={headOf(offer.title[language])} lead={offer.explain[language]}>
+      <PageHead title={capitalize(offer.title[language])} lead={offer.explain[language]}>
         <DangerMark danger={offer.danger} />
       </PageHead>
       <div className="stack">

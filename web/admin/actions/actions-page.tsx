@@ -1,30 +1,30 @@
-// Every action there is: what it does, and the worst that its plan may turn out to be.
+// Lists all actions with their descriptions and their highest possible danger level.
 
 import type {ReactNode} from 'react';
-import {askOffers} from '../../shared/api/actions.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {listActions} from '../../shared/api/actions.ts';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {DangerMark} from '../../shared/plan/danger-mark.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {headOf} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/head-of.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './actions-page.module.css';
 
 export function ActionsPage(): ReactNode {
   const say = useSay();
   const {language} = useWords();
-  const resource = useResource(askOffers());
+  const resource = useResource(listActions());
   return (
     <>
       <PageHead title={say('actions.page')} lead={say('actions.explain')} />
-      <Asked resource={resource} lines={10}>
+      <ResourceView resource={resource} lines={10}>
         {(offers) => (
           <ul className={style['offers']}>
             {offers.map((offer) => (
               <li key={offer.id}>
                 <div className={style['head']}>
-                  <Link to={`actions/${offer.id}`}>{headOf(offer.title[language])}</Link>
+                  <Link to={`actions/${offer.id}`}>{capitalize(offer.title[language])}</Link>
                   <DangerMark danger={offer.danger} />
                 </div>
                 <p>{offer.explain[language]}</p>
@@ -36,7 +36,7 @@ export function ActionsPage(): ReactNode {
             ))}
           </ul>
         )}
-      </Asked>
+      </ResourceView>
     </>
   );
 }

@@ -1,10 +1,10 @@
-// The exact command of a terminal for what a page may not run.
+// Builds the CLI command for an action that cannot be run from the portal.
 
 import {flagOf} from '../../../src/core/action-form.ts';
-import type {ActionInput, Offer, ShownPlan} from '../../shared/api/actions.ts';
+import type {ActionInfo, ActionInput, ShownPlan} from '../../shared/api/actions.ts';
 
-/** Its flags are made as the command line makes them; the reason is left to whoever types it. */
-export function commandOf(offer: Offer, input: ActionInput, plan: ShownPlan): string {
+/** The flags match those of the CLI. The reason is left for the operator to fill in. */
+export function commandOf(offer: ActionInfo, input: ActionInput, plan: ShownPlan): string {
   const words =
     offer.id === 'drill'
       ? drillWords(input)
@@ -15,7 +15,7 @@ export function commandOf(offer: Offer, input: ActionInput, plan: ShownPlan): st
   return ['hpcha-tui', ...words, ...confirm].join(' ');
 }
 
-function flagsOf(offer: Offer, input: ActionInput): readonly string[] {
+function flagsOf(offer: ActionInfo, input: ActionInput): readonly string[] {
   return offer.fields.flatMap((field) => {
     const value = input[field.name];
     if (value === undefined) return [];
@@ -24,12 +24,12 @@ function flagsOf(offer: Offer, input: ActionInput): readonly string[] {
   });
 }
 
-/** The command of the phases has a name of its own. */
+/** The `phases` action is the CLI's `start` command. */
 function phaseWords(input: ActionInput): readonly string[] {
   return ['start', '--start-phase', String(input['from'] ?? 0), '--end-phase', String(input['to'] ?? 7)];
 }
 
-/** `drill run L1 --target server2`. */
+/** For example `drill run L1 --target server2`. */
 function drillWords(input: ActionInput): readonly string[] {
   const target = input['target'];
   return [

@@ -1,10 +1,10 @@
-// The confirmation by danger: one button for what is safe; for what interrupts, the target's name typed by hand, and a reason.
+// Confirms a plan. A safe plan needs one click, and a disruptive one needs the target's name and a reason.
 
 import {Button, TextInput} from '@mantine/core';
 import type {ClipboardEvent, FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import type {ShownPlan} from '../../shared/api/actions.ts';
-import {headOf} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/head-of.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 import style from './confirm.module.css';
 
@@ -35,14 +35,14 @@ export function Confirm({plan, typed, busy, run}: ConfirmProps): ReactNode {
     else if (reason === '') setFault('reason');
     else run({confirm: name, reason});
   };
-  // Pasting is how the wrong name gets in: the terminal does not take it either.
+  // Pasting makes it too easy to confirm the wrong target. The console rejects it as well.
   const noPaste = (event: ClipboardEvent): void => event.preventDefault();
   return (
     <form className={style['typed']} onSubmit={submit} autoComplete="off">
       <p>{say('plan.confirm-lead')}</p>
       <TextInput
         name="name"
-        label={headOf(say('confirm.name', {target: plan.target}))}
+        label={capitalize(say('confirm.name', {target: plan.target}))}
         error={fault === 'name' ? say('confirm.wrong', {target: plan.target}) : undefined}
         onPaste={noPaste}
         onDrop={(event) => event.preventDefault()}
@@ -52,7 +52,7 @@ export function Confirm({plan, typed, busy, run}: ConfirmProps): ReactNode {
       />
       <TextInput
         name="reason"
-        label={headOf(say('confirm.reason'))}
+        label={capitalize(say('confirm.reason'))}
         maxLength={500}
         error={fault === 'reason' ? say('confirm.no-reason') : undefined}
       />

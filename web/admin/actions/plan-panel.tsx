@@ -1,11 +1,11 @@
-// What came of asking for a plan: the plan with its confirmation, or the refusal with every condition that is not met.
+// Shows the result of planning: the plan with its confirmation, or the refusal with every unmet condition.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import type {ActionInput, Offer, PlanAnswer, Planned} from '../../shared/api/actions.ts';
+import type {ActionInfo, ActionInput, Planned, PlanResponse} from '../../shared/api/actions.ts';
 import {runPlan} from '../../shared/api/actions.ts';
-import {ask} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {FindingList} from '../../shared/findings/finding-list.tsx';
 import {CommandLine} from '../../shared/kit/command-line.tsx';
@@ -21,9 +21,9 @@ import {commandOf} from './command-of.ts';
 import {Confirm} from './confirm.tsx';
 
 type PlanPanelProps = {
-  readonly offer: Offer;
+  readonly offer: ActionInfo;
   readonly input: ActionInput;
-  readonly answer: PlanAnswer;
+  readonly answer: PlanResponse;
   readonly again: () => void;
 };
 
@@ -67,7 +67,7 @@ export function PlanPanel({offer, input, answer, again}: PlanPanelProps): ReactN
   );
 }
 
-type RunItProps = {readonly offer: Offer; readonly input: ActionInput; readonly planned: Planned};
+type RunItProps = {readonly offer: ActionInfo; readonly input: ActionInput; readonly planned: Planned};
 
 function RunIt({offer, input, planned}: RunItProps): ReactNode {
   const say = useSay();
@@ -90,7 +90,7 @@ function RunIt({offer, input, planned}: RunItProps): ReactNode {
   }
   const run = async (confirmed: {readonly confirm?: string; readonly reason?: string}): Promise<void> => {
     setBusy(true);
-    const answer = await ask(runPlan(offer.id, input, {planHash, ...confirmed}));
+    const answer = await callApi(runPlan(offer.id, input, {planHash, ...confirmed}));
     setBusy(false);
     if (answer.kind === 'ok') go(`runs/${encodeURIComponent(answer.value.runId)}`);
     else setFailure(answer.failure);

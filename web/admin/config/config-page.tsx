@@ -1,10 +1,10 @@
-// The configuration as the controllers know it, a row a value; secrets arrive masked.
+// Shows the cluster configuration, one row per value. The service masks the secrets.
 
 import {TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {askConfig, configRows} from '../../shared/api/config.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {configRows, getConfig} from '../../shared/api/config.ts';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
@@ -13,7 +13,7 @@ import {useSay} from '../../shared/words/use-words.tsx';
 export function ConfigPage(): ReactNode {
   const say = useSay();
   const [text, setText] = useState('');
-  const resource = useResource(askConfig());
+  const resource = useResource(getConfig());
   const wanted = text.trim().toLowerCase();
   return (
     <>
@@ -27,7 +27,7 @@ export function ConfigPage(): ReactNode {
           onChange={(event) => setText(event.currentTarget.value)}
         />
       </PageHead>
-      <Asked resource={resource} lines={12}>
+      <ResourceView resource={resource} lines={12}>
         {(config) => (
           <Panel title={say('config.page')} flush>
             <table className="plain">
@@ -50,7 +50,7 @@ export function ConfigPage(): ReactNode {
             </table>
           </Panel>
         )}
-      </Asked>
+      </ResourceView>
     </>
   );
 }

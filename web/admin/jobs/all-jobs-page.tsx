@@ -1,7 +1,7 @@
-// The jobs of all users; what is done to one goes by an action with its plan, as in the terminal.
+// Lists the jobs of all users. Changes go through an action and its plan, as in the console.
 
 import type {ReactNode} from 'react';
-import {askUsage} from '../../shared/api/jobs.ts';
+import {getUsage} from '../../shared/api/jobs.ts';
 import {JobList} from '../../shared/jobs/job-list.tsx';
 import {DataTable} from '../../shared/kit/data-table.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
@@ -22,7 +22,7 @@ export function AllJobsPage(): ReactNode {
 
 function UsagePanel(): ReactNode {
   const say = useSay();
-  const {value} = useResource(askUsage(), 15);
+  const {value} = useResource(getUsage(), 15);
   if (value === null || value.length === 0) return null;
   return (
     <Panel title={say('job.usage')} flush>

@@ -1,4 +1,4 @@
-// One job of anybody.
+// The page of any user's job.
 
 import type {ReactNode} from 'react';
 import {OneJobPage} from '../../shared/jobs/job-page.tsx';

@@ -1,9 +1,9 @@
-// What an operator can do to anybody's job: hold, release, cancel, each by the action slurm-job.
+// The operator's buttons that hold, release or cancel any job through the `slurm-job` action.
 
 import type {ReactNode} from 'react';
 import {isHeld} from '../../../src/core/slurm-job.ts';
 import type {Job} from '../../shared/api/jobs.ts';
-import {waitsAsOne} from '../../shared/api/jobs.ts';
+import {pendingHetJobId} from '../../shared/api/jobs.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 import {ActionButton} from '../nodes/action-button.tsx';
 
@@ -11,7 +11,7 @@ export function JobActions({job}: {readonly job: Job}): ReactNode {
   const say = useSay();
   if (job.phase === 'ended') return null;
   const held = isHeld(job.reason);
-  const id = waitsAsOne(job) ?? job.id;
+  const id = pendingHetJobId(job) ?? job.id;
   const order = held ? 'release' : 'hold';
   return (
     <>

@@ -1,17 +1,17 @@
-// The journals of the controllers, with filters.
+// Shows the controllers' systemd journals, with filters.
 
 import {NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {priorityNames} from '../../../src/core/facts/host.ts';
 import type {LogLine, Logs} from '../../shared/api/logs.ts';
-import {askLogs, logSpans} from '../../shared/api/logs.ts';
+import {getLogs, logSpans} from '../../shared/api/logs.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {ChoiceRow} from '../../shared/kit/choice-row.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
@@ -25,7 +25,7 @@ export function LogsPage(): ReactNode {
   const [host, setHost] = useState('all');
   const {status} = useLive();
   const hosts = Object.keys(status?.controllers ?? {});
-  const resource = useResource(askLogs({span, priority, host}), 10);
+  const resource = useResource(getLogs({span, priority, host}), 10);
   const fits = (line: LogLine): boolean =>
     `${line.unit} ${line.text}`.toLowerCase().includes(text.trim().toLowerCase());
   return (
@@ -59,14 +59,14 @@ export function LogsPage(): ReactNode {
           data={priorityNames.map((name, index) => ({value: String(index), label: name}))}
         />
       </PageHead>
-      <Asked resource={resource} lines={12}>
+      <ResourceView resource={resource} lines={12}>
         {(logs) => <Lines logs={{...logs, lines: logs.lines.filter(fits)}} />}
-      </Asked>
+      </ResourceView>
     </>
   );
 }
 
-/** Whose journal is missing stands above the lines: without it they would look like all there is. */
+/** Unreadable journals are listed above the lines, so that the result does not look complete. */
 function Lines({logs: {host, lines, cut, hosts}}: {readonly logs: Logs}): ReactNode {
   const say = useSay();
   const lost = hosts.filter(({why}) => why !== null);
@@ -78,7 +78,11 @@ function Lines({logs: {host, lines, cut, hosts}}: {readonly logs: Logs}): ReactN
           {say('logs.unheard', {host: one.host, why: one.why ?? ''})}
         </Note>
       ))}
-      {lines.length === 0 ? <Nothing>{say('logs.empty')}</Nothing> : <LineTable of={of} lines={lines} cut={cut} />}
+      {lines.length === 0 ? (
+        <EmptyState>{say('logs.empty')}</EmptyState>
+      ) : (
+        <LineTable of={of} lines={lines} cut={cut} />
+      )}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-// A button that leads to an action with its fields filled in: it shows the plan, it starts nothing.
+// A button that opens an action with its fields filled in. It shows the plan and starts nothing.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';

@@ -1,14 +1,14 @@
-// Compute nodes: those that the configuration names, and any others by their names or ranges, as Slurm writes them.
+// Lists the configured compute nodes, and accepts any other node by name or Slurm hostlist.
 
 import {Button, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {askConfig, type ComputeNode, computeNodes} from '../../shared/api/config.ts';
-import {mayAs} from '../../shared/api/session.ts';
+import {type ComputeNode, computeNodes, getConfig} from '../../shared/api/config.ts';
+import {hasRole} from '../../shared/api/session.ts';
 import type {Status} from '../../shared/api/status.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
@@ -27,8 +27,8 @@ export function ComputePanel({status}: {readonly status: Status}): ReactNode {
       flush
       aside={known ? <span>{say('glance.nodes-of', {up: nodesTotal - nodesDown, total: nodesTotal})}</span> : undefined}
     >
-      {/* The configuration is shown to administrators alone. */}
-      {mayAs(account.role, 'admin') && <NamedNodes />}
+      {/* Only administrators may read the configuration. */}
+      {hasRole(account.role, 'admin') && <NamedNodes />}
       <ByName />
     </Panel>
   );
@@ -36,20 +36,20 @@ export function ComputePanel({status}: {readonly status: Status}): ReactNode {
 
 function NamedNodes(): ReactNode {
   const say = useSay();
-  const resource = useResource(askConfig());
+  const resource = useResource(getConfig());
   const columns: readonly Column<ComputeNode>[] = [
     {title: say('nodes.name'), cell: ({hostname}) => <b>{hostname}</b>},
     {title: say('nodes.address'), cell: ({address}) => address},
     {title: say('actions.title'), buttons: true, cell: ({hostname}) => <NodeButtons name={hostname} />},
   ];
   return (
-    <Asked resource={resource} lines={2}>
+    <ResourceView resource={resource} lines={2}>
       {(config) => {
         const nodes = computeNodes(config);
-        if (nodes.length === 0) return <Nothing>{say('nodes.none')}</Nothing>;
+        if (nodes.length === 0) return <EmptyState>{say('nodes.none')}</EmptyState>;
         return <DataTable headless columns={columns} rows={nodes} keyOf={({hostname}) => hostname} />;
       }}
-    </Asked>
+    </ResourceView>
   );
 }
 

@@ -1,4 +1,4 @@
-// Controllers and compute nodes, and the ways to take one out of service and back: each leads to its plan.
+// Lists the controllers and compute nodes, with buttons that lead to the plans for maintenance and draining.
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/core/message.ts';
@@ -75,7 +75,7 @@ function Maintenance({host}: {readonly host: string}): ReactNode {
   );
 }
 
-/** Only what is not well is named: the matrix has all. */
+/** Lists only the unhealthy services. The matrix shows all of them. */
 function HostServices({host, status}: {readonly host: string; readonly status: Status}): ReactNode {
   const say = useSay();
   const {language} = useWords();

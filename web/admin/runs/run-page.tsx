@@ -1,14 +1,14 @@
-// One run as its journal tells it: live while it goes on, and afterwards what is true now.
+// Shows one run from its run log: live progress while it runs, and the outcome afterwards.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {formatDuration} from '../../../src/core/quantity.ts';
-import {ask} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {RunStep, ShownRun} from '../../shared/api/runs.ts';
-import {askRun, cancelRun} from '../../shared/api/runs.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {cancelRun, getRun} from '../../shared/api/runs.ts';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
@@ -24,7 +24,7 @@ export function RunPage({id}: {readonly id: string}): ReactNode {
   const say = useSay();
   const read = usePlanWords();
   const [ended, setEnded] = useState(false);
-  const resource = useResource(askRun(id), ended ? undefined : 2);
+  const resource = useResource(getRun(id), ended ? undefined : 2);
   const run = resource.value;
   if (run !== null && run.state !== 'running' && !ended) setEnded(true);
   return (
@@ -36,7 +36,7 @@ export function RunPage({id}: {readonly id: string}): ReactNode {
         {run !== null && <RunState state={run.state} result={run.result} />}
         {run?.state === 'running' && <CancelRun id={id} />}
       </PageHead>
-      <Asked resource={resource}>{(shown) => <RunParts run={shown} />}</Asked>
+      <ResourceView resource={resource}>{(shown) => <RunParts run={shown} />}</ResourceView>
     </>
   );
 }
@@ -119,7 +119,7 @@ function CancelRun({id}: {readonly id: string}): ReactNode {
   const [asked, setAsked] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
   const cancel = async (): Promise<void> => {
-    const answer = await ask(cancelRun(id));
+    const answer = await callApi(cancelRun(id));
     if (answer.kind === 'ok') setAsked(true);
     else setFailure(answer.failure);
   };

@@ -1,22 +1,22 @@
-// Runs and the audit journal as one kind of table: when, what, how it ended, who, how long, why.
+// The table shared by the run list and the audit log: time, title, result, operator, duration and reason.
 
 import type {ReactNode} from 'react';
 import {formatDuration} from '../../../src/core/quantity.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
-import {headOf} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/head-of.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 
 export type RunLine = {
   readonly key: string;
   readonly at: number;
-  /** The title, or a link with it. */
+  /** The title, as text or as a link. */
   readonly what: ReactNode;
   readonly result: ReactNode;
   readonly who: string;
   readonly tookMs: number | null;
   readonly reason: string | null;
-  /** Whom it touched; absent where the table does not say. */
+  /** The affected hosts, if the table shows them. */
   readonly targets?: readonly string[];
 };
 
@@ -24,19 +24,19 @@ export function RunTable({lines}: {readonly lines: readonly RunLine[]}): ReactNo
   const say = useSay();
   const withTargets = lines.some(({targets}) => targets !== undefined);
   const columns: readonly Column<RunLine>[] = [
-    {title: headOf(say('runs.when')), nowrap: true, cell: ({at}) => momentText(at)},
-    {title: headOf(say('runs.what')), cell: ({what}) => what},
-    {title: headOf(say('runs.result')), cell: ({result}) => result},
-    {title: headOf(say('runs.who')), cell: ({who}) => who},
+    {title: capitalize(say('runs.when')), nowrap: true, cell: ({at}) => momentText(at)},
+    {title: capitalize(say('runs.what')), cell: ({what}) => what},
+    {title: capitalize(say('runs.result')), cell: ({result}) => result},
+    {title: capitalize(say('runs.who')), cell: ({who}) => who},
     ...(withTargets
-      ? [{title: headOf(say('runs.targets')), cell: ({targets}: RunLine) => targets?.join(', ') || '–'}]
+      ? [{title: capitalize(say('runs.targets')), cell: ({targets}: RunLine) => targets?.join(', ') || '–'}]
       : []),
     {
-      title: headOf(say('runs.took')),
+      title: capitalize(say('runs.took')),
       nowrap: true,
       cell: ({tookMs}) => (tookMs === null ? '–' : formatDuration(tookMs)),
     },
-    {title: headOf(say('confirm.reason')), cell: ({reason}) => reason ?? '–'},
+    {title: capitalize(say('confirm.reason')), cell: ({reason}) => reason ?? '–'},
   ];
   return <DataTable columns={columns} rows={lines} keyOf={({key}) => key} />;
 }

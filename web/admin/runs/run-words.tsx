@@ -1,4 +1,4 @@
-// The state of a run and of a step: sign, word and colour, in the terminal's words.
+// Shows the state of a run or a step with a symbol, a color and the console's wording.
 
 import type {ReactNode} from 'react';
 import type {FindingLevel} from '../../../src/core/finding.ts';
@@ -15,7 +15,7 @@ const runLevels: Readonly<Record<string, FindingLevel>> = {
   orphaned: 'unknown',
 };
 
-/** `result` null: it has not ended. `gone`: its Runner left no end, so how it ended is not known. */
+/** `result` is null while the run is in progress. `gone` means that the Runner exited without recording a result. */
 export function RunState({
   state,
   result,

@@ -1,10 +1,10 @@
-// The runs that were started from the pages of this controller.
+// Lists the runs started from the portal on this controller.
 
 import type {ReactNode} from 'react';
-import {askRuns, type ListedRun} from '../../shared/api/runs.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {type ListedRun, listRuns} from '../../shared/api/runs.ts';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {usePlanWords} from '../../shared/plan/use-plan-words.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
@@ -16,16 +16,16 @@ import {RunState} from './run-words.tsx';
 export function RunsPage(): ReactNode {
   const say = useSay();
   const read = usePlanWords();
-  const resource = useResource(askRuns(), 10);
+  const resource = useResource(listRuns(), 10);
   return (
     <>
       <PageHead title={say('runs.page')} lead={say('runs.lead')} />
-      <Asked resource={resource}>
+      <ResourceView resource={resource}>
         {({runs, audit}) => (
           <div className="stack">
             <Panel title={say('runs.page')} flush>
               {runs.length === 0 ? (
-                <Nothing>{say('runs.empty')}</Nothing>
+                <EmptyState>{say('runs.empty')}</EmptyState>
               ) : (
                 <RunTable
                   lines={[...runs].sort((a, b) => b.startedAt - a.startedAt).map((run) => lineOf(run, read(run.title)))}
@@ -35,7 +35,7 @@ export function RunsPage(): ReactNode {
             {audit.length > 0 && <AuditPanel entries={audit} />}
           </div>
         )}
-      </Asked>
+      </ResourceView>
     </>
   );
 }

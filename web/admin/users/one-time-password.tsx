@@ -1,4 +1,4 @@
-// A one-time password, shown once: it stays until somebody says that it was noted.
+// Shows a one-time password until the administrator confirms that it has been noted.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -6,9 +6,15 @@ import {CommandLine} from '../../shared/kit/command-line.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
 
-export type Given = {readonly name: string; readonly password: string};
+export type IssuedPassword = {readonly name: string; readonly password: string};
 
-export function OneTimePassword({given, noted}: {readonly given: Given; readonly noted: () => void}): ReactNode {
+export function OneTimePassword({
+  given,
+  noted,
+}: {
+  readonly given: IssuedPassword;
+  readonly noted: () => void;
+}): ReactNode {
   const say = useSay();
   return (
     <Note level="warning">

@@ -1,29 +1,29 @@
-// A user new or known: name, role, Unix account; and for a known one what else can be done.
+// The dialog that creates or edits a user: name, role and Unix account.
 
 import {Button, Group, NativeSelect, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import type {Question} from '../../shared/api/ask.ts';
-import {ask} from '../../shared/api/ask.ts';
+import type {ApiRequest} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Account} from '../../shared/api/session.ts';
 import {role as roleSchema} from '../../shared/api/session.ts';
-import type {MadeUser} from '../../shared/api/users.ts';
+import type {CreatedUser} from '../../shared/api/users.ts';
 import {addUser, changeUser} from '../../shared/api/users.ts';
 import {Dialog} from '../../shared/kit/dialog.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
-import type {Given} from './one-time-password.tsx';
+import type {IssuedPassword} from './one-time-password.tsx';
 import {UserOrders} from './user-orders.tsx';
 
 const roles = ['user', 'operator', 'admin'] as const;
 
 type UserDialogProps = {
-  /** null: a new one. */
+  /** Null creates a new user. */
   readonly user: Account | null;
   readonly close: () => void;
-  readonly done: (given: Given | null) => void;
+  readonly done: (given: IssuedPassword | null) => void;
 };
 
 export function UserDialog({user, close, done}: UserDialogProps): ReactNode {
@@ -34,10 +34,10 @@ export function UserDialog({user, close, done}: UserDialogProps): ReactNode {
     event.preventDefault();
     const fields = new FormData(event.currentTarget);
     setBusy(true);
-    const answer = await ask<MadeUser | Account>(questionOf(user, fields));
+    const answer = await callApi<CreatedUser | Account>(requestOf(user, fields));
     setBusy(false);
     if (answer.kind === 'failed') setFailure(answer.failure);
-    else done(givenIn(answer.value));
+    else done(issuedPasswordIn(answer.value));
   };
   const faults = fieldFaults(failure, ['name', 'displayName', 'unix'], {
     'user-exists': 'name',
@@ -93,7 +93,7 @@ export function UserDialog({user, close, done}: UserDialogProps): ReactNode {
   );
 }
 
-function questionOf(user: Account | null, fields: FormData): Question<MadeUser | Account> {
+function requestOf(user: Account | null, fields: FormData): ApiRequest<CreatedUser | Account> {
   const text = (name: string): string => String(fields.get(name) ?? '').trim();
   const values = {
     displayName: text('displayName'),
@@ -103,6 +103,6 @@ function questionOf(user: Account | null, fields: FormData): Question<MadeUser |
   return user === null ? addUser({...values, name: text('name').toLowerCase()}) : changeUser(user.id, values);
 }
 
-function givenIn(answer: MadeUser | Account): Given | null {
+function issuedPasswordIn(answer: CreatedUser | Account): IssuedPassword | null {
   return 'oneTimePassword' in answer ? {name: answer.user.name, password: answer.oneTimePassword} : null;
 }

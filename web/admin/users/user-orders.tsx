@@ -1,20 +1,20 @@
-// What else can be done to a user; what cannot be taken back is asked once more.
+// The other operations on a user. Irreversible ones require confirmation.
 
 import {Button, Group} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import type {Question} from '../../shared/api/ask.ts';
-import {ask} from '../../shared/api/ask.ts';
+import type {ApiRequest} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Account} from '../../shared/api/session.ts';
-import {changeUser, removeUser, resetPassword, userOrder} from '../../shared/api/users.ts';
+import {changeUser, removeUser, resetPassword, userCommand} from '../../shared/api/users.ts';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
-import type {Given} from './one-time-password.tsx';
+import type {IssuedPassword} from './one-time-password.tsx';
 import style from './user-orders.module.css';
 
-type UserOrdersProps = {readonly user: Account; readonly done: (given: Given | null) => void};
+type UserOrdersProps = {readonly user: Account; readonly done: (given: IssuedPassword | null) => void};
 
 export function UserOrders({user, done}: UserOrdersProps): ReactNode {
   const say = useSay();
@@ -22,15 +22,15 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
   const [failure, setFailure] = useState<Failure | null>(null);
   const [asking, setAsking] = useState<'reset' | 'remove' | null>(null);
   const [said, setSaid] = useState(false);
-  const carryOut = async <T,>(question: Question<T>, then: (value: T) => void): Promise<void> => {
+  const carryOut = async <T,>(question: ApiRequest<T>, then: (value: T) => void): Promise<void> => {
     setSaid(false);
-    const answer = await ask(question);
+    const answer = await callApi(question);
     if (answer.kind === 'failed') setFailure(answer.failure);
     else then(answer.value);
   };
   const reset = (): void =>
     void carryOut(resetPassword(user.id), ({oneTimePassword}) => done({name: user.name, password: oneTimePassword}));
-  const plain = (order: 'sign-out' | 'unlock'): void => void carryOut(userOrder(user.id, order), () => setSaid(true));
+  const plain = (order: 'sign-out' | 'unlock'): void => void carryOut(userCommand(user.id, order), () => setSaid(true));
   const isSelf = account.id === user.id;
   return (
     <div className={style['orders']}>

@@ -1,23 +1,23 @@
-// Users and their roles.
+// The page that lists users and their roles.
 
 import {Button, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import type {Account} from '../../shared/api/session.ts';
-import {askUsers} from '../../shared/api/users.ts';
+import {listUsers} from '../../shared/api/users.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
-import {type Given, OneTimePassword} from './one-time-password.tsx';
+import {type IssuedPassword, OneTimePassword} from './one-time-password.tsx';
 import {UserDialog} from './user-dialog.tsx';
 
 const firstLimit = 50;
-const mostLimit = 200;
+const maxLimit = 200;
 
 type Open = {readonly kind: 'new'} | {readonly kind: 'edit'; readonly user: Account};
 
@@ -26,9 +26,9 @@ export function UsersPage(): ReactNode {
   const [query, setQuery] = useState('');
   const [limit, setLimit] = useState(firstLimit);
   const [open, setOpen] = useState<Open | null>(null);
-  const [given, setGiven] = useState<Given | null>(null);
-  const resource = useResource(askUsers(query.trim(), limit));
-  const done = (password: Given | null): void => {
+  const [given, setGiven] = useState<IssuedPassword | null>(null);
+  const resource = useResource(listUsers(query.trim(), limit));
+  const done = (password: IssuedPassword | null): void => {
     setOpen(null);
     if (password !== null) setGiven(password);
     resource.again();
@@ -47,15 +47,15 @@ export function UsersPage(): ReactNode {
         <Button onClick={() => setOpen({kind: 'new'})}>{say('users.add')}</Button>
       </PageHead>
       {given !== null && <OneTimePassword given={given} noted={() => setGiven(null)} />}
-      <Asked resource={resource}>
+      <ResourceView resource={resource}>
         {({users, next}) => (
           <Panel
             title={say('users.title')}
             flush
             aside={
               next !== null &&
-              limit < mostLimit && (
-                <Button variant="default" size="compact-xs" onClick={() => setLimit(mostLimit)}>
+              limit < maxLimit && (
+                <Button variant="default" size="compact-xs" onClick={() => setLimit(maxLimit)}>
                   {say('frame.more')}
                 </Button>
               )
@@ -64,7 +64,7 @@ export function UsersPage(): ReactNode {
             <UserTable users={users} edit={(user) => setOpen({kind: 'edit', user})} />
           </Panel>
         )}
-      </Asked>
+      </ResourceView>
       {open !== null && (
         <UserDialog user={open.kind === 'edit' ? open.user : null} close={() => setOpen(null)} done={done} />
       )}

@@ -1,24 +1,24 @@
-// The form of an app or a template. It says what the nodes lack before anything is queued.
+// The launch form of an app or a template. It shows what the nodes lack before a job is queued.
 
 import {Button, FileButton, Group, NativeSelect, Progress, SimpleGrid, Stack, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import type {App, Catalogue, Field} from '../../shared/api/apps.ts';
 import {launchApp} from '../../shared/api/apps.ts';
-import {ask} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {inFolder, makeFolder} from '../../shared/api/files.ts';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {RawText} from '../../shared/kit/raw-text.tsx';
-import {useOrder} from '../../shared/resource/use-order.ts';
+import {useMutation} from '../../shared/resource/use-order.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import {runUpload} from '../files/run-upload.ts';
 
-/** Empty where the app can run in that partition, or with '' in any. */
+/** Returns an empty string if the app can run in this partition. An empty partition name means any. */
 export function lacksOf({partitions, slurm}: App, partition: string): string {
   const named = partition || slurm['partition'];
   const meant = partitions.filter(({name}) => named === undefined || name === named);
@@ -29,7 +29,7 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
   const say = useSay();
   const {go} = useRoute();
   const {account} = useSession();
-  const {busy, failure, order} = useOrder();
+  const {busy, failure, order} = useMutation();
   const [values, setValues] = useState(() =>
     Object.fromEntries(Object.entries(app.fields).map(([name, field]) => [name, field.default ?? ''])),
   );
@@ -152,7 +152,7 @@ function FieldInput({name, field, catalogue, value, error, change}: FieldInputPr
   );
 }
 
-/** Into a new folder each: a job that still waits keeps its input. */
+/** Uploads each file to a new directory, so that a pending job keeps its input. */
 function InputUpload({home, placed}: {readonly home: string; readonly placed: (path: string) => void}): ReactNode {
   const say = useSay();
   const [percent, setPercent] = useState<number | null>(null);
@@ -166,7 +166,7 @@ function InputUpload({home, placed}: {readonly home: string; readonly placed: (p
     const path = inFolder(folder, file.name.normalize('NFC'));
     placed('');
     setPercent(0);
-    const made = await ask(makeFolder(folder, true));
+    const made = await callApi(makeFolder(folder, true));
     if (made.kind === 'failed') return over(made.failure);
     runUpload(
       {file, path, overwrite: false},

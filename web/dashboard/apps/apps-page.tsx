@@ -1,14 +1,15 @@
-// Apps: my sessions first, then what can be started; below its path the forms, the editor of templates and the viewer.
+// The apps page, with the user's sessions and the available apps. Its subpaths are the launch forms, the template
+// editor and the viewer.
 
 import {Button} from '@mantine/core';
 import {IconDeviceDesktop, IconNotebook, IconTemplate, IconTerminal2} from '@tabler/icons-react';
 import type {ReactNode} from 'react';
 import type {App, Catalogue} from '../../shared/api/apps.ts';
-import {askApps} from '../../shared/api/apps.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {listApps} from '../../shared/api/apps.ts';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
@@ -37,7 +38,7 @@ export function AppsPage({words: [page, id]}: {readonly words: readonly string[]
 function WithCatalogue({page, id}: {readonly page: string | undefined; readonly id: string | undefined}): ReactNode {
   const say = useSay();
   const {language} = useWords();
-  const resource = useResource(askApps());
+  const resource = useResource(listApps());
   const app = resource.value?.apps.find((each) => each.id === id);
   const body = (catalogue: Catalogue | null): ReactNode => {
     if (catalogue === null || (id !== undefined && app === undefined))
@@ -51,7 +52,7 @@ function WithCatalogue({page, id}: {readonly page: string | undefined; readonly 
       {resource.at !== null && resource.value === null ? (
         <Note level="info">{say('apps.off')}</Note>
       ) : (
-        <Asked resource={resource}>{body}</Asked>
+        <ResourceView resource={resource}>{body}</ResourceView>
       )}
     </>
   );
@@ -76,7 +77,7 @@ function Overview({catalogue: {apps, broken}}: {readonly catalogue: Catalogue}):
           </Button>
         }
       >
-        {templates.length === 0 ? <Nothing>{say('apps.no-templates')}</Nothing> : <Tiles apps={templates} />}
+        {templates.length === 0 ? <EmptyState>{say('apps.no-templates')}</EmptyState> : <Tiles apps={templates} />}
       </Panel>
       {broken.map((each) => (
         <Note key={each.file} level="warning">

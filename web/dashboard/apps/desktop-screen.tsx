@@ -1,4 +1,4 @@
-// A desktop by noVNC: as large as the window, with the clipboard both ways. Hangul is composed on the node, by its input method.
+// A noVNC desktop that fills the window and shares the clipboard. Hangul is composed by the node's input method.
 
 import {Button, Group, Textarea} from '@mantine/core';
 import Rfb from '@novnc/novnc';
@@ -10,7 +10,7 @@ import style from './apps.module.css';
 import type {ScreenProps} from './session-link.ts';
 import {keepLinked} from './session-link.ts';
 
-/** XK_Hangul of keysymdef.h. */
+/** XK_Hangul from keysymdef.h. */
 const hangulKey = 0xff31;
 
 export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
@@ -25,7 +25,7 @@ export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
       const screen = target.appendChild(document.createElement('div'));
       const rfb = Object.assign(new Rfb(screen, socket), {resizeSession: true, scaleViewport: true});
       let known = '';
-      // Where the browser withholds its clipboard, the field below the screen is the way.
+      // If the browser denies clipboard access, the user can use the field below the screen.
       const withheld = (): string => known;
       const offer = async (): Promise<void> => {
         const text = await navigator.clipboard.readText().catch(withheld);
@@ -33,7 +33,7 @@ export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
         known = text;
       };
       desktop.current = rfb;
-      // Only its first answer tells that the server takes Unicode: before that, Hangul would arrive as question marks.
+      // The server announces Unicode support in its first message. Hangul sent earlier would arrive as question marks.
       const answered = ({data}: MessageEvent<ArrayBuffer>): void => {
         if (data.byteLength === 0) return;
         socket.removeEventListener('message', answered);
@@ -54,7 +54,8 @@ export function DesktopScreen({id, tell}: ScreenProps): ReactNode {
       };
     });
   }, [id, tell]);
-  // A keyboard that is set to Hangul here sends single jamo, which no input method puts together: it gets their keys.
+  // A local Hangul layout sends single jamo, which the node's input method cannot compose, so their keys are sent
+  // instead.
   const press = (event: KeyboardEvent): void => {
     if (!/^[ㄱ-ㅣ]$/.test(event.key)) return;
     event.stopPropagation();

@@ -1,4 +1,4 @@
-// The published types know noVNC's one module under its former path.
+// The published types declare noVNC's module under its former path.
 
 /// <reference types="novnc__novnc" />
 

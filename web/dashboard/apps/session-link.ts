@@ -1,4 +1,4 @@
-// The socket to a session, made anew until it is given up: whichever controller has the address then carries it on.
+// Keeps a WebSocket to an interactive session, reconnecting through whichever controller holds the VIP.
 
 import {heartbeatMs} from '../../../src/core/web/services.ts';
 import {renewSession} from '../../shared/api/ask.ts';
@@ -10,7 +10,7 @@ export type ScreenProps = {readonly id: string; readonly tell: (state: LinkState
 
 const silentMs = 5 * heartbeatMs;
 
-/** `attach` gets each new socket, and returns how to let go of it. Returns how to end the link. */
+/** `attach` receives each new socket and returns a function that detaches it. The result stops reconnecting. */
 export function keepLinked({id, tell}: ScreenProps, attach: (socket: WebSocket) => () => void): () => void {
   let leave: () => void;
   let failures = 0;
@@ -25,12 +25,12 @@ export function keepLinked({id, tell}: ScreenProps, attach: (socket: WebSocket) 
     const lost = (isRefused: boolean): void => {
       leave();
       tell(isRefused ? 'refused' : 'connecting');
-      // A socket is not told why it was turned away: the token may be over.
+      // The browser does not reveal why a socket was rejected. The access token may have expired.
       if (++failures % 3 === 0 && !isRefused) void renewSession();
       const timer = setTimeout(connect, failures > 20 ? 5000 : isRefused ? 1000 : 250);
       leave = () => clearTimeout(timer);
     };
-    // The address's new holder answers a beat with a reset, long before the silence would tell.
+    // A new VIP owner responds to a heartbeat with a reset, long before the timeout would detect the failover.
     const beat = setInterval(() => {
       if (performance.now() - heardAt > silentMs) lost(false);
       else if (socket.readyState === WebSocket.OPEN) socket.send(new Uint8Array());

@@ -1,21 +1,21 @@
-// My sessions: why one waits, how long it has left, and what can be done with it.
+// Lists the user's sessions with their pending reason, remaining time and controls.
 
 import {Button, Group} from '@mantine/core';
 import {type ReactNode, useEffect, useState} from 'react';
 import {formatDuration, formatMoment} from '../../../src/core/quantity.ts';
 import {isOver} from '../../../src/core/web/services.ts';
 import {waitingReason} from '../../../src/text/job-reasons.ts';
-import {type App, type AppSession, askSessions, endSession, extendSession, launchApp} from '../../shared/api/apps.ts';
-import {type Question, renewSession} from '../../shared/api/ask.ts';
+import {type App, type AppSession, endSession, extendSession, launchApp, listSessions} from '../../shared/api/apps.ts';
+import {type ApiRequest, renewSession} from '../../shared/api/ask.ts';
 import {contentHref} from '../../shared/api/files.ts';
 import {localOffset} from '../../shared/events/local-time.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {useSecond} from '../../shared/live/use-live.tsx';
-import {useOrder} from '../../shared/resource/use-order.ts';
+import {useMutation} from '../../shared/resource/use-order.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import type {TextId} from '../../shared/words/catalogue.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
@@ -33,7 +33,7 @@ const levels = {
 
 let renewal: number | undefined;
 
-/** An app's own pages cannot renew the access token, and a hidden tab asks nothing that would. */
+/** Renews the access token periodically, because an app's own pages cannot and a hidden tab sends no requests. */
 export function keepSignedIn(): void {
   if (renewal !== undefined) return;
   void renewSession();
@@ -43,16 +43,16 @@ export function keepSignedIn(): void {
 export function SessionList({apps}: {readonly apps: readonly App[]}): ReactNode {
   const say = useSay();
   const [seconds, setSeconds] = useState(2);
-  const resource = useResource(askSessions(), seconds);
+  const resource = useResource(listSessions(), seconds);
   const states = resource.value?.map(({state}) => state) ?? [];
   const wanted = states.includes('starting') ? 1 : states.includes('waiting') ? 3 : 15;
   if (wanted !== seconds) setSeconds(wanted);
   return (
     <Panel title={say('apps.sessions')} flush>
-      <Asked resource={resource} lines={2}>
+      <ResourceView resource={resource} lines={2}>
         {(sessions) =>
           sessions.length === 0 ? (
-            <Nothing>{say('apps.no-sessions')}</Nothing>
+            <EmptyState>{say('apps.no-sessions')}</EmptyState>
           ) : (
             sessions.map((session) => (
               <SessionRow
@@ -65,12 +65,12 @@ export function SessionList({apps}: {readonly apps: readonly App[]}): ReactNode 
             ))
           )
         }
-      </Asked>
+      </ResourceView>
     </Panel>
   );
 }
 
-/** `at`: when it was asked for, on the page's clock. */
+/** `at` is when the session was fetched, on the page's clock. */
 type Seen = {readonly session: AppSession; readonly at: number | null};
 
 export function SessionFacts({session, at}: Seen): ReactNode {
@@ -98,18 +98,18 @@ function SessionRow({
 }: Seen & {readonly app: App | undefined; readonly done: () => void}): ReactNode {
   const say = useSay();
   const {language} = useWords();
-  const {busy, failure, order} = useOrder();
+  const {busy, failure, order} = useMutation();
   const {id, state, serve, job} = session;
   const hasPages = state === 'running' && serve === 'http';
   useEffect(() => {
     if (hasPages) keepSignedIn();
   }, [hasPages]);
-  const button = (text: TextId, question: Question<unknown>) => (
+  const button = (text: TextId, question: ApiRequest<unknown>) => (
     <Button variant="default" size="xs" disabled={busy} onClick={() => void order(question, done)}>
       {say(text)}
     </Button>
   );
-  // A viewer is loaded as a page of its own: it has another content security policy.
+  // The viewer needs a full page load, because it has a different Content Security Policy.
   const link = hasPages
     ? {href: `https://${location.hostname}:${session.port}/app/${id}/`, target: '_blank', rel: 'noopener'}
     : {href: `/apps/session/${id}`};

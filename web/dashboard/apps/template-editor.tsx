@@ -1,23 +1,23 @@
-// Writes a job template: a new one, one's own, a copy of another's, or one from a job.
+// Edits a job template: a new one, the user's own, a copy of a shared one, or one derived from a job.
 
 import {Button, Group, NativeSelect, SimpleGrid, Stack, TextInput} from '@mantine/core';
 import {type FormEvent, type ReactNode, useState} from 'react';
 import {fieldTypes} from '../../../src/core/web/services.ts';
 import {
   type App,
-  askJobTemplate,
   type Catalogue,
   type Field,
+  getJobTemplate,
   removeTemplate,
   saveTemplate,
   type Template,
 } from '../../shared/api/apps.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import {Panel} from '../../shared/kit/panel.tsx';
-import {useOrder} from '../../shared/resource/use-order.ts';
+import {useMutation} from '../../shared/resource/use-order.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
@@ -31,9 +31,9 @@ type EditorProps = {readonly catalogue: Catalogue; readonly app: App | undefined
 
 export function TemplateEditor(props: EditorProps): ReactNode {
   const job = useRoute().query.get('job');
-  const ofJob = useResource(job === null ? null : askJobTemplate(job));
+  const ofJob = useResource(job === null ? null : getJobTemplate(job));
   if (job === null) return <Editor {...props} first={props.app ?? blank} />;
-  return <Asked resource={ofJob}>{(first) => <Editor {...props} first={first} />}</Asked>;
+  return <ResourceView resource={ofJob}>{(first) => <Editor {...props} first={first} />}</ResourceView>;
 }
 
 type Row = {readonly key: string; readonly name?: string; readonly field?: Field};
@@ -61,7 +61,7 @@ function Editor({catalogue, app, first}: EditorProps & {readonly first: Template
   const {language} = useWords();
   const {go} = useRoute();
   const own = useSession().account.unix === app?.owner ? app : undefined;
-  const {busy, failure, order} = useOrder();
+  const {busy, failure, order} = useMutation();
   const [id] = useState(() => own?.id ?? crypto.randomUUID().replaceAll('-', '').slice(16));
   const [script, setScript] = useState(first.script);
   const [rows, setRows] = useState<readonly Row[]>(

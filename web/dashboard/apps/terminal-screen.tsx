@@ -1,4 +1,4 @@
-// A shell by xterm.js. To the session go lines of JSON, a text that was typed or [rows, columns]; back comes what it writes.
+// An xterm.js terminal. It sends JSON lines with typed text or [rows, columns], and receives the shell's output.
 
 import {Button, Group} from '@mantine/core';
 import {FitAddon} from '@xterm/addon-fit';
@@ -10,7 +10,7 @@ import {keepLinked} from './session-link.ts';
 import '@xterm/xterm/css/xterm.css';
 import style from './apps.module.css';
 
-/** What the keyboard of a phone lacks. */
+/** Keys that a phone's keyboard lacks. */
 const keys = {
   Esc: '\x1b',
   Tab: '\t',

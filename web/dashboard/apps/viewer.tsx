@@ -1,10 +1,10 @@
-// A session over the whole window: its name, the time left, whether it is connected, and its screen.
+// Shows a session in the full window, with its name, remaining time and connection state.
 
 import {Button, Group} from '@mantine/core';
 import {lazy, type ReactNode, Suspense, useEffect, useState} from 'react';
 import {isOver} from '../../../src/core/web/services.ts';
-import {askSessions} from '../../shared/api/apps.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {listSessions} from '../../shared/api/apps.ts';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
@@ -20,8 +20,8 @@ export function Viewer({id}: {readonly id: string}): ReactNode {
   const say = useSay();
   const {language} = useWords();
   const [link, setLink] = useState<LinkState>('connecting');
-  // Asked seldom while all is well: each question keeps a helper alive on the controller.
-  const resource = useResource(askSessions(), link === 'refused' ? 3 : 600);
+  // This polls rarely while connected, because each request keeps a helper running on the controller.
+  const resource = useResource(listSessions(), link === 'refused' ? 3 : 600);
   const session = resource.value?.find((each) => each.id === id);
   const goesOn = session !== undefined && !isOver(session);
   const Screen = session?.serve === 'vnc' ? Desktop : Shell;
@@ -65,9 +65,9 @@ export function Viewer({id}: {readonly id: string}): ReactNode {
           <Screen id={id} tell={setLink} />
         </Suspense>
       ) : (
-        <Asked resource={resource}>
+        <ResourceView resource={resource}>
           {() => <Note level="info">{say(`apps.state.${session?.state ?? 'ended'}`)}</Note>}
-        </Asked>
+        </ResourceView>
       )}
     </div>
   );

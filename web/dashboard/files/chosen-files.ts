@@ -1,28 +1,28 @@
-// What was chosen or dropped: files with their places in the folders that came along.
+// Collects selected or dropped files together with their relative paths.
 
 export type ChosenFile = {
   readonly file: File;
-  /** Below the folder where it is put, composed (NFC): `results/보고서.txt`. */
+  /** The NFC-normalized path relative to the destination, such as `results/보고서.txt`. */
   readonly path: string;
 };
 
 export type Chosen = {
   readonly files: readonly ChosenFile[];
-  /** Folders in which nothing lies: they are made all the same. */
+  /** Empty directories, which are created too. */
   readonly emptyFolders: readonly string[];
-  /** There was more than is taken at once; then nothing is uploaded. */
+  /** Whether the file limit was exceeded. Nothing is uploaded in that case. */
   readonly tooMany: boolean;
 };
 
-/** Each file is a question or two to the storage; more than this is an archive's business. */
-export const mostFiles = 5000;
+/** Each file costs one or two requests. Larger sets should be uploaded as an archive. */
+export const maxFiles = 5000;
 
 export function chosenFiles(files: readonly File[]): Chosen {
   const placed = files.map((file) => ({file, path: (file.webkitRelativePath || file.name).normalize('NFC')}));
-  return {files: placed, emptyFolders: [], tooMany: files.length > mostFiles};
+  return {files: placed, emptyFolders: [], tooMany: files.length > maxFiles};
 }
 
-/** Asks for a folder with all that is in it. Browsers leave out those without files here. */
+/** Opens the directory picker. Browsers omit empty subdirectories here. */
 export function chooseFolder(chosen: (files: Chosen) => void): void {
   const input = document.createElement('input');
   input.type = 'file';
@@ -31,13 +31,13 @@ export function chooseFolder(chosen: (files: Chosen) => void): void {
   input.click();
 }
 
-/** Must be called while the drop is handled: afterwards the browser hands out nothing any more. */
+/** This must be called during the drop event, because the data is inaccessible afterwards. */
 export async function droppedFiles(data: DataTransfer): Promise<Chosen> {
   const entries = [...data.items].map((item) => item.webkitGetAsEntry()).filter((entry) => entry !== null);
   const files: ChosenFile[] = [];
   const emptyFolders: string[] = [];
   const visit = async (entry: FileSystemEntry): Promise<void> => {
-    if (files.length > mostFiles) return;
+    if (files.length > maxFiles) return;
     const path = entry.fullPath.replace(/^\//, '').normalize('NFC');
     if (isFile(entry)) {
       files.push({file: await fileOf(entry), path});
@@ -49,7 +49,7 @@ export async function droppedFiles(data: DataTransfer): Promise<Chosen> {
     for (const one of inside) await visit(one);
   };
   for (const entry of entries) await visit(entry);
-  return {files, emptyFolders, tooMany: files.length > mostFiles};
+  return {files, emptyFolders, tooMany: files.length > maxFiles};
 }
 
 function isFile(entry: FileSystemEntry): entry is FileSystemFileEntry {
@@ -64,7 +64,7 @@ function fileOf(entry: FileSystemFileEntry): Promise<File> {
   return new Promise((resolve, reject) => entry.file(resolve, reject));
 }
 
-/** A browser hands them out in pieces; an empty one is the end. */
+/** The browser returns entries in batches, and an empty batch marks the end. */
 async function entriesIn(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
   const reader = folder.createReader();
   const entries: FileSystemEntry[] = [];
@@ -72,6 +72,6 @@ async function entriesIn(folder: FileSystemDirectoryEntry): Promise<readonly Fil
     const more = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
     if (more.length === 0) return entries;
     entries.push(...more);
-    if (entries.length > mostFiles) return entries;
+    if (entries.length > maxFiles) return entries;
   }
 }

@@ -1,9 +1,9 @@
-// Asks once more before something is deleted; a folder with all that is in it needs its own tick.
+// Confirms a deletion. Deleting a directory with its contents requires an extra checkbox.
 
 import {Button, Checkbox, Group, Modal} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {ask} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Entry} from '../../shared/api/files.ts';
 import {deleteEntry} from '../../shared/api/files.ts';
@@ -23,7 +23,7 @@ export function DeleteDialog({entry, close, done}: EntryDialogProps): ReactNode 
   const folder = entry.kind === 'folder';
   const remove = async (): Promise<void> => {
     setBusy(true);
-    const answer = await ask(deleteEntry(entry.path, folder && recursive));
+    const answer = await callApi(deleteEntry(entry.path, folder && recursive));
     setBusy(false);
     if (answer.kind === 'ok') done();
     else setFailure(answer.failure);
@@ -31,7 +31,7 @@ export function DeleteDialog({entry, close, done}: EntryDialogProps): ReactNode 
   return (
     <Modal opened onClose={close} title={say('files.delete')} closeButtonProps={{'aria-label': say('frame.close')}}>
       <p>{say(folder ? 'files.delete-folder' : 'files.delete-ask', {name: entry.name})}</p>
-      {/* Which of two that look the same. */}
+      {/* This distinguishes names that look identical. */}
       {entry.name !== entry.name.normalize('NFC') && (
         <p>
           <EntryName name={entry.name} />

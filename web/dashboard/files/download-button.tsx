@@ -1,13 +1,13 @@
-// Begins a download when the service has said that it can be had: a browser that is refused one says nothing of the reason.
+// Starts a download after checking that the file is readable, because a browser does not show why one was refused.
 
 import {ActionIcon} from '@mantine/core';
 import {IconDownload} from '@tabler/icons-react';
 import type {MouseEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {ask} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Entry} from '../../shared/api/files.ts';
-import {askReadable, contentHref} from '../../shared/api/files.ts';
+import {checkReadable, contentHref} from '../../shared/api/files.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 
 type DownloadButtonProps = {readonly entry: Entry; readonly refused: (failure: Failure | null) => void};
@@ -16,12 +16,12 @@ export function DownloadButton({entry: {path, name}, refused}: DownloadButtonPro
   const say = useSay();
   const [busy, setBusy] = useState(false);
   const download = async (event: MouseEvent<HTMLAnchorElement>): Promise<void> => {
-    // Its own click, below, and those that open another window are the browser's.
+    // The synthetic click below and clicks that open a new window are left to the browser.
     if (!event.isTrusted || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const link = event.currentTarget;
     setBusy(true);
-    const answer = await ask(askReadable(path));
+    const answer = await callApi(checkReadable(path));
     setBusy(false);
     refused(answer.kind === 'ok' ? null : answer.failure);
     if (answer.kind === 'ok') link.click();

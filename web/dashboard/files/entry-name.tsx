@@ -1,10 +1,14 @@
-// A name as it lies on the storage: what cannot be seen is shown, and a name from a Mac is marked, so that no two look the same.
+// Shows a file name with invisible characters made visible and decomposed (macOS) names marked, so that different names
+// never look the same.
 
 import type {ReactNode} from 'react';
 import {useSay} from '../../shared/words/use-words.tsx';
 import style from './entry-name.module.css';
 
-/** Control characters, what reorders or hides text (joiners belong to scripts and emoji), unusual spaces, and ordinary ones at the ends. */
+/**
+ * Matches control and format characters (except the joiners used by scripts and emoji), unusual spaces, and leading or
+ * trailing spaces.
+ */
 const unseen = /([\p{Cc}\p{Zl}\p{Zp}]|(?!\u200c|\u200d)\p{Cf}|(?! )\p{Zs}|^ +| +$)/u;
 
 export function EntryName({name}: {readonly name: string}): ReactNode {

@@ -1,4 +1,4 @@
-// What is in a folder, and what can be done to each entry.
+// The table of a directory's entries and their controls.
 
 import {ActionIcon} from '@mantine/core';
 import {
@@ -28,7 +28,7 @@ import {folderTo} from './folder-place.ts';
 import {MoveDialog} from './move-dialog.tsx';
 
 type Refused = {readonly name: string; readonly failure: Failure};
-type Doing = {readonly what: 'move' | 'delete'; readonly entry: Entry};
+type PendingDialog = {readonly what: 'move' | 'delete'; readonly entry: Entry};
 
 type EntryTableProps = {
   readonly entries: readonly Entry[];
@@ -39,7 +39,7 @@ type EntryTableProps = {
 
 export function EntryTable({entries, view, order, changed}: EntryTableProps): ReactNode {
   const say = useSay();
-  const [doing, setDoing] = useState<Doing | null>(null);
+  const [doing, setDoing] = useState<PendingDialog | null>(null);
   const [refused, setRefused] = useState<Refused | null>(null);
   const close = (): void => setDoing(null);
   const done = (): void => {
@@ -89,7 +89,7 @@ type SortHeadProps = Pick<EntryTableProps, 'view' | 'order'> & {readonly sort: F
 
 const headStyle = {name: '', size: 'end', modified: style['wide'] ?? ''} as const;
 
-/** Once more on the same column turns the order around. */
+/** Clicking the sorted column again reverses the order. */
 function SortHead({sort, view, order}: SortHeadProps): ReactNode {
   const say = useSay();
   const isSorted = view.sort === sort;
@@ -113,7 +113,7 @@ const icons = {file: IconFile, folder: IconFolder, link: IconLink, other: IconFi
 
 type EntryRowProps = {
   readonly entry: Entry;
-  readonly start: (what: Doing['what']) => void;
+  readonly start: (what: PendingDialog['what']) => void;
   readonly refused: (failure: Failure | null) => void;
 };
 
@@ -121,7 +121,7 @@ function EntryRow({entry, start, refused}: EntryRowProps): ReactNode {
   const say = useSay();
   const {name, kind, modifiedAt, mode, leadsTo, addressable} = entry;
   const Icon = icons[kind];
-  // Through a link one is taken to what it leads to.
+  // A symlink behaves like its target.
   const there = leadsTo ?? entry;
   const isFile = there.kind === 'file';
   const folder = there.kind === 'folder' && addressable ? there.path : null;
@@ -183,7 +183,7 @@ const reasons: Readonly<Record<string, TextId>> = {
   'too-many-links': 'files.link-circle',
 };
 
-/** Where a link points, and why nobody is taken there. */
+/** Shows a symlink's target and why it cannot be followed, if so. */
 function LinkEnd({entry: {target, leadsTo}}: {readonly entry: Entry}): ReactNode {
   const say = useSay();
   if (target === null) return null;

@@ -1,10 +1,10 @@
-// Files on the cluster's storage: one's own folders, and the way into each.
+// The files page, which lists the user's roots or shows one directory.
 
 import type {ReactNode} from 'react';
 import {useEffect, useState} from 'react';
 import type {Root} from '../../shared/api/files.ts';
-import {askRoots} from '../../shared/api/files.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {listRoots} from '../../shared/api/files.ts';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
@@ -23,8 +23,9 @@ export function FilesPage(): ReactNode {
   const {account} = useSession();
   const path = query.get('path');
   const [isListed, setIsListed] = useState(false);
-  // After the folder itself: a user's first question starts a process, and few others wait for it (docs/architecture.md#acting-as-a-user).
-  const roots = useResource((isListed || path === null) && account.unix !== null ? askRoots() : null);
+  // The roots load after the directory, because a user's first request starts a helper that only a few others can wait
+  // for (docs/architecture.md#acting-as-a-user).
+  const roots = useResource((isListed || path === null) && account.unix !== null ? listRoots() : null);
   useRetry(path === null ? null : roots);
   if (account.unix === null) return <Note level="warning">{say('profile.no-unix')}</Note>;
   if (path === null) return <Roots resource={roots} />;
@@ -33,7 +34,7 @@ export function FilesPage(): ReactNode {
 
 const retryMs = 5000;
 
-/** Where nobody sees a failure, and nobody can try again. */
+/** Retries a resource whose failure is not shown and so has no retry button. */
 function useRetry(resource: Resource<unknown> | null): void {
   const [failure, again] = [resource?.failure ?? null, resource?.again];
   useEffect(() => {
@@ -43,7 +44,7 @@ function useRetry(resource: Resource<unknown> | null): void {
   }, [failure, again]);
 }
 
-/** Whoever has one folder alone is taken there. */
+/** A user with only one root is redirected to it. */
 function Roots({resource}: {readonly resource: Resource<readonly Root[]>}): ReactNode {
   const say = useSay();
   const {go} = useRoute();
@@ -54,7 +55,7 @@ function Roots({resource}: {readonly resource: Resource<readonly Root[]>}): Reac
   return (
     <>
       <PageHead title={say('files.title')} />
-      <Asked resource={resource}>
+      <ResourceView resource={resource}>
         {(roots) => (
           <Panel title={say('files.roots')}>
             <ul className={style['roots']}>
@@ -66,7 +67,7 @@ function Roots({resource}: {readonly resource: Resource<readonly Root[]>}): Reac
             </ul>
           </Panel>
         )}
-      </Asked>
+      </ResourceView>
     </>
   );
 }

@@ -1,11 +1,11 @@
-// Narrows a folder to names that contain what is typed.
+// Filters a directory by a substring of the name.
 
 import {TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect, useRef, useState} from 'react';
 import {useSay} from '../../shared/words/use-words.tsx';
 
-/** Somebody who types on is not done. */
+/** The debounce delay. */
 const pauseMs = 300;
 
 type FilterFieldProps = {readonly value: string; readonly change: (filter: string) => void};
@@ -17,7 +17,7 @@ export function FilterField({value, change}: FilterFieldProps): ReactNode {
   latest.current = change;
   const reported = useRef(value);
   useEffect(() => {
-    // Not from here: somebody went back in the browser's history.
+    // The value changed externally, for example through the back button.
     if (value !== reported.current) setTyped(value);
     reported.current = value;
   }, [value]);

@@ -1,4 +1,4 @@
-// One folder: what is in it, and putting something into it.
+// Shows one directory and accepts uploads into it.
 
 import type {DragEvent, ReactNode} from 'react';
 import {useEffect, useState} from 'react';
@@ -6,14 +6,14 @@ import {formatCount} from '../../../src/core/quantity.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {FolderView, Listing, Root} from '../../shared/api/files.ts';
 import {pageSize} from '../../shared/api/files.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
+import {ResourceView} from '../../shared/kit/asked.tsx';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
 import type {Chosen} from './chosen-files.ts';
-import {droppedFiles, mostFiles} from './chosen-files.ts';
+import {droppedFiles, maxFiles} from './chosen-files.ts';
 import {EntryTable} from './entry-table.tsx';
 import {FilterField} from './filter-field.tsx';
 import style from './folder-page.module.css';
@@ -29,9 +29,9 @@ import {useFolder} from './use-folder.ts';
 
 type FolderPageProps = {
   readonly view: FolderView;
-  /** null: not known yet. */
+  /** Null until the roots have loaded. */
   readonly roots: readonly Root[] | null;
-  /** The folder was answered for, well or not. */
+  /** Called when the listing request has finished, successfully or not. */
   readonly listed: (isListed: true) => void;
 };
 
@@ -39,7 +39,7 @@ export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
   const say = useSay();
   const resource = useFolder(view);
   const {again, value} = resource;
-  // Where links lead to: what is put here goes to the real folder.
+  // Uploads go to the resolved path, without symlinks.
   const path = value?.path ?? view.path;
   const isAnswered = !resource.loading;
   useEffect(() => {
@@ -49,7 +49,7 @@ export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
   useEffect(() => onPlaced((folder) => (folder === path || folder.startsWith(`${path}/`)) && again()), [path, again]);
   const upload = async (chosen: Chosen): Promise<void> => {
     setTrouble(
-      chosen.tooMany ? <Note level="warning">{say('uploads.too-many', {limit: formatCount(mostFiles)})}</Note> : null,
+      chosen.tooMany ? <Note level="warning">{say('uploads.too-many', {limit: formatCount(maxFiles)})}</Note> : null,
     );
     if (chosen.tooMany) return;
     const failure: Failure | null = await addUploads(path, chosen);
@@ -67,9 +67,9 @@ export function FolderPage({view, roots, listed}: FolderPageProps): ReactNode {
         <UploadPanel />
         <UnfinishedPanel />
         <DropPlace dropped={(data) => void droppedFiles(data).then(upload, unreadable)}>
-          <Asked resource={resource} lines={8}>
+          <ResourceView resource={resource} lines={8}>
             {(listing) => <Entries view={view} listing={listing} isOld={resource.loading} changed={again} />}
-          </Asked>
+          </ResourceView>
         </DropPlace>
       </div>
     </>
@@ -87,7 +87,7 @@ function DropPlace({dropped, children}: DropPlaceProps): ReactNode {
     dropped(event.dataTransfer);
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: dropping is one more way; the buttons above are for every keyboard
+    // biome-ignore lint/a11y/noStaticElementInteractions: the buttons above offer the same by keyboard
     <div
       className={style['drop']}
       data-over={over}
@@ -107,7 +107,7 @@ function DropPlace({dropped, children}: DropPlaceProps): ReactNode {
 type EntriesProps = {
   readonly view: FolderView;
   readonly listing: Listing;
-  /** Another page is on its way. */
+  /** True while another page is loading. */
   readonly isOld: boolean;
   readonly changed: () => void;
 };
@@ -122,7 +122,7 @@ function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
   const isEmpty = total === 0;
   const last = Math.max(1, Math.ceil(reachable / pageSize));
   const isBeyond = !isOld && view.page > last;
-  // What was on the last page is gone, or the address says more than there is.
+  // The page no longer exists, because entries were deleted or the URL is out of range.
   const lastView = viewTo({...view, page: last});
   useEffect(() => {
     if (isBeyond) go(lastView, {replace: true});
@@ -142,7 +142,7 @@ function Entries({view, listing, isOld, changed}: EntriesProps): ReactNode {
     >
       <div className={style['entries']} aria-busy={isOld}>
         {isEmpty ? (
-          <Nothing>{say(view.filter === '' ? 'files.empty' : 'files.none-fits', {filter: view.filter})}</Nothing>
+          <EmptyState>{say(view.filter === '' ? 'files.empty' : 'files.none-fits', {filter: view.filter})}</EmptyState>
         ) : (
           <EntryTable
             entries={entries}

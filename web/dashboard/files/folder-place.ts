@@ -1,4 +1,4 @@
-// The address of a folder within the dashboard: which part of it is shown, and in which order.
+// Converts between a directory view (path, filter, order and page) and its URL.
 
 import type {FolderView} from '../../shared/api/files.ts';
 import {sortKeys} from '../../shared/api/files.ts';
@@ -7,7 +7,7 @@ export function folderTo(path: string): string {
   return `files?${new URLSearchParams({path})}`;
 }
 
-/** What is as always is left out of the address. */
+/** Default values are omitted from the URL. */
 export function viewTo({path, filter, sort, descending, page}: FolderView): string {
   const query = new URLSearchParams({path});
   if (filter !== '') query.set('filter', filter);
@@ -17,7 +17,7 @@ export function viewTo({path, filter, sort, descending, page}: FolderView): stri
   return `files?${query}`;
 }
 
-/** Whatever somebody typed into the address is a view. */
+/** Invalid parameters fall back to their defaults. */
 export function viewOf(path: string, query: URLSearchParams): FolderView {
   const page = Number(query.get('page') ?? 1);
   return {

@@ -1,9 +1,9 @@
-// Moves or renames: a new name, or the new place as a path.
+// The dialog that renames an entry or moves it to another path.
 
 import {Button, Group, Modal, TextInput} from '@mantine/core';
 import type {FocusEvent, FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {ask} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {moveEntry} from '../../shared/api/files.ts';
 import {useReturnedFocus} from '../../shared/kit/dialog.tsx';
@@ -20,7 +20,7 @@ export function MoveDialog({entry, close, done}: EntryDialogProps): ReactNode {
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     setBusy(true);
-    const answer = await ask(moveEntry(entry.path, to.trim()));
+    const answer = await callApi(moveEntry(entry.path, to.trim()));
     setBusy(false);
     if (answer.kind === 'ok') done();
     else setFailure(answer.failure);
@@ -57,7 +57,7 @@ export function MoveDialog({entry, close, done}: EntryDialogProps): ReactNode {
   );
 }
 
-/** As in every file manager: typing replaces the name and leaves its ending. */
+/** Selects the name without its extension, as file managers do. */
 function selectStem({currentTarget}: FocusEvent<HTMLInputElement>): void {
   const end = currentTarget.value.lastIndexOf('.');
   currentTarget.setSelectionRange(0, end > 0 ? end : currentTarget.value.length);

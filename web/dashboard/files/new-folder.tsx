@@ -1,9 +1,9 @@
-// Makes a folder.
+// The button and dialog that create a directory.
 
 import {Button, Group, Modal, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {ask} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {inFolder, makeFolder} from '../../shared/api/files.ts';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
@@ -21,7 +21,7 @@ export function NewFolder({folder, made}: {readonly folder: string; readonly mad
     event.preventDefault();
     const name = String(new FormData(event.currentTarget).get('name') ?? '').trim();
     if (name === '') return;
-    const answer = await ask(makeFolder(inFolder(folder, name)));
+    const answer = await callApi(makeFolder(inFolder(folder, name)));
     if (answer.kind === 'failed') {
       setFailure(answer.failure);
       return;

@@ -1,4 +1,4 @@
-// Turns the pages of a folder.
+// The paging buttons of a directory.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';

@@ -1,4 +1,4 @@
-// Where a folder is: every folder above it, down from the person's own one, is a link.
+// The breadcrumb of a directory, with a link for each level from the user's root down.
 
 import type {ReactNode} from 'react';
 import type {Root} from '../../shared/api/files.ts';
@@ -8,7 +8,7 @@ import {EntryName} from './entry-name.tsx';
 import {folderTo} from './folder-place.ts';
 import style from './path-trail.module.css';
 
-/** `roots` null: not known yet, or not to be had; then the path is text alone. */
+/** If `roots` is null because they are unavailable, the path is shown as plain text. */
 export function PathTrail({path, roots}: {readonly path: string; readonly roots: readonly Root[] | null}): ReactNode {
   const say = useSay();
   const root = rootOf(path, roots ?? []);
@@ -36,7 +36,7 @@ export function PathTrail({path, roots}: {readonly path: string; readonly roots:
   );
 }
 
-/** The deepest of one's folders that holds the path; empty outside of all. */
+/** Returns the deepest root that contains the path, or an empty string. */
 function rootOf(path: string, roots: readonly Root[]): string {
   const holding = roots.map((root) => root.path).filter((root) => path === root || path.startsWith(`${root}/`));
   return holding.sort((a, b) => b.length - a.length)[0] ?? '';

@@ -1,17 +1,17 @@
-// Sends one file by the tus protocol: goes on where it stopped, also on another controller and in another browser window.
+// Uploads one file with the tus protocol. It can resume on another controller or in another browser window.
 
 import type {DetailedError, HttpRequest, Upload as TusUpload} from 'tus-js-client';
-import {ask, changeHeaders, renewSession} from '../../shared/api/ask.ts';
+import {callApi, changeHeaders, renewSession} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
-import {toldFailure} from '../../shared/api/failure.ts';
+import {serviceFailure} from '../../shared/api/failure.ts';
 import type {UnfinishedUpload} from '../../shared/api/files.ts';
-import {askUnfinished, parentOf, removeUnfinished, uploadsPath} from '../../shared/api/files.ts';
+import {listUnfinishedUploads, parentOf, removeUnfinished, uploadsPath} from '../../shared/api/files.ts';
 import type {TextId} from '../../shared/words/catalogue.ts';
 import {textOf} from '../../shared/words/catalogue.ts';
 import {makeSpeed} from './speed.ts';
 
 export type RunningUpload = {
-  /** What was sent stays on the storage. */
+  /** The data already sent stays on the storage. */
   readonly stop: () => void;
   readonly giveUp: () => void;
 };
@@ -23,27 +23,27 @@ export type UploadListener = {
   readonly done: (folder: string) => void;
 };
 
-/** A piece of this size is what a broken connection may cost at most. */
-const pieceBytes = 16 * 1024 * 1024;
-/** About four minutes: longer than a controller takes to be replaced by another one. */
+/** A broken connection loses at most one chunk of this size. */
+const chunkBytes = 16 * 1024 * 1024;
+/** The retries span about four minutes, which is longer than a controller failover. */
 const retryDelays = [0, 500, 1000, 2000, 4000, 8000, ...Array.from({length: 15}, () => 15_000)];
 
-/** No byte taken and no answer for so long: its controller may have gone without a goodbye. What was sent is asked for and gone on from. */
+/** Without progress for this long, the controller may be dead. The upload then resumes from the confirmed offset. */
 const stalledMs = 20_000;
 
-export type UploadOrder = {
+export type UploadRequest = {
   readonly file: File;
-  /** Where it goes; its folder is there. */
+  /** The destination path. Its directory must exist. */
   readonly path: string;
-  /** The old file is replaced when the new one is whole. */
+  /** Replaces an existing file once the upload is complete. */
   readonly overwrite: boolean;
 };
 
-export function runUpload(order: UploadOrder, listener: UploadListener): RunningUpload {
+export function runUpload(order: UploadRequest, listener: UploadListener): RunningUpload {
   const {file, path, overwrite} = order;
   let upload: TusUpload | null = null;
   let stopped = false;
-  const pulse = keepPulse(() => {
+  const pulse = startWatchdog(() => {
     if (stopped || upload === null) return;
     const stalled = upload;
     listener.retrying();
@@ -77,7 +77,7 @@ export function runUpload(order: UploadOrder, listener: UploadListener): Running
     const begun = new Upload(file, {
       ...optionsOf(metadata, heard, pulse.beat),
       ...(known === null ? {endpoint: uploadsPath} : {uploadUrl: known}),
-      // From now on there is this one: an answer that fails (a session to be renewed, a controller that just went) is no reason to begin anew.
+      // Once the upload exists, a failed request (an expired token or a failover) must not make tus create a new one.
       onUploadUrlAvailable: () => {
         begun.options.endpoint = null;
       },
@@ -86,7 +86,7 @@ export function runUpload(order: UploadOrder, listener: UploadListener): Running
     pulse.beat();
     begun.start();
   };
-  // What is left is the library itself, which could not be loaded.
+  // The only remaining failure is that the tus library could not be loaded.
   begin().catch(() => heard.failed({kind: 'network'}));
   return {
     stop: () => {
@@ -95,16 +95,16 @@ export function runUpload(order: UploadOrder, listener: UploadListener): Running
     },
     giveUp: () => {
       stop();
-      // What cannot be deleted now is swept by the service later.
+      // If the deletion fails, the service removes the upload when it expires.
       upload?.abort(true).catch(() => undefined);
     },
   };
 }
 
-type Pulse = {readonly beat: () => void; readonly stop: () => void};
+type Watchdog = {readonly beat: () => void; readonly stop: () => void};
 
-/** Calls when there was no beat for too long. */
-function keepPulse(stalled: () => void): Pulse {
+/** A watchdog that calls `stalled` if `beat` has not been called for too long. */
+function startWatchdog(stalled: () => void): Watchdog {
   let beatAt = performance.now();
   const beat = (): void => {
     beatAt = performance.now();
@@ -126,9 +126,9 @@ function optionsOf(metadata: Metadata, listener: UploadListener, beat: () => voi
   let renew = false;
   return {
     metadata,
-    chunkSize: pieceBytes,
+    chunkSize: chunkBytes,
     retryDelays,
-    // Unfinished uploads are known to the service: nothing about files is kept in the browser.
+    // The service tracks partial uploads, so nothing about files is stored in the browser.
     storeFingerprintForResuming: false,
     removeFingerprintOnSuccess: true,
     onBeforeRequest: async (request: HttpRequest) => {
@@ -142,7 +142,7 @@ function optionsOf(metadata: Metadata, listener: UploadListener, beat: () => voi
       beat();
       const status = error.originalResponse?.getStatus() ?? 0;
       renew ||= status === 401;
-      const again = [0, 401, 423, 429].includes(status) || status >= 500 || (status === 409 && isElsewhere(error));
+      const again = [0, 401, 423, 429].includes(status) || status >= 500 || (status === 409 && isOffsetMismatch(error));
       if (again) listener.retrying();
       return again;
     },
@@ -156,11 +156,11 @@ function optionsOf(metadata: Metadata, listener: UploadListener, beat: () => voi
 }
 
 /**
- * The same file, begun before: the service knows how far it is. Another one of that name and size must not be mixed with it. One that was
- * not to replace anything can not do so now: it makes room for a new one.
+ * Finds a partial upload of the same file. A different file with the same name and size must not resume it. An upload
+ * started without `overwrite` cannot gain it, so it is deleted and started again.
  */
-async function unfinishedUrl({path, file, overwrite}: UploadOrder): Promise<string | null> {
-  const answer = await ask(askUnfinished());
+async function unfinishedUrl({path, file, overwrite}: UploadRequest): Promise<string | null> {
+  const answer = await callApi(listUnfinishedUploads());
   if (answer.kind === 'failed') return null;
   const isSame = (one: UnfinishedUpload): boolean =>
     one.path.normalize('NFC') === path.normalize('NFC') &&
@@ -170,11 +170,11 @@ async function unfinishedUrl({path, file, overwrite}: UploadOrder): Promise<stri
   const found = answer.value.find(isSame);
   if (found === undefined) return null;
   if (found.overwrite || !overwrite) return `${uploadsPath}/${found.id}`;
-  await ask(removeUnfinished(found.id));
+  await callApi(removeUnfinished(found.id));
   return null;
 }
 
-/** Not where it was deleted or changed since it was chosen, or where it is a folder that an old browser takes for a file. */
+/** A file is unreadable if it was deleted or changed after being selected, or if it is really a directory. */
 async function isReadable(file: File): Promise<boolean> {
   try {
     await file.slice(0, 1).arrayBuffer();
@@ -188,27 +188,27 @@ function modifiedOf(file: File): string {
   return String(file.lastModified);
 }
 
-/** 409 for a piece that begins elsewhere is asked about and gone on from; for a name that is taken it is the end. */
-function isElsewhere(error: DetailedError): boolean {
+/** A 409 for an offset mismatch can be resumed. A 409 for an existing name is final. */
+function isOffsetMismatch(error: DetailedError): boolean {
   const asked = error.originalRequest?.getMethod();
   return asked === 'PATCH' && !(error.originalResponse?.getBody() ?? '').includes('"path-exists"');
 }
 
 function failureOf(error: Error | DetailedError): Failure {
-  // Without a request there was nothing to send: the browser could not read on.
+  // An error without a request means that the browser could not read the file.
   if (!('originalRequest' in error)) return unreadable();
   const response = error.originalResponse;
   if (response === null) return {kind: 'network'};
-  // Asked how far it is, the service has no words (RFC 9110 §9.3.2): of a whole upload it refuses the name.
+  // A HEAD response has no body (RFC 9110 §9.3.2). For a complete upload, 409 means that the name exists.
   if (response.getStatus() === 409 && response.getBody() === '') return ownFailure('path-exists', 'uploads.exists');
-  return toldFailure(response.getStatus(), parsed(response.getBody()), null);
+  return serviceFailure(response.getStatus(), parsed(response.getBody()), null);
 }
 
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    // No JSON: the status is all there is.
+    // The body is not JSON, so only the status is available.
     return null;
   }
 }

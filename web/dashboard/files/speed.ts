@@ -1,8 +1,8 @@
-// How fast something is sent: over the last few seconds, so that it neither jumps nor remembers what was long ago.
+// Measures upload speed as a moving average over the last few seconds.
 
 const windowMs = 5000;
 
-/** Returns a function that is told the bytes so far and the time, and answers bytes a second; null until it can say. */
+/** Returns a function that takes the byte count and the time, and returns bytes per second (null at first). */
 export function makeSpeed(): (bytes: number, now: number) => number | null {
   let marks: readonly {readonly bytes: number; readonly at: number}[] = [];
   return (bytes, now) => {

@@ -1,12 +1,12 @@
-// Uploads that were begun anywhere and not finished, as the service knows them: how far, until when they are kept, and giving one up.
+// Lists the user's partial uploads from any browser, with their progress, expiry time and a cancel button.
 
 import {Button, Progress} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect, useState} from 'react';
 import {formatBytes} from '../../../src/core/quantity.ts';
-import {ask} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import type {Failure} from '../../shared/api/failure.ts';
-import {askUnfinished, removeUnfinished, type UnfinishedUpload} from '../../shared/api/files.ts';
+import {listUnfinishedUploads, removeUnfinished, type UnfinishedUpload} from '../../shared/api/files.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
@@ -15,11 +15,13 @@ import {useSay} from '../../shared/words/use-words.tsx';
 import {onPlaced, useUploads} from './upload-list.ts';
 import style from './upload-panel.module.css';
 
-/** Those of this window have their own panel. Where the service cannot be asked nothing is claimed: the next upload asks again. */
+/**
+ * This window's uploads have their own panel. If the request fails, nothing is shown until the next upload retries it.
+ */
 export function UnfinishedPanel(): ReactNode {
   const say = useSay();
   const own = new Set(useUploads().map(({path}) => path));
-  const {value, again} = useResource(askUnfinished());
+  const {value, again} = useResource(listUnfinishedUploads());
   useEffect(() => onPlaced(() => again()), [again]);
   const others = (value ?? []).filter(({path, placed}) => !placed && !own.has(path));
   if (others.length === 0) return null;
@@ -43,9 +45,9 @@ function OneUnfinished({upload, gone}: {readonly upload: UnfinishedUpload; reado
   const name = path.split('/').at(-1) ?? path;
   const giveUp = async (): Promise<void> => {
     setBusy(true);
-    const answer = await ask(removeUnfinished(id));
+    const answer = await callApi(removeUnfinished(id));
     setBusy(false);
-    // Somebody else gave it up, or its file has its name by now: gone all the same.
+    // An upload that was cancelled elsewhere or has completed is gone too.
     const isGone = answer.kind === 'ok' || (answer.failure.kind === 'told' && answer.failure.code === 'upload-unknown');
     if (isGone) gone();
     else setFault(answer.failure);

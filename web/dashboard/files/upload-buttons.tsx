@@ -1,4 +1,4 @@
-// Choosing what to upload: files, or a folder with all that is in it.
+// The buttons that select files or a directory to upload.
 
 import {Button, FileButton} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -12,7 +12,7 @@ export function UploadButtons({chosen}: {readonly chosen: (files: Chosen) => voi
   const reset = useRef<() => void>(null);
   const choose = (files: readonly File[]): void => {
     chosen(chosenFiles(files));
-    // Or the same file, chosen again, would be no change to the browser.
+    // Without a reset, selecting the same file again would fire no change event.
     reset.current?.();
   };
   return (

@@ -1,14 +1,14 @@
-// The uploads of this browser window, beside all pages: they go on while somebody looks at something else.
+// The upload queue of this browser window. It lives outside the pages, so uploads continue during navigation.
 
 import {useSyncExternalStore} from 'react';
-import {ask} from '../../shared/api/ask.ts';
-import type {Answer, Failure} from '../../shared/api/failure.ts';
-import {askFreePath, inFolder, makeFolder, parentOf} from '../../shared/api/files.ts';
+import {callApi} from '../../shared/api/ask.ts';
+import type {ApiResult, Failure} from '../../shared/api/failure.ts';
+import {findFreePath, inFolder, makeFolder, parentOf} from '../../shared/api/files.ts';
 import type {Chosen, ChosenFile} from './chosen-files.ts';
 import type {RunningUpload} from './run-upload.ts';
 import {runUpload} from './run-upload.ts';
 
-/** `taken`: something has that name, and somebody has to say what becomes of it. */
+/** `taken` means that the name exists and the user must decide what to do. */
 export type UploadState = 'waiting' | 'sending' | 'retrying' | 'paused' | 'done' | 'failed' | 'taken';
 
 export type Upload = {
@@ -18,14 +18,14 @@ export type Upload = {
   readonly size: number;
   readonly sent: number;
   readonly state: UploadState;
-  /** Bytes a second, over the last few seconds; null while nobody can say. */
+  /** Bytes per second over the last few seconds, or null if unknown. */
   readonly speed: number | null;
   readonly failure: Failure | null;
   readonly overwrite: boolean;
 };
 
-/** So many are sent at once; the others wait their turn. */
-const atOnce = 2;
+/** The number of concurrent uploads. */
+const maxConcurrent = 2;
 
 let uploads: readonly Upload[] = [];
 let nextId = 1;
@@ -33,10 +33,10 @@ const files = new Map<number, ChosenFile>();
 const running = new Map<number, RunningUpload>();
 const listeners = new Set<() => void>();
 const placed = new Set<(folder: string) => void>();
-/** The folders of trees, by the path that was asked for; each is made once while uploads are under way. */
-const folders = new Map<string, Promise<Answer<{readonly path: string}>>>();
+/** Caches directory creation by requested path, so that each directory is created once per batch. */
+const folders = new Map<string, Promise<ApiResult<{readonly path: string}>>>();
 
-/** Puts files behind the ones that are waiting, and makes their folders. Resolves to why an empty folder could not be made. */
+/** Queues files and creates their directories. Resolves to the failure if an empty directory cannot be created. */
 export async function addUploads(folder: string, chosen: Chosen): Promise<Failure | null> {
   set([...uploads, ...chosen.files.flatMap((one) => newUpload(folder, one))]);
   startNext();
@@ -48,7 +48,7 @@ export async function addUploads(folder: string, chosen: Chosen): Promise<Failur
   return null;
 }
 
-/** Nothing for a file that is on its way already: chosen again, it goes on. */
+/** A file that is already queued is resumed instead of being added again. */
 function newUpload(folder: string, chosen: ChosenFile): readonly Upload[] {
   const {file, path: below} = chosen;
   const path = inFolder(folder, below);
@@ -83,18 +83,18 @@ export function resumeUpload(id: number): void {
   startNext();
 }
 
-/** The old file goes when the new one is whole. */
+/** Retries these uploads with `overwrite`. */
 export function replaceTaken(ids: readonly number[]): void {
   for (const id of ids) change(id, {state: 'waiting', failure: null, overwrite: true});
   startNext();
 }
 
-/** The new one gets a name beside the old one. */
+/** Retries these uploads under unused names. */
 export async function keepBoth(ids: readonly number[]): Promise<void> {
   for (const id of ids) {
     const upload = uploads.find((one) => one.id === id);
     if (upload === undefined) continue;
-    const answer = await ask(askFreePath(upload.path));
+    const answer = await callApi(findFreePath(upload.path));
     if (answer.kind === 'failed') {
       change(id, {state: 'failed', failure: answer.failure});
       continue;
@@ -106,8 +106,8 @@ export async function keepBoth(ids: readonly number[]): Promise<void> {
   }
 }
 
-/** What was sent so far is deleted on the storage as well. */
-export function giveUpload(id: number): void {
+/** Cancels an upload and deletes its data from the storage. */
+export function cancelUpload(id: number): void {
   running.get(id)?.giveUp();
   running.delete(id);
   files.delete(id);
@@ -129,7 +129,7 @@ export function useUploads(): readonly Upload[] {
   );
 }
 
-/** Called with the folder when a file has got its place; of many in a row at most once a second. */
+/** Calls the listener with the directory of each completed upload, at most once a second. */
 export function onPlaced(listener: (folder: string) => void): () => void {
   placed.add(listener);
   return () => placed.delete(listener);
@@ -152,7 +152,7 @@ function notePlaced(folder: string): void {
 }
 
 function startNext(): void {
-  const free = atOnce - running.size;
+  const free = maxConcurrent - running.size;
   for (const upload of uploads.filter(({state}) => state === 'waiting').slice(0, Math.max(0, free))) {
     const {id} = upload;
     const chosen = files.get(id);
@@ -162,7 +162,7 @@ function startNext(): void {
   }
 }
 
-/** Makes the folder first, where the file came with one. */
+/** Creates the file's directory first, if it is part of a tree. */
 function startOne({id, path, overwrite}: Upload, {file, path: below}: ChosenFile): RunningUpload {
   const listener = listenerOf(id);
   if (!below.includes('/')) return runUpload({file, path, overwrite}, listener);
@@ -185,11 +185,11 @@ function startOne({id, path, overwrite}: Upload, {file, path: below}: ChosenFile
   return {stop: end('stop'), giveUp: end('giveUp')};
 }
 
-/** A folder that could not be made is tried again by the next file that needs it. */
-function folderAt(path: string): Promise<Answer<{readonly path: string}>> {
+/** A failure is not cached, so the next file retries the directory. */
+function folderAt(path: string): Promise<ApiResult<{readonly path: string}>> {
   const known = folders.get(path);
   if (known !== undefined) return known;
-  const made = ask(makeFolder(path, true));
+  const made = callApi(makeFolder(path, true));
   folders.set(path, made);
   void made.then((answer) => {
     if (answer.kind === 'failed') folders.delete(path);
@@ -216,7 +216,7 @@ function listenerOf(id: number): Parameters<typeof runUpload>[1] {
   };
 }
 
-/** Something has that name: a file, which can be replaced, or a folder (`path-is-folder`), beside which there is room. */
+/** Whether the name exists: as a file, which can be replaced, or as a directory (`path-is-folder`), which cannot. */
 export function isTaken(failure: Failure): boolean {
   return failure.kind === 'told' && ['path-exists', 'path-is-folder'].includes(failure.code);
 }
@@ -227,15 +227,15 @@ function change(id: number, what: Partial<Upload>): void {
 
 function set(next: readonly Upload[]): void {
   uploads = next;
-  if (!next.some(isUnderWay)) folders.clear();
+  if (!next.some(isActive)) folders.clear();
   for (const listener of listeners) listener();
 }
 
-function isUnderWay({state}: Upload): boolean {
+function isActive({state}: Upload): boolean {
   return state === 'waiting' || state === 'sending' || state === 'retrying';
 }
 
 window.addEventListener('beforeunload', (event) => {
-  // The browser asks whether to leave; what was sent stays and can be gone on with.
+  // This makes the browser ask for confirmation. The uploads can be resumed later.
   if (running.size > 0) event.preventDefault();
 });

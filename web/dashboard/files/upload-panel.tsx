@@ -1,4 +1,4 @@
-// The uploads of this window: how far each is, pause, resume, give up, and what becomes of a file whose name is taken.
+// Shows this window's uploads with their progress, controls and name conflicts.
 
 import {Button, Progress} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -10,8 +10,8 @@ import {Panel} from '../../shared/kit/panel.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
 import type {Upload} from './upload-list.ts';
 import {
+  cancelUpload,
   clearDone,
-  giveUpload,
   isTaken,
   keepBoth,
   pauseUpload,
@@ -31,11 +31,11 @@ const levels = {
   taken: 'warning',
 } as const;
 
-/** The folder below stays in sight: of more uploads than this only those are listed that matter most now. */
-const mostRows = 8;
+/** Only the most relevant uploads are listed, so that the directory below stays visible. */
+const maxRows = 8;
 const rank = {taken: 0, failed: 1, sending: 2, retrying: 2, paused: 3, waiting: 4, done: 5} as const;
 
-/** Trying again changes nothing about these. */
+/** Retrying cannot fix these errors. */
 const final = new Set(['upload-too-large', 'name-unfit', 'name-too-long', 'path-malformed', 'path-reserved']);
 
 export function UploadPanel(): ReactNode {
@@ -45,7 +45,7 @@ export function UploadPanel(): ReactNode {
   const count = (wanted: Upload['state']): number => uploads.filter(({state}) => state === wanted).length;
   const done = count('done');
   const rows =
-    uploads.length > mostRows ? uploads.toSorted((a, b) => rank[a.state] - rank[b.state]).slice(0, mostRows) : uploads;
+    uploads.length > maxRows ? uploads.toSorted((a, b) => rank[a.state] - rank[b.state]).slice(0, maxRows) : uploads;
   const aside = (
     <>
       {uploads.length > 1 && <span>{say('uploads.count', {done, total: uploads.length})}</span>}
@@ -71,7 +71,7 @@ export function UploadPanel(): ReactNode {
   );
 }
 
-/** One answer for all of a folder. */
+/** Resolves all name conflicts with one choice. */
 function AllTaken({ids}: {readonly ids: readonly number[]}): ReactNode {
   const say = useSay();
   if (ids.length < 2) return null;
@@ -85,7 +85,7 @@ function AllTaken({ids}: {readonly ids: readonly number[]}): ReactNode {
         <Button variant="default" size="compact-xs" onClick={() => void keepBoth(ids)}>
           {say('uploads.keep-both-all')}
         </Button>
-        <Button variant="subtle" color="gray" size="compact-xs" onClick={() => ids.forEach(giveUpload)}>
+        <Button variant="subtle" color="gray" size="compact-xs" onClick={() => ids.forEach(cancelUpload)}>
           {say('uploads.skip-all')}
         </Button>
       </div>
@@ -115,7 +115,7 @@ function OneUpload({upload}: {readonly upload: Upload}): ReactNode {
           ` · ${say('uploads.speed', {speed: formatBytes(speed), left: formatDuration(left)})}`}
       </span>
       {failure !== null && <Reason failure={failure} />}
-      {state !== 'done' && <Doings upload={upload} />}
+      {state !== 'done' && <UploadControls upload={upload} />}
     </li>
   );
 }
@@ -127,17 +127,17 @@ function Reason({failure}: {readonly failure: Failure}): ReactNode {
   return (
     <p className={style['fault']} role="alert" data-taken={canChoose}>
       {what}
-      {/* The buttons say what can be done about a name that is taken. */}
+      {/* For a name conflict, the buttons replace the hint. */}
       {hint !== null && !canChoose && <span className="quiet"> {say('frame.hint', {hint})}</span>}
     </p>
   );
 }
 
-function Doings({upload: {id, name, state, failure}}: {readonly upload: Upload}): ReactNode {
+function UploadControls({upload: {id, name, state, failure}}: {readonly upload: Upload}): ReactNode {
   const say = useSay();
   const isFinal = failure?.kind === 'told' && final.has(failure.code);
   const isFolder = failure?.kind === 'told' && failure.code === 'path-is-folder';
-  // Nothing of it is on its way that could be given up.
+  // Nothing is in progress, so the button skips the file instead of cancelling it.
   const isOver = isFinal || state === 'taken';
   return (
     <div className={style['doings']}>
@@ -177,7 +177,7 @@ function Doings({upload: {id, name, state, failure}}: {readonly upload: Upload})
         variant="subtle"
         color="gray"
         size="compact-xs"
-        onClick={() => giveUpload(id)}
+        onClick={() => cancelUpload(id)}
         aria-label={say(isOver ? 'uploads.skip-of' : 'uploads.give-up-of', {name})}
       >
         {say(isOver ? 'uploads.skip' : 'uploads.give-up')}

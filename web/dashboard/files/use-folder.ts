@@ -1,14 +1,14 @@
-// A page of a folder; while the next one is on its way the last one stays.
+// Loads one page of a directory, keeping the previous page visible in the meantime.
 
 import {useEffect, useRef} from 'react';
 import type {FolderView, Listing} from '../../shared/api/files.ts';
-import {askFolder} from '../../shared/api/files.ts';
+import {listFolder} from '../../shared/api/files.ts';
 import type {Resource} from '../../shared/resource/use-resource.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 
-/** Of one folder for as long as its component lives. */
+/** The calling component must stay on one directory for its lifetime. */
 export function useFolder(view: FolderView): Resource<Listing> {
-  const resource = useResource(askFolder(view));
+  const resource = useResource(listFolder(view));
   const last = useRef<Listing | null>(null);
   useEffect(() => {
     if (resource.value !== null) last.current = resource.value;

@@ -1,4 +1,4 @@
-// My jobs.
+// The page that lists the user's own jobs.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';

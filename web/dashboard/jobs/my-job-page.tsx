@@ -1,4 +1,4 @@
-// One of my jobs.
+// The page of one of the user's own jobs.
 
 import type {ReactNode} from 'react';
 import {OneJobPage} from '../../shared/jobs/job-page.tsx';

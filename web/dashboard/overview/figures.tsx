@@ -1,4 +1,4 @@
-// Four figures: what may still be lost, who answers, who holds the address, what computes.
+// The key figures of the overview: fault tolerance, reachable controllers, the VIP owner and Slurm's load.
 
 import type {ReactNode} from 'react';
 import type {Status} from '../../shared/api/status.ts';

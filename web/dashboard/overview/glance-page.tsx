@@ -1,4 +1,4 @@
-// The cluster at a glance: the figures that matter, the services, what is wrong.
+// The cluster overview, with key figures, services and findings.
 
 import type {ReactNode} from 'react';
 import {FindingList} from '../../shared/findings/finding-list.tsx';

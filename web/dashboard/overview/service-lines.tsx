@@ -1,4 +1,4 @@
-// A line a service: its level, what it says of itself, and how many more controllers it can lose.
+// One line per service, with its level, summary and fault tolerance.
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/core/message.ts';

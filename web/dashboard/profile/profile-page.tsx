@@ -1,4 +1,4 @@
-// The profile: who I am here, how the pages look, and another password.
+// The profile page, with the account, the appearance settings and the password form.
 
 import {useMantineColorScheme} from '@mantine/core';
 import type {ReactNode} from 'react';

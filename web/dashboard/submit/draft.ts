@@ -1,12 +1,13 @@
-// The submission that is being written stays over a reload and a new sign-in, in this tab alone: it is gone before another user sees the tab.
+// Keeps the submit form's draft in this tab across reloads and sign-ins. It is cleared before another user sees the
+// tab.
 
 const key = 'hpcha:submission';
-/** Pages of before kept the script here, without saying whose it was. */
+/** Older versions stored the script under this key, without an owner. */
 const formerKey = 'hpcha:script';
 
 export type Draft = {
   readonly script: string;
-  /** What the other fields hold, by name. */
+  /** The values of the other fields, by name. */
   readonly fields: Readonly<Record<string, string>>;
 };
 
@@ -28,7 +29,7 @@ export function writeDraft(draft: Draft): void {
   try {
     window.sessionStorage.setItem(key, JSON.stringify(draft));
   } catch {
-    // A script of some megabytes has no place there (5 MB an origin): the page itself still holds it.
+    // A large script exceeds the 5 MB storage quota. The page still holds it in memory.
     window.sessionStorage.removeItem(key);
   }
 }

@@ -1,10 +1,10 @@
-// The options of a submission; what is left empty is left to the script and to Slurm.
+// The option fields of the submit form. Empty fields leave the choice to the script and to Slurm.
 
 import {NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import type {SubmitOptions} from '../../shared/api/jobs.ts';
-import {askPartitions} from '../../shared/api/jobs.ts';
+import {listPartitions} from '../../shared/api/jobs.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 import style from './option-fields.module.css';
@@ -14,9 +14,9 @@ const numbers = ['tasks', 'cpusPerTask'] as const;
 export const optionNames: readonly string[] = [...texts, ...numbers];
 
 type OptionFieldsProps = {
-  /** What was typed before, by name. */
+  /** The saved values, by field name. */
   readonly typed: Readonly<Record<string, string>>;
-  /** What is wrong with a field. */
+  /** Returns a field's error, if any. */
   readonly faultAt: (name: string) => string | undefined;
 };
 
@@ -44,9 +44,9 @@ export function OptionFields({typed, faultAt}: OptionFieldsProps): ReactNode {
 
 function PartitionField({typed, fault}: {readonly typed: string; readonly fault: string | undefined}): ReactNode {
   const say = useSay();
-  const partitions = useResource(askPartitions()).value ?? [];
+  const partitions = useResource(listPartitions()).value ?? [];
   const [chosen, setChosen] = useState(typed);
-  // The list arrives after the page: what was chosen before must not be lost until then.
+  // The partitions load after the page, and the saved choice must survive until then.
   const isListed = chosen === '' || partitions.some(({name}) => name === chosen);
   return (
     <NativeSelect
@@ -65,16 +65,16 @@ function PartitionField({typed, fault}: {readonly typed: string; readonly fault:
   );
 }
 
-/** Every field as it was typed. */
+/** Reads the trimmed value of every field. */
 export function typedIn(form: HTMLFormElement): Readonly<Record<string, string>> {
   const fields = new FormData(form);
   return Object.fromEntries(optionNames.map((name) => [name, String(fields.get(name) ?? '').trim()]));
 }
 
-/** Only what was filled in. Whether it is right, the Job API and sbatch say. */
+/** Returns only the fields that were filled in. The jobs API and sbatch validate them. */
 export function optionsOf(typed: Readonly<Record<string, string>>): SubmitOptions {
   const filled = Object.entries(typed).filter(([, text]) => text !== '');
-  // What is no number is sent as it was typed: the service says what it takes.
+  // A value that is not a number is sent as typed, so that the service can explain what it expects.
   const isNumber = (name: string, text: string): boolean => numbers.some((one) => one === name) && /^\d+$/.test(text);
   return Object.fromEntries(filled.map(([name, text]) => [name, isNumber(name, text) ? Number(text) : text]));
 }

@@ -1,4 +1,4 @@
-// The editor of the script: a plain text field, so that every keyboard and every reader of screens works in it.
+// The script editor. It is a plain textarea, so that every input method and screen reader works with it.
 
 import {Button, FileButton, Group, Textarea} from '@mantine/core';
 import type {KeyboardEvent, ReactNode} from 'react';
@@ -6,8 +6,8 @@ import {useState} from 'react';
 import {formatBytes} from '../../../src/core/quantity.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 
-/** What slurmctld takes by default (slurm.conf manual, max_script_size). */
-const longestBytes = 4 * 1024 * 1024;
+/** The default limit of slurmctld (max_script_size in slurm.conf). */
+const maxScriptBytes = 4 * 1024 * 1024;
 
 type ScriptFieldProps = {
   readonly script: string;
@@ -20,11 +20,11 @@ export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNod
   const [tooLarge, setTooLarge] = useState(false);
   const choose = async (file: File | null): Promise<void> => {
     if (file === null) return;
-    setTooLarge(file.size > longestBytes);
-    if (file.size <= longestBytes) change(await file.text());
+    setTooLarge(file.size > maxScriptBytes);
+    if (file.size <= maxScriptBytes) change(await file.text());
   };
   const press = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
-    // Enter ends a syllable that is being put together: the script lacks it until then.
+    // During IME composition, Enter commits a syllable that is not yet in the script.
     if (event.nativeEvent.isComposing) return;
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) event.currentTarget.form?.requestSubmit();
   };
@@ -33,7 +33,7 @@ export function ScriptField({script, fault, change}: ScriptFieldProps): ReactNod
       <Textarea
         label={say('submit.script')}
         description={say('submit.script-rule')}
-        error={tooLarge ? say('submit.too-large', {limit: formatBytes(longestBytes)}) : fault}
+        error={tooLarge ? say('submit.too-large', {limit: formatBytes(maxScriptBytes)}) : fault}
         value={script}
         onChange={(event) => change(event.currentTarget.value)}
         onKeyDown={press}

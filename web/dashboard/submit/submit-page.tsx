@@ -1,4 +1,4 @@
-// Submitting a job: a script written here or chosen from the computer, and the options that most jobs need.
+// The page for submitting a job, with a typed or uploaded script and the most common options.
 
 import {Button} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
@@ -8,7 +8,7 @@ import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
-import {useOrder} from '../../shared/resource/use-order.ts';
+import {useMutation} from '../../shared/resource/use-order.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
@@ -25,7 +25,7 @@ export function SubmitPage(): ReactNode {
   const [script, setScript] = useState(before.script);
   const form = useRef<HTMLFormElement>(null);
   const latest = useRef(before.script);
-  const {busy, failure, order} = useOrder();
+  const {busy, failure, order} = useMutation();
   const [fault, setFault] = useState<string | null>(null);
 
   if (account.unix === null) return <Note level="warning">{say('profile.no-unix')}</Note>;

@@ -1,8 +1,8 @@
-// A history as lines that can be drawn: one row a moment, and null where nobody saw anything.
+// Converts metric history to chart rows, one per timestamp, with null for missing values.
 
 import type {History} from '../../shared/api/history.ts';
 
-/** `at` in milliseconds; one key a line. */
+/** `at` is in milliseconds. Each other key is a line. */
 export type ChartRow = Readonly<Record<string, number | null>> & {readonly at: number};
 
 export type ChartLines = {
@@ -10,15 +10,15 @@ export type ChartLines = {
   readonly rows: readonly ChartRow[];
 };
 
-/** More lines than this cannot be told apart: the least of them are left out. */
-export const mostLines = 8;
+/** More lines than this cannot be distinguished, so the rest are omitted. */
+export const maxLines = 8;
 
-/** Moments without a value become gaps: a line must not cross a time that nobody saw. */
+/** Missing samples become gaps, so that no line is drawn across a period without data. */
 export function chartLines(history: History, by: string | null, only: string): ChartLines {
   const named = history.series
     .map(({labels, points}) => ({name: by === null ? only : (labels[by] ?? only), points}))
     .sort((a, b) => a.name.localeCompare(b.name, 'en', {numeric: true}))
-    .slice(0, mostLines);
+    .slice(0, maxLines);
   const values = new Map<number, Record<string, number | null>>();
   for (const {name, points} of named) {
     for (const [at, value] of points) {
@@ -49,7 +49,7 @@ export type LineFigures = {
   readonly most: number | null;
 };
 
-/** The same as figures, for those who do not see the drawing. `last` null: the newest moment has no value. */
+/** Summarizes each line for users who cannot see the chart. `last` is null if the newest sample is missing. */
 export function figuresOf({names, rows}: ChartLines): readonly LineFigures[] {
   return names.map((name) => {
     const values = rows.map((row) => row[name] ?? null).filter((value) => value !== null);

@@ -1,4 +1,4 @@
-// Which charts there are: their metric, what their lines are called by, and the unit of their values.
+// The list of charts, each with its metric, the label that names its lines, and its value format.
 
 import {formatBytes, formatCount} from '../../../src/core/quantity.ts';
 import type {TextId} from '../../shared/words/catalogue.ts';
@@ -7,7 +7,7 @@ export type ChartEntry = {
   readonly title: TextId;
   readonly metric: string;
   readonly where: string | null;
-  /** The label that names a line; null: there is one line alone. */
+  /** The label that names each line. It is null for a chart with one line. */
   readonly by: string | null;
   readonly format: (value: number) => string;
   readonly service: string;

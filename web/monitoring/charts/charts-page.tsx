@@ -1,4 +1,4 @@
-// Charts with history: the figures that tell how a cluster went, over an hour, a day or a week.
+// The page of history charts, over an hour, a day or a week.
 
 import type {ReactNode} from 'react';
 import {useEffect, useState} from 'react';
@@ -50,7 +50,7 @@ export function ChartsPage(): ReactNode {
   );
 }
 
-/** Seconds since 1970, in steps of thirty: charts that ask every second would cost more than they show. */
+/** Returns epoch seconds in steps of 30, so that the charts do not reload every second. */
 function useMinute(): number {
   const step = (): number => Math.floor(Date.now() / 30_000) * 30;
   const [now, setNow] = useState(step);

@@ -1,14 +1,14 @@
-// One chart: its lines, and beside them the same as figures.
+// One history chart, with a table of the same data.
 
 import type {ReactNode} from 'react';
 import {useRef} from 'react';
 import {CartesianGrid, Line, LineChart, ResponsiveContainer, Tooltip, XAxis, YAxis} from 'recharts';
 import {formatMoment} from '../../../src/core/quantity.ts';
 import type {History} from '../../shared/api/history.ts';
-import {askHistory} from '../../shared/api/history.ts';
+import {getHistory} from '../../shared/api/history.ts';
 import {localOffset} from '../../shared/events/local-time.ts';
-import {Asked} from '../../shared/kit/asked.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {ResourceView} from '../../shared/kit/asked.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import type {Resource} from '../../shared/resource/use-resource.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
@@ -21,13 +21,15 @@ type Span = {readonly from: number; readonly to: number};
 
 export function HistoryChart({chart, span}: {readonly chart: ChartEntry; readonly span: Span}): ReactNode {
   const say = useSay();
-  const resource = useKept(useResource(askHistory({metric: chart.metric, where: chart.where, ...span})));
+  const resource = usePreviousWhileLoading(
+    useResource(getHistory({metric: chart.metric, where: chart.where, ...span})),
+  );
   return (
     <Panel title={say(chart.title)}>
-      <Asked resource={resource} lines={5}>
+      <ResourceView resource={resource} lines={5}>
         {(history) => {
           const lines = chartLines(history, chart.by, say('chart.cluster'));
-          if (lines.rows.length === 0) return <Nothing>{say('charts.empty')}</Nothing>;
+          if (lines.rows.length === 0) return <EmptyState>{say('charts.empty')}</EmptyState>;
           return (
             <>
               <Drawing lines={lines} span={span} format={chart.format} title={say(chart.title)} />
@@ -35,19 +37,19 @@ export function HistoryChart({chart, span}: {readonly chart: ChartEntry; readonl
             </>
           );
         }}
-      </Asked>
+      </ResourceView>
     </Panel>
   );
 }
 
-/** While the next span is asked for, the one before stays: charts must not blink every half minute. */
-function useKept(resource: Resource<History>): Resource<History> {
+/** Keeps the previous data while the next range loads, so that charts do not flicker. */
+function usePreviousWhileLoading(resource: Resource<History>): Resource<History> {
   const last = useRef(resource);
   if (resource.value !== null || resource.failure !== null) last.current = resource;
   return resource.loading ? {...last.current, loading: true} : resource;
 }
 
-/** Colours that hold on dark and on light ground; each line has a pattern as well, so that none depends on its colour. */
+/** These colors work on dark and light backgrounds. Each line also has a dash pattern, so none depends on color. */
 const colours = ['var(--accent)', 'var(--warning)', 'var(--unknown)', 'var(--info)', 'var(--ok)', 'var(--critical)'];
 const patterns = ['', '6 3', '2 3', '9 3 2 3', '12 4', '4 2 1 2', '1 4', '8 2 8 2'];
 

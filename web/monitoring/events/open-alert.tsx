@@ -1,14 +1,14 @@
-// One alert: what it says, and the words with which somebody acknowledges it.
+// One alert, with the form that acknowledges it.
 
 import {Button, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import {formatMoment} from '../../../src/core/quantity.ts';
-import {type Acknowledged, sayAcknowledged} from '../../shared/api/acknowledgements.ts';
-import {ask} from '../../shared/api/ask.ts';
+import {type Acknowledged, acknowledgeAlert} from '../../shared/api/acknowledgements.ts';
+import {callApi} from '../../shared/api/ask.ts';
 import {failureText} from '../../shared/api/failure.ts';
 import type {LiveEvent} from '../../shared/api/live-frames.ts';
-import {mayAs} from '../../shared/api/session.ts';
+import {hasRole} from '../../shared/api/session.ts';
 import {eventLevel, eventPlace, eventText} from '../../shared/events/event-words.ts';
 import {localOffset} from '../../shared/events/local-time.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
@@ -28,7 +28,7 @@ export function OpenAlert({alert: {id, event}, seen, said}: OpenAlertProps): Rea
     submitted.preventDefault();
     const comment = String(new FormData(submitted.currentTarget).get('comment') ?? '').trim();
     if (comment === '') return setFault(say('alerts.comment-needed'));
-    const answer = await ask(sayAcknowledged(id, comment));
+    const answer = await callApi(acknowledgeAlert(id, comment));
     if (answer.kind === 'ok') said();
     else setFault(failureText(answer.failure, say).what);
   };
@@ -62,7 +62,7 @@ export function OpenAlert({alert: {id, event}, seen, said}: OpenAlertProps): Rea
           </form>
         )}
       </div>
-      {seen === null && !asking && mayAs(account.role, 'operator') && (
+      {seen === null && !asking && hasRole(account.role, 'operator') && (
         <Button variant="default" size="xs" onClick={() => setAsking(true)}>
           {say('events.acknowledge')}
         </Button>

@@ -1,4 +1,4 @@
-// All findings worst first, with a filter by level and by word.
+// Lists all findings, worst first, with filters for level and text.
 
 import {TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -9,8 +9,8 @@ import {FindingList} from '../../shared/findings/finding-list.tsx';
 import {LiveBody} from '../../shared/frame/live-body.tsx';
 import {ChoiceRow} from '../../shared/kit/choice-row.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
-import {spokenFinding} from '../../shared/words/spoken.ts';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
+import {localizedFinding} from '../../shared/words/spoken.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 
 const levels = ['all', 'critical', 'unknown', 'warning', 'info'] as const;
@@ -22,7 +22,7 @@ export function FindingsPage(): ReactNode {
   const [text, setText] = useState('');
   const fits = (finding: FindingStatus): boolean =>
     (level === 'all' || finding.level === level) &&
-    `${finding.code} ${finding.where} ${finding.service ?? ''} ${spokenFinding(language, finding)}`
+    `${finding.code} ${finding.where} ${finding.service ?? ''} ${localizedFinding(language, finding)}`
       .toLowerCase()
       .includes(text.trim().toLowerCase());
   const word = (one: FindingLevel | 'all'): string => (one === 'all' ? say('frame.all') : say(`level.${one}`));
@@ -50,7 +50,7 @@ export function FindingsPage(): ReactNode {
               aside={hidden > 0 && <span>{say('findings.hidden', {count: hidden})}</span>}
             >
               {shown.length === 0 && hidden > 0 ? (
-                <Nothing>{say('findings.hidden', {count: hidden})}</Nothing>
+                <EmptyState>{say('findings.hidden', {count: hidden})}</EmptyState>
               ) : (
                 <FindingList findings={shown} />
               )}

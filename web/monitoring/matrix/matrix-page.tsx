@@ -1,4 +1,4 @@
-// The matrix services × controllers, and below it what is wrong and what has changed.
+// The matrix of services and controllers, followed by the findings and recent events.
 
 import type {ReactNode} from 'react';
 import {EventList} from '../../shared/events/event-list.tsx';

@@ -1,4 +1,4 @@
-// The matrix: a row a service, a column a controller, what each may still lose, and its own line.
+// The matrix, with a row per service and a column per controller, plus each service's fault tolerance and summary.
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/core/message.ts';
@@ -39,7 +39,7 @@ export function Matrix({status}: {readonly status: Status}): ReactNode {
   );
 }
 
-/** A controller that does not answer is marked over its column, so that one glance tells a machine from a service. */
+/** An unreachable controller is marked in its column header, to distinguish a host failure from a service failure. */
 function HostHead({host, status}: {readonly host: string; readonly status: Status}): ReactNode {
   const controller = status.controllers[host];
   const owner = status.vip.owners.includes(host);
@@ -89,7 +89,7 @@ function ServiceRow({service, hosts, status}: ServiceRowProps): ReactNode {
   );
 }
 
-/** What was lost says for how long, and what it said last stands behind it, dimmed. */
+/** A lost reading shows how long it has been lost. */
 function HostCell({cell, now}: {readonly cell: CellStatus | undefined; readonly now: number}): ReactNode {
   const say = useSay();
   const {language} = useWords();

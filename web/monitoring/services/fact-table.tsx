@@ -1,4 +1,4 @@
-// Everything that was read of a service: a row a fact, a column a controller; what is lost is shown as old.
+// Shows all facts of a service, with a column per controller. Lost readings are dimmed.
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/core/message.ts';

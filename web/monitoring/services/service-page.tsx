@@ -1,4 +1,4 @@
-// One service: its verdict, its findings, and everything that was read of it.
+// The page of one service, with its verdict, findings and facts.
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/core/message.ts';
@@ -10,7 +10,7 @@ import {LiveBody} from '../../shared/frame/live-body.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
-import {Nothing, Panel} from '../../shared/kit/panel.tsx';
+import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {bestTolerance, Pips} from '../../shared/kit/pips.tsx';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import {FactTable} from './fact-table.tsx';
@@ -54,7 +54,7 @@ function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
       </div>
       <Panel title={say('findings.title')} flush>
         {findings.length === 0 ? (
-          <Nothing>{say('service.no-findings', {service: name})}</Nothing>
+          <EmptyState>{say('service.no-findings', {service: name})}</EmptyState>
         ) : (
           <FindingList findings={findings} />
         )}
@@ -72,7 +72,7 @@ function ServiceParts({name, service, status}: ServicePartsProps): ReactNode {
         </Panel>
       )}
       <Panel title={say('services.facts')} flush>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
         <section className={style['scroll']} tabIndex={0} aria-label={`${name}: ${say('services.fact')}`}>
           <FactTable name={name} service={service} now={status.at} />
         </section>

@@ -1,4 +1,4 @@
-// All services, each a door to its own page.
+// Lists all services, each with a link to its page.
 
 import type {ReactNode} from 'react';
 import {translate} from '../../../src/core/message.ts';

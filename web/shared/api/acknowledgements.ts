@@ -1,7 +1,7 @@
-// Which alerts were seen, by whom and with which words: the cluster's, not this browser's.
+// The API for alert acknowledgements, which are stored in the cluster and shared by all users.
 
 import * as z from 'zod/mini';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 import {object, string, timestamp} from './schema.ts';
 
 const acknowledged = object({id: string, by: string, at: timestamp, comment: string});
@@ -10,10 +10,10 @@ export type Acknowledged = z.infer<typeof acknowledged>;
 
 const path = '/api/monitoring/acknowledgements';
 
-export function askAcknowledged(): Question<readonly Acknowledged[]> {
+export function listAcknowledgements(): ApiRequest<readonly Acknowledged[]> {
   return {path, schema: z.array(acknowledged)};
 }
 
-export function sayAcknowledged(id: string, comment: string): Question<Acknowledged> {
+export function acknowledgeAlert(id: string, comment: string): ApiRequest<Acknowledged> {
   return {path, method: 'POST', body: {id, comment}, schema: acknowledged};
 }

@@ -1,11 +1,11 @@
-// Actions as the metrics service offers, plans and starts them: the same as in the terminal.
+// The API for listing, planning and starting actions. They are the same actions as in the CLI.
 
 import * as z from 'zod/mini';
 import type {FieldKind} from '../../../src/core/action-form.ts';
 import type {FindingLevel} from '../../../src/core/finding.ts';
 import {isRecord} from '../../../src/core/json.ts';
 import type {Danger} from '../../../src/core/plan.ts';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 import {maybe, object, param, record, type Schema, string, text} from './schema.ts';
 
 const message = object({en: string, ko: string});
@@ -29,11 +29,11 @@ const offer = object({
   fields: z._default(z.array(field), []),
 });
 
-export type Offer = z.infer<typeof offer>;
-export type OfferField = z.infer<typeof field>;
+export type ActionInfo = z.infer<typeof offer>;
+export type ActionField = z.infer<typeof field>;
 
-/** A finding of a plan: its text is in the catalogue of the pages. */
-const bareFinding = object({
+/** A finding of a plan. Its text comes from the portal's message catalog. */
+const planFinding = object({
   code: string,
   level: z.enum(['ok', 'warning', 'critical', 'unknown', 'info'] satisfies FindingLevel[]),
   where: string,
@@ -43,7 +43,7 @@ const bareFinding = object({
   remedy: maybe(string),
 });
 
-export type BareFinding = z.infer<typeof bareFinding>;
+export type PlanFinding = z.infer<typeof planFinding>;
 
 const check = object({name: string, on: maybe(string), args: z._default(record(z.unknown()), {})});
 
@@ -67,7 +67,7 @@ const plan = object({
   stages: z.array(object({id: string, title: text, mode: string})),
   steps: z.array(step),
   mayLose: text,
-  notes: z._default(z.array(bareFinding), []),
+  notes: z._default(z.array(planFinding), []),
   evidence: maybe(evidence),
 });
 
@@ -79,39 +79,39 @@ const planned = object({
   kind: z.enum(['plan', 'needs-evidence']),
   plan,
   planHash: string,
-  /** `target`: its name is typed, and a reason; `terminal`: not from a page at all. */
+  /** `target` requires typing the target's name and a reason. `terminal` cannot be run from the portal. */
   confirmation: z.enum(['none', 'target', 'terminal']),
   why: z.nullable(text),
   lockedBy: z._default(z.array(object({hosts: z.array(string), operator: string, title: text})), []),
 });
 
-const refused = object({kind: z.enum(['refusal']), findings: z.array(bareFinding), evidence: maybe(evidence)});
+const refused = object({kind: z.enum(['refusal']), findings: z.array(planFinding), evidence: maybe(evidence)});
 
 export type Planned = z.infer<typeof planned>;
-export type PlanAnswer = Planned | z.infer<typeof refused>;
+export type PlanResponse = Planned | z.infer<typeof refused>;
 
-const planAnswer: Schema<PlanAnswer> = z.union([refused, planned]);
+const planResponse: Schema<PlanResponse> = z.union([refused, planned]);
 
 export type ActionInput = Readonly<Record<string, string | number | boolean>>;
 
-export function askOffers(): Question<readonly Offer[]> {
+export function listActions(): ApiRequest<readonly ActionInfo[]> {
   return {path: '/api/monitoring/actions', schema: listIn('actions', offer)};
 }
 
-/** Evidence is looked at twice before a plan is refused, so this may take more than a minute. */
-export function askPlan(id: string, input: ActionInput): Question<PlanAnswer> {
+/** Evidence is collected twice before a plan is refused, so this can take more than a minute. */
+export function planAction(id: string, input: ActionInput): ApiRequest<PlanResponse> {
   const path = `/api/monitoring/actions/${encodeURIComponent(id)}/plan`;
-  return {path, method: 'POST', body: {input}, schema: planAnswer, seconds: 90};
+  return {path, method: 'POST', body: {input}, schema: planResponse, seconds: 90};
 }
 
 export type Confirmed = {readonly planHash: string; readonly confirm?: string; readonly reason?: string};
 
-export function runPlan(id: string, input: ActionInput, confirmed: Confirmed): Question<{readonly runId: string}> {
+export function runPlan(id: string, input: ActionInput, confirmed: Confirmed): ApiRequest<{readonly runId: string}> {
   const path = `/api/monitoring/actions/${encodeURIComponent(id)}/run`;
   return {path, method: 'POST', body: {input, ...confirmed}, schema: object({runId: string}), seconds: 90};
 }
 
-/** A list by itself, or under that name. */
+/** Accepts a bare array, or an object that has the array under `name`. */
 function listIn<T>(name: string, schema: Schema<T>): Schema<readonly T[]> {
   return z.pipe(
     z.transform((value) => (isRecord(value) ? value[name] : value)),

@@ -1,9 +1,9 @@
-// Apps, templates and sessions as the Job API shows them, and the questions about them.
+// The API for apps, job templates and interactive sessions.
 
 import * as z from 'zod/mini';
 import type {Message} from '../../../src/core/message.ts';
 import {fieldTypes, sessionStates} from '../../../src/core/web/services.ts';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 import {job} from './jobs.ts';
 import {fact, ignoredBody, maybe, object, record, type Schema, string} from './schema.ts';
 
@@ -72,12 +72,12 @@ export type Catalogue = z.infer<typeof catalogue>;
 export type AppSession = z.infer<typeof session>;
 export type Choices = Pick<AppSession, 'values' | 'partition'>;
 
-/** null: apps are not switched on. */
-export function askApps(): Question<Catalogue | null> {
+/** The response is null if apps are not enabled. */
+export function listApps(): ApiRequest<Catalogue | null> {
   return {path: '/api/jobs/apps', schema: maybe(catalogue)};
 }
 
-export function askSessions(): Question<readonly AppSession[]> {
+export function listSessions(): ApiRequest<readonly AppSession[]> {
   return {path: '/api/jobs/sessions', schema: z.array(session)};
 }
 
@@ -85,7 +85,7 @@ export function launchApp(
   {id, version}: App,
   {values, partition}: Choices,
   dryRun = false,
-): Question<z.infer<typeof launched>> {
+): ApiRequest<z.infer<typeof launched>> {
   return {
     path: `/api/jobs/apps/${id}`,
     method: 'POST',
@@ -95,22 +95,22 @@ export function launchApp(
   };
 }
 
-export function endSession(id: string): Question<null> {
+export function endSession(id: string): ApiRequest<null> {
   return {path: `/api/jobs/sessions/${id}`, method: 'DELETE', schema: ignoredBody, seconds: 60};
 }
 
-export function extendSession(id: string, minutes: number): Question<null> {
+export function extendSession(id: string, minutes: number): ApiRequest<null> {
   return {path: `/api/jobs/sessions/${id}/extend`, method: 'POST', body: {minutes}, schema: ignoredBody};
 }
 
-export function saveTemplate(id: string, saved: Template, group: string | null): Question<null> {
+export function saveTemplate(id: string, saved: Template, group: string | null): ApiRequest<null> {
   return {path: `/api/jobs/templates/${id}`, method: 'PUT', body: {template: saved, group}, schema: ignoredBody};
 }
 
-export function removeTemplate(id: string): Question<null> {
+export function removeTemplate(id: string): ApiRequest<null> {
   return {path: `/api/jobs/templates/${id}`, method: 'DELETE', schema: ignoredBody};
 }
 
-export function askJobTemplate(id: string): Question<Template> {
+export function getJobTemplate(id: string): ApiRequest<Template> {
   return {path: `/api/jobs/${encodeURIComponent(id)}/template`, schema: object(template)};
 }

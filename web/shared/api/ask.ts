@@ -1,26 +1,27 @@
-// Asks a service: CSRF header, language, deadline, one silent renewal of the session, and an answer that is guarded or a failure.
+// Sends API requests with the CSRF header, the language and a timeout. It renews the session once if necessary, and
+// validates the response.
 
-import type {Answer, Failure} from './failure.ts';
-import {codeOf, statusOf, toldFailure} from './failure.ts';
+import type {ApiResult, Failure} from './failure.ts';
+import {codeOf, serviceFailure, statusOf} from './failure.ts';
 import {ignoredBody, parseResponse, type Schema, UnexpectedResponse} from './schema.ts';
 import {accountHeaders, sessionMark} from './session-account.ts';
 
-export type Question<T> = {
+export type ApiRequest<T> = {
   readonly path: string;
   readonly schema: Schema<T>;
-  /** Added to `path` where it is asked again because something has changed: an answer from before is of no use then. */
+  /** Appended to `path` when reloading after a change, to bypass the server's cache. */
   readonly whenChanged?: string;
   readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly body?: unknown;
-  /** What a protocol of its own wants beside ours (tus). */
+  /** Extra headers, for example those of the tus protocol. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
   readonly seconds?: number;
-  /** Asked for whoever is signed in, and not for the user whose pages these are. */
+  /** Sends the request as whichever user is signed in, instead of as the owner of this tab. */
   readonly asAnybody?: boolean;
 };
 
-/** `over`: neither the access token nor its renewal holds any more; `changed`: another user has signed in in this browser. */
+/** `over` means that the session cannot be renewed. `changed` means that another user has signed in in this browser. */
 export type SessionEnd = 'over' | 'changed';
 
 const listeners = new Set<(end: SessionEnd) => void>();
@@ -30,15 +31,15 @@ export function onSessionEnd(listener: (end: SessionEnd) => void): () => void {
   return () => listeners.delete(listener);
 }
 
-function tellEnd(end: SessionEnd): void {
+function notifySessionEnd(end: SessionEnd): void {
   for (const listener of listeners) listener(end);
 }
 
 /**
- * Asks once, and once more after the session was renewed. Throws only when `signal` was aborted. A session of which nobody can say
- * whether it goes on (a controller just died) is not over: the failure then says who did not answer.
+ * Sends a request, and retries it once after renewing the session. Throws only if `signal` is aborted. If the renewal
+ * gets no response, for example during a failover, the session is kept and that failure is returned.
  */
-export async function ask<T>(question: Question<T>): Promise<Answer<T>> {
+export async function callApi<T>(question: ApiRequest<T>): Promise<ApiResult<T>> {
   const first = await send(question);
   if (first.kind === 'ok' || !isUnauthenticated(first.failure) || question.path.startsWith('/api/auth/log')) {
     return first;
@@ -46,19 +47,19 @@ export async function ask<T>(question: Question<T>): Promise<Answer<T>> {
   const renewed = await renewSession(question.asAnybody);
   if (renewed.kind === 'renewed') return send(question);
   if (renewed.kind === 'away') return {kind: 'failed', failure: renewed.failure};
-  if (question.asAnybody !== true) tellEnd('over');
+  if (question.asAnybody !== true) notifySessionEnd('over');
   return first;
 }
 
 export type Renewal =
   | {readonly kind: 'renewed'}
   | {readonly kind: 'over'}
-  /** Nobody answered, or not with a decision. */
+  /** The renewal got no definite response. */
   | {readonly kind: 'away'; readonly failure: Failure};
 
 let renewal: Promise<Renewal> | null = null;
 
-/** A rotating token must not be used twice: all that wait share one renewal. */
+/** A rotating refresh token must not be used twice, so concurrent callers share one renewal. */
 export function renewSession(asAnybody = false): Promise<Renewal> {
   renewal ??= send({path: '/api/auth/refresh', method: 'POST', schema: ignoredBody, asAnybody})
     .then(renewalOf)
@@ -68,14 +69,14 @@ export function renewSession(asAnybody = false): Promise<Renewal> {
   return renewal;
 }
 
-function renewalOf(answer: Answer<null>): Renewal {
+function renewalOf(answer: ApiResult<null>): Renewal {
   if (answer.kind === 'ok') return {kind: 'renewed'};
   const {failure} = answer;
-  // 403: the token of the page no longer belongs to the session.
+  // 403 means that the page's CSRF token no longer matches the session.
   return [401, 403].includes(statusOf(failure) ?? 0) ? {kind: 'over'} : {kind: 'away', failure};
 }
 
-/** Headers that every changing request needs; uploads send them too. */
+/** The headers that every mutating request needs, including uploads. */
 export function changeHeaders(): Record<string, string> {
   return {...csrfHeaders(), ...accountHeaders()};
 }
@@ -85,7 +86,7 @@ function csrfHeaders(): Record<string, string> {
   return csrf === null ? {} : {'X-Hpcha-Csrf': csrf};
 }
 
-async function send<T>(question: Question<T>): Promise<Answer<T>> {
+async function send<T>(question: ApiRequest<T>): Promise<ApiResult<T>> {
   const seconds = question.seconds ?? 20;
   const deadline = AbortSignal.timeout(seconds * 1000);
   const signal = question.signal === undefined ? deadline : AbortSignal.any([question.signal, deadline]);
@@ -97,7 +98,7 @@ async function send<T>(question: Question<T>): Promise<Answer<T>> {
   }
 }
 
-function requestOf({method = 'GET', body, headers, asAnybody}: Question<unknown>, signal: AbortSignal): RequestInit {
+function requestOf({method = 'GET', body, headers, asAnybody}: ApiRequest<unknown>, signal: AbortSignal): RequestInit {
   const json = body !== undefined && !(body instanceof FormData);
   return {
     method,
@@ -116,12 +117,12 @@ function requestOf({method = 'GET', body, headers, asAnybody}: Question<unknown>
   };
 }
 
-async function read<T>({path, schema}: Question<T>, response: Response): Promise<Answer<T>> {
+async function read<T>({path, schema}: ApiRequest<T>, response: Response): Promise<ApiResult<T>> {
   const text = await response.text();
   const body = text === '' ? null : parsed(text);
   if (!response.ok) {
-    const failure = toldFailure(response.status, body, response.headers.get('Retry-After'));
-    if (codeOf(failure) === 'account-changed') tellEnd('changed');
+    const failure = serviceFailure(response.status, body, response.headers.get('Retry-After'));
+    if (codeOf(failure) === 'account-changed') notifySessionEnd('changed');
     return {kind: 'failed', failure};
   }
   return {kind: 'ok', value: parseResponse(schema, body, path)};
@@ -131,7 +132,7 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    // Not JSON: the guard, or the status, says what is wrong with it.
+    // The schema or the status code reports the problem.
     return text;
   }
 }

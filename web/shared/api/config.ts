@@ -1,10 +1,10 @@
-// The configuration as the controllers know it, secrets masked; which keys there are is the configuration's own business.
+// The API for the cluster configuration, with its secrets masked. The portal does not depend on its keys.
 
 import * as z from 'zod/mini';
 import {isRecord} from '../../../src/core/json.ts';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 
-export function askConfig(): Question<unknown> {
+export function getConfig(): ApiRequest<unknown> {
   return {
     path: '/api/monitoring/config',
     schema: z.transform((value) => (isRecord(value) && 'config' in value ? value['config'] : value)),
@@ -13,7 +13,7 @@ export function askConfig(): Question<unknown> {
 
 export type ConfigRow = {readonly key: string; readonly value: string};
 
-/** Flat, one row a value: `network.vip`, `nodes.controllers[0].hostname`. */
+/** Flattens the configuration to one row per value, with keys such as `nodes.controllers[0].hostname`. */
 export function configRows(value: unknown, key = ''): readonly ConfigRow[] {
   if (Array.isArray(value)) {
     if (value.length === 0) return [{key, value: '[]'}];
@@ -27,7 +27,7 @@ export function configRows(value: unknown, key = ''): readonly ConfigRow[] {
 
 export type ComputeNode = {readonly hostname: string; readonly address: string};
 
-/** The compute nodes that the configuration names. */
+/** Returns the compute nodes listed in the configuration. */
 export function computeNodes(config: unknown): readonly ComputeNode[] {
   const nodes = isRecord(config) ? config['nodes'] : undefined;
   const list = isRecord(nodes) ? nodes['compute_nodes'] : undefined;

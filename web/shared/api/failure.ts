@@ -1,10 +1,10 @@
-// Why an answer could not be had, as plain data: what the services say in their one error shape, or what went wrong on the way.
+// Describes a failed request as plain data: an error from a service, or a problem in transit.
 
 import {isRecord} from '../../../src/core/json.ts';
 import type {TextId} from '../words/catalogue.ts';
 
 export type Failure =
-  /** The service itself says so (docs/architecture.md#errors). */
+  /** An error reported by the service (docs/architecture.md#errors). */
   | {
       readonly kind: 'told';
       readonly status: number;
@@ -12,10 +12,10 @@ export type Failure =
       readonly where: string;
       readonly what: string;
       readonly hint: string | null;
-      /** The field that is wrong, as the service calls it, and what it takes. */
+      /** The invalid field, as the service names it, and what it accepts. */
       readonly field?: string;
       readonly expected?: string;
-      /** Seconds, from Retry-After. */
+      /** The Retry-After header, in seconds. */
       readonly retryAfter: number | null;
     }
   | {readonly kind: 'network'}
@@ -23,9 +23,11 @@ export type Failure =
   | {readonly kind: 'shape'; readonly where: string}
   | {readonly kind: 'status'; readonly status: number};
 
-export type Answer<T> = {readonly kind: 'ok'; readonly value: T} | {readonly kind: 'failed'; readonly failure: Failure};
+export type ApiResult<T> =
+  | {readonly kind: 'ok'; readonly value: T}
+  | {readonly kind: 'failed'; readonly failure: Failure};
 
-export function toldFailure(status: number, body: unknown, retryAfter: string | null): Failure {
+export function serviceFailure(status: number, body: unknown, retryAfter: string | null): Failure {
   const error = isRecord(body) ? body['error'] : undefined;
   if (!isRecord(error) || typeof error['what'] !== 'string') return {kind: 'status', status};
   const {code, where, what, hint, field, expected} = error;
@@ -60,7 +62,7 @@ export function failureText(failure: Failure, say: Say): {readonly what: string;
   }
 }
 
-/** The service's own code for it; null where it said none. */
+/** Returns the service's error code, or null if there is none. */
 export function codeOf(failure: Failure): string | null {
   return failure.kind === 'told' ? failure.code : null;
 }

@@ -1,7 +1,7 @@
-// Files as the File API shows them, and the questions about them. Paths are absolute paths on the cluster's storage.
+// The files API. All paths are absolute paths on the cluster's storage.
 
 import * as z from 'zod/mini';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 import {ignoredBody, maybe, object, string, timestamp} from './schema.ts';
 import {withAccount} from './session-account.ts';
 
@@ -9,7 +9,7 @@ const root = object({path: string, exists: z._default(z.boolean(), true)});
 
 const kind = z.enum(['file', 'folder', 'link', 'other']);
 
-/** Where a link ends, or the code of the refusal that a visit would meet. */
+/** The final target of a symlink, or the refusal code for following it. */
 const linkEnd = object({
   path: maybe(string),
   kind: maybe(kind),
@@ -24,20 +24,20 @@ const entry = object({
   size: z.number(),
   modifiedAt: timestamp,
   mode: z._default(string, ''),
-  /** Where a link says that it leads. */
+  /** The symlink's literal target. */
   target: maybe(string),
   leadsTo: maybe(linkEnd),
-  /** false: the name is no UTF-8; it can be shown, but not asked for. */
+  /** False if the name is not valid UTF-8. It can then be shown, but not used in a request. */
   addressable: z._default(z.boolean(), true),
 });
 
 const listing = object({
-  /** The real path, where the one that was asked for has links in it. */
+  /** The resolved path, which differs from the requested one if that contains symlinks. */
   path: string,
   entries: z.array(entry),
-  /** Entries that match the filter. */
+  /** The number of entries that match the filter. */
   total: z.number(),
-  /** So many of them can be turned to; left out: all. */
+  /** How many of them can be paged to. If it is missing, all can. */
   reachable: maybe(z.number()),
 });
 
@@ -47,11 +47,11 @@ const unfinished = object({
   size: z.number(),
   offset: z.number(),
   placed: z.boolean(),
-  /** Begun in order to replace what has that name. */
+  /** Whether the upload replaces an existing file. */
   overwrite: z._default(z.boolean(), false),
-  /** When the file was changed where it comes from; null: nobody said. */
+  /** The modification time of the source file, if the client reported it. */
   modified: maybe(string),
-  /** Deleted then, unless somebody goes on with it. */
+  /** When the upload is deleted unless it is resumed. */
   expiresAt: maybe(timestamp),
 });
 
@@ -60,7 +60,7 @@ export type Entry = z.infer<typeof entry>;
 export type Listing = z.infer<typeof listing>;
 export type UnfinishedUpload = z.infer<typeof unfinished>;
 
-export function askRoots(): Question<readonly Root[]> {
+export function listRoots(): ApiRequest<readonly Root[]> {
   return {path: '/api/files/roots', schema: z.array(root)};
 }
 
@@ -71,36 +71,36 @@ export type FolderView = {
   readonly filter: string;
   readonly sort: (typeof sortKeys)[number];
   readonly descending: boolean;
-  /** From 1. */
+  /** The page number, starting at 1. */
   readonly page: number;
 };
 
 export const pageSize = 200;
 
-/** A page of a folder; sorting a hundred thousand files by what the storage knows of each takes its time there. */
-export function askFolder({path, filter, sort, descending, page}: FolderView): Question<Listing> {
+/** Lists one page. The timeout is long because sorting 100,000 files by size or time is slow. */
+export function listFolder({path, filter, sort, descending, page}: FolderView): ApiRequest<Listing> {
   const [limit, offset] = [String(pageSize), String((page - 1) * pageSize)];
   const query = new URLSearchParams({path, filter, sort, order: descending ? 'desc' : 'asc', offset, limit});
   return {path: `/api/files/list?${query}`, schema: listing, seconds: 60};
 }
 
-/** Why a download would be refused, before the browser begins one that can say nothing. */
-export function askReadable(path: string): Question<unknown> {
+/** Checks a download in advance, because the browser cannot show why a download was refused. */
+export function checkReadable(path: string): ApiRequest<unknown> {
   return {path: `/api/files/readable?${new URLSearchParams({path})}`, schema: z.unknown()};
 }
 
 const placed = object({path: string});
 
-/** The path itself, or one beside it where it is taken. */
-export function askFreePath(path: string): Question<{readonly path: string}> {
+/** Returns the path itself, or a similar unused one if it exists. */
+export function findFreePath(path: string): ApiRequest<{readonly path: string}> {
   return {path: `/api/files/free-path?${new URLSearchParams({path})}`, schema: placed};
 }
 
-export function askUnfinished(): Question<readonly UnfinishedUpload[]> {
+export function listUnfinishedUploads(): ApiRequest<readonly UnfinishedUpload[]> {
   return {path: uploadsPath, schema: z.array(unfinished)};
 }
 
-export function removeUnfinished(id: string): Question<null> {
+export function removeUnfinished(id: string): ApiRequest<null> {
   return {path: `${uploadsPath}/${id}`, method: 'DELETE', headers: {'Tus-Resumable': '1.0.0'}, schema: ignoredBody};
 }
 
@@ -112,20 +112,20 @@ export function contentHref(path: string): string {
 
 const change = {method: 'POST', schema: ignoredBody, seconds: 60} as const;
 
-/** `parents`: with those above it, and content where it is there already. */
-export function makeFolder(path: string, parents = false): Question<{readonly path: string}> {
+/** `parents` behaves like `mkdir -p`. */
+export function makeFolder(path: string, parents = false): ApiRequest<{readonly path: string}> {
   return {path: '/api/files/mkdir', ...change, schema: placed, body: {path, parents}};
 }
 
-export function moveEntry(path: string, to: string): Question<null> {
+export function moveEntry(path: string, to: string): ApiRequest<null> {
   return {path: '/api/files/move', ...change, body: {path, to, overwrite: false}};
 }
 
-export function deleteEntry(path: string, recursive: boolean): Question<null> {
+export function deleteEntry(path: string, recursive: boolean): ApiRequest<null> {
   return {path: '/api/files/delete', ...change, body: {path, recursive}};
 }
 
-/** The folder that holds it; '/' holds itself. */
+/** Returns the parent directory. The parent of '/' is '/'. */
 export function parentOf(path: string): string {
   return path.replace(/\/[^/]*$/, '') || '/';
 }

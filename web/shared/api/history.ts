@@ -1,17 +1,17 @@
-// History of a metric, as Prometheus on the controllers kept it.
+// The API for metric history from the controllers' Prometheus.
 
 import * as z from 'zod/mini';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 import {object, record, type Schema, string} from './schema.ts';
 
-/** Seconds since 1970, and the value; null: no number. */
+/** Epoch seconds and the value, which is null if it is not a number. */
 type Point = readonly [number, number | null];
 
 const point: Schema<Point> = z.tuple([z.number(), z.nullable(z.number())]);
 
 const history = object({
   metric: string,
-  /** Seconds between two points. */
+  /** The interval between points, in seconds. */
   step: z.number(),
   series: z.array(object({labels: record(string), points: z.array(point)})),
   leftOut: z._default(z.number(), 0),
@@ -19,15 +19,15 @@ const history = object({
 
 export type History = z.infer<typeof history>;
 
-export type HistoryAsked = {
+export type HistoryQuery = {
   readonly metric: string;
-  /** `label:value`, several separated by commas. */
+  /** Comma-separated `label:value` pairs. */
   readonly where: string | null;
   readonly from: number;
   readonly to: number;
 };
 
-export function askHistory({metric, where, from, to}: HistoryAsked): Question<History> {
+export function getHistory({metric, where, from, to}: HistoryQuery): ApiRequest<History> {
   const query = new URLSearchParams({metric, from: String(from), to: String(to), points: '240'});
   if (where !== null) query.set('where', where);
   return {path: `/api/monitoring/history?${query}`, schema: history};

@@ -1,8 +1,8 @@
-// Jobs as the Job API shows them, and the questions about them.
+// The jobs API.
 
 import * as z from 'zod/mini';
 import {parseJobId} from '../../../src/core/slurm-job.ts';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 import {ignoredBody, maybe, object, record, string, timestamp} from './schema.ts';
 
 export const phases = ['waiting', 'running', 'ended'] as const;
@@ -15,7 +15,7 @@ export const job = object({
   account: maybe(string),
   partition: maybe(string),
   qos: maybe(string),
-  /** Slurm's own word: PENDING, RUNNING, COMPLETED … */
+  /** Slurm's state name, such as PENDING, RUNNING or COMPLETED. */
   state: string,
   phase: z.enum(phases),
   reason: maybe(string),
@@ -38,8 +38,11 @@ export const job = object({
 
 export type Job = z.infer<typeof job>;
 
-/** The number of a heterogeneous job that waits: until it runs, its components are held, released and cancelled together. Else null. */
-export function waitsAsOne({id, phase}: Job): string | null {
+/**
+ * Returns the ID of a pending heterogeneous job, otherwise null. Until such a job runs, its components are held,
+ * released and cancelled together.
+ */
+export function pendingHetJobId({id, phase}: Job): string | null {
   const parsed = parseJobId(id);
   return phase === 'waiting' && parsed?.part.kind === 'component' ? parsed.job : null;
 }
@@ -47,9 +50,12 @@ export function waitsAsOne({id, phase}: Job): string | null {
 const jobPage = object({
   jobs: z.array(job),
   total: z.number(),
-  /** `accounting`: ended jobs could not be asked for; `queue`: there are more jobs than Slurm can tell at once, and the oldest are missing. */
+  /**
+   * With `accounting`, finished jobs are unavailable. With `queue`, the queue was truncated and the oldest jobs are
+   * missing.
+   */
   missing: maybe(string),
-  /** So far back the ended jobs reach. */
+  /** How far back the finished jobs reach. */
   days: z._default(z.number(), 7),
 });
 
@@ -84,15 +90,15 @@ const outputTail = object({
 export type JobFilter = {
   readonly phase: JobPhase | 'all';
   readonly name: string;
-  /** `me`, `all` or a Unix account; others than one's own only operators may ask for. */
+  /** `me`, `all` or a Unix account. Other users' jobs require the operator role. */
   readonly user: string;
-  /** How many days back ended jobs are searched. */
+  /** How many days of finished jobs to search. */
   readonly days: number;
   readonly offset: number;
   readonly limit: number;
 };
 
-export function askJobs(filter: JobFilter): Question<JobPage> {
+export function listJobs(filter: JobFilter): ApiRequest<JobPage> {
   const query = new URLSearchParams({
     offset: String(filter.offset),
     limit: String(filter.limit),
@@ -104,21 +110,21 @@ export function askJobs(filter: JobFilter): Question<JobPage> {
   return {path: `/api/jobs?${query}`, whenChanged: '&fresh=true', schema: jobPage, seconds: 30};
 }
 
-export function askJob(id: string): Question<Job> {
+export function getJob(id: string): ApiRequest<Job> {
   return {path: `/api/jobs/${encodeURIComponent(id)}`, whenChanged: '?fresh=true', schema: job};
 }
 
-export function askStatistics(): Question<z.infer<typeof statistics>> {
+export function getStatistics(): ApiRequest<z.infer<typeof statistics>> {
   return {path: '/api/jobs/stats', schema: statistics};
 }
 
-export function askPartitions(): Question<readonly z.infer<typeof partition>[]> {
+export function listPartitions(): ApiRequest<readonly z.infer<typeof partition>[]> {
   return {path: '/api/jobs/partitions', schema: z.array(partition)};
 }
 
-export type JobOrder = 'cancel' | 'hold' | 'release' | 'requeue' | 'limit';
+export type JobControl = 'cancel' | 'hold' | 'release' | 'requeue' | 'limit';
 
-export function orderJob(id: string, order: JobOrder, body: object = {}): Question<null> {
+export function controlJob(id: string, order: JobControl, body: object = {}): ApiRequest<null> {
   return {
     path: `/api/jobs/${encodeURIComponent(id)}/${order}`,
     method: 'POST',
@@ -131,8 +137,13 @@ export function orderJob(id: string, order: JobOrder, body: object = {}): Questi
 export type OutputStream = 'stdout' | 'stderr';
 export type OutputTail = z.infer<typeof outputTail>;
 
-/** The last `bytes`, or what came since `from`, with what moves the cursor: `terminalText` draws it. */
-export function askOutput(id: string, stream: OutputStream, from: number | null, bytes: number): Question<OutputTail> {
+/** Fetches the last `bytes`, or everything after `from`. Cursor movements are kept for `terminalText` to render. */
+export function getOutput(
+  id: string,
+  stream: OutputStream,
+  from: number | null,
+  bytes: number,
+): ApiRequest<OutputTail> {
   const query = new URLSearchParams({stream, bytes: String(bytes), motions: 'true'});
   if (from !== null) query.set('from', String(from));
   return {path: `/api/jobs/${encodeURIComponent(id)}/output?${query}`, schema: outputTail};
@@ -148,13 +159,13 @@ export type SubmitOptions = {
   readonly timeLimit?: string;
 };
 
-export function submitJob(script: string, options: SubmitOptions): Question<{readonly id: string}> {
+export function submitJob(script: string, options: SubmitOptions): ApiRequest<{readonly id: string}> {
   return {path: '/api/jobs', method: 'POST', body: {script, options}, schema: object({id: string}), seconds: 60};
 }
 
 const usage = object({user: string, jobs: z.number(), cpus: z.number(), gpus: z.number()});
 
-/** null: Slurm hides the jobs of others. */
-export function askUsage(): Question<readonly z.infer<typeof usage>[] | null> {
+/** The response is null if Slurm hides other users' jobs. */
+export function getUsage(): ApiRequest<readonly z.infer<typeof usage>[] | null> {
   return {path: '/api/jobs/usage', schema: maybe(z.array(usage))};
 }

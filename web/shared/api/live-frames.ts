@@ -1,4 +1,4 @@
-// The frames of the WebSocket (docs/architecture.md#live-view), read from text.
+// Parses the WebSocket frames (docs/architecture.md#live-view).
 
 import * as z from 'zod/mini';
 import type {Patch} from '../live/json-patch.ts';
@@ -19,7 +19,7 @@ const alertEvent = object({
   kind: z.enum(['alert']),
   code: string,
   where: string,
-  /** null: it is over. */
+  /** Null means resolved. */
   level: z.nullable(level),
   was: z.nullable(level),
   what: string,
@@ -40,7 +40,7 @@ export type JobEvent = z.infer<typeof jobEvent>;
 export type AlertEvent = z.infer<typeof alertEvent>;
 export type RunEvent = z.infer<typeof runEvent>;
 
-/** What is told beside the snapshots (src/web/realtime/derive-events.ts). */
+/** The events that are sent in addition to the status (src/web/realtime/live-events.ts). */
 export type EventBody = JobEvent | AlertEvent | RunEvent;
 
 const eventBody: Schema<EventBody> = z.union([jobEvent, runEvent, alertEvent]);
@@ -52,10 +52,10 @@ export type Frame =
   | {readonly type: 'snapshot'; readonly seq: number; readonly status: unknown}
   | {readonly type: 'delta'; readonly seq: number; readonly from: number; readonly patch: Patch}
   | ({readonly type: 'event'} & LiveEvent)
-  /** `last`: the newest event there is now; a gap is over with it. */
+  /** `last` is the newest event, from which the client continues. */
   | {readonly type: 'gap'; readonly reason: string; readonly last: string | null}
   | {readonly type: 'error'; readonly what: string}
-  /** Something newer than this page: a sign of life and nothing else. */
+  /** A frame type from a newer service. It counts only as a heartbeat. */
   | {readonly type: 'other'};
 
 const operation = z.discriminatedUnion('op', [

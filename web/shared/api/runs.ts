@@ -1,7 +1,7 @@
-// Runs: their list, and one with its steps as the journal tells of it.
+// The API for the list of runs and for the steps of one run.
 
 import * as z from 'zod/mini';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 import {ignoredBody, maybe, object, string, text, timestamp} from './schema.ts';
 
 const listed = object({
@@ -14,7 +14,7 @@ const listed = object({
   startedAt: timestamp,
   endedAt: maybe(timestamp),
   result: maybe(string),
-  /** `gone`: its Runner is no more, and left no end. */
+  /** `gone` means that the Runner exited without recording a result. */
   state: z.enum(['running', 'ended', 'gone']),
 });
 
@@ -59,7 +59,7 @@ export type ListedRun = z.infer<typeof listed>;
 export type ShownRun = z.infer<typeof shown>;
 export type RunStep = z.infer<typeof runStep>;
 
-const audited = object({
+const auditEntry = object({
   at: timestamp,
   runId: string,
   operator: string,
@@ -72,24 +72,24 @@ const audited = object({
 });
 
 const runs = object({
-  /** Begun on the pages of this controller. */
+  /** The runs started from the portal on this controller. */
   runs: z.array(listed),
-  /** What the audit journal has of all consoles and pages, newest first. */
-  audit: z._default(z.array(audited), []),
+  /** The audit log entries of all consoles and portal users, newest first. */
+  audit: z._default(z.array(auditEntry), []),
 });
 
-export type Audited = z.infer<typeof audited>;
+export type AuditEntry = z.infer<typeof auditEntry>;
 export type Runs = z.infer<typeof runs>;
 
-export function askRuns(): Question<Runs> {
+export function listRuns(): ApiRequest<Runs> {
   return {path: '/api/monitoring/runs', schema: runs};
 }
 
-export function askRun(id: string): Question<ShownRun> {
+export function getRun(id: string): ApiRequest<ShownRun> {
   return {path: `/api/monitoring/runs/${encodeURIComponent(id)}`, schema: shown};
 }
 
-export function cancelRun(id: string): Question<null> {
+export function cancelRun(id: string): ApiRequest<null> {
   const path = `/api/monitoring/runs/${encodeURIComponent(id)}/cancel`;
   return {path, method: 'POST', body: {}, schema: ignoredBody};
 }

@@ -1,24 +1,25 @@
-// Whose pages these are. Every request names that user, so that nothing is ever done as somebody else who signed in in another tab.
+// Tracks which user owns this tab. Every request names that user, so that nothing runs as another user who has since
+// signed in from another tab.
 
 let owner: string | null = null;
 
-/** The id of the user whom the pages in this document belong to; null: nobody's yet. */
-export function belongTo(id: string | null): void {
+/** Sets the ID of the tab's owner. Null means that there is none yet. */
+export function setTabOwner(id: string | null): void {
   owner = id;
 }
 
-/** The services refuse a request whose session is another user's (`account-changed`). */
+/** The services refuse a request whose session belongs to another user (`account-changed`). */
 export function accountHeaders(): Record<string, string> {
   return owner === null ? {} : {'X-Hpcha-Account': owner};
 }
 
-/** The same for what takes no headers: links to files, WebSockets. */
+/** Adds the owner as a query parameter, for download links and WebSockets, which cannot send headers. */
 export function withAccount(path: string): string {
   if (owner === null) return path;
   return `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({'hpcha-account': owner})}`;
 }
 
-/** Another value for every session of this browser, the same in all tabs; null: nobody is signed in. */
+/** Returns a value that identifies the browser's session and is shared by all tabs, or null if signed out. */
 export function sessionMark(): string | null {
   const name = '__Host-hpcha_csrf=';
   const found = document.cookie.split('; ').find((pair) => pair.startsWith(name));

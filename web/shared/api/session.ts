@@ -1,4 +1,4 @@
-// Who is signed in, and what Auth is told: login, logout, passwords.
+// The signed-in account and its role.
 
 import * as z from 'zod/mini';
 import {maybe, object, string, timestamp} from './schema.ts';
@@ -15,7 +15,7 @@ export const account = object({
   role,
   mustChange: z._default(z.boolean(), false),
   disabled: z._default(z.boolean(), false),
-  /** Signed in at the outside provider at least once. */
+  /** Whether the user has ever signed in through the external identity provider. */
   outside: z._default(z.boolean(), false),
   createdAt: maybe(timestamp),
   lastLoginAt: maybe(timestamp),
@@ -25,6 +25,6 @@ export type Account = z.infer<typeof account>;
 
 const rank: Readonly<Record<Role, number>> = {user: 0, operator: 1, admin: 2};
 
-export function mayAs(own: Role, needed: Role): boolean {
+export function hasRole(own: Role, needed: Role): boolean {
   return rank[own] >= rank[needed];
 }

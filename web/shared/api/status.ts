@@ -1,4 +1,4 @@
-// What `status --json` tells (schema 1), as the live connection sends it: the cluster, judged.
+// The schema of the cluster status on the WebSocket. It is the same as that of `status --json` (schema 1).
 
 import * as z from 'zod/mini';
 import type {CellLevel, FindingLevel, Level} from '../../../src/core/finding.ts';

@@ -1,7 +1,7 @@
-// Users, as Auth shows and changes them for administrators.
+// The user administration API.
 
 import * as z from 'zod/mini';
-import type {Question} from './ask.ts';
+import type {ApiRequest} from './ask.ts';
 import {ignoredBody, maybe, object, string} from './schema.ts';
 import type {Account, Role} from './session.ts';
 import {account} from './session.ts';
@@ -10,9 +10,9 @@ const userPage = object({users: z.array(account), next: maybe(string)});
 const made = object({user: account, oneTimePassword: string});
 
 export type UserPage = z.infer<typeof userPage>;
-export type MadeUser = z.infer<typeof made>;
+export type CreatedUser = z.infer<typeof made>;
 
-export function askUsers(query: string, limit: number): Question<UserPage> {
+export function listUsers(query: string, limit: number): ApiRequest<UserPage> {
   return {path: `/api/auth/users?${new URLSearchParams({query, limit: String(limit)})}`, schema: userPage};
 }
 
@@ -23,26 +23,26 @@ export type NewUser = {
   readonly unix: string | null;
 };
 
-export function addUser(user: NewUser): Question<MadeUser> {
+export function addUser(user: NewUser): ApiRequest<CreatedUser> {
   return {path: '/api/auth/users', method: 'POST', body: user, schema: made};
 }
 
 export function changeUser(
   id: string,
   change: Partial<Omit<NewUser, 'name'>> & {readonly disabled?: boolean},
-): Question<Account> {
+): ApiRequest<Account> {
   return {path: userPath(id), method: 'PATCH', body: change, schema: account};
 }
 
-export function removeUser(id: string): Question<null> {
+export function removeUser(id: string): ApiRequest<null> {
   return {path: userPath(id), method: 'DELETE', schema: ignoredBody};
 }
 
-export function resetPassword(id: string): Question<MadeUser> {
+export function resetPassword(id: string): ApiRequest<CreatedUser> {
   return {path: `${userPath(id)}/password`, method: 'POST', schema: made};
 }
 
-export function userOrder(id: string, order: 'sign-out' | 'unlock'): Question<null> {
+export function userCommand(id: string, order: 'sign-out' | 'unlock'): ApiRequest<null> {
   return {path: `${userPath(id)}/${order}`, method: 'POST', schema: ignoredBody};
 }
 

@@ -1,10 +1,10 @@
-// What has been told over the live connection, newest first.
+// Lists the events received over the WebSocket, newest first.
 
 import type {ReactNode} from 'react';
 import {formatMoment} from '../../../src/core/quantity.ts';
 import type {LiveEvent} from '../api/live-frames.ts';
 import {LevelSign} from '../kit/level-mark.tsx';
-import {Nothing} from '../kit/panel.tsx';
+import {EmptyState} from '../kit/panel.tsx';
 import {textIfAny} from '../words/catalogue.ts';
 import {useSay, useWords} from '../words/use-words.tsx';
 import style from './event-list.module.css';
@@ -14,7 +14,7 @@ import {localOffset} from './local-time.ts';
 export function EventList({events}: {readonly events: readonly LiveEvent[]}): ReactNode {
   const say = useSay();
   const {language} = useWords();
-  if (events.length === 0) return <Nothing>{say('glance.no-events')}</Nothing>;
+  if (events.length === 0) return <EmptyState>{say('glance.no-events')}</EmptyState>;
   return (
     <ol className={style['list']}>
       {events.map(({id, event}) => {

@@ -1,10 +1,10 @@
-// An event as a sentence in the reader's language, and the level that its sign shows.
+// Formats an event as a localized sentence and chooses its level.
 
 import type {FindingLevel} from '../../../src/core/finding.ts';
 import type {Language} from '../../../src/core/message.ts';
 import type {EventBody} from '../api/live-frames.ts';
 import {textIfAny} from '../words/catalogue.ts';
-import {spokenFinding} from '../words/spoken.ts';
+import {localizedFinding} from '../words/spoken.ts';
 import type {Say} from '../words/use-words.tsx';
 
 export function eventLevel(event: EventBody): FindingLevel {
@@ -37,7 +37,7 @@ const runLevels: Readonly<Record<string, FindingLevel>> = {
 export function eventText(event: EventBody, language: Language, say: Say): string {
   switch (event.kind) {
     case 'alert': {
-      const what = spokenFinding(language, {
+      const what = localizedFinding(language, {
         ...event,
         level: 'info',
         service: null,
@@ -47,7 +47,7 @@ export function eventText(event: EventBody, language: Language, say: Say): strin
         follows: null,
         story: null,
       });
-      // Of what is over only the code is told.
+      // A resolved alert carries only its code.
       return event.level === null ? say('events.over', {what: what === '' ? event.code : what}) : what;
     }
     case 'job': {
@@ -61,7 +61,7 @@ export function eventText(event: EventBody, language: Language, say: Say): strin
   }
 }
 
-/** Where it is about, or who did it. */
+/** Returns the location of an alert, or the user of a job or run. */
 export function eventPlace(event: EventBody, say: Say): string {
   if (event.kind === 'alert') return event.where === 'cluster' ? say('finding.cluster') : event.where;
   return event.kind === 'job' ? event.user : event.operator;

@@ -1,6 +1,6 @@
-// The reader's own time zone, for moments that are shown.
+// The browser's time zone, for displaying times.
 
-/** Minutes east of UTC at that moment. */
+/** The UTC offset at that time, in minutes. */
 export function localOffset(at: number): number {
   return -new Date(at).getTimezoneOffset();
 }

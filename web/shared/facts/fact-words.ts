@@ -1,4 +1,4 @@
-// A fact's title and value in the reader's words: the console's own titles and units.
+// Formats a fact's title and value with the same wording and units as the console.
 
 import type {Language} from '../../../src/core/message.ts';
 import {formatAge, formatBytes, formatCount, formatDuration} from '../../../src/core/quantity.ts';
@@ -6,16 +6,16 @@ import {textIfAny, textOf} from '../words/catalogue.ts';
 
 export type Fact = string | number | boolean | null;
 
-/** `fact.redis.lag`, else `fact.lag`, else `lastCommitted` as `last committed`. */
+/** Tries `fact.redis.lag`, then `fact.lag`, and finally splits the key, so `lastCommitted` becomes `last committed`. */
 export function factTitle(service: string, key: string, language: Language): string {
-  // A controller with two Redis instances tells the second one's facts under the same names.
+  // The facts of a controller's second Redis instance have the same names, with a prefix.
   if (key.startsWith('second.')) {
     return textOf(language, 'fact.second', {title: factTitle(service, key.slice('second.'.length), language)});
   }
   return textIfAny(language, `fact.${service}.${key}`) ?? textIfAny(language, `fact.${key}`) ?? asWords(key);
 }
 
-/** Units are said with the value, so the ending that names one goes. */
+/** The unit suffix is removed, because the unit is shown with the value. */
 function asWords(key: string): string {
   return key
     .replace(/(Bytes|_bytes|Percent|_percent|Seconds|_seconds|Ms|_ms)$/, '')
@@ -24,11 +24,11 @@ function asWords(key: string): string {
     .toLowerCase();
 }
 
-/** Never an empty place: what is not known is a dash. */
+/** An unknown value is shown as a dash. */
 export function factValue(key: string, value: Fact | undefined, language: Language): string {
   if (value === undefined || value === null || value === '') return '–';
   if (typeof value === 'boolean') return textOf(language, value ? 'fact-value.yes' : 'fact-value.no');
-  // Seqnos have 64 bits and come as text; they are grouped like any other count.
+  // Sequence numbers are 64-bit and arrive as strings. Their digits are grouped like those of other counts.
   if (typeof value === 'string') return /^\d{5,}$/.test(value) ? value.replace(/\B(?=(\d{3})+(?!\d))/g, ' ') : value;
   return withUnit(key, value);
 }

@@ -1,13 +1,13 @@
-// Findings worst first; each opens to its rule, its proof, what helps, and what follows from it.
+// Lists findings, worst first. Each expands to show its rule, evidence, remedy and consequences.
 
 import type {ReactNode} from 'react';
 import {compareLevels, rollUp} from '../../../src/core/finding.ts';
 import {incidentText} from '../../../src/text/incidents.ts';
 import type {FindingStatus} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
-import {Nothing} from '../kit/panel.tsx';
+import {EmptyState} from '../kit/panel.tsx';
 import {RawText} from '../kit/raw-text.tsx';
-import {spokenFinding, spokenRule} from '../words/spoken.ts';
+import {localizedFinding, localizedRule} from '../words/spoken.ts';
 import {useSay, useWords} from '../words/use-words.tsx';
 import style from './finding-list.module.css';
 import {Remedy} from './remedy.tsx';
@@ -16,7 +16,7 @@ type FindingListProps = {readonly findings: readonly FindingStatus[]; readonly l
 
 export function FindingList({findings, limit = 500}: FindingListProps): ReactNode {
   const say = useSay();
-  if (findings.length === 0) return <Nothing>{say('finding.none')}</Nothing>;
+  if (findings.length === 0) return <EmptyState>{say('finding.none')}</EmptyState>;
   const effectsOf = ({heads}: FindingStatus) => findings.filter(({follows}) => follows !== null && follows === heads);
   const folded = new Set(findings.flatMap(effectsOf));
   const causes = findings
@@ -38,9 +38,9 @@ export function FindingList({findings, limit = 500}: FindingListProps): ReactNod
         ))}
       </ul>
       {left > 0 && (
-        <Nothing>
+        <EmptyState>
           <a href="/monitoring/findings">{say('finding.more', {count: left})}</a>
-        </Nothing>
+        </EmptyState>
       )}
     </>
   );
@@ -63,21 +63,21 @@ function OneFinding({
         </span>
         <span className={style['what']}>
           {finding.story === null || effects.length === 0
-            ? spokenFinding(language, finding)
+            ? localizedFinding(language, finding)
             : `${finding.story[language]} (${incidentText(language, 'consequences', {count: effects.length})})`}
         </span>
         <span className={style['where']}>{finding.where === 'cluster' ? say('finding.cluster') : finding.where}</span>
       </summary>
-      <Proof finding={finding} />
+      <FindingDetails finding={finding} />
       {effects.length > 0 && <FindingList findings={effects} />}
     </details>
   );
 }
 
-function Proof({finding}: {readonly finding: FindingStatus}): ReactNode {
+function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode {
   const say = useSay();
   const {language} = useWords();
-  const rule = spokenRule(language, finding.code);
+  const rule = localizedRule(language, finding.code);
   return (
     <dl className={style['proof']}>
       {rule !== undefined && (

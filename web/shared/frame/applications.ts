@@ -1,4 +1,4 @@
-// The three applications and where they are: the same row in each of them.
+// The three applications of the portal and their paths.
 
 import type {Role} from '../api/session.ts';
 import type {TextId} from '../words/catalogue.ts';
@@ -9,7 +9,7 @@ export type Application = {
   readonly name: ApplicationName;
   readonly base: string;
   readonly title: TextId;
-  /** Who is below this is not shown it; the services refuse by themselves as well. */
+  /** The application is hidden from lower roles. The services enforce the role as well. */
   readonly role: Role;
 };
 

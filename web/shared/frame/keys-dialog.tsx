@@ -1,4 +1,4 @@
-// The list of keys, after `?`.
+// The keyboard shortcut help, opened with `?`.
 
 import {Kbd} from '@mantine/core';
 import type {ReactNode} from 'react';

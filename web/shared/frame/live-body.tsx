@@ -1,4 +1,4 @@
-// What hangs on the live view: it waits for the first look, and greys out what is not live any more.
+// Wraps content that depends on the live status. It waits for the first status and dims stale data.
 
 import type {ReactNode} from 'react';
 import type {Status} from '../api/status.ts';

@@ -1,4 +1,4 @@
-// Two switches that stand everywhere: the other language, and dark or light.
+// The language and color scheme switches that appear on every page.
 
 import {ActionIcon, Button, useComputedColorScheme, useMantineColorScheme} from '@mantine/core';
 import {IconMoon, IconSun} from '@tabler/icons-react';
@@ -43,7 +43,7 @@ export function SchemeButton(): ReactNode {
   );
 }
 
-/** Whether it is dark, and how to change that. */
+/** Returns whether the scheme is dark, and a function that toggles it. */
 export function useScheme(): readonly [boolean, () => void] {
   const {setColorScheme} = useMantineColorScheme();
   const dark = useComputedColorScheme('dark') === 'dark';

@@ -1,4 +1,4 @@
-// The mark of the product: three controllers, one of them ahead.
+// The product logo: three controllers, one of them active.
 
 import type {ReactNode} from 'react';
 

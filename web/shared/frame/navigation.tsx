@@ -1,9 +1,9 @@
-// The rail: where one is, where one can go, and who one is.
+// The sidebar, with the applications, their pages and the signed-in user.
 
 import {ActionIcon, Kbd} from '@mantine/core';
 import {IconKeyboard, IconLogout} from '@tabler/icons-react';
 import type {ReactNode} from 'react';
-import {mayAs} from '../api/session.ts';
+import {hasRole} from '../api/session.ts';
 import {useLive} from '../live/use-live.tsx';
 import {Link, useRoute} from '../route/router.tsx';
 import {useSession} from '../session/use-session.tsx';
@@ -37,7 +37,7 @@ export function Navigation({application, pages, followed, showKeys}: NavigationP
       </p>
       <nav className={style['apps']} aria-label={say('frame.apps')}>
         {applications
-          .filter(({role}) => mayAs(account.role, role))
+          .filter(({role}) => hasRole(account.role, role))
           .map(({name, base, title}) => (
             <a key={name} href={base === '' ? '/' : base} aria-current={name === application ? 'true' : undefined}>
               {say(title)}
@@ -57,7 +57,7 @@ function Pages({pages, followed}: Pick<NavigationProps, 'pages' | 'followed'>): 
   return (
     <nav className={style['pages']} aria-label={say('frame.navigation')}>
       {pages
-        .filter(({role}) => role === undefined || mayAs(account.role, role))
+        .filter(({role}) => role === undefined || hasRole(account.role, role))
         .map(({word, title, icon: Icon, key}) => (
           <Link key={word} to={word} current={(words[0] ?? '') === word} onFollow={followed}>
             <Icon size={17} stroke={1.7} aria-hidden />

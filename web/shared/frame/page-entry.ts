@@ -1,4 +1,4 @@
-// One page of an application, as data: its place, its name, its key, and what draws it.
+// Describes one page of an application: its path, title, shortcut and renderer.
 
 import type {TablerIcon} from '@tabler/icons-react';
 import type {ReactNode} from 'react';
@@ -6,13 +6,13 @@ import type {Role} from '../api/session.ts';
 import type {TextId} from '../words/catalogue.ts';
 
 export type PageEntry = {
-  /** First word of the path; '' is the first page. */
+  /** The first path segment. It is empty for the home page. */
   readonly word: string;
   readonly title: TextId;
   readonly icon: TablerIcon;
-  /** After `g`. */
+  /** The key to press after `g`. */
   readonly key: string;
   readonly role?: Role;
-  /** The words of the path after the first. */
+  /** Receives the remaining path segments. */
   readonly draw: (rest: readonly string[]) => ReactNode;
 };

@@ -1,4 +1,4 @@
-// A part of the page that fails shows what failed and leaves the rest alone.
+// An error boundary that shows the error in place and keeps the rest of the page working.
 
 import type {ErrorInfo, ReactNode} from 'react';
 import {Component} from 'react';

@@ -1,10 +1,10 @@
-// Which key of a shortcut was pressed, whatever writing the keyboard is set to.
+// Identifies a shortcut key regardless of the active keyboard layout.
 
 type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey'>;
 
 /**
- * The Latin letter or sign. With a Hangul keyboard `key` is a jamo (`ㅎ`), or nothing but `Process` while an input method looks at it first:
- * then the place of the key counts, as on the keyboard that nearly everybody there has (UI Events §5.3, code values).
+ * Returns the Latin letter or symbol. With a Hangul layout `key` is a jamo (`ㅎ`) or `Process`, so the physical key
+ * position on a QWERTY keyboard is used instead (UI Events §5.3).
  */
 export function pressedKey({key, code, shiftKey}: Press): string {
   if (/^[\x20-\x7e]$/.test(key)) return key;

@@ -1,9 +1,9 @@
-// The shell of every application: rail, strip, banner, and the page between them.
+// The layout of every application: sidebar, status strip, stale banner and the current page.
 
 import {Drawer} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {Suspense, useState} from 'react';
-import {mayAs} from '../api/session.ts';
+import {hasRole} from '../api/session.ts';
 import {useReturnedFocus} from '../kit/dialog.tsx';
 import {Note} from '../kit/failure-note.tsx';
 import {PageHead} from '../kit/page-head.tsx';
@@ -59,7 +59,7 @@ export function Shell({application, pages}: ShellProps): ReactNode {
   );
 }
 
-/** The rail where the window has no place for it. */
+/** Shows the sidebar as a drawer in narrow windows. */
 function MenuDrawer({close, children}: {readonly close: () => void; readonly children: ReactNode}): ReactNode {
   const say = useSay();
   useReturnedFocus();
@@ -90,7 +90,7 @@ function CurrentPage({pages}: {readonly pages: readonly PageEntry[]}): ReactNode
   if (page === undefined) {
     return <PageHead title={say('frame.not-found')} lead={<Link to="">{say('frame.to-front')}</Link>} />;
   }
-  if (page.role !== undefined && !mayAs(account.role, page.role)) {
+  if (page.role !== undefined && !hasRole(account.role, page.role)) {
     const params = {role: say(`role.${page.role}`), own: say(`role.${account.role}`)};
     return (
       <>

@@ -1,4 +1,4 @@
-// The keys of the pages: `g` and a letter, `/`, `?`, and shift-D; never while somebody types.
+// Handles the keyboard shortcuts: `g` followed by a letter, `/`, `?` and Shift-D. They are disabled while typing.
 
 import {useEffect, useRef} from 'react';
 import type {PageEntry} from './page-entry.ts';
@@ -11,7 +11,7 @@ type Shortcuts = {
   readonly toggleScheme: () => void;
 };
 
-/** So long after `g` its letter still counts. */
+/** How long after `g` the second key is accepted. */
 const pairMs = 1500;
 
 export function useShortcuts(shortcuts: Shortcuts): void {
@@ -39,12 +39,12 @@ export function useShortcuts(shortcuts: Shortcuts): void {
 
 function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;
-  // Behind a dialog nothing moves.
+  // Shortcuts are also disabled while a dialog is open.
   if (document.querySelector('[role="dialog"]') !== null) return true;
   return target.isContentEditable || ['INPUT', 'TEXTAREA', 'SELECT'].includes(target.tagName);
 }
 
-/** Whether the page has a filter. */
+/** Returns whether the page has a filter field. */
 function focusFilter(): boolean {
   const filter = document.querySelector<HTMLInputElement>('input[data-filter]');
   filter?.focus();

@@ -1,4 +1,4 @@
-// The loud bar when the live view is not live: silence is never health, so nobody may overlook it.
+// A prominent banner for stale data, so that a lost connection is never mistaken for a healthy cluster.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -12,7 +12,7 @@ export function StaleBanner(): ReactNode {
   const {attempts, node, status} = useLive();
   const fresh = useFreshness();
   const retry = useRetry();
-  // A blink of the network is no alarm; the mark in the strip shows it already.
+  // A brief network interruption is shown only in the status strip.
   if (fresh.kind !== 'stale' || (fresh.why === 'link' && fresh.ageMs < 4000)) return null;
   const age = formatAge(fresh.ageMs);
   const body =

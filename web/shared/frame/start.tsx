@@ -1,4 +1,4 @@
-// Starts an application in its page: looks, words, session, live view, address, in this order.
+// Mounts an application with its providers: theme, language, router, session and live connection.
 
 import '@mantine/core/styles.css';
 import '../look/tokens.css';

@@ -1,4 +1,4 @@
-// The strip on top of every page: is it well, what may still break, who holds the address, and may this view be believed.
+// The strip at the top of every page: cluster health, fault tolerance, VIP owner and connection state.
 
 import {ActionIcon} from '@mantine/core';
 import {IconMenu2} from '@tabler/icons-react';
@@ -46,7 +46,7 @@ export function StatusStrip({openMenu}: {readonly openMenu: () => void}): ReactN
   );
 }
 
-/** What is old is no verdict: it is unknown, and what was known last stands behind it. */
+/** A stale status is shown as unknown, followed by the last known level. */
 function Verdict({status, fresh}: {readonly status: Status | null; readonly fresh: Freshness}): ReactNode {
   const say = useSay();
   if (status !== null && fresh.kind === 'live') return <LevelMark level={status.verdict} large />;
@@ -88,7 +88,7 @@ function vipIsBad({vip, services}: Status): boolean {
   return vip.owners.length > 1 || (vip.owners.length === 0 && level !== 'none' && level !== 'unknown');
 }
 
-/** In the words of the console's header. */
+/** Uses the same wording as the console's header. */
 function vipText({vip: {address, owners}, services}: Status, say: Say): string {
   if (owners.length > 0) return say('header.vip-on', {vip: address, owners: owners.join(' + ')});
   const level = services['keepalived']?.verdict;

@@ -1,7 +1,7 @@
-// The nonce under which this answer's policy allows styles that components make; a page without one can make none.
+// Provides the CSP nonce that allows components to insert style elements.
 
 declare global {
-  // Read by get-nonce, which the scroll lock of dialogs uses.
+  // The get-nonce package reads this for the scroll lock of dialogs.
   var __webpack_nonce__: string | undefined;
 }
 

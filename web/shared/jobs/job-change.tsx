@@ -1,10 +1,10 @@
-// A job's owner starts it anew or changes its limits.
+// Lets a job's owner requeue it or change its limits.
 
 import {Button, Group, Stack, TextInput} from '@mantine/core';
 import {type ReactNode, useState} from 'react';
-import {ask} from '../api/ask.ts';
+import {callApi} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
-import {type Job, orderJob} from '../api/jobs.ts';
+import {controlJob, type Job} from '../api/jobs.ts';
 import {Dialog} from '../kit/dialog.tsx';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {useSay} from '../words/use-words.tsx';
@@ -16,8 +16,8 @@ export function JobChange({job, order, done}: JobChangeProps): ReactNode {
   const [open, setOpen] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
   const send = async (form: FormData): Promise<void> => {
-    const answer = await ask(
-      orderJob(job.id, order, Object.fromEntries([...form].filter(([, value]) => value !== ''))),
+    const answer = await callApi(
+      controlJob(job.id, order, Object.fromEntries([...form].filter(([, value]) => value !== ''))),
     );
     setFailure(answer.kind === 'failed' ? answer.failure : null);
     setOpen(answer.kind === 'failed');

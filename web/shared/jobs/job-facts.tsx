@@ -1,4 +1,4 @@
-// What is known of a job, as pairs; what nobody knows is left out.
+// Shows a job's attributes as label and value pairs, omitting unknown ones.
 
 import type {ReactNode} from 'react';
 import {formatSeconds} from '../../../src/core/quantity.ts';

@@ -1,4 +1,4 @@
-// What a list of jobs shows, kept in the address: going back from a job, a new tab and a bookmark lead to the same place of the list.
+// Keeps the job list's filter in the URL, so that the back button, new tabs and bookmarks restore it.
 
 import {useEffect, useRef, useState} from 'react';
 import type {JobFilter, JobPhase} from '../api/jobs.ts';
@@ -6,21 +6,23 @@ import {phases} from '../api/jobs.ts';
 import {useRoute} from '../route/router.tsx';
 
 export const pageSize = 50;
-/** How far back ended jobs are searched. The first is what a list begins with: each day costs the accounting time. */
+/**
+ * The choices for how far back to search. The shortest is the default, because longer accounting queries are slower.
+ */
 export const dayChoices = [7, 30, 90, 365] as const;
 
-export type Shown = {
+export type JobListView = {
   readonly phase: JobPhase | 'all';
   readonly name: string;
-  /** A Unix account; empty: everybody, as far as the list has others. */
+  /** A Unix account. An empty string selects all users, if the list includes other users. */
   readonly user: string;
   readonly days: number;
-  /** From 1. */
+  /** The page number, starting at 1. */
   readonly page: number;
 };
 
-/** Anything else in an address is as if it was not there. */
-export function readShown(query: URLSearchParams): Shown {
+/** Invalid parameters are ignored. */
+export function parseListView(query: URLSearchParams): JobListView {
   const page = Number(query.get('page'));
   return {
     phase: phases.find((phase) => phase === query.get('phase')) ?? 'all',
@@ -31,8 +33,8 @@ export function readShown(query: URLSearchParams): Shown {
   };
 }
 
-/** The query of an address, empty where all is as a list begins. */
-export function writeShown(shown: Shown): string {
+/** Builds the query string, which is empty for the default filter. */
+export function formatListView(shown: JobListView): string {
   const query = new URLSearchParams();
   if (shown.phase !== 'all') query.set('phase', shown.phase);
   if (shown.name !== '') query.set('name', shown.name);
@@ -43,36 +45,41 @@ export function writeShown(shown: Shown): string {
   return text === '' ? '' : `?${text}`;
 }
 
-/** As Unix and the service name accounts. */
+/** Checks the syntax of a Unix account name, as the service does. */
 export function isAccount(text: string): boolean {
   return /^[a-z_][a-z0-9_-]{0,31}$/.test(text);
 }
 
-export function filterOf({phase, name, user, days, page}: Shown, whose: 'mine' | 'all'): JobFilter {
+export function filterOf({phase, name, user, days, page}: JobListView, whose: 'mine' | 'all'): JobFilter {
   const who = whose === 'mine' ? 'me' : isAccount(user) ? user : 'all';
   return {phase, name, user: who, days, offset: (page - 1) * pageSize, limit: pageSize};
 }
 
-export type ShownJobs = {
-  readonly shown: Shown;
-  /** Another filter begins at its first page. `turn`: a place to go back to; else this one is replaced in the history. */
-  readonly show: (change: Partial<Shown>, how?: 'turn') => void;
+export type JobListState = {
+  readonly shown: JobListView;
+  /**
+   * Changing the filter returns to the first page. `turn` adds a history entry. Otherwise the current one is replaced.
+   */
+  readonly show: (change: Partial<JobListView>, how?: 'turn') => void;
 };
 
-export function useShownJobs(): ShownJobs {
+export function useJobListState(): JobListState {
   const {query, words, go} = useRoute();
-  const shown = readShown(query);
+  const shown = parseListView(query);
   return {
     shown,
     show: (change, how) =>
-      go(`${words.join('/')}${writeShown({...shown, page: 1, ...change})}`, {replace: how !== 'turn'}),
+      go(`${words.join('/')}${formatListView({...shown, page: 1, ...change})}`, {replace: how !== 'turn'}),
   };
 }
 
 const typingMs = 300;
 
-/** Text that is typed: it goes into the address, and is asked for, once the fingers rest. */
-export function useTyped(value: string, done: (text: string) => void): readonly [string, (text: string) => void] {
+/** Debounces typed text before it goes into the URL. */
+export function useDebouncedText(
+  value: string,
+  done: (text: string) => void,
+): readonly [string, (text: string) => void] {
   const [typed, setTyped] = useState<string | null>(null);
   const latest = useRef(done);
   latest.current = done;

@@ -1,20 +1,28 @@
-// A list of jobs with filters and pages; it looks again by itself, and at once when an event tells of a job.
+// A job list with filters and paging. It reloads periodically and after each job event.
 
 import {Button, NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect} from 'react';
 import {formatCount} from '../../../src/core/quantity.ts';
 import type {Job, JobPage} from '../api/jobs.ts';
-import {askJobs, phases} from '../api/jobs.ts';
-import {Asked} from '../kit/asked.tsx';
+import {listJobs, phases} from '../api/jobs.ts';
+import {ResourceView} from '../kit/asked.tsx';
 import {ChoiceRow} from '../kit/choice-row.tsx';
 import {Note} from '../kit/failure-note.tsx';
 import {PageHead} from '../kit/page-head.tsx';
-import {Nothing, Panel} from '../kit/panel.tsx';
+import {EmptyState, Panel} from '../kit/panel.tsx';
 import {useLive} from '../live/use-live.tsx';
 import {useResource} from '../resource/use-resource.ts';
 import {useSay} from '../words/use-words.tsx';
-import {dayChoices, filterOf, isAccount, pageSize, type ShownJobs, useShownJobs, useTyped} from './job-filter.ts';
+import {
+  dayChoices,
+  filterOf,
+  isAccount,
+  type JobListState,
+  pageSize,
+  useDebouncedText,
+  useJobListState,
+} from './job-filter.ts';
 import {JobTable} from './job-table.tsx';
 
 const choices = ['all', ...phases] as const;
@@ -27,8 +35,8 @@ type JobListProps = {
 
 export function JobList({whose, actions, aside}: JobListProps): ReactNode {
   const say = useSay();
-  const list = useShownJobs();
-  const resource = useResource(askJobs(filterOf(list.shown, whose)), 30);
+  const list = useJobListState();
+  const resource = useResource(listJobs(filterOf(list.shown, whose)), 30);
   useOnJobEvent(resource.again);
   const title = say(whose === 'mine' ? 'jobs.mine' : 'jobs.all');
   return (
@@ -37,7 +45,7 @@ export function JobList({whose, actions, aside}: JobListProps): ReactNode {
         <Filters list={list} withUser={whose === 'all'} />
         {aside}
       </PageHead>
-      <Asked resource={resource}>
+      <ResourceView resource={resource}>
         {(page) => (
           <>
             <Missing page={page} wanted={list.shown.days} />
@@ -54,15 +62,21 @@ export function JobList({whose, actions, aside}: JobListProps): ReactNode {
             </Panel>
           </>
         )}
-      </Asked>
+      </ResourceView>
     </>
   );
 }
 
-function Filters({list: {shown, show}, withUser}: {readonly list: ShownJobs; readonly withUser: boolean}): ReactNode {
+function Filters({
+  list: {shown, show},
+  withUser,
+}: {
+  readonly list: JobListState;
+  readonly withUser: boolean;
+}): ReactNode {
   const say = useSay();
-  const [name, typeName] = useTyped(shown.name, (text) => show({name: text}));
-  const [user, typeUser] = useTyped(shown.user, (text) => show({user: text.trim()}));
+  const [name, typeName] = useDebouncedText(shown.name, (text) => show({name: text}));
+  const [user, typeUser] = useDebouncedText(shown.user, (text) => show({user: text.trim()}));
   return (
     <>
       <TextInput
@@ -114,8 +128,8 @@ function Missing({page, wanted}: {readonly page: JobPage; readonly wanted: numbe
   );
 }
 
-/** Why there is nothing, and where there may be more. */
-function NoJobs({page, list: {shown, show}}: {readonly page: JobPage; readonly list: ShownJobs}): ReactNode {
+/** Explains why the list is empty, and offers a wider search. */
+function NoJobs({page, list: {shown, show}}: {readonly page: JobPage; readonly list: JobListState}): ReactNode {
   const say = useSay();
   const isPastEnd = page.total > 0;
   const lastPage = Math.ceil(page.total / pageSize);
@@ -123,10 +137,10 @@ function NoJobs({page, list: {shown, show}}: {readonly page: JobPage; readonly l
     if (isPastEnd) show({page: lastPage});
   });
   const isFiltered = shown.name !== '' || shown.user !== '' || shown.phase !== 'all';
-  if (shown.phase === 'waiting' || shown.phase === 'running') return <Nothing>{say('jobs.none')}</Nothing>;
+  if (shown.phase === 'waiting' || shown.phase === 'running') return <EmptyState>{say('jobs.none')}</EmptyState>;
   const more = dayChoices.find((days) => days > shown.days);
   return (
-    <Nothing>
+    <EmptyState>
       {say(isFiltered ? 'jobs.none' : 'jobs.none-at-all')} {say('jobs.days-limit', {days: page.days})}
       {more !== undefined && page.days >= shown.days && (
         <>
@@ -136,11 +150,11 @@ function NoJobs({page, list: {shown, show}}: {readonly page: JobPage; readonly l
           </Button>
         </>
       )}
-    </Nothing>
+    </EmptyState>
   );
 }
 
-function Pager({page, list: {shown, show}}: {readonly page: JobPage; readonly list: ShownJobs}): ReactNode {
+function Pager({page, list: {shown, show}}: {readonly page: JobPage; readonly list: JobListState}): ReactNode {
   const say = useSay();
   if (page.jobs.length === 0) return null;
   const offset = (shown.page - 1) * pageSize;
@@ -173,7 +187,7 @@ function Pager({page, list: {shown, show}}: {readonly page: JobPage; readonly li
   );
 }
 
-/** Calls when an event tells of a job, or when events may be missing: several at once are one reason. */
+/** Calls back after a job event or a gap in the events. Bursts are debounced. */
 export function useOnJobEvent(call: () => void): void {
   const {events, gaps} = useLive();
   const newest = events.find(({event}) => event.kind === 'job')?.id ?? null;

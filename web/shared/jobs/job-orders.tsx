@@ -1,13 +1,13 @@
-// What can be done to a job: cancel it (asked once more), hold it, release it; each says how it went.
+// The buttons that cancel, hold or release a job. Cancelling requires confirmation.
 
 import {Button, Group, Modal} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {isHeld} from '../../../src/core/slurm-job.ts';
-import {ask} from '../api/ask.ts';
+import {callApi} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
-import type {Job, JobOrder} from '../api/jobs.ts';
-import {orderJob, waitsAsOne} from '../api/jobs.ts';
+import type {Job, JobControl} from '../api/jobs.ts';
+import {controlJob, pendingHetJobId} from '../api/jobs.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
 import {useSay} from '../words/use-words.tsx';
 import {JobChange} from './job-change.tsx';
@@ -17,11 +17,11 @@ type JobOrdersProps = {readonly job: Job; readonly done: () => void; readonly sm
 export function JobOrders({job, done, small}: JobOrdersProps): ReactNode {
   const say = useSay();
   const [asking, setAsking] = useState(false);
-  const [busy, setBusy] = useState<JobOrder | null>(null);
+  const [busy, setBusy] = useState<JobControl | null>(null);
   const [failure, setFailure] = useState<Failure | null>(null);
-  const order = async (which: JobOrder): Promise<void> => {
+  const order = async (which: JobControl): Promise<void> => {
     setBusy(which);
-    const answer = await ask(orderJob(job.id, which));
+    const answer = await callApi(controlJob(job.id, which));
     setBusy(null);
     setAsking(false);
     setFailure(answer.kind === 'failed' ? answer.failure : null);
@@ -29,7 +29,7 @@ export function JobOrders({job, done, small}: JobOrdersProps): ReactNode {
   };
   if (job.phase === 'ended') return failure === null ? null : <FailureNote failure={failure} />;
   const held = isHeld(job.reason);
-  const whole = waitsAsOne(job);
+  const whole = pendingHetJobId(job);
   const size = small === true ? 'compact-xs' : 'sm';
   return (
     <>

@@ -1,4 +1,4 @@
-// The end of a job's output, followed as it grows while the job runs.
+// Shows the end of a job's output, and follows it while the job runs.
 
 import {Switch} from '@mantine/core';
 import type {ReactNode} from 'react';

@@ -1,9 +1,9 @@
-// One job: what is known of it, its output as it grows, and what can be done to it.
+// The page of one job, with its attributes, output and controls.
 
 import type {ReactNode} from 'react';
 import type {Job} from '../api/jobs.ts';
-import {askJob} from '../api/jobs.ts';
-import {Asked} from '../kit/asked.tsx';
+import {getJob} from '../api/jobs.ts';
+import {ResourceView} from '../kit/asked.tsx';
 import {PageHead} from '../kit/page-head.tsx';
 import {Panel} from '../kit/panel.tsx';
 import {useResource} from '../resource/use-resource.ts';
@@ -18,13 +18,13 @@ import {JobState} from './job-state.tsx';
 type JobPageProps = {
   readonly id: string;
   readonly canRead: (job: Job) => boolean;
-  /** Instead of the orders that one's own jobs take. */
+  /** Replaces the default controls for the user's own jobs. */
   readonly orders?: (job: Job) => ReactNode;
 };
 
 export function OneJobPage({id, canRead, orders}: JobPageProps): ReactNode {
   const say = useSay();
-  const resource = useResource(askJob(id), 15);
+  const resource = useResource(getJob(id), 15);
   useOnJobEvent(resource.again);
   const job = resource.value;
   return (
@@ -36,7 +36,7 @@ export function OneJobPage({id, canRead, orders}: JobPageProps): ReactNode {
         )}
         {job !== null && (orders === undefined ? <JobOrders job={job} done={resource.again} /> : orders(job))}
       </PageHead>
-      <Asked resource={resource} lines={8}>
+      <ResourceView resource={resource} lines={8}>
         {(found) => (
           <div className="stack">
             <Panel title={say('job.id')}>
@@ -45,7 +45,7 @@ export function OneJobPage({id, canRead, orders}: JobPageProps): ReactNode {
             {canRead(found) && found.phase !== 'waiting' && <JobOutput job={found} />}
           </div>
         )}
-      </Asked>
+      </ResourceView>
     </>
   );
 }

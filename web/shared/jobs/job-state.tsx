@@ -1,4 +1,4 @@
-// A job's state: sign, word and colour; a held job says so.
+// Shows a job's state with a symbol, a label and a color.
 
 import type {ReactNode} from 'react';
 import type {FindingLevel} from '../../../src/core/finding.ts';
@@ -23,7 +23,7 @@ export function JobState({state}: {readonly state: string}): ReactNode {
   return <LevelMark level={levels[state] ?? 'info'} word={jobStateWord(state, language)} />;
 }
 
-/** Slurm has more states than anybody names: those stay as it writes them. */
+/** States without a translation are shown as Slurm names them. */
 export function jobStateWord(state: string, language: 'en' | 'ko'): string {
   return textIfAny(language, `job.state.${state}`) ?? state.toLowerCase().replaceAll('_', ' ');
 }

@@ -1,4 +1,4 @@
-// Jobs as a table; on a phone as cards.
+// Shows jobs as a table, or as cards on a phone.
 
 import type {ReactNode} from 'react';
 import {formatMoment, formatSeconds} from '../../../src/core/quantity.ts';
@@ -60,7 +60,7 @@ function StateCell({job: {state, reason, phase}}: {readonly job: Job}): ReactNod
   );
 }
 
-/** Slurm counts whole seconds, and those of a job that waits as 0. */
+/** Slurm counts whole seconds, and reports 0 for a pending job. */
 export function jobTime(job: Job, of: (elapsed: string, limit: string) => string): string {
   if (job.elapsedSeconds === null || job.phase === 'waiting') return '–';
   const elapsed = formatSeconds(job.elapsedSeconds * 1000);

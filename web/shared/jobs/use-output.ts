@@ -1,10 +1,10 @@
-// Follows a job's output: the end first, then only what came since; a bounded amount is kept.
+// Follows a job's output. It fetches the tail first and then only new data, and keeps a bounded amount.
 
 import {useCallback, useEffect, useRef, useState} from 'react';
-import {ask} from '../api/ask.ts';
+import {callApi} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 import type {Job, OutputStream, OutputTail} from '../api/jobs.ts';
-import {askOutput} from '../api/jobs.ts';
+import {getOutput} from '../api/jobs.ts';
 
 const firstBytes = 64 * 1024;
 const keptCharacters = 256 * 1024;
@@ -20,7 +20,7 @@ export function useOutput(job: Job, stream: OutputStream): Output {
   const look = useCallback(
     async (signal: AbortSignal) => {
       const before = latest.current;
-      const answer = await ask({...askOutput(job.id, stream, before?.to ?? null, firstBytes), signal});
+      const answer = await callApi({...getOutput(job.id, stream, before?.to ?? null, firstBytes), signal});
       if (signal.aborted) return;
       setFailure(answer.kind === 'failed' ? answer.failure : null);
       if (answer.kind === 'ok') setTail(joined(before, answer.value));
@@ -43,7 +43,7 @@ export function useOutput(job: Job, stream: OutputStream): Output {
   return {tail, failure, again: () => setRound((count) => count + 1)};
 }
 
-/** A file that was written anew begins anew. */
+/** Starts over if the file has been rewritten. */
 function joined(before: OutputTail | null, next: OutputTail): OutputTail {
   if (before === null || next.from !== before.to || next.path !== before.path) return next;
   const text = (before.text + next.text).slice(-keptCharacters);

@@ -1,4 +1,4 @@
-// Shows what a service was asked for: while it loads, when it failed, and with its age when it could not be refreshed.
+// Renders a resource in each of its states: loading, failed, loaded, or stale after a failed refresh.
 
 import {Skeleton} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -9,20 +9,20 @@ import type {Resource} from '../resource/use-resource.ts';
 import {useSay} from '../words/use-words.tsx';
 import {FailureNote, Note} from './failure-note.tsx';
 
-type AskedProps<T> = {
+type ResourceViewProps<T> = {
   readonly resource: Resource<T>;
   readonly children: (value: T) => ReactNode;
-  /** Lines of the grey block that holds the place. */
+  /** The number of skeleton lines shown while loading. */
   readonly lines?: number;
 };
 
-export function Asked<T>({resource, children, lines = 4}: AskedProps<T>): ReactNode {
+export function ResourceView<T>({resource, children, lines = 4}: ResourceViewProps<T>): ReactNode {
   const say = useSay();
   const {value, failure, again} = resource;
   if (value !== null) {
     return (
       <>
-        {failure !== null && <Old resource={resource} />}
+        {failure !== null && <StaleNote resource={resource} />}
         {children(value)}
       </>
     );
@@ -37,7 +37,7 @@ export function Asked<T>({resource, children, lines = 4}: AskedProps<T>): ReactN
   );
 }
 
-function Old({resource}: {readonly resource: Resource<unknown>}): ReactNode {
+function StaleNote({resource}: {readonly resource: Resource<unknown>}): ReactNode {
   const say = useSay();
   const now = useSecond();
   if (resource.failure === null || resource.at === null) return null;

@@ -1,4 +1,4 @@
-// One of a few, as a row of buttons: what is chosen is seen at once, and arrows move between them.
+// A segmented control for choosing one of a few options.
 
 import {SegmentedControl} from '@mantine/core';
 import type {ReactNode} from 'react';

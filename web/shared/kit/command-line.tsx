@@ -1,4 +1,4 @@
-// A command to be run in a terminal, with a button that copies it.
+// Shows a shell command with a copy button.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -12,7 +12,7 @@ export function CommandLine({title, command}: {readonly title?: string; readonly
   const copy = (): void => {
     void navigator.clipboard.writeText(command).then(
       () => setCopied(true),
-      // A browser that refuses leaves the text to be marked by hand.
+      // If the browser denies clipboard access, the user can still select the text.
       () => setCopied(false),
     );
   };

@@ -1,4 +1,4 @@
-// A button for what cannot be undone: it asks once more.
+// A button that asks for confirmation before an irreversible action.
 
 import {Button, Group} from '@mantine/core';
 import type {ReactNode} from 'react';

@@ -1,13 +1,13 @@
-// A table of records: each column is said once, for its head and for the cards that the rows become on a phone.
+// A table whose rows become cards on a phone. Each column is defined once for both layouts.
 
 import type {ReactNode} from 'react';
 
 export type Column<Row> = {
   readonly title: string;
   readonly cell: (row: Row) => ReactNode;
-  /** `nowrap`: moments, lengths of time, numbers of jobs. */
+  /** Prevents wrapping, for times, durations and job IDs. */
   readonly nowrap?: boolean;
-  /** Buttons: at the end of the row, with a title for whoever cannot see that they are buttons, and none on a card. */
+  /** A column of buttons at the end of the row. Its title is shown only to screen readers. */
   readonly buttons?: boolean;
 };
 
@@ -16,7 +16,7 @@ type DataTableProps<Row> = {
   readonly rows: readonly Row[];
   readonly keyOf: (row: Row) => string;
   readonly className?: string | undefined;
-  /** Without a head: the cards' labels are there all the same. */
+  /** Hides the header row. Cards still show their labels. */
   readonly headless?: boolean;
 };
 

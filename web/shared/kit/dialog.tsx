@@ -1,4 +1,4 @@
-// A dialog that is there while it is drawn. Where it goes, by Escape or a button, the focus is again where it was before.
+// A dialog that is open while it is mounted. Closing it restores the previous focus.
 
 import {Modal} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -28,12 +28,12 @@ export function Dialog({title, close, size, children}: DialogProps): ReactNode {
   );
 }
 
-/** The library gives the focus back where a dialog is closed, not where it is taken away with its component. */
+/** Mantine restores the focus when a dialog is closed, but not when it is unmounted. */
 export function useReturnedFocus(): void {
   const [before] = useState(() => document.activeElement);
   useEffect(
     () => () => {
-      // After what closed it has been drawn: the button that opened it may be gone with its row.
+      // This waits for the next render, because the button that opened the dialog may have been removed.
       setTimeout(() => {
         if (document.activeElement !== null && document.activeElement !== document.body) return;
         const place = before?.isConnected === true ? before : document.querySelector('main#content h1');

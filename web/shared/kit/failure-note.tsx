@@ -1,4 +1,4 @@
-// Why something could not be had or done, what helps, and a way to try again: never a blank place.
+// Shows a failure with its hint and a retry button.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -29,7 +29,7 @@ export function FailureNote({failure, again}: FailureNoteProps): ReactNode {
   );
 }
 
-/** A word of warning or of good news in the same place. */
+/** Shows a warning or a success message in the same style. */
 export function Note({
   level,
   children,

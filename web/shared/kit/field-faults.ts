@@ -1,29 +1,29 @@
-// Puts what a service refused where it was typed: one sentence at the field, and everything else beside the form.
+// Maps a service's validation error to the form field that caused it.
 
 import type {Failure} from '../api/failure.ts';
 
 type FieldFaults = {
-  /** For a field's `error`; undefined: nothing is wrong with it. */
+  /** Returns the value for a field's `error` prop, or undefined if the field is valid. */
   readonly at: (name: string) => string | undefined;
-  /** What belongs to no field of the form. */
+  /** A failure that belongs to no field. */
   readonly rest: Failure | null;
 };
 
-/** `fields`: names of the form's fields. `codes`: refusals that are about one of them, whatever the service names. */
+/** `fields` lists the form's field names. `codes` maps refusal codes to the field they concern. */
 export function fieldFaults(
   failure: Failure | null,
   fields: readonly string[],
   codes: Readonly<Record<string, string>> = {},
 ): FieldFaults {
   const told = failure?.kind === 'told' ? failure : null;
-  // The last word of `options.memory` is what the field is called here.
+  // The form calls `options.memory` just `memory`.
   const named = told === null ? undefined : (codes[told.code] ?? told.field?.split('.').at(-1));
   if (told === null || named === undefined || !fields.includes(named)) return {at: () => undefined, rest: failure};
   const text = asSentence(told.expected ?? told.what);
   return {at: (name) => (name === named ? text : undefined), rest: null};
 }
 
-/** Services say clauses; at a field they stand alone. A Korean sentence that ends with an example has no full stop after it. */
+/** Turns a service's clause into a sentence. A Korean sentence that ends with an example gets no period. */
 function asSentence(clause: string): string {
   const isWhole = /[.!?]$|예: [^가-힣]*$/.test(clause);
   return `${clause.slice(0, 1).toUpperCase()}${clause.slice(1)}${isWhole ? '' : '.'}`;

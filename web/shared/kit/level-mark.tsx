@@ -1,4 +1,4 @@
-// A level as it is always shown: its sign, its word and its colour together, so that none of them has to be trusted alone.
+// Shows a level with a symbol, a label and a color together, so that it never depends on color alone.
 
 import type {ReactNode} from 'react';
 import type {CellLevel, FindingLevel} from '../../../src/core/finding.ts';
@@ -16,7 +16,7 @@ const shapes: Readonly<Record<AnyLevel, ReactNode>> = {
   none: <path d="M5 7h4" />,
 };
 
-/** The sign alone is for places where the word stands beside it anyway. */
+/** The symbol alone, for places where the label is already shown. */
 export function LevelSign({level, size = 14}: {readonly level: AnyLevel; readonly size?: number}): ReactNode {
   return (
     <svg className={style['sign']} data-level={level} width={size} height={size} viewBox="0 0 14 14" aria-hidden="true">
@@ -27,7 +27,7 @@ export function LevelSign({level, size = 14}: {readonly level: AnyLevel; readonl
 
 type LevelMarkProps = {
   readonly level: AnyLevel;
-  /** Instead of the level's own word; it must say as much. */
+  /** Replaces the level's label. It must be at least as informative. */
   readonly word?: string;
   readonly large?: boolean;
 };

@@ -1,4 +1,4 @@
-// The head of a page: its name, one line about it, and what can be done on it. The focus comes here when the page changes.
+// A page's header with its title, a summary line and its buttons. It receives the focus after navigation.
 
 import type {ReactNode} from 'react';
 import {useEffect, useRef} from 'react';
@@ -18,7 +18,7 @@ export function PageHead({title, lead, children}: PageHeadProps): ReactNode {
     document.title = `${title} · hpcha`;
   }, [title]);
   useEffect(() => {
-    // Not at the first page: the skip link stands first there. Later, readers of screens hear where they are.
+    // The first page keeps the focus on the skip link. After that, moving it tells screen readers about the new page.
     if (shownBefore) heading.current?.focus({preventScroll: true});
     shownBefore = true;
   }, []);

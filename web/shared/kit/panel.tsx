@@ -1,4 +1,4 @@
-// A part of a page with its heading, and to its right what belongs to the whole of it.
+// A section of a page, with a heading and optional controls beside it.
 
 import type {ReactNode} from 'react';
 import {useId} from 'react';
@@ -8,7 +8,7 @@ type PanelProps = {
   readonly title: string;
   readonly aside?: ReactNode;
   readonly children: ReactNode;
-  /** The content reaches the edges: tables and lists. */
+  /** Removes the padding, for tables and lists. */
   readonly flush?: boolean;
   readonly tone?: 'critical' | 'warning' | 'unknown' | undefined;
 };
@@ -28,7 +28,7 @@ export function Panel({title, aside, children, flush, tone}: PanelProps): ReactN
   );
 }
 
-/** One quiet line where there is nothing to list. */
-export function Nothing({children}: {readonly children: ReactNode}): ReactNode {
+/** The placeholder for an empty list. */
+export function EmptyState({children}: {readonly children: ReactNode}): ReactNode {
   return <p className={style['nothing']}>{children}</p>;
 }

@@ -1,10 +1,10 @@
-// How many more controllers may die, as the console draws it: a full sign each, an empty one for those that may not any more.
+// Shows fault tolerance as the console does: a filled dot for each tolerated failure, and an empty one for each lost.
 
 import type {ReactNode} from 'react';
 import {useSay} from '../words/use-words.tsx';
 import style from './pips.module.css';
 
-/** `left` null: not known. `best`: what it would be if all were well. */
+/** `left` is null if unknown. `best` is the tolerance of a healthy cluster. */
 export function Pips({left, best}: {readonly left: number | null; readonly best: number}): ReactNode {
   const say = useSay();
   if (left === null) return <span className={style['unknown']}>–</span>;
@@ -21,7 +21,7 @@ export function Pips({left, best}: {readonly left: number | null; readonly best:
   );
 }
 
-/** What a healthy service of that many controllers tolerates: all but one where standbys take over, else a minority. */
+/** The fault tolerance of a healthy service: all but one member with failover, or a minority with a quorum. */
 export function bestTolerance(service: string, members: number): number {
   const takesOver = service === 'slurm' || service === 'keepalived' || service === 'web';
   return Math.max(0, takesOver ? members - 1 : Math.floor((members - 1) / 2));

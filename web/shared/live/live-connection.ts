@@ -1,24 +1,24 @@
-// Keeps one WebSocket to the cluster: opens it, hears it, asks a quiet one, gives a silent one up, and tries again with patience.
+// Maintains the WebSocket to the cluster. It pings a quiet connection, drops a dead one and reconnects with backoff.
 
 import * as z from 'zod/mini';
-import type {ClientMessage} from '../../../src/web/realtime/serve-socket.ts';
-import {ask, renewSession} from '../api/ask.ts';
+import type {ClientMessage} from '../../../src/web/realtime/client-message.ts';
+import {callApi, renewSession} from '../api/ask.ts';
 import {withAccount} from '../api/session-account.ts';
-import {type LiveView, noView, quietMs, silenceMs, withFrame, withLink} from './live-view.ts';
+import {initialView, type LiveView, quietMs, silenceMs, withFrame, withLink} from './live-view.ts';
 
 export type LiveConnection = {
   readonly view: () => LiveView;
   readonly subscribe: (listener: () => void) => () => void;
   readonly close: () => void;
-  /** Now, without waiting for the next try. */
+  /** Reconnects immediately. */
   readonly retry: () => void;
 };
 
 const firstPauseMs = 400;
-const longestPauseMs = 8_000;
+const maxPauseMs = 8_000;
 
 export function openLive(): LiveConnection {
-  const kept = new KeptSocket();
+  const kept = new ReconnectingSocket();
   return {
     view: () => kept.view,
     subscribe: (listener) => {
@@ -30,11 +30,11 @@ export function openLive(): LiveConnection {
   };
 }
 
-class KeptSocket {
-  view = noView(performance.now());
+class ReconnectingSocket {
+  view = initialView(performance.now());
   readonly listeners = new Set<() => void>();
   #socket: WebSocket | null = null;
-  /** When this socket was begun: it is given its own time, however long the ones before it were silent. */
+  /** When this socket was opened. Each socket gets the full timeout, however long earlier ones were silent. */
   #begunAt = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
@@ -58,7 +58,7 @@ class KeptSocket {
     this.#forget();
   }
 
-  /** The network is back: nobody need wait for the next try. */
+  /** Reconnects as soon as the network is back. */
   readonly #online = (): void => {
     if (this.view.link !== 'live') this.retry();
   };
@@ -78,7 +78,7 @@ class KeptSocket {
     this.#forget();
     if (this.#closed) return;
     this.#set(withLink(this.view, 'lost', performance.now()));
-    const pause = Math.min(longestPauseMs, firstPauseMs * 2 ** Math.min(this.view.attempts, 6));
+    const pause = Math.min(maxPauseMs, firstPauseMs * 2 ** Math.min(this.view.attempts, 6));
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#connect(), pause * (0.7 + Math.random() * 0.6));
   }
@@ -92,7 +92,7 @@ class KeptSocket {
     const opened = new WebSocket(`${protocol === 'https:' ? 'wss' : 'ws'}://${host}${withAccount('/ws')}`);
     this.#socket = opened;
     let heard = false;
-    opened.onopen = () => say(opened, greeting(this.view));
+    opened.onopen = () => sendMessage(opened, subscription(this.view));
     opened.onmessage = ({data}) => {
       if (this.#socket !== opened) return;
       heard = true;
@@ -101,8 +101,9 @@ class KeptSocket {
     opened.onclose = () => {
       if (this.#socket !== opened) return;
       this.#drop();
-      // Refused before a word was said: perhaps the access token is over. `ask` renews it, or ends the session.
-      if (!heard) void ask({path: '/api/auth/me', schema: z.unknown()});
+      // A socket closed before any frame may mean that the access token has expired. This request renews it, or ends
+      // the session.
+      if (!heard) void callApi({path: '/api/auth/me', schema: z.unknown()});
     };
   }
 
@@ -110,27 +111,27 @@ class KeptSocket {
     try {
       this.#set(withFrame(this.view, text, performance.now()));
     } catch (thrown) {
-      // What does not fit means that something was missed: a new connection begins with a whole snapshot.
+      // An invalid frame means that something was missed. A new connection starts with a full snapshot.
       console.warn('the live view begins anew', thrown);
       this.#drop();
     }
   }
 
-  /** A controller that lost its power says no goodbye; the one that took the address over does, when it is spoken to. */
+  /** A controller that loses power never closes the socket. A ping makes the new VIP owner reset it. */
   #look(): void {
     if (this.#socket === null) return;
     const silent = performance.now() - Math.max(this.view.heardAt ?? 0, this.#begunAt);
     if (silent > silenceMs) this.#drop();
-    else if (silent > quietMs && this.#socket.readyState === WebSocket.OPEN) say(this.#socket, {type: 'ping'});
+    else if (silent > quietMs && this.#socket.readyState === WebSocket.OPEN) sendMessage(this.#socket, {type: 'ping'});
   }
 }
 
-function say(socket: WebSocket, message: ClientMessage): void {
+function sendMessage(socket: WebSocket, message: ClientMessage): void {
   socket.send(JSON.stringify(message));
 }
 
-/** Everything that is told; what a user may not see is not sent. */
-function greeting({lastEvent}: LiveView): ClientMessage {
+/** Subscribes to all topics. The server filters out what the user may not see. */
+function subscription({lastEvent}: LiveView): ClientMessage {
   const after = lastEvent === null ? {} : {after: lastEvent};
   return {type: 'subscribe', events: ['jobs', 'runs', 'alerts'], ...after};
 }

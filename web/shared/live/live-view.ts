@@ -1,4 +1,4 @@
-// Folds the frames of the live connection into what a page may show. Pure; silence never becomes health here.
+// Reduces the WebSocket frames to the state that pages display. Missing data is never shown as healthy.
 
 import {type Frame, type LiveEvent, readFrame} from '../api/live-frames.ts';
 import {parseResponse} from '../api/schema.ts';
@@ -6,40 +6,40 @@ import type {Status} from '../api/status.ts';
 import {status as statusSchema} from '../api/status.ts';
 import {applyPatch} from './json-patch.ts';
 
-/** Milliseconds on the page's own monotonic clock: the clock of the cluster may be another. */
+/** Milliseconds on the page's monotonic clock, which is independent of the cluster's clock. */
 export type PageTime = number;
 
 export type LiveView = {
   readonly link: 'connecting' | 'live' | 'lost';
-  /** Since when it is so. */
+  /** When `link` last changed. */
   readonly linkSince: PageTime;
   readonly attempts: number;
   readonly node: string | null;
   readonly seq: number | null;
-  /** As the service sent it, for the next delta. */
+  /** The status as received, which the next delta patches. */
   readonly raw: unknown;
   readonly status: Status | null;
-  /** When the newest look at the cluster arrived here: its `at` had moved on. */
+  /** When a status with a newer `at` last arrived. */
   readonly lookedAt: PageTime | null;
-  /** When anything at all arrived. */
+  /** When any frame last arrived. */
   readonly heardAt: PageTime | null;
-  /** Newest first, at most `eventLimit`. */
+  /** Newest first, limited to `eventLimit`. */
   readonly events: readonly LiveEvent[];
   readonly lastEvent: string | null;
   readonly gap: string | null;
-  /** How often there was one: each time everything has to be looked at again. */
+  /** The number of gaps so far. Each one makes the pages reload their data. */
   readonly gaps: number;
 };
 
 export const eventLimit = 200;
-/** Nothing heard for so long: somebody is asked to say something. A controller that took the address over ends the connection then. */
+/** After this much silence the client sends a ping, which a new VIP owner answers with a reset. */
 export const quietMs = 2_000;
-/** Nothing heard for so long, not even an answer: the connection is given up, also where the browser believes in it. */
+/** After this much silence the connection is dropped, even if the browser considers it open. */
 export const silenceMs = 8_000;
-/** No newer look at the cluster for so long: the view is stale, whatever the connection says. */
+/** Without a newer status for this long, the view is stale regardless of the connection state. */
 export const staleMs = 20_000;
 
-export function noView(now: PageTime): LiveView {
+export function initialView(now: PageTime): LiveView {
   return {
     link: 'connecting',
     linkSince: now,
@@ -58,10 +58,10 @@ export function noView(now: PageTime): LiveView {
 }
 
 export function withLink(view: LiveView, link: LiveView['link'], now: PageTime): LiveView {
-  // A try that has not led to anything yet is no better than being lost.
+  // The link stays `lost` until a reconnect has succeeded.
   const shown = link === 'connecting' && view.heardAt !== null ? 'lost' : link;
   const attempts = link === 'live' ? 0 : view.attempts + (link === 'connecting' ? 1 : 0);
-  // Deltas of another connection cannot be applied to what this one had.
+  // Deltas from a new connection do not apply to the old status.
   const seq = link === 'live' ? view.seq : null;
   return {...view, link: shown, linkSince: shown === view.link ? view.linkSince : now, attempts, seq};
 }
@@ -74,12 +74,12 @@ export function withFrame(view: LiveView, text: string, now: PageTime): LiveView
 function fold(view: LiveView, frame: Frame, now: PageTime): LiveView {
   switch (frame.type) {
     case 'hello':
-      // Events from here on are asked for after a reconnect, also where none has been heard yet.
+      // This gives a reconnect an event ID to resume from, even if no event has arrived yet.
       return {...withLink(view, 'live', now), node: frame.node, lastEvent: view.lastEvent ?? frame.last};
     case 'snapshot':
       return withStatus(view, frame.status, frame.seq, now);
     case 'delta':
-      // Its greeting was lost: nothing that follows could be believed.
+      // Without the greeting, the frames that follow cannot be trusted.
       if (view.link !== 'live') throw new Error('a delta without a greeting');
       if (view.seq === null) return view;
       if (frame.from !== view.seq) throw new Error(`delta from ${frame.from}, but the view is at ${view.seq}`);
@@ -87,7 +87,7 @@ function fold(view: LiveView, frame: Frame, now: PageTime): LiveView {
     case 'event':
       return withEvent(view, {id: frame.id, event: frame.event});
     case 'gap':
-      // Asked for again after the next reconnect, what is not kept any more would be a second gap.
+      // The ID advances, because resuming from the old one would report the same gap again.
       return {...view, gap: frame.reason, gaps: view.gaps + 1, lastEvent: frame.last ?? view.lastEvent};
     case 'error':
     case 'other':
@@ -101,7 +101,7 @@ function withStatus(view: LiveView, raw: unknown, seq: number, now: PageTime): L
   return {...view, raw, seq, status, lookedAt: newer ? now : view.lookedAt};
 }
 
-/** An event that is told again after a reconnect is the same event. */
+/** Ignores an event that is repeated after a reconnect. */
 function withEvent(view: LiveView, event: LiveEvent): LiveView {
   if (view.events.some(({id}) => id === event.id)) return view;
   return {...view, events: [event, ...view.events].slice(0, eventLimit), lastEvent: event.id};
@@ -110,10 +110,10 @@ function withEvent(view: LiveView, event: LiveEvent): LiveView {
 export type Freshness =
   | {readonly kind: 'waiting'}
   | {readonly kind: 'live'; readonly ageMs: number}
-  /** `link`: nobody tells us anything. `looks`: the service tells us, but has not looked itself. */
+  /** `link` means that the connection is down. `looks` means that it is up but the service has no new readings. */
   | {readonly kind: 'stale'; readonly why: 'link' | 'looks'; readonly ageMs: number};
 
-/** Whether what is shown may be believed now. */
+/** Determines whether the displayed status is current. */
 export function freshness(view: LiveView, now: PageTime): Freshness {
   if (view.lookedAt === null) {
     return view.link === 'lost' ? {kind: 'stale', why: 'link', ageMs: now - view.linkSince} : {kind: 'waiting'};

@@ -1,11 +1,11 @@
-// Hands the one live connection to every component, and a clock that moves once a second.
+// Provides the shared live connection to components, and a clock that ticks once a second.
 
 import type {ReactNode} from 'react';
 import {createContext, useContext, useEffect, useState, useSyncExternalStore} from 'react';
 import type {LiveConnection} from './live-connection.ts';
 import {openLive} from './live-connection.ts';
 import type {Freshness, LiveView} from './live-view.ts';
-import {freshness, noView} from './live-view.ts';
+import {freshness, initialView} from './live-view.ts';
 
 const LiveContext = createContext<LiveConnection | null>(null);
 
@@ -19,7 +19,7 @@ export function LiveProvider({children}: {readonly children: ReactNode}): ReactN
   return <LiveContext value={connection}>{children}</LiveContext>;
 }
 
-const nothing = noView(0);
+const nothing = initialView(0);
 const never = (): (() => void) => () => undefined;
 
 export function useLive(): LiveView {
@@ -32,7 +32,7 @@ export function useRetry(): () => void {
   return () => connection?.retry();
 }
 
-/** The page's monotonic clock in milliseconds, once a second. */
+/** Returns the page's monotonic time in milliseconds, updated once a second. */
 export function useSecond(): number {
   const [now, setNow] = useState(() => performance.now());
   useEffect(() => {
@@ -44,6 +44,6 @@ export function useSecond(): number {
 
 export function useFreshness(): Freshness {
   const now = useSecond();
-  // What has just arrived may be younger than the last tick of the clock.
+  // A frame may have arrived after the last tick.
   return freshness(useLive(), Math.max(now, performance.now()));
 }

@@ -1,4 +1,4 @@
-// How the component library looks here: our colours and measures in its variables.
+// The Mantine theme, which maps the portal's colors and sizes to the library's variables.
 
 import type {CSSVariablesResolver, MantineColorsTuple} from '@mantine/core';
 import {createTheme} from '@mantine/core';
@@ -16,7 +16,7 @@ const tide: MantineColorsTuple = [
   '#034343',
 ];
 
-/** The library's greys in the dark, tinted as our grounds are: text first, the darkest ground last. */
+/** The library's dark greys, tinted to match the portal. They run from the text color to the darkest background. */
 const night: MantineColorsTuple = [
   '#dfe6ec',
   '#bac5ce',
@@ -54,7 +54,7 @@ export const variables: CSSVariablesResolver = () => ({
   dark: library,
 });
 
-/** The same names in both schemes: what they stand for changes in tokens.css. */
+/** Both schemes use the same variables. tokens.css defines their values for each scheme. */
 const library: Readonly<Record<string, string>> = {
   '--mantine-color-body': 'var(--surface)',
   '--mantine-color-text': 'var(--ink)',

@@ -1,4 +1,4 @@
-// How dangerous something is, in the words of the terminal.
+// Shows a danger level with the same wording as the CLI.
 
 import type {ReactNode} from 'react';
 import type {Danger} from '../../../src/core/plan.ts';

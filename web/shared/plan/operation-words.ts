@@ -1,4 +1,4 @@
-// An operation in one line: its kind and what it is about. The whole of it stands beside as it is.
+// Summarizes an operation in one line, with its kind and its subject.
 
 import {isRecord} from '../../../src/core/json.ts';
 
@@ -12,7 +12,7 @@ export function operationLine(operation: unknown): string {
   return [kind, about, how].filter((part) => part !== '').join(' ');
 }
 
-/** A word of a command may be a secret's name: it is shown as dots. */
+/** An argument can also be a reference to a secret, which is not a string. */
 function isWords(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((word) => typeof word === 'string');
 }

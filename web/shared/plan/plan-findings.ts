@@ -1,11 +1,11 @@
-// Findings of a plan as those of the status: their sentence comes from the catalogue.
+// Converts a plan's findings to the form used by the status, with their text from the catalog.
 
 import type {Language} from '../../../src/core/message.ts';
 import {findingText} from '../../../src/text/findings.ts';
-import type {BareFinding} from '../api/actions.ts';
+import type {PlanFinding} from '../api/actions.ts';
 import type {FindingStatus} from '../api/status.ts';
 
-export function asFindings(findings: readonly BareFinding[], language: Language): readonly FindingStatus[] {
+export function asFindings(findings: readonly PlanFinding[], language: Language): readonly FindingStatus[] {
   return findings.map((finding) => ({
     heads: null,
     follows: null,
@@ -21,7 +21,7 @@ export function asFindings(findings: readonly BareFinding[], language: Language)
   }));
 }
 
-function textOf({code, where, params}: BareFinding, language: Language): string {
+function textOf({code, where, params}: PlanFinding, language: Language): string {
   const known = Object.entries(params).map(([key, value]) => [key, value === null ? '' : String(value)]);
   return findingText({code, where, params: Object.fromEntries(known)}, language);
 }

@@ -1,12 +1,12 @@
-// A plan as data to be read: what may be lost, what was seen, notes, and its steps by stage.
+// Shows a plan: its risks, evidence, notes and the steps of each stage.
 
 import type {ReactNode} from 'react';
 import type {ShownEvidence, ShownPlan, ShownStep} from '../api/actions.ts';
 import {FindingList} from '../findings/finding-list.tsx';
 import {Note} from '../kit/failure-note.tsx';
-import {Nothing} from '../kit/panel.tsx';
+import {EmptyState} from '../kit/panel.tsx';
 import {RawText} from '../kit/raw-text.tsx';
-import {headOf} from '../words/head-of.ts';
+import {capitalize} from '../words/head-of.ts';
 import {useSay, useWords} from '../words/use-words.tsx';
 import {operationLine} from './operation-words.ts';
 import {asFindings} from './plan-findings.ts';
@@ -23,11 +23,11 @@ export function PlanView({plan}: {readonly plan: ShownPlan}): ReactNode {
     <div className="stack">
       <p className={style['counts']}>{say('plan.size', {steps: plan.steps.length, hosts})}</p>
       <Note level={noteLevel}>
-        <b>{headOf(say('plan.may-lose'))}:</b> {read(plan.mayLose)}
+        <b>{capitalize(say('plan.may-lose'))}:</b> {read(plan.mayLose)}
       </Note>
       {plan.evidence !== null && <Evidence evidence={plan.evidence} />}
       {plan.notes.length > 0 && <FindingList findings={asFindings(plan.notes, language)} />}
-      {plan.steps.length === 0 && <Nothing>{say('plan.nothing')}</Nothing>}
+      {plan.steps.length === 0 && <EmptyState>{say('plan.nothing')}</EmptyState>}
       <ol className={style['stages']}>
         {plan.stages.map((stage) => {
           const steps = plan.steps.filter((step) => step.stage === stage.id);
@@ -88,7 +88,7 @@ function Checks({title, checks}: {readonly title: string; readonly checks: Shown
   );
 }
 
-/** What was seen, a row a candidate: shown before anything is asked. */
+/** Shows the evidence table, one row per candidate, before any confirmation. */
 export function Evidence({evidence}: {readonly evidence: ShownEvidence}): ReactNode {
   const read = usePlanWords();
   return (

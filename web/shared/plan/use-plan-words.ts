@@ -1,4 +1,4 @@
-// Says titles and other texts of plans and runs in the reader's language.
+// Translates the texts of plans and runs to the user's language.
 
 import {useCallback} from 'react';
 import {type Text, translate} from '../../../src/core/message.ts';

@@ -1,15 +1,15 @@
-// Something that a service is asked for, now and then again: loading, there, or failed; what was there stays, with its age.
+// Loads a resource and refreshes it periodically. After a failed refresh, the last value is kept with its age.
 
 import {useCallback, useEffect, useRef, useState} from 'react';
-import type {Question} from '../api/ask.ts';
-import {ask} from '../api/ask.ts';
+import type {ApiRequest} from '../api/ask.ts';
+import {callApi} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 
 export type Resource<T> = {
   readonly value: T | null;
-  /** On the page's monotonic clock. */
+  /** When it was loaded, on the page's monotonic clock. */
   readonly at: number | null;
-  /** Why the newest try gave nothing; null when it did. */
+  /** The failure of the latest attempt, or null. */
   readonly failure: Failure | null;
   readonly loading: boolean;
   readonly again: () => void;
@@ -18,10 +18,10 @@ export type Resource<T> = {
 type Kept<T> = Pick<Resource<T>, 'value' | 'at' | 'failure' | 'loading'> & {readonly path: string | null};
 
 /**
- * `question` null: nothing is asked. Asked again every `everySeconds` while the page is visible. A question that is under way is never given
- * up for the same one: where answers take longer than the time between two questions, there would be no answer at all.
+ * Loads nothing if the request is null. Reloads every `everySeconds` while the page is visible. A pending request is
+ * never aborted for an identical one, or responses slower than the interval would never arrive.
  */
-export function useResource<T>(question: Question<T> | null, everySeconds?: number): Resource<T> {
+export function useResource<T>(question: ApiRequest<T> | null, everySeconds?: number): Resource<T> {
   const path = question?.path ?? null;
   const latest = useRef(question);
   latest.current = question;
@@ -47,7 +47,7 @@ export function useResource<T>(question: Question<T> | null, everySeconds?: numb
     setKept((before) =>
       before.path === path ? {...before, loading: true} : {path, value: null, at: null, failure: null, loading: true},
     );
-    ask({...asked, path: `${asked.path}${more}`, signal: abort.signal})
+    callApi({...asked, path: `${asked.path}${more}`, signal: abort.signal})
       .then(
         (answer) => {
           setKept((before) => {
@@ -66,7 +66,7 @@ export function useResource<T>(question: Question<T> | null, everySeconds?: numb
     };
   }, [path, round]);
 
-  // What is under way may have been answered before the reason to ask again: it is asked once more afterwards.
+  // A pending request may predate the change, so it is repeated once it finishes.
   const again = useCallback(() => {
     hasChanged.current = true;
     if (underWay.current === null) setRound((count) => count + 1);
@@ -80,7 +80,7 @@ export function useResource<T>(question: Question<T> | null, everySeconds?: numb
     return () => clearInterval(timer);
   }, [everySeconds, path]);
 
-  // Between two paths nothing of the first is shown under the name of the second.
+  // When the path changes, the old path's data is not shown for the new one.
   const mine = kept.path === path ? kept : {value: null, at: null, failure: null, loading: true};
   return {value: mine.value, at: mine.at, failure: mine.failure, loading: mine.loading, again};
 }

@@ -1,13 +1,13 @@
-// Which page is shown: the address, and links that change it without loading anything anew.
+// A small client-side router, with links that navigate without reloading.
 
 import type {MouseEvent, ReactNode, Ref} from 'react';
 import {createContext, useContext, useEffect, useMemo, useState} from 'react';
 
 export type Route = {
-  /** Words of the path below the application's own, decoded. */
+  /** The decoded path segments below the application's base. */
   readonly words: readonly string[];
   readonly query: URLSearchParams;
-  /** To a path below the application's own; `replace` leaves no entry in the history. */
+  /** Navigates to a path below the application's base. `replace` adds no history entry. */
   readonly go: (path: string, options?: {readonly replace?: boolean}) => void;
   readonly hrefOf: (path: string) => string;
 };
@@ -15,7 +15,7 @@ export type Route = {
 const nowhere: Route = {words: [], query: new URLSearchParams(), go: () => undefined, hrefOf: (path) => path};
 const RouteContext = createContext<Route>(nowhere);
 
-/** `base` is the application's own path without a slash at its end. */
+/** `base` is the application's path without a trailing slash. */
 export function RouteProvider({base, children}: {readonly base: string; readonly children: ReactNode}): ReactNode {
   const [address, setAddress] = useState(() => window.location.pathname + window.location.search);
   useEffect(() => {
@@ -46,7 +46,7 @@ function decoded(word: string): string {
   try {
     return decodeURIComponent(word);
   } catch {
-    // A percent sign that is none: the address as it stands leads to "no such page".
+    // A malformed escape is kept as it is and leads to the "not found" page.
     return word;
   }
 }
@@ -65,7 +65,7 @@ type LinkProps = {
   readonly onFollow?: () => void;
 };
 
-/** A real link: new tabs and middle clicks work as everywhere. */
+/** A real anchor, so that middle clicks and new tabs work. */
 export function Link({to, children, className, current, label, ref, onFollow}: LinkProps): ReactNode {
   const {go, hrefOf} = useRoute();
   const follow = (event: MouseEvent): void => {

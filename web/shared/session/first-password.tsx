@@ -1,4 +1,4 @@
-// The first visit: the password that was given works once, so nothing else is shown before it is replaced.
+// Makes a user replace a one-time password before any other page is shown.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';

@@ -1,4 +1,4 @@
-// Signing out until it is done: who only seems to be signed out would be in again for whoever comes next.
+// Retries signing out until it succeeds. Otherwise the next person at this browser could still use the session.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -10,7 +10,7 @@ import {useSay} from '../words/use-words.tsx';
 import {OutsideFrame} from './outside-frame.tsx';
 import {endSession} from './sign-out.ts';
 
-const againMs = 3_000;
+const retryMs = 3_000;
 
 export function LeavingPage({left}: {readonly left: () => void}): ReactNode {
   const say = useSay();
@@ -23,7 +23,7 @@ export function LeavingPage({left}: {readonly left: () => void}): ReactNode {
       if (isGone || end === 'changed') return;
       if (end === 'ended') return left();
       setFailure(end);
-      timer = setTimeout(() => setRound((count) => count + 1), againMs);
+      timer = setTimeout(() => setRound((count) => count + 1), retryMs);
     });
     return () => {
       isGone = true;

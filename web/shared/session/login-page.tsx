@@ -1,10 +1,10 @@
-// Signing in: name and password, and in words what is wrong or how long an account is locked.
+// The sign-in form. It explains failures, including how long an account is locked.
 
 import {Button, PasswordInput, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useRef, useState} from 'react';
 import {formatDuration} from '../../../src/core/quantity.ts';
-import {ask} from '../api/ask.ts';
+import {callApi} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 import {failureText} from '../api/failure.ts';
 import {object} from '../api/schema.ts';
@@ -64,16 +64,16 @@ export function LoginPage({ended, entered}: LoginPageProps): ReactNode {
 
 const begun = object({user: account});
 
-/** null: signed in. */
+/** Resolves to null on success. */
 async function signIn(name: string, password: string, entered: (account: Account) => void): Promise<Failure | null> {
   const body = {name, password};
-  const login = await ask({path: '/api/auth/login', method: 'POST', body, schema: begun, asAnybody: true});
+  const login = await callApi({path: '/api/auth/login', method: 'POST', body, schema: begun, asAnybody: true});
   if (login.kind === 'failed') return login.failure;
   entered(login.value.user);
   return null;
 }
 
-/** What Auth says itself is best: it knows whether a password was wrong or the account is locked, and for how long. */
+/** Prefers the auth service's own message, which distinguishes a wrong password from a locked account. */
 function loginFault(failure: Failure, say: Say): string {
   if (failure.kind === 'told' && (failure.status === 429 || failure.status === 423)) {
     if (failure.retryAfter === null) return failure.what || say('login.locked-some');

@@ -1,4 +1,4 @@
-// Another user has signed in in this browser: the page says so, does nothing more, and asks as whom to go on.
+// Shown when another user has signed in in this browser. It blocks the page and asks which account to continue with.
 
 import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -8,9 +8,9 @@ import {useSay} from '../words/use-words.tsx';
 import {OutsideFrame} from './outside-frame.tsx';
 
 type OtherAccountPageProps = {
-  /** Whose page this was. */
+  /** The user who owned this tab. */
   readonly owner: Account;
-  /** Who is signed in now. */
+  /** The user who is signed in now. */
   readonly other: Account;
   readonly goOn: () => void;
   readonly signIn: () => void;

@@ -1,4 +1,4 @@
-// The quiet frame around what is shown to those who are not in yet.
+// The layout of the pages that are shown before signing in.
 
 import type {ReactNode} from 'react';
 import {useEffect} from 'react';
@@ -10,7 +10,7 @@ import style from './outside-frame.module.css';
 export function OutsideFrame({title, children}: {readonly title: string; readonly children: ReactNode}): ReactNode {
   const say = useSay();
   useEffect(() => {
-    // What the page before was about is nobody's business any more.
+    // This hides the title of the previous user's page.
     document.title = `${title} · hpcha`;
   }, [title]);
   return (

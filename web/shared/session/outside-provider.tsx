@@ -1,4 +1,4 @@
-// The way in through the outside provider, where the cluster has one; where it does not work now, that is said instead.
+// The button for signing in with the external identity provider, or a warning if the provider is unavailable.
 
 import {Button, Divider} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -10,10 +10,10 @@ import {useSay} from '../words/use-words.tsx';
 
 const provider = object({enabled: z.boolean(), ready: z._default(z.boolean(), true)});
 
-/** What Auth takes as the place to go on to; anything else begins at the front. */
+/** The return paths that the auth service accepts. Any other path is replaced with the home page. */
 const place = /^\/(?:[\w.-]+\/?)*$/;
 
-/** Nothing while nobody knows: name and password are there in any case. */
+/** Renders nothing until the provider's state is known. The password form is always available. */
 export function OutsideProvider(): ReactNode {
   const say = useSay();
   const {value} = useResource({path: '/api/auth/oidc', schema: provider});

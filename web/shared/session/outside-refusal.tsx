@@ -1,4 +1,4 @@
-// Why the way in through the outside provider came to nothing, on the page where somebody is sent back to.
+// Explains why signing in with the external identity provider failed.
 
 import {type ReactNode, useEffect, useState} from 'react';
 import {type OutsideReason, outsideReasonKey} from '../../../src/core/web/accounts.ts';
@@ -10,13 +10,13 @@ const texts = {
   'no-user': 'login.oidc-no-user',
 } as const satisfies Readonly<Record<OutsideReason, string>>;
 
-/** Anybody can write an address: only words that are known here are said. */
+/** Anyone can craft the URL, so only known reasons are accepted. */
 export function outsideReason(search: string): OutsideReason | null {
   const given = new URLSearchParams(search).get(outsideReasonKey);
   return given === 'failed' || given === 'no-user' ? given : null;
 }
 
-/** Said once: the address is the page's own again, so that nobody keeps or sends on one with a fault in it. */
+/** Removes the reason from the URL after showing it, so that it is not bookmarked or shared. */
 export function OutsideRefusal(): ReactNode {
   const say = useSay();
   const [reason] = useState(() => outsideReason(location.search));

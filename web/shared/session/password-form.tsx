@@ -1,9 +1,9 @@
-// The old password, the new one twice, and what is wrong with them before anybody is asked.
+// The form for changing a password, with client-side validation.
 
 import {Button, PasswordInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {ask} from '../api/ask.ts';
+import {callApi} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 import {ignoredBody} from '../api/schema.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
@@ -11,8 +11,8 @@ import {fieldFaults} from '../kit/field-faults.ts';
 import type {Say} from '../words/use-words.tsx';
 import {useSay} from '../words/use-words.tsx';
 
-/** Auth has the last word; this only saves a way. */
-const leastCharacters = 12;
+/** The auth service enforces this too. Checking here saves a request. */
+const minPasswordLength = 12;
 
 type PasswordFormProps = {readonly name: string; readonly changed: () => void};
 
@@ -32,7 +32,7 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
     setFailure(null);
     if (wrong !== null) return;
     setBusy(true);
-    const answer = await ask({
+    const answer = await callApi({
       path: '/api/auth/password',
       method: 'POST',
       body: {current: of('old'), next: of('new')},
@@ -55,7 +55,7 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
       <PasswordInput
         name="new"
         label={say('password.new')}
-        description={say('password.rule', {count: leastCharacters})}
+        description={say('password.rule', {count: minPasswordLength})}
         error={at('new')}
         autoComplete="new-password"
       />
@@ -72,7 +72,8 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
 type Fault = {readonly field: 'old' | 'new' | 'again'; readonly text: string};
 
 function faultOf(old: string, next: string, again: string, say: Say): Fault | null {
-  if ([...next].length < leastCharacters) return {field: 'new', text: say('password.short', {count: leastCharacters})};
+  if ([...next].length < minPasswordLength)
+    return {field: 'new', text: say('password.short', {count: minPasswordLength})};
   if (next !== again) return {field: 'again', text: say('password.differ')};
   return next === old ? {field: 'new', text: say('password.same')} : null;
 }

@@ -1,8 +1,8 @@
-// The gate before every page: who is asking, the way in for those whom nobody knows yet, and whose the pages in this tab are.
+// Guards every page. It identifies the user, shows the sign-in form if necessary, and tracks who owns the tab.
 
 import type {ReactNode} from 'react';
 import {Activity, useCallback, useEffect, useMemo, useRef, useState} from 'react';
-import {ask, onSessionEnd} from '../api/ask.ts';
+import {callApi, onSessionEnd} from '../api/ask.ts';
 import type {Failure} from '../api/failure.ts';
 import {statusOf} from '../api/failure.ts';
 import type {Account} from '../api/session.ts';
@@ -15,8 +15,8 @@ import {LeavingPage} from './leaving-page.tsx';
 import {LoginPage} from './login-page.tsx';
 import {OtherAccountPage} from './other-account-page.tsx';
 import {OutsideFrame} from './outside-frame.tsx';
-import {isLeaving, wishToLeave} from './sign-out.ts';
-import {beginAnew, takeTab} from './tab-owner.ts';
+import {isSignOutPending, requestSignOut} from './sign-out.ts';
+import {claimTab, resetTab} from './tab-owner.ts';
 import {SessionContext} from './use-session.tsx';
 import {useSessionWatch} from './use-session-watch.ts';
 
@@ -25,13 +25,13 @@ type Gate =
   | {readonly kind: 'out'; readonly ended: boolean}
   | {readonly kind: 'failed'; readonly failure: Failure}
   | {readonly kind: 'in'}
-  /** Another user than the one of these pages is signed in in this browser. */
+  /** A user other than the tab's owner is signed in. */
   | {readonly kind: 'other'; readonly account: Account}
   | {readonly kind: 'leaving'};
 
 /**
- * While the session is over or another user's the pages stay as they are, out of sight and without a connection: the same user finds every
- * form as it was left. For another one the tab begins anew.
+ * While the session has expired or belongs to another user, the pages stay mounted but hidden and disconnected. The
+ * same user gets all forms back unchanged. For another user the tab is reloaded.
  */
 export function SessionGate({children}: {readonly children: ReactNode}): ReactNode {
   const {gate, owner, front, look, arrive, leave, showLogin} = useGate();
@@ -39,8 +39,8 @@ export function SessionGate({children}: {readonly children: ReactNode}): ReactNo
   const isOpen = gate.kind === 'in' && owner?.mustChange === false;
   return (
     <>
-      {gate.kind === 'looking' && <Looking />}
-      {gate.kind === 'failed' && <LookFailed failure={gate.failure} again={look} />}
+      {gate.kind === 'looking' && <CheckingSession />}
+      {gate.kind === 'failed' && <SessionCheckFailed failure={gate.failure} again={look} />}
       {gate.kind === 'out' && <LoginPage ended={gate.ended} entered={arrive} />}
       {gate.kind === 'leaving' && <LeavingPage left={front} />}
       {gate.kind === 'other' && owner !== null && (
@@ -60,21 +60,21 @@ export function SessionGate({children}: {readonly children: ReactNode}): ReactNo
 
 function useGate() {
   const {hrefOf} = useRoute();
-  const [gate, setGate] = useState<Gate>(() => (isLeaving() ? {kind: 'leaving'} : {kind: 'looking'}));
-  /** Whose pages this document has shown. */
+  const [gate, setGate] = useState<Gate>(() => (isSignOutPending() ? {kind: 'leaving'} : {kind: 'looking'}));
+  /** The user whose pages this document has shown. */
   const [owner, setOwner] = useState<Account | null>(null);
   const shown = useRef(owner);
   const address = useRef('');
   address.current = hrefOf('');
-  const front = useCallback(() => beginAnew(address.current), []);
+  const front = useCallback(() => resetTab(address.current), []);
   const showLogin = useCallback(() => setGate({kind: 'out', ended: false}), []);
   const leave = useCallback(() => {
-    wishToLeave();
+    requestSignOut();
     setGate({kind: 'leaving'});
   }, []);
   const arrive = useCallback(
     (account: Account) => {
-      if (!takeTab(account.id)) return front();
+      if (!claimTab(account.id)) return front();
       shown.current = account;
       setOwner(account);
       setGate({kind: 'in'});
@@ -82,7 +82,7 @@ function useGate() {
     [front],
   );
   const lookAgain = useCallback(async () => {
-    const answer = await ask({path: '/api/auth/me', schema: accountSchema, asAnybody: true});
+    const answer = await callApi({path: '/api/auth/me', schema: accountSchema, asAnybody: true});
     if (answer.kind === 'ok') {
       const isOther = shown.current !== null && shown.current.id !== answer.value.id;
       if (isOther) setGate({kind: 'other', account: answer.value});
@@ -90,7 +90,7 @@ function useGate() {
     } else if (statusOf(answer.failure) === 401) {
       setGate((now) => (now.kind === 'out' ? now : {kind: 'out', ended: shown.current !== null}));
     } else {
-      // Pages that are open stay so: the services let nobody do anything as somebody else.
+      // Open pages stay open, since the services prevent acting as another user.
       const {failure} = answer;
       setGate((now) => (now.kind === 'looking' ? {kind: 'failed', failure} : now));
     }
@@ -100,7 +100,7 @@ function useGate() {
     void lookAgain();
   }, [lookAgain]);
   useEffect(() => {
-    if (!isLeaving()) void lookAgain();
+    if (!isSignOutPending()) void lookAgain();
   }, [lookAgain]);
   useEffect(
     () =>
@@ -115,7 +115,7 @@ function useGate() {
   return {gate, owner, front, look, arrive, leave, showLogin};
 }
 
-function Looking(): ReactNode {
+function CheckingSession(): ReactNode {
   const say = useSay();
   return (
     <OutsideFrame title={say('login.title')}>
@@ -124,7 +124,7 @@ function Looking(): ReactNode {
   );
 }
 
-function LookFailed({failure, again}: {readonly failure: Failure; readonly again: () => void}): ReactNode {
+function SessionCheckFailed({failure, again}: {readonly failure: Failure; readonly again: () => void}): ReactNode {
   const say = useSay();
   return (
     <OutsideFrame title={say('login.title')}>

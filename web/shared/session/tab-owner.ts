@@ -1,22 +1,22 @@
-// What a tab keeps belongs to one user: before another one sees a page of it, everything of the first is gone.
+// Ties a tab's stored data to one user, and clears it before another user sees the tab.
 
-import {belongTo} from '../api/session-account.ts';
+import {setTabOwner} from '../api/session-account.ts';
 
 const key = 'hpcha:account';
 
-/** False: the tab still has things of another user. Then it has to begin anew. */
-export function takeTab(id: string): boolean {
+/** Returns false if the tab still holds another user's data, in which case it must be reset. */
+export function claimTab(id: string): boolean {
   const before = window.sessionStorage.getItem(key);
   if (before !== null && before !== id) return false;
   window.sessionStorage.setItem(key, id);
-  belongTo(id);
+  setTabOwner(id);
   return true;
 }
 
-/** Leaves this document with all that it holds (answers, forms, uploads) and what it stored, for a fresh one at that address. */
-export function beginAnew(href: string): void {
+/** Discards this document with its responses, forms, uploads and stored data, and loads the URL afresh. */
+export function resetTab(href: string): void {
   window.sessionStorage.clear();
-  // An upload that is under way would have the browser ask whether to stay.
+  // A running upload would otherwise make the browser ask for confirmation.
   window.addEventListener('beforeunload', (event) => event.stopImmediatePropagation(), {capture: true});
   window.location.replace(href);
 }

@@ -1,21 +1,21 @@
-// Notices within a second what another tab did to the session that all tabs share: its cookies say so without a question to anybody.
+// Detects within a second when another tab changes the shared session. It polls the cookies and sends no requests.
 
 import {useEffect, useRef} from 'react';
 import {sessionMark} from '../api/session-account.ts';
-import {isLeaving, wasLeft} from './sign-out.ts';
+import {isSignOutPending, wasSignedOut} from './sign-out.ts';
 
-type Heard = {
-  /** Somebody signed in or out. */
+type SessionListener = {
+  /** A user has signed in or out. */
   readonly changed: () => void;
-  /** Somebody wants to sign out, and no service has carried it out yet. */
+  /** A sign-out is pending. */
   readonly leaving: () => void;
-  /** The session that this tab had was signed out. */
+  /** This tab's session was signed out. */
   readonly left: () => void;
 };
 
-const lookMs = 1_000;
+const pollMs = 1_000;
 
-export function useSessionWatch(isWatching: boolean, heard: Heard): void {
+export function useSessionWatch(isWatching: boolean, heard: SessionListener): void {
   const latest = useRef(heard);
   latest.current = heard;
   useEffect(() => {
@@ -23,12 +23,12 @@ export function useSessionWatch(isWatching: boolean, heard: Heard): void {
     let seen = sessionMark();
     const look = (): void => {
       const mark = sessionMark();
-      if (isLeaving()) latest.current.leaving();
-      else if (wasLeft(seen)) latest.current.left();
+      if (isSignOutPending()) latest.current.leaving();
+      else if (wasSignedOut(seen)) latest.current.left();
       else if (mark !== seen) latest.current.changed();
       seen = mark;
     };
-    const timer = setInterval(look, lookMs);
+    const timer = setInterval(look, pollMs);
     window.addEventListener('focus', look);
     document.addEventListener('visibilitychange', look);
     return () => {
@@ -38,7 +38,7 @@ export function useSessionWatch(isWatching: boolean, heard: Heard): void {
     };
   }, [isWatching]);
   useEffect(() => {
-    // A page that the browser kept for its back button shows what was there before somebody signed out.
+    // A page restored from the back-forward cache could show data from before a sign-out.
     const back = (event: PageTransitionEvent): void => {
       if (event.persisted) window.location.reload();
     };

@@ -1,4 +1,4 @@
-// Words of the administrator's pages.
+// The texts of the admin pages.
 
 import type {Messages} from '../../../src/core/message.ts';
 

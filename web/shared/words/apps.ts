@@ -1,4 +1,4 @@
-// Words of apps, sessions and templates.
+// The texts of apps, sessions and templates.
 
 import type {Messages} from '../../../src/core/message.ts';
 

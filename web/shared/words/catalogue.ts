@@ -1,4 +1,4 @@
-// The one catalogue of the pages: their own words over those of the console, so that the same thing has the same name everywhere.
+// The portal's message catalog. It extends the console's, so that both use the same terms.
 
 import {fill, type Language, type Messages, type Params} from '../../../src/core/message.ts';
 import {uiTexts} from '../../../src/text/console.ts';
@@ -34,7 +34,7 @@ export function textOf(language: Language, id: TextId, params: Params = {}): str
   return fill(texts[id], language, params);
 }
 
-/** The text of an id that may not exist (a state or a fact nobody named yet); undefined where there is none. */
+/** Looks up an ID that may not exist, such as that of a new state or fact. Returns undefined if it does not. */
 export function textIfAny(language: Language, id: string): string | undefined {
   const all: Messages = texts;
   return all[id]?.[language];

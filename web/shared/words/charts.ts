@@ -1,4 +1,4 @@
-// Titles of the charts.
+// The titles of the charts.
 
 import type {Messages} from '../../../src/core/message.ts';
 

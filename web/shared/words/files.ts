@@ -1,4 +1,4 @@
-// Words of the files: browsing, changing, uploading.
+// The texts of the file browser and of uploads.
 
 import type {Messages} from '../../../src/core/message.ts';
 

@@ -1,4 +1,4 @@
-// Words of findings and their proof.
+// The texts of findings and their evidence.
 
 import type {Messages} from '../../../src/core/message.ts';
 

@@ -1,4 +1,4 @@
-// Words of the frame around every page: navigation, connection, errors, keys.
+// The texts of the page frame: navigation, connection state, errors and shortcuts.
 
 import type {Messages} from '../../../src/core/message.ts';
 

@@ -1,5 +1,5 @@
-// Titles of the terminal's lists begin in small letters; as a heading or a label of a page they begin with a capital.
+// Capitalizes a lowercase console title for use as a heading or label.
 
-export function headOf(title: string): string {
+export function capitalize(title: string): string {
   return title.charAt(0).toUpperCase() + title.slice(1);
 }

@@ -1,4 +1,4 @@
-// Words of jobs: lists, one job, its output, submitting.
+// The texts of job lists, job details, job output and the submit form.
 
 import type {Messages} from '../../../src/core/message.ts';
 

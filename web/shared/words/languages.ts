@@ -1,4 +1,4 @@
-// The language of the pages: what the reader chose, else what the browser asks for, else English.
+// Selects the portal's language: the user's choice, then the browser's preference, then English.
 
 import type {Language} from '../../../src/core/message.ts';
 

@@ -1,4 +1,4 @@
-// Words of the monitoring pages.
+// The texts of the monitoring pages.
 
 import type {Messages} from '../../../src/core/message.ts';
 

@@ -1,4 +1,4 @@
-// Words of the cluster at a glance.
+// The texts of the cluster overview.
 
 import type {Messages} from '../../../src/core/message.ts';
 

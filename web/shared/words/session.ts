@@ -1,4 +1,4 @@
-// Words of signing in, the first password and the profile.
+// The texts of signing in, changing the password and the profile.
 
 import type {Messages} from '../../../src/core/message.ts';
 

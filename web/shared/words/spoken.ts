@@ -1,17 +1,17 @@
-// Findings of the cluster's JSON in the reader's language, from the same catalogue as the console's.
+// Localizes the findings in the cluster status with the console's catalog.
 
 import type {Language} from '../../../src/core/message.ts';
 import {catalogue, findingText} from '../../../src/text/findings.ts';
 import {rules} from '../../../src/text/rules.ts';
 import type {FindingStatus} from '../api/status.ts';
 
-/** The finding as the console says it; what this page does not know yet is said as the cluster said it. */
-export function spokenFinding(language: Language, finding: FindingStatus): string {
+/** A finding that this page's catalog does not know keeps the text that the cluster sent. */
+export function localizedFinding(language: Language, finding: FindingStatus): string {
   const {code, where, params} = finding;
   if (catalogue[code] === undefined || language === 'en') return finding.what;
   return findingText({code, where, params}, language);
 }
 
-export function spokenRule(language: Language, code: string): string | undefined {
+export function localizedRule(language: Language, code: string): string | undefined {
   return rules[code]?.[language];
 }

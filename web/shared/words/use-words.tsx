@@ -1,4 +1,4 @@
-// Hands the chosen language to every component: `const say = useSay()`.
+// Provides the selected language and the translation function to components.
 
 import type {ReactNode} from 'react';
 import {createContext, useCallback, useContext, useEffect, useMemo, useState} from 'react';

@@ -9,7 +9,7 @@ import {t} from '../../../text/phrases.ts';
 import {pauseUnlessAborted} from '../../../transport/errors.ts';
 import type {HostConnection, HostReader, Output, ReadResult, StreamSink} from '../../../transport/host.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
-import {id, maxResponseBytes, type ReadRequest, type ReadResponse} from './look-protocol.ts';
+import {maxResponseBytes, type ReadRequest, type ReadResponse} from './look-protocol.ts';
 
 /** This lets the helper's own timeouts fire first, because their errors are more informative. */
 const graceMs = 2_000;

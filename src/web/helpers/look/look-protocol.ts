@@ -13,7 +13,7 @@ export const maxRequestBytes = 16 * 1024;
 export const maxResponseBytes = 16 * 1024 * 1024;
 
 const words = z.tuple([z.string()], z.string());
-export const id = z.int().nonnegative();
+const id = z.int().nonnegative();
 
 export const readRequestSchema = z.discriminatedUnion('ask', [
   z.strictObject({id, ask: z.literal('look'), argv: words}),
