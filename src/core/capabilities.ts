@@ -11,7 +11,7 @@ export {goneSlurmKeys, mayReplicate, slurmSeries, slurmSuccessors} from './upgra
  * The programs whose version matters, with the packages that contain them. Compute nodes have different packages than
  * controllers.
  */
-const packagesOf = {
+const packagesByProgram = {
   mariadb: ['mariadb-server'],
   redis: ['redis-server', 'valkey-server'],
   slurm: ['slurmctld', 'slurmd'],
@@ -20,10 +20,10 @@ const packagesOf = {
   nginx: ['nginx'],
 } as const;
 
-export type Program = keyof typeof packagesOf;
+export type Program = keyof typeof packagesByProgram;
 export type Versions = Readonly<Record<Program, string>>;
 
-type Since = {
+type CapabilityRule = {
   readonly program: Program;
   /** The first version that has the capability. */
   readonly from: string;
@@ -38,6 +38,8 @@ const capabilities = {
    * (Redis 6.2, sentinel.c).
    */
   sentinelPassword: {program: 'redis', from: '6.2'},
+  /** `CLUSTER ADDSLOTSRANGE` (Redis 7.0). */
+  slotRanges: {program: 'redis', from: '7.0'},
   /** `AccountingStoreFlags=job_script` (Slurm, release notes of 21.08). */
   keepsJobScripts: {program: 'slurm', from: '21.08'},
   /** cgroup v2 (Slurm, release notes of 22.05: the plugin cgroup/v2). */
@@ -71,7 +73,7 @@ const capabilities = {
    * wrong checksums, so each member believes that it is alone (keepalived, issue 2160).
    */
   vrrpVersion3: {program: 'keepalived', from: '2.2.8', alsoIn: isBuiltWithoutLto},
-} as const satisfies Readonly<Record<string, Since>>;
+} as const satisfies Readonly<Record<string, CapabilityRule>>;
 
 export type Capability = keyof typeof capabilities;
 
@@ -81,7 +83,7 @@ function isBuiltWithoutLto(packageVersion: string): boolean {
 
 /** Returns false if the program's version is not given. */
 export function can(versions: Partial<Versions>, capability: Capability): boolean {
-  const {program, from, alsoIn}: Since = capabilities[capability];
+  const {program, from, alsoIn}: CapabilityRule = capabilities[capability];
   const version = versions[program];
   return version !== undefined && (isAtLeast(version, from) || alsoIn?.(version) === true);
 }
@@ -90,11 +92,11 @@ export function can(versions: Partial<Versions>, capability: Capability): boolea
  * The versions that a host has installed or would install. If the host has no package lists yet, the versions of the
  * distribution's archive are used.
  */
-export function versionsOn({packages, offered, slurmPrefixVersion}: SurveyFacts, archive: Versions): Versions {
+export function versionsOnHost({packages, offered, slurmPrefixVersion}: SurveyFacts, archive: Versions): Versions {
   const version = (program: Program): string => {
-    const names = packagesOf[program];
-    const among = (versions: SurveyFacts['offered']) => names.flatMap((name) => versions?.[name] ?? [])[0];
-    return among(packages) ?? among(offered) ?? archive[program];
+    const names = packagesByProgram[program];
+    const findIn = (versions: SurveyFacts['offered']) => names.flatMap((name) => versions?.[name] ?? [])[0];
+    return findIn(packages) ?? findIn(offered) ?? archive[program];
   };
   return {
     mariadb: version('mariadb'),
@@ -107,14 +109,14 @@ export function versionsOn({packages, offered, slurmPrefixVersion}: SurveyFacts,
 }
 
 /** The oldest versions that the phases support. */
-const least = {mariadb: '10.5', redis: '6.0', slurm: '20.11'} as const;
-const versioned = ['mariadb', 'redis', 'slurm'] as const;
+const minimumVersions = {mariadb: '10.5', redis: '6.0', slurm: '20.11'} as const;
+const programsWithMinimum = ['mariadb', 'redis', 'slurm'] as const;
 
 /** The services whose versions are too old to deploy. Setup refuses them before it changes anything. */
 export function tooOld(
   versions: Versions,
-): readonly {readonly service: keyof typeof least; readonly version: string}[] {
-  return versioned
-    .filter((service) => !isAtLeast(versions[service], least[service]))
+): readonly {readonly service: keyof typeof minimumVersions; readonly version: string}[] {
+  return programsWithMinimum
+    .filter((service) => !isAtLeast(versions[service], minimumVersions[service]))
     .map((service) => ({service, version: shownVersion(versions[service])}));
 }

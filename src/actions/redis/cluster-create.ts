@@ -6,7 +6,7 @@ import type {RedisWord} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {distributionOn} from '../platform.ts';
+import {allCan} from '../platform.ts';
 import {check, step} from '../step.ts';
 
 const slotCount = 16384;
@@ -88,9 +88,9 @@ function slotStep(snapshot: Snapshot, controller: ControllerConfig, index: numbe
   });
 }
 
-/** ADDSLOTSRANGE needs Redis 7. Ubuntu 22.04 has Redis 6.0, where every slot must be listed. */
+/** Before Redis 7, every slot must be listed. */
 function addSlotsCommand(snapshot: Snapshot, host: string, from: number, to: number): readonly string[] {
-  if (distributionOn(snapshot, host)?.id !== 'ubuntu-22.04') {
+  if (allCan(snapshot, [host], 'slotRanges')) {
     return ['CLUSTER', 'ADDSLOTSRANGE', String(from), String(to)];
   }
   return ['CLUSTER', 'ADDSLOTS', ...Array.from({length: to - from + 1}, (_, offset) => String(from + offset))];

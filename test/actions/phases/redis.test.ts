@@ -213,3 +213,16 @@ test('a look that asks whether a node was forgotten holds only when its id is no
   expect(look.test('live1 a\nlive2 b\n')).toBe(true);
   expect(look.test('live1 a\ndead1 b\nlive2 c\n')).toBe(false);
 });
+
+test.each([
+  ['5:6.0.16-1+deb11u2', 'ADDSLOTS'],
+  ['5:7.0.15-1~deb12u1', 'ADDSLOTSRANGE'],
+])('a cluster of Redis %s gets its slots with %s, whatever the distribution', (version, command) => {
+  const offering = (last: number) => seen({...survey(`10.0.0.${last}`), offered: {'redis-server': version}});
+  const surveys = {server1: offering(101), server2: offering(102), server3: offering(103)};
+  const {steps} = partOf(redisPhase.plan(withReadings(bareSnapshot(clustered), 'survey', surveys), clustered));
+  const subcommands = steps.map(({operation}) =>
+    operation.kind === 'redis' ? String(operation.commands[0]?.[1]) : '',
+  );
+  expect(subcommands.filter((name) => name.startsWith('ADDSLOTS'))).toEqual([command, command, command]);
+});
