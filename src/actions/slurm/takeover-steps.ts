@@ -28,21 +28,12 @@ const jobsFile = '/run/hpcha/slurm-jobs-before';
 export function takeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
   const {bin, state} = slurmPaths(config);
   const index = control.order.indexOf(to);
-  const recordJobs = `${bin}squeue --noheader --all --states=all --array --format=%i 2>/dev/null | sort > ${jobsFile}.new && mv ${jobsFile}.new ${jobsFile}; wc -l < ${jobsFile}`;
-  const queueSurvives = [
-    `${bin}squeue --noheader --all --states=all --array --format=%i | sort > ${jobsFile}.now || exit 1`,
-    `gone=$(comm -23 ${jobsFile} ${jobsFile}.now | wc -l)`,
-    `id=$(${bin}sbatch --parsable --hold --job-name=hpcha-takeover --output=/dev/null --chdir=/tmp --wrap=true) || exit 1`,
-    `${bin}squeue --noheader --jobs=$id --format=%i | grep -q . || { echo "the new job $id is not in the queue"; exit 1; }`,
-    `${bin}scancel "$id"; rm -f ${jobsFile} ${jobsFile}.now`,
-    'echo "$gone jobs left the queue during the switchover; test job $id was accepted and cancelled"',
-  ].join('\n');
   return [
     step({
       stage: 'slurm-count',
       on: to,
       title: t('record the jobs in the queue'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', recordJobs, 'hpcha-slurm-count']}},
+      operation: {kind: 'verify', act: {via: 'exec', argv: shellProgram('slurm/record-queue', bin, jobsFile)}},
     }),
     ...(control.isLeased
       ? [switchoverStep('slurm-takeover', control.inControl, to, config)]
@@ -51,7 +42,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       stage: 'slurm-kept',
       on: to,
       title: t('submit a held job and cancel it'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['sh', '-c', queueSurvives, 'hpcha-slurm-kept']}},
+      operation: {kind: 'verify', act: {via: 'exec', argv: shellProgram('slurm/verify-queue', bin, jobsFile)}},
       after: [
         control.isLeased ? supervisorIsActive(to) : check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index}),
       ],
