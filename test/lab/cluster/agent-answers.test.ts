@@ -41,8 +41,8 @@ function unchanging(look: ReadCommand, line: string): string {
   return /^\/proc\/(loadavg:|meminfo:|uptime:|self\/stat )/.test(line) ? line.replace(/\d+/g, '#') : line;
 }
 
-describe('the program that answers looks', () => {
-  it('says of every look that it answers by itself what the command says', async () => {
+describe('the agent on a controller', () => {
+  it('returns the same output as the real command for every read that it handles itself', async () => {
     const own = new Set([
       'grep',
       'cat',
@@ -72,7 +72,7 @@ describe('the program that answers looks', () => {
     expect(differing).toEqual([]);
   });
 
-  it('asks systemd for several units at once and tells those that do not exist', async () => {
+  it('queries several units in one call and reports those that do not exist', async () => {
     const units = ['mariadb.service', 'no-such-thing.service', 'redis-server@6380.service', 'ssh.service'] as const;
     const argv = [
       'systemctl',

@@ -23,8 +23,8 @@ async function sql(host: string, statement: string): Promise<string> {
 
 const done = async (...words: readonly string[]) => (await acted(lab.config, status.cluster, ...words)).stdout;
 
-describe('copies of the databases', () => {
-  it('bring back what was spoilt, for all controllers, and keep what was there until then', async () => {
+describe('database backups', () => {
+  it('restore a damaged table on all controllers, after backing up the current data', async () => {
     onTestFinished(() => sql('server1', 'DROP DATABASE IF EXISTS keepsake').then(() => undefined));
     await sql('server1', 'CREATE DATABASE keepsake; CREATE TABLE keepsake.one (id INT PRIMARY KEY, what VARCHAR(20))');
     await sql('server1', "INSERT INTO keepsake.one VALUES (1, 'kept 값')");
@@ -44,7 +44,7 @@ describe('copies of the databases', () => {
     await untilGreen(lab.config, 60_000);
   });
 
-  it('that 7729b70 made come back, and its web accounts lie in the table of today', async () => {
+  it('taken by 7729b70 are restored, and their web accounts are migrated to the current schema', async () => {
     const name = '20200101T000000Z';
     const places = `/var/backups/hpcha/server1/${name} /var/lib/hpcha/backups/${name}`;
     onTestFinished(async () => {
@@ -62,7 +62,7 @@ describe('copies of the databases', () => {
     expect(await sql('server1', 'DESCRIBE old_auth.users')).toBe(await sql('server1', 'DESCRIBE auth_db.users'));
   });
 
-  it('are proven to come back, beside the cluster and without a trace', async () => {
+  it('are verified in a separate server that leaves nothing behind', async () => {
     expect(await done('test', '--test', 'backup')).toContain('tables came back from the copy');
     expect(await sql('server1', "SHOW DATABASES LIKE 'hpcha_backup%'")).toBe('');
     const left = await lab.ssh(

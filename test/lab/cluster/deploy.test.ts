@@ -74,7 +74,7 @@ async function mainPids(): Promise<Record<string, string>> {
 }
 
 describe('setup on three bare controllers', () => {
-  it('ends well and says how many steps changed something', () => {
+  it('exits 0 and prints the number of changed steps', () => {
     expect(world.deployment.exitCode).toBe(0);
     expect(world.deployment.stdout.trimEnd().split('\n').at(-1)).toMatch(/^\d+ changed, \d+ unchanged, 0 failed$/);
   });
@@ -119,7 +119,7 @@ describe('setup on three bare controllers', () => {
     }
   });
 
-  it('lets the VIP answer', async () => {
+  it('makes the VIP reachable', async () => {
     const {status} = world;
     const key = `ssh-keyscan -T 3 -t ed25519 ${status.vip.address}`;
     expect(await on('server2', `${key} 2>/dev/null | wc -l`)).not.toBe('0\n');
@@ -140,8 +140,8 @@ describe('setup on three bare controllers', () => {
   });
 });
 
-describe('setup again', () => {
-  it('changes nothing, restarts no daemon on any host, and lets no second one in meanwhile', async () => {
+describe('a second setup', () => {
+  it('changes nothing, restarts no daemon, and locks out a concurrent setup', async () => {
     const before = await mainPids();
     const setup = ['setup', '--yes', '--config', world.config];
     const again = startCli(setup);
@@ -157,7 +157,7 @@ describe('setup again', () => {
 });
 
 describe('secrets', () => {
-  it('never stood in any process’s arguments or environment while setup ran', async () => {
+  it('never appear in the arguments or environment of a process during setup', async () => {
     const sampled: {samples: number; medianGapMs: number; overflow: boolean; texts: string[]} = JSON.parse(
       readFileSync(world.deployment.samplesPath, 'utf8'),
     );
@@ -171,7 +171,7 @@ describe('secrets', () => {
       expect(everything.includes(secret)).toBe(false);
   });
 
-  it('stand in no file that others can read', async () => {
+  it('appear in no world-readable file', async () => {
     const secrets = [...configuredSecrets(), ...(await generatedSecrets())];
     for (const host of hosts) {
       const found = await world.lab.ssh(
@@ -183,7 +183,7 @@ describe('secrets', () => {
     }
   });
 
-  it('stand in no log, journal or plan, not even in those that only root reads', async () => {
+  it('appear in no log or plan, including those that only root can read', async () => {
     const secrets = [...configuredSecrets(), ...(await generatedSecrets())];
     for (const host of hosts) {
       const inLogs = await world.lab.ssh(

@@ -15,7 +15,7 @@ beforeAll(async () => {
 }, 1_200_000);
 
 describe('a lab-only drill', () => {
-  it('is refused where the configuration does not say that it is a lab, with no override', async () => {
+  it('is refused without lab: true, even with --override', async () => {
     const real = join(world.lab.paths.dir, 'not-a-lab.yaml');
     writeFileSync(real, readFileSync(world.config, 'utf8').replace('lab: true', 'lab: false'), {mode: 0o600});
     const words = ['drill', 'run', 'D14', '--yes', '--confirm', world.lab.name, '--reason', 'test', '--config', real];
@@ -26,7 +26,7 @@ describe('a lab-only drill', () => {
     expect((await world.lab.status()).every(({power}) => power === 'on')).toBe(true);
   });
 
-  it('wants the name of the cluster and a reason; a drill of class P the name of its target', async () => {
+  it('must be confirmed with the cluster name, and a class P drill with the name of its target', async () => {
     const lab = await cli(['drill', 'run', 'D20', '--yes', '--config', world.config]);
     expect(lab.exitCode).toBe(77);
     expect(lab.stderr).toContain(`--confirm ${world.lab.name}`);
@@ -36,17 +36,17 @@ describe('a lab-only drill', () => {
   });
 });
 
-it('on a terminal a drill asks for the name of its target, and another word changes nothing', async () => {
+it('on a terminal a drill asks for the name of its target, and a wrong name changes nothing', async () => {
   const screen = await openScreen({command: [program, 'drill', 'run', 'D11', '--config', world.config]});
   onTestFinished(() => screen.close());
   await screen.see(/type server[23] to confirm:/, 60_000);
   screen.press('yes\r');
   expect(await screen.exited).toBe(77);
-  await screen.see(/that is not server[23]; nothing was changed/);
+  await screen.see(/does not match server[23]; nothing was changed/);
 });
 
 describe('a drill whose console and Runner are killed in the middle', () => {
-  it('is taken back by its target alone', async () => {
+  it('is rolled back by its target automatically', async () => {
     const plan = await cli(['drill', 'run', 'D11', '--dry-run', '--json', '--config', world.config]);
     const target: string = JSON.parse(plan.stdout).target;
     const words = ['--yes', '--confirm', target, '--reason', 'killed', '--config', world.config];

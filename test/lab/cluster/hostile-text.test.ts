@@ -10,7 +10,7 @@ beforeAll(async () => {
   world = await deployedLab();
 }, 1_200_000);
 
-it('hostile job names, database names and unit output stay text, and are nothing that a dry run would change', async () => {
+it('control characters in job names, database names and units are never printed, and a dry run reports no change', async () => {
   const hostile = '\u001b]52;c;aGk=\u0007\u001b[2J\u001b[31mpwned\u009b31m';
   await world.lab.ssh(
     'server1',

@@ -40,13 +40,13 @@ async function sh(host: string, command: string): Promise<string> {
   return stdout;
 }
 
-describe('an account that may only look', () => {
+describe('a read-only account', () => {
   it('has a sudoers file that visudo accepts', async () => {
     for (const host of controllers)
       expect(await sh(host, `visudo -cf /etc/sudoers.d/${account}`)).toContain('parsed OK');
   });
 
-  it('sees everything that root sees: a green cluster, in the same words', async () => {
+  it('gets the same verdicts as root', async () => {
     const asAccount = await statusOf(config);
     expect(asAccount.code).toBe(0);
     const verdicts = (status: typeof world.status) =>
@@ -54,10 +54,10 @@ describe('an account that may only look', () => {
     expect(verdicts(asAccount.status)).toEqual(verdicts(world.status));
   });
 
-  it('watches with the console, and is told of changes as they happen', async () => {
+  it('opens the console with working event streams', async () => {
     const screen = await openScreen({command: [program, '--watch', '--config', config]});
     try {
-      const lines = await screen.see(/✔ ok · may lose 1 more controller[\s\S]*q quit/, 60_000);
+      const lines = await screen.see(/✔ ok · fault tolerance: 1 controller[\s\S]*q quit/, 60_000);
       expect(lines.join('\n')).not.toContain('polled only');
     } finally {
       screen.close();

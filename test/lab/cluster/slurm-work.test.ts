@@ -48,7 +48,7 @@ async function undo(of: CliResult): Promise<void> {
 }
 
 describe('jobs', () => {
-  it('are held, released and held again, each once', async () => {
+  it('are released and held idempotently, and both can be undone', async () => {
     const job = await submit('--hold');
     const released = await act('slurm-job', '--job', job, '--mode', 'release');
     expect(released.stdout).toMatch(changed);
@@ -59,7 +59,7 @@ describe('jobs', () => {
     await undo(await act('slurm-job', '--job', await submit(), '--mode', 'hold'));
   });
 
-  it('are cancelled, not only said to be: running, held and of an array', async () => {
+  it('are cancelled whether they are running, held or an array', async () => {
     for (const more of ['', '--hold', '--array=1-3 --hold']) {
       const job = await submit(more);
       const cancel = () => direct.run('slurm-job', {job, mode: 'cancel'});
@@ -69,7 +69,7 @@ describe('jobs', () => {
     }
   });
 
-  it('are known by the id that squeue prints, however it cuts a list of tasks', async () => {
+  it('are accepted by the ID that squeue prints, even if it truncates the task list', async () => {
     for (const tasks of ['0-100:10%1', '3,7-9,12,18,25,31-33,40,46,52,57,63%4']) {
       const job = await submit(`--hold --array=${tasks}`);
       const printed = (await lab.ssh('server1', `squeue --noheader --jobs=${job} --format=%i`)).stdout.trim();
@@ -82,7 +82,7 @@ describe('jobs', () => {
     }
   });
 
-  it('that nobody knows cannot be held: that is a failure, not a success', async () => {
+  it('with an unknown ID cannot be held, and the command exits 1', async () => {
     const result = await act('slurm-job', '--job', '999999', '--mode', 'hold');
     expect(result.exitCode).toBe(1);
     expect(result.stdout).toMatch(/Invalid job id/);

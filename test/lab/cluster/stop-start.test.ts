@@ -23,7 +23,7 @@ async function on(host: string, command: string): Promise<string> {
 
 const done = async (...words: readonly string[]) => (await acted(lab.config, status.cluster, ...words)).stdout;
 
-it('stop ends with nothing running, the last database node recorded, and the bare mount point unwritable', async () => {
+it('stop leaves no daemon running, records the last database node, and makes the mount point unwritable', async () => {
   await on(
     'server1',
     'mariadb -e "CREATE OR REPLACE TABLE auth_db.kept (id INT PRIMARY KEY); INSERT INTO auth_db.kept VALUES (42)"',
@@ -39,8 +39,8 @@ it('stop ends with nothing running, the last database node recorded, and the bar
   expect(await done('stop')).toMatch(/\b0 changed,/);
 });
 
-it('start comes back from exactly that node, with everything the cluster had', async () => {
-  expect(await done('start')).toMatch(/server1\s+start the last node out as the first/);
+it('start bootstraps from the node that stopped last and keeps all data', async () => {
+  expect(await done('start')).toMatch(/server1\s+bootstrap from the node that stopped last/);
   const row = 'SET SESSION wsrep_sync_wait=7; SELECT id FROM auth_db.kept; DROP TABLE auth_db.kept';
   expect(await on('server2', `mariadb -NBe "${row}"`)).toBe('42');
   expect(await on('server3', 'cat /mnt/glusterfs/kept && rm /mnt/glusterfs/kept')).toBe('kept');

@@ -33,7 +33,7 @@ async function on(host: string, command: string): Promise<string> {
 }
 
 describe('the eight services', () => {
-  it('are ok on every controller, and each through the virtual address', async () => {
+  it('are ok on every controller and through the VIP', async () => {
     const health = await cli(['health', '--config', world.config]);
     expect(health.stdout.match(/\bok \d+ ms\b/g)).toHaveLength(24);
     expect(health.exitCode).toBe(0);
@@ -45,7 +45,7 @@ describe('the eight services', () => {
     }
   });
 
-  it('stand behind a configuration that nginx accepts, and are hardened', async () => {
+  it('have a valid nginx configuration and a hardened unit', async () => {
     for (const host of controllers) {
       expect(await on(host, 'nginx -t')).toContain('test is successful');
       const said = await on(host, "systemd-analyze security --no-pager 'hpcha-web@auth' | tail -1");
@@ -53,7 +53,7 @@ describe('the eight services', () => {
     }
   });
 
-  it('can be read at their ports by controllers alone, and their secrets by root alone', async () => {
+  it('have secrets that only root can read, and are not given the secrets of other services', async () => {
     const modes = await on('server1', "find /etc/hpcha/web/secrets -printf '%m %u %y\\n' | sort -u");
     expect(modes.trim().split('\n')).toEqual(['600 root f', '700 root d']);
     for (const unit of ['jobs', 'files', 'dashboard']) {
@@ -62,7 +62,7 @@ describe('the eight services', () => {
     }
   });
 
-  it('keep their helpers when a lost unit is written again, by a run whose console is killed, and however often the sockets open anew', async () => {
+  it('get a deleted helper socket back from a run whose console is killed, and the socket survives repeated restarts', async () => {
     await on('server1', 'rm /etc/systemd/system/hpcha-peer.socket');
     const start = startCli(['start', '--phase', '6', '--yes', '--config', world.config]);
     const runId = /^run ([0-9a-f]+):/.exec(await start.untilLine(/^run [0-9a-f]+:/))?.[1] ?? '';
@@ -71,7 +71,7 @@ describe('the eight services', () => {
     const {runs} = JSON.parse((await cli(['runs', 'list', '--json', '--config', world.config])).stdout);
     expect(runs).toContainEqual(expect.objectContaining({runId, state: 'running'}));
     const again = await cli(['runs', 'attach', runId, '--config', world.config]);
-    expect(again.stdout).toContain('listen anew for the helpers if their sockets have changed');
+    expect(again.stdout).toContain('restart the helper sockets if their units changed');
     expect(again.stdout + again.stderr).toMatch(/[1-9]\d* changed, \d+ unchanged, 0 failed/);
     expect(again.exitCode).toBe(0);
     // Four in ten failed with "address in use", as systemd's own children still held the old socket.
@@ -94,7 +94,7 @@ describe('signing in', () => {
     expect(answer.headers['strict-transport-security']).toMatch(/^max-age=\d+/);
   });
 
-  it('gets slower with wrong passwords, for the right one as well, until an administrator lifts it', async () => {
+  it('locks the account after wrong passwords until an administrator unlocks it', async () => {
     const guessed = await person(admin, {name: 'guessed', role: 'user', unix: null});
     const guesser = new WebVisitor(vip);
     const statuses: number[] = [];
@@ -112,7 +112,7 @@ describe('signing in', () => {
     await guesser.expect(200, 'POST', '/api/auth/login', right);
   });
 
-  it('holds on every controller, and ends on every controller', async () => {
+  it('creates a session that is valid on every controller, and signing out revokes it everywhere', async () => {
     const leaver = new WebVisitor(vip);
     await leaver.signIn(plain.name, plain.password);
     const {status} = world;
@@ -131,8 +131,8 @@ describe('signing in', () => {
   });
 });
 
-describe('what is refused', () => {
-  it('a user at the administrators’ routes, by the API itself', async () => {
+describe('the API refuses', () => {
+  it('a user on the routes for administrators', async () => {
     for (const [method, path] of [
       ['GET', '/api/auth/users'],
       ['GET', '/api/monitoring/actions'],
@@ -147,7 +147,7 @@ describe('what is refused', () => {
     await plain.visitor.expect(403, 'PATCH', `/api/auth/users/${plain.id}`, {json: {role: 'admin'}});
   });
 
-  it('a change without the page’s own token, or from another site', async () => {
+  it('a change without a CSRF token or from another origin', async () => {
     const path = `/api/auth/users/${plain.id}`;
     const json = {displayName: 'changed'};
     await admin.visitor.expect(403, 'PATCH', path, {json, csrf: false});
@@ -156,7 +156,7 @@ describe('what is refused', () => {
     await admin.visitor.expect(200, 'PATCH', path, {json: {displayName: ''}, headers: {origin: `https://${vip}`}});
   });
 
-  it('a token that nobody signed, that another key signed, or whose claims were changed', async () => {
+  it('a token that is unsigned, signed with another key, or has modified claims', async () => {
     const [header = '', claims = '', signature = ''] = (admin.visitor.cookies.get('__Host-hpcha_access') ?? '').split(
       '.',
     );
@@ -181,13 +181,13 @@ describe('what is refused', () => {
     expect(statuses).toEqual({right: [200, 200], none: [401, 401], otherKey: [401, 401], changed: [401, 401]});
   });
 
-  it('a body that is larger than any request of that service', async () => {
+  it('a body above the size limit of the service', async () => {
     const body = Buffer.alloc(2 * 1024 * 1024, 0x20);
     const headers = {'content-type': 'application/json'};
     await new WebVisitor(vip).expect(413, 'POST', '/api/auth/login', {body, headers});
   });
 
-  it('what controllers say to each other, from outside', async () => {
+  it('an internal route requested from outside', async () => {
     await new WebVisitor(vip).expect(404, 'GET', '/internal/snapshot');
   });
 });

@@ -58,7 +58,7 @@ async function held(host: string, atFirst: boolean): Promise<readonly (readonly 
 }
 
 describe('failover-vip on real controllers', () => {
-  it('moves the address where it is told to within 300 ms at 50 Hz, and never has two owners', async () => {
+  it('moves the VIP to the target with at most 300 ms of downtime, and never has two owners', async () => {
     const from = await ownerNow();
     const to = hosts.find((host) => host !== from) ?? 'server1';
     for (const host of hosts) await watchAddress(host);
@@ -67,7 +67,7 @@ describe('failover-vip on real controllers', () => {
       ...['--yes', '--confirm', to, '--reason', 'a test of the move'],
     ]);
     expect(result.exitCode, result.stdout + result.stderr).toBe(0);
-    const gap = /longest gap (\d+) ms in (\d+) answers/.exec(result.stdout);
+    const gap = /longest downtime (\d+) ms \((\d+) ping replies/.exec(result.stdout);
     expect(Number(gap?.[2])).toBeGreaterThan(20);
     expect(Number(gap?.[1])).toBeLessThanOrEqual(300);
     expect(await ownerNow()).toBe(to);
@@ -91,7 +91,7 @@ describe('failover-vip on real controllers', () => {
     await untilCalm(lab.config);
   });
 
-  it('reports an address that a killed keepalived left behind within 3 s, and repair-vip ends it', async () => {
+  it('reports the orphaned VIP of a killed keepalived within 3 s, and repair-vip removes it', async () => {
     const from = await ownerNow();
     onTestFinished(async () => {
       // Also when an expectation failed: the tests after this one need the daemon.
@@ -166,10 +166,10 @@ describe('two operators', () => {
   });
 });
 
-describe('the audit journal', () => {
-  it('is on the console and on every controller, agrees, and holds no secret', async () => {
+describe('the audit log', () => {
+  it('is consistent on the console and all controllers, and contains no secret', async () => {
     const verified = await cli(['journal', 'verify', '--config', lab.config]);
-    expect(verified.stdout).toMatch(/4 copies are whole and agree/);
+    expect(verified.stdout).toMatch(/all 4 replicas of the audit log are intact and consistent/);
     const {stdout} = await lab.ssh('server2', 'cat /var/log/hpcha/audit.jsonl; stat -c %a /var/log/hpcha/audit.jsonl');
     expect(stdout.trimEnd().endsWith('640')).toBe(true);
     const secrets = await lab.ssh(
@@ -180,7 +180,7 @@ describe('the audit journal', () => {
       expect(stdout).not.toContain(secret);
   });
 
-  it('shows a copy in which a word was changed, and one whose end was cut off', async () => {
+  it('fails verification if a replica was modified or truncated', async () => {
     const file = '/var/log/hpcha/audit.jsonl';
     await lab.ssh('server3', `cp -a ${file} /root/audit.kept; sed -i 's/a test of the move/nothing at all/' ${file}`);
     const changed = await cli(['journal', 'verify', '--config', lab.config]);
@@ -188,9 +188,9 @@ describe('the audit journal', () => {
     const cut = await cli(['journal', 'verify', '--config', lab.config]);
     await lab.ssh('server3', `cp -a /root/audit.kept ${file}`);
     expect(changed.exitCode).toBe(2);
-    expect(changed.stdout).toMatch(/server3, line \d+: run \w+ was changed after it was written/);
+    expect(changed.stdout).toMatch(/server3, line \d+: the entry of run \w+ was modified after it was written/);
     expect(cut.exitCode).toBe(2);
-    expect(cut.stdout).toMatch(/server3: \S+ remembers a line/);
+    expect(cut.stdout).toMatch(/server3: an entry from before run \w+ is missing or was rewritten/);
   });
 });
 

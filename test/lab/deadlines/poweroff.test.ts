@@ -17,7 +17,7 @@ beforeAll(async () => {
   world = await deployedLab();
   keeper = spawn(program, keeping(), {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
   watching = await openScreen({command: [program, '--watch', '--config', world.config]});
-  await watching.see(/✔ ok · may lose 1 more controller[\s\S]*q quit/, 60_000);
+  await watching.see(/✔ ok · fault tolerance: 1 controller[\s\S]*q quit/, 60_000);
 }, 1_200_000);
 
 afterAll(async () => {
@@ -32,11 +32,11 @@ const isLoss = (verdict: string | undefined): boolean => verdict === 'warning' |
 
 async function lossOnScreen(): Promise<{readonly tookMs: number; readonly firstLine: string}> {
   const since = performance.now();
-  const lines = await watching.see(/[?✖] server3 [\s\S]*lost/, 10_000);
+  const lines = await watching.see(/[?✖] server3 [\s\S]*host down/, 10_000);
   return {tookMs: performance.now() - since, firstLine: lines[0] ?? ''};
 }
 
-it('status --keep answers from what is watched, with its age, and never over a fault', async () => {
+it('status --keep returns a cached status with its age, but queries again after a fault', async () => {
   await expect
     .poll(keptStatus, {timeout: 90_000, interval: 1000})
     .toMatchObject({verdict: 'ok', evidenceAgeMs: expect.any(Number)});
@@ -47,7 +47,7 @@ it('status --keep answers from what is watched, with its age, and never over a f
   await untilGreen(world.config, 60_000);
 }, 180_000);
 
-it('status judges a controller whose sshd hangs in 6 s', async () => {
+it('status reports a controller with a hung sshd within 6 s', async () => {
   const {code, status, tookMs} = await withHungSshd(world.lab, 'server2', () => statusOf(world.config));
   expect(tookMs).toBeLessThan(6000);
   // Its peers hear it, so it is no mystery.
@@ -56,7 +56,7 @@ it('status judges a controller whose sshd hangs in 6 s', async () => {
 });
 
 describe('after lab poweroff server3', () => {
-  it('console and status show it in 6 s, judge each service’s loss, and find the VIP on exactly one of the others', async () => {
+  it('console and status report it within 6 s, every service is degraded, and one other controller holds the VIP', async () => {
     await world.lab.poweroff('server3');
     const [screen, first] = await Promise.all([lossOnScreen(), statusOf(world.config)]);
     expect(screen.tookMs).toBeLessThan(6000);
@@ -84,14 +84,14 @@ describe('after lab poweroff server3', () => {
     expect(seen.status.vip.owners).toEqual([expect.stringMatching(/^server[12]$/)]);
   });
 
-  it('the console lives on and opens what is left of a service', async () => {
-    await watching.see(/may lose NO more controller[\s\S]*server3 is gone/, 30_000);
+  it('the console keeps running and opens the page of a degraded service', async () => {
+    await watching.see(/fault tolerance: 0 controllers[\s\S]*server3 (is|has been) down or isolated/, 30_000);
     watching.press('2');
     await watching.see(/ mariadb .*2 of 3 Synced/);
     watching.press('\x1b');
   });
 
-  it('the console in --watch changes nothing while the controller comes back, whatever 5,000 keys and pastes it is given', async () => {
+  it('the console with --watch starts no run on 5,000 keys and pastes while the controller boots', async () => {
     const booted = world.lab.poweron('server3');
     const before = (await cli(['runs', 'list', '--json'])).stdout;
     const keys = [...'yoprjkGgftacsn1234567? yyoopp', '\r', '\x1b', '\t', '\x7f', '\x1b[A', '\x1b[B'];
@@ -112,9 +112,9 @@ describe('after lab poweroff server3', () => {
     await booted;
   });
 
-  it('is green again after poweron, without help', async () => {
+  it('the cluster recovers automatically after poweron', async () => {
     const status = await untilGreen(world.config, 180_000);
     expect(status.controllers['server3']?.reach).toBe('seen');
-    await watching.see(/✔ ok · may lose 1 more controller/, 30_000);
+    await watching.see(/✔ ok · fault tolerance: 1 controller/, 30_000);
   });
 });

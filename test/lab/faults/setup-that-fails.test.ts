@@ -99,23 +99,23 @@ const wrongFiles: readonly Wrong[] = [
     title: 'two vip_owners',
     change: (text) => text.replace('vip_owner: false', 'vip_owner: true'),
     code: 78,
-    says: /all vip_owner/,
+    says: /vip_owner is set on more than one controller/,
   },
   {
     title: 'duplicate addresses',
     change: (text) => text.replace(/(\d+\.\d+\.\d+)\.102/, '$1.103'),
     code: 78,
-    says: /is also the address of/,
+    says: /is also the IP address of/,
   },
   {
     title: 'a VIP in no controller network',
     change: (text) => text.replace(/vip: \d+\.\d+\.\d+\.100/, 'vip: 192.0.2.1'),
     code: 78,
-    says: /in no controller's network/,
+    says: /not in the subnet of any controller/,
   },
 ];
 
-describe('a wrong file', () => {
+describe('an invalid configuration file', () => {
   it.each(wrongFiles)('$title: every command exits 78, names line and fix', async ({change, code, says}) => {
     const wrong = variant(change);
     for (const command of [['setup', '--yes'], ['status'], ['start', '--phase', '1', '--yes']]) {
@@ -126,13 +126,13 @@ describe('a wrong file', () => {
     }
   });
 
-  it('that is not there', async () => {
+  it('that does not exist exits 78 and suggests config init', async () => {
     const result = await cli(['setup', '--yes', '--config', join(directory, 'none.yaml')]);
     expect(result.exitCode).toBe(78);
     expect(result.stderr).toContain('config init');
   });
 
-  it('that others can read', async () => {
+  it('that others can read exits 78 and suggests chmod', async () => {
     const wrong = variant((text) => `${text}\n# same\n`);
     chmodSync(wrong, 0o640);
     const result = await cli(['setup', '--yes', '--config', wrong]);
@@ -141,7 +141,7 @@ describe('a wrong file', () => {
   });
 });
 
-describe('a host that does not let us in', () => {
+describe('a host that cannot be logged in to', () => {
   it('wrong ssh key: setup exits 69 and says which keys were tried', async () => {
     const key = join(directory, 'other_key');
     execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key]);
@@ -152,7 +152,7 @@ describe('a host that does not let us in', () => {
     expect(result.stderr).toMatch(/key|publickey/);
   });
 
-  it('unknown host key: refused, with what to do', async () => {
+  it('unknown host key: setup exits 69 and explains how to add it', async () => {
     const empty = join(directory, 'empty_known_hosts');
     writeFileSync(empty, '');
     const wrong = variant((text) => text.replace(/known_hosts: .*/, `known_hosts: ${empty}`));
@@ -175,7 +175,7 @@ describe('a host that does not let us in', () => {
     expect(result.stderr).toMatch(new RegExp(`${changed}:\\d+`));
   });
 
-  it('host refused: says so in words', async () => {
+  it('connection refused: setup exits 69 and reports it', async () => {
     const wrong = variant((text) => text.replace(/^ssh:\n/m, 'ssh:\n  port: 2\n'));
     const result = await cli(['setup', '--yes', '--config', wrong]);
     expect(result.exitCode).toBe(69);
@@ -189,7 +189,7 @@ describe('a host that does not let us in', () => {
   });
 });
 
-it('a dry run shows all that would be written but no password; nothing so far has changed anything anywhere', async () => {
+it('a dry run shows file contents without passwords, and no test so far has changed a host', async () => {
   const {exitCode, stdout, stderr} = await cli(['setup', '--dry-run', '--json', '--config', lab.config]);
   expect([exitCode, stdout]).toEqual([0, expect.stringContaining('requirepass')]);
   const passwords = Object.values(parse(readFileSync(lab.config, 'utf8')).environment).map(String);
@@ -232,7 +232,7 @@ describe('packages', () => {
 
   const units = 'mariadb redis-server slurmctld munge keepalived glusterd chrony nginx';
 
-  it('that ship services start none of them, and nothing is left that would keep them from starting', async () => {
+  it('are installed without starting or enabling their services, and no policy-rc.d remains', async () => {
     await applyOperation(wanted, acting('server1'), AbortSignal.timeout(300_000));
     const states = await lab.ssh('server1', `systemctl is-active ${units}`);
     expect(states.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'inactive'));
@@ -268,7 +268,7 @@ describe('packages', () => {
     expect((await lab.ssh('server3', 'dpkg --audit')).stdout.trim()).toBe('');
   });
 
-  it('that were killed in the midst of their own unpacking are unpacked again', async () => {
+  it('that were interrupted while unpacking are reinstalled', async () => {
     const torn = {logrotate: 'half-installed', 'perl-base': 'unpacked'};
     const edits = Object.entries(torn).map(
       ([name, state]) => `-e '/^Package: ${name}$/,/^$/s/^Status: .*/Status: install reinstreq ${state}/'`,
@@ -280,7 +280,7 @@ describe('packages', () => {
   });
 });
 
-describe('a controller that cannot take it', () => {
+describe('a controller on which packages cannot be installed', () => {
   it('a full disk on one controller: setup stops, names the controller and the disk', async () => {
     await lab.ssh(
       'server2',
@@ -296,7 +296,7 @@ describe('a controller that cannot take it', () => {
     }
   });
 
-  it('an apt source that is gone: setup stops and says so', async () => {
+  it('a missing apt source: setup stops and reports it', async () => {
     // server2, whose disk was full a moment ago, still lacks its packages; the others have finished theirs.
     await lab.ssh(
       'server2',
@@ -311,7 +311,7 @@ describe('a controller that cannot take it', () => {
 });
 
 describe('power-off of a controller during setup', () => {
-  it('stops with a clear account of what is true now', async () => {
+  it('stops the run and reports the host and the step counts', async () => {
     const setup = startCli(['setup', '--yes', '--config', config]);
     await setup.untilLine(/phase 2/);
     await lab.poweroff('server3');

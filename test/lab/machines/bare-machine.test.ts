@@ -14,7 +14,7 @@ const name = 'labbare';
 const root = labRoot(process.env);
 const quiet = (): void => undefined;
 const executable = resolve(import.meta.dirname, '../../../dist/package/hpcha-tui');
-const manual = readFileSync(resolve(import.meta.dirname, '../../../docs/installation.md'), 'utf8');
+const manual = readFileSync(resolve(import.meta.dirname, '../../../docs/install/packages.md'), 'utf8');
 /** Nothing of the machine may be found by accident: no PATH, no variable of a shell. */
 const alone = 'env -i PATH=/nonexistent /root/hpcha-tui';
 
@@ -42,7 +42,7 @@ async function onBare(command: string): Promise<string> {
 }
 
 describe('the single executable', () => {
-  it('finds all its libraries on a machine without Node and without anything of the stack', async () => {
+  it('needs only base libraries on a host without Node or cluster services', async () => {
     expect(
       (await lab.ssh('server1', 'command -v node npm mariadb redis-server gluster squeue nginx')).exitCode,
     ).not.toBe(0);
@@ -57,7 +57,7 @@ describe('the single executable', () => {
     expect(packages.split('\n').filter((one) => !['libc6', 'libgcc-s1', 'libstdc++6'].includes(one))).toEqual([]);
   });
 
-  it('starts, checks a configuration and serves a page, alone', async () => {
+  it('prints its version, creates a configuration and serves a page in an empty environment', async () => {
     expect(await onBare(`${alone} version`)).toContain(version);
     expect(await onBare(`cd /root && ${alone} config init >/dev/null && ls -l my_multihead_cluster.yaml`)).toMatch(
       /^-rw-------/,

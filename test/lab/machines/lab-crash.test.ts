@@ -65,7 +65,7 @@ const moments: readonly (readonly [string, number, (said: string) => boolean])[]
 ];
 
 describe('a lab whose `up` was killed with SIGKILL', () => {
-  it.each(moments)('%s: down removes everything, whatever had been made', async (_, delay, when) => {
+  it.each(moments)('%s: down removes everything that was created', async (_, delay, when) => {
     await killedUp('SIGKILL', delay, when);
     const index = indexNow();
     if (index === undefined) {
@@ -76,7 +76,7 @@ describe('a lab whose `up` was killed with SIGKILL', () => {
     expect(await remainsOf(index, name, paths.dir)).toEqual([]);
   });
 
-  it('is brought up by the next `up`, which clears the remains first', async () => {
+  it('is started by the next `up`, which first removes the leftovers', async () => {
     await killedUp('SIGKILL', 60_000, (said) => said.includes('network:'));
     const state = await bringUp({root, name, controllers: 2, compute: 0, traits: ['quick'], progress: quiet});
     const lab = await openLab(name);
@@ -86,8 +86,8 @@ describe('a lab whose `up` was killed with SIGKILL', () => {
   });
 });
 
-describe('a lab whose processes are gone', () => {
-  it('is seen as lost, and `up` boots it again', async () => {
+describe('a lab whose processes were killed', () => {
+  it('is reported as lost, and `up` boots it again', async () => {
     const state = await bringUp({root, name, controllers: 2, compute: 0, traits: ['quick'], progress: quiet});
     for (const machine of state.machines) process.kill(machine.leader?.pid ?? 0, 'SIGKILL');
     const lab = await openLab(name);
@@ -99,8 +99,8 @@ describe('a lab whose processes are gone', () => {
   });
 });
 
-describe('a machine that somebody entered', () => {
-  it('goes down although the one who entered was stopped together with what it ran', async () => {
+describe('a host that was entered with nsenter', () => {
+  it('shuts down although the nsenter process is stopped', async () => {
     const state = await bringUp({root, name, controllers: 1, compute: 0, traits: ['quick'], progress: quiet});
     const leader = state.machines[0]?.leader?.pid ?? -1;
     const entrant = spawn(

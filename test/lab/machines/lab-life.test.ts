@@ -36,7 +36,7 @@ async function onServer1(command: string): Promise<string> {
   return stdout.trim();
 }
 
-describe('a machine of the lab', () => {
+describe('a lab host', () => {
   it('is a booted Debian with nothing failed, its own identity and a /data that is no overlay', async () => {
     expect(await onServer1('systemctl is-system-running')).toBe('running');
     expect(await onServer1('systemctl --failed --no-legend')).toBe('');
@@ -50,7 +50,7 @@ describe('a machine of the lab', () => {
     expect(new Set(ids.map((answer) => answer.stdout)).size).toBe(3);
   });
 
-  it('has a journal that survives, no policy-rc.d, no way outside and only the lab’s packages', async () => {
+  it('has a persistent systemd journal, no policy-rc.d, no default route and only the lab’s package source', async () => {
     expect(await onServer1('test -e /usr/sbin/policy-rc.d || echo none')).toBe('none');
     expect(await onServer1('ip route show default')).toBe('');
     expect(await onServer1('find /etc/apt/sources.list /etc/apt/sources.list.d -type f -exec cat {} +')).toBe(
@@ -77,7 +77,7 @@ describe('a machine of the lab', () => {
     expect(withIt.stdout.trim()).toBe('0');
   });
 
-  it('has a disk of its own: filling it leaves the host and the other machines alone', async () => {
+  it('cannot allocate more than its own disk, and other hosts are unaffected', async () => {
     const {exitCode} = await lab.ssh('server2', 'fallocate -l 20G /root/big');
     expect(exitCode).not.toBe(0);
     expect(
@@ -86,7 +86,7 @@ describe('a machine of the lab', () => {
     await lab.ssh('server2', 'rm -f /root/big');
   });
 
-  it('keeps the YAML with its passwords readable by its owner only', () => {
+  it('keeps the configuration and the key readable only by their owner', () => {
     expect(statSync(lab.config).mode & 0o077).toBe(0);
     expect(statSync(lab.paths.key).mode & 0o077).toBe(0);
   });
@@ -105,7 +105,7 @@ async function watchedConnection(address: string): Promise<{socket: Socket; even
 }
 
 describe('power', () => {
-  it('off is honest: a peer with an open connection sees neither FIN nor RST, only silence', async () => {
+  it('off sends neither FIN nor RST to a peer with an open connection', async () => {
     const address = (await lab.state()).machines.find((machine) => machine.name === 'server2')?.address ?? '';
     const {socket, events} = await watchedConnection(address);
     await lab.poweroff('server2');
@@ -139,7 +139,7 @@ describe('power', () => {
     }
   });
 
-  it('on for a machine that runs, and off for one that does not, change nothing', async () => {
+  it('on for a running host and off for a stopped host change nothing', async () => {
     const before = (await lab.status()).find((machine) => machine.name === 'server1')?.leader;
     await lab.poweron('server1');
     expect((await lab.status()).find((machine) => machine.name === 'server1')?.leader).toBe(before);
@@ -149,7 +149,7 @@ describe('power', () => {
     expect((await lab.status()).every((machine) => machine.ssh)).toBe(true);
   });
 
-  it('names the machines there are when asked for another', async () => {
+  it('off of an unknown host fails and lists the existing hosts', async () => {
     await expect(lab.poweroff('server9')).rejects.toMatchObject({
       code: 'usage',
       hint: expect.stringContaining('server1, server2, node001'),
@@ -157,8 +157,8 @@ describe('power', () => {
   });
 });
 
-describe('cables', () => {
-  it('cut leaves the machine running and nobody hears it; mend lets it back in', async () => {
+describe('network links', () => {
+  it('cut leaves the host running but unreachable, and mend reconnects it', async () => {
     const ping = async (): Promise<number> => (await lab.ssh('server1', `ping -c1 -W1 -q ${address}`)).exitCode;
     const server2 = (await lab.state()).machines.find((machine) => machine.name === 'server2');
     const address = server2?.address ?? '';
@@ -189,35 +189,32 @@ describe('cables', () => {
   });
 });
 
-describe('copies', () => {
-  it.each([false, true])(
-    'bring back files, modes and extended attributes of all machines (orderly: %s)',
-    async (orderly) => {
-      await onServer1(
-        'echo green > /data/state && chmod 640 /data/state && ln -sf state /data/link && echo here > /etc/lab-mark',
-      );
-      await lab.save('green', orderly);
-      expect((await lab.status()).every((machine) => machine.power === 'on' && machine.ssh)).toBe(true);
-      await onServer1('rm -f /data/state /etc/lab-mark; echo red > /data/other');
-      await lab.poweroff('server2');
-      const started = performance.now();
-      await lab.restore('green');
-      expect(performance.now() - started).toBeLessThan(60_000);
-      expect(
-        await onServer1('cat /data/link /etc/lab-mark; stat -c %a /data/state; test -e /data/other || echo gone'),
-      ).toBe('green\nhere\n640\ngone');
-      expect((await lab.status()).every((machine) => machine.power === 'on' && machine.ssh)).toBe(true);
-    },
-  );
+describe('saves', () => {
+  it.each([false, true])('restore files, modes and symbolic links on all hosts (orderly: %s)', async (orderly) => {
+    await onServer1(
+      'echo green > /data/state && chmod 640 /data/state && ln -sf state /data/link && echo here > /etc/lab-mark',
+    );
+    await lab.save('green', orderly);
+    expect((await lab.status()).every((machine) => machine.power === 'on' && machine.ssh)).toBe(true);
+    await onServer1('rm -f /data/state /etc/lab-mark; echo red > /data/other');
+    await lab.poweroff('server2');
+    const started = performance.now();
+    await lab.restore('green');
+    expect(performance.now() - started).toBeLessThan(60_000);
+    expect(
+      await onServer1('cat /data/link /etc/lab-mark; stat -c %a /data/state; test -e /data/other || echo gone'),
+    ).toBe('green\nhere\n640\ngone');
+    expect((await lab.status()).every((machine) => machine.power === 'on' && machine.ssh)).toBe(true);
+  });
 
-  it('name the saves there are when asked for another, and refuse a tag that is a path', async () => {
+  it('are listed when an unknown one is requested, and a tag that is a path is refused', async () => {
     await expect(lab.restore('blue')).rejects.toMatchObject({code: 'usage', hint: expect.stringContaining('green')});
     await expect(lab.save('../x')).rejects.toMatchObject({code: 'usage'});
   });
 });
 
 describe('up and down', () => {
-  it('up again changes nothing: every machine keeps its PID 1, the YAML its bytes', async () => {
+  it('a second up restarts no host and leaves the configuration unchanged', async () => {
     const leaders = (await lab.status()).map((machine) => machine.leader);
     const yaml = readFileSync(lab.config, 'utf8');
     await bringUp({root, name, progress});
@@ -235,7 +232,7 @@ describe('up and down', () => {
     await expect(bringUp({root, name, controllers: 1, progress})).rejects.toMatchObject({code: 'refused'});
   });
 
-  it('down keeps the disks and leaves nothing on the host; up boots them again', async () => {
+  it('down keeps the disks and leaves nothing in the kernel, and up boots the disks again', async () => {
     await onServer1('echo stays > /data/stays');
     await takeDown(root, name, false, progress);
     expect(await remainsOf(index, name, lab.paths.dir)).toEqual([]);

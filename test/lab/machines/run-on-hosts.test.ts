@@ -46,7 +46,7 @@ function request(opId: string) {
 }
 
 describe('the lock', () => {
-  it('is held by one: the second is told who, since when, what and why', async () => {
+  it('refuses a second caller and reports its holder, action, start time and reason', async () => {
     const lock = await acquireLock(request('aaaa01'), permit, soon());
     expect(lock.hosts).toEqual(names);
     const second = acquireLock(request('aaaa02'), permit, soon());
@@ -70,7 +70,7 @@ describe('the lock', () => {
     ).toEqual([]);
   });
 
-  it('goes to exactly one of many that ask at the same moment', async () => {
+  it('is granted to exactly one of several concurrent callers', async () => {
     // In one of five rounds nobody got it, while those who were refused looked who has it.
     for (let round = 0; round < 6; round += 1) {
       const asked = await Promise.allSettled(
@@ -84,7 +84,7 @@ describe('the lock', () => {
     await after.release(soon());
   });
 
-  it('outlives the connections of its Runner, is then orphaned, and is released on purpose only', async () => {
+  it('survives the disconnection of its Runner, becomes orphaned, and is released only explicitly', async () => {
     const own = openTransport(config, {secrets});
     const first = {...request('cccc01'), controllers: names.map((host) => own.connection(host))};
     await acquireLock(first, permit, soon());
@@ -106,7 +106,7 @@ describe('the lock', () => {
     await next.release(soon());
   });
 
-  it('is gone on a controller that lost its power, and that alone does not end the run', async () => {
+  it('stays held when one controller loses power', async () => {
     const lock = await acquireLock(request('dddd01'), permit, soon());
     await lab.poweroff('server3');
     expect(await lock.heartbeat('working', 6_000)).toEqual({kind: 'held'});
@@ -118,7 +118,7 @@ describe('the lock', () => {
 });
 
 describe('a long command', () => {
-  it('survives a cut cable, and its end is seen when the cable is mended', async () => {
+  it('survives a cut link, and its exit code is read after the link is restored', async () => {
     const lines: string[] = [];
     const job = runJob(
       'for i in 1 2 3 4 5 6 7 8 9; do echo "turn $i"; sleep 2; done; exit 7',
@@ -127,7 +127,7 @@ describe('a long command', () => {
     );
     await expect.poll(() => lines.some((line) => line.startsWith('turn')), {timeout: 20_000}).toBe(true);
     await lab.cut('server1');
-    await expect.poll(() => lines.some((line) => line.includes('connecting again')), {timeout: 30_000}).toBe(true);
+    await expect.poll(() => lines.some((line) => line.includes('reconnecting')), {timeout: 30_000}).toBe(true);
     await lab.mend('server1');
     expect(await job).toMatchObject({exitCode: 7, tail: expect.stringContaining('turn 9')});
     expect((await lab.ssh('server1', 'ls -A /run/hpcha/jobs')).stdout.trim()).toBe('');

@@ -92,7 +92,7 @@ describe('as root', () => {
     look(['cat', '/etc/machine-id'], {privileged: false}),
   ];
 
-  it('answers eight looks at once, on a new connection and on a kept one (figures are printed)', async () => {
+  it('runs eight reads concurrently on a new and on a reused connection, and prints the timings', async () => {
     const colds: number[] = [];
     for (let round = 0; round < 3; round += 1) {
       const cold = await timed(() => connect().reader.readAll(eight, never));
@@ -113,7 +113,7 @@ describe('as root', () => {
     expect(Math.min(...warm)).toBeLessThan(12 * Math.max(...one));
   });
 
-  it("thirty looks at once stay within sshd's MaxSessions", async () => {
+  it('runs thirty concurrent reads without exceeding the MaxSessions of sshd', async () => {
     const {reader} = connect();
     const answers = await Promise.all(
       Array.from({length: 30}, (_, n) => reader.read(look(['echo', String(n)], {timeoutMs: 15_000}), never)),
@@ -121,7 +121,7 @@ describe('as root', () => {
     expect(answers.map((output) => output.stdout.trim())).toEqual(Array.from({length: 30}, (_, n) => String(n)));
   });
 
-  it('knows who it is, how far away the host is and that its clock is ours', async () => {
+  it('reports the user and a small clock offset on ping', async () => {
     const {reader} = connect();
     await reader.ping(never);
     const pong = await reader.ping(never);
@@ -129,7 +129,7 @@ describe('as root', () => {
     expect(Math.abs(pong.clockOffsetMs)).toBeLessThan(250);
   });
 
-  it('writes a file with mode and owner and reads it back; a full disk leaves the old one whole and says so', async () => {
+  it('writes a file with mode and owner, and keeps the old file if the disk is full', async () => {
     const {writer, inspector} = connect();
     const file = {path: '/etc/hpcha-test', content: 'a secret\n', mode: '0640', owner: 'mysql', group: 'adm'};
     await writer.writeFile(file, permit, never);
@@ -158,7 +158,7 @@ describe('as root', () => {
     await writer.run(['umount', '/mnt/tiny'], permit, {timeoutMs: 5000}, never);
   });
 
-  it('a change gives out its lines while it runs, its exit code, and goes to another account', async () => {
+  it('runs a command as another user, streams its lines, returns its exit code and enforces the timeout', async () => {
     const {writer} = connect();
     const lines: string[] = [];
     const output = await writer.run(
@@ -183,7 +183,7 @@ describe('as root', () => {
 });
 
 describe('SQL', () => {
-  it('answers over the socket in a few milliseconds, as text that is safe to show', async () => {
+  it('returns rows over the socket within milliseconds, without control characters', async () => {
     const {reader} = connect();
     const [row] = await reader.query(
       "SELECT 18446744073709551615 AS big, NULL AS nil, 'a\x1b[31mb' AS hostile, CAST('2026-01-02' AS DATE) AS day",
@@ -198,7 +198,7 @@ describe('SQL', () => {
     expect(Math.min(...warm)).toBeLessThan(10);
   });
 
-  it('the server itself refuses a reader that would write in a way that no guard sees', async () => {
+  it('refuses a write that a reader hides in a stored function', async () => {
     const {reader, writer} = connect();
     for (const statement of [
       'CREATE DATABASE IF NOT EXISTS guarded',
@@ -214,7 +214,7 @@ describe('SQL', () => {
     expect(await reader.query('SELECT COUNT(*) AS n FROM guarded.t', never)).toEqual([{n: '0'}]);
   });
 
-  it('a hung statement is a timeout, its connection is thrown away, and the next is answered', async () => {
+  it('times out a hung statement and runs the next one on a new connection', async () => {
     const {writer} = connect();
     await writer.sql('SELECT 1 AS n', permit, never);
     const {value, ms} = await timed(() => failure(writer.sql('SELECT SLEEP(30)', permit, never, {timeoutMs: 400})));
@@ -232,7 +232,7 @@ describe('SQL', () => {
     expect(JSON.stringify(error) + error.stack).not.toContain(password);
   });
 
-  it('a stopped server is missing, and a restarted one is found again', async () => {
+  it('reports a stopped server as missing, and reconnects after a restart', async () => {
     const {reader} = connect();
     await reader.query('SELECT 1 AS n', never);
     await lab.ssh('server1', 'systemctl stop mariadb', {timeoutMs: 60_000});
@@ -246,7 +246,7 @@ describe('SQL', () => {
 });
 
 describe('Redis', () => {
-  it('answers, logs in where there is a password, and is found again after a restart', async () => {
+  it('authenticates when a password is set, and reconnects after a restart', async () => {
     const {reader, writer} = connect();
     expect(await reader.redis(6379, ['ROLE'], never)).toEqual(['master', 0, []]);
     const password = loaded.secrets.get('redis.password')?.reveal() ?? '';
@@ -296,7 +296,7 @@ describe.each([
     expect(asked.count).toBe(questions);
   });
 
-  it('asks the SQL server with the monitoring account, and changes it through the client', async () => {
+  it('queries MariaDB with the monitoring account and writes through the mariadb client', async () => {
     const {reader, inspector, writer} = connect({user});
     await writer.run(['mkdir', '-p', '-m', '0700', '/etc/hpcha/secrets'], permit, {timeoutMs: 5000}, never);
     await writer.sql(
@@ -324,13 +324,13 @@ describe.each([
 });
 
 describe('secrets', () => {
-  it('a wrong password is asked for three times, refused with words, and not tried again', async () => {
+  it('a wrong sudo password is requested three times and then not retried', async () => {
     const asked = {count: 0};
     const {inspector} = connect({user: 'operator2'}, asked, new Secret('wrong'));
     for (let round = 0; round < 2; round += 1) {
       expect(await failure(inspector.inspect(['id'], {timeoutMs: 5000}, never))).toMatchObject({
         code: 'auth',
-        what: expect.stringContaining('did not accept'),
+        what: expect.stringContaining('sudo rejected the password'),
       });
     }
     expect(asked.count).toBe(3);
@@ -362,7 +362,7 @@ describe('secrets', () => {
     rmSync(path);
   });
 
-  it('an account that sudo allows only one look can do that look and nothing else', async () => {
+  it('an account that sudo allows one command can run only that command', async () => {
     const script = [
       'id operator3 >/dev/null 2>&1 || useradd --create-home --shell /bin/sh operator3',
       'install -d -m 700 -o operator3 ~operator3/.ssh && install -m 600 -o operator3 ~operator1/.ssh/authorized_keys ~operator3/.ssh/',
@@ -391,7 +391,7 @@ describe('host keys', () => {
     const error = await failure(connect({known_hosts: changed}).reader.ping(never));
     expect(error).toMatchObject({
       code: 'host-key',
-      what: expect.stringMatching(/SHA256:.*changed:\d+ holds .*SHA256:/),
+      what: expect.stringMatching(/SHA256:.*changed:\d+ contains .*SHA256:/),
     });
     const empty = join(dir, 'empty');
     const unknown = await failure(connect({known_hosts: empty}).reader.ping(never));
@@ -402,15 +402,15 @@ describe('host keys', () => {
   });
 });
 
-describe('a host that goes away', () => {
-  it('a stopped sshd: sessions that are open go on, new ones are given up after 4 s with words of their own', async () => {
+describe('a host that becomes unreachable', () => {
+  it('with a stopped sshd keeps open sessions working, and new connections time out after 4 s', async () => {
     const open = connect();
     await open.reader.ping(never);
     await lab.ssh('server1', 'systemctl kill --kill-whom=main -s STOP ssh');
     try {
       expect((await open.reader.read(look(['hostname']), never)).stdout).toBe('server1\n');
       const {value, ms} = await timed(() => failure(connect().reader.ping(never)));
-      expect(value).toMatchObject({code: 'unreachable', what: expect.stringContaining('sshd says nothing')});
+      expect(value).toMatchObject({code: 'unreachable', what: expect.stringContaining('sshd sent no banner')});
       expect(ms).toBeLessThan(5000);
     } finally {
       await open.writer.run(
@@ -422,7 +422,7 @@ describe('a host that goes away', () => {
     }
   });
 
-  it('a pulled cable is noticed within 5 s by all that is under way, and it comes back by itself', async () => {
+  it('through a cut link fails running commands within 5 s and is reconnected automatically', async () => {
     const {reader} = connect();
     await reader.ping(never);
     const work = [
@@ -449,7 +449,7 @@ describe('a host that goes away', () => {
       .toBe('server1\n');
   });
 
-  it('a power-off is answered within 5 s look by look, and after power-on it comes back by itself', async () => {
+  it('through a power-off fails each read within 5 s and is reconnected after power-on', async () => {
     const {reader} = connect();
     await reader.ping(never);
     await lab.poweroff('server1');

@@ -23,8 +23,7 @@ export function act(config: string, target: string, ...words: readonly string[])
 }
 
 /** What ends by itself: the cooldown, a cluster that still moved between plan and lock, a look that came too late. */
-const again =
-  /held the address for|was done \d+ s ago|the cluster changed since the plan was shown|has been hanging for/;
+const again = /held the VIP for| ran \d+ s ago|the cluster changed since the plan was shown|has been hanging for/;
 
 export async function acted(config: string, target: string, ...words: readonly string[]): Promise<CliResult> {
   let result = await act(config, target, ...words);
@@ -50,7 +49,7 @@ export async function refusedFor(
   const {exitCode, stdout, stderr} = await act(config, target, ...words);
   expect(exitCode, stdout + stderr).toBe(77);
   // Not in the evidence above it, whose head has words like these too.
-  const said = stderr.slice(stderr.indexOf('refused, nothing was changed'));
+  const said = stderr.slice(stderr.indexOf('refused; nothing was changed'));
   for (const each of why) expect(said, stdout).toMatch(each);
 }
 

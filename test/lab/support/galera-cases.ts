@@ -32,7 +32,7 @@ export function confirmed(cluster: string): readonly string[] {
 /** Refused with 77, with that code, and with every one of these words in what it says. */
 export async function expectRefused(config: string, flags: readonly string[], words: readonly RegExp[]): Promise<void> {
   const {exitCode, stderr} = await bootstrap(config, ...flags);
-  expect(stderr).toContain('refused, nothing was changed');
+  expect(stderr).toContain('refused; nothing was changed');
   for (const word of words) expect(stderr).toMatch(word);
   expect(exitCode).toBe(77);
 }
