@@ -24,6 +24,7 @@ export type ReplayView = {
 const clusterStateKeys = [
   'judgement',
   'snapshot',
+  'calm',
   'series',
   'lastWords',
   'feed',
@@ -40,8 +41,8 @@ export const replayControls = ['pause', 'back', 'forward', 'earlier', 'later', '
 export type ReplayControl = (typeof replayControls)[number];
 
 export function worldOf(state: ConsoleState): ReplayWorld {
-  const {judgement, snapshot, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes} = state;
-  return {judgement, snapshot, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes};
+  const {judgement, snapshot, calm, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes} = state;
+  return {judgement, snapshot, calm, series, lastWords, feed, incidents, runs, unheard, now, zoneOffsetMinutes};
 }
 
 /**
