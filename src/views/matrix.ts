@@ -96,7 +96,7 @@ function headRow(state: ConsoleState, style: Style, columns: MatrixColumns): Row
     span(' '.repeat(labelWidth)),
     ...names.flat(),
     ...hidden,
-    cell(style.text('matrix.may-lose'), toleranceWidth - 1, style, 'dim', 'right'),
+    cell(style.text('matrix.may-lose'), toleranceWidth, style, 'dim', 'right'),
   ];
 }
 

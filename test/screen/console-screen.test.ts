@@ -25,7 +25,7 @@ describe('the first picture', () => {
     const console80 = await open();
     expect(console80.inAlternateScreen()).toBe(true);
     const lines = console80.grid();
-    expect(lines[0]).toMatch(/^ my-cluster +✔ ok · may lose 1 more controller +LAB WATCH$/);
+    expect(lines[0]).toMatch(/^ my-cluster +✔ ok · fault tolerance: 1 controller +LAB WATCH$/);
     expect(lines[1]).toMatch(/VIP 10\.77\.0\.100 on server1 +3 controllers · 1 node/);
     expect(lines.at(-1)).toMatch(/⏎ open .* \? help +q quit *$/);
   });
@@ -69,16 +69,16 @@ describe('getting around', () => {
     page.press('2');
     await page.see(/mariadb +✔ ok/);
     page.press('\x1b');
-    await page.see(/nothing to report/);
+    await page.see(/no problems found/);
     page.signal('SIGUSR2');
     await page.see(/GaleraDonorTest/);
     page.press('\t');
     await page.see(/› ▲ server3: GaleraDonorTest/);
     page.press('\r');
-    await page.see(/asked +SHOW GLOBAL STATUS LIKE 'wsrep_%'/);
+    await page.see(/command +SHOW GLOBAL STATUS LIKE 'wsrep_%'/);
     await page.see(/Donor\/Desynced/);
     page.press('?');
-    await page.see(/everywhere/);
+    await page.see(/all pages/);
     page.press('\x1b');
     await page.see(/SHOW GLOBAL STATUS/);
   });
@@ -96,7 +96,7 @@ describe('getting around', () => {
     pasted.paste('qqq?2py\r\ny');
     pasted.press('j');
     await pasted.see(/› mariadb/);
-    expect(pasted.grid().join('\n')).toMatch(/nothing to report/);
+    expect(pasted.grid().join('\n')).toMatch(/no problems found/);
     expect(pasted.calls()).toEqual([]);
   });
 
@@ -116,14 +116,14 @@ describe('changing something', () => {
   it('runs a safe plan: phases, plan, o, y, y, and shows its steps', async () => {
     const run = await open();
     run.press('p');
-    await run.see(/which ones to converge/);
+    await run.see(/choose the setup phases to apply/);
     run.press('\r');
     await run.see(/2 would change/);
-    await run.see(/watch mode: o enters operate mode/);
+    await run.see(/watch mode: press o for operate mode/);
     run.press('o');
     await run.see(/y enter operate mode/);
     run.press('y');
-    await run.see(/y runs this plan now/);
+    await run.see(/press y to run this plan now/);
     expect(run.grid()[0]).toMatch(/OPERATE$/);
     expect(run.calls()).toEqual([]);
     run.press('y');
@@ -135,7 +135,7 @@ describe('changing something', () => {
     await run.see(/run 7f3[\s\S]*waiting for server2 wsrep Synced, 41 s of 120 s/);
     expect(run.calls()).toEqual(['start ']);
     run.press('q');
-    await run.see(/will go on without this console/);
+    await run.see(/will continue after you quit/);
     run.press('y');
     expect(await run.exited).toBe(0);
     expect(run.output()).toMatch(/run 7f3 continues: hpcha-tui runs attach 7f3/);
@@ -144,18 +144,18 @@ describe('changing something', () => {
   it('asks a destructive plan for the cluster and a reason, typed, not pasted', async () => {
     const typed = await open({env: {HPCHA_FAKE_MODE: 'operate', HPCHA_FAKE_DANGER: 'destructive'}});
     typed.press('p');
-    await typed.see(/which ones to converge/);
+    await typed.see(/choose the setup phases to apply/);
     typed.press('\r');
-    await typed.see(/y asks for the name to type/);
+    await typed.see(/press y, then type the name to confirm/);
     typed.press('y');
     await typed.see(/type my-cluster/);
     typed.paste('my-cluster');
     typed.press('\r');
-    await typed.see(/that is not my-cluster/);
+    await typed.see(/the name does not match my-cluster/);
     typed.press('my-cluster');
     await typed.see(/type my-cluster +my-cluster/);
     typed.press('\r');
-    await typed.see(/a reason is needed/);
+    await typed.see(/enter a reason/);
     expect(typed.calls()).toEqual([]);
     typed.press('power cut in rack 2');
     await typed.see(/power cut in rack 2/);
@@ -202,16 +202,16 @@ describe('when things break', () => {
     broken.press('2');
     await broken.see(/mariadb +✔ ok/);
     broken.signal('SIGUSR2');
-    await broken.see(/this pane failed/);
+    await broken.see(/this pane could not be drawn/);
     expect(broken.grid()[0]).toMatch(/my-cluster +✔ ok/);
     broken.press('?');
-    await broken.see(/everywhere/);
+    await broken.see(/all pages/);
     broken.press('\x1b');
-    await broken.see(/this pane failed/);
+    await broken.see(/this pane could not be drawn/);
     broken.press('\x1b');
     await broken.see(/✔ Synced/);
     broken.press('2');
-    await broken.see(/this pane failed/);
+    await broken.see(/this pane could not be drawn/);
     // With better data it comes back without being asked.
     broken.signal('SIGUSR2');
     await broken.see(/mariadb +✔ ok/);

@@ -24,7 +24,7 @@ describe('commands', () => {
   it('lead where they say, complete with Tab, and come back from the history', async () => {
     const page = await open();
     page.press(':');
-    await page.see(/tab completes/);
+    await page.see(/tab complete ·/);
     page.press('maria');
     page.press('\t');
     await page.see(/:mariadb /);
@@ -46,7 +46,7 @@ describe('commands', () => {
   it('say what is wrong with them and stay to be put right', async () => {
     const page = await open();
     page.press(':start --phase 9\r');
-    await page.see(/a phase is a number from 0 to 7/);
+    await page.see(/phase must be a number from 0 to 7/);
     page.press('\x7f2\r');
     await page.see(/overview › plan phases/);
   });
@@ -63,12 +63,12 @@ describe('an alert', () => {
     const page = await open({env: {HPCHA_FAKE_SCENES: 'healthy,dark,healthy'}, columns: 120, rows: 40});
     page.signal('SIGUSR2');
     await page.see(/AllLostTest/);
-    await page.see(/not acknowledged/);
+    await page.see(/unacknowledged \(v\)/);
     expect(page.output()).toMatch(/\x07\x1b\]9;my-cluster /);
     page.signal('SIGUSR2');
-    await page.see(/✔ ok · may lose 1/);
+    await page.see(/✔ ok · fault tolerance: 1/);
     page.press('v');
-    await page.see(/wait for somebody to acknowledge/);
+    await page.see(/unacknowledged alerts: \d/);
     page.press('\r');
     await page.see(/comment/);
     page.press('switch rebooted');
@@ -97,19 +97,19 @@ describe('a filter', () => {
   it('narrows a list while it is typed, and Esc shows all again', async () => {
     const page = await open();
     page.press('?');
-    await page.see(/everywhere/);
+    await page.see(/all pages/);
     page.press('\x1b');
-    await page.see(/nothing to report/);
+    await page.see(/no problems found/);
     page.press('a');
-    await page.see(/converge phases/);
+    await page.see(/apply setup phases/);
     page.press('/');
     page.press('stop');
     await page.see(/stop services/);
-    await page.see(/^(?![\s\S]*converge phases)/);
+    await page.see(/^(?![\s\S]*apply setup phases)/);
     page.press('\r');
     await page.see(/\/stop +esc shows all/);
     page.press('\x1b');
-    await page.see(/converge phases/);
+    await page.see(/apply setup phases/);
   });
 });
 

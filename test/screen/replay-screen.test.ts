@@ -36,11 +36,11 @@ describe('the recorded failover', () => {
     await screen.see(/✔ ok[\s\S]*REPLAY 1x/, 30_000);
     screen.press(' ');
     await screen.see(/REPLAY paused/);
-    await pressUntil(screen, '>', /2 of 3 answer/);
-    await screen.see(/▲ warning[\s\S]*2 of 3 answer[\s\S]*lost/);
+    await pressUntil(screen, '>', /2 of 3 reachable/);
+    await screen.see(/▲ warning[\s\S]*2 of 3 reachable[\s\S]*stale/);
     // One by one: several characters at once are taken for pasted text, which is never a key.
     await pressUntil(screen, '[', /✔ ok[\s\S]*3 controllers/);
-    await pressUntil(screen, ']', /2 of 3 answer/);
+    await pressUntil(screen, ']', /2 of 3 reachable/);
     await pressUntil(screen, ']', /✔ ok[\s\S]*3 controllers/);
     const last = await screen.see(/✔ ok[\s\S]*3 controllers[\s\S]*REPLAY paused/);
     expect(last).toHaveLength(34);

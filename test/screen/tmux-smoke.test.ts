@@ -41,7 +41,7 @@ describe.skipIf(!hasTmux)('in tmux', () => {
   });
 
   it('draws, takes keys, follows the window and leaves the screen as it was', async () => {
-    await see(/✔ ok · may lose 1 more controller[\s\S]*q quit/);
+    await see(/✔ ok · fault tolerance: 1 controller[\s\S]*q quit/);
     tmux('send-keys', '-t', 'console', 'j', 'Enter');
     await see(/mariadb +✔ ok/);
     tmux('resize-window', '-t', 'console', '-x', '80', '-y', '24');

@@ -24,9 +24,9 @@ describe('a drill on the screen', () => {
 
   it('says who is silent, who came back, what was expected, and when the target is restored without us', () => {
     const text = drawFrame(after(at(160, 40), drill.running)).lines;
-    expect(text.find((line) => /^ slurm +server2/.test(line))).toMatch(/✖ silent 8 s/);
+    expect(text.find((line) => /^ slurm +server2/.test(line))).toMatch(/✖ down 8 s/);
     expect(text.find((line) => /^ mariadb +server2/.test(line))).toMatch(/█+·+█+ +✔ writes +1\.6 s +2\.5 s/);
-    expect(text.join('\n')).toMatch(/fault for 7 s +the lab gives server1 its power back in 2 m 2\d s/);
+    expect(text.join('\n')).toMatch(/fault for 7 s +the lab powers server1 on automatically in 2 m 2\d s/);
     expect(text.join('\n')).toMatch(/✔ armed +✔ fault +▸ observe +· restore/);
     expect(text.find((line) => /^ +F$/.test(line.trimEnd()))).toBeDefined();
   });
@@ -38,12 +38,12 @@ describe('a drill on the screen', () => {
         lines.filter((line) => line.startsWith(` ${service} `)),
         service,
       ).toHaveLength(1);
-    expect(lines.find((line) => line.startsWith(' slurm '))).toMatch(/silent/);
+    expect(lines.find((line) => line.startsWith(' slurm '))).toMatch(/✖ down/);
   });
 
   it('tells what was silent from what was answered without colours and without Unicode', () => {
     const lines = drawFrame(after(at(120, 40), drill.running), {theme: 'mono', glyphs: 'ascii'}).lines;
-    expect(lines.find((line) => line.startsWith(' slurm '))).toMatch(/#+\.+ +x silent/);
+    expect(lines.find((line) => line.startsWith(' slurm '))).toMatch(/#+\.+ +x down/);
     expect(lines.join('')).not.toMatch(/[^\x20-\x7e]/);
   });
 
@@ -61,7 +61,7 @@ describe('a drill on the screen', () => {
     const text = drawFrame(after(at(120, 40, 'ko'), [...drill.running, ...drill.ended])).lines.join('\n');
     expect(text).toContain('D14 passed: keepalived 0.77 s');
     expect(text).toContain('hpcha-tui drill report d14');
-    expect(text).toContain('복원 후');
+    expect(text).toContain('원상 복구 후');
   });
 
   it('follows the newest drill of this machine for `:drill`, and says so where there was none', () => {

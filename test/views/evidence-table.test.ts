@@ -44,5 +44,5 @@ it('names a candidate by its name where the first column only marks the chosen o
 });
 
 it('says that there is more where the screen is too low for all of it', () => {
-  expect(textOf(100, 2)).toMatch(/more was seen than fits/);
+  expect(textOf(100, 2)).toMatch(/more rows: enlarge the window/);
 });

@@ -28,14 +28,14 @@ function rowOf(service: ServiceId, columns: number, rows: number, language: 'en'
 describe('the line of a service', () => {
   it('begins with its judgement on a small screen, however little of it fits', () => {
     expect(rowOf('mariadb', 80, 24)).toMatch(/no Primary/);
-    expect(rowOf('mariadb', 80, 24)).not.toMatch(/answer/);
-    expect(rowOf('slurm', 80, 24)).toMatch(/nobody seen/);
+    expect(rowOf('mariadb', 80, 24)).not.toMatch(/respond/);
+    expect(rowOf('slurm', 80, 24)).toMatch(/no active/);
     expect(rowOf('slurm', 80, 24)).not.toMatch(/standby *$/);
     expect(rowOf('mariadb', 80, 24, 'ko')).toMatch(/Primary 컴/);
   });
 
   it('says everything where there is room', () => {
-    expect(rowOf('mariadb', 200, 60)).toMatch(/no Primary component, 3 of 3 answer/);
-    expect(rowOf('slurm', 200, 60)).toMatch(/nobody seen in control, 2 standby, 0 of 1 nodes/);
+    expect(rowOf('mariadb', 200, 60)).toMatch(/no Primary component, 3 of 3 respond/);
+    expect(rowOf('slurm', 200, 60)).toMatch(/no active slurmctld.*, 2 standby, 0 of 1 nodes/);
   });
 });

@@ -22,14 +22,14 @@ function shown(judgement: Judgement, page: 'sites' | 'service-4'): string {
 
 describe('while no controller can be reached', () => {
   it('the list of clusters does not say that the VIP is nowhere', () => {
-    expect(shown(allSilent, 'sites')).toMatch(/north .*owner not known/);
+    expect(shown(allSilent, 'sites')).toMatch(/north .*owner unknown/);
     const gone = buildJudgement({lost: threeHosts, confirmedLost: threeHosts, owners: []});
-    expect(shown(gone, 'sites')).toMatch(/north .*nowhere/);
+    expect(shown(gone, 'sites')).toMatch(/north .*no owner/);
   });
 
   it('the page of Slurm does not say that nobody is in control', () => {
-    expect(shown(allSilent, 'service-4')).toMatch(/heartbeat +unknown/);
+    expect(shown(allSilent, 'service-4')).toMatch(/heartbeat\) +unknown/);
     const stopped = threeHosts.map((host) => [`slurm@${host}`, {facts: {slurmctld: 'inactive'}}]);
-    expect(shown(buildJudgement({cells: Object.fromEntries(stopped)}), 'service-4')).toMatch(/heartbeat +none/);
+    expect(shown(buildJudgement({cells: Object.fromEntries(stopped)}), 'service-4')).toMatch(/heartbeat\) +none/);
   });
 });

@@ -184,15 +184,17 @@ describe('plans', () => {
     // 80 less the frame, the cursor, the name of a controller and the word at the end (full-plan-page.ts).
     const steps = plan.steps.map(({title}) => translate(title, 'ko'));
     // The path of a file may be longer than any row; what is done with it stands before it.
-    expect(steps.filter(over(50)).filter((title) => !/^(파일 쓰기|처음 쓰기|디렉터리 만들기): \//.test(title))).toEqual(
-      [],
-    );
+    expect(
+      steps
+        .filter(over(50))
+        .filter((title) => !/^(파일 쓰기|없으면 파일 생성|디렉터리 (?:생성|만들기)): \//.test(title)),
+    ).toEqual([]);
     expect(plan.stages.map(({title}) => translate(title, 'ko')).filter(over(70))).toEqual([]);
   });
 
   it.each(planned)('%s: as a dry run says what it does and may lose', (_, plan) => {
     const text = planText(plan, 'ko');
-    expect(text).toContain(`잃을 수 있는 것: ${translate(plan.mayLose, 'ko')}`);
+    expect(text).toContain(`손실 가능성: ${translate(plan.mayLose, 'ko')}`);
     expect(text).not.toMatch(/what may be lost|one host at a time|phase \d/);
   });
 

@@ -157,8 +157,8 @@ describe('Galera', () => {
   it('shows the group as each server sees it, and how each would come back', () => {
     const page = drawn('healthy', 'mariadb');
     expect(page).toMatch(/component +Primary +Primary +Primary/);
-    expect(page).toMatch(/members it sees +1 2 3 +1 2 3 +1 2 3/);
-    expect(page).toMatch(/behind the newest +0 +0 +0/);
+    expect(page).toMatch(/visible members +1 2 3 +1 2 3 +1 2 3/);
+    expect(page).toMatch(/commits behind +0 +0 +0/);
     expect(page).toMatch(/transfer +IST covers 99 commits/);
   });
 
@@ -170,21 +170,21 @@ describe('Galera', () => {
 describe('Gluster', () => {
   it('shows peers N×N, bricks with their disks, quorum and mounts', () => {
     const page = drawn('healthy', 'glusterfs', [120, 80]);
-    expect(page).toMatch(/server1 +itself +✔ connected +✔ connected/);
-    expect(page).toMatch(/server2 +✔ connected +itself +✔ connected/);
+    expect(page).toMatch(/server1 +self +✔ connected +✔ connected/);
+    expect(page).toMatch(/server2 +✔ connected +self +✔ connected/);
     expect(page).toMatch(/server3 +✔ online +0 +0 .* %/);
     expect(page).toMatch(/cluster.quorum-type +auto/);
-    expect(page).toMatch(/mount answers +yes +yes +yes/);
+    expect(page).toMatch(/mount responds +yes +yes +yes/);
   });
 
   it('shows who does not see whom', () => {
-    expect(drawn('a cluster of Redis and an ill Gluster', 'glusterfs', [120, 80])).toMatch(/▲ away/);
+    expect(drawn('a cluster of Redis and an ill Gluster', 'glusterfs', [120, 80])).toMatch(/▲ disconnected/);
   });
 
   it('calls no brick online whose controller is silent, whatever the volume said last', () => {
     const page = drawn('a controller silent', 'glusterfs', [120, 80]);
     expect(page).toMatch(/server2 +✔ online/);
-    expect(page).toMatch(/server3 +(\? not heard|▲ offline)/);
+    expect(page).toMatch(/server3 +(\? no response|▲ offline)/);
     expect(page).not.toMatch(/server3 +✔ online/);
   });
 
@@ -201,10 +201,10 @@ describe('Gluster', () => {
       const state = after(stateOf(shown, 'glusterfs', [120, 80], 'en'), events);
       return drawFrame(state).lines.join('\n');
     };
-    expect(at([600, 540])).toMatch(/trend +not enough seen yet/);
+    expect(at([600, 540])).toMatch(/trend +not enough data yet/);
     expect(at([600, 540, 480, 420, 360])).toMatch(/entries to heal +360 .*█/);
     expect(at([600, 540, 480, 420, 360])).toMatch(/trend +falling by 6\/s: done in about 1 m 00 s/);
-    expect(at([600, 600, 600, 600, 600])).toMatch(/trend +not getting fewer/);
+    expect(at([600, 600, 600, 600, 600])).toMatch(/trend +not decreasing/);
     expect(at([0, 0, 0, 0, 12])).toMatch(/trend +rising/);
   });
 });
@@ -229,10 +229,10 @@ describe('Redis', () => {
 describe('Slurm', () => {
   it('shows the order of succession, who is in control, and what waits for slurmdbd', () => {
     const page = drawn('healthy', 'slurm', [120, 60]);
-    expect(page).toMatch(/succession +primary +backup 1 +backup 2/);
-    expect(page).toMatch(/by the heartbeat +server1/);
-    expect(page).toMatch(/slurmdbd answers +yes/);
-    expect(page).toMatch(/waiting for slurmdbd +0 of 20 0/);
+    expect(page).toMatch(/SlurmctldHost order +primary +backup 1 +backup 2/);
+    expect(page).toMatch(/active \(by heartbeat\) +server1/);
+    expect(page).toMatch(/slurmdbd responds +yes/);
+    expect(page).toMatch(/DBD agent queue +0 of 20 0/);
     expect(page).toMatch(/idle +1 +█/);
   });
 
@@ -246,13 +246,13 @@ describe('Slurm', () => {
 describe('the virtual address', () => {
   it('names whom every controller thinks to hold it, and the last changes', () => {
     const page = drawn('healthy', 'keepalived');
-    expect(page).toMatch(/VIP is on +eth0/);
-    expect(page).toMatch(/thinks the VIP is at +itself/);
+    expect(page).toMatch(/VIP interface +eth0/);
+    expect(page).toMatch(/ARP entry points to +self/);
     expect(page).toMatch(/\d\d:\d\d:\d\d .* server1 +MASTER/);
   });
 
   it('calls a MAC that no controller has a stranger', () => {
-    expect(drawn('after a takeover', 'keepalived')).toMatch(/a stranger/);
+    expect(drawn('after a takeover', 'keepalived')).toMatch(/unknown host 02:/);
   });
 });
 
@@ -261,8 +261,8 @@ describe('a controller that does not answer', () => {
     const page = drawn('a controller silent', 'mariadb');
     expect(page).toMatch(/\? server3 12s/);
     expect(page).toMatch(/component +Primary +Primary +\? Primary/);
-    expect(drawn('a controller silent', 'overview')).toMatch(/mariadb .*lost 12s/);
-    expect(drawn('a controller silent', 'controller')).toMatch(/server3 .*\? does not answer us/);
+    expect(drawn('a controller silent', 'overview')).toMatch(/mariadb .*stale 12s/);
+    expect(drawn('a controller silent', 'controller')).toMatch(/server3 .*\? unreachable, not confirmed down/);
   });
 
   it('is dimmed, not only marked', () => {
@@ -289,7 +289,7 @@ describe('evidence', () => {
     expect(page).toMatch(/\$ SHOW GLOBAL STATUS WHERE/);
     expect(page).toMatch(/at 03:04:18, <5s ago, took 41 ms/);
     expect(page).toMatch(/wsrep_local_state_comment {2}Synced/);
-    expect(page).toMatch(/and 12 more characters that are not kept/);
+    expect(page).toMatch(/12 more characters were truncated/);
     expect(page).toMatch(/\? no answer/);
   });
 });
@@ -302,10 +302,10 @@ describe('why a finding is one', () => {
     ]);
     const page = drawFrame(state).lines.join('\n');
     expect(page).toMatch(/server3 {2}GaleraNodeDown/);
-    expect(page).toMatch(/rule +The controller was seen and has no server process, while the others are Primary/);
-    expect(page).toMatch(/written in +docs\/findings.md GaleraNodeDown/);
-    expect(page).toMatch(/do +x: plan to converge its phase/);
-    expect(page).toMatch(/asked +SHOW GLOBAL STATUS/);
+    expect(page).toMatch(/rule +Warning if the controller has no MariaDB server process while the others are Primary/);
+    expect(page).toMatch(/manual +docs\/reference\/findings.md GaleraNodeDown/);
+    expect(page).toMatch(/fix +x: plan the setup phase of this service/);
+    expect(page).toMatch(/command +SHOW GLOBAL STATUS/);
   });
 });
 

@@ -54,17 +54,17 @@ describe('a run that failed', () => {
   it('tells at once what failed and what is true now', () => {
     const shown = textOf(small([...begun, ended({account})]));
     expect(shown).toMatch(/server2: write galera.cnf part 1\n +exit 1: mkdir/);
-    expect(shown).toMatch(/server2 does not answer: what is true there is not known/);
-    expect(shown).toMatch(/server3: still to be restarted/);
-    expect(shown).toMatch(/nothing is rolled back/);
+    expect(shown).toMatch(/server2 does not respond, so its state is unknown/);
+    expect(shown).toMatch(/server3: restart pending/);
+    expect(shown).toMatch(/nothing was rolled back/);
     expect(shown.match(/no space left/g)).toHaveLength(2);
   });
 
   it('says where that stands to whoever was reading its steps, and opens a step that failed', () => {
     const reading = small([...begun, command('bottom', ['step:step-0', 'step:step-39']), ended({account})]);
-    expect(textOf(reading)).toMatch(/what is true now: at the top of this list \(g\)/);
+    expect(textOf(reading)).toMatch(/press g to see the failed steps and the current state/);
     const top = press(reading, 'g');
-    expect(textOf(top)).toMatch(/nothing is rolled back/);
+    expect(textOf(top)).toMatch(/nothing was rolled back/);
     expect(topLayer(after(top, [command('open', ['bad:step-1'])]))).toMatchObject({kind: 'step', step: 'step-1'});
   });
 

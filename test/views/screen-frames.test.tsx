@@ -94,13 +94,13 @@ describe('rows are whole or absent', () => {
 
 describe('the first lines answer', () => {
   it.each([
-    ['healthy', /✔ ok · may lose 1 more controller/, /VIP 10\.77\.0\.100 on server1/],
+    ['healthy', /✔ ok · fault tolerance: 1 controller/, /VIP 10\.77\.0\.100 on server1/],
     [
       'troubled',
-      /✖ critical · may lose NO more controller/,
-      /VIP 10\.77\.0\.100 on server1 \+ server2 .*2 of 3 answer/,
+      /✖ critical · fault tolerance: 0 controllers/,
+      /VIP 10\.77\.0\.100 on server1 \+ server2 .*2 of 3 reachable/,
     ],
-    ['waiting', /\? unknown · asking 3 controllers/, /VIP 10\.77\.0\.100 owner not known/],
+    ['waiting', /\? unknown · probing 3 controllers/, /VIP 10\.77\.0\.100 owner unknown/],
   ])('whether it is well and what may still be lost: %s', (screen, verdict, place) => {
     for (const [columns, rows] of sizes) {
       const {lines} = drawFrame(stateOf(columns, rows, clusters.three, screen, 'en'));
@@ -116,7 +116,7 @@ describe('the first lines answer', () => {
       {type: 'tick', at: Date.UTC(2026, 10, 23, 3, 4, 31), zoneOffsetMinutes: 0},
     ]);
     const row = drawFrame(silent).lines.find((line) => line.includes(' mariadb ')) ?? '';
-    expect(row).toMatch(/▲ lost 12s Synced/);
+    expect(row).toMatch(/▲ stale 12s Synced/);
   });
 
   it('shows one honest line where the terminal is too small', () => {
@@ -150,7 +150,7 @@ describe('without colour and without UTF-8', () => {
   it('tells every level by a sign of its own beside the colour', () => {
     const {lines} = drawFrame(stateOf(80, 24, clusters.three, 'troubled', 'en'), {glyphs: 'ascii', theme: 'mono'});
     expect(lines.join('\n')).toMatch(/x critical/);
-    expect(lines.join('\n')).toMatch(/! lost/);
+    expect(lines.join('\n')).toMatch(/! stale/);
     expect(lines.join('\n')).toMatch(/\+ Synced/);
   });
 });

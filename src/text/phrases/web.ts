@@ -13,6 +13,14 @@ export const webPhrases = definePhrases(() => ({
   'this requires the operator role; {user} has the role {role}':
     'operator 역할이 필요합니다. {user}의 역할은 {role}입니다',
   'ask an administrator for the role': '관리자에게 역할을 요청하세요',
+  'a drill must be observed from outside the controllers': '훈련은 컨트롤러 외부에서 관찰해야 합니다',
+  'destructive operations must be run from a terminal': '고위험 작업은 터미널에서 실행해야 합니다',
+  'the generated password can be shown only in a terminal': '생성된 비밀번호는 터미널에서만 표시할 수 있습니다',
+  'requires secrets that are only in the configuration file: {names}':
+    '설정 파일에만 있는 비밀 값이 필요합니다: {names}',
+  'this operation is disruptive: type {target} to confirm':
+    '서비스에 영향을 주는 작업입니다. 확인하려면 {target}을(를) 입력하세요',
+  'this operation is disruptive: a reason is required': '서비스에 영향을 주는 작업입니다. 사유를 입력하세요',
   'run it with hpcha-tui in a terminal': '터미널에서 hpcha-tui로 실행하세요',
   'request the plan again': '계획을 다시 요청하세요',
   'review the new plan': '새 계획을 확인하세요',

@@ -80,9 +80,9 @@ describe.runIf(canBrowse)('uploads', () => {
     await beginUpload(page, `${at.site.storage.home('mina')}/genome.tar`, 6_000_000, 1_500_000);
     await beginUpload(page, `${at.site.storage.home('mina')}/inputs/mesh.h5`, 3_000_000, 1_500_000);
     await page.reload();
-    await page.getByText('Choose the same file again to go on').waitFor();
+    await page.getByText('Choose the same file again to resume').waitFor();
     await page.getByRole('progressbar', {name: 'Progress of genome.tar'}).waitFor();
-    await page.getByRole('button', {name: 'Give up genome.tar'}).click();
+    await page.getByRole('button', {name: 'Cancel genome.tar'}).click();
     await page.getByText('genome.tar').first().waitFor({state: 'detached'});
     await page.getByRole('progressbar', {name: 'Progress of mesh.h5'}).waitFor();
   });

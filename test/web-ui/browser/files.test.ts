@@ -76,22 +76,22 @@ describe.runIf(canBrowse)('the page of files', () => {
         .filter({hasText: `${name} →`})
         .innerText();
       expect(text).toContain(`${target}`);
-      expect(text).toContain('leads outside of your folders');
+      expect(text).toContain('points outside your directories');
       await expect(page.getByRole('link', {name: `Download ${name}`}).count()).resolves.toBe(0);
     }
     const saved = page.waitForEvent('download');
     await page.getByRole('link', {name: 'Download latest.sh'}).click();
     expect(readFileSync(await (await saved).path(), 'utf8')).toBe('#!/bin/bash\n');
     await page.getByRole('link', {name: 'project', exact: true}).click();
-    await page.getByText('This folder is empty').waitFor();
-    const trail = page.getByRole('navigation', {name: 'Where this is'});
+    await page.getByText('This directory is empty').waitFor();
+    const trail = page.getByRole('navigation', {name: 'Current location'});
     expect(await trail.innerText()).toContain(`${at.site.storage.mount}/shared/project`);
   });
 
   it('leads nowhere above one’s own folders', async () => {
     const page = await visit(`${home()}/inputs`);
-    const links = page.getByRole('navigation', {name: 'Where this is'}).getByRole('link');
-    await expect.poll(() => links.allInnerTexts(), {timeout: 60_000}).toEqual(['My folders', home()]);
+    const links = page.getByRole('navigation', {name: 'Current location'}).getByRole('link');
+    await expect.poll(() => links.allInnerTexts(), {timeout: 60_000}).toEqual(['My directories', home()]);
     await links.last().click();
     await page.getByText('train.sh').waitFor();
     await links.first().click();
@@ -106,10 +106,10 @@ describe.runIf(canBrowse)('the page of files', () => {
       downloads += 1;
     });
     await page.getByRole('link', {name: 'Download roots.dat'}).click();
-    await page.getByRole('alert').getByText('the rights of mina do not allow this').waitFor();
+    await page.getByRole('alert').getByText('permission denied for mina').waitFor();
     rmSync(`${home()}/train.sh`);
     await page.getByRole('link', {name: 'Download train.sh'}).click();
-    await page.getByRole('alert').getByText('there is no such file or folder').waitFor();
+    await page.getByRole('alert').getByText('no such file or directory').waitFor();
     expect(downloads).toBe(0);
   });
 
@@ -139,7 +139,7 @@ describe.runIf(canBrowse)('the page of files', () => {
   });
 
   it.each([
-    ['en', 'this file is too large: an upload has at most 64 MiB', 'Resume'],
+    ['en', 'the file is too large: the upload limit is 64 MiB', 'Resume'],
     ['ko', '파일이 너무 큽니다. 업로드는 64 MiB 이하여야 합니다', '계속'],
   ] as const)('refuses what is too large at once and in words (%s)', async (language, words, resume) => {
     const page = await visit(home(), language);
@@ -164,7 +164,7 @@ describe.runIf(canBrowse)('the page of files', () => {
       writeFileSync(`${folder}/study/raw/${'자료'.normalize('NFD')}/one.csv`, '1');
       const page = await visit();
       const chooser = page.waitForEvent('filechooser');
-      await page.getByRole('button', {name: 'Upload a folder'}).click();
+      await page.getByRole('button', {name: 'Upload a directory'}).click();
       await (await chooser).setFiles(`${folder}/study`);
       await expect.poll(() => existsSync(`${home()}/study/raw/자료/one.csv`), {timeout: 60_000}).toBe(true);
       await expect.poll(() => existsSync(`${home()}/study/notes.txt`), {timeout: 60_000}).toBe(true);

@@ -67,7 +67,7 @@ describe.runIf(canBrowse)('the pages of jobs', () => {
     at.site.slurm.put({id: '12', name: 'ten-days-ago', ...ended(10)});
     const {page} = await at.visit('mina', '/jobs');
     await page.getByRole('searchbox').fill('ten-days');
-    await page.getByText('searched 7 days back').waitFor();
+    await page.getByText('of the last 7 days are searched').waitFor();
     await page.getByRole('button', {name: 'Search the last 30 days'}).click();
     await page.getByRole('link', {name: '12', exact: true}).click();
     await page.getByRole('heading', {name: 'Job 12'}).waitFor();

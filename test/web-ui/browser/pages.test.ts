@@ -23,7 +23,7 @@ describe.runIf(canBrowse)('the pages', () => {
       await page.locator('button[type=submit]').click();
     };
     await guess();
-    await page.getByText('password is wrong').waitFor();
+    await page.getByText('incorrect user name or password').waitFor();
     const body = JSON.stringify({name: 'mina', password: 'guess'});
     const headers = {'content-type': 'application/json'};
     for (let guesses = 0; guesses < 10; guesses += 1) {
@@ -33,7 +33,7 @@ describe.runIf(canBrowse)('the pages', () => {
     }
     await page.locator('input[name=password]:not([disabled])').waitFor();
     await guess();
-    await page.getByText('password is wrong').waitFor();
+    await page.getByText('incorrect user name or password').waitFor();
     await page.locator('input[name=password]:not([disabled])').waitFor();
     await guess();
     await page.getByText(/locked for [12] m/).waitFor();
@@ -50,17 +50,17 @@ describe.runIf(canBrowse)('the pages', () => {
     expect(await outside(ready.page).getAttribute('href')).toBe('/api/auth/oidc/start?to=%2Fmonitoring');
     await at.reopen({provider: 'not-ready'});
     const broken = await at.open('/monitoring');
-    await broken.page.getByText('an administrator has to look at it').waitFor();
+    await broken.page.getByText('is currently unavailable').waitFor();
     expect(await outside(broken.page).count()).toBe(0);
   });
 
   it('say why the outside provider sent somebody back, once, and nothing that somebody else wrote into the address', async () => {
     const {page} = await at.open('/monitoring?sign-in=no-user');
-    await page.getByText('there is no user of that name here').waitFor();
+    await page.getByText('the portal has no user with that name').waitFor();
     expect(new URL(page.url()).search).toBe('');
     await page.reload();
     await page.locator('button[type=submit]').waitFor();
-    expect(await page.getByText('there is no user of that name here').count()).toBe(0);
+    expect(await page.getByText('the portal has no user with that name').count()).toBe(0);
     await page.goto(`${at.site.origin}/monitoring?sign-in=call%20this%20number`);
     await page.locator('button[type=submit]').waitFor();
     expect(await page.getByText('call this number').count()).toBe(0);
@@ -85,15 +85,15 @@ describe.runIf(canBrowse)('the pages', () => {
     const strip = page.locator('header').first();
     await strip.getByText('ok', {exact: true}).waitFor();
     at.site.show('owner-lost');
-    await strip.getByText('may lose NO more controller').waitFor();
-    await page.getByText('lost', {exact: false}).first().waitFor();
+    await strip.getByText('fault tolerance: 0 controllers').waitFor();
+    await page.getByText('stale', {exact: false}).first().waitFor();
     at.site.live.cut(true);
-    await page.getByText(/Not live for/).waitFor();
+    await page.getByText(/No updates for/).waitFor();
     // What was known last is no verdict.
     await strip.getByText('unknown', {exact: true}).waitFor();
     at.site.live.cut(false);
     await strip.getByText('warning', {exact: true}).waitFor({timeout: 20_000});
-    expect(await page.getByText(/Not live for/).count()).toBe(0);
+    expect(await page.getByText(/No updates for/).count()).toBe(0);
   });
 
   it('renew a session that ran out when they are opened again, and are live anew', async () => {
@@ -112,7 +112,7 @@ describe.runIf(canBrowse)('the pages', () => {
     at.site.pass(11 * minutes);
     await page.keyboard.press('g');
     await page.keyboard.press('j');
-    await page.getByText('Redis, which keeps the sessions, does not answer').first().waitFor();
+    await page.getByText('the session store (Redis) is not responding').first().waitFor();
     expect(await page.locator('input[name=password]').count()).toBe(0);
     at.site.redisAway(false);
     await page.locator('main#content').getByRole('button', {name: 'Try again'}).click();
@@ -125,12 +125,12 @@ describe.runIf(canBrowse)('the pages', () => {
     const {page} = await at.visit('mina', '/');
     await page.locator('header').first().getByText('ok', {exact: true}).waitFor();
     at.site.live.silence(true);
-    await page.getByText(/Not live for/).waitFor({timeout: 15_000});
+    await page.getByText(/No updates for/).waitFor({timeout: 15_000});
     at.site.live.silence(false);
     // Slower than the page looks after its connection: each try has its own time.
     at.site.live.slow(1_500);
     await page.locator('header').first().getByText('ok', {exact: true}).waitFor({timeout: 20_000});
-    expect(await page.getByText(/Not live for/).count()).toBe(0);
+    expect(await page.getByText(/No updates for/).count()).toBe(0);
   });
 
   it('let nobody confirm a plan that was not shown, and take only the target’s name', async () => {
@@ -142,7 +142,7 @@ describe.runIf(canBrowse)('the pages', () => {
     await page.locator('input[name=name]').fill('server1');
     await page.locator('input[name=reason]').fill('kernel');
     await run.click();
-    await page.getByText('that is not server2: nothing was started').waitFor();
+    await page.getByText('the name does not match server2; nothing was started').waitFor();
     expect(at.site.runs).toEqual([]);
     await page.locator('input[name=name]').fill('server2');
     await run.click();
@@ -170,11 +170,11 @@ describe.runIf(canBrowse)('the pages', () => {
 
   it('show the journals of all controllers or of one, and name whose is missing', async () => {
     const {page} = await at.visit('ada', '/admin/logs');
-    await page.getByText('server3 is not heard: it did not answer in time').waitFor();
+    await page.getByText('no log from server3: no response in time').waitFor();
     await page.getByRole('cell', {name: 'server2', exact: true}).waitFor();
     await page.getByLabel('Controller', {exact: true}).selectOption('server2');
     await page.getByRole('heading', {name: 'Journal of server2'}).waitFor();
-    expect(await page.getByText('is not heard').count()).toBe(0);
+    expect(await page.getByText('no log from').count()).toBe(0);
   });
 
   it('share who has seen an alert: what an operator says stands in front of everybody, and only operators say it', async () => {
@@ -203,7 +203,7 @@ describe.runIf(canBrowse)('the pages', () => {
 
   it('show a user no admin page, whatever the address says', async () => {
     const {page} = await at.visit('mina', '/admin/users');
-    await page.getByText('This page is for the role administrator').waitFor();
+    await page.getByText('This page requires the administrator role').waitFor();
   });
 
   it('are used with the keyboard alone', async () => {

@@ -42,7 +42,7 @@ describe.runIf(canBrowse)('a session', () => {
 
   it('of somebody else is noticed before a page does anything, and nothing is done as the wrong person', async () => {
     const {page, context} = await at.visit('mina', '/submit');
-    await page.getByLabel('Name of the job').fill('minas-job');
+    await page.getByLabel('Job name').fill('minas-job');
     const beside = await at.tab(context);
     await beside.locator('main#content h1').waitFor();
     // As another tab does it, and in the same moment: nothing but the service can tell the page.
@@ -51,15 +51,15 @@ describe.runIf(canBrowse)('a session', () => {
       await fetch('/api/auth/login', {method: 'POST', headers, body: JSON.stringify({name: 'bora', password})});
       document.querySelector<HTMLFormElement>('main form')?.requestSubmit();
     }, everyonesPassword);
-    await page.getByText('bora has signed in in this browser since').waitFor();
+    await page.getByText('bora has since signed in with this browser').waitFor();
     expect(at.site.seen).toContainEqual({method: 'POST', path: '/api/jobs', status: 409});
     expect(at.site.slurm.jobs().filter(({user}) => user === 'bora')).toEqual([]);
     expect(jobsNamed('minas-job')).toEqual([]);
-    await beside.getByText('bora has signed in in this browser since').waitFor();
+    await beside.getByText('bora has since signed in with this browser').waitFor();
     // Back as herself: what was typed is still there, and the job is hers.
     await page.getByRole('button', {name: 'Sign in as mina again'}).click();
     await signIn(page, 'mina');
-    expect(await page.getByLabel('Name of the job').inputValue()).toBe('minas-job');
+    expect(await page.getByLabel('Job name').inputValue()).toBe('minas-job');
     await submit(page);
     await page.getByRole('heading', {name: /^Job \d+$/}).waitFor();
     expect(jobsNamed('minas-job').map(({user}) => user)).toEqual(['mina']);
@@ -69,7 +69,7 @@ describe.runIf(canBrowse)('a session', () => {
 
   it('that was signed out in one tab is over in all, and the next person begins afresh in each', async () => {
     const {page, context} = await at.visit('mina', '/submit');
-    await page.getByLabel('Name of the job').fill('minas-job');
+    await page.getByLabel('Job name').fill('minas-job');
     const beside = await at.tab(context);
     await beside.locator('main#content h1').waitFor();
     await signOut(beside);
@@ -79,20 +79,20 @@ describe.runIf(canBrowse)('a session', () => {
     await page.locator('main#content h1:visible').waitFor();
     expect(await userOf(page)).toBe('bora');
     await page.goto(`${at.site.origin}/submit`);
-    expect(await page.getByLabel('Name of the job').inputValue()).toBe('');
+    expect(await page.getByLabel('Job name').inputValue()).toBe('');
   });
 
   it('leaves nothing to the next person in the same tab, however it ended', async () => {
     const {page} = await at.visit('mina', '/submit');
     const write = async (): Promise<void> => {
       await page.locator('textarea').fill('#!/bin/bash\necho a secret of mina\n');
-      await page.getByLabel('Name of the job').fill('minas-job');
+      await page.getByLabel('Job name').fill('minas-job');
     };
     const look = async (): Promise<void> => {
       expect(await userOf(page)).toBe('bora');
       await page.goto(`${at.site.origin}/submit`);
       expect(await page.locator('textarea').inputValue()).not.toContain('secret');
-      expect(await page.getByLabel('Name of the job').inputValue()).toBe('');
+      expect(await page.getByLabel('Job name').inputValue()).toBe('');
       expect(await page.evaluate(() => JSON.stringify({...sessionStorage, ...localStorage}))).not.toContain('mina');
     };
     await write();
@@ -108,7 +108,7 @@ describe.runIf(canBrowse)('a session', () => {
     await write();
     await at.site.endSessions('mina');
     at.site.pass(6_000);
-    await page.getByText('Your session has ended').waitFor({timeout: 20_000});
+    await page.getByText('Your session has expired').waitFor({timeout: 20_000});
     await signIn(page, 'bora');
     await expect.poll(() => new URL(page.url()).pathname).toBe('/');
     await page.locator('main#content h1').first().waitFor();
@@ -125,29 +125,29 @@ describe.runIf(canBrowse)('a session', () => {
     await page.getByText('trying again').first().waitFor();
     await at.site.endSessions('mina');
     at.site.pass(11 * minutes);
-    await page.getByText('Your session has ended').waitFor({timeout: 30_000});
+    await page.getByText('Your session has expired').waitFor({timeout: 30_000});
     at.site.faults.length = 0;
     const before = at.site.seen.length;
     await signIn(page, 'bora');
     await expect.poll(() => new URL(page.url()).pathname).toBe('/');
     await page.goto(at.site.origin + files('bora'));
-    await page.getByRole('button', {name: 'New folder'}).waitFor();
+    await page.getByRole('button', {name: 'New directory'}).waitFor();
     expect(await page.getByText('minas.bin').count()).toBe(0);
     const sent = at.site.seen.slice(before).filter(({method, status}) => method === 'PATCH' && status < 400);
     expect(sent).toEqual([]);
     const own = await at.visit('mina', files('mina'));
-    await own.page.getByText('Choose the same file again to go on').waitFor();
+    await own.page.getByText('Choose the same file again to resume').waitFor();
     await own.page.getByText('minas.bin').first().waitFor();
   });
 
   it('that ends while a form is filled in keeps every field for the same person, also over a reload', async () => {
     const {page} = await at.visit('mina', '/submit');
     const fields = {
-      'Name of the job': 'train',
+      'Job name': 'train',
       Nodes: '2-4',
       Tasks: '8',
-      'CPUs a task': '2',
-      'Memory a node': '4GB',
+      'CPUs per task': '2',
+      'Memory per node': '4GB',
       'Time limit': '1h',
     };
     const typed = async (): Promise<Record<string, string>> => {
@@ -162,7 +162,7 @@ describe.runIf(canBrowse)('a session', () => {
     await at.site.endSessions('mina');
     at.site.pass(11 * minutes);
     await submit(page).catch(() => undefined);
-    await page.getByText('Your session has ended').waitFor();
+    await page.getByText('Your session has expired').waitFor();
     await signIn(page, 'mina');
     expect(await typed()).toEqual(fields);
     await page.reload();
@@ -179,13 +179,13 @@ describe.runIf(canBrowse)('a session', () => {
   it('of an administrator keeps a dialog that was being filled in', async () => {
     const {page} = await at.visit('ada', '/admin/users');
     await page.getByRole('button', {name: 'Add a user'}).click();
-    await page.getByLabel('Shown as').fill('Kim Minji');
+    await page.getByLabel('Display name').fill('Kim Minji');
     await at.site.endSessions('ada');
     at.site.pass(11 * minutes);
     await page.getByRole('button', {name: 'Save'}).click();
-    await page.getByText('Your session has ended').waitFor();
+    await page.getByText('Your session has expired').waitFor();
     expect(await page.getByRole('dialog').isVisible()).toBe(false);
     await signIn(page, 'ada');
-    expect(await page.getByLabel('Shown as').inputValue()).toBe('Kim Minji');
+    expect(await page.getByLabel('Display name').inputValue()).toBe('Kim Minji');
   });
 });

@@ -84,7 +84,7 @@ describe.runIf(canBrowse)('the keyboard', () => {
       page.evaluate(
         () => document.activeElement?.getAttribute('aria-label') ?? document.activeElement?.textContent ?? null,
       );
-    for (const name of ['Change mina', 'Add a user', 'Keyboard shortcuts']) {
+    for (const name of ['Edit mina', 'Add a user', 'Keyboard shortcuts']) {
       const button = page.getByRole('button', {name}).first();
       await button.focus();
       await page.keyboard.press('Enter');

@@ -35,7 +35,7 @@ describe('the words of the pages', () => {
 describe('what the cluster says in English', () => {
   it('comes with its Korean, cell by cell', async () => {
     const {judgement} = await recordedCluster({look: 'galera-one-stopped', redis: 'sentinel-healthy'});
-    const {services} = status(JSON.parse(bilingualStatusJson(judgement)), 'status');
+    const {services} = status.parse(JSON.parse(bilingualStatusJson(judgement)), 'status');
     for (const [id, {line, controllers}] of Object.entries(judgement.services)) {
       expect(translate(services[id].line, 'ko')).toBe(line.ko);
       for (const [host, {word}] of Object.entries(controllers))

@@ -44,7 +44,7 @@ describe('the look helper', () => {
       'units',
     );
     const foreign = unitShowCommand('units', ['mariadb.service', '--all']).argv;
-    expect(() => policy.look([...foreign])).toThrow(/no look/);
+    expect(() => policy.look([...foreign])).toThrow(/not an allowed read command/);
   });
 
   it.each([
@@ -54,22 +54,22 @@ describe('the look helper', () => {
     [['journalctl', '--vacuum-size=1']],
     [['ip', '-o', 'monitor', 'address', 'link', 'x']],
   ] as const)('refuses %j', (argv) => {
-    expect(() => policy.look([...argv])).toThrow(/no look/);
+    expect(() => policy.look([...argv])).toThrow(/not an allowed read command/);
   });
 
   it('refuses a word more than the catalogue has', () => {
     const [first] = patterns(config);
     expect(first).toBeDefined();
-    expect(() => policy.look([...(first?.argv ?? ['x']), 'more'])).toThrow(/no look/);
+    expect(() => policy.look([...(first?.argv ?? ['x']), 'more'])).toThrow(/not an allowed read command/);
   });
 
   it('lets only the queries of the probes through, as root of the database would read everything', () => {
     expect(() => policy.query(galeraStatusQuery)).not.toThrow();
-    expect(() => policy.query('SELECT * FROM auth_db.users')).toThrow(/no look/);
+    expect(() => policy.query('SELECT * FROM auth_db.users')).toThrow(/not an allowed read command/);
     expect(() => policy.redis(6379, ['INFO'])).not.toThrow();
-    expect(() => policy.redis(6379, ['GET', 'hpcha:web:session:x'])).toThrow(/no look/);
-    expect(() => policy.redis(6379, ['CONFIG', 'GET', 'requirepass'])).toThrow(/no look/);
-    expect(() => policy.redis(3306, ['INFO'])).toThrow(/no look/);
+    expect(() => policy.redis(6379, ['GET', 'hpcha:web:session:x'])).toThrow(/not an allowed read command/);
+    expect(() => policy.redis(6379, ['CONFIG', 'GET', 'requirepass'])).toThrow(/not an allowed read command/);
+    expect(() => policy.redis(3306, ['INFO'])).toThrow(/not an allowed read command/);
   });
 });
 

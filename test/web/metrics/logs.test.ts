@@ -113,7 +113,7 @@ describe('the logs', () => {
         new AbortController().signal,
       ),
     );
-    expect(part).toEqual({host: 'server2', kind: 'lost', why: 'it answered 401'});
+    expect(part).toEqual({host: 'server2', kind: 'lost', why: 'HTTP 401'});
     await here.app.close();
   });
 

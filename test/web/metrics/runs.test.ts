@@ -23,7 +23,7 @@ function actOf(runs: Readonly<Record<string, object>>, ended = false): typeof ca
     const run = runs[id];
     if (run === undefined) throw new HpchaError({code: 'usage', where: 'runs', what: `there is no run ${id}`});
     if (question.ask === 'show') return {kind: 'shown', run};
-    if (ended) throw new HpchaError({code: 'refused', where: 'runs', what: `run ${id} does not run any more`});
+    if (ended) throw new HpchaError({code: 'refused', where: 'runs', what: `run ${id} is no longer running`});
     return {kind: 'cancelling', runId: id};
   };
 }
@@ -79,6 +79,6 @@ describe('a run', () => {
     const here = await service('server1', actOf({}), port);
     const answer = await ask(here, 'abcd12/cancel', 'POST');
     expect(answer.statusCode).toBeGreaterThanOrEqual(400);
-    expect(answer.json().error.what).toContain('does not run any more');
+    expect(answer.json().error.what).toContain('is no longer running');
   });
 });

@@ -99,6 +99,6 @@ describe('folding it in', () => {
     const known = withMariadb(1_000, withReadings(empty, 'redis', {}));
     expect(readingOf(ageOut(known, 1_000 + freshMs), 'mariadb', 'server2').kind).toBe('seen');
     const aged = readingOf(ageOut(known, 1_001 + freshMs), 'mariadb', 'server2');
-    expect(aged).toMatchObject({kind: 'lost', error: {code: 'timeout', what: 'it was last answered 60 s ago'}});
+    expect(aged).toMatchObject({kind: 'lost', error: {code: 'timeout', what: 'last response 60 s ago'}});
   });
 });

@@ -59,7 +59,7 @@ describe('a question between controllers', () => {
     expect(() => check.check(signRequest(new Secret('another'), 'server2', path, start), path)).toThrow(/signed/);
     expect(() => check.check(headers, '/internal/readings?boot=&after=5')).toThrow(/signed/);
     expect(() => check.check({...headers, [signatureHeaders.node]: 'server1'}, path)).toThrow(/signed/);
-    expect(() => check.check(signRequest(key, 'stranger', path, start), path)).toThrow(/no controller/);
+    expect(() => check.check(signRequest(key, 'stranger', path, start), path)).toThrow(/not a controller/);
     expect(() => check.check({}, path)).toThrow(/signed/);
   });
 });

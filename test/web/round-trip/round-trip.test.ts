@@ -99,7 +99,7 @@ describe('a visit to a site that is well', () => {
     expect(printResults(await visit(await site()), io)).toBe(0);
     expect(lines).toHaveLength(whole.length);
     expect(lines.join('')).not.toContain(kimsPassword);
-    expect(lines.at(-2)).toMatch(/^not checked: job: there is no compute node/);
+    expect(lines.at(-2)).toMatch(/^not checked: job: no compute node/);
   });
 });
 
@@ -108,7 +108,7 @@ describe('a visit that works as a Unix account', () => {
     const made = await workingSite();
     const results = await visit(made, {task});
     expect(inShort(results), results.map(({part, saw}) => `${part}: ${saw}`).join('\n')).toEqual(working);
-    expect(sawOf(results, 'files')).toBe('300000 bytes uploaded in two pieces, downloaded whole and in part, the same');
+    expect(sawOf(results, 'files')).toBe('300000 bytes uploaded in two chunks; full and partial downloads match');
     expect(sawOf(results, 'job')).toMatch(
       /^job 41 ran as hpcha-test; heard PENDING, RUNNING, COMPLETED, the end \d+ ms/,
     );
@@ -140,22 +140,22 @@ describe('a visit that works as a Unix account', () => {
     const made = await workingSite();
     made.work.spoil = (text) => text.slice(1);
     const results = await visit(made, {task});
-    expect(sawOf(results, 'files')).toMatch(/it is not what was uploaded/);
-    expect(sawOf(results, 'job')).toMatch(/what it wrote is another thing/);
+    expect(sawOf(results, 'files')).toMatch(/the content differs from the upload/);
+    expect(sawOf(results, 'job')).toMatch(/the file it wrote has unexpected content/);
     expect(made.work.folders.size).toBe(0);
   });
 
   test('fails where a job ends in another way', async () => {
     const made = await workingSite();
     made.work.states = ['RUNNING', 'FAILED'];
-    expect(sawOf(await visit(made, {task}), 'job')).toMatch(/it ended as RUNNING, FAILED/);
+    expect(sawOf(await visit(made, {task}), 'job')).toMatch(/finished with the states RUNNING, FAILED/);
   });
 
   test('fails where the one who signed in has no Unix account after all', async () => {
     const made = await workingSite();
     made.auth.setUser('7', {unix: null});
     const results = await visit(made, {task});
-    expect(sawOf(results, 'files')).toMatch(/\/api\/files\/roots: it answered 403/);
+    expect(sawOf(results, 'files')).toMatch(/\/api\/files\/roots: HTTP 403/);
     expect(results.find(({part}) => part === 'job')?.result).toBe('unchecked');
   });
 });
@@ -178,7 +178,7 @@ describe('the certificate', () => {
 
   test('of an authority that nobody here knows is not called good, nor bad', async () => {
     const results = await visit(await site(), {authority: ''});
-    expect(results[0]).toMatchObject({result: 'unchecked', saw: expect.stringMatching(/authority is not known/)});
+    expect(results[0]).toMatchObject({result: 'unchecked', saw: expect.stringMatching(/CA is not trusted/)});
   });
 });
 
@@ -188,13 +188,13 @@ describe('what goes wrong is told by its part', () => {
     made.faults.pagesAway = true;
     const results = await visit(made);
     expect(inShort(results)[1]).toBe('pages: failed');
-    expect(sawOf(results, 'pages')).toBe('dashboard: it answered 503, not 200: away');
+    expect(sawOf(results, 'pages')).toBe('dashboard: HTTP 503, expected 200: away');
   });
 
   test('an API that answers a stranger', async () => {
     const made = await site();
     made.faults.open = true;
-    expect(sawOf(await visit(made), 'without signing in')).toBe('/api/jobs: it answered 200, not 401');
+    expect(sawOf(await visit(made), 'without signing in')).toBe('/api/jobs: HTTP 200, expected 401');
   });
 
   test('a live view without a snapshot', async () => {
@@ -202,7 +202,7 @@ describe('what goes wrong is told by its part', () => {
     made.faults.mute = true;
     const results = await visit(made);
     expect(inShort(results)[5]).toBe('live view: failed');
-    expect(sawOf(results, 'live view')).toMatch(/no snapshot came, only: hello/);
+    expect(sawOf(results, 'live view')).toMatch(/no snapshot received, only: hello/);
   });
 
   test('nobody signed in: what follows is not checked, not passed', async () => {

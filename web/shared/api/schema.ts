@@ -1,7 +1,7 @@
 // Building blocks for the zod schemas of API responses. Unknown fields are dropped, so a newer service can add some.
 //
-// A service sends the Korean for a text in a sibling field: `"title": "…", "title#ko": "…"`. `object` and `record` merge
-// each such pair into one bilingual value, so use them in place of `z.object` and `z.record`.
+// A service sends the Korean for a text in a sibling field: `"title": "…", "title#ko": "…"`. `object` and `record`
+// merge each such pair into one bilingual value, so use them in place of `z.object` and `z.record`.
 
 import * as z from 'zod/mini';
 import {withPhrases} from '../../../src/core/json.ts';

@@ -7,7 +7,7 @@ export const glanceTexts = {
   'glance.may-lose': {en: 'Fault tolerance', ko: '장애 허용'},
   'glance.controllers': {en: 'Controllers', ko: '컨트롤러'},
   'glance.answer': {en: '{seen} of {count} reachable', ko: '{count}대 중 {seen}대 응답'},
-  'glance.vip': {en: 'VIP', ko: 'VIP'},
+  'glance.vip': {en: 'VIP owner', ko: 'VIP 보유 서버'},
   'glance.compute': {en: 'Compute nodes', ko: '계산 노드'},
   'glance.nodes-of': {en: '{up} of {total} available', ko: '{total}대 중 {up}대 사용 가능'},
   'glance.jobs': {en: 'Jobs in the cluster', ko: '클러스터 작업'},

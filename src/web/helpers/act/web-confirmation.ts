@@ -11,15 +11,16 @@ import type {Confirmation} from './act-protocol.ts';
 const terminalOnlyActions: ReadonlySet<string> = new Set(['drill']);
 
 /** Returns why the plan cannot be run from the portal, or null. `secrets` names those available to the helper. */
-export function whyNotFromWeb(plan: Plan, secrets: ReadonlySet<string>): string | null {
-  if (terminalOnlyActions.has(plan.action)) return 'a drill must be observed from outside the controllers';
-  if (plan.danger === 'destructive') return 'destructive operations must be run from a terminal';
+export function whyNotFromWeb(plan: Plan, secrets: ReadonlySet<string>): Text | null {
+  if (terminalOnlyActions.has(plan.action)) return t('a drill must be observed from outside the controllers');
+  if (plan.danger === 'destructive') return t('destructive operations must be run from a terminal');
   const named = [...secretsOf(plan)];
   // A generated password could only be delivered in a response that other users can read.
-  if (named.some((name) => name.startsWith('once.'))) return 'the generated password can be shown only in a terminal';
+  if (named.some((name) => name.startsWith('once.')))
+    return t('the generated password can be shown only in a terminal');
   const missing = named.filter((name) => !secrets.has(name) && !name.startsWith('generated.'));
   if (missing.length === 0) return null;
-  return `requires secrets that are only in the configuration file: ${missing.sort().join(', ')}`;
+  return t('requires secrets that are only in the configuration file: {names}', {names: missing.sort().join(', ')});
 }
 
 export function confirmationOf(plan: Plan, secrets: ReadonlySet<string>): Confirmation {
@@ -36,9 +37,10 @@ export function checkConfirmation(
   const why = whyNotFromWeb(plan, secrets);
   if (why !== null) throw refused(why, t('run it with hpcha-tui in a terminal'));
   if (plan.danger === 'safe') return;
-  if (given.confirm !== plan.target) throw refused(`this operation is ${plan.danger}: type ${plan.target} to confirm`);
+  if (given.confirm !== plan.target)
+    throw refused(t('this operation is disruptive: type {target} to confirm', {target: plan.target}));
   if (given.reason === undefined || given.reason.trim() === '')
-    throw refused(`this operation is ${plan.danger}: a reason is required`);
+    throw refused(t('this operation is disruptive: a reason is required'));
 }
 
 /** Collects the names of all secrets that the plan's steps refer to, at any depth. */

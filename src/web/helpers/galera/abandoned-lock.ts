@@ -10,8 +10,8 @@ export function isOwnLock({lock: {record}}: Holder, host: HostName): boolean {
 }
 
 /**
- * A lock is never released because of its age alone. Only the controller that started the Runner can prove that the process no longer
- * exists, so it is the only one that releases the lock without an operator.
+ * A lock is never released because of its age alone. Only the controller that started the Runner can prove that the
+ * process no longer exists, so it is the only one that releases the lock without an operator.
  */
 export async function isAbandoned(holder: Holder, host: HostName, state: string): Promise<boolean> {
   const runId = holder.lock.record?.opId;

@@ -4,7 +4,7 @@ import {serveStdioPeer} from '../peer/run-peer-helper.ts';
 import {localController} from '../this-controller.ts';
 import {readRecoverySettings} from './recovery-settings.ts';
 
-/** The TLS handshake with the recovery key is the only authentication: no operator is present whose token could be checked. */
+/** The TLS handshake with the recovery key is the only authentication, because there is no operator with a token. */
 export async function runRecoveryPeer(): Promise<number> {
   const {config, key} = await readRecoverySettings();
   return serveStdioPeer(localController(config), key, () => Promise.resolve());

@@ -1,5 +1,6 @@
-// `hpcha-tui helper recover-galera`: one attempt of the automatic recovery. It plans and runs as `bootstrap-galera` does, with the
-// ordinary Runner, and reaches the other controllers through their `galera-peer` helpers. Its output goes to the systemd journal.
+// `hpcha-tui helper recover-galera`: one attempt of the automatic recovery. It plans and runs as `bootstrap-galera`
+// does, with the ordinary Runner, and reaches the other controllers through their `galera-peer` helpers. Its output
+// goes to the systemd journal.
 
 import {open, rm} from 'node:fs/promises';
 import type {ClusterConfig} from '../../../config/schema.ts';
@@ -42,7 +43,7 @@ const request = {action: automaticRecoveryAction, input: {}, overrides: []};
 const maxRuns = 5;
 const planTimeoutMs = 90_000;
 
-/** Resolves to 0 when Galera was recovered, 1 when a run failed, 75 when the cluster is locked, and 77 when nothing may be done. */
+/** Resolves to 0 if Galera was recovered, 1 if a run failed, 75 if the cluster is locked, or 77 if it was refused. */
 export async function runGaleraRecovery(): Promise<number> {
   const {config, key} = await readRecoverySettings();
   const host = localController(config).hostname;

@@ -38,7 +38,7 @@ export async function runPeerHelper(): Promise<number> {
   return serveStdioPeer(localController(config), key, async (token) => void (await verifyOperator(token)));
 }
 
-/** Serves the connection that systemd has accepted. Rejects with `refused` where the other side does not have the key. */
+/** Serves the connection that systemd has accepted. Rejects with `refused` if the client does not have the key. */
 export async function serveStdioPeer(
   controller: ControllerConfig,
   key: Secret,
