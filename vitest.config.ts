@@ -1,23 +1,21 @@
 // The test projects: pure and component tests, screens in a pty, pages in a browser, and real controllers in labs.
 
 import {readFileSync} from 'node:fs';
+import {join} from 'node:path';
 import {defineConfig, type Plugin} from 'vitest/config';
 import {BaseSequencer, type TestSpecification} from 'vitest/node';
-import {quickRows} from './scripts/build/quick-drawing.ts';
+import {patchInkRenderer} from './scripts/build/quick-drawing.ts';
 
-/** Ink puts frames together as it does in the program that ships, which is also quicker. */
+/** Applies the build's patch to Ink's renderer, so that tests draw frames as the built program does. */
 const inkAsShipped: Plugin = {
   name: 'ink-as-shipped',
   enforce: 'pre',
   load(path) {
     if (!path.includes('/node_modules/ink/build/')) return null;
-    // Its source maps name files that are not published.
+    // Ink's source maps refer to files that are not published.
     const code = readFileSync(path, 'utf8').replace(/^\/\/# sourceMappingURL=.*/m, '');
     if (!path.endsWith('/renderer.js')) return code;
-    const rows = quickRows
-      .replace('import Output', 'import Plain')
-      .replace('export default class extends Output', 'class Output extends Plain');
-    return code.replace("import Output from './output.js';", () => rows);
+    return patchInkRenderer(code, readFileSync(join(path, '../output.js'), 'utf8'));
   },
 };
 
@@ -41,6 +39,8 @@ class WaitingFirst extends BaseSequencer {
 export default defineConfig({
   test: {
     sequence: {sequencer: WaitingFirst},
+    // The source code sleeps with node:timers/promises, so fake timers must cover that module too.
+    fakeTimers: {fakeNodeBuiltins: true},
     setupFiles: ['test/support/phrases-as-english.ts'],
     projects: [
       {

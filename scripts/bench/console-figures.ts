@@ -3,6 +3,7 @@
 import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
+import {setTimeout as pause} from 'node:timers/promises';
 import type {Lab} from '../../src/lab/handle.ts';
 import {bundle, projectRoot} from '../build/bundle.ts';
 import type {WatchedConsole} from './watched-console.ts';
@@ -10,7 +11,6 @@ import {isGreen, watchConsole} from './watched-console.ts';
 
 const program = 'bin/hpcha-tui';
 const settleMs = 20_000;
-const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 export type Figure = (name: string, value: number, unit: string, note?: string) => void;
 type Given = {readonly lab: Lab; readonly figure: Figure; readonly node: string};

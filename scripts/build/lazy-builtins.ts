@@ -1,4 +1,10 @@
-// Has modules of Node loaded where they are used: an ES module that imports them loads them all, and all that hangs on them, at its start.
+// An esbuild plugin that loads Node's built-in modules on first use.
+//
+// A bundle hoists every `import … from 'node:http'` to its top, even if only one rare command needs it. Importing a
+// built-in as an ES module also reads all its exports, which for node:http loads undici too. Without this plugin, each
+// start of the single executable takes about 90 ms more CPU time.
+//
+// It uses only public interfaces. A name that Node no longer exports fails the build as a missing import.
 
 import {createRequire, isBuiltin} from 'node:module';
 import {relative} from 'node:path';
@@ -7,14 +13,17 @@ import type {Plugin} from 'esbuild';
 const namespace = 'builtin';
 const require = createRequire(import.meta.url);
 
-/** Nothing but its call can be of use: no class, and nothing hangs on it as on `execFile` or `realpath`. */
+/** Whether a forwarding function can replace the value. It cannot replace a class, or a function with properties. */
 function isPlainFunction(name: string, value: unknown): boolean {
   if (typeof value !== 'function' || !/^[a-z]/.test(name)) return false;
   return Reflect.ownKeys(value).every((key) => key === 'length' || key === 'name' || key === 'prototype');
 }
 
-/** Exports every member. Those that the importer does not use are dropped, and a function loads its module when it is called. */
-function standIn(path: string): string {
+/**
+ * Generates a module with the same exports as the built-in. esbuild drops those that the importer does not use. A plain
+ * function loads the built-in when it is first called, and any other export when its importer is evaluated.
+ */
+function lazyModuleSource(path: string): string {
   const module = `process.getBuiltinModule(${JSON.stringify(path)})`;
   const members = Object.entries(require(path)).filter(([name]) => /^[a-z_]\w*$/i.test(name) && name !== 'default');
   const exported = members.map(([name, value]) => {
@@ -26,19 +35,15 @@ function standIn(path: string): string {
   return [`let loaded; export default /* @__PURE__ */ ${module};`, ...exported].join('\n');
 }
 
-/**
- * `import … from 'node:http'` of a bundle stands at its top, whatever part of it needs that, and reads every export of the module, so that
- * even undici is loaded for its sake: 45 of 330 ms of a start. Asked for in the place of use, it costs nothing until then.
- */
 export function lazyBuiltins(): Plugin {
   return {
     name: 'lazy-builtins',
     setup: (build) => {
-      // An `import()` that stays is late enough.
-      const untouched = build.initialOptions.splitting ? ['require-call', 'dynamic-import'] : ['require-call'];
-      // One stand-in an importer: one that is shared becomes a chunk, and each chunk is a file to find and read.
+      // `require` is already lazy, and so is `import()` in a bundle that is split into chunks.
+      const lazyImportKinds = build.initialOptions.splitting ? ['require-call', 'dynamic-import'] : ['require-call'];
+      // Each importer gets its own stub. A shared one would become a chunk, which is one more file to load.
       build.onResolve({filter: /^[a-z0-9_:/]+$/}, ({path, kind, importer}) =>
-        isBuiltin(path) && !untouched.includes(kind)
+        isBuiltin(path) && !lazyImportKinds.includes(kind)
           ? {
               path,
               namespace,
@@ -47,10 +52,10 @@ export function lazyBuiltins(): Plugin {
             }
           : undefined,
       );
-      const made = new Map<string, string>();
+      const sources = new Map<string, string>();
       build.onLoad({filter: /.*/, namespace}, ({path}) => {
-        const contents = made.get(path) ?? standIn(path);
-        made.set(path, contents);
+        const contents = sources.get(path) ?? lazyModuleSource(path);
+        sources.set(path, contents);
         return {contents, loader: 'js'};
       });
     },

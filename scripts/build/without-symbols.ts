@@ -1,17 +1,21 @@
-// Takes out of the runtime what only a debugger reads: a fifth of the executable that is copied to every controller.
+// Strips symbols and debug data from the Node executable. They are a fifth of the file that is copied to every
+// controller.
 
 /**
- * As `strip` does, which machines without compilers lack: the tables of symbols and the debugging data stand behind everything that is ever
- * loaded, so the file ends where they begin, followed by a new table of the sections that stay. The addresses and the indexes of those do not
- * change. A program that is laid out in another way is returned as it is. (gABI ch. 4: section headers)
+ * Does what `strip` does. `strip` cannot be used, because an npm installation builds the executable on the operator's
+ * host, which may lack binutils.
+ *
+ * Symbols and debug data follow everything that is loaded at run time. So the file is truncated there, and a new table
+ * of the remaining sections is appended. Their addresses and indexes do not change (ELF gABI chapter 4). An executable
+ * with a different layout is returned unchanged.
  */
 export function withoutSymbols(program: Buffer): Buffer {
-  // 64 bits, little-endian.
+  // The ELF magic, then 64-bit class and little-endian encoding.
   if (program.readUInt32BE(0) !== 0x7f454c46 || program[4] !== 2 || program[5] !== 1) return program;
   const table = Number(program.readBigUInt64LE(tableAt));
   const count = program.readUInt16LE(countAt);
   const headers = Array.from({length: count}, (_, n) =>
-    Buffer.from(program.subarray(table + n * size, table + n * size + size)),
+    Buffer.from(program.subarray(table + n * sectionHeaderBytes, table + n * sectionHeaderBytes + sectionHeaderBytes)),
   );
   const loaded = headers.findLastIndex(isLoaded) + 1;
   const names = headers[program.readUInt16LE(namesAt)];
@@ -30,12 +34,14 @@ export function withoutSymbols(program: Buffer): Buffer {
   return result;
 }
 
+/** The offsets of e_shoff, e_shnum and e_shstrndx in the ELF header. */
 const [tableAt, countAt, namesAt] = [0x28, 0x3c, 0x3e];
-/** Of one section's header. */
-const size = 64;
+/** The size of one section header. */
+const sectionHeaderBytes = 64;
+/** SHT_NOBITS, the type of a section that occupies no space in the file. */
 const noBits = 8;
 
-/** SHF_ALLOC: it is part of the running program. */
+/** SHF_ALLOC marks a section that is loaded at run time. */
 function isLoaded(header: Buffer): boolean {
   return (header.readBigUInt64LE(8) & 2n) === 2n;
 }

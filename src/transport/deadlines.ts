@@ -1,5 +1,6 @@
 // Waits that always finish: by a result, a deadline or the caller's signal.
 
+import {setTimeout as sleep} from 'node:timers/promises';
 import type {HpchaError} from '../core/error.ts';
 import {abortError} from './errors.ts';
 
@@ -63,19 +64,11 @@ export function waitFor<T>(bounds: Bounds, shared: Promise<T>): Promise<T> {
   });
 }
 
-/** Resolves after the delay, or as soon as the signal aborts. It never rejects, so the caller must check the signal. */
-export function pauseUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) {
-      resolve();
-      return;
-    }
-    const done = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', done);
-      resolve();
-    };
-    const timer = setTimeout(done, ms);
-    signal.addEventListener('abort', done, {once: true});
-  });
+/** Resolves after the delay, or as soon as the signal aborts. The caller must check the signal. */
+export async function pauseUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
+  try {
+    await sleep(ms, undefined, {signal});
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  }
 }

@@ -67,7 +67,7 @@ function readWithIncludes(path: string, home: string, depth: number): string {
   return lines.join('\n');
 }
 
-export function expand(patterns: string, home: string): readonly string[] {
+function expand(patterns: string, home: string): readonly string[] {
   const words = patterns.match(/"[^"]*"|\S+/g) ?? [];
   return words.flatMap((word) => {
     const plain = word.replaceAll('"', '').replace(/^~\//, `${home}/`);

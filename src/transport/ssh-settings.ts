@@ -5,7 +5,6 @@ import type {SshConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import {t} from '../text/phrases.ts';
 import type {SshConfigFile, SshOptions} from './ssh-config-file.ts';
-import {expand} from './ssh-config-file.ts';
 
 /** The parts of the environment that ssh uses. */
 export type SshEnvironment = {readonly home: string; readonly agent: string | undefined};

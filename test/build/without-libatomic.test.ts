@@ -50,11 +50,11 @@ describe.runIf(here)('the runtime without libatomic', () => {
   });
 
   it('is not changed where it is not what was expected', () => {
-    expect(() => withoutLibatomic(Buffer.alloc(4096))).toThrow(/no ELF/);
+    expect(() => withoutLibatomic(Buffer.alloc(4096))).toThrow(/not an x86-64 ELF/);
     const bytes = Buffer.from(readFileSync(process.execPath));
     const size8 = Buffer.from('bf08000000', 'hex');
     // Another size in one of the calls: somebody must look at it.
     for (let at = bytes.indexOf(size8); at >= 0; at = bytes.indexOf(size8, at + 1)) bytes.writeUInt8(16, at + 1);
-    expect(() => withoutLibatomic(bytes)).toThrow(/another size than 8/);
+    expect(() => withoutLibatomic(bytes)).toThrow(/a size other than 8/);
   }, 60_000);
 });

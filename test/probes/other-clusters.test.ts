@@ -240,7 +240,7 @@ it('shows lines of the journal that are too long, or have a field twice', () => 
   expect(parseLogLine(line, 'h')?.line).toMatchObject({
     unit: 'a',
     priority: 3,
-    text: expect.stringContaining('too long to show'),
+    text: expect.stringContaining('message too long'),
   });
 });
 

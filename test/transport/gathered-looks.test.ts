@@ -31,8 +31,8 @@ describe('gathered looks', () => {
   it('two askers of one moment share a batch, and the same question is sent once', async () => {
     const {looks, batches} = gathered();
     const signal = new AbortController().signal;
-    const first = looks.ask([look('a'), look('b', 500)], signal);
-    const second = looks.ask([look('b', 2000), look('c')], signal);
+    const first = looks.submit([look('a'), look('b', 500)], signal);
+    const second = looks.submit([look('b', 2000), look('c')], signal);
     await turn();
     expect(batches.map((batch) => batch.looks.map((each) => `${each.name} ${each.timeoutMs}`))).toEqual([
       ['a 1000', 'b 2000', 'c 1000'],
@@ -44,7 +44,7 @@ describe('gathered looks', () => {
 
   it('an answer does not wait for the others of its batch', async () => {
     const {looks, batches} = gathered();
-    const [hung, quick] = looks.ask([look('hung'), look('quick')], new AbortController().signal);
+    const [hung, quick] = looks.submit([look('hung'), look('quick')], new AbortController().signal);
     await turn();
     batches[0]?.answer.get('quick')?.(raw('here'));
     expect(await quick).toEqual(raw('here'));
@@ -54,8 +54,8 @@ describe('gathered looks', () => {
   it('one who gives up stops waiting at once; the batch is stopped only when nobody waits any more', async () => {
     const {looks, batches} = gathered();
     const [one, other] = [new AbortController(), new AbortController()];
-    const [mine] = looks.ask([look('a')], one.signal);
-    const [theirs] = looks.ask([look('b')], other.signal);
+    const [mine] = looks.submit([look('a')], one.signal);
+    const [theirs] = looks.submit([look('b')], other.signal);
     await turn();
     one.abort();
     expect(await mine).toMatchObject({kind: 'error', error: {code: 'cancelled'}});
@@ -67,9 +67,9 @@ describe('gathered looks', () => {
 
   it('what is asked a turn later goes out by itself', async () => {
     const {looks, batches} = gathered();
-    looks.ask([look('a')], new AbortController().signal);
+    looks.submit([look('a')], new AbortController().signal);
     await turn();
-    looks.ask([look('a')], new AbortController().signal);
+    looks.submit([look('a')], new AbortController().signal);
     await turn();
     expect(batches).toHaveLength(2);
   });
@@ -77,8 +77,8 @@ describe('gathered looks', () => {
   it('one who was answered counts no more: the last one who gives up stops the batch', async () => {
     const {looks, batches} = gathered();
     const other = new AbortController();
-    const [mine] = looks.ask([look('a')], new AbortController().signal);
-    looks.ask([look('b')], other.signal);
+    const [mine] = looks.submit([look('a')], new AbortController().signal);
+    looks.submit([look('b')], other.signal);
     await turn();
     batches[0]?.answer.get('a')?.(raw('here'));
     expect(await mine).toEqual(raw('here'));
@@ -90,10 +90,10 @@ describe('gathered looks', () => {
   it('one who gives up before the batch is sent takes nobody else with it', async () => {
     const {looks, batches} = gathered();
     const gone = new AbortController();
-    const [before] = looks.ask([look('a')], AbortSignal.abort());
-    const [mine] = looks.ask([look('b')], gone.signal);
+    const [before] = looks.submit([look('a')], AbortSignal.abort());
+    const [mine] = looks.submit([look('b')], gone.signal);
     gone.abort();
-    const [theirs] = looks.ask([look('c')], new AbortController().signal);
+    const [theirs] = looks.submit([look('c')], new AbortController().signal);
     await turn();
     const sent = batches.find((batch) => batch.looks.some((each) => each.name === 'c'));
     expect(sent?.signal.aborted).toBe(false);
@@ -105,7 +105,7 @@ describe('gathered looks', () => {
 
   it('a probe whose time is over reads a timeout, not a cancelled look', async () => {
     const {looks} = gathered();
-    const [mine] = looks.ask([look('a')], AbortSignal.timeout(5));
+    const [mine] = looks.submit([look('a')], AbortSignal.timeout(5));
     expect(await mine).toMatchObject({kind: 'error', error: {code: 'timeout'}});
   });
 });

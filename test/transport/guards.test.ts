@@ -38,7 +38,7 @@ describe('a reader of SQL', () => {
     'SHUTDOWN',
     '',
   ])('refuses %s', (sql) => {
-    expect(() => assertReadOnlySql(sql, 'server1')).toThrow(/a reader does not send/);
+    expect(() => assertReadOnlySql(sql, 'server1')).toThrow(/not allowed on a read-only/);
   });
 });
 
@@ -72,6 +72,6 @@ describe('a reader of Redis', () => {
     ['SUBSCRIBE', 'x'],
     ['constructor'],
   ] as const)('refuses %s %s', (...command) => {
-    expect(() => assertReadOnlyRedis(command, 'server1')).toThrow(/a reader does not send/);
+    expect(() => assertReadOnlyRedis(command, 'server1')).toThrow(/not allowed on a read-only/);
   });
 });

@@ -28,10 +28,10 @@ const errors: readonly HpchaError[] = [
   ...codes.map((code) => connectFailure(place, 'tcp', system(code))),
   connectFailure(place, 'banner', system('EOTHER')),
   ...stages.map((stage) => connectTimeout(place, stage, 4000)),
-  authFailure(place, keys, {notes: [], taken: []}),
-  authFailure(place, password, {notes: [], taken: ['password']}),
-  authFailure(place, password, {notes: [], taken: ['publickey']}),
-  lostError('server1', t('the host stopped answering')),
+  authFailure(place, keys, {notes: [], acceptedMethods: []}),
+  authFailure(place, password, {notes: [], acceptedMethods: ['password']}),
+  authFailure(place, password, {notes: [], acceptedMethods: ['publickey']}),
+  lostError('server1', t('the host stopped responding')),
   refusal(await new SudoPasswords(undefined).of('kim', 'server1', async () => true).catch((thrown: unknown) => thrown)),
 ];
 

@@ -81,7 +81,7 @@ describe('a service here', () => {
     await new Promise<void>((resolve) => server.close(() => resolve()));
     await expect(link.openStream({kind: 'unix', path}, never)).rejects.toMatchObject({
       code: 'missing',
-      what: `nothing listens on ${path}`,
+      what: `nothing is listening on ${path}`,
     });
     await expect(link.openStream({kind: 'tcp', port: 1}, never)).rejects.toMatchObject({code: 'missing'});
   });

@@ -94,9 +94,9 @@ describe('looks at once', () => {
       '0 slow\n',
       "0 fast it's \n",
       '3 ',
-      'command sh -c echo why >&2; exit 4 exited 4: why',
-      'missing there is no program no-such-program: no-such-program: No such file or directory',
-      'command sh -c kill -9 $$ exited 137',
+      'command sh -c echo why >&2; exit 4 exited with code 4: why',
+      'missing command not found: no-such-program: no-such-program: No such file or directory',
+      'command sh -c kill -9 $$ exited with code 137',
     ]);
     expect(results[0]).toMatchObject({output: {stderr: 'words\n'}});
   });
@@ -118,7 +118,7 @@ describe('looks at once', () => {
       never,
     );
     expect(performance.now() - startedAt).toBeLessThan(2000);
-    expect(results.map(short)).toEqual([expect.stringMatching(/^timeout .*did not answer within 0.7 s$/), '0 here\n']);
+    expect(results.map(short)).toEqual([expect.stringMatching(/^timeout .*did not respond within 0.7 s$/), '0 here\n']);
     const pid = Number(readFileSync(pidFile, 'utf8'));
     await expect.poll(() => isRunning(pid), {timeout: 6000}).toBe(false);
   });
@@ -131,7 +131,7 @@ describe('looks at once', () => {
       {timeoutMs: 300},
     );
     const looks = asking(undefined, withoutKill);
-    expect(short(await one(looks, stubborn))).toMatch(/^timeout .*did not answer within 0.3 s/);
+    expect(short(await one(looks, stubborn))).toMatch(/^timeout .*did not respond within 0.3 s/);
     for (let round = 0; round < 3; round += 1)
       expect(short(await one(looks, stubborn))).toMatch(/^timeout .*has been hanging for 0 s/);
     expect(short(await one(looks, look(['echo', 'other'])))).toBe('0 other\n');
@@ -161,7 +161,7 @@ describe('looks at once', () => {
     const slow = one(looks, look(['sleep', '2'])).then(() => {
       isOver = true;
     });
-    expect(short(await one(looks, hung))).toMatch(/did not answer within 0.3 s/);
+    expect(short(await one(looks, hung))).toMatch(/did not respond within 0.3 s/);
     expect(short(await one(looks, hung))).toMatch(/has been hanging/);
     expect(isOver).toBe(false);
     expect(readFileSync(startsFile, 'utf8')).toBe('x\n');
@@ -191,7 +191,7 @@ describe('looks at once', () => {
     const work = asking().all([look(['sh', '-c', `echo $$ > ${pidFile}; sleep 60`])], controller.signal);
     await expect.poll(() => existsSync(pidFile) && readFileSync(pidFile, 'utf8') !== '').toBe(true);
     controller.abort();
-    expect((await work).map(short)).toEqual(['cancelled cancelled before it was answered']);
+    expect((await work).map(short)).toEqual(['cancelled cancelled before a response arrived']);
     const pid = Number(readFileSync(pidFile, 'utf8'));
     await expect.poll(() => isRunning(pid), {timeout: 6000}).toBe(false);
   });

@@ -58,7 +58,7 @@ describe('writing a file', () => {
     }));
     await expect(write(path, 'new content', '0600', cut)).rejects.toMatchObject({
       code: 'command',
-      what: expect.stringContaining('only a part'),
+      what: expect.stringContaining('only part of the content'),
     });
     expect(readFileSync(path, 'utf8')).toBe('old');
     expect(readdirSync(dir).filter((name) => name.startsWith('.hpcha'))).toEqual([]);
@@ -124,7 +124,7 @@ describe('several files in one go', () => {
     });
     const cut = rights((request) => ({...request, stdin: request.stdin?.slice(0, -3) ?? ''}));
     await expect(writeRootFiles(cut, 'server1', [of('a', 'new')], never)).rejects.toMatchObject({
-      what: expect.stringContaining('only a part'),
+      what: expect.stringContaining('only part of the content'),
     });
     expect(readFileSync(join(folder, 'a'), 'utf8')).toBe('old');
     expect(readdirSync(folder).filter((name) => name.startsWith('.hpcha'))).toEqual([]);
@@ -152,11 +152,11 @@ describe('reading a file', () => {
 
   it('an error for a directory and for a file that is too long, never a part of it', async () => {
     await expect(read(dir)).rejects.toMatchObject({
-      what: expect.stringContaining('is no regular file'),
+      what: expect.stringContaining('is not a regular file'),
     });
     writeFileSync(join(dir, 'long'), 'x'.repeat(1024 * 1024));
     await expect(read(join(dir, 'long'))).rejects.toMatchObject({
-      what: expect.stringContaining('is longer than'),
+      what: expect.stringContaining('is larger than'),
     });
   });
 });

@@ -86,14 +86,10 @@ describe('becoming root', () => {
   });
 
   it('goes to another account by runuser as root and by sudo -u else', () => {
-    expect(new RootRights(host({}, 'root').link, 'auto', new SudoPasswords(undefined)).words(['id'], 'mysql')).toEqual([
-      'runuser',
-      '-u',
-      'mysql',
-      '--',
-      'id',
-    ]);
-    expect(new RootRights(host({}).link, 'auto', new SudoPasswords(undefined)).words(['id'], 'mysql')).toEqual([
+    expect(new RootRights(host({}, 'root').link, 'auto', new SudoPasswords(undefined)).asRoot(['id'], 'mysql')).toEqual(
+      ['runuser', '-u', 'mysql', '--', 'id'],
+    );
+    expect(new RootRights(host({}).link, 'auto', new SudoPasswords(undefined)).asRoot(['id'], 'mysql')).toEqual([
       'sudo',
       '-n',
       '-u',
@@ -141,7 +137,7 @@ describe('becoming root', () => {
     const rights = new RootRights(link, 'auto', passwords);
     await expect(rights.run(change, never)).rejects.toMatchObject({
       code: 'auth',
-      what: expect.stringContaining('did not accept the password of alice 3 times'),
+      what: expect.stringContaining('rejected the password for alice 3 times'),
     });
     expect(ran).toEqual([]);
     const sent = requests.length;
@@ -164,7 +160,7 @@ describe('becoming root', () => {
     };
     await expect(new RootRights(stranger, 'auto', passwords).run(change, never)).rejects.toMatchObject({
       code: 'auth',
-      what: 'alice may not become root: sudo has no rule for that account',
+      what: 'alice cannot become root: the account is not in the sudoers file',
       hint: expect.stringContaining('usermod -aG sudo alice'),
     });
     expect(count()).toBe(1);
@@ -177,7 +173,7 @@ describe('becoming root', () => {
     await new RootRights(good.link, 'auto', passwords).run(change, never);
     await expect(odd.run(change, never)).rejects.toMatchObject({
       code: 'auth',
-      what: expect.stringContaining('right on another host'),
+      what: expect.stringContaining('although another host accepted it'),
     });
     expect(good.ran).toHaveLength(1);
     expect(count()).toBe(1);
@@ -195,7 +191,7 @@ describe('becoming root', () => {
     answer.reject(new Error('Esc'));
     await expect(rights.run(look, never)).rejects.toMatchObject({
       code: 'auth',
-      what: expect.stringContaining('no sudo password of alice was given'),
+      what: expect.stringContaining('no sudo password was entered for alice'),
     });
     await expect(rights.run(look, never)).rejects.toMatchObject({code: 'auth'});
     expect(asked).toBe(1);

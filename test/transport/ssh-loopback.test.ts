@@ -133,7 +133,7 @@ describe('logging in', () => {
     const encrypted = await failure(linkTo(ssh).exec(echo('x'), never));
     expect(encrypted).toMatchObject({
       code: 'auth',
-      what: expect.stringContaining(`${ssh.identity_file} is encrypted: load it into an agent`),
+      what: expect.stringContaining(`${ssh.identity_file} is encrypted: load it into ssh-agent`),
     });
     rmSync(ssh.identity_file ?? '');
     const absent = await failure(linkTo(ssh).exec(echo('x'), never));
@@ -167,7 +167,7 @@ describe('logging in', () => {
     };
     expect(text((await login("it's $ecret").exec(echo('x'), never)).stdout)).toBe('x\n');
     const wrong = await failure(login('other').exec(echo('x'), never));
-    expect(wrong).toMatchObject({code: 'auth', what: '127.0.0.2 does not accept the password of root'});
+    expect(wrong).toMatchObject({code: 'auth', what: '127.0.0.2 rejected the password for root'});
     expect(takesNoPassword(wrong)).toBe(false);
     expect(JSON.stringify(wrong)).not.toContain('other');
     expect(server.offeredKeys()).toBe(0);
@@ -179,7 +179,7 @@ describe('logging in', () => {
     closing.push(() => routes.close());
     const one = routes.link(nodeOn(clientSide(userKeys, server.port, [hostKeys])), new Secret('any'));
     const error = await failure(one.exec(echo('x'), never));
-    expect(String(error.what)).toBe('127.0.0.2 lets nobody in by password (PasswordAuthentication no)');
+    expect(String(error.what)).toBe('127.0.0.2 does not allow password login (PasswordAuthentication no)');
     expect(takesNoPassword(error)).toBe(true);
   });
 
@@ -236,7 +236,7 @@ describe('a host that does not answer', () => {
     closing.push(() => silent.close());
     const startedAt = performance.now();
     const error = await failure(link(silent, [hostKeys], {connect_timeout: 0.4}).exec(echo('x'), never));
-    expect(error).toMatchObject({code: 'unreachable', what: expect.stringContaining('sshd says nothing')});
+    expect(error).toMatchObject({code: 'unreachable', what: expect.stringContaining('sshd sent no banner')});
     expect(performance.now() - startedAt).toBeLessThan(1500);
   });
 
@@ -246,7 +246,7 @@ describe('a host that does not answer', () => {
     const one = link(silent);
     const startedAt = performance.now();
     const error = await failure(one.exec(echo('x'), never));
-    expect(error).toMatchObject({code: 'unreachable', what: expect.stringContaining('sshd says nothing')});
+    expect(error).toMatchObject({code: 'unreachable', what: expect.stringContaining('sshd sent no banner')});
     const first = performance.now() - startedAt;
     expect(first).toBeGreaterThan(3500);
     expect(first).toBeLessThan(4800);
@@ -263,7 +263,7 @@ describe('a host that does not answer', () => {
       again.every(
         (error) =>
           error.code === 'auth' &&
-          /tried again in/.test(String(error.hint ?? '')) &&
+          /retrying in/.test(String(error.hint ?? '')) &&
           /초 뒤에/.test(translate(error.hint ?? '', 'ko')),
       ),
     ).toBe(true);
@@ -317,7 +317,7 @@ describe('a host that does not answer', () => {
     const errors = await Promise.all(running);
     expect(performance.now() - startedAt).toBeLessThan(5000);
     expect(errors.map((error) => error.code)).toEqual(['unreachable', 'unreachable', 'unreachable']);
-    expect(errors[0]?.what?.toString()).toContain('the host stopped answering');
+    expect(errors[0]?.what?.toString()).toContain('the host stopped responding');
   });
 });
 

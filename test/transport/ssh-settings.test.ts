@@ -35,7 +35,7 @@ describe('ssh settings', () => {
       connectTimeoutMs: 8000,
       identityFiles: ['id_ed25519', 'id_ecdsa', 'id_rsa'].map((name) => ({
         path: join(home, '.ssh', name),
-        asked: false,
+        isExplicit: false,
       })),
       knownHosts: expect.arrayContaining([join(home, '.ssh/known_hosts'), '/etc/ssh/ssh_known_hosts']),
     });
@@ -50,8 +50,8 @@ describe('ssh settings', () => {
       port: 2222,
       identitiesOnly: true,
       identityFiles: [
-        {path: join(home, '.ssh/a'), asked: true},
-        {path: join(home, '10.0.0.1-admin'), asked: true},
+        {path: join(home, '.ssh/a'), isExplicit: true},
+        {path: join(home, '10.0.0.1-admin'), isExplicit: true},
       ],
       jumps: [{host: 'jump', user: 'bob', port: 2022}],
       knownHosts: expect.arrayContaining([join(home, 'kh')]),
@@ -67,7 +67,7 @@ describe('ssh settings', () => {
     expect(settingsFor(node(ssh), file, around)).toMatchObject({
       user: 'ops',
       port: 2200,
-      identityFiles: [{path: join(home, 'key'), asked: true}],
+      identityFiles: [{path: join(home, 'key'), isExplicit: true}],
       jumps: [],
       knownHosts: ['/etc/kh'],
     });

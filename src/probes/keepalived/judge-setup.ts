@@ -40,7 +40,7 @@ function initialMasterFindings({hosts}: VipView): readonly Finding[] {
   return [found('VipTwoBornMasters', 'warning', 'cluster', {hosts: masters.join(', ')}, raw)];
 }
 
-export function found<Code extends FindingCode>(
+function found<Code extends FindingCode>(
   code: Code,
   level: FindingLevel,
   where: HostName | 'cluster',

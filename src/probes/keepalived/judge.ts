@@ -14,7 +14,7 @@ import {lostCell, noneCell, seenCell} from '../cells.ts';
 import type {JudgeInput, JudgePart} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement} from '../service-judgement.ts';
 import {judgeOwnership} from './judge-ownership.ts';
-import {found, judgeSetup} from './judge-setup.ts';
+import {judgeSetup} from './judge-setup.ts';
 
 export function judgeKeepalived(input: JudgeInput): JudgePart {
   const view = vipView(input);

@@ -10,7 +10,7 @@ export function judgeNodes(cluster: SlurmClusterFacts): readonly Finding[] {
 
 type Group = SlurmClusterFacts['badNodes'][number];
 
-export function finding(
+function finding(
   cluster: SlurmClusterFacts,
   given: Statement & Pick<Finding, 'level'> & {readonly groups: readonly Group[]},
 ): Finding {

@@ -16,7 +16,7 @@ import {judgeAccounting, queueLimit} from './judge-accounting.ts';
 import {judgeControl} from './judge-control.ts';
 import {judgeDaemons} from './judge-daemons.ts';
 import {judgeLeaseHealth} from './judge-lease.ts';
-import {finding, judgeNodes} from './judge-nodes.ts';
+import {judgeNodes} from './judge-nodes.ts';
 import {judgeStateDir} from './judge-state-directory.ts';
 
 /**

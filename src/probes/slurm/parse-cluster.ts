@@ -70,7 +70,7 @@ function parseGroup(line: string): NodeGroup | null {
   return {base: base.toLowerCase(), flags, count: Number(count), nodes, reason: reason === 'none' ? '' : reason};
 }
 
-export function sum(groups: readonly NodeGroup[]): number {
+function sum(groups: readonly NodeGroup[]): number {
   return groups.reduce((total, group) => total + group.count, 0);
 }
 

@@ -9,7 +9,6 @@ import {usageOf} from '../../core/slurm-job.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {wholeText} from '../option-files.ts';
 import {slurmGpusCommand, slurmQueueCommand} from './commands.ts';
-import {sum} from './parse-cluster.ts';
 
 /** squeue makes slurmctld serialise every job, so it is skipped for longer queues. */
 const maxJobsForQueue = 2000;

@@ -197,7 +197,7 @@ describe('checks of Gluster', () => {
       );
     expect(await asked('/', '/data', '/data')).toMatchObject({
       holds: 'no',
-      saw: expect.stringMatching(/system's disk of server1.*server2: \/data.*mount its disk first/),
+      saw: expect.stringMatching(/root filesystem of server1.*server2: \/data.*Mount the brick disk/),
     });
     expect(await holds(asked('/data', '/data', '/data'))).toBe('yes');
     expect(await holds(asked('/', '/', '/'))).toBe('yes');

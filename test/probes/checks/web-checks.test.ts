@@ -49,21 +49,21 @@ describe('web-site-answers', () => {
   it('asks each service below its own path, through TLS', async () => {
     const {argv, result} = await ask(answer(urls[0], '200', word('auth')) + answer(urls[1], '200', word('dashboard')));
     expect(argv.endsWith(urls.join(' '))).toBe(true);
-    expect(result).toEqual({holds: 'yes', saw: '2 answer at 10.0.0.100'});
+    expect(result).toEqual({holds: 'yes', saw: '2 services respond at 10.0.0.100'});
   });
 
   it('holds with a service that limps, and names it', async () => {
     const {result} = await ask(
       answer(urls[0], '200', word('auth', 'degraded')) + answer(urls[1], '200', word('dashboard')),
     );
-    expect(result).toEqual({holds: 'yes', saw: '2 answer at 10.0.0.100, auth degraded'});
+    expect(result).toEqual({holds: 'yes', saw: '2 services respond at 10.0.0.100, auth degraded'});
   });
 
   it.each([
     ['a service that fails', answer(urls[0], '503', word('auth', 'failed')), 'auth: 503'],
-    ['a page where an API should be', answer(urls[0], '200', '<!doctype html>'), 'auth: something else answers'],
-    ['nobody there', answer(urls[0], '000', '', 7), 'auth: nothing listens there'],
-    ['an answer that is missing', '', 'auth: no answer'],
+    ['a page where an API should be', answer(urls[0], '200', '<!doctype html>'), 'auth: another service responds'],
+    ['nobody there', answer(urls[0], '000', '', 7), 'auth: connection refused'],
+    ['an answer that is missing', '', 'auth: no response'],
   ])('does not hold with %s', async (_name, first, says) => {
     const {result} = await ask(first + answer(urls[1], '200', word('dashboard')));
     expect(result.holds).toBe('no');
@@ -71,7 +71,7 @@ describe('web-site-answers', () => {
   });
 
   it('does not hold where curl said nothing at all', async () => {
-    expect((await ask('')).result).toEqual({holds: 'no', saw: 'auth: no answer; dashboard: no answer'});
+    expect((await ask('')).result).toEqual({holds: 'no', saw: 'auth: no response; dashboard: no response'});
   });
 });
 

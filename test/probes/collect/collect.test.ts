@@ -130,7 +130,7 @@ describe('collecting', () => {
     const {hosts} = await collect(['reach'], {...deps(transport, 5000)}, signal());
     expect(hosts.reach['server3']).toMatchObject({
       kind: 'lost',
-      error: {what: 'no answer, and none to the pings of its peers'},
+      error: {what: 'no response to SSH or to pings from the other controllers'},
     });
     expect(hosts.reach['server1']).toMatchObject({kind: 'seen', value: {hears: {server3: false}}});
     expect(performance.now() - started).toBeLessThan(2000);

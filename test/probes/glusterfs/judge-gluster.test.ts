@@ -59,7 +59,7 @@ describe('GlusterFS', () => {
     const {gluster: service, codes} = verdict(healthy(config));
     expect(codes).toEqual([]);
     expect(service).toMatchObject({level: 'ok', tolerance: 1, line: {en: '3 of 3 bricks, heal 0'}});
-    expect(service.controllers['server1']).toMatchObject({level: 'ok', word: {en: 'brick mount'}});
+    expect(service.controllers['server1']).toMatchObject({level: 'ok', word: {en: 'brick+mount'}});
   });
 
   it('one brick of three down is a warning without tolerance; its `-` is not a heal count', () => {
@@ -194,7 +194,7 @@ describe('GlusterFS', () => {
     const {gluster: service, codes} = verdict(snapshot, [], five);
     expect(codes).toEqual([]);
     expect(service).toMatchObject({level: 'ok', tolerance: 1});
-    expect(service.controllers['server5']).toMatchObject({level: 'ok', word: {en: 'mount'}});
+    expect(service.controllers['server5']).toMatchObject({level: 'ok', word: {en: 'mounted'}});
   });
 
   it('packages alone are no deployment', () => {

@@ -117,7 +117,7 @@ describe('the VIP', () => {
     [{mountAnswers: false, mountError: 'no answer'}, 'Gluster mount hangs'],
     [
       {mount: {path: '/mnt/glusterfs', source: '/dev/sda1', fstype: 'ext4', options: 'rw'}},
-      "ext4 mounted in Gluster's place",
+      'ext4 mounted instead of Gluster',
     ],
     [{writeCheckAgeSeconds: 70}, 'Gluster write check fails'],
   ])('on a controller whose mount is of no use is critical: %j', (over, fault) => {
@@ -148,14 +148,14 @@ describe('the VIP', () => {
     const [serving, stopped, mute] = [web('active', 200), web('failed', null), web('active', null)];
 
     it('that does not answer at the address, and does elsewhere, is critical', () => {
-      expect(faultOf(proxies(stopped, serving))).toMatchObject({found: critical, faults: 'nginx does not answer'});
+      expect(faultOf(proxies(stopped, serving))).toMatchObject({found: critical, faults: 'nginx does not respond'});
       expect(faultOf(proxies(mute, serving)).found).toEqual(critical);
     });
 
     it('that is not meant to run, or was never installed, at the address and answers elsewhere is critical', () => {
       for (const why of ['not-enabled', 'not-deployed'] as const) {
         const absent = withHost(proxies(serving, serving), 'web', {server1: {kind: 'none', why}});
-        expect(faultOf(absent)).toMatchObject({found: critical, faults: 'nginx does not answer'});
+        expect(faultOf(absent)).toMatchObject({found: critical, faults: 'nginx does not respond'});
       }
       const unasked = withHost(proxies(serving, serving), 'web', {server1: {kind: 'none', why: 'not-asked'}});
       expect(faultOf(unasked).found).toEqual([]);

@@ -94,7 +94,7 @@ describe('a recorded cluster', () => {
       expect(judgement.services[service].controllers['server3']).toMatchObject({
         reading: 'lost',
         level: 'warning',
-        word: {en: 'lost'},
+        word: {en: 'host down'},
       });
     }
   });

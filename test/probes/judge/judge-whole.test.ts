@@ -199,7 +199,7 @@ describe('the word of the peers', () => {
     const judged = judge({snapshot: reinstalled, config, history: []});
     expect(judged.controllers).toMatchObject({server2: {confirmedLost: true}, server3: {confirmedLost: true}});
     expect(judged).toMatchObject({level: 'unknown', tolerance: null});
-    expect(judged.services.mariadb).toMatchObject({level: 'unknown', line: {en: 'not observable'}});
+    expect(judged.services.mariadb).toMatchObject({level: 'unknown', line: {en: 'state unknown'}});
     expect(judged.services.glusterfs.level).toBe('unknown');
   });
 

@@ -41,7 +41,7 @@ describe('ip -j addr', () => {
   });
 
   it.each(['', 'Object "addr" is unknown', '{}'])('refuses %j: no JSON is no absence of the VIP', (text) => {
-    expect(() => parseAddresses(text, wanted, 'h')).toThrow(/wrote no such JSON/);
+    expect(() => parseAddresses(text, wanted, 'h')).toThrow(/did not print the expected JSON/);
   });
 });
 

@@ -34,7 +34,7 @@ describe('a line of the journal', () => {
     expect(text([104, 105, 27, 91, 50, 74])).toBe('hi [2J');
     expect(text('a\u001b[2Jb')).toBe('a [2Jb');
     expect(text('x'.repeat(5000))?.length).toBe(maxLogTextLength);
-    expect(text(null)).toContain('too long to show');
+    expect(text(null)).toContain('message too long');
   });
 
   it('that was cut is none', () => {

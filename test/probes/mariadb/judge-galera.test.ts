@@ -131,7 +131,7 @@ describe('Galera', () => {
     const silent = verdict(unreachable(down, 'server3'));
     expect(silent.codes.join()).not.toContain('GaleraAllDown');
     expect(silent.codes).toContain('unknown GaleraUnobservable cluster');
-    expect(silent.mariadb).toMatchObject({line: {en: 'not observable'}, tolerance: null});
+    expect(silent.mariadb).toMatchObject({line: {en: 'state unknown'}, tolerance: null});
     expect(silent.judgement.tolerance).toBeNull();
   });
 
@@ -143,7 +143,7 @@ describe('Galera', () => {
     });
     const {codes, mariadb} = verdict(withGalera(Object.fromEntries(all.map((host) => [host, hung]))));
     expect(codes).toContain('unknown GaleraUnobservable cluster');
-    expect(mariadb.controllers['server1']?.word.en).toBe('SQL silent');
+    expect(mariadb.controllers['server1']?.word.en).toBe('SQL no response');
   });
 
   it('an unreachable member that its peers still list is unknown, not lost: only our path is broken', () => {
@@ -163,7 +163,7 @@ describe('Galera', () => {
     const {judgement, mariadb, codes} = verdict(volumeless);
     expect(codes).toContain('warning ControllerLost server3');
     expect(codes).toContain('warning GaleraNodeLost server3');
-    expect(mariadb.controllers['server3']).toMatchObject({reading: 'lost', level: 'warning', word: {en: 'lost'}});
+    expect(mariadb.controllers['server3']).toMatchObject({reading: 'lost', level: 'warning', word: {en: 'host down'}});
     expect(judgement.level).toBe('warning');
     expect(judgement.controllers['server3']?.confirmedLost).toBe(true);
   });

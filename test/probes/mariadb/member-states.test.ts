@@ -129,7 +129,7 @@ describe('a server whose SQL is silent', () => {
     const {codes, mariadb, judgement, params} = verdict(with3(silent, all));
     expect(codes).toEqual(['unknown GaleraSqlSilent server3']);
     expect(params('GaleraSqlSilent')).toEqual({error: 'no answer in 2 s'});
-    expect(mariadb.controllers['server3']).toMatchObject({level: 'unknown', word: {en: 'SQL silent'}});
+    expect(mariadb.controllers['server3']).toMatchObject({level: 'unknown', word: {en: 'SQL no response'}});
     expect(judgement.level).toBe('unknown');
   });
 

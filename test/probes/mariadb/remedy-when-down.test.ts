@@ -43,7 +43,8 @@ describe.each(cases)('all down after %s', (_name, remedy, servers) => {
   it(`offers ${remedy}, and says so in both languages`, () => {
     if (finding === undefined) throw new Error('not seen to be down');
     expect(finding.remedy).toBe(remedy);
-    for (const language of ['en', 'ko'] as const) expect(findingText(finding, language)).toContain(`: ${remedy}`);
+    for (const language of ['en', 'ko'] as const)
+      expect(findingText(finding, language)).toContain(`hpcha-tui ${remedy}`);
   });
 
   it('agrees with the plan of start', () => {

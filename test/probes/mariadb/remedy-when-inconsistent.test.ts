@@ -49,9 +49,9 @@ describe('a server that was voted out', () => {
     const finding = verdict(beside(votedOut)).judgement.findings.find(({code}) => code === 'GaleraPartitionMinority');
     if (finding === undefined) throw new Error('not seen to be outside');
     expect(findingText(finding, 'en')).toContain(
-      'server3 is not in the Primary component (Disconnected, Inconsistent)',
+      'server3 is outside the Primary component (Disconnected, Inconsistent)',
     );
-    expect(findingText(finding, 'ko')).toContain('Primary 컴포넌트에 없습니다(Disconnected, Inconsistent)');
+    expect(findingText(finding, 'ko')).toContain('Primary 컴포넌트 밖에 있어(Disconnected, Inconsistent)');
   });
 
   it('is offered it too while it still names the history and a position of the cluster', () => {

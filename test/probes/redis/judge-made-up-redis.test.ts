@@ -107,7 +107,7 @@ describe('an instance', () => {
       ...facts,
       instances: facts.instances.map((each) => ({...each, info: null, config: null, error: 'no answer within 2.5 s'})),
     }));
-    expect(say(mute)).toMatchObject({level: 'unknown', tolerance: 0, words: {server2: 'no answer'}});
+    expect(say(mute)).toMatchObject({level: 'unknown', tolerance: 0, words: {server2: 'no response'}});
   });
 
   it('whose password differs is unknown with the reason', () => {

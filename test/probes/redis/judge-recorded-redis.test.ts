@@ -67,7 +67,7 @@ describe('Redis with sentinels, as recorded', () => {
 
   it('says of a hung replica what its peers confirm, and does not wait for it', async () => {
     const said = await say('sentinel-replica-hung');
-    expect(said).toMatchObject({level: 'warning', tolerance: 0, words: {server1: 'no answer'}});
+    expect(said).toMatchObject({level: 'warning', tolerance: 0, words: {server1: 'no response'}});
     expect(said.found).toEqual(['warning RedisNotAnswering server1']);
   });
 
@@ -78,7 +78,7 @@ describe('Redis with sentinels, as recorded', () => {
 
   it('judges a lost controller by its peers seconds later: a warning, and a new master', async () => {
     const said = await say('sentinel-master-poweroff');
-    expect(said).toMatchObject({level: 'warning', tolerance: 0, words: {server1: 'master', server2: 'lost'}});
+    expect(said).toMatchObject({level: 'warning', tolerance: 0, words: {server1: 'master', server2: 'host down'}});
     expect(said.found).toEqual(['warning RedisNodeLost server2']);
   });
 
@@ -102,7 +102,11 @@ describe('Redis as a cluster, as recorded', () => {
 
   it('survives one controller and says that the next loss would be the end', async () => {
     const said = await sayCluster('cluster-after-poweroff');
-    expect(said).toMatchObject({level: 'warning', tolerance: 0, words: {server1: 'master+master', server3: 'lost'}});
+    expect(said).toMatchObject({
+      level: 'warning',
+      tolerance: 0,
+      words: {server1: 'master+master', server3: 'host down'},
+    });
     expect(said.found).toEqual(
       expect.arrayContaining(['warning RedisClusterColocatedMasters server1', 'warning RedisNodeLost server3']),
     );
@@ -122,7 +126,7 @@ describe('Redis as a cluster, as recorded', () => {
 
   it('is critical when nothing runs', async () => {
     const said = await sayCluster('cluster-all-stopped');
-    expect(said).toMatchObject({level: 'critical', tolerance: 0, line: 'no node answers'});
+    expect(said).toMatchObject({level: 'critical', tolerance: 0, line: 'no node responds'});
   });
 
   it('counts a stopped replica against the tolerance at once, before the cluster has noticed', async () => {

@@ -15,7 +15,7 @@ describe('INFO', () => {
   });
 
   it.each([[''], ['# Server\r\n'], [null], [['role', 'master']]])('refuses %j, which is no INFO', (reply) => {
-    expect(() => parseInfo(reply, 'h')).toThrow(/Redis answered/);
+    expect(() => parseInfo(reply, 'h')).toThrow(/unexpected response from Redis/);
   });
 });
 
@@ -29,7 +29,7 @@ describe('pairs', () => {
   });
 
   it.each([[['a']], ['OK'], [null], [[['a'], 'b']]])('refuses %j', (reply) => {
-    expect(() => parsePairs(reply, 'h')).toThrow(/Redis answered/);
+    expect(() => parsePairs(reply, 'h')).toThrow(/unexpected response from Redis/);
   });
 });
 
@@ -48,8 +48,8 @@ describe('peers of a sentinel', () => {
 
   it('takes an empty list for no peers, and anything else for no answer', () => {
     expect(parseSentinelPeers([], 'h')).toEqual([]);
-    expect(() => parseSentinelPeers('OK', 'h')).toThrow(/no list/);
-    expect(() => parseSentinelPeers([['ip', '10.0.0.2']], 'h')).toThrow(/without address or flags/);
+    expect(() => parseSentinelPeers('OK', 'h')).toThrow(/expected a list of peers/);
+    expect(() => parseSentinelPeers([['ip', '10.0.0.2']], 'h')).toThrow(/has no address or no flags/);
   });
 });
 
@@ -99,7 +99,7 @@ describe('CLUSTER NODES', () => {
   });
 
   it('never takes silence for a cluster without nodes', () => {
-    expect(() => parseClusterNodes('', 'h')).toThrow(/without a single node/);
-    expect(() => parseClusterNodes('ERR cluster support disabled', 'h')).toThrow(/no|none/);
+    expect(() => parseClusterNodes('', 'h')).toThrow(/CLUSTER NODES is empty/);
+    expect(() => parseClusterNodes('ERR cluster support disabled', 'h')).toThrow(/malformed CLUSTER NODES line/);
   });
 });

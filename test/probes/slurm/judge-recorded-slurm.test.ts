@@ -16,8 +16,8 @@ describe('who is in control, as recorded', () => {
     expect(await say('healthy')).toEqual({
       level: 'ok',
       tolerance: 2,
-      line: 'server1 in control, 2 standby, 1 of 1 nodes',
-      words: {server1: 'in control', server2: 'standby', server3: 'standby'},
+      line: 'active on server1, 2 standby, 1 of 1 nodes',
+      words: {server1: 'active', server2: 'standby', server3: 'standby'},
       found: [],
     });
   });
@@ -30,12 +30,12 @@ describe('who is in control, as recorded', () => {
 
   it('is the standby after the takeover, with the primary as the only loss', async () => {
     const said = await say('taken-over');
-    expect(said).toMatchObject({level: 'warning', tolerance: 1, words: {server2: 'in control', server3: 'standby'}});
+    expect(said).toMatchObject({level: 'warning', tolerance: 1, words: {server2: 'active', server3: 'standby'}});
     expect(said.found).toEqual(['info SlurmBackupInControl cluster', 'warning SlurmctldDown server1']);
   });
 
   it('is the primary again as soon as it is back', async () => {
-    expect(await say('primary-back')).toMatchObject({level: 'ok', tolerance: 2, words: {server1: 'in control'}});
+    expect(await say('primary-back')).toMatchObject({level: 'ok', tolerance: 2, words: {server1: 'active'}});
   });
 
   it('is nobody when all were stopped, not merely down here and there', async () => {
@@ -49,7 +49,7 @@ describe('who is in control, as recorded', () => {
     expect(now.level).toBe('critical');
     expect(now.found).toContain('warning SlurmctldLost server1');
     const then = await say('primary-poweroff-taken-over');
-    expect(then).toMatchObject({level: 'warning', tolerance: 1, words: {server1: 'lost', server2: 'in control'}});
+    expect(then).toMatchObject({level: 'warning', tolerance: 1, words: {server1: 'host down', server2: 'active'}});
   });
 
   it('is disputed, and then two at once, when a controller that was relieved goes on writing heartbeats', async () => {
@@ -76,7 +76,7 @@ it('an old entry of slurmdbd is a warning, however long it stays, and says what 
   const earlier = [1, 2, 3].map((hours) => ({...snapshot, at: snapshot.at - hours * 3_600_000}));
   const {findings} = judgeSlurm({snapshot, config, history: earlier});
   expect(findings).toMatchObject([{code: 'SlurmControlDisputed', level: 'warning', params: {heartbeat: 'server1'}}]);
-  expect(findings.map((found) => findingText(found)).join()).toContain('restart slurmctld there');
+  expect(findings.map((found) => findingText(found)).join()).toContain('restart slurmctld on server1');
 });
 
 describe('what a takeover would need, as recorded', () => {
@@ -88,7 +88,7 @@ describe('what a takeover would need, as recorded', () => {
 
   it('is missing where munge is stopped, and the others are not doubted for it', async () => {
     const said = await say('munge-stopped');
-    expect(said).toMatchObject({level: 'warning', tolerance: 1, words: {server1: 'in control', server2: 'standby'}});
+    expect(said).toMatchObject({level: 'warning', tolerance: 1, words: {server1: 'active', server2: 'standby'}});
     expect(said.found).toEqual(['warning SlurmctldNotAnswering server3', 'warning SlurmMungeDown server3']);
   });
 
@@ -110,7 +110,7 @@ describe('accounting, as recorded', () => {
 describe('compute nodes, as recorded', () => {
   it('that all lost their power are critical, while the controllers are fine', async () => {
     const said = await say('node-down');
-    expect(said).toMatchObject({level: 'critical', tolerance: 2, words: {server1: 'in control'}});
+    expect(said).toMatchObject({level: 'critical', tolerance: 2, words: {server1: 'active'}});
     expect(said.found).toEqual(['critical SlurmNodesDown cluster']);
   });
 

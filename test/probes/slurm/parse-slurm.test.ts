@@ -32,7 +32,7 @@ describe('scontrol ping', () => {
   });
 
   it('never takes silence for no controllers', () => {
-    expect(() => parsePing('', 'h')).toThrow(/named no controller/);
+    expect(() => parsePing('', 'h')).toThrow(/listed no controller/);
     expect(() => parsePing('scontrol: error: Unable to establish configuration source', 'h')).toThrow();
   });
 });
@@ -62,7 +62,7 @@ describe('the heartbeat file', () => {
   );
 
   it('has no age without a clock', () => {
-    expect(() => parseHeartbeat(written, Number.NaN, 'h')).toThrow(/no time/);
+    expect(() => parseHeartbeat(written, Number.NaN, 'h')).toThrow(/did not print a valid time/);
   });
 });
 
@@ -169,7 +169,7 @@ describe('sinfo grouped by state and reason', () => {
   it('takes no line for no nodes, and a strange line for no answer', () => {
     expect(parseNodes('', 'h').nodesTotal).toBe(0);
     expect(() => parseNodes('slurm_load_partitions: Unable to contact slurm controller', 'h')).toThrow(
-      /no group of nodes/,
+      /cannot parse this line/,
     );
   });
 });
@@ -188,7 +188,7 @@ describe('partitions, counters, accounting', () => {
   it("reads sdiag's counters, and refuses a text without them", () => {
     const text = 'Agent queue size:       3\nDBD Agent queue size:   17\nJobs pending:   99000\nJobs running:   1000\n';
     expect(parseLoad(text, 'h')).toEqual({jobsByState: {pending: 99_000, running: 1000}, dbdQueue: 17});
-    expect(() => parseLoad('slurm_get_statistics: Unable to contact', 'h')).toThrow(/counted no jobs/);
+    expect(() => parseLoad('slurm_get_statistics: Unable to contact', 'h')).toThrow(/has no job counts/);
   });
 
   it('finds our cluster among those that slurmdbd knows, whatever its case', () => {

@@ -32,7 +32,7 @@ describe('whether Grafana can be had', () => {
     // Ours is ours, whatever became of its repository.
     ['ours', nginxLines, '/etc/x.conf:[Service]\n', 'enabled\n'],
   ] as const)('is said as %s', (standing, policy, dropIn, enabled) => {
-    expect(survey.grafanaOf(policy, dropIn, enabled)).toBe(standing);
+    expect(survey.parseGrafanaStatus(policy, dropIn, enabled)).toBe(standing);
   });
 });
 
@@ -59,7 +59,7 @@ describe('a survey', () => {
       {name: 'eth0', addresses: ['10.0.0.101/24', '10.0.0.100/24']},
       {name: 'dummy0', addresses: []},
     ]);
-    expect(() => survey.parseAddresses('oops', 'server1')).toThrow(/not JSON/);
+    expect(() => survey.parseAddresses('oops', 'server1')).toThrow(/not valid JSON/);
   });
 
   it('finds volumes and peers in glusterd’s files', () => {
@@ -78,17 +78,17 @@ describe('a survey', () => {
 
   it('tells an absent, an empty, a used brick and one that belongs to a volume apart', () => {
     const brick = (text: string, mark: string | null = null) =>
-      survey.brickOf(output(text), mark === null ? null : output(mark), '/b', 'server1');
-    expect(survey.brickOf(output('', 'find: ‘/b’: No such file or directory\n', 1), null, '/b', 'server1')).toBe(
-      'absent',
-    );
+      survey.classifyBrickPath(output(text), mark === null ? null : output(mark), '/b', 'server1');
+    expect(
+      survey.classifyBrickPath(output('', 'find: ‘/b’: No such file or directory\n', 1), null, '/b', 'server1'),
+    ).toBe('absent');
     expect(brick('d /b\n')).toBe('empty');
     expect(brick('d /b\nf /b/x\n')).toBe('used');
     expect(brick('d /b\nd /b/.glusterfs\n')).toBe('volume');
     expect(brick('d /b\n', '# file: b\ntrusted.glusterfs.volume-id=0xabc\n')).toBe('volume');
-    expect(() => survey.brickOf(output('', 'find: ‘/b’: Permission denied\n', 1), null, '/b', 'server1')).toThrow(
-      /Permission denied/,
-    );
+    expect(() =>
+      survey.classifyBrickPath(output('', 'find: ‘/b’: Permission denied\n', 1), null, '/b', 'server1'),
+    ).toThrow(/Permission denied/);
   });
 
   it('takes only a digest for a digest', () => {

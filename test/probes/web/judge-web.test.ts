@@ -215,7 +215,7 @@ describe('a service', () => {
 test('a controller that was not heard is never ok, and not counted as serving', () => {
   const part = judged([lost('no answer')]);
   expect(part.verdict.level).toBe('unknown');
-  expect(part.verdict.line.en).toBe('4 of 4 services answer on 2 of 3 controllers');
+  expect(part.verdict.line.en).toBe('4 of 4 services respond on 2 of 3 controllers');
 });
 
 test('nginx that is down on a controller is named', () => {
@@ -236,7 +236,7 @@ test('nginx that answers nowhere is critical: no browser gets through to any ser
 
 test.each([
   [{http: null, error: 'no answer within 3 s'}, 'no answer within 3 s'],
-  [{http: 502, error: null}, 'it answered 502'],
+  [{http: 502, error: null}, 'HTTP status 502'],
 ])('nginx that runs and does not answer its own page with 200 is a warning: %j', (over, why) => {
   const part = judged([seen(web({proxy: {unit: unit('nginx.service', 'active'), latencyMs: null, ...over}}))]);
   expect(codes(part)).toEqual(['WebProxySilent warning server1']);

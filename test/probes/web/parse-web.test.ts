@@ -2,7 +2,7 @@
 
 import {expect, test} from 'vitest';
 import {parseCertificate, parseHealthReports, parseResponses} from '../../../src/probes/web/parse.ts';
-import {makeAuthority} from '../../../src/runner/generated-secrets.ts';
+import {makeAuthority} from '../../../src/runner/certificate-authority.ts';
 
 const at = (port: number) => `http://127.0.0.1:${port}/healthz`;
 const word = (service: string, over: object = {}) =>
@@ -19,7 +19,7 @@ hpcha ${at(5002)} 000 3.001 28
 `;
   const answers = parseResponses(text);
   expect(answers.get(at(5000))).toEqual({http: 200, latencyMs: 2, error: null});
-  expect(answers.get(at(5002))).toEqual({http: null, latencyMs: 3001, error: 'no answer within 3 s'});
+  expect(answers.get(at(5002))).toEqual({http: null, latencyMs: 3001, error: 'no response within 3 s'});
   const words = parseHealthReports(text);
   expect(words.get('auth')).toMatchObject({status: 'degraded', checks: {redis: 'failed'}});
   expect(words.get('jobs')?.status).toBe('ok');
@@ -28,7 +28,7 @@ hpcha ${at(5002)} 000 3.001 28
 test('an older curl, which does not say how it ended, is understood by the status', () => {
   const answers = parseResponses(`\nhpcha ${at(5000)} 200 0.001234 \nhpcha ${at(5001)} 000 3.000100 \n`);
   expect(answers.get(at(5000))).toEqual({http: 200, latencyMs: 1, error: null});
-  expect(answers.get(at(5001))).toEqual({http: null, latencyMs: 3000, error: 'no answer'});
+  expect(answers.get(at(5001))).toEqual({http: null, latencyMs: 3000, error: 'no response'});
 });
 
 test('half a body and a foreign page are nobody’s word', () => {
@@ -37,8 +37,8 @@ test('half a body and a foreign page are nobody’s word', () => {
   expect(parseResponses('hpcha x').size).toBe(0);
 });
 
-test('a certificate tells its names and its end; damaged text is none', () => {
-  const pem = makeAuthority(Date.UTC(2026, 0, 1));
+test('a certificate tells its names and its end; damaged text is none', async () => {
+  const pem = await makeAuthority(Date.UTC(2026, 0, 1));
   expect(parseCertificate(pem)).toMatchObject({notAfter: Date.UTC(2026, 0, 1) + 3650 * 24 * 3600 * 1000});
   expect(parseCertificate('-----BEGIN CERTIFICATE-----\nnonsense\n-----END CERTIFICATE-----')).toBeNull();
   expect(parseCertificate('')).toBeNull();
