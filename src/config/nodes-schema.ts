@@ -44,7 +44,9 @@ const controllerSchema = z.strictObject({
   ssh: sshSchema
     .partial()
     .optional()
-    .describe('SSH settings for this controller, with the same keys as the top-level ssh section.'),
+    .describe(
+      'SSH settings for this controller, with the same keys as the top-level ssh section. An omitted key that has a default, such as user or port, takes that default and not the top-level value.',
+    ),
 });
 
 const computeNodeSchema = z.strictObject({
@@ -85,7 +87,9 @@ const computeNodeSchema = z.strictObject({
   ssh: sshSchema
     .partial()
     .optional()
-    .describe('SSH settings for these nodes, with the same keys as the top-level ssh section.'),
+    .describe(
+      'SSH settings for these nodes, with the same keys as the top-level ssh section. An omitted key that has a default, such as user or port, takes that default and not the top-level value.',
+    ),
 });
 
 export const nodesSchema = z.strictObject({
@@ -104,7 +108,9 @@ export const nodesSchema = z.strictObject({
       ssh: sshSchema
         .partial()
         .optional()
-        .describe('SSH settings for the witness, with the same keys as the top-level ssh section.'),
+        .describe(
+          'SSH settings for the witness, with the same keys as the top-level ssh section. An omitted key that has a default, such as user or port, takes that default and not the top-level value.',
+        ),
     })
     .optional()
     .describe(

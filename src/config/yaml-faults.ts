@@ -34,11 +34,12 @@ const byCode: Readonly<Partial<Record<YAMLError['code'], Pick<YamlFault, 'what' 
 /**
  * Keeps the first error of each line. If there are tabs, only they are reported, because they cause the other errors.
  */
-export function syntaxFaults(errors: readonly YAMLError[], text: string): readonly YamlFault[] {
+export function syntaxFaults(document: Document.Parsed, text: string): readonly YamlFault[] {
+  const {errors} = document;
   const lines = new Set<number>();
   const tabs = errors.filter(({code}) => code === 'TAB_AS_INDENT');
   return (tabs.length > 0 ? tabs : errors).flatMap((error) => {
-    const offset = errorOffset(error, text);
+    const offset = errorOffset(error, document, text);
     const start = text.lastIndexOf('\n', offset - 1) + 1;
     if (lines.has(start)) return [];
     lines.add(start);
@@ -47,10 +48,19 @@ export function syntaxFaults(errors: readonly YAMLError[], text: string): readon
 }
 
 /** The parser notices an unclosed bracket only at the next key, so the error is moved to the opening bracket. */
-function errorOffset(error: YAMLError, text: string): number {
+function errorOffset(error: YAMLError, document: Document.Parsed, text: string): number {
   const offset = error.pos[0];
   if (!/^Flow/.test(error.message)) return offset;
-  return Math.max(text.lastIndexOf('{', offset), text.lastIndexOf('[', offset), 0);
+  let opening = offset;
+  visit(document, {
+    Collection: (_key, {flow, range}) => {
+      if (flow !== true || range == null) return;
+      const [start, end] = range;
+      const isClosed = /^(\[.*\]|\{.*\})$/s.test(text.slice(start, end));
+      if (start <= offset && !isClosed) opening = start;
+    },
+  });
+  return opening;
 }
 
 function explain(error: YAMLError, text: string, start: number): Pick<YamlFault, 'what' | 'hint'> {

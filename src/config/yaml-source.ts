@@ -68,7 +68,7 @@ export function parseYaml(file: string, given: string): YamlSource {
   };
   const faults =
     document.errors.length > 0
-      ? syntaxFaults(document.errors, text)
+      ? syntaxFaults(document, text)
       : misreadValues(document, (key) => holdsSecret([String(key)]));
   const errors = faults.map((fault) => faultMessage(file, fault, at(fault.offset), text));
   const plain = errors.length > 0 ? {value: undefined, errors} : toPlain(file, document);

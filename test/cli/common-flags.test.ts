@@ -24,7 +24,7 @@ describe('--watch', () => {
     async (_, words) => {
       const io = fakeIo();
       expect(await runProgram(['--watch', ...words], io)).toBe(64);
-      expect(io.err()).toContain('--watch can only look, and this changes something');
+      expect(io.err()).toContain('--watch is read-only, but this command makes changes');
     },
   );
 

@@ -24,7 +24,7 @@ async function run(...argv: string[]): Promise<{code: number; out: string; err: 
 }
 
 describe('config init', () => {
-  it('writes a file of mode 0600 that config check finds good', async () => {
+  it('writes a file of mode 0600 that config check accepts', async () => {
     expect((await run('config', 'init', file)).code).toBe(0);
     expect(statSync(file).mode & 0o777).toBe(0o600);
     const checked = await run('config', 'check', '--config', file);
@@ -43,6 +43,12 @@ describe('config init', () => {
     for (const secret of secrets) expect(secret).toMatch(/^[\w-]{24}$/);
   });
 
+  it('writes Korean comments and a Korean confirmation with --lang ko', async () => {
+    expect((await run('config', 'init', file, '--lang', 'ko')).out).toContain('모드 0600으로 생성했습니다');
+    expect(readFileSync(file, 'utf8')).toMatch(/^# hpcha-tui 설정 파일/);
+    expect(await run('config', 'check', '--config', file)).toMatchObject({code: 0, err: ''});
+  });
+
   it('never overwrites', async () => {
     writeFileSync(file, 'mine');
     const again = await run('config', 'init', file);
@@ -56,7 +62,7 @@ describe('config check', () => {
   it('exits 78 and names the file when there is none, and where to get one', async () => {
     const result = await run('config', 'check', '--config', file);
     expect(result.code).toBe(78);
-    expect(result.err).toContain(`${file}: there is no such file`);
+    expect(result.err).toContain(`${file}: file not found`);
     expect(result.err).toContain('config init');
   });
 
@@ -81,7 +87,7 @@ describe('config check', () => {
       'REDIS_PASSWORD',
       'SESSION_SECRET',
       'JWT_SECRET',
-      '3 bricks need 3 controllers',
+      '3 bricks require 3 controllers',
     ]) {
       expect(result.err).toContain(word);
     }

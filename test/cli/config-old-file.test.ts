@@ -30,15 +30,15 @@ describe('config check of an old file', () => {
     expect({code, err}).toEqual({code: 0, err: ''});
     expect(lines).toBeLessThanOrEqual(30);
     expect(out).toMatch(/used, \d+ of them translated/);
-    expect(out).toMatch(/without effect/);
-    expect(out).toMatch(/tmp_disk_mb: this now takes effect/);
-    expect(out).toMatch(/line \d+, shared_storage.glusterfs.options.network.ping-timeout: files stand still for 10 s/);
+    expect(out).toMatch(/\d+ ignored/);
+    expect(out).toMatch(/tmp_disk_mb: .* it now takes effect/);
+    expect(out).toMatch(/line \d+, shared_storage.glusterfs.options.network.ping-timeout: file access blocks for 10 s/);
     expect(out).toContain('lab-seven: 3 controllers, 3 compute nodes');
   });
 
   it('is in Korean where that is asked for', async () => {
     const {out} = await run('config', 'check', '--lang', 'ko');
-    expect(out).toContain('효과 없음');
+    expect(out).toContain('무시됨');
     expect(out).not.toMatch(/^ {4}line \d/m);
   });
 
@@ -92,8 +92,8 @@ describe('the same decision for many machines', () => {
     writeFileSync(old, oldSample.replace('  compute_nodes:\n', `  compute_nodes:\n${nodes.join('')}`));
     const {code, out} = await run('config', 'check');
     expect(code).toBe(0);
-    expect(out.match(/Slurm uses 1 CPU of/g)).toHaveLength(1);
-    expect(out).toMatch(/1 CPU of alpha, .* \(and 3 more like it: lines/);
+    expect(out.match(/Slurm uses only 1 CPU of/g)).toHaveLength(1);
+    expect(out).toMatch(/1 CPU of alpha \(and 3 more like it: lines/);
   });
 });
 

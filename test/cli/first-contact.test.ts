@@ -78,11 +78,11 @@ describe('setup on a machine that takes no key yet', () => {
     const {server, dir, run} = await site();
     const io = terminal(['wrong', password]);
     await run(io, '--dry-run');
-    const question = 'hidden: password for ssh to server1 (asked once, written nowhere): ';
+    const question = 'hidden: SSH password for server1 (used once, not stored): ';
     expect(io.questions).toEqual([question, question]);
-    expect(io.err()).toContain('127.0.0.2 does not accept the password of root');
-    expect(io.err()).toContain(`There is no ssh key yet: ${dir}/id will be made`);
-    expect(io.out()).toMatch(/bring the ssh key \S+ to server1 — safe/);
+    expect(io.err()).toContain('127.0.0.2 rejected the password for root');
+    expect(io.err()).toContain(`No SSH key was found. ${dir}/id will be created`);
+    expect(io.out()).toMatch(/install the SSH key \S+ on server1 — safe/);
     expect(io.out()).toContain('~ server1    add the key to authorized_keys');
     // Only looked: no key was made, and the password went to sshd alone.
     expect(existsSync(join(dir, 'id'))).toBe(false);
@@ -91,24 +91,24 @@ describe('setup on a machine that takes no key yet', () => {
     expect([...server.commands, ...written, io.out(), io.err()].join('\n')).not.toContain(password);
   });
 
-  it('believes a host key only when somebody has', {timeout: 60_000}, async () => {
+  it('sends no password if the operator rejects an unknown host key', {timeout: 60_000}, async () => {
     const {server, run} = await site({isKnown: false});
     const io = terminal(['n']);
     expect(await run(io, '--dry-run')).toBe(77);
-    expect(io.err()).toMatch(/server1: its host key is not known yet; it offers ssh-ed25519 SHA256:/);
-    expect(io.questions).toEqual([expect.stringContaining('Believe them? [y/N]')]);
+    expect(io.err()).toMatch(/server1: the host key is not in known_hosts: ssh-ed25519 SHA256:/);
+    expect(io.questions).toEqual([expect.stringContaining('Trust them? [y/N]')]);
     expect(server.passwords()).toBe(0);
   });
 
   it.each([
     ['without a terminal', () => fakeIo({env: state()}), ['--yes']],
     ['with --watch', () => terminal([]), ['--watch', '--dry-run']],
-  ] as const)('asks nobody %s, and says what to do', {timeout: 60_000}, async (_when, make, flags) => {
+  ] as const)('does not prompt %s, and says what to do', {timeout: 60_000}, async (_when, make, flags) => {
     const {server, run} = await site();
     const io = make();
     expect(await run(io, ...flags)).toBe(69);
-    expect(io.err()).toContain('127.0.0.2 does not let root in');
-    expect(io.err()).toMatch(/ssh-copy-id -p \d+ root@127.0.0.2.* in a terminal, hpcha-tui setup does it/);
+    expect(io.err()).toContain('permission denied for root@127.0.0.2');
+    expect(io.err()).toMatch(/ssh-copy-id -p \d+ root@127.0.0.2.* In a terminal, hpcha-tui setup installs the key/);
     expect(server.passwords()).toBe(0);
   });
 });

@@ -38,21 +38,19 @@ describe('the configuration', () => {
       .replace('mode: sentinel # or cluster', 'mode: ring');
     expect(await failure(text)).toEqual([
       '오류: c.yaml: 설정 오류 3건',
-      expect.stringMatching(/^c\.yaml:\d+:\d+: nodes\.compute_nodes\[0\]\.cpus: 필요한 값: 숫자, 적힌 값: "many"$/),
+      expect.stringMatching(/^c\.yaml:\d+:\d+: nodes\.compute_nodes\[0\]\.cpus: 필요한 값: 숫자, 입력된 값: "many"$/),
       expect.stringMatching(/^c\.yaml:\d+:\d+: network\.vip_prefx: 알 수 없는 키 "vip_prefx"$/),
-      '    조치: 혹시 "vip_prefix"입니까?',
-      expect.stringMatching(
-        /^c\.yaml:\d+:\d+: redis\.mode: 다음 중 하나여야 함: "sentinel", "cluster", 적힌 값: "ring"$/,
-      ),
+      expect.stringMatching(/^ {4}조치: 비슷한 이름: "vip_prefix" \(여기서 쓸 수 있는 키: vip, /),
+      expect.stringMatching(/^c\.yaml:\d+:\d+: redis\.mode: 선택 가능: "sentinel", "cluster", 입력된 값: "ring"$/),
       '  조치: 파일을 고친 뒤 실행하십시오: hpcha-tui config check --config c.yaml',
       '',
     ]);
   });
 
-  it('says what no single key can tell', async () => {
+  it('reports a conflict between keys in Korean', async () => {
     const lines = await failure(example.replace('priority: 80', 'priority: 90'));
     expect(lines[0]).toBe('오류: c.yaml: 설정 오류 1건');
-    expect(lines[1]).toMatch(/priority: server3, server2의 priority가 90으로 같음$/);
+    expect(lines[1]).toMatch(/priority: server3, server2의 priority가 90으로 같습니다$/);
     expect(lines[2]).toBe('    조치: 서로 다른 값을 주십시오. 예: 100, 90, 80');
   });
 
@@ -61,11 +59,19 @@ describe('the configuration', () => {
     const at = {level: 'warning', file: 'c.yaml', line: 3, column: 1, key: 'nodes.controllers'} as const;
     printWarnings(
       io,
-      [{...at, what: t('{count} controllers cannot lose one and keep a quorum', {count: 2}), hint: 'leave it'}],
+      [
+        {
+          ...at,
+          what: t('with fewer than 3 controllers ({count} configured), any controller failure breaks quorum', {
+            count: 2,
+          }),
+          hint: 'leave it',
+        },
+      ],
       'ko',
     );
     expect(io.err()).toBe(
-      '경고: c.yaml:3:1: nodes.controllers: 컨트롤러 2대로는 하나를 잃으면 쿼럼을 지킬 수 없음\n    조치: leave it\n',
+      '경고: c.yaml:3:1: nodes.controllers: 컨트롤러가 3대 미만(2대)이면 한 대만 고장 나도 쿼럼을 잃습니다\n    조치: leave it\n',
     );
   });
 });
@@ -73,26 +79,33 @@ describe('the configuration', () => {
 describe('journal verify', () => {
   const said = (lines: readonly Text[]): readonly string[] => lines.map((line) => translate(line, 'ko'));
 
-  it('says that all copies agree', () => {
-    expect(said(verifyLines(4, [], []))).toEqual(['✔ 사본 4개가 온전하고 서로 일치함']);
+  it('reports that all replicas are consistent', () => {
+    expect(said(verifyLines(4, [], []))).toEqual(['✔ 감사 로그 복제본 4개가 모두 온전하고 서로 일치함']);
   });
 
-  it('says which copy was changed where, and which was not read', () => {
+  it('names the modified line of each replica, and the replicas that could not be read', () => {
     const problems = [
-      {copy: 'server1', line: 3, what: t('run {run} was changed after it was written', {run: '0123abcd'})},
+      {
+        copy: 'server1',
+        line: 3,
+        what: t('the entry of run {run} was modified after it was written', {run: '0123abcd'}),
+      },
       {
         copy: 'server2',
         line: 0,
-        what: t('{other} remembers a line of it from before run {run} that is gone or was rewritten', {
-          other: 'server1',
-          run: '0123abcd',
-        }),
+        what: t(
+          'an entry from before run {run} is missing or was rewritten; the audit log of {other} still has its hash',
+          {
+            other: 'server1',
+            run: '0123abcd',
+          },
+        ),
       },
     ];
     expect(said(verifyLines(4, problems, ['server3']))).toEqual([
-      '✖ server1, 3번째 줄: 실행 0123abcd의 기록이 쓰인 뒤에 바뀜',
-      '✖ server2: server1이 기억하는 실행 0123abcd 이전의 줄이 사라졌거나 다시 쓰임',
-      '? server3: 사본을 읽을 수 없음',
+      '✖ server1, 3번째 줄: 실행 0123abcd의 항목이 기록된 뒤에 변경되었습니다',
+      '✖ server2: 실행 0123abcd 이전의 항목이 삭제되었거나 변조되었습니다. server1의 감사 로그에는 그 해시가 남아 있습니다',
+      '? server3: 감사 로그를 읽을 수 없음',
     ]);
   });
 });

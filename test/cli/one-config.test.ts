@@ -31,13 +31,13 @@ describe('a second --config', () => {
       const io = fakeIo();
       expect(await runProgram([...two.slice(0, 2), ...words, ...two.slice(2)], io)).toBe(64);
       expect(io.out()).toBe('');
-      expect(io.err()).toContain('several files were given (/nowhere/prod.yaml, /nowhere/test.yaml)');
+      expect(io.err()).toContain('several configuration files were given (/nowhere/prod.yaml, /nowhere/test.yaml)');
     },
   );
 
   it('is refused in Korean too', async () => {
     const io = fakeIo();
     await runProgram(['status', ...two, '--lang', 'ko'], io);
-    expect(io.err()).toMatch(/파일이 여럿 지정되었습니다\(.*\n {2}조치: 하나만/);
+    expect(io.err()).toMatch(/파일이 여러 개 지정되었습니다\(.*\n {2}조치: 하나만/);
   });
 });

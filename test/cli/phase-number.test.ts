@@ -9,7 +9,7 @@ describe('the phases of start', () => {
     for (const flag of ['--phase', '--start-phase', '--end-phase']) {
       const io = fakeIo();
       expect(await runProgram(['start', `${flag}=${given}`, '--yes'], io)).toBe(64);
-      expect(io.err()).toContain(`${flag} ${given}: a phase is a number from 0 to 7`);
+      expect(io.err()).toContain(`${flag} ${given}: the phase must be a number from 0 to 7`);
     }
   });
 

@@ -27,7 +27,7 @@ const plan: Plan = {
 };
 const evidence: PlanResult = {kind: 'needs-evidence', plan, why: 'how far server1 came is not known'};
 
-function wish(json: boolean, yes: boolean): Invocation {
+function invocation(json: boolean, yes: boolean): Invocation {
   const options = {config: [], json, color: false, verbose: false, watch: false, operate: false, lang: 'en'} as const;
   const request = {action: 'bootstrap-galera', input: {}, overrides: []};
   return {request, options: {...options, config: []}, flags: {dryRun: false, yes, overrides: []}, rolling: false};
@@ -60,23 +60,25 @@ describe('evidence that an action asks for', () => {
       runs += 1;
       return 0;
     };
-    expect(await planInSession(sessionOf(io, evidence), wish(json, true), run)).toBe(3);
+    expect(await planInSession(sessionOf(io, evidence), invocation(json, true), run)).toBe(3);
     expect(runs).toBe(4);
     if (json) expect(JSON.parse(io.out())).toMatchObject({result: 'unknown', why: 'how far server1 came is not known'});
-    else expect(io.err()).toContain('nothing was decided: evidence was collected 4 times');
+    else expect(io.err()).toContain('no plan could be made after collecting evidence 4 times');
   });
 
   it('is followed by the plan that it was for, whose exit code counts', async () => {
     const session = sessionOf(fakeIo(), evidence, evidence, {kind: 'plan', plan});
-    expect(await planInSession(session, wish(true, true), async (_, {kind}) => (kind === 'plan' ? 1 : 0))).toBe(1);
+    expect(await planInSession(session, invocation(true, true), async (_, {kind}) => (kind === 'plan' ? 1 : 0))).toBe(
+      1,
+    );
   });
 });
 
 describe('a question', () => {
   it.each([true, false])('is asked about a plan that is shown, json %s', async (json) => {
     const io = fakeIo({stdinIsTty: true, answers: ['power failure', 'no']});
-    const asked = planInSession(sessionOf(io, {kind: 'plan', plan}), wish(json, false), runPlan);
-    await expect(asked).rejects.toThrow('that is not test; nothing was changed');
+    const asked = planInSession(sessionOf(io, {kind: 'plan', plan}), invocation(json, false), runPlan);
+    await expect(asked).rejects.toThrow('the name you entered does not match test; nothing was changed');
     expect(io.err()).toContain('Commits after 9 that only server3 may hold.');
     expect(io.out()).toBe('');
   });

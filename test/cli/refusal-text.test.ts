@@ -27,7 +27,7 @@ describe('a refusal as text', () => {
     expect(overridesIn(refusalText([moved], language))).toEqual(['VipMovedJustNow:server2']);
     const unseen: Finding = {...moved, code: 'GaleraUnseen', where: 'server3', params: {why: 'no route'}};
     expect(new Set(overridesIn(refusalText([unseen], language)))).toEqual(new Set(['GaleraUnseen:server3']));
-    expect(refusalText([unseen], language)).not.toMatch(/it may be overridden:|강제하려면:/);
+    expect(refusalText([unseen], language)).not.toMatch(/to override:|강제 진행:/);
   });
 
   it.each(languages)('names each of two runs that ended badly, without a line for what both say, %s', (language) => {
@@ -37,7 +37,7 @@ describe('a refusal as text', () => {
     const text = refusalText(findings, language);
     expect(text).toContain('aaaa01');
     expect(text).toContain('bbbb01');
-    expect(text).not.toMatch(/it may be overridden:|강제하려면:/);
+    expect(text).not.toMatch(/to override:|강제 진행:/);
   });
 
   it('tells it in a line of its own where the sentence does not, once for findings of one code and place', () => {
@@ -48,11 +48,11 @@ describe('a refusal as text', () => {
       [unseen('server3', 'no route'), unseen('server3', 'timeout'), unseen('server2', '?')],
       'en',
     );
-    expect(text.split('\n').filter((line) => line.includes('it may be overridden:'))).toEqual([
-      '    it may be overridden: --override ControllerUnseen:server3',
-      '    it may be overridden: --override ControllerUnseen:server2',
+    expect(text.split('\n').filter((line) => line.includes('to override:'))).toEqual([
+      '    to override: --override ControllerUnseen:server3',
+      '    to override: --override ControllerUnseen:server2',
     ]);
-    expect(refusalText([unseen('server3', '?')], 'ko')).toContain('강제하려면: --override ControllerUnseen:server3');
+    expect(refusalText([unseen('server3', '?')], 'ko')).toContain('강제 진행: --override ControllerUnseen:server3');
     expect(overridesIn(refusalText([{...unseen('server3', '?'), overridable: false}], 'en'))).toEqual([]);
   });
 });

@@ -44,7 +44,7 @@ describe('a flag that takes one value', () => {
       const {code, out, err} = await run(...words, flag, value, `${flag}=${value}`);
       expect(code).toBe(64);
       expect(out).toBe('');
-      expect(err).toContain(`${flag} was given twice: it takes one value`);
+      expect(err).toContain(`${flag} was given twice, but it takes only one value`);
     },
   );
 
@@ -65,7 +65,7 @@ describe('a flag that takes one value', () => {
   });
 
   it('is read as before when it is given once, and flags that gather may repeat', async () => {
-    expect((await run('start', '--phase', '9')).err).toContain('a phase is a number from 0 to 7');
+    expect((await run('start', '--phase', '9')).err).toContain('the phase must be a number from 0 to 7');
     expect((await run('--lang', 'fr', 'status')).err).toContain('Allowed choices are en, ko');
     const gathered = await run(
       'start',
@@ -80,6 +80,6 @@ describe('a flag that takes one value', () => {
       '--config',
       'b',
     );
-    expect(gathered.err).toContain('a phase is a number from 0 to 7');
+    expect(gathered.err).toContain('the phase must be a number from 0 to 7');
   });
 });

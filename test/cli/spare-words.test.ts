@@ -32,14 +32,14 @@ describe('a word that a command does not take', () => {
     const io = fakeIo();
     expect(await runProgram([...words, 'redis'], io)).toBe(64);
     expect(io.out()).toBe('');
-    expect(io.err()).toContain('the word redis is not understood here');
+    expect(io.err()).toContain('unexpected argument redis');
   });
 
   it('is refused in Korean too', async () => {
     const io = fakeIo();
     await runProgram(['stop', 'redis', '--yes', '--lang', 'ko'], io);
     expect(io.err()).toBe(
-      '오류: stop: 여기서는 redis라는 말을 쓰지 않습니다\n  조치: hpcha-tui stop --help로 플래그를 볼 수 있습니다\n',
+      '오류: stop: 이 명령에 쓸 수 없는 인수입니다: redis\n  조치: hpcha-tui stop --help를 참고하십시오\n',
     );
   });
 

@@ -26,7 +26,7 @@ const oneDown = withHost(healthy(config), 'mariadb', {
 describe('status as text', () => {
   it('says the verdict and the tolerance in its first line, then a row a service', () => {
     const lines = statusText(judged(healthy(config)), {language: 'en', paint: plain, all: false}).split('\n');
-    expect(lines[0]).toBe('test  ✔ ok · may lose 1 more controller');
+    expect(lines[0]).toBe('test  ✔ ok · fault tolerance: 1 controller');
     expect(lines[1]).toMatch(/^VIP 10\.0\.0\.100 .* · .* UTC$/);
     expect(lines.find((line) => line.startsWith('mariadb'))).toMatch(
       /^mariadb +✔ Synced +✔ Synced +✔ Synced +1 +3 of 3 Synced, Primary$/,
@@ -45,7 +45,7 @@ describe('status as text', () => {
     };
     expect(vipLine(level('critical'))).toMatch(/ on no controller · /);
     expect(vipLine(level('critical', ['server1', 'server2']))).toMatch(/ on server1 \+ server2 · /);
-    expect(vipLine(level('unknown'))).toMatch(/ owner not known · /);
+    expect(vipLine(level('unknown'))).toMatch(/ owner unknown · /);
     expect(vipLine(level('none'))).toMatch(/ not deployed · /);
     expect(vipLine(level('ok', ['server1']), 'keepalived')).toMatch(/ on server1 · /);
     expect(vipLine(level('none'), 'slurm')).not.toContain('VIP');
@@ -53,9 +53,9 @@ describe('status as text', () => {
 
   it('lists what is wrong, where, and what to do', () => {
     const text = statusText(judged(oneDown), {language: 'en', paint: plain, all: false});
-    expect(text).toContain('▲ warning · no further controller may fail');
+    expect(text).toContain('▲ warning · fault tolerance: 0 controllers');
     expect(text).toContain(
-      '▲ warning  server3  MariaDB on server3 does not run (inactive)  GaleraNodeDown\n    do: hpcha-tui start',
+      '▲ warning  server3  MariaDB on server3 is not running (inactive)  GaleraNodeDown\n    do: hpcha-tui start',
     );
   });
 
@@ -132,7 +132,7 @@ describe('status as JSON, schema 1', () => {
 
   it('gives every finding its sentence and its proof', () => {
     const json: {findings: {what: string; evidence: string}[]} = JSON.parse(statusJson(judged(oneDown)));
-    expect(json.findings[0]?.what).toBe('MariaDB on server3 does not run (inactive)');
+    expect(json.findings[0]?.what).toBe('MariaDB on server3 is not running (inactive)');
     expect(json.findings[0]?.evidence).toContain('process none');
   });
 });

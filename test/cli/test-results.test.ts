@@ -50,7 +50,7 @@ it('names what of a passed test was not tried', () => {
 });
 
 it('says it in the language of whoever reads', () => {
-  expect(testsText(progress, 'en')).toMatch(/✔ web {9}passed\n {2}The test web signs in as a user made for it/);
-  expect(testsText(progress, 'ko')).toMatch(/✔ web {9}passed\n {2}web 시험은 .*시험하지 않습니다/);
-  expect(testsText(progress, 'en')).toMatch(/- backup {6}not run\n {2}The configuration enables no backup/);
+  expect(testsText(progress, 'en')).toMatch(/✔ web {9}passed\n {2}The web test signs in as a temporary user/);
+  expect(testsText(progress, 'ko')).toMatch(/✔ web {9}passed\n {2}web 테스트는 .*테스트하지 않습니다/);
+  expect(testsText(progress, 'en')).toMatch(/- backup {6}not run\n {2}The backup test was skipped/);
 });

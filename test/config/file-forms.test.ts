@@ -116,7 +116,7 @@ describe('letters that are ambiguous', () => {
   it('are refused with the cause where they are neither', async () => {
     await expect(read(named(Buffer.from('ca\xe9\xff', 'latin1')))).rejects.toMatchObject({
       code: 'config',
-      what: expect.stringContaining('neither UTF-8 nor Korean Windows text'),
+      what: expect.stringContaining('neither UTF-8 nor CP949'),
     });
   });
 });

@@ -40,6 +40,6 @@ describe('the configuration on a controller', () => {
 
   it('refuses what it cannot read, naming the key', () => {
     expect(() => readPublicConfig('{}')).toThrow(/cluster/);
-    expect(() => readPublicConfig('{')).toThrow(/not JSON/);
+    expect(() => readPublicConfig('{')).toThrow(/not valid JSON/);
   });
 });

@@ -61,7 +61,7 @@ describe('a controller without web services beside others that have them', () =>
     expect(rest).toEqual([]);
     expect(warning).toMatchObject({
       level: 'warning',
-      what: expect.stringMatching(/^server3 may hold the virtual address/),
+      what: expect.stringMatching(/^server3 can hold the VIP/),
     });
   });
 
@@ -94,7 +94,10 @@ describe('the reference README', () => {
       ),
     ).toBe(true);
     const replicas = errors.find((message) => message.key === 'storage.gluster.replica_count');
-    expect(replicas).toMatchObject({line: 54, what: '3 bricks need 3 controllers with glusterfs, but there are 2'});
+    expect(replicas).toMatchObject({
+      line: 54,
+      what: '3 bricks require 3 controllers with glusterfs, but the configuration has 2',
+    });
   });
 
   it('names the nearest defined variable when its environment section is added', () => {
@@ -149,7 +152,7 @@ describe('variables', () => {
     'are not what %s is: it is said, and not shown',
     (value) => {
       const errors = errorsOf(example.replace('password: ${REDIS_PASSWORD}', `password: ${value}`));
-      expect(errors).toMatchObject([{key: 'redis.password', what: 'this is neither a variable nor plain text'}]);
+      expect(errors).toMatchObject([{key: 'redis.password', what: 'invalid variable reference'}]);
       expect(JSON.stringify(errors)).not.toMatch(/REDIS/);
       const inSection = errorsOf(example.replace(written, `DB_ROOT_PASSWORD: ${value}`));
       expect(inSection.map(({key}) => key)).toEqual(['environment.DB_ROOT_PASSWORD']);
@@ -163,7 +166,7 @@ describe('variables', () => {
     expect(errors).toMatchObject([
       {
         key: 'environment.DB_ROOT_PASSWORD',
-        what: 'nothing defines the variable REDIS_PASSWORD',
+        what: 'the variable REDIS_PASSWORD is not defined',
         hint: expect.stringContaining('export REDIS_PASSWORD'),
       },
     ]);
@@ -174,7 +177,7 @@ describe('faults', () => {
   it('names an unknown key with line, column and the nearest known one', () => {
     expect(find(example.replace('vip_prefix: 24', 'vip_prefx: 24'), 'network.vip_prefx')).toMatchObject({
       what: 'unknown key "vip_prefx"',
-      hint: 'did you mean "vip_prefix"?',
+      hint: expect.stringMatching(/^did you mean "vip_prefix"\? \(valid keys here: vip, /),
       column: 3,
     });
   });
@@ -193,14 +196,14 @@ describe('faults', () => {
   it('refuses two vip_owners', () => {
     const text = example.replace('ip_address: 192.168.1.102', 'ip_address: 192.168.1.102\n      vip_owner: true');
     expect(find(text, 'nodes.controllers[1].vip_owner')?.what?.toString()).toBe(
-      'server1 and server2 are all vip_owner',
+      'vip_owner is set on more than one controller: server1 and server2',
     );
   });
 
   it('refuses duplicate addresses and names the holder', () => {
     const text = example.replace('192.168.1.103', '192.168.1.102');
     expect(find(text, 'nodes.controllers[2].ip_address')?.what?.toString()).toBe(
-      '192.168.1.102 is also the address of server2',
+      '192.168.1.102 is also the IP address of server2',
     );
   });
 
@@ -212,7 +215,7 @@ describe('faults', () => {
 
   it('refuses a VIP that is inside no controller network', () => {
     expect(find(example.replace('vip: 192.168.1.100', 'vip: 10.0.0.1'), 'network.vip')?.what?.toString()).toBe(
-      "10.0.0.1 is in no controller's network (192.168.1.0/24)",
+      '10.0.0.1 is not in the subnet of any controller (192.168.1.0/24)',
     );
   });
 
@@ -236,7 +239,7 @@ describe('faults', () => {
     expect(config?.storage.gluster.mount_point).toBe('/mnt/shared');
     for (const path of ['/', '//', 'mnt/shared'])
       expect(find(mounted(path), 'storage.gluster.mount_point')?.what?.toString()).toContain(
-        'an absolute path below /',
+        'an absolute path other than /',
       );
   });
 
@@ -249,7 +252,7 @@ describe('faults', () => {
       '/data/gluster/data_volume/brick/',
       '/data/gluster/data_volume/brick/x',
     ])
-      expect(mounted(path)?.what?.toString(), path).toContain('in one another');
+      expect(mounted(path)?.what?.toString(), path).toContain('overlap');
     expect(mounted('/data/gluster/data')).toBeUndefined();
   });
 

@@ -50,7 +50,7 @@ describe('a password without quotation marks', () => {
     const {errors, said} = withPassword(written);
     expect(errors).toHaveLength(1);
     expect(errors[0]?.key).toMatch(/password$/);
-    expect(String(errors[0]?.hint ?? errors[0]?.what)).toMatch(/quotation marks|write "|expected text/);
+    expect(String(errors[0]?.hint ?? errors[0]?.what)).toMatch(/single quotes|must be quoted|use "|expected text/);
     expect(said).not.toContain('Secret9');
   });
 
@@ -98,18 +98,18 @@ describe('anchors and aliases that are meant', () => {
           .join(', ')}]`,
     );
     expect(reviewConfig('c.yaml', levels.join('\n'), {}).messages).toMatchObject([
-      {what: 'the file repeats parts of itself too often'},
+      {what: 'the file expands too many YAML aliases'},
     ]);
   });
 });
 
 describe('the structure of the file', () => {
   it.each([
-    ['  vip_prefix: 24', '\tvip_prefix: 24', 'a tab stands where only blanks may indent'],
-    ['  vip_prefix: 24', '   vip_prefix: 24', 'the line is indented like no section above it'],
-    ['  vip_prefix: 24', '  vip: 1.2.3.4', 'this key stands twice in its section'],
-    ['  vip_prefix: 24', '  vip_prefix', 'this line is no key with a colon and a blank behind it'],
-    ['\nredis:', '\n---\nredis:', 'a second document begins here'],
+    ['  vip_prefix: 24', '\tvip_prefix: 24', 'YAML does not allow tabs for indentation'],
+    ['  vip_prefix: 24', '   vip_prefix: 24', 'the indentation does not match any enclosing section'],
+    ['  vip_prefix: 24', '  vip: 1.2.3.4', 'duplicate key in this section'],
+    ['  vip_prefix: 24', '  vip_prefix', 'expected a key followed by a colon and a space'],
+    ['\nredis:', '\n---\nredis:', 'a second YAML document begins here'],
   ])('%j written as %j is one message', (from, to, what) => {
     expect(reviewConfig('c.yaml', example.replace(from, to), {}).messages).toMatchObject([{what}]);
   });
@@ -118,12 +118,16 @@ describe('the structure of the file', () => {
 describe('variables', () => {
   const hintFor = (missing: string) => {
     const text = example.replace(new RegExp(`  ${missing}: .*\n`), '');
-    return reviewConfig('c.yaml', text, {}).messages.find(({what}) => what.toString().endsWith(missing))?.hint;
+    return reviewConfig('c.yaml', text, {}).messages.find(({what}) =>
+      what.toString().endsWith(`${missing} is not defined`),
+    )?.hint;
   };
 
   it('that are missing are never said to be those of another program', () => {
-    expect(hintFor('REDIS_PASSWORD')?.toString()).toMatch(/^define REDIS_PASSWORD under environment: \(defined are/);
-    expect(hintFor('DB_ROOT_PASSWORD')?.toString()).not.toContain('or write');
+    expect(hintFor('REDIS_PASSWORD')?.toString()).toMatch(
+      /^define REDIS_PASSWORD under environment: \(currently defined/,
+    );
+    expect(hintFor('DB_ROOT_PASSWORD')?.toString()).not.toContain('or use');
   });
 
   it.each(['REDIS_PASWORD', 'REDIS_PASS', 'REDIS_SECRET', 'RDIS_PASSWORD'])(

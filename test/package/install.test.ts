@@ -52,7 +52,7 @@ function expectWorks(program: string, example: string, searched: readonly string
   expect(say('--help')).toContain('Usage: hpcha-tui');
   say('config', 'init');
   expect(statSync(path.join(cwd, 'my_multihead_cluster.yaml')).mode & 0o777).toBe(0o600);
-  expect(say('config', 'check')).toContain('good');
+  expect(say('config', 'check')).toContain(': valid.');
   expect(say('replay', example)).toMatch(/VIP server\d → server\d/);
 }
 
@@ -126,7 +126,7 @@ describe.runIf(debian)('the package for Debian', () => {
     expect(run('sh', ['-n', path.join(share, 'hpcha-tui/compat/cluster/status_multihead.sh')], root)).toBe('');
     expect(statSync(path.join(root, 'etc/hpcha')).isDirectory()).toBe(true);
     expect(run('bash', ['-n', path.join(share, 'bash-completion/completions/hpcha-tui')], root)).toBe('');
-    expect(run('gzip', ['-dc', path.join(share, 'man/man1/hpcha-tui.1.gz')], root)).toMatch(/^\.SS setup/m);
+    expect(run('gzip', ['-dc', path.join(share, 'man/man1/hpcha-tui.1.gz')], root)).toMatch(/^\.SS hpcha\\-tui setup/m);
     dpkg('--purge', 'hpcha-tui');
     expect(readdirSync(root)).toEqual(['var']);
   });

@@ -41,7 +41,7 @@ function vipOwners(entry: FeedEntry): object {
 }
 
 function severityText(level: FeedEntry['level'], language: Language): string {
-  return level === 'none' ? uiText(language, 'level.none') : levelText(language, level);
+  return levelText(language, level === 'none' ? 'info' : level);
 }
 
 function vipLocationText(location: VipLocation, language: Language): string {

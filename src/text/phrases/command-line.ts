@@ -8,7 +8,6 @@ export const commandLineTexts = definePhrases(() => ({
   'file not found': '파일을 찾을 수 없습니다',
   '{flag} is required: {title}': '{flag} 옵션이 필요합니다: {title}',
   '{flag} {value}: expected a number': '{flag} {value}: 숫자를 입력하십시오',
-  '{given}: one of {names}': '{given}: 선택 가능: {names}',
   '{given}: expected one of {names}': '{given}: 선택 가능: {names}',
   'one of {names}': '선택 가능: {names}',
   'valid values: {names}': '선택 가능: {names}',

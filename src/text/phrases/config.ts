@@ -260,7 +260,6 @@ export const configPhrases = definePhrases(() => ({
   'the file contains passwords but is accessible to other users (mode {mode})':
     '비밀번호가 든 파일에 다른 사용자가 접근할 수 있습니다(모드 {mode})',
   'the file is larger than 8 MiB': '파일이 8 MiB보다 큽니다',
-  'it cannot be read': '읽을 수 없음',
   'no permission to read the file': '파일을 읽을 권한이 없습니다',
   'run hpcha-tui start --phase 6 to regenerate it': 'hpcha-tui start --phase 6을 실행하면 다시 생성됩니다',
   'an ascending range of at most 50,000 names': '오름차순 범위, 최대 50,000개',

@@ -46,8 +46,8 @@ describe('a command after :', () => {
   });
 
   it.each([
-    ['start --phase 9', /a phase is a number from 0 to 7/],
-    ['stop --service rediss', /no service rediss/],
+    ['start --phase 9', /the phase must be a number from 0 to 7/],
+    ['stop --service rediss', /unknown service rediss/],
     ['start --nonsense', /unknown option/],
     ['start --phase 3 --phase 6', /--phase was given twice/],
     ['mariadbb', /did you mean mariadb/],
@@ -63,7 +63,10 @@ describe('a command after :', () => {
     expect(read('drill')).toEqual({kind: 'page', page: 'drill'});
     expect(read('failover-vip --help')).toEqual({kind: 'begin', action: 'failover-vip'});
     expect(read('runs')).toEqual({kind: 'page', page: 'runs'});
-    expect(read('config')).toMatchObject({kind: 'wrong', what: expect.stringMatching(/^config: one of .*check/)});
+    expect(read('config')).toMatchObject({
+      kind: 'wrong',
+      what: expect.stringMatching(/^config: expected one of .*check/),
+    });
   });
 
   it('takes the word of a command for the first field of its action', () => {

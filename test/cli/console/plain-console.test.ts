@@ -1,7 +1,7 @@
-// The console in lines: what changes is said, commands are lines, and nothing is started that was not confirmed.
+// The console in lines: changes are printed, commands are lines, and nothing is started that was not confirmed.
 
 import {PassThrough} from 'node:stream';
-import {describe, expect, it} from 'vitest';
+import {describe, expect, it, vi} from 'vitest';
 import {readLine} from '../../../src/cli/console/command-line.ts';
 import {completeLine} from '../../../src/cli/console/complete-line.ts';
 import {runPlainConsole} from '../../../src/cli/console/plain-console.ts';
@@ -16,9 +16,9 @@ type Opening = {readonly danger?: 'safe' | 'destructive'; readonly others?: read
 function openPlain(mode: 'watch-only' | 'operate', {danger = 'safe', others = []}: Opening = {}) {
   const input = new PassThrough();
   const starts: string[] = [];
-  let said = '';
+  let output = '';
   let judged: (judgement: Judgement) => void = () => undefined;
-  const waiting: (() => void)[] = [];
+
   const deps: ConsoleDeps = {
     summary: buildSummary(),
     watch(listener) {
@@ -62,24 +62,20 @@ function openPlain(mode: 'watch-only' | 'operate', {danger = 'safe', others = []
     choice: {language: 'en', glyphs: 'unicode', theme: 'mono'},
     input,
     print(text) {
-      said += text;
-      for (const wake of waiting.splice(0)) wake();
+      output += text;
     },
   });
-  /** Resolves to what was said when that was; what was said before is forgotten. */
-  const hear = async (pattern: RegExp): Promise<string> => {
-    const match = pattern.exec(said);
-    if (match !== null) {
-      said = said.slice(match.index + match[0].length);
-      return match[0];
-    }
-    await new Promise<void>((resolve) => waiting.push(resolve));
-    return await hear(pattern);
+  /** Waits until the output matches, and returns the match. Output up to its end is then discarded. */
+  const expectOutput = async (pattern: RegExp): Promise<string> => {
+    await vi.waitFor(() => expect(output).toMatch(pattern), {timeout: 10_000, interval: 5});
+    const [match = ''] = pattern.exec(output) ?? [];
+    output = output.slice(output.search(pattern) + match.length);
+    return match;
   };
   return {
     ended,
     starts,
-    hear,
+    expectOutput,
     type: (line: string) => input.write(`${line}\n`),
     judged: (judgement: Judgement) => judged(judgement),
   };
@@ -88,9 +84,9 @@ function openPlain(mode: 'watch-only' | 'operate', {danger = 'safe', others = []
 describe('the console in lines', () => {
   it('says how the cluster is, and then only what changes', async () => {
     const plain = openPlain('watch-only');
-    await plain.hear(/Changes come as lines/);
+    await plain.expectOutput(/Changes are printed as lines/);
     plain.judged(buildJudgement({}));
-    await plain.hear(/my-cluster +✔ ok[\s\S]*mariadb: ok[\s\S]*nothing to report/);
+    await plain.expectOutput(/my-cluster +✔ ok[\s\S]*mariadb: ok[\s\S]*no problems found/);
     plain.judged(
       buildJudgement({
         at: startOfTest + 1000,
@@ -98,22 +94,22 @@ describe('the console in lines', () => {
         findings: [buildFinding('GaleraDonorTest')],
       }),
     );
-    await plain.hear(/server3 +mariadb: ✔ Synced → ▲ Donor[\s\S]*warning: server3: GaleraDonorTest/);
+    await plain.expectOutput(/server3 +mariadb: ✔ Synced → ▲ Donor[\s\S]*warning: server3: GaleraDonorTest/);
     plain.judged(buildJudgement({at: startOfTest + 2000}));
-    await plain.hear(/no longer: GaleraDonorTest/);
+    await plain.expectOutput(/resolved: GaleraDonorTest/);
     plain.type('q');
     expect(await plain.ended).toBe(0);
   });
 
   it('does not tell what is wrong in one cluster as over when another one is looked at', async () => {
     const plain = openPlain('watch-only', {others: ['north']});
-    await plain.hear(/Changes/);
+    await plain.expectOutput(/Changes/);
     plain.judged(buildJudgement({findings: [buildFinding('SplitBrainTest', {level: 'critical'})]}));
-    await plain.hear(/critical: server3: SplitBrainTest/);
+    await plain.expectOutput(/critical: server3: SplitBrainTest/);
     plain.type('sites');
-    await plain.hear(/number 2: north: ok/);
+    await plain.expectOutput(/number 2: north: ok/);
     plain.type('2');
-    const page = await plain.hear(/^[\s\S]*nothing to report/);
+    const page = await plain.expectOutput(/^[\s\S]*no problems found/);
     expect(page).toMatch(/north +✔ ok/);
     expect(page).not.toMatch(/SplitBrainTest/);
     plain.type('q');
@@ -122,36 +118,36 @@ describe('the console in lines', () => {
 
   it('opens pages by the words of the command line and entries by their number', async () => {
     const plain = openPlain('watch-only');
-    await plain.hear(/Changes/);
+    await plain.expectOutput(/Changes/);
     plain.judged(buildJudgement({}));
     plain.type('mariadb');
-    await plain.hear(/mariadb:\n/);
+    await plain.expectOutput(/mariadb:\n/);
     plain.type('back');
     plain.type('actions');
-    await plain.hear(/number 2: stop: stop services, destructive/);
+    await plain.expectOutput(/number 2: stop: stop services, destructive/);
     plain.type('2');
-    await plain.hear(/number 1: let the action decide/);
+    await plain.expectOutput(/number 1: choose automatically/);
     plain.type('nosuchword');
-    await plain.hear(/unknown command nosuchword/);
+    await plain.expectOutput(/unknown command nosuchword/);
     plain.type('q');
     expect(await plain.ended).toBe(0);
   });
 
   it('starts a plan only after yes, a dangerous one only after its name and a reason', async () => {
     const plain = openPlain('operate', {danger: 'destructive'});
-    await plain.hear(/Changes/);
+    await plain.expectOutput(/Changes/);
     plain.judged(buildJudgement({}));
     plain.type('stop');
-    await plain.hear(/converge phases 2 to 3/);
+    await plain.expectOutput(/converge phases 2 to 3/);
     plain.type('yes');
-    await plain.hear(/type it, or back/);
+    await plain.expectOutput(/enter the value, or back/);
     plain.type('server2');
-    await plain.hear(/that is not my-cluster/);
+    await plain.expectOutput(/does not match my-cluster/);
     plain.type('my-cluster');
-    await plain.hear(/a reason is needed/);
+    await plain.expectOutput(/enter a reason/);
     expect(plain.starts).toEqual([]);
     plain.type('rack move');
-    await plain.hear(/run 7f3/);
+    await plain.expectOutput(/run 7f3/);
     expect(plain.starts).toEqual(['rack move']);
     plain.type('q');
     plain.type('y');
@@ -160,12 +156,12 @@ describe('the console in lines', () => {
 
   it('can start nothing where it was started with --watch', async () => {
     const plain = openPlain('watch-only');
-    await plain.hear(/Changes/);
+    await plain.expectOutput(/Changes/);
     plain.judged(buildJudgement({}));
     plain.type('start --phase 2');
-    await plain.hear(/watch only/);
+    await plain.expectOutput(/watch only/);
     plain.type('yes');
-    await plain.hear(/can never change anything/);
+    await plain.expectOutput(/is read-only/);
     expect(plain.starts).toEqual([]);
     plain.type('q');
     expect(await plain.ended).toBe(0);

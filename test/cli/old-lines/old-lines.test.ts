@@ -52,7 +52,7 @@ describe('what an old line becomes', () => {
         io,
       ),
       io.out() + io.err(),
-    ]).toEqual([78, expect.stringContaining('there is no such file')]);
+    ]).toEqual([78, expect.stringContaining('file not found')]);
   });
 });
 
@@ -83,7 +83,7 @@ describe('the table of old words', () => {
     if ('explanation' in means) return [means.explanation, means.instead];
     return 'accepted' in means && means.accepted !== null ? [means.accepted] : [];
   };
-  const command = /^(sudo |scp IMAGE|redis-cli |until |hpcha-tui [\w.; -]+$)/;
+  const command = /^(sudo |redis-cli |until |hpcha-tui [\w.; -]+$)/;
 
   it.each([...new Set([...oldWords, ...oldScripts].flatMap(sentences))].filter((text) => !command.test(String(text))))(
     'says in Korean: %s',

@@ -50,7 +50,10 @@ export const rows: readonly Row[] = [
   },
   {
     row: 'start --phase 8, 9',
-    lines: [answered('start --phase 8', 'scp IMAGE.sif'), answered('start --phase=9', 'apt-get install openmpi-bin')],
+    lines: [
+      answered('start --phase 8', 'list them under files'),
+      answered('start --phase=9', 'list them under packages.nodes'),
+    ],
   },
   {
     row: 'start --phase by name',
@@ -60,8 +63,8 @@ export const rows: readonly Row[] = [
         today: `start --phase ${n}`,
       })),
       answered('start --phase backup', 'hpcha-tui backup'),
-      answered('start --phase containers', 'scp IMAGE.sif'),
-      answered('start --phase software', 'apt-get install openmpi-bin'),
+      answered('start --phase containers', 'list them under files'),
+      answered('start --phase software', 'list them under packages.nodes'),
       {old: 'start --start-phase=storage --end-phase slurm', today: 'start --start-phase=1 --end-phase 4'},
     ],
   },
@@ -266,10 +269,10 @@ export const rows: readonly Row[] = [
   {
     row: 'container images',
     lines: ['deploy_apptainers.sh --update', 'sync_apptainers_to_nodes.sh', 'phase8_containers.sh --mode update'].map(
-      (old) => answered(old, 'scp IMAGE.sif'),
+      (old) => answered(old, 'list them under files'),
     ),
   },
-  {row: 'licences', lines: [answered('start_license_update.sh --config a.yaml --all', 'scp LICENCE')]},
+  {row: 'licences', lines: [answered('start_license_update.sh --config a.yaml --all', 'list them under files')]},
   {
     row: 'all services',
     lines: [

@@ -69,5 +69,7 @@ it('take the file beside them, unless another is named or lies where they are ca
 });
 
 it('say so where the program is nowhere', async () => {
-  expect(await call('cluster/stop_multihead.sh', [], join(folder, 'elsewhere'))).toMatch(/^127: error: hpcha-tui is/);
+  expect(await call('cluster/stop_multihead.sh', [], join(folder, 'elsewhere'))).toMatch(
+    /^127: error: hpcha-tui was not found/,
+  );
 });

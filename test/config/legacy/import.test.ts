@@ -47,7 +47,7 @@ describe('an imported file', () => {
   });
 
   it('names what it has decided, and leaves the password for the first login behind', () => {
-    expect(text).toMatch(/Decided in the translation[\s\S]*max_nodes[\s\S]*\ncluster:/);
+    expect(text).toMatch(/Review these decisions of the translation[\s\S]*max_nodes[\s\S]*\ncluster:/);
     expect(text).not.toContain('first-login');
     expect(text).not.toContain('vrrp-old');
   });

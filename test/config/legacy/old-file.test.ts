@@ -116,9 +116,7 @@ describe('an old file', () => {
   it('warns of nodes without a number of CPUs, which get one', () => {
     const {config, messages} = review(replaced(/hardware: \{cpus: 64, /, 'hardware: {'));
     expect(config?.nodes.compute_nodes.map(({cpus}) => cpus)).toEqual([1, 64, 64]);
-    expect(messages.map(({what}) => what).map(String)).toContain(
-      'Slurm uses 1 CPU of cn01, because the file names no cpus',
-    );
+    expect(messages.map(({what}) => what).map(String)).toContain('cpus is not set, so Slurm uses only 1 CPU of cn01');
   });
 
   it('says that a key is unknown, with the one that was meant, and goes on', () => {
@@ -179,7 +177,9 @@ describe('an old file', () => {
 
   it('is one sentence where it is a template that nobody filled in', () => {
     const {errors} = review((text) => text.replaceAll('172.20.4', '{{ NETWORK }}'));
-    expect(errors).toMatchObject([{what: 'this is a template: its {{ NAME }} were never filled in'}]);
+    expect(errors).toMatchObject([
+      {what: 'this file is a template: its {{ NAME }} placeholders have not been filled in'},
+    ]);
   });
 });
 
