@@ -26,7 +26,7 @@ describe('a drill on the screen', () => {
     const text = drawFrame(after(at(160, 40), drill.running)).lines;
     expect(text.find((line) => /^ slurm +server2/.test(line))).toMatch(/✖ down 8 s/);
     expect(text.find((line) => /^ mariadb +server2/.test(line))).toMatch(/█+·+█+ +✔ writes +1\.6 s +2\.5 s/);
-    expect(text.join('\n')).toMatch(/fault for 7 s +the lab powers server1 on automatically in 2 m 2\d s/);
+    expect(text.join('\n')).toMatch(/fault active for 7 s +the lab powers server1 on automatically in 2 m 2\d s/);
     expect(text.join('\n')).toMatch(/✔ armed +✔ fault +▸ observe +· restore/);
     expect(text.find((line) => /^ +F$/.test(line.trimEnd()))).toBeDefined();
   });

@@ -185,9 +185,7 @@ describe('plans', () => {
     const steps = plan.steps.map(({title}) => translate(title, 'ko'));
     // The path of a file may be longer than any row; what is done with it stands before it.
     expect(
-      steps
-        .filter(over(50))
-        .filter((title) => !/^(파일 쓰기|없으면 파일 생성|디렉터리 (?:생성|만들기)): \//.test(title)),
+      steps.filter(over(50)).filter((title) => !/^(파일 작성|없으면 파일 생성|디렉터리 생성): \//.test(title)),
     ).toEqual([]);
     expect(plan.stages.map(({title}) => translate(title, 'ko')).filter(over(70))).toEqual([]);
   });

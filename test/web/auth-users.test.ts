@@ -7,7 +7,7 @@ import {type Browser, chiefsPassword, kimsPassword, makeTestAuth, type TestAuth}
 let auth: TestAuth;
 let chief: Browser;
 beforeEach(async () => {
-  auth = await makeTestAuth({accounts: (name) => (name === 'daemon' ? 'it is an account of the system' : undefined)});
+  auth = await makeTestAuth({accounts: (name) => (name === 'daemon' ? 'it is a system account' : undefined)});
   chief = auth.newBrowser();
   await chief.login('chief', chiefsPassword);
 });
@@ -114,9 +114,9 @@ describe('users', () => {
 
 describe('a Unix account', () => {
   it.each([
-    ['root:x:0:0:root:/root:/bin/bash', 'it is an account of the system'],
-    ['slurm:x:64030:64030::/nonexistent:/usr/sbin/nologin', 'it has no shell'],
-    ['nobody:x:65534:65534:nobody:/:/bin/sh', 'it is nobody'],
+    ['root:x:0:0:root:/root:/bin/bash', 'it is a system account'],
+    ['slurm:x:64030:64030::/nonexistent:/usr/sbin/nologin', 'it has no login shell'],
+    ['nobody:x:65534:65534:nobody:/:/bin/sh', 'it is the nobody account'],
     ['kim:x:1000:1000:Kim:/home/kim:/bin/bash', undefined],
     ['half a line', 'its uid cannot be read'],
   ])('%s: %s', (line, fault) => {

@@ -125,7 +125,7 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
     const file = (name: string) => readFileSync(`${site.home('oper')}/.hpcha-sessions/${id}/${name}`, 'utf8');
     await expect(
       openTunnel({...JSON.parse(file('state.json')), host: '127.0.0.1', secret: 'guessed'}, 'end'),
-    ).rejects.toThrow('does not answer');
+    ).rejects.toThrow('is not responding');
     const listed = await call('oper', 'GET', 'sessions');
     expect(listed).toMatchObject([{state: 'running'}]);
     expect(site.helper.journal() + JSON.stringify(listed) + file('log')).not.toContain(file('secret'));

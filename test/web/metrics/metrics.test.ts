@@ -112,7 +112,7 @@ describe('history', () => {
   it('asks for metrics of the table alone, with labels that they have', () => {
     expect(promQl({...query, where: 'controller:server1'}, 15)).toBe('hpcha_host_load1{controller="server1"}');
     expect(promQl({...query, metric: 'hpcha_live_looks_total'}, 15)).toBe('rate(hpcha_live_looks_total{}[60s])');
-    expect(() => promQl({...query, metric: 'up} or vector(1'}, 15)).toThrow(/no metric/);
+    expect(() => promQl({...query, metric: 'up} or vector(1'}, 15)).toThrow(/unknown metric/);
     expect(() => promQl({...query, where: 'instance:x'}, 15)).toThrow(/no label/);
   });
 

@@ -31,7 +31,7 @@ describe('a question between controllers', () => {
     const headers = signRequest(key, 'server2', path, start);
     check.check(headers, path);
     clock.now += 20_000;
-    expect(() => check.check(headers, path)).toThrow(/before/);
+    expect(() => check.check(headers, path)).toThrow(/replayed request/);
   });
 
   it.each([

@@ -110,7 +110,7 @@ describe('a visit that works as a Unix account', () => {
     expect(inShort(results), results.map(({part, saw}) => `${part}: ${saw}`).join('\n')).toEqual(working);
     expect(sawOf(results, 'files')).toBe('300000 bytes uploaded in two chunks; full and partial downloads match');
     expect(sawOf(results, 'job')).toMatch(
-      /^job 41 ran as hpcha-test; heard PENDING, RUNNING, COMPLETED, the end \d+ ms/,
+      /^job 41 ran as hpcha-test; events: PENDING, RUNNING, COMPLETED; finished \d+ ms/,
     );
     expect(made.work.subscribed).toEqual(['{"type":"subscribe","events":["jobs"],"after":"5-0"}']);
     const folder = `${root}/hpcha-test-web-1`;
@@ -162,8 +162,8 @@ describe('a visit that works as a Unix account', () => {
 
 describe('the certificate', () => {
   test.each([
-    ['that has ended', {now: Date.now() + 31 * 86_400_000}, /it ended on/],
-    ['that has not begun', {now: Date.now() - 2 * 86_400_000}, /it begins only on/],
+    ['that has ended', {now: Date.now() + 31 * 86_400_000}, /expired on/],
+    ['that has not begun', {now: Date.now() - 2 * 86_400_000}, /not valid before/],
   ])('%s is a failure of its own, and the rest is tried all the same', async (_name, changed, says) => {
     const results = await visit(await site(), changed);
     expect(inShort(results)).toEqual(['certificate: failed', ...whole.slice(1)]);

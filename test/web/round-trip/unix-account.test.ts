@@ -32,7 +32,7 @@ function machine(passwd: readonly string[], group: readonly string[] = []) {
 describe('the account of the web test', () => {
   test('is made without a password and a home, with a number of its own, and ends by itself', async () => {
     const {run, done} = machine([]);
-    expect(await ensureTestAccount(run, now)).toMatch(/uid 61100.* ends 2026-11-25/);
+    expect(await ensureTestAccount(run, now)).toMatch(/UID 61100.* expires 2026-11-25/);
     expect(done).toEqual([
       'useradd --uid 61100 --user-group --no-create-home --home-dir /nonexistent --shell /bin/sh --no-log-init ' +
         '--expiredate 2026-11-25 --comment hpcha-tui test --test web hpcha-test',
@@ -46,10 +46,10 @@ describe('the account of the web test', () => {
   });
 
   test.each([
-    ['its number', ['kim:x:61100:100:Kim:/home/kim:/bin/bash'], [], /61100 of passwd is taken by kim/],
-    ['its group’s number', [], ['students:x:61100:'], /61100 of group is taken by students/],
-    ['its group’s name', [], ['hpcha-test:x:1500:'], /hpcha-test of group is taken/],
-    ['its name', ['hpcha-test:x:1500:1500::/home/t:/bin/bash'], [], /that no test has made/],
+    ['its number', ['kim:x:61100:100:Kim:/home/kim:/bin/bash'], [], /61100 in passwd is already used by kim/],
+    ['its group’s number', [], ['students:x:61100:'], /61100 in group is already used by students/],
+    ['its group’s name', [], ['hpcha-test:x:1500:'], /hpcha-test in group is already used/],
+    ['its name', ['hpcha-test:x:1500:1500::/home/t:/bin/bash'], [], /was not created by a test/],
   ])('is not made where %s is somebody else’s, and it is said what to do', async (_what, passwd, group, says) => {
     const {run, done} = machine(passwd, group);
     await expect(ensureTestAccount(run, now)).rejects.toMatchObject({
