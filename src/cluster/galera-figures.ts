@@ -1,32 +1,32 @@
-// What follows from the figures of Galera: its provider options, and how a server would come back (by IST or by a whole copy).
+// Predicts whether a Galera server would rejoin by IST or by SST.
 
 import type {GaleraFacts} from '../core/facts/services.ts';
 import type {HostName} from '../core/service.ts';
 import {inPrimary} from './mariadb.ts';
 
 export type ReturnForecast =
-  /** It is in the group; so many commits back can the group still send one that leaves now. */
+  /** The node is a member. `kept` is the number of commits that its gcache can still send by IST. */
   | {readonly kind: 'member'; readonly kept: bigint}
   | {readonly kind: 'transfer'}
   | {readonly kind: 'ist'; readonly missed: bigint; readonly donors: readonly HostName[]}
   | {readonly kind: 'sst'; readonly why: 'other-history' | 'too-far' | 'no-position'}
-  /** No member of a Primary component was seen that could be compared with. */
+  /** No Primary member was read, so there is nothing to compare with. */
   | {readonly kind: 'unknown'};
 
 export type ForecastHost = {
   readonly host: HostName;
-  /** What was seen last, also before the reading got lost: an estimate, and the screen says so. */
+  /** The latest facts, which may be from before the node became unreachable. The forecast is then an estimate. */
   readonly facts: GaleraFacts;
-  /** Seen now: only those can be donors. */
+  /** Whether the facts are current. Only such a node can be a donor. */
   readonly now: boolean;
 };
 
 type Donor = {readonly host: HostName; readonly uuid: string; readonly committed: bigint; readonly downTo: bigint};
 
 /**
- * Each donor keeps the commits from `wsrep_local_cached_downto` on in its gcache (Galera manual, galera status variables); a
- * joiner whose next commit is among them gets an IST, every other one an SST. A server that crashed has seqno -1 in
- * grastate.dat until its position is recovered.
+ * A donor's gcache holds the commits from `wsrep_local_cached_downto` onwards. A joiner whose next commit is among them
+ * gets an IST, and any other joiner an SST. A crashed server has seqno -1 in grastate.dat until its position is
+ * recovered.
  */
 export function forecastReturn(subject: ForecastHost, all: readonly ForecastHost[]): ReturnForecast {
   const {status, process} = subject.facts;
@@ -41,11 +41,11 @@ export function forecastReturn(subject: ForecastHost, all: readonly ForecastHost
   const position = positionOf(subject.facts);
   if (position === undefined) return {kind: 'sst', why: 'no-position'};
   if (position.uuid !== first.uuid) return {kind: 'sst', why: 'other-history'};
-  const able = donors.filter((donor) => donor.downTo <= position.seqno + 1n);
-  if (able.length === 0) return {kind: 'sst', why: 'too-far'};
+  const capable = donors.filter((donor) => donor.downTo <= position.seqno + 1n);
+  if (capable.length === 0) return {kind: 'sst', why: 'too-far'};
   const newest = donors.reduce((most, {committed}) => (committed > most ? committed : most), 0n);
   const missed = newest > position.seqno ? newest - position.seqno : 0n;
-  return {kind: 'ist', missed, donors: able.map(({host}) => host)};
+  return {kind: 'ist', missed, donors: capable.map(({host}) => host)};
 }
 
 function donorOf({host, facts}: ForecastHost): Donor | undefined {
@@ -58,7 +58,7 @@ function donorOf({host, facts}: ForecastHost): Donor | undefined {
   return {host, uuid, committed, downTo};
 }
 
-/** By its own running server, else by what it wrote when it stopped cleanly. */
+/** The position from the running server, or else from the grastate.dat of a clean shutdown. */
 function positionOf({status, grastate}: GaleraFacts): {readonly uuid: string; readonly seqno: bigint} | undefined {
   const committed = seqnoOf(status?.['wsrep_last_committed']);
   const uuid = status?.['wsrep_local_state_uuid'] ?? status?.['wsrep_cluster_state_uuid'];
@@ -67,7 +67,7 @@ function positionOf({status, grastate}: GaleraFacts): {readonly uuid: string; re
   return {uuid: grastate.uuid, seqno: grastate.seqno};
 }
 
-/** An empty gcache says 2^64-1: that server can give nobody an IST. */
+/** An empty gcache reports 2^64-1, which correctly makes that server unable to provide any IST. */
 function seqnoOf(text: string | undefined): bigint | undefined {
   return text === undefined || !/^\d+$/.test(text) ? undefined : BigInt(text);
 }

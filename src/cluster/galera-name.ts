@@ -2,7 +2,10 @@
 
 import type {ClusterConfig} from '../config/schema.ts';
 
-/** As configured; else the cluster's own, or Slurm's where that one has letters outside of ASCII: servers and arbitrator compare it byte by byte. */
+/**
+ * The configured name, or else the cluster's name. If that has non-ASCII characters, Slurm's cluster name is used,
+ * because the servers and the arbitrator compare the name byte by byte.
+ */
 export function galeraName({cluster, slurm, database}: Pick<ClusterConfig, 'cluster' | 'slurm' | 'database'>): string {
   return (
     database.cluster_name ?? (/^[\x20-\x7e]*$/.test(cluster.name) ? cluster.name : (slurm.cluster_name ?? cluster.name))

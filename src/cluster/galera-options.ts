@@ -1,6 +1,6 @@
 // Parses wsrep_provider_options, the single string in which Galera reports its settings.
 
-/** One option of `a = 1; b = 2; …`. */
+/** The value of one option in `a = 1; b = 2; …`. */
 export function option(options: string, name: string): string | undefined {
   for (const pair of options.split(';')) {
     const [key, value] = pair.split('=').map((word) => word.trim());
@@ -9,7 +9,7 @@ export function option(options: string, name: string): string | undefined {
   return undefined;
 }
 
-/** Seconds of a period as Galera writes it: `PT1.5S`, `PT1M30S`; null for what is none. */
+/** Converts a Galera period such as `PT1.5S` or `PT1M30S` to seconds. Returns null for any other text. */
 export function periodSeconds(period: string): number | null {
   const match = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?$/.exec(period.trim());
   if (match === null || period.trim() === 'PT') return null;

@@ -8,9 +8,9 @@ import {readingOf, type Snapshot} from '../core/snapshot.ts';
 export type Sight = 'connected' | 'disconnected' | 'absent';
 
 export type PeerMatrix = {
-  /** Controllers whose glusterd runs and was heard. */
+  /** The controllers that were read and whose glusterd is running. */
   readonly voices: readonly HostName[];
-  /** How `from` sees `to`; undefined where `from` was not heard. */
+  /** The state of `to` as `from` reports it, or undefined if `from` was not read. */
   see(from: HostName, to: HostName): Sight | undefined;
 };
 
@@ -35,23 +35,23 @@ export function peerMatrix(snapshot: Snapshot, members: readonly ControllerConfi
 
 export type Pair = readonly [HostName, HostName];
 
-/** Each unordered pair of heard members once. */
+/** Each unordered pair of these hosts, once. */
 export function pairsOf(voices: readonly HostName[]): readonly Pair[] {
   return voices.flatMap((a, index) => voices.slice(index + 1).map((b): Pair => [a, b]));
 }
 
 export function isAsymmetric(matrix: PeerMatrix, [a, b]: Pair): boolean {
-  const there = matrix.see(a, b) === 'connected';
-  const back = matrix.see(b, a) === 'connected';
-  return there !== back;
+  const forward = matrix.see(a, b) === 'connected';
+  const backward = matrix.see(b, a) === 'connected';
+  return forward !== backward;
 }
 
-/** Both run, both were heard, and neither is connected to the other. */
+/** Both daemons are running and each reports the other as disconnected. */
 export function areApart(matrix: PeerMatrix, [a, b]: Pair): boolean {
   return matrix.see(a, b) === 'disconnected' && matrix.see(b, a) === 'disconnected';
 }
 
-/** By uuid where the other told its own, else by name: a pool may know its members by address. */
+/** Finds a controller in a peer list by UUID if that is known, or else by name or address. */
 export function entryOf(
   peers: readonly GlusterPeerFacts[],
   target: {readonly hostname: HostName; readonly ip_address: string},

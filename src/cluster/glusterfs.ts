@@ -1,7 +1,9 @@
+// Quorum and fault tolerance of Gluster's replica sets and of the pool (docs/services.md#gluster-quorum).
+
 import type {GlusterBrickFacts, GlusterVolumeFacts} from '../core/facts/services.ts';
 import {type HostName, majorityOf} from '../core/service.ts';
 
-/** Bricks in replica sets as gluster groups them: each `replica` bricks in the order of creation. */
+/** Groups the bricks as Gluster does: each `replica` consecutive bricks, in the order of creation, form a set. */
 export function replicaSets(
   bricks: readonly GlusterBrickFacts[],
   replica: number,
@@ -13,19 +15,19 @@ export function replicaSets(
 }
 
 /**
- * More bricks of one set that may vanish before writes stop. With quorum `auto` a majority must be up; an even set needs
- * exactly half only if its first brick is among them. Negative: quorum is lost. Without quorum every brick may go but the last.
+ * How many more bricks of a set can fail before writes stop; negative if quorum is lost. With quorum `auto`, a majority
+ * must be online, or exactly half including the first brick. Without quorum, one brick is enough.
  */
 export function setSlack(set: readonly GlusterBrickFacts[], quorum: string | undefined): number {
   const online = set.filter((brick) => brick.online).length;
   if (quorum === 'none' || set.length === 1) return online - 1;
   const half = set.length / 2;
   if (set.length % 2 === 1) return online - Math.ceil(half);
-  // Whoever dies may be the first brick, so half alone is not counted as slack.
+  // The next failure may hit the first brick, so the tolerance does not count on half of the bricks being enough.
   return online === half ? (set[0]?.online === true ? 0 : -1) : online - half - 1;
 }
 
-/** Members of the pool that may vanish before glusterd stops its bricks (server quorum above 50 %). */
+/** How many pool members can fail before glusterd stops its bricks (server quorum needs more than 50 %). */
 export function poolSlack(connected: number, members: number): number {
   return connected - majorityOf(members);
 }
@@ -40,7 +42,7 @@ export function brickSets(
   return replicaSets(bricks, disperse?.count ?? replicaCount);
 }
 
-/** Whether a set takes writes. Where nobody set a quorum, two copies have none and more have `auto`. */
+/** Whether a set accepts writes. By default, replica 2 has no quorum and larger sets have `auto`. */
 export function hasQuorum(set: readonly GlusterBrickFacts[], {disperse, options}: Layout): boolean {
   const online = set.filter((brick) => brick.online).length;
   if (disperse !== undefined) return online >= disperse.count - disperse.redundancy;
@@ -48,7 +50,7 @@ export function hasQuorum(set: readonly GlusterBrickFacts[], {disperse, options}
   return quorum === 'fixed' ? online >= (Number(options['cluster.quorum-count']) || 1) : setSlack(set, quorum) >= 0;
 }
 
-/** How many machines may go, whichever they are, before the set stops: those with most of its bricks count first. */
+/** How many hosts can fail in the worst case before the set stops. Hosts with the most bricks are counted first. */
 export function hostSlack(set: readonly GlusterBrickFacts[], layout: Layout): number {
   const hosts = [
     ...Map.groupBy(
@@ -56,17 +58,17 @@ export function hostSlack(set: readonly GlusterBrickFacts[], layout: Layout): nu
       ({host}) => host,
     ),
   ].sort(([, a], [, b]) => b.length - a.length);
-  const fatal = hosts.findIndex((_host, index) => {
-    const gone = hosts.slice(0, index + 1).map(([host]) => host);
+  const firstFatalFailure = hosts.findIndex((_host, index) => {
+    const failed = hosts.slice(0, index + 1).map(([host]) => host);
     return !hasQuorum(
-      set.map((brick) => ({...brick, online: brick.online && !gone.includes(brick.host)})),
+      set.map((brick) => ({...brick, online: brick.online && !failed.includes(brick.host)})),
       layout,
     );
   });
-  return Math.max(0, fatal);
+  return Math.max(0, firstFatalFailure);
 }
 
-/** The replica set that is worst off without that machine. `spare`: machines that it could lose then; -1 where it takes no writes. */
+/** The replica set that suffers most without that host. `spare` is its fault tolerance then, or -1 without quorum. */
 export function volumeWithout(
   bricks: readonly GlusterBrickFacts[],
   layout: Layout,
@@ -79,7 +81,8 @@ export function volumeWithout(
   }));
   const sets = brickSets(after, layout).map((set) => {
     const quorum = disperse === undefined ? majorityOf(set.length) : disperse.count - disperse.redundancy;
-    // One copy of two takes writes where no quorum is set, and splits its brain at the next fault: nobody is led there.
+    // Without quorum, one of two replicas accepts writes, but the next fault causes a split-brain. So require a
+    // majority.
     const byMajority = {...layout, options: {'cluster.quorum-type': 'fixed', 'cluster.quorum-count': String(quorum)}};
     const spare = Math.min(...[layout, byMajority].map((rule) => (hasQuorum(set, rule) ? hostSlack(set, rule) : -1)));
     return {left: set.filter(({online}) => online).length, count: set.length, quorum, spare};

@@ -1,4 +1,4 @@
-// The VIP as all controllers together describe it: who holds it, who could, and whom nobody could ask.
+// The state of the VIP across all controllers: its owners, the standbys, and the controllers that could not be read.
 
 import {controllersOf} from '../config/order.ts';
 import type {KeepalivedFacts} from '../core/facts/services.ts';
@@ -8,23 +8,22 @@ import {readingOf} from '../core/snapshot.ts';
 import {witnessOf} from './presence.ts';
 import type {Observed} from './service-hosts.ts';
 
-// Who holds the virtual address, by the kernels' own word (the daemon's opinion is not the truth).
-
 /**
- * Controllers on which the VIP was seen on an interface; a lost reading contributes nothing, neither owner nor absence. Nor does
- * one that was read before another controller took the address over: a holder that was just powered off was last seen with it.
+ * The controllers that have the VIP on an interface. The kernel is the authority here, not keepalived's state. A failed
+ * reading counts neither as an owner nor as a non-owner. A reading from before another controller took over is ignored
+ * too, because an owner that has just lost power was last observed with the VIP.
  */
 export function vipOwners({snapshot, config}: Observed): readonly HostName[] {
-  const claims = controllersOf(config, 'keepalived').flatMap(({hostname: host}) => {
+  const holders = controllersOf(config, 'keepalived').flatMap(({hostname: host}) => {
     const reading = readingOf(snapshot, 'keepalived', host);
     if (reading.kind !== 'seen' || reading.value.vipOn === null) return [];
     const {lastTransitionAt, now} = reading.value;
-    // By the age on the host's own clock: clocks of controllers differ.
+    // Use the age on the host's own clock, because the controllers' clocks may differ.
     const since = lastTransitionAt === null ? null : reading.at - Math.max(0, now - lastTransitionAt);
     return [{host, at: reading.at, since}];
   });
-  const latest = Math.max(...claims.map(({since}) => since ?? Number.NEGATIVE_INFINITY));
-  return claims.filter(({at}) => claims.length === 1 || at >= latest).map(({host}) => host);
+  const latest = Math.max(...holders.map(({since}) => since ?? Number.NEGATIVE_INFINITY));
+  return holders.filter(({at}) => holders.length === 1 || at >= latest).map(({host}) => host);
 }
 
 export type VipHost = {
@@ -32,19 +31,19 @@ export type VipHost = {
   readonly priority: number;
   readonly addresses: readonly string[];
   readonly reading: Reading<KeepalivedFacts>;
-  /** Only what was seen now. */
+  /** Null unless the current reading succeeded. */
   readonly facts: KeepalivedFacts | null;
 };
 
 export type VipView = {
   readonly hosts: readonly VipHost[];
-  /** Kernels that hold the address, by their newest word: not one that another took it over from since. */
+  /** The controllers that `vipOwners` returns. */
   readonly owners: readonly VipHost[];
   /** Running daemons in BACKUP that would take over. */
   readonly backups: readonly VipHost[];
-  /** Controllers that could not be asked and that nobody confirms to be gone: any of them may hold it. */
+  /** Controllers that could not be read and are not confirmed down. Any of them may hold the VIP. */
   readonly unseen: readonly VipHost[];
-  /** Milliseconds in which a takeover must be over: three adverts and two seconds (docs/services.md#vip-ownership). */
+  /** The longest normal failover: three advertisements plus two seconds (docs/services.md#vip-ownership). */
   readonly takeoverMs: number;
 };
 
@@ -80,7 +79,7 @@ function isBackup({facts}: VipHost): boolean {
   );
 }
 
-/** Its last transition is longer ago than a takeover may take: what it says is no snapshot of a change under way. */
+/** The last VRRP transition is older than a failover takes, so the state is not a transient one. */
 export function isSettled(view: VipView, {facts}: VipHost): boolean {
   return facts !== null && facts.lastTransitionAt !== null && facts.now - facts.lastTransitionAt > view.takeoverMs;
 }

@@ -1,4 +1,4 @@
-// The Galera cluster as its members tell it at one moment: who answers, who is Primary, which histories and views there are.
+// The Galera cluster as its members report it: which respond, which are Primary, and their state UUIDs and views.
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
@@ -7,9 +7,7 @@ import type {Reading} from '../core/reading.ts';
 import {type HostName, majorityOf} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
-// Who is in a Galera component, as one of its members lists it.
-
-/** Addresses in `wsrep_incoming_addresses` without their ports; the arbitrator has an empty entry there and is left out. */
+/** The addresses in `wsrep_incoming_addresses`, without ports. The arbitrator's empty entry is omitted. */
 export function incomingHosts(status: Readonly<Record<string, string>>): readonly string[] {
   return (status['wsrep_incoming_addresses'] ?? '')
     .split(',')
@@ -17,7 +15,7 @@ export function incomingHosts(status: Readonly<Record<string, string>>): readonl
     .filter((entry) => entry !== '' && entry !== 'AUTO');
 }
 
-/** Entries without an address: arbitrators, and members that have not told theirs yet. */
+/** Counts entries without an address: arbitrators, and members that have not announced theirs yet. */
 export function namelessMembers(status: Readonly<Record<string, string>>): number {
   const text = status['wsrep_incoming_addresses'];
   if (text === undefined) return 0;
@@ -28,7 +26,7 @@ function withoutPort(entry: string): string {
   return entry.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
 }
 
-/** The uuid of a server without a history: it never joined, or a state transfer did not end. */
+/** The state UUID of a server that never joined a cluster, or whose state transfer was interrupted. */
 export const zeroUuid = '00000000-0000-0000-0000-000000000000';
 
 export type Status = Readonly<Record<string, string>>;
@@ -39,7 +37,7 @@ export type Member = {
   readonly reading: Reading<GaleraFacts>;
 };
 
-/** A member whose server answered SQL with Galera's status. */
+/** A member whose server responded to the query for Galera's status. */
 export type Speaker = {
   readonly host: HostName;
   readonly facts: GaleraFacts;
@@ -48,15 +46,15 @@ export type Speaker = {
 };
 
 export type GaleraView = {
-  /** Configured servers, in column order. */
+  /** The configured servers, in the order of the configuration. */
   readonly members: readonly Member[];
-  /** Members of the group when all is well: the servers, and the arbitrator where one belongs. */
+  /** The size of the complete cluster, including the arbitrator. */
   readonly wanted: number;
   readonly speakers: readonly Speaker[];
   readonly primaries: readonly Speaker[];
-  /** Distinct histories among Primary members. */
+  /** The distinct state UUIDs of the Primary members. */
   readonly histories: readonly string[];
-  /** Distinct (history, view, members) among Primary members. */
+  /** The distinct combinations of state UUID, view ID and member list among the Primary members. */
   readonly views: readonly PrimaryView[];
 };
 
@@ -95,7 +93,7 @@ export function galeraView(snapshot: Snapshot, config: ClusterConfig): GaleraVie
   };
 }
 
-/** A server that was ever told to be part of a cluster; a plain MariaDB, just installed, is not deployed. */
+/** Whether the server was ever configured for Galera. A freshly installed MariaDB counts as not deployed. */
 export function isGalera(facts: GaleraFacts): boolean {
   if (facts.variables?.['wsrep_on'] === 'ON' || facts.configuredAddress !== null) return true;
   return facts.grastate === 'malformed' || (facts.grastate !== null && facts.grastate.uuid !== zeroUuid);
@@ -116,7 +114,7 @@ function viewsOf(primaries: readonly Speaker[]): readonly PrimaryView[] {
   return [...views.values()];
 }
 
-/** The view most members share; the one to believe while a change of view passes through the group. */
+/** The view that most members share. It is the one to trust during a view change. */
 export function mainView(view: GaleraView): PrimaryView | undefined {
   return [...view.views].sort((a, b) => b.hosts.length - a.hosts.length || b.size - a.size)[0];
 }
@@ -125,7 +123,7 @@ export function lists(view: PrimaryView, controller: ControllerConfig): boolean 
   return view.incoming.includes(controller.ip_address) || view.incoming.includes(controller.hostname);
 }
 
-/** Where an arbitrator belongs, or undefined where none is wanted or no controller is left for it. */
+/** The controller that runs the arbitrator, or undefined if none is needed or no controller is free for it. */
 export function arbitratorOf(config: ClusterConfig): ControllerConfig | undefined {
   const servers = controllersOf(config, 'mariadb').length;
   if (!config.database.arbitrator || servers === 0 || servers % 2 !== 0) return undefined;
@@ -137,25 +135,27 @@ export function galeraSize(config: ClusterConfig): number {
   return controllersOf(config, 'mariadb').length + (arbitratorOf(config) === undefined ? 0 : 1);
 }
 
-/** It belongs to a Primary component, by its own word. False where it gave no status. */
+/** Whether the server reports a Primary component. False if it reported no status. */
 export function inPrimary(status: Status | null | undefined): boolean {
   return status?.['wsrep_cluster_status'] === 'Primary';
 }
 
-/** The server takes reads and writes: of the Primary component, Synced (4) or giving a copy to another (2). Joined (3) still catches up. */
+/**
+ * Whether the server accepts queries: Primary, and Synced (4) or Donor (2). A Joined (3) server is still catching up.
+ */
 export function serves(status: Status): boolean {
   return inPrimary(status) && ['2', '4'].includes(status['wsrep_local_state'] ?? '');
 }
 
 /**
- * Members that may vanish at once from a Primary component of that size (3→1, 2→0), but never the last that serves: an arbitrator
- * holds no data. Negative where none serves.
+ * How many members of a Primary component can fail simultaneously (1 of 3, 0 of 2). One serving member must remain,
+ * because an arbitrator has no data. Negative if no member is serving.
  */
 export function galeraSlack(size: number, serving: number): number {
   return Math.min(size - majorityOf(size), serving - 1);
 }
 
-/** Members of `gcomm://a,b:4567,c?options`; null where it is no such address. */
+/** The members in `gcomm://a,b:4567,c?options`, or null if the text is not a gcomm address. */
 export function addressMembers(address: string): readonly string[] | null {
   const match = /^gcomm:\/\/([^?]*)/.exec(address.trim());
   if (match?.[1] === undefined) return null;
@@ -165,7 +165,7 @@ export function addressMembers(address: string): readonly string[] | null {
     .filter((entry) => entry !== '');
 }
 
-/** The controller whose arbitrator makes an even number of database nodes odd: the first without a server. */
+/** The arbitrator runs on the first controller without a database server, and makes the number of votes odd. */
 export function isArbitrator(controller: ControllerConfig, config: ClusterConfig): boolean {
   return arbitratorOf(config)?.hostname === controller.hostname;
 }

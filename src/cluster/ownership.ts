@@ -1,12 +1,12 @@
-// Whether the cluster's services were set up by this program or by somebody else.
+// Determines whether hpcha-tui or another tool set up the cluster.
 
 import {seenValue} from '../core/reading.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 
-/** One address, one instance; the event log and the status name it. */
+/** The name of the single VRRP instance. The event log and the status refer to it. */
 export const instanceName = 'hpcha_vip';
 
-/** Galera's members or the virtual address are named on some controller by others' files, and on none by ours. */
+/** True if Galera or the VIP is configured on some controller, but nowhere by files that hpcha-tui wrote. */
 export function isBuiltByOthers({hosts}: Snapshot): boolean {
   const galera = Object.values(hosts.mariadb).flatMap((reading) => {
     const facts = seenValue(reading);

@@ -9,18 +9,18 @@ import {arbitratorOf, incomingHosts, inPrimary, namelessMembers} from './mariadb
 import type {Observed} from './service-hosts.ts';
 
 export type Vote = {
-  /** The controller that says so. */
+  /** The controller that reports this. */
   readonly by: HostName;
   readonly service: ServiceId;
   readonly says: 'there' | 'gone';
-  /** The detector behind it notices a death within seconds; a slow one may still say `there` long after. */
+  /** The source detects a failure within seconds. A slow source may still report `there` long afterwards. */
   readonly quick: boolean;
   readonly at: Instant;
-  /** What it was read from, for the evidence. */
+  /** The raw observation, which is shown as evidence. */
   readonly saw: Text;
 };
 
-/** Asked while our own attempt was under way, so an answer is as fresh as that attempt, whenever the snapshot was closed. */
+/** The peers ping during our own connection attempt, so their result is as recent as that attempt. */
 export function pingVotes(given: Observed, host: HostName): readonly Vote[] {
   return given.config.nodes.controllers.flatMap((peer): readonly Vote[] => {
     const reading = readingOf(given.snapshot, 'reach', peer.hostname);
@@ -33,6 +33,7 @@ export function pingVotes(given: Observed, host: HostName): readonly Vote[] {
   });
 }
 
+/** Galera's group communication detects a failure within seconds. Only Primary members vote. */
 export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
   const members = controllersOf(given.config, 'mariadb');
   const arbitrator = arbitratorOf(given.config);
@@ -41,17 +42,17 @@ export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
   return members.flatMap((peer): readonly Vote[] => {
     const reading = readingOf(given.snapshot, 'mariadb', peer.hostname);
     if (reading.kind !== 'seen' || reading.value.status === null || !inPrimary(reading.value.status)) return [];
-    // An arbitrator tells no address: only that it is missing can be known.
+    // An arbitrator announces no address, so only its absence can be detected.
     if (subject === arbitrator && namelessMembers(reading.value.status) > 0) return [];
     const incoming = incomingHosts(reading.value.status);
-    const there = incoming.includes(subject.ip_address) || incoming.includes(subject.hostname);
-    // A member that has not told its address yet (`AUTO`) may be the one in question: then its absence proves nothing.
-    if (!there && (reading.value.status['wsrep_incoming_addresses'] ?? '').includes('AUTO')) return [];
+    const isMember = incoming.includes(subject.ip_address) || incoming.includes(subject.hostname);
+    // A member that has not announced its address yet (`AUTO`) may be this one, so its absence proves nothing.
+    if (!isMember && (reading.value.status['wsrep_incoming_addresses'] ?? '').includes('AUTO')) return [];
     return [
       {
         by: peer.hostname,
         service: 'mariadb',
-        says: there ? 'there' : 'gone',
+        says: isMember ? 'there' : 'gone',
         quick: true,
         at: reading.at,
         saw: `wsrep_incoming_addresses ${incoming.join(',')}`,
@@ -60,7 +61,7 @@ export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
   });
 }
 
-/** `UP` proves life; `DOWN` alone only says that slurmctld is silent, yet together with our own failure it is a witness. */
+/** `UP` proves that the host is up. `DOWN` concerns only slurmctld, but it supports our own failed connection. */
 export function slurmVotes(given: Observed, host: HostName): readonly Vote[] {
   return controllersOf(given.config, 'slurm').flatMap((peer): readonly Vote[] => {
     const reading = readingOf(given.snapshot, 'slurm', peer.hostname);
@@ -80,6 +81,7 @@ export function slurmVotes(given: Observed, host: HostName): readonly Vote[] {
   });
 }
 
+/** Gluster's `disconnected` is reliable, but `connected` may lag behind a failure by tens of seconds. */
 export function glusterVotes(given: Observed, host: HostName): readonly Vote[] {
   const members = controllersOf(given.config, 'glusterfs');
   const subject = members.find((member) => member.hostname === host);

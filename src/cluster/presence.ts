@@ -1,4 +1,4 @@
-// What the peers of an unreachable controller say of it: gone, still there, or nothing; and each of their votes.
+// Decides from its peers' evidence whether an unreachable controller is down, still up, or in an unknown state.
 
 import type {Instant} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
@@ -9,27 +9,27 @@ import {redisVotes} from './redis-votes.ts';
 import type {Observed} from './service-hosts.ts';
 
 export type Presence =
-  /** We reach it ourselves, or never asked. */
+  /** The controller is reachable, or was not probed. */
   | 'reached'
-  /** Not reachable, and its peers confirm that it is gone: dead or cut off, which cannot be told apart without fencing. */
+  /** Unreachable, and its peers confirm it. Without fencing, powered off and isolated cannot be distinguished. */
   | 'lost'
-  /** Not reachable for us, but peers work with it: only the management path is broken. */
+  /** Unreachable from here, but its peers communicate with it: only the management path is broken. */
   | 'alive'
-  /** Not reachable, and nobody can say anything. */
+  /** Unreachable, and the peers give no clear evidence. */
   | 'unwitnessed';
 
 export type Witnessed = {readonly presence: Presence; readonly votes: readonly Vote[]};
 
 /**
- * A peer's "still there" must not be older than our own first failure by more than this, or it tells of the time before. Not than
- * the latest one: we try again every few seconds, and ask the peers less often.
+ * A peer's `there` vote that precedes our first failed connection by more than this describes the time before the
+ * outage. The first failure counts, not the latest, because we retry more often than we probe the peers.
  */
-const freshMs = 1_500;
+const maxVoteLeadMs = 1_500;
 
 /**
- * Judges an unreachable controller by its peers. One fresh and quick witness of life (Galera membership, Redis replication,
- * slurmctld's ping) outweighs everything: unreachable is not down. Gluster's `connected` lags by tens of seconds after a
- * power loss, so it only counts where fewer than two other detectors say that the controller is gone.
+ * One recent vote from a quick source (Galera membership, Redis replication, slurmctld's ping) proves that the
+ * controller is up, whatever the others report: unreachable is not down. Gluster's `connected` lags a power loss by
+ * tens of seconds, so it counts only if fewer than two services report the controller as down.
  */
 export function witnessOf(given: Observed, host: HostName): Witnessed {
   const reach = readingOf(given.snapshot, 'reach', host);
@@ -41,20 +41,20 @@ export function witnessOf(given: Observed, host: HostName): Witnessed {
     ...slurmVotes(given, host),
     ...glusterVotes(given, host),
   ];
-  const outageFrom = (reach.since ?? reach.at) - freshMs;
+  const outageFrom = (reach.since ?? reach.at) - maxVoteLeadMs;
   const votes = all.filter((vote) => vote.says === 'gone' || vote.at >= outageFrom);
   const presence = presenceOf(all, outageFrom);
-  // A login that is refused is an answer: whoever gave it is not gone, even where every peer has lost it.
-  const answered = reach.error.code === 'auth' || reach.error.code === 'host-key';
-  return {presence: presence === 'lost' && answered ? 'unwitnessed' : presence, votes};
+  // A host that rejects our login is running, even if every peer has lost it.
+  const rejectedLogin = reach.error.code === 'auth' || reach.error.code === 'host-key';
+  return {presence: presence === 'lost' && rejectedLogin ? 'unwitnessed' : presence, votes};
 }
 
-/** A "there" from before the outage proves no life, but until those peers are asked again nobody has confirmed a death. */
+/** A `there` vote from before the outage proves nothing, but it prevents `lost` until that peer is probed again. */
 function presenceOf(votes: readonly Vote[], outageFrom: Instant): Presence {
-  const gone = new Set(votes.filter((vote) => vote.says === 'gone').map((vote) => vote.service));
-  const there = votes.filter((vote) => vote.says === 'there' && (vote.quick || gone.size < 2));
-  if (there.some((vote) => vote.at >= outageFrom)) return 'alive';
-  return there.length === 0 && gone.size > 0 ? 'lost' : 'unwitnessed';
+  const servicesReportingDown = new Set(votes.filter((vote) => vote.says === 'gone').map((vote) => vote.service));
+  const upVotes = votes.filter((vote) => vote.says === 'there' && (vote.quick || servicesReportingDown.size < 2));
+  if (upVotes.some((vote) => vote.at >= outageFrom)) return 'alive';
+  return upVotes.length === 0 && servicesReportingDown.size > 0 ? 'lost' : 'unwitnessed';
 }
 
 export {galeraVotes} from './peer-votes.ts'; // FORWARD

@@ -1,4 +1,4 @@
-// A Redis cluster as its nodes describe it: every node's opinion, and the one opinion that the verdict is built on.
+// A Redis cluster as each of its nodes reports it, the one report that is judged, and the fault tolerance.
 
 import type {RedisClusterNodeFacts, RedisInstanceFacts} from '../core/facts/services.ts';
 import {type HostName, majorityOf} from '../core/service.ts';
@@ -6,9 +6,9 @@ import {hostAt, numberIn, type RedisHost, redisHosts} from './redis.ts';
 import type {Observed} from './service-hosts.ts';
 
 export type ClusterNode = RedisClusterNodeFacts & {
-  /** Controller that it runs on; null where its address is none of ours. */
+  /** The controller that runs the node, or null if its address belongs to no controller. */
   readonly host: HostName | null;
-  /** Nobody marks it as failed or possibly failed, and its address is known. */
+  /** The node is not flagged as failed or possibly failed, and its address is known. */
   readonly alive: boolean;
 };
 
@@ -23,7 +23,7 @@ export type ClusterOpinion = {
 export type ClusterView = {
   readonly hosts: readonly RedisHost[];
   readonly opinions: readonly ClusterOpinion[];
-  /** The opinion of a node that finds the cluster working, with the latest epoch; null when nobody answered. */
+  /** The report with the latest epoch, preferring nodes with cluster_state ok. Null if no node responded. */
   readonly reference: ClusterOpinion | null;
   /** As the reference lists them. */
   readonly nodes: readonly ClusterNode[];
@@ -41,7 +41,7 @@ export function clusterView(hosts: readonly RedisHost[]): ClusterView {
   return {hosts, opinions, reference, nodes, masters: mastersOf(nodes), replicas};
 }
 
-/** undefined: no node that was seen finds the cluster whole, so nothing is known about who would serve. */
+/** Returns undefined if no node that was read reports cluster_state ok, because the slot owners are then uncertain. */
 export function servingNodes(observed: Observed): readonly ClusterNode[] | undefined {
   const {reference} = clusterView(redisHosts(observed));
   return reference?.ok ? reference.nodes : undefined;
@@ -63,17 +63,17 @@ function opinionOf(
 }
 
 function isAlive(node: RedisClusterNodeFacts): boolean {
-  const bad = node.flags.some(
+  const isFlagged = node.flags.some(
     (flag) => flag === 'fail' || flag === 'fail?' || flag === 'noaddr' || flag === 'handshake',
   );
-  return !bad && (node.flags.includes('myself') || node.linkState === 'connected');
+  return !isFlagged && (node.flags.includes('myself') || node.linkState === 'connected');
 }
 
 function epochOf(opinion: ClusterOpinion): number {
   return numberIn(opinion.info, 'cluster_current_epoch') ?? 0;
 }
 
-/** Masters that own slots, dead ones too: majorities are counted over these (Redis cluster specification). */
+/** The masters that have slots, including failed ones. Redis counts majorities over these. */
 export function mastersOf<Node extends ClusterNode>(nodes: readonly Node[]): readonly Node[] {
   return nodes.filter(({flags, slots}) => flags.includes('master') && slots > 0);
 }
@@ -82,7 +82,7 @@ export function replicasOf<Node extends ClusterNode>(nodes: readonly Node[], mas
   return nodes.filter(({masterId, flags}) => masterId === master.id && flags.includes('slave'));
 }
 
-/** Owners of slots as one node sees them, comparable as text. */
+/** The slot owners as one node reports them, in a form that can be compared as text. */
 export function slotTable(opinion: ClusterOpinion): string {
   return opinion.nodes
     .filter((node) => node.slots > 0)
@@ -93,16 +93,16 @@ export function slotTable(opinion: ClusterOpinion): string {
 
 export type Loss = {
   readonly total: number;
-  /** Masters that still live: fewer than `majority` promote nobody. */
+  /** The remaining masters. With fewer than `majority`, no replica can be promoted. */
   readonly left: number;
   readonly majority: number;
-  /** Masters that are dead then, without a living replica: their keys are gone. */
+  /** The failed masters without a running replica. Their keys would be unavailable. */
   readonly alone: readonly ClusterNode[];
 };
 
-/** What is left when these locations go away abruptly, beside those that are dead already (docs/services.md#redis-cluster). */
-export function lossOf(nodes: readonly ClusterNode[], dead: readonly string[]): Loss {
-  const isUp = (node: ClusterNode): boolean => node.alive && !dead.includes(locationOf(node));
+/** What remains if these locations fail in addition to those that are already down (docs/services.md#redis-cluster). */
+export function lossOf(nodes: readonly ClusterNode[], failed: readonly string[]): Loss {
+  const isUp = (node: ClusterNode): boolean => node.alive && !failed.includes(locationOf(node));
   const masters = mastersOf(nodes);
   return {
     total: masters.length,
@@ -112,10 +112,10 @@ export function lossOf(nodes: readonly ClusterNode[], dead: readonly string[]): 
   };
 }
 
-/** How many locations may die abruptly at once, whichever they are. */
+/** How many locations can fail simultaneously in the worst case. */
 export function lossesTolerated(nodes: readonly ClusterNode[]): number {
-  const survives = (dead: readonly string[]): boolean => {
-    const {left, majority, alone} = lossOf(nodes, dead);
+  const survives = (failed: readonly string[]): boolean => {
+    const {left, majority, alone} = lossOf(nodes, failed);
     return left >= majority && alone.length === 0;
   };
   const locations = [...new Set(nodes.filter((node) => node.alive).map(locationOf))];
@@ -124,18 +124,18 @@ export function lossesTolerated(nodes: readonly ClusterNode[]): number {
   return tolerated;
 }
 
-/** The same of a cluster that may not work; null: nobody was seen. */
+/** The fault tolerance of a cluster that may be down. Null if no controller was read. */
 export function redisClusterTolerance({reference, hosts}: ClusterView): number | null {
   if (reference === null) return hosts.some((host) => host.facts !== null) ? 0 : null;
   return reference.ok ? lossesTolerated(reference.nodes) : 0;
 }
 
-/** What dies together with that node: its controller, or its address where that is none of ours. */
+/** The failure domain of a node: its controller, or its address if it is not on a controller. */
 export function locationOf(node: ClusterNode): string {
   return node.host ?? node.ip;
 }
 
-/** All subsets of that size; there are as many hosts as controllers, so this stays small. */
+/** All subsets of that size. There is about one location per controller, so the result stays small. */
 function subsets(locations: readonly string[], size: number): readonly (readonly string[])[] {
   if (size === 0) return [[]];
   return locations.flatMap((location, index) =>

@@ -8,7 +8,7 @@ import {dataInstance, hostAt, isAddressOf, numberIn, roleOf, sentinelOf} from '.
 export type SentinelOpinion = {
   readonly from: RedisHost;
   readonly sentinel: SentinelFacts;
-  /** Address of the master as this sentinel has it. */
+  /** The address of the master according to this sentinel. */
   readonly address: string;
   readonly flags: readonly string[];
 };
@@ -16,11 +16,11 @@ export type SentinelOpinion = {
 export type SentinelView = {
   readonly hosts: readonly RedisHost[];
   readonly opinions: readonly SentinelOpinion[];
-  /** Masters as the sentinels name them: one when they agree. */
+  /** The distinct masters that the sentinels report: one if they agree. */
   readonly named: readonly string[];
-  /** Instances that call themselves master. */
+  /** The instances that report the master role. */
   readonly claimants: readonly RedisHost[];
-  /** The master that both name, or the only claimant where no sentinel answers; null: nobody, or no agreement. */
+  /** The master on which sentinels and instances agree, or the only claimant if no sentinel responds. */
   readonly master: RedisHost | null;
   /** Replicas of that master that would serve if promoted now. */
   readonly goodReplicas: readonly RedisHost[];
@@ -75,41 +75,44 @@ export function isDownFlagged(flags: readonly string[]): boolean {
 }
 
 /**
- * What the sentinels of other controllers say of this host: of its data (replica or master), or of its sentinel too. One that
- * sees any of it alive is enough for `up`.
+ * What the other controllers' sentinels report about this host's Redis instance (`data`), or about its instance and its
+ * sentinel (`anything`). One positive report is enough for `up`.
  */
 export function peerWord(
   opinions: readonly SentinelOpinion[],
   host: RedisHost,
   of: 'data' | 'anything',
 ): 'up' | 'down' | 'nothing' {
-  const words = opinions
+  const downFlags = opinions
     .filter((opinion) => opinion.from.host !== host.host)
     .flatMap((opinion) => [
       ...entriesOf(host, opinion.sentinel.replicas).map((peer) => isDownFlagged(peer.flags)),
       ...(isAddressOf(host, opinion.address) ? [isDownFlagged(opinion.flags)] : []),
       ...(of === 'data' ? [] : entriesOf(host, opinion.sentinel.sentinels).map((peer) => isDownFlagged(peer.flags))),
     ]);
-  if (words.length === 0) return 'nothing';
-  return words.every((down) => down) ? 'down' : 'up';
+  if (downFlags.length === 0) return 'nothing';
+  return downFlags.every((down) => down) ? 'down' : 'up';
 }
 
 function entriesOf(host: RedisHost, peers: readonly SentinelPeerFacts[] | null): readonly SentinelPeerFacts[] {
   return (peers ?? []).filter((peer) => isAddressOf(host, peer.ip));
 }
 
-/** Sentinels that run, answer and know the master. */
+/** Counts the sentinels that are running, know the master and are not in TILT mode. */
 export function usableSentinels(view: SentinelView): number {
   return view.opinions.filter((opinion) => isRunning(opinion.sentinel.unit) && opinion.sentinel.tilt !== true).length;
 }
 
-/** How many sentinels there are by the largest count that any of them believes: majorities are counted over these, dead ones too. */
+/** The largest number of sentinels that any of them knows. Majorities are counted over these, including failed ones. */
 export function knownSentinels(view: SentinelView): number {
   const counts = view.opinions.map((opinion) => (numberIn(opinion.sentinel.master, 'num-other-sentinels') ?? 0) + 1);
   return Math.max(view.hosts.length, ...counts);
 }
 
-/** Votes that a failover takes: a majority of the known ones, and never fewer than `quorum` (Redis, sentinel.c, sentinelGetLeader). */
+/**
+ * The votes that a failover needs: a majority of the known sentinels, and at least `quorum` (sentinelGetLeader in
+ * Redis's sentinel.c).
+ */
 export function neededSentinels(view: SentinelView): number {
   const quorums = view.opinions.map((opinion) => numberIn(opinion.sentinel.master, 'quorum') ?? 0);
   return Math.max(majorityOf(knownSentinels(view)), ...quorums);

@@ -8,7 +8,7 @@ import {readingOf} from '../core/snapshot.ts';
 import type {Vote} from './peer-votes.ts';
 import type {Observed} from './service-hosts.ts';
 
-/** A replica acknowledges once a second; this many seconds of silence are a loss (docs/services.md#redis-thresholds). */
+/** A replica acknowledges once a second, so this much delay means a failure (docs/services.md#redis-thresholds). */
 const unresponsiveSeconds = 3;
 
 export function redisVotes(given: Observed, host: HostName): readonly Vote[] {
@@ -39,7 +39,7 @@ function isSubject(name: string | undefined, subject: ControllerConfig): boolean
   return name === subject.ip_address || name === subject.hostname;
 }
 
-/** A master's word about its replicas: `slave0:ip=…,port=…,state=online,offset=…,lag=…`. */
+/** What a master reports about its replicas: `slave0:ip=…,port=…,state=online,offset=…,lag=…`. */
 function replicaOpinions(instance: RedisInstanceFacts, subject: ControllerConfig): readonly Opinion[] {
   if (instance.info?.['role'] !== 'master') return [];
   return Object.entries(instance.info)
@@ -48,9 +48,9 @@ function replicaOpinions(instance: RedisInstanceFacts, subject: ControllerConfig
       const fields = new Map(value.split(',').map((pair) => splitPair(pair)));
       if (!isSubject(fields.get('ip'), subject)) return [];
       const lag = Number(fields.get('lag'));
-      const claims =
+      const says =
         fields.get('state') === 'online' && Number.isFinite(lag) && lag < unresponsiveSeconds ? 'there' : 'gone';
-      return [{says: claims, quick: true, saw: `${key}:${value}`}];
+      return [{says, quick: true, saw: `${key}:${value}`}];
     });
 }
 
@@ -59,7 +59,7 @@ function splitPair(pair: string): readonly [string, string] {
   return cut < 0 ? [pair, ''] : [pair.slice(0, cut), pair.slice(cut + 1)];
 }
 
-/** A replica's word about its master. */
+/** What a replica reports about its master. */
 function masterOpinions(instance: RedisInstanceFacts, subject: ControllerConfig): readonly Opinion[] {
   const info = instance.info;
   if (info === null || info['role'] !== 'slave' || !isSubject(info['master_host'], subject)) return [];
@@ -70,7 +70,7 @@ function masterOpinions(instance: RedisInstanceFacts, subject: ControllerConfig)
   return [{says: up ? 'there' : 'gone', quick: true, saw: `master_link_status:${info['master_link_status'] ?? ''}`}];
 }
 
-/** The cluster bus: `fail` is agreed on by a majority of masters; `connected` may outlive its peer by node_timeout. */
+/** On the cluster bus, `fail` needs a majority of masters. `connected` may lag behind a failure by node_timeout. */
 function busOpinions(instance: RedisInstanceFacts, subject: ControllerConfig): readonly Opinion[] {
   return (instance.clusterNodes ?? [])
     .filter((node) => isSubject(node.ip, subject))
@@ -82,7 +82,7 @@ function busOpinions(instance: RedisInstanceFacts, subject: ControllerConfig): r
     });
 }
 
-/** Sentinels ping each other and every instance once a second; `s_down` after down-after-milliseconds without an answer. */
+/** Sentinels ping each other and every instance once a second, and set `s_down` after down-after-milliseconds. */
 function sentinelOpinions(sentinel: SentinelFacts | null, subject: ControllerConfig): readonly Opinion[] {
   const {ip, flags, 'last-ok-ping-reply': ping} = sentinel?.master ?? {};
   const master = {

@@ -1,4 +1,4 @@
-// The controllers of Redis with what was read there, so that every rule about Redis starts from the same list.
+// The Redis controllers with their readings, and accessors for the output of INFO.
 
 import type {RedisInstanceFacts, SentinelFacts} from '../core/facts/services.ts';
 import {type HostName, isRunning} from '../core/service.ts';
@@ -30,7 +30,10 @@ export function sentinelOf(host: RedisHost): SentinelFacts | null {
   return host.facts?.sentinel ?? null;
 }
 
-/** Its unit was seen not to run. One that runs and tells us nothing (our password, a full queue) may serve everybody else. */
+/**
+ * The unit is known to be stopped. A running instance that does not respond to us (a wrong password, a full queue) may
+ * still serve other clients.
+ */
 export function isStopped(host: RedisHost): boolean {
   const instance = dataInstance(host);
   return instance !== null && instance.unit !== null && !isRunning(instance.unit);
@@ -44,12 +47,12 @@ export function isReplica(info: Info | null | undefined): boolean {
   return info?.['role'] === 'slave';
 }
 
-/** A replica that has its master's stream of writes. */
+/** A replica whose replication link is up. */
 export function isLinked(info: Info | null | undefined): boolean {
   return isReplica(info) && info?.['master_link_status'] === 'up';
 }
 
-/** A number of INFO; null where the line is missing or says something else: never 0 for what was not said. */
+/** A numeric field of INFO. A missing or malformed field is null, never 0. */
 export function numberIn(info: Info | null | undefined, key: string): number | null {
   const text = info?.[key];
   if (text === undefined || text.trim() === '') return null;
@@ -62,12 +65,12 @@ export function linesOf(info: Info | null | undefined, keys: readonly string[]):
   return keys.flatMap((key) => (info?.[key] === undefined ? [] : [`${key}:${info[key]}`])).join('\n');
 }
 
-/** A name for messages: the controller's, or the bare address where it is none of ours. */
+/** The controller's name for use in messages, or the address itself if it belongs to no controller. */
 export function nameOf(hosts: readonly RedisHost[], address: string): HostName {
   return hostAt(hosts, address)?.host ?? address;
 }
 
-/** Valkey says 7.2.4 for Redis whatever its own version is. */
+/** Valkey always reports redis_version 7.2.4, so its own field takes precedence. */
 export function versionIn(info: Info | null | undefined): string | null {
   const valkey = info?.['valkey_version'];
   return valkey === undefined ? (info?.['redis_version'] ?? null) : `Valkey ${valkey}`;

@@ -1,4 +1,4 @@
-// The controllers of one service with what was read there, so that every rule about the service starts from the same list.
+// The controllers of one service with their readings, so that every rule about the service uses the same list.
 
 import {controllersOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -6,19 +6,19 @@ import type {Instant, Reading} from '../core/reading.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {type PerHostFacts, readingOf, type Snapshot} from '../core/snapshot.ts';
 
-/** What every fact of the cluster is decided from. */
+/** The input of every conclusion about the cluster. */
 export type Observed = {readonly snapshot: Snapshot; readonly config: ClusterConfig};
 
 export type ServiceHost<S extends ManagedService> = {
   readonly host: HostName;
   readonly address: string;
   readonly reading: Reading<PerHostFacts[S]>;
-  /** Only what was seen now; a lost reading has none. */
+  /** Null unless the current reading succeeded. */
   readonly facts: PerHostFacts[S] | null;
   readonly at: Instant | null;
 };
 
-/** In column order. */
+/** In the order of the configuration. */
 export function serviceHosts<S extends ManagedService>(
   service: S,
   {snapshot, config}: Observed,

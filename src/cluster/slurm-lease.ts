@@ -1,4 +1,4 @@
-// The Slurm lease as all controllers together describe it: who votes, who holds it, and which generations of the state exist.
+// The Slurm lease as the controllers report it: the voters, the holder, and the saved generations of the state.
 
 import {leaseVoters} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -25,17 +25,17 @@ export function leaseView(hosts: readonly ServiceHost<'slurm'>[], config: Cluste
   const stores = hosts
     .toSorted((a, b) => (b.at ?? 0) - (a.at ?? 0))
     .flatMap(({host, facts}) => (facts?.lease?.store == null ? [] : [{...facts.lease.store, host}]));
-  const informed = stores.filter(({quorumError}) => quorumError === null);
+  const withQuorum = stores.filter(({quorumError}) => quorumError === null);
   const votingHosts = [...new Set(stores.flatMap((store) => store.votingHosts))];
   const total = leaseVoters(config).length;
   return {
     stores: stores.toSorted((a, b) => a.host.localeCompare(b.host)),
-    hasQuorum: informed.length > 0,
+    hasQuorum: withQuorum.length > 0,
     votingHosts,
     votes: {voting: votingHosts.length, needed: majorityOf(total), total},
-    holder: informed[0]?.leaseHolder ?? null,
-    head: informed.flatMap(({head}) => head ?? []).toSorted(byNewest)[0] ?? null,
-    lostJobs: (informed[0] ?? stores[0])?.lostJobs ?? [],
+    holder: withQuorum[0]?.leaseHolder ?? null,
+    head: withQuorum.flatMap(({head}) => head ?? []).toSorted(byNewest)[0] ?? null,
+    lostJobs: (withQuorum[0] ?? stores[0])?.lostJobs ?? [],
   };
 }
 

@@ -1,4 +1,4 @@
-// Slurm as all controllers together describe it: the order of succession, the heartbeat, and who is in control by it.
+// Slurm as the controllers report it: the failover order, the heartbeat, and the active slurmctld.
 
 import type {SlurmFacts} from '../core/facts/services.ts';
 import {type HostName, isRunning} from '../core/service.ts';
@@ -12,20 +12,23 @@ export type Heartbeat = NonNullable<SlurmFacts['heartbeat']>;
 
 export type SlurmView = {
   readonly hosts: readonly SlurmHost[];
-  /** SlurmctldHost as slurm.conf lists them; the configuration's order where no slurm.conf was read. */
+  /** The SlurmctldHost entries of slurm.conf, or the order of the configuration if no slurm.conf was read. */
   readonly order: readonly HostName[];
   /** A slurm.conf with controllers was read somewhere. */
   readonly isConfigured: boolean;
   /** SlurmctldTimeout and the interval of the heartbeat, in seconds. */
   readonly timeout: number;
   readonly beat: number;
-  /** Controllers whose slurmctld runs as systemd sees it. */
+  /** The controllers whose slurmctld unit is running. */
   readonly running: readonly SlurmHost[];
-  /** The newest heartbeat that anyone read, with its age on the clock that makes it youngest. */
+  /** The newest heartbeat that any controller read, with the lowest age that any of their clocks gives. */
   readonly heartbeat: Heartbeat | null;
   /** Null where Slurm's own backup controllers are in use. */
   readonly lease: LeaseView | null;
-  /** Under the lease, the host of the active slurmctld. Otherwise whom a heartbeat within SlurmctldTimeout names, if it is not known to be gone; of a single controller the one that runs. */
+  /**
+   * The host of the active slurmctld. Without the lease, it is the writer of a heartbeat younger than SlurmctldTimeout,
+   * unless that host is known to be down. A single controller is active if it is running.
+   */
   readonly inControl: SlurmHost | null;
 };
 
@@ -51,13 +54,15 @@ export function slurmView(given: Observed): SlurmView {
     heartbeat,
     inControl:
       lease === null
-        ? inControlOf(given, {hosts, order, timeout, running, heartbeat})
-        : activeHost(given, hosts, lease),
+        ? activeByHeartbeat(given, {hosts, order, timeout, running, heartbeat})
+        : activeByLease(given, hosts, lease),
   };
 }
 
-/** Readings differ in age, so of two that say active the newer one counts. A holder that cannot be read is taken to serve. */
-function activeHost(given: Observed, hosts: readonly SlurmHost[], {holder}: LeaseView): SlurmHost | null {
+/**
+ * Readings differ in age, so the newer of two active ones counts. An unreadable lease holder is assumed to be active.
+ */
+function activeByLease(given: Observed, hosts: readonly SlurmHost[], {holder}: LeaseView): SlurmHost | null {
   const [active] = hosts
     .filter(({facts}) => facts?.lease?.supervisor?.role === 'active')
     .toSorted((a, b) => (b.at ?? 0) - (a.at ?? 0));
@@ -80,7 +85,7 @@ function newestHeartbeat(hosts: readonly SlurmHost[]): Heartbeat | null {
   return [...beats].sort((a, b) => b.writtenAt - a.writtenAt || a.ageSeconds - b.ageSeconds)[0] ?? null;
 }
 
-function inControlOf(
+function activeByHeartbeat(
   given: Observed,
   view: Pick<SlurmView, 'hosts' | 'order' | 'timeout' | 'running' | 'heartbeat'>,
 ): SlurmHost | null {
@@ -91,7 +96,7 @@ function inControlOf(
   return writer === undefined || isGone(given, writer) ? null : writer;
 }
 
-/** Its slurmctld does not run any more, as seen there, or as its peers confirm of the whole controller. */
+/** Its slurmctld is stopped, or the peers confirm that the whole controller is down. */
 export function isGone(given: Observed, host: SlurmHost): boolean {
   if (host.facts !== null) return !isRunning(host.facts.slurmctld);
   return host.reading.kind === 'lost' && witnessOf(given, host.host).presence === 'lost';
@@ -103,20 +108,23 @@ export function hostNamed(hosts: readonly SlurmHost[], name: string | null | und
   return hosts.find((host) => host.host === name || host.address === name || host.host === name.split('.')[0]);
 }
 
-/** What the seen controllers' `scontrol ping` says of a host: one UP is enough; null where none of them says anything. */
+/** The result of `scontrol ping` for a host. One UP is enough. Null if no controller reports on it. */
 export function pingedUp(view: Pick<SlurmView, 'hosts'>, host: SlurmHost): boolean | null {
-  const words = view.hosts.flatMap((from) =>
+  const results = view.hosts.flatMap((from) =>
     (from.facts?.ping ?? []).filter((ping) => hostNamed([host], ping.host) !== undefined).map((ping) => ping.up),
   );
-  return words.length === 0 ? null : words.some((up) => up);
+  return results.length === 0 ? null : results.some((up) => up);
 }
 
-/** With one controller there is no succession, no heartbeat and no need for a shared state directory. */
+/** With one controller there is no failover, no heartbeat and no need for a shared state directory. */
 export function hasStandbys(view: SlurmView): boolean {
   return view.order.length > 1;
 }
 
-/** All whom a heartbeat within SlurmctldTimeout names, the newest first: two for a moment at a takeover, or two in control. */
+/**
+ * The writers of heartbeats younger than SlurmctldTimeout, newest first. There are two briefly during a failover, or
+ * permanently if two daemons are active.
+ */
 export function writersOf({hosts, order, timeout}: SlurmView): readonly HostName[] {
   const fresh = hosts
     .flatMap(({facts}) => (facts?.heartbeat == null ? [] : [facts.heartbeat]))
@@ -125,7 +133,7 @@ export function writersOf({hosts, order, timeout}: SlurmView): readonly HostName
   return [...new Set(fresh.flatMap(({index}) => hostNamed(hosts, order[index])?.host ?? order[index] ?? []))];
 }
 
-/** Whether its messages can be signed: munge runs, or is not what signs them. */
+/** Whether the host can sign Slurm messages: munge is running, or Slurm does not use it. */
 export function canAuthenticate({conf, munge}: SlurmFacts): boolean {
   return conf?.withoutMunge === true || isRunning(munge);
 }

@@ -1,4 +1,4 @@
-// The configuration that describes what was found, as the tree that is written to YAML. Pure.
+// Builds the configuration of a discovered cluster, as the tree that is written to YAML. This is pure.
 
 import type {SshConfig} from '../config/schema.ts';
 import {isAccountingOption, isSlurmOption, presetSlurmSettings} from '../config/slurm-options.ts';
@@ -21,18 +21,18 @@ import type {Machine, MemberService} from './machine.ts';
 export type Discovery = {
   readonly members: readonly Member[];
   readonly ssh: Partial<SshConfig>;
-  /** With its prefix, where keepalived has one. */
+  /** The VIP, with its prefix length if keepalived.conf has one. */
   readonly vip: string;
   readonly volume: string | undefined;
   /** Compute nodes whose names resolve. */
   readonly nodeAddresses: ReadonlyMap<string, string>;
-  /** By the names of the section `environment`. */
+  /** The keys are the variable names in the `environment` section. */
   readonly passwords: Readonly<
     Record<'DB_ROOT_PASSWORD' | 'DB_SLURM_PASSWORD' | 'REDIS_PASSWORD' | 'SESSION_SECRET', string>
   >;
 };
 
-/** The first machine that could be asked and has that service. */
+/** The first host that could be read and runs that service. */
 export function machineWith(members: readonly Member[], service: MemberService): Machine | undefined {
   return members.find(({machine}) => machine?.services[service])?.machine;
 }
@@ -62,7 +62,7 @@ export function describeCluster(found: Discovery): object {
       ),
     },
     network: networkOf(found),
-    // A takeover sets this account's password and rights: it must be none that exists.
+    // Adoption sets this account's password and privileges, so it must not be an existing account.
     database: galera && {
       user: 'hpcha_admin',
       password: '${DB_ROOT_PASSWORD}',
@@ -88,7 +88,7 @@ function networkOf({members, vip}: Discovery): object {
     vip_prefix: prefix === undefined ? undefined : Number(prefix),
     interface: instance?.device,
     vrid: instance?.routerId || undefined,
-    // Login nodes and other clients are in no list; a firewall would shut them out.
+    // Login nodes and other clients cannot be discovered, and a managed firewall would lock them out.
     firewall: inventories.some(({files}) => files.includes('/etc/hpcha-firewall.nft')) ? 'managed' : 'off',
   };
 }
@@ -120,7 +120,7 @@ function storageOf(machine: Machine | undefined, name: string | undefined): obje
   };
 }
 
-/** All settings that have no key of their own. */
+/** The settings that have no configuration key of their own. */
 function optionsOf(settings: SlurmLine, ...described: readonly string[]): object | undefined {
   const rest = settings.filter(
     ([key], index) =>
@@ -153,17 +153,17 @@ function slurmOf({conf, prefix, accountingConf}: InventoryFacts['slurm'], nodes:
   const partitions = [...slurmEntities(conf, 'PartitionName')].map(([name, own]) => {
     const list = slurmValue(own, 'Nodes') ?? '';
     const hosts = expandHosts(list);
-    const plain = hosts.length > 0 && hosts.every((host) => nodes.has(host));
+    const areAllKnownNodes = hosts.length > 0 && hosts.every((host) => nodes.has(host));
     return {
       name,
-      nodes: plain ? hosts : 'ALL',
+      nodes: areAllKnownNodes ? hosts : 'ALL',
       default: sameKey(slurmValue(own, 'Default') ?? '', 'YES'),
       max_time: slurmValue(own, 'MaxTime'),
       options: optionsOf(
         [['Nodes', list], ...own],
         'Default',
         'MaxTime',
-        ...(plain || list === 'ALL' ? ['Nodes'] : []),
+        ...(areAllKnownNodes || list === 'ALL' ? ['Nodes'] : []),
       ),
     };
   });
@@ -184,10 +184,13 @@ function unitsOf(members: readonly Member[]): object | undefined {
   const {redis, sentinel} = machineWith(members, 'redis')?.inventory ?? {};
   const others = Object.entries({
     ...Object.fromEntries(
-      Object.entries(unitNames).map(([usual, names]) => [usual, names.find((name) => present.includes(name))]),
+      Object.entries(unitNames).map(([defaultName, names]) => [
+        defaultName,
+        names.find((name) => present.includes(name)),
+      ]),
     ),
     'redis-server': redis?.unit,
     'redis-sentinel': sentinel?.unit,
-  }).filter(([usual, found]) => found !== undefined && found !== usual);
+  }).filter(([defaultName, found]) => found !== undefined && found !== defaultName);
   return others.length === 0 ? undefined : Object.fromEntries(others);
 }

@@ -1,4 +1,4 @@
-// From one machine to all that its services name, and to those that they name.
+// Discovers a cluster from one host, by following the hosts that its services list, and then the hosts that those list.
 
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
@@ -11,18 +11,18 @@ import type {Machine, MemberService, Mention} from './machine.ts';
 export type Member = {
   readonly hostname: HostName;
   readonly address: string;
-  /** Further addresses by which services know it. */
+  /** Other addresses under which the services list this host. */
   readonly aliases: readonly string[];
   readonly services: Machine['services'];
-  /** Absent where it could not be asked: it is then described by what its peers say. */
+  /** Absent if the host could not be read. It is then described from its peers' configuration. */
   readonly machine?: Machine;
   readonly unreached?: Text;
 };
 
-/** A pool of storage servers is not a row of head nodes. */
-const mostMembers = 64;
+/** A larger group is probably a pool of storage servers, not a set of controllers. */
+const maxMembers = 64;
 
-/** The members in Slurm's order of succession. `visit` rejects with HpchaError where a machine cannot be read. */
+/** Returns the members in Slurm's failover order. `visit` rejects with an HpchaError if a host cannot be read. */
 export async function explore(
   first: Machine,
   visit: (mention: Mention) => Promise<Machine>,
@@ -41,11 +41,11 @@ export async function explore(
   for (;;) {
     const next = mentions().find(({address}) => !tried.has(address) && machineAt(address) === undefined);
     if (next === undefined) break;
-    if (tried.add(next.address).size > mostMembers)
+    if (tried.add(next.address).size > maxMembers)
       throw new HpchaError({
         code: 'refused',
         where: first.hostname,
-        what: t('the configuration of its services lists more than {count} hosts', {count: mostMembers}),
+        what: t('the configuration of its services lists more than {count} hosts', {count: maxMembers}),
         hint: 'hpcha-tui config init',
       });
     try {
@@ -93,22 +93,22 @@ function memberOf(
     (a, b) => Number(failures.has(a)) - Number(failures.has(b)),
   );
   if (machine !== undefined) return {hostname, address, aliases, services: machine.services, machine};
-  const named = (service: MemberService): boolean => mentions.some((each) => each.service === service);
+  const isListed = (service: MemberService): boolean => mentions.some((each) => each.service === service);
   // Multicast VRRP and the web services keep no list of their members.
-  const usual = (service: MemberService): boolean =>
-    named(service) || machines.every(({services}) => services[service]);
+  const isListedOrOnAllOthers = (service: MemberService): boolean =>
+    isListed(service) || machines.every(({services}) => services[service]);
   return {
     hostname,
     address,
     aliases,
     unreached: failures.get(address) ?? '',
     services: {
-      glusterfs: named('glusterfs'),
-      mariadb: named('mariadb'),
-      redis: named('redis'),
-      slurm: named('slurm'),
-      web: usual('web'),
-      keepalived: usual('keepalived'),
+      glusterfs: isListed('glusterfs'),
+      mariadb: isListed('mariadb'),
+      redis: isListed('redis'),
+      slurm: isListed('slurm'),
+      web: isListedOrOnAllOthers('web'),
+      keepalived: isListedOrOnAllOthers('keepalived'),
     },
   };
 }

@@ -1,4 +1,4 @@
-// What one machine tells of itself and of the other members of its services. Read from files, so a service may be down.
+// Reads a host's services and the peers that they list. It reads files, so it works while a service is down.
 
 import {posix} from 'node:path';
 import type {ReadCommand} from '../core/argv.ts';
@@ -20,10 +20,10 @@ import {surveyAccountsCommand, surveyAddressesCommand, surveyGroupsCommand} from
 import {parseAccounts, parseAddresses} from '../probes/survey/parse.ts';
 import type {HostReader} from '../transport/host.ts';
 
-/** The services that can be recognised on a machine. */
+/** The services that discovery can recognise. */
 export type MemberService = 'glusterfs' | 'mariadb' | 'redis' | 'slurm' | 'web' | 'keepalived';
 
-/** `name` as that service has it, which may be an address; `address`: what it means on the machine that named it. */
+/** A peer that a service lists. `name` may be an address. `address` is what it resolves to on the listing host. */
 export type Mention = {readonly service: MemberService; readonly name: string; readonly address: string};
 
 export type Machine = {
@@ -34,23 +34,23 @@ export type Machine = {
   readonly inventory: InventoryFacts;
   readonly galeraName: string | null;
   readonly volumes: readonly VolumeInfo[];
-  /** Volume → where it is mounted, or would be at boot. */
+  /** Maps each volume to its current mount point, or to the one in fstab. */
   readonly mounts: ReadonlyMap<string, string>;
   readonly accounts: Readonly<Record<string, AccountNumbers>>;
   readonly passwords: Readonly<Record<'redis' | 'accounting' | 'databaseRoot', string | undefined>>;
 };
 
-/** Rejects as the connection does, and with `parse` where the login may not read a service's files. */
+/** Rejects with the connection's error, or with `parse` if the SSH account may not read a service's files. */
 export async function readMachine(reader: HostReader, signal: AbortSignal): Promise<Machine> {
-  const ask = (command: ReadCommand): Promise<string> => readWhole(reader, command, signal);
+  const read = (command: ReadCommand): Promise<string> => readWhole(reader, command, signal);
   const lines = async (...paths: string[]): Promise<string> =>
-    [...linesByFile(await ask(settingsCommand(paths))).values()].flat().join('\n');
+    [...linesByFile(await read(settingsCommand(paths))).values()].flat().join('\n');
   const hostname = (await lines('/proc/sys/kernel/hostname')).split('.')[0] ?? '';
   const inventory = await readInventory(reader, hostname, signal);
   const {units, redis, slurm, vrrp, files} = inventory;
   const options = await withIncludes(
     reader,
-    await ask(galeraOptionsCommand()),
+    await read(galeraOptionsCommand()),
     {includeOf: mariadbInclude, read: galeraOptionsCommand},
     signal,
   );
@@ -59,17 +59,17 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
     redisDirective(redis, 'dir')?.[0] ?? '/',
     redisDirective(redis, 'cluster-config-file')?.[0] ?? 'nodes.conf',
   );
-  const named: Named = [
-    ...namedIn(inventory),
-    ...as('glusterfs', (await lines('/var/lib/glusterd/peers')).match(/(?<=^hostname1=).+/gm)),
-    ...as(
+  const listed: ListedHosts = [
+    ...hostsListedIn(inventory),
+    ...listedBy('glusterfs', (await lines('/var/lib/glusterd/peers')).match(/(?<=^hostname1=).+/gm)),
+    ...listedBy(
       'mariadb',
       /gcomm:\/\/([^?]+)/
         .exec(galera.address ?? '')?.[1]
         ?.split(',')
         .map((each) => each.trim().replace(/:\d+$/, '')),
     ),
-    ...as('redis', (await lines(redisNodes)).match(/(?<= )[\d.]+(?=:\d+@)/g)),
+    ...listedBy('redis', (await lines(redisNodes)).match(/(?<= )[\d.]+(?=:\d+@)/g)),
   ];
   const directives = redis === null ? [] : await readRedisConf(reader, redis.path, signal);
   const accountingFile = posix.join(posix.dirname(slurmConfPath({prefix: slurm.prefix ?? undefined})), 'slurmdbd.conf');
@@ -78,7 +78,7 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
     hostname,
     inventory,
     galeraName: galera.name,
-    addresses: parseAddresses(await ask(surveyAddressesCommand()), hostname).flatMap(({addresses}) =>
+    addresses: parseAddresses(await read(surveyAddressesCommand()), hostname).flatMap(({addresses}) =>
       addresses.map((each) => each.split('/')[0] ?? ''),
     ),
     services: {
@@ -90,15 +90,15 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
       keepalived: vrrp.length > 0,
     },
     mentions: await Promise.all(
-      named.map(async ([service, name, at = name]) => ({
+      listed.map(async ([service, name, at = name]) => ({
         service,
         name,
         address: (await addressOf(reader, inventory, at, signal)) ?? at,
       })),
     ),
     volumes: withBrickPaths(
-      parseVolumeFiles(await ask(glusterVolumeFilesCommand())),
-      await ask(settingsCommand(['-h', '--include=*:*', '/var/lib/glusterd/vols'])),
+      parseVolumeFiles(await read(glusterVolumeFilesCommand())),
+      await read(settingsCommand(['-h', '--include=*:*', '/var/lib/glusterd/vols'])),
     ),
     mounts: new Map(
       fieldsByLine(await lines('/etc/fstab', '/proc/mounts')).flatMap(([source = '', path = '', type = '']) =>
@@ -107,7 +107,7 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
           : [],
       ),
     ),
-    accounts: parseAccounts(await ask(surveyAccountsCommand()), await ask(surveyGroupsCommand())),
+    accounts: parseAccounts(await read(surveyAccountsCommand()), await read(surveyGroupsCommand())),
     passwords: {
       redis: directives.findLast(([name]) => name === 'requirepass')?.[1],
       accounting: slurmValue(slurmGlobals(await lines(accountingFile)), 'StoragePass'),
@@ -116,14 +116,14 @@ export async function readMachine(reader: HostReader, signal: AbortSignal): Prom
   };
 }
 
-type Named = readonly (readonly [service: MemberService, name: string, address?: string | undefined])[];
+type ListedHosts = readonly (readonly [service: MemberService, name: string, address?: string | undefined])[];
 
-function as(service: MemberService, names: readonly string[] | null | undefined): Named {
+function listedBy(service: MemberService, names: readonly string[] | null | undefined): ListedHosts {
   return (names ?? []).map((name) => [service, name]);
 }
 
-/** Slurm's first: it knows names and addresses, and its order is that of succession. */
-function namedIn({slurm, sentinel, vrrp, connections}: InventoryFacts): Named {
+/** Slurm's controllers come first, because slurm.conf has their names, their addresses and the failover order. */
+function hostsListedIn({slurm, sentinel, vrrp, connections}: InventoryFacts): ListedHosts {
   const addresses = new Map(
     slurmGlobals(slurm.conf).map(([, value]) => [value.split('(')[0], /\((.+)\)$/.exec(value)?.[1]]),
   );
@@ -132,23 +132,25 @@ function namedIn({slurm, sentinel, vrrp, connections}: InventoryFacts): Named {
     ...[...controllers, ...movedBetween].map(
       (name) => ['slurm', name, movedBetween.includes(name) ? name : addresses.get(name)] as const,
     ),
-    // A server that was started with an empty gcomm:// names nobody, and talks to all.
-    ...as(
+    // A server that was started with an empty gcomm:// lists no peers, but it has connections to all of them.
+    ...listedBy(
       'mariadb',
       connections.filter(({port, peerPort}) => port === 4567 || peerPort === 4567).map(({peer}) => peer),
     ),
-    ...as(
+    ...listedBy(
       'redis',
       sentinel?.directives.flatMap(([, kind = '', , host]) => (/^(monitor|known-)/.test(kind) ? (host ?? []) : [])),
     ),
-    ...as(
+    ...listedBy(
       'keepalived',
       vrrp.flatMap(({unicastPeers}) => unicastPeers),
     ),
   ];
 }
 
-/** What the name means on that machine. Its own file first: a thousand nodes must not be a thousand commands. */
+/**
+ * Resolves a name on that host. /etc/hosts is tried first, so that a thousand nodes do not need a thousand commands.
+ */
 export async function addressOf(
   reader: HostReader,
   {hosts}: InventoryFacts,
@@ -161,7 +163,7 @@ export async function addressOf(
   return parseResolved(wholeText((await reader.readAll([resolveCommand(name)], signal))[0]) ?? '')[0];
 }
 
-/** A volume's file writes dashes for slashes; the files of its bricks have the true paths. */
+/** The volume's file has dashes in place of slashes. The brick files have the real paths. */
 function withBrickPaths(volumes: readonly VolumeInfo[], brickFiles: string): readonly VolumeInfo[] {
   const paths = brickFiles.match(/(?<=^path=).+/gm) ?? [];
   const pathOf = (written: string): string =>

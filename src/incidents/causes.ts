@@ -1,7 +1,7 @@
-// Which causes a moment has, and which findings only follow from them.
+// Finds the root causes in one snapshot: among its findings, or in the host readings (a boot, a planned operation).
 
 import type {Observed} from '../cluster/service-hosts.ts';
-import type {Finding} from '../core/finding.ts';
+import type {Finding, FindingCode} from '../core/finding.ts';
 import type {CauseKind} from '../core/incident.ts';
 import {seenValue} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
@@ -10,38 +10,38 @@ import type {Scope} from './consequences.ts';
 import {consequences} from './consequences.ts';
 
 export type Cause = {
-  /** The same for one cause over its whole course. */
+  /** Identifies the cause for the whole duration of its incident. */
   readonly key: string;
   readonly kind: CauseKind;
   readonly finding: Finding;
   readonly scopes: readonly Scope[];
 };
 
-/** For so long after its boot a controller is on its way back, also for whoever did not see it go. */
-const bootSeconds = 240;
+/** A controller counts as recovering for this long after it boots, even if its failure was not observed. */
+const bootRecoverySeconds = 240;
 
-const whole = (host: HostName): readonly Scope[] => services.map((service) => ({service, host}));
+const allServicesOn = (host: HostName): readonly Scope[] => services.map((service) => ({service, host}));
 
-/** The widest first: it explains what it can, and only what is left may be a cause of its own. */
+/** The causes with the widest scope come first. Only findings that they do not explain can be causes themselves. */
 export function causesOf(findings: readonly Finding[], observed: Observed): readonly Cause[] {
-  const withCode = (...codes: readonly string[]): readonly Finding[] =>
+  const withCode = (...codes: readonly FindingCode[]): readonly Finding[] =>
     codes.flatMap((code) => findings.filter((each) => each.code === code));
-  const ofHost =
+  const toHostCause =
     (kind: CauseKind) =>
     (finding: Finding): Cause => ({
-      // Whether it is gone or only our way to it may be known a moment later: it is one incident.
+      // Whether the host or only the management path is down may become clear later. Both are one incident.
       key: `${kind === 'path' ? 'controller' : kind}@${finding.where}`,
       kind,
       finding,
-      scopes: whole(finding.where),
+      scopes: allServicesOn(finding.where),
     });
   return [
-    ...blind(observed),
-    ...withCode('ControllerLost', 'NodePartitioned', 'ControllerUnreachable').map(ofHost('controller')),
-    ...booting(findings, observed).map(ofHost('controller')),
-    ...withCode('ManagementPathLost').map(ofHost('path')),
-    ...ordered(observed),
-    ...withCode('VipMaintenance').map(ofHost('maintenance')),
+    ...allUnreachable(observed),
+    ...withCode('ControllerLost', 'NodePartitioned', 'ControllerUnreachable').map(toHostCause('controller')),
+    ...booting(findings, observed).map(toHostCause('controller')),
+    ...withCode('ManagementPathLost').map(toHostCause('path')),
+    ...plannedOperations(observed),
+    ...withCode('VipMaintenance').map(toHostCause('maintenance')),
     ...services.flatMap((service) =>
       withCode(...consequences[service].causes).map(
         (finding): Cause => ({
@@ -55,7 +55,7 @@ export function causesOf(findings: readonly Finding[], observed: Observed): read
   ];
 }
 
-function blind({snapshot, config}: Observed): readonly Cause[] {
+function allUnreachable({snapshot, config}: Observed): readonly Cause[] {
   const readings = config.nodes.controllers.map(({hostname}) => readingOf(snapshot, 'reach', hostname));
   const [first] = readings;
   if (first?.kind !== 'lost' || readings.length < 2 || readings.some(({kind}) => kind !== 'lost')) return [];
@@ -66,16 +66,16 @@ function blind({snapshot, config}: Observed): readonly Cause[] {
     service: 'host',
     params: {error: first.error.what},
   } as const;
-  return [{key: 'blind', kind: 'blind', finding, scopes: whole('cluster')}];
+  return [{key: 'blind', kind: 'blind', finding, scopes: allServicesOn('cluster')}];
 }
 
-/** Just booted: one unit starts, and others wait for it. */
+/** Controllers that have just booted: one unit is starting, and several others are still inactive. */
 function booting(findings: readonly Finding[], {snapshot, config}: Observed): readonly Finding[] {
   return config.nodes.controllers.flatMap(({hostname: where}): readonly Finding[] => {
     const facts = seenValue(readingOf(snapshot, 'host', where));
     const starting = facts?.units.some(({active}) => active === 'activating') === true && facts.orders === undefined;
     const down = findings.filter((each) => each.where === where && each.params['state'] === 'inactive');
-    return starting && down.length > 1 && facts.uptimeSeconds < bootSeconds ? [returning(where)] : [];
+    return starting && down.length > 1 && facts.uptimeSeconds < bootRecoverySeconds ? [returning(where)] : [];
   });
 }
 
@@ -83,7 +83,7 @@ export function returning(where: HostName): Finding {
   return {code: 'ControllerReturning', level: 'warning', where, service: 'host', params: {}};
 }
 
-function ordered({snapshot, config}: Observed): readonly Cause[] {
+function plannedOperations({snapshot, config}: Observed): readonly Cause[] {
   const orders = config.nodes.controllers.flatMap(({hostname: host}) => {
     const reading = readingOf(snapshot, 'host', host);
     const facts = reading.kind === 'lost' ? reading.last?.value : seenValue(reading);
@@ -100,7 +100,7 @@ function ordered({snapshot, config}: Observed): readonly Cause[] {
     params: {action, hosts},
   } as const;
   const scopes = orders.flatMap(({service, host}) =>
-    service === 'host' ? whole(host).filter((each) => each.service !== 'host') : [{service, host}],
+    service === 'host' ? allServicesOn(host).filter((each) => each.service !== 'host') : [{service, host}],
   );
   return [{key: 'ordered', kind: 'ordered', finding, scopes}];
 }

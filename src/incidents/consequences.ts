@@ -1,149 +1,261 @@
 // Lists which findings indicate the failure of each service, and which findings are only consequences of it.
 
-import type {Finding} from '../core/finding.ts';
+import type {Finding, FindingCode} from '../core/finding.ts';
 import {serviceNamedIn} from '../core/order.ts';
 import {type HostName, mapServices, type ServiceId, services} from '../core/service.ts';
 
 type Consequences = {
-  /** Findings that say that the service itself has failed on a controller, the most telling first. */
-  readonly causes: readonly string[];
-  /** What is then found on the same controller, */
-  readonly here: readonly string[];
-  /** and on the others or of the cluster. */
-  readonly around: readonly string[];
-  /** The service serves nobody. */
-  readonly outage: readonly string[];
-  /** Services that fail over or stall for a moment because of it (`passingSeconds`). */
+  /** The findings that mean that the service itself has failed on a controller, most specific first. */
+  readonly causes: readonly FindingCode[];
+  /** The findings that such a failure causes on the same controller. */
+  readonly onSameHost: readonly FindingCode[];
+  /** The findings that it causes on other controllers or for the cluster. */
+  readonly elsewhere: readonly FindingCode[];
+  /** The findings that mean that the service is unavailable everywhere. */
+  readonly outage: readonly FindingCode[];
+  /** The services that fail over or stall briefly as a result; see `passingSeconds`. */
   readonly disturbs: readonly ServiceId[];
 };
 
-export const codes = (text: string): readonly string[] => text.trim().split(/\s+/);
-const givesUpAddress = 'KeepalivedFault KeepalivedCheckFailing VipOnUnhealthyNode';
-const webSuffers = 'WebServiceDegraded WebServiceFailed';
+export /** A failing service makes its controller fail the keepalived checks and release the VIP. */
+const vipReleaseCodes: readonly FindingCode[] = ['KeepalivedFault', 'KeepalivedCheckFailing', 'VipOnUnhealthyNode'];
+/** The web services report the failure of a service that they depend on. */
+const webDependencyCodes: readonly FindingCode[] = ['WebServiceDegraded', 'WebServiceFailed'];
 
-const known: Readonly<Partial<Record<ServiceId, Consequences>>> = {
+const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> = {
   glusterfs: {
-    causes: codes('GlusterdDown GlusterBrickDown GlusterBrickUnreachable GlusterMountMissing'),
-    here: codes(`GlusterBrickUnseen GlusterSelfHealDown GlusterMountHung GlusterWriteCheckStale GlusterPeersApart GlusterPeerAsymmetry
-      GlusterNotDeployedHere SlurmStateDirLocal SlurmStateDirUnreadable SlurmTakeoverImminent ${givesUpAddress} ${webSuffers}`),
-    around: codes('GlusterVolumeBusy GlusterVolumeUnseen GlusterHealPending GlusterHealUnknown'),
-    outage: codes('GlusterQuorumLost GlusterVolumeStopped'),
+    causes: ['GlusterdDown', 'GlusterBrickDown', 'GlusterBrickUnreachable', 'GlusterMountMissing'],
+    onSameHost: [
+      'GlusterBrickUnseen',
+      'GlusterSelfHealDown',
+      'GlusterMountHung',
+      'GlusterWriteCheckStale',
+      'GlusterPeersApart',
+      'GlusterPeerAsymmetry',
+      'GlusterNotDeployedHere',
+      'SlurmStateDirLocal',
+      'SlurmStateDirUnreadable',
+      'SlurmTakeoverImminent',
+      ...vipReleaseCodes,
+      ...webDependencyCodes,
+    ],
+    elsewhere: ['GlusterVolumeBusy', 'GlusterVolumeUnseen', 'GlusterHealPending', 'GlusterHealUnknown'],
+    outage: ['GlusterQuorumLost', 'GlusterVolumeStopped'],
     disturbs: ['slurm', 'keepalived', 'web'],
   },
   mariadb: {
-    causes: codes('GaleraAllDown GaleraNodeDown GaleraUnknownMember GaleraSqlSilent GaleraPartitionMinority'),
-    here: codes(`GaleraNodeLost GaleraJoining GaleraNotSynced GaleraNotReady GaleraArbitratorMissing GaleraNotDeployedHere GaleraQueue
-      ${givesUpAddress} ${webSuffers}`),
-    around: codes(
-      'GaleraDonor GaleraFlowControl GaleraLag GaleraSizeCritical GaleraPeerDelayed GaleraLinkFlaps SlurmAccountingDown SlurmAccountingQueue',
-    ),
-    outage: codes('GaleraAllDown GaleraNonPrimary GaleraUnobservable GaleraWaitsForPrimary GaleraMembersMissing'),
+    causes: ['GaleraAllDown', 'GaleraNodeDown', 'GaleraUnknownMember', 'GaleraSqlSilent', 'GaleraPartitionMinority'],
+    onSameHost: [
+      'GaleraNodeLost',
+      'GaleraJoining',
+      'GaleraNotSynced',
+      'GaleraNotReady',
+      'GaleraArbitratorMissing',
+      'GaleraNotDeployedHere',
+      'GaleraQueue',
+      ...vipReleaseCodes,
+      ...webDependencyCodes,
+    ],
+    elsewhere: [
+      'GaleraDonor',
+      'GaleraFlowControl',
+      'GaleraLag',
+      'GaleraSizeCritical',
+      'GaleraPeerDelayed',
+      'GaleraLinkFlaps',
+      'SlurmAccountingDown',
+      'SlurmAccountingQueue',
+    ],
+    outage: [
+      'GaleraAllDown',
+      'GaleraNonPrimary',
+      'GaleraUnobservable',
+      'GaleraWaitsForPrimary',
+      'GaleraMembersMissing',
+    ],
     disturbs: ['keepalived', 'web'],
   },
   redis: {
-    causes: codes('RedisNodeDown RedisNotAnswering RedisSentinelDown'),
-    here: codes(`RedisNodeLost RedisLoading RedisStaleMaster RedisReplicaLinkDown RedisReplicaSyncing RedisReplicaSilent RedisReplicaLag
-      RedisReplicaOfAnother RedisNoQuorum RedisSentinelNotAnswering RedisSentinelsMissing RedisSentinelTilt RedisClusterNodeFailed
-      RedisClusterNodeSuspected RedisClusterStateFail ${givesUpAddress} ${webSuffers}`),
-    around: codes('RedisMasterWithoutReplica RedisSentinelsTooFew RedisMasterSuspected'),
-    outage: codes('RedisNoMaster RedisMasterLost RedisClusterDown RedisWritesRefused'),
+    causes: ['RedisNodeDown', 'RedisNotAnswering', 'RedisSentinelDown'],
+    onSameHost: [
+      'RedisNodeLost',
+      'RedisLoading',
+      'RedisStaleMaster',
+      'RedisReplicaLinkDown',
+      'RedisReplicaSyncing',
+      'RedisReplicaSilent',
+      'RedisReplicaLag',
+      'RedisReplicaOfAnother',
+      'RedisNoQuorum',
+      'RedisSentinelNotAnswering',
+      'RedisSentinelsMissing',
+      'RedisSentinelTilt',
+      'RedisClusterNodeFailed',
+      'RedisClusterNodeSuspected',
+      'RedisClusterStateFail',
+      ...vipReleaseCodes,
+      ...webDependencyCodes,
+    ],
+    elsewhere: ['RedisMasterWithoutReplica', 'RedisSentinelsTooFew', 'RedisMasterSuspected'],
+    outage: ['RedisNoMaster', 'RedisMasterLost', 'RedisClusterDown', 'RedisWritesRefused'],
     disturbs: ['web', 'keepalived'],
   },
   slurm: {
-    causes: codes('SlurmMungeDown SlurmctldDown SlurmdbdDown SlurmctldNotAnswering SlurmctldFailed'),
-    here: codes(
-      'SlurmctldLost SlurmctldUnasked SlurmLeaseVoterDown SlurmSupervisorUnresponsive SlurmReplicaIncomplete',
-    ),
-    around: codes('SlurmAccountingDown SlurmAccountingQueue SlurmClusterUnread SlurmJobsNotSaved'),
-    outage: codes('SlurmNoController SlurmNobodyInControl SlurmLeaseNoQuorum'),
+    causes: ['SlurmMungeDown', 'SlurmctldDown', 'SlurmdbdDown', 'SlurmctldNotAnswering', 'SlurmctldFailed'],
+    onSameHost: [
+      'SlurmctldLost',
+      'SlurmctldUnasked',
+      'SlurmLeaseVoterDown',
+      'SlurmSupervisorUnresponsive',
+      'SlurmReplicaIncomplete',
+    ],
+    elsewhere: ['SlurmAccountingDown', 'SlurmAccountingQueue', 'SlurmClusterUnread', 'SlurmJobsNotSaved'],
+    outage: ['SlurmNoController', 'SlurmNobodyInControl', 'SlurmLeaseNoQuorum'],
     disturbs: ['web'],
   },
   keepalived: {
-    causes: codes('KeepalivedDown'),
-    here: codes(
-      `KeepalivedLost KeepalivedNotReady KeepalivedStateUnknown VipOrphaned VipMaintenance VipStaleNeighbour ${givesUpAddress}`,
-    ),
-    around: codes('VipOwnerUnseen'),
-    outage: codes('VipAbsent'),
+    causes: ['KeepalivedDown'],
+    onSameHost: [
+      'KeepalivedLost',
+      'KeepalivedNotReady',
+      'KeepalivedStateUnknown',
+      'VipOrphaned',
+      'VipMaintenance',
+      'VipStaleNeighbour',
+      ...vipReleaseCodes,
+    ],
+    elsewhere: ['VipOwnerUnseen'],
+    outage: ['VipAbsent'],
     disturbs: [],
   },
   web: {
-    causes: codes('WebProxyDown WebServiceDown'),
-    here: codes(`WebControllerGone WebServiceStarting WebServiceSilent WebProxySilent ${givesUpAddress} ${webSuffers}`),
-    around: codes('WebVersionsDiffer'),
-    outage: codes('WebServiceNowhere'),
+    causes: ['WebProxyDown', 'WebServiceDown'],
+    onSameHost: [
+      'WebControllerGone',
+      'WebServiceStarting',
+      'WebServiceSilent',
+      'WebProxySilent',
+      ...vipReleaseCodes,
+      ...webDependencyCodes,
+    ],
+    elsewhere: ['WebVersionsDiffer'],
+    outage: ['WebServiceNowhere'],
     disturbs: ['keepalived'],
   },
   host: {
     causes: [],
-    here: codes(
-      'ControllerLost ControllerUnreachable ManagementPathLost NodePartitioned TimeNotSynchronised DrillResidue',
-    ),
-    around: [],
+    onSameHost: [
+      'ControllerLost',
+      'ControllerUnreachable',
+      'ManagementPathLost',
+      'NodePartitioned',
+      'TimeNotSynchronised',
+      'DrillResidue',
+    ],
+    elsewhere: [],
     outage: [],
     disturbs: [],
   },
 };
 
-/** The findings of a service without an entry stand each for itself. */
+/** The findings of a service without an entry are all reported separately. */
 export const consequences = mapServices(
-  (id): Consequences => known[id] ?? {causes: [], here: [], around: [], outage: [], disturbs: []},
+  (id): Consequences =>
+    consequencesByService[id] ?? {causes: [], onSameHost: [], elsewhere: [], outage: [], disturbs: []},
 );
 
-/** One fault that several rules find: the most telling code, and its other sides. */
-export const sidesOf: Readonly<Record<string, readonly string[]>> = {
-  VipDuplicate: codes('VipOrphaned VipStaleNeighbour NoTolerance'),
-  DiskDatadirFull: codes('DiskFull'),
+/** Faults that several rules detect: the most specific code, and the other codes that describe the same fault. */
+export const sidesOf: Readonly<Partial<Record<FindingCode, readonly FindingCode[]>>> = {
+  VipDuplicate: ['VipOrphaned', 'VipStaleNeighbour', 'NoTolerance'],
+  DiskDatadirFull: ['DiskFull'],
 };
 
 export function isSideOf(cause: Finding, {code, where}: Finding): boolean {
   return sidesOf[cause.code]?.includes(code) === true && [where, 'cluster'].includes(cause.where);
 }
 
-const lasting = (seconds: number, text: string) => codes(text).map((code) => [code, seconds] as const);
+function lasting(seconds: number, codes: readonly FindingCode[]): readonly (readonly [FindingCode, number])[] {
+  return codes.map((code) => [code, seconds]);
+}
 
 /**
- * What a cluster shows while it fails over by itself, and for how many seconds that is no more than a warning: about twice what
- * the drills measure (docs/limits.md). What lasts longer has its own level again, and stands for itself.
+ * The findings that appear during an automatic failover, and for how many seconds each is at most a warning. The times
+ * are about twice what the drills measure (docs/limits.md). A finding that lasts longer gets its own severity back and
+ * is reported separately.
  */
-export const passingSeconds: ReadonlyMap<string, number> = new Map([
-  ...lasting(5, 'VipAbsent VipOwnerUnseen GaleraSqlSilent'),
-  ...lasting(
-    12,
-    `GaleraViewsDiffer GaleraUnknownMember GaleraFlowControl GaleraLinkFlaps GaleraPeerDelayed ${givesUpAddress}`,
-  ),
-  ...lasting(
-    12,
-    `RedisFailoverUnderWay RedisMasterDownAgreed RedisMasterSuspected RedisMasterLost RedisNoMaster RedisSentinelsDisagree
-    RedisNoReplica RedisWritesRefused RedisNotAnswering RedisClusterSlotsFailing RedisClusterSlotsSuspected RedisClusterDisagreement`,
-  ),
-  ...lasting(25, 'RedisStaleMaster RedisReplicaLinkDown RedisReplicaSyncing RedisReplicaOfAnother RedisReplicaSilent'),
-  ...lasting(
-    15,
-    `GlusterMountHung GlusterPeerAsymmetry SlurmStateDirUnreadable SlurmTakeoverImminent ReadingLost WebServiceSilent WebServiceNowhere ${webSuffers}`,
-  ),
-  ...lasting(
-    25,
-    `SlurmTakeoverUnderWay SlurmHeartbeatLate SlurmNobodyInControl SlurmControlUnknown SlurmControlDisputed SlurmStateDirDiverged
-    SlurmLeaseVoterDown SlurmctldNotAnswering SlurmctldUnasked SlurmClusterUnread GlusterVolumeUnseen GlusterHealUnknown VipStaleNeighbour`,
-  ),
+export const passingSeconds: ReadonlyMap<FindingCode, number> = new Map([
+  ...lasting(5, ['VipAbsent', 'VipOwnerUnseen', 'GaleraSqlSilent']),
+  ...lasting(12, [
+    'GaleraViewsDiffer',
+    'GaleraUnknownMember',
+    'GaleraFlowControl',
+    'GaleraLinkFlaps',
+    'GaleraPeerDelayed',
+    ...vipReleaseCodes,
+  ]),
+  ...lasting(12, [
+    'RedisFailoverUnderWay',
+    'RedisMasterDownAgreed',
+    'RedisMasterSuspected',
+    'RedisMasterLost',
+    'RedisNoMaster',
+    'RedisSentinelsDisagree',
+    'RedisNoReplica',
+    'RedisWritesRefused',
+    'RedisNotAnswering',
+    'RedisClusterSlotsFailing',
+    'RedisClusterSlotsSuspected',
+    'RedisClusterDisagreement',
+  ]),
+  ...lasting(25, [
+    'RedisStaleMaster',
+    'RedisReplicaLinkDown',
+    'RedisReplicaSyncing',
+    'RedisReplicaOfAnother',
+    'RedisReplicaSilent',
+  ]),
+  ...lasting(15, [
+    'GlusterMountHung',
+    'GlusterPeerAsymmetry',
+    'SlurmStateDirUnreadable',
+    'SlurmTakeoverImminent',
+    'ReadingLost',
+    'WebServiceSilent',
+    'WebServiceNowhere',
+    ...webDependencyCodes,
+  ]),
+  ...lasting(25, [
+    'SlurmTakeoverUnderWay',
+    'SlurmHeartbeatLate',
+    'SlurmNobodyInControl',
+    'SlurmControlUnknown',
+    'SlurmControlDisputed',
+    'SlurmStateDirDiverged',
+    'SlurmLeaseVoterDown',
+    'SlurmctldNotAnswering',
+    'SlurmctldUnasked',
+    'SlurmClusterUnread',
+    'GlusterVolumeUnseen',
+    'GlusterHealUnknown',
+    'VipStaleNeighbour',
+  ]),
 ]);
 
-/** A service on a controller that a cause has taken away; `cluster`: on all of them. */
+/** A service that a cause has made unavailable on one controller, or on all of them (`cluster`). */
 export type Scope = {readonly service: ServiceId; readonly host: HostName | 'cluster'};
 
-/** Whether the finding is what that service's absence there looks like, however long it lasts. */
+/** Whether the finding is a lasting consequence of that service being unavailable there. */
 export function followsFrom({service, host}: Scope, {code, where, params}: Finding): boolean {
-  const {causes, here, around, outage} = consequences[service];
-  if (code === 'NoTolerance' || around.includes(code) || outage.includes(code)) return true;
+  const {causes, onSameHost, elsewhere, outage} = consequences[service];
+  if (code === 'NoTolerance' || elsewhere.includes(code) || outage.includes(code)) return true;
   if (host !== 'cluster' && host !== where && host !== params['peer']) return false;
   if (code === 'ReadingLost') return params['service'] === service;
   if (['UnitFailed', 'UnitMasked', 'RestartPending'].includes(code))
     return serviceNamedIn(String(params['unit'])) === service;
-  return causes.includes(code) || here.includes(code);
+  return causes.includes(code) || onSameHost.includes(code);
 }
 
-/** Whether the finding is a moment of the failover that the absence sets off. */
+/** Whether the finding is a transient effect of the failover that this failure triggers. */
 export function isDisturbedBy({service}: Scope, finding: Finding): boolean {
   return (
     passingSeconds.has(finding.code) &&
@@ -155,9 +267,16 @@ export function outageOf({code, level}: Finding): ServiceId | undefined {
   return level === 'warning' ? undefined : services.find((service) => consequences[service].outage.includes(code));
 }
 
-/** While one of these is found, clients of the service wait or may: nobody says that all goes on. */
-export const interruptions: readonly string[] = [
+/** While one of these findings exists, clients may be blocked, so no summary says that all services are available. */
+export const interruptions: readonly FindingCode[] = [
   ...services.flatMap((service) => consequences[service].outage),
-  ...codes(`RedisFailoverUnderWay RedisMasterDownAgreed RedisClusterSlotsFailing SlurmTakeoverUnderWay SlurmControlUnknown SlurmClusterUnread
-    GlusterMountHung VipOnUnhealthyNode VipOwnerUnseen`),
+  'RedisFailoverUnderWay',
+  'RedisMasterDownAgreed',
+  'RedisClusterSlotsFailing',
+  'SlurmTakeoverUnderWay',
+  'SlurmControlUnknown',
+  'SlurmClusterUnread',
+  'GlusterMountHung',
+  'VipOnUnhealthyNode',
+  'VipOwnerUnseen',
 ];

@@ -1,3 +1,5 @@
+// The timeline of an incident: its stages and the outages of services.
+
 import type {Finding} from '../core/finding.ts';
 import {type CauseKind, type Incident, type IncidentStage, incidentStages} from '../core/incident.ts';
 import type {Instant} from '../core/reading.ts';
@@ -9,39 +11,41 @@ const signsOfStage: readonly (readonly [IncidentStage, RegExp])[] = [
   ['heals', /^Gluster(Heal|Brick)/],
 ];
 
-/** Of a cause that is gone, by what is left of it. It does not go backwards. */
-export function wayBackStage(kind: CauseKind, left: readonly Finding[], before: IncidentStage): IncidentStage {
-  const isUnread = left.some(({code, params}) => code === 'ReadingLost' && params['service'] === 'host');
+/** The recovery stage after the cause has cleared, from the remaining findings. It never moves backwards. */
+export function wayBackStage(kind: CauseKind, remaining: readonly Finding[], before: IncidentStage): IncidentStage {
+  const isUnread = remaining.some(({code, params}) => code === 'ReadingLost' && params['service'] === 'host');
   const stage =
     isUnread && kind === 'controller'
       ? 'boots'
-      : (signsOfStage.find(([, signs]) => left.some(({code}) => signs.test(code)))?.[0] ?? 'settles');
+      : (signsOfStage.find(([, signs]) => remaining.some(({code}) => signs.test(code)))?.[0] ?? 'settles');
   return before === 'over' || before === 'settles' || incidentStages.indexOf(stage) > incidentStages.indexOf(before)
     ? stage
     : before;
 }
 
-/** Outages that go on are closed where nothing tells of them any more, and new ones are opened. */
+/** Closes the outages that no finding reports any more, and opens new ones. */
 export function outagesAfter(
   before: Incident['outages'],
   findings: readonly Finding[],
   at: Instant,
   sinceOf: (finding: Finding) => Instant,
 ): Incident['outages'] {
-  const out = new Map(
+  const current = new Map(
     findings.flatMap((finding) => {
       const service = outageOf(finding);
       return service === undefined ? [] : [[service, sinceOf(finding)] as const];
     }),
   );
-  const begun = [...out].filter(([service]) => !before.some((each) => each.service === service && each.until === null));
+  const begun = [...current].filter(
+    ([service]) => !before.some((each) => each.service === service && each.until === null),
+  );
   return [
-    ...before.map((each) => (each.until === null && !out.has(each.service) ? {...each, until: at} : each)),
+    ...before.map((each) => (each.until === null && !current.has(each.service) ? {...each, until: at} : each)),
     ...begun.map(([service, from]) => ({service, from, until: null})),
   ].slice(-50);
 }
 
-/** A lull between two stages is no stage, and an end counts only where the cause itself came again. */
+/** Appends a stage. A `settles` between two other stages is dropped, and so is an `over` unless the cause recurred. */
 export function courseWith({course, since}: Incident, stage: IncidentStage, at: Instant): Incident['course'] {
   if (course.at(-1)?.stage === stage) return course;
   const stages = course.filter((each) =>

@@ -5,6 +5,7 @@ import {
   type CellLevel,
   compareLevels,
   type Finding,
+  type FindingCode,
   type FindingLevel,
   type Level,
   rollUp,
@@ -13,8 +14,8 @@ import {
 import {type HostName, majorityOf, mapServices, type ServiceId} from '../core/service.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
 
-/** A controller or its service says nothing; the others do. */
-const silences = [
+/** Findings that mean that one controller or its service does not respond. */
+const noResponseCodes: readonly FindingCode[] = [
   'ControllerUnreachable',
   'RedisNotAnswering',
   'RedisSentinelNotAnswering',
@@ -23,7 +24,7 @@ const silences = [
   'GlusterBrickUnseen',
 ];
 
-/** Whether most controllers of that service were seen, and understood. */
+/** Whether a majority of the service's controllers was read successfully. */
 function majorityReports({services: all}: Judgement, service: ServiceId): boolean {
   const cells = Object.values(all[service].controllers).filter(({reading}) => reading !== 'none');
   return (
@@ -36,23 +37,28 @@ export function majorityAnswers({controllers}: Judgement): boolean {
   return all.filter(({reach}) => reach === 'seen').length >= majorityOf(all.length);
 }
 
-/** `isPassing`: it was seen to begin, and is within its time. An answer that is refused or not understood stays unknown. */
+/**
+ * `isPassing` means that the finding's start was observed and it is within the normal failover time. A rejected or
+ * unparsable response stays unknown.
+ */
 export function levelOverTime(finding: Finding, raw: Judgement, isPassing: boolean): FindingLevel {
   const {code, level, service = 'host', params} = finding;
   if (level === 'critical') return isPassing ? 'warning' : level;
   if (level !== 'unknown' || !majorityAnswers(raw)) return level;
-  const isSilence =
-    silences.includes(code) ||
+  const isNoResponse =
+    noResponseCodes.includes(code) ||
     (code === 'ReadingLost' && ['timeout', 'unreachable'].includes(String(params['reason'])));
-  return isPassing || finding.follows !== undefined || (isSilence && majorityReports(raw, service)) ? 'warning' : level;
+  return isPassing || finding.follows !== undefined || (isNoResponse && majorityReports(raw, service))
+    ? 'warning'
+    : level;
 }
 
-/** The judgement with those findings, and every level that rests on them. A cell that was not seen stays what it is. */
+/** Replaces the findings of a judgement and updates every level that depends on them. Unread cells are unchanged. */
 export function withFindings(raw: Judgement, findings: readonly Finding[]): Judgement {
   const services = mapServices((id) => serviceWith(raw, id, findings));
   const level = rollUp([...Object.values(services), ...findings].map((each) => each.level));
-  const sawNothing = raw.level === 'unknown' && level === 'ok';
-  return {...raw, level: sawNothing ? 'unknown' : level, services, findings: sortFindings(findings)};
+  const readNothing = raw.level === 'unknown' && level === 'ok';
+  return {...raw, level: readNothing ? 'unknown' : level, services, findings: sortFindings(findings)};
 }
 
 function serviceWith(raw: Judgement, id: ServiceId, findings: readonly Finding[]): ServiceVerdict {
@@ -67,19 +73,26 @@ function serviceWith(raw: Judgement, id: ServiceId, findings: readonly Finding[]
   const lowered = (level: CellLevel, to: Level): CellLevel =>
     level === 'none' || compareLevels(level, to) > 0 ? level : to;
   const cells = Object.entries(verdict.controllers).map(([host, cell]): [HostName, Cell] => {
-    const [was, is] = [worst(raw.findings, host, 'cluster'), worst(findings, host, 'cluster')];
-    const own =
+    const [rawLevel, newLevel] = [worst(raw.findings, host, 'cluster'), worst(findings, host, 'cluster')];
+    const isOwnLevel =
       worst(raw.findings, host) === cell.level &&
       !findings.some((each) => each.service === id && each.where === 'cluster' && each.level === cell.level);
     return [
       host,
       cell.reading !== 'seen'
         ? cell
-        : {...cell, level: own ? worst(findings, host) : was === is ? cell.level : lowered(cell.level, is)},
+        : {
+            ...cell,
+            level: isOwnLevel
+              ? worst(findings, host)
+              : rawLevel === newLevel
+                ? cell.level
+                : lowered(cell.level, newLevel),
+          },
     ];
   });
   const levels = cells.map(([, cell]) => (cell.reading === 'lost' && majorityAnswers(raw) ? 'warning' : cell.level));
-  // Unknown without a cell or a finding that says so: too few have answered to know whether it is deployed at all.
+  // The service is unknown because too few controllers responded to show whether it is deployed at all.
   const isUnfounded = verdict.level === 'unknown' && !majorityAnswers(raw);
   return {
     ...verdict,

@@ -22,7 +22,7 @@ function gapLines({moves, outages}: Incident, {language, zoneOffsetMinutes}: Voi
   return [...moves.map((move) => moveText(move, language)), ...out, incidentText(language, 'no-gap')];
 }
 
-/** By the windows of docs/services.md#loss-windows. */
+/** The possible data loss, according to docs/services.md#loss-windows. */
 function lossLines(incident: Incident, language: Language): readonly string[] {
   const {kind, witnessed, worst, moves} = incident;
   if (!witnessed || kind === 'blind') return [incidentText(language, 'lost.unknown')];
@@ -41,7 +41,7 @@ function preventionLines({kind, cause}: Incident, language: Language): readonly 
     : [incidentText(language, `prevent.${kind}`, {host: cause.where, code: cause.code})];
 }
 
-/** When, how bad, how long. */
+/** The start time, the severity and the duration. */
 export function summaryLine(incident: Incident, {language, zoneOffsetMinutes}: Voice): string {
   const end = endOf(incident);
   const when = formatDateTime(incident.since + zoneOffsetMinutes * 60_000);
@@ -88,7 +88,7 @@ export function reportLines(incident: Incident, voice: Voice): readonly string[]
   return [`${incident.id}  ${summaryLine(incident, voice)}`, ...sections];
 }
 
-/** What controllers said stays text. */
+/** Markdown characters are escaped, because the messages contain untrusted text from the controllers. */
 export function incidentMarkdown(incident: Incident, voice: Voice): readonly string[] {
   const item = (line: string): string => `- ${line.replaceAll(/[\\`*_[\]<>&]/g, '\\$&').replaceAll('\n', ' ')}`;
   const sections = reportSections(incident, voice).flatMap(({title, lines}) => [

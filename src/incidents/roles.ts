@@ -12,7 +12,7 @@ import {readingOf} from '../core/snapshot.ts';
 
 export type Roles = Partial<Readonly<Record<ServiceId, HostName>>>;
 
-/** Who holds the address, is master of Redis, is in control of Slurm; absent where that is nobody or several. */
+/** The VIP owner, the Redis master and the active slurmctld. A role with no holder or with several is omitted. */
 export function holdersOf(observed: Observed): Roles {
   const [owner, second] = vipOwners(observed);
   const master =
@@ -25,7 +25,7 @@ export function holdersOf(observed: Observed): Roles {
   };
 }
 
-/** The last sign of life of a controller: an answer to us, or to a sentinel, which asks every second. */
+/** The last time a controller responded to a probe or to a sentinel, which pings every second. */
 export function lastSeen({snapshot, config}: Observed, host: HostName): Instant | undefined {
   const own = Object.values(snapshot.hosts).flatMap((column) => {
     const reading: Reading<unknown> | undefined = column[host];
@@ -40,7 +40,7 @@ export function lastSeen({snapshot, config}: Observed, host: HostName): Instant 
   return own.length === 0 ? undefined : Math.max(...own, ...pinged);
 }
 
-/** When that controller took the role, at the latest: keepalived writes it down, the others are seen. */
+/** The latest time at which the controller can have taken the role. Only keepalived records the exact time. */
 export function takenAt({snapshot}: Observed, service: ServiceId, host: HostName): Instant {
   const reading = readingOf(snapshot, 'keepalived', host);
   if (service !== 'keepalived' || reading.kind !== 'seen') return snapshot.at;

@@ -1,4 +1,4 @@
-// An incident in words: one line for whoever is woken, a report for the ticket, JSON for programs.
+// The one-line summary of an incident, for the status and for alerts.
 
 import type {Finding} from '../core/finding.ts';
 import {compareLevels} from '../core/finding.ts';
@@ -22,7 +22,7 @@ export function incidentOf({heads}: Finding, {incidents}: Pick<Judgement, 'incid
   return incidents?.find(({id}) => id === heads);
 }
 
-/** Causes and what nothing explains, worst first; a cause is as bad as the worst that follows from it. */
+/** The causes and the unexplained findings, worst first. A cause has the severity of its worst consequence. */
 export function headlines(judgement: Judgement): readonly Finding[] {
   const heads = judgement.findings.filter(({follows}) => follows === undefined);
   return heads
@@ -30,27 +30,27 @@ export function headlines(judgement: Judgement): readonly Finding[] {
     .sort((a, b) => compareLevels(a.level, b.level));
 }
 
-/** What happened, what became of it, what still works and what may not happen now. A finding without a story is its own sentence. */
+/** What happened, what failed over, and what is still available. A finding without an incident is printed as it is. */
 export function storyLine(head: Finding, judgement: Judgement, voice: Voice): string {
   const {language} = voice;
   const incident = incidentOf(head, judgement);
   if (incident === undefined || incident.kind === 'finding') return findingText(head, language);
   const effects = consequencesOf(incident.id, judgement);
-  const grave = effects.find(({level}) => level === 'critical');
+  const criticalEffect = effects.find(({level}) => level === 'critical');
   const moves =
     currentStage(incident) === 'holds' ? incident.moves.filter(({service}) => service === 'keepalived') : [];
   const relapses = isOrdered(incident) ? 0 : incident.course.filter(({stage}) => stage === 'holds').length - 1;
   const sentences = [
-    opening(incident, head, effects, voice),
-    ...(grave === undefined ? [] : [findingText(grave, language)]),
+    firstSentence(incident, head, effects, voice),
+    ...(criticalEffect === undefined ? [] : [findingText(criticalEffect, language)]),
     ...(relapses > 1 ? [incidentText(language, 'again', {count: relapses})] : []),
     ...moves.map((move) => moveText(move, language)),
-    ...(judgement.level === 'warning' && incident.kind !== 'path' ? whatWorks(judgement, language) : []),
+    ...(judgement.level === 'warning' && incident.kind !== 'path' ? availabilitySentences(judgement, language) : []),
   ];
   return `${sentences.map((sentence) => sentence.replace(/\.$/, '')).join('. ')}.`;
 }
 
-function opening(
+function firstSentence(
   incident: Incident,
   head: Finding,
   effects: readonly Finding[],
@@ -73,15 +73,15 @@ function servicesOf(findings: readonly Finding[]): string {
   return [...new Set(findings.flatMap(({service}) => service ?? []))].join(', ');
 }
 
-function whatWorks({findings, tolerance, services: all}: Judgement, language: Language): readonly string[] {
+function availabilitySentences({findings, tolerance, services: all}: Judgement, language: Language): readonly string[] {
   const services = servicesOf(findings.filter(({code, level}) => level !== 'info' && interruptions.includes(code)));
-  const isWhole =
+  const isComplete =
     Object.values(all).every(({line}) => line.en !== word('not-asked').en) &&
     !findings.some(({code}) => code === 'SlurmAccountingDown');
   return [
     ...(services !== ''
       ? [incidentText(language, 'fails-over', {services})]
-      : isWhole
+      : isComplete
         ? [incidentText(language, 'goes-on')]
         : []),
     ...(tolerance === 0 ? [incidentText(language, 'last')] : []),

@@ -1,14 +1,15 @@
-// One moment: what may only be answers of different age is said once all sides were asked again (docs/services.md#one-moment).
+// Holds back findings that may only result from readings of different age, until every controller involved has been
+// probed again (docs/services.md#one-moment).
 
-import type {Finding} from '../core/finding.ts';
+import type {Finding, FindingCode} from '../core/finding.ts';
 import {keyOf} from '../core/finding.ts';
 import type {Instant, Reading} from '../core/reading.ts';
 import {services} from '../core/service.ts';
 import type {PerHostProbe, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 
-/** Findings that compare what several controllers said, or two files of one, and the probe that settles each. */
-const settledBy: Readonly<Record<string, PerHostProbe>> = {
+/** The findings that compare several controllers, or two files of one, with the probe that confirms each. */
+const confirmingProbe: Readonly<Partial<Record<FindingCode, PerHostProbe>>> = {
   VipDuplicate: 'keepalived',
   VipOrphaned: 'keepalived',
   VipAbsent: 'keepalived',
@@ -28,34 +29,34 @@ const settledBy: Readonly<Record<string, PerHostProbe>> = {
   GlusterPeerAsymmetry: 'glusterfs',
 };
 
-/** Keys of the poll tasks to ask at once for what `after` finds and `before` did not. */
+/** The keys of the poll tasks to run immediately, to confirm the findings that are new in `after`. */
 export function questionsBetween(before: Judgement | null, after: Judgement): readonly string[] {
   if (before === null) return [];
   const hosts = Object.keys(after.controllers);
-  const everywhere = (probe: string): readonly string[] => hosts.map((host) => `${probe}@${host}`);
+  const onAllHosts = (probe: string): readonly string[] => hosts.map((host) => `${probe}@${host}`);
   const known = new Set(before.findings.map(keyOf));
-  // What went unanswered is asked again by the poller itself; more questions would only add to the load that caused it.
+  // The poller retries failed probes itself. More probes would only add to the load that made them fail.
   const fresh = after.findings.filter(
     (each) => (each.level === 'warning' || each.level === 'critical') && !known.has(keyOf(each)),
   );
-  const sides = fresh.flatMap(({code}) => settledBy[code] ?? []).flatMap(everywhere);
-  // Whether it was ordered, or the controller has just booted.
-  const orders = fresh.length === 0 ? [] : everywhere('host');
-  const moved = hosts.some((host) => before.controllers[host]?.reach !== after.controllers[host]?.reach);
-  return [...new Set([...sides, ...orders, ...(moved ? services.flatMap(everywhere) : [])])];
+  const confirmations = fresh.flatMap(({code}) => confirmingProbe[code] ?? []).flatMap(onAllHosts);
+  // The host probe shows whether an operation announced the change, or the controller has just booted.
+  const orders = fresh.length === 0 ? [] : onAllHosts('host');
+  const hasReachChanged = hosts.some((host) => before.controllers[host]?.reach !== after.controllers[host]?.reach);
+  return [...new Set([...confirmations, ...orders, ...(hasReachChanged ? services.flatMap(onAllHosts) : [])])];
 }
 
 /**
- * Whether a side that the finding rests on has not been asked again since it was first found at `since`. A side that gives no answer
- * becomes a lost reading within its probe's timeout, so nothing is held back for longer.
+ * Whether the finding still depends on a reading from before it first appeared at `since`. A controller that does not
+ * respond produces a failed reading within the probe's timeout, so no finding is held back for longer.
  */
 export function isSuspicion({code, params}: Finding, since: Instant, snapshot: Snapshot): boolean {
-  const probe = settledBy[code];
+  const probe = confirmingProbe[code];
   if (probe === undefined) return false;
   const stale = Object.entries<Reading<unknown>>(snapshot.hosts[probe]).filter(
     ([, reading]) => reading.kind === 'seen' && reading.at - reading.tookMs < since,
   );
-  // Two that hold the address by their newest word do so whatever a silent third one did.
+  // Two recent readings with the VIP prove a duplicate, whatever an unresponsive third controller reported.
   if (code !== 'VipDuplicate') return stale.length > 0;
   return (
     String(params['owners'])
@@ -64,7 +65,7 @@ export function isSuspicion({code, params}: Finding, since: Instant, snapshot: S
   );
 }
 
-/** Of a finding's key: it is suspected anew each time it comes. */
+/** Whether the finding with this key must be confirmed again each time it appears. */
 export function needsAllSides(key: string): boolean {
-  return key.slice(0, key.indexOf('@')) in settledBy;
+  return key.slice(0, key.indexOf('@')) in confirmingProbe;
 }

@@ -1,4 +1,5 @@
-// Follows judgements over time and makes incidents of their findings. It has no clock: recordings are judged exactly as a cluster is.
+// Groups the findings of successive judgements into incidents, each with one cause and its consequences. The tracker
+// takes the time from the judgements, so a recording is judged exactly like a live cluster.
 
 import type {Observed} from '../cluster/service-hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -24,17 +25,19 @@ import {levelOverTime, withFindings} from './levels.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
 import {isSuspicion, needsAllSides} from './suspicions.ts';
 
-/** A finding that comes back within this time has not been away. */
+/** A finding that reappears within this time is treated as continuous. */
 const flickerMs = 5000;
-/** Effects may be seen this long before their cause is. */
+/** A consequence may be observed this long before its cause. */
 const leadMs = 15_000;
-/** A failover belongs to a cause that came or went at most so long before. */
+/** A failover is attributed to a cause that appeared or cleared at most this long before. */
 const failoverMs = 60_000;
-/** After a cause is gone, what is left of it stands for itself when this is over; data take as long as they are large. */
-const wayBackMs = {services: 4 * 60_000, data: 60 * 60_000};
-/** A cause that comes back within this time, as a link that comes and goes, is the same incident. */
+/** How long after a cause has cleared its consequences are still attributed to it. Data transfers take longer. */
+const recoveryLimitMs = {services: 4 * 60_000, data: 60 * 60_000};
+/** A cause that recurs within this time, such as a flapping link, continues the same incident. */
 const reopenMs = 60_000;
-/** Until a person is told (ISA-18.2, on-delay): time for an order or a wider cause to be seen. */
+/**
+ * The delay before an alert (the on-delay of ISA-18.2). It leaves time to detect a planned operation or a wider cause.
+ */
 const confirmMs: Readonly<Record<CauseKind, number>> = {
   blind: 0,
   controller: 0,
@@ -45,11 +48,14 @@ const confirmMs: Readonly<Record<CauseKind, number>> = {
   finding: 10_000,
 };
 
+/** When a finding first and last appeared. `witnessed` is false if it already existed in the first judgement. */
 type Sighting = {readonly since: Instant; readonly lastAt: Instant; readonly witnessed: boolean};
 type Tracked = Omit<Cause, 'finding'> & {
   readonly incident: Incident;
-  readonly heldAt: Instant;
-  readonly turnedAt: Instant;
+  /** When the cause was last observed. */
+  readonly lastPresentAt: Instant;
+  /** When the cause last appeared, recurred or spread to another service. */
+  readonly changedAt: Instant;
 };
 type Moved = Omit<RoleMove, 'withinMs'> & {readonly at: Instant};
 
@@ -67,30 +73,31 @@ export class IncidentTracker {
   }
 
   /**
-   * The judgement as people are told it: without what is only suspected, each finding marked as cause or consequence. Of the first one
-   * nothing is held back and no critical is lowered, for nobody knows how long it has lasted.
+   * Returns the judgement that operators see: unconfirmed findings are held back, and the others are marked as cause or
+   * consequence. In the first judgement nothing is held back and no critical finding is lowered, because its duration
+   * is unknown.
    */
   follow(raw: Judgement, snapshot: Snapshot): Judgement {
     const observed = {snapshot, config: this.#config};
     this.#at = raw.at;
-    this.#note(raw.findings, observed);
+    this.#recordSightings(raw.findings, observed);
     const suspected = this.#suspected(raw.findings, snapshot);
-    const left = new Set(raw.findings.filter((each) => each.level !== 'info' && !suspected.includes(each)));
-    const stories = this.#stories(left, raw, observed);
-    this.#tracked = stories.map(({tracked}) => tracked);
-    const rest = [...left].map((each) => ({...each, level: levelOverTime(each, raw, this.#isPassing(each))}));
+    const remaining = new Set(raw.findings.filter((each) => each.level !== 'info' && !suspected.includes(each)));
+    const explained = this.#explainFindings(remaining, raw, observed);
+    this.#tracked = explained.map(({tracked}) => tracked);
+    const rest = [...remaining].map((each) => ({...each, level: levelOverTime(each, raw, this.#isPassing(each))}));
     const findings = [
-      ...stories.flatMap((story) => story.findings),
+      ...explained.flatMap((each) => each.findings),
       ...rest,
       ...raw.findings.filter(({level}) => level === 'info'),
     ];
     const isVipInDoubt = suspected.some(({code}) => code === 'VipDuplicate' || code === 'VipAbsent');
-    const vip = isVipInDoubt ? whileInDoubt(raw.vip, this.#holders.keepalived) : raw.vip;
+    const vip = isVipInDoubt ? vipWhileUnconfirmed(raw.vip, this.#holders.keepalived) : raw.vip;
     this.#last = {...withFindings(raw, findings), vip, incidents: this.#tracked.map(({incident}) => incident)};
     return this.#last;
   }
 
-  /** With them the lost tolerance that came at the same moment: it is counted from the same answers. */
+  /** The unconfirmed findings, and a `NoTolerance` that appeared with them, since it comes from the same readings. */
   #suspected(findings: readonly Finding[], snapshot: Snapshot): readonly Finding[] {
     const since = (finding: Finding): Instant => this.#sighting(finding).since;
     const open = findings.filter((each) => this.#sighting(each).witnessed && isSuspicion(each, since(each), snapshot));
@@ -100,7 +107,7 @@ export class IncidentTracker {
     ];
   }
 
-  #note(findings: readonly Finding[], observed: Observed): void {
+  #recordSightings(findings: readonly Finding[], observed: Observed): void {
     const at = this.#at;
     for (const [key, {lastAt}] of this.#sightings) {
       const wasAway = lastAt !== this.#last?.at;
@@ -128,37 +135,37 @@ export class IncidentTracker {
     return witnessed && this.#at - since < (passingSeconds.get(finding.code) ?? 0) * 1000;
   }
 
-  /** Takes out of `left` what has a story. */
-  #stories(left: Set<Finding>, raw: Judgement, observed: Observed): readonly Story[] {
-    const unexplained = [...left]
+  /** Removes from `remaining` every finding that belongs to an incident. */
+  #explainFindings(remaining: Set<Finding>, raw: Judgement, observed: Observed): readonly Explained[] {
+    const unexplained = [...remaining]
       .filter((each) => this.#sighting(each).witnessed)
       .map((finding): Cause => ({key: keyOf(finding), kind: 'finding', finding, scopes: []}));
-    const causes = [...causesOf([...left], observed), ...unexplained];
+    const causes = [...causesOf([...remaining], observed), ...unexplained];
     const known = this.#tracked.filter(({incident}) => this.#at - (endOf(incident) ?? this.#at) < reopenMs);
     const rank = ({key, kind, scopes}: Omit<Cause, 'finding'>): number =>
       causeKinds.indexOf(kind) - (scopes[0]?.host === 'cluster' || (key.split('@')[0] ?? '') in sidesOf ? 0.5 : 0);
     const keys = new Set([...known, ...causes].sort((a, b) => rank(a) - rank(b)).map(({key}) => key));
     return [...keys].flatMap((key) => {
       const cause = causes.find(
-        (each) => each.key === key && (left.has(each.finding) || !raw.findings.includes(each.finding)),
+        (each) => each.key === key && (remaining.has(each.finding) || !raw.findings.includes(each.finding)),
       );
-      const tracked = this.#continued(
+      const tracked = this.#openOrContinue(
         known.find((each) => each.key === key),
         cause,
         observed,
       );
-      return tracked === undefined ? [] : (this.#story(tracked, cause?.finding, left, raw) ?? []);
+      return tracked === undefined ? [] : (this.#advanceIncident(tracked, cause?.finding, remaining, raw) ?? []);
     });
   }
 
-  #continued(old: Tracked | undefined, cause: Cause | undefined, observed: Observed): Tracked | undefined {
+  #openOrContinue(old: Tracked | undefined, cause: Cause | undefined, observed: Observed): Tracked | undefined {
     const at = this.#at;
     if (cause === undefined || (old !== undefined && cause.finding.code === 'ControllerReturning')) return old;
     const {evidence: _evidence, ...finding} = cause.finding;
     if (old !== undefined) {
-      // Its peers hear a controller before we do when it comes back: that is no new kind of trouble.
+      // The peers reach a returning controller before we do. That is not a new management path failure.
       if (cause.kind === 'path' && old.incident.cause.code === 'ControllerLost' && old.incident.confirmed)
-        return {...old, heldAt: at};
+        return {...old, lastPresentAt: at};
       const scopes = [
         ...new Map([...old.scopes, ...cause.scopes].map((each) => [`${each.service}@${each.host}`, each])).values(),
       ];
@@ -169,14 +176,14 @@ export class IncidentTracker {
           finding.code === 'ControllerUnreachable' ||
           (cause.kind === 'controller' && finding.code === old.incident.cause.code));
       const incident = {...old.incident, kind: cause.kind, cause: keepsCause ? old.incident.cause : finding};
-      return {...cause, scopes, incident, heldAt: at, turnedAt: isSame ? old.turnedAt : at};
+      return {...cause, scopes, incident, lastPresentAt: at, changedAt: isSame ? old.changedAt : at};
     }
     const {since: seenAt, witnessed} = this.#sighting(cause.finding);
     const since = Math.min(
       seenAt,
       (cause.key.startsWith('controller@') ? lastSeen(observed, finding.where) : undefined) ?? seenAt,
     );
-    const id = `${new Date(since).toISOString().slice(2, 19).replaceAll(/[-:]/g, '').replace('T', '-')}-${cause.key.replace('controller@', '').replaceAll(/\W+/g, '-')}`;
+    const id = incidentId(since, cause.key);
     const blank = {
       confirmed: false,
       level: 'ok',
@@ -189,26 +196,26 @@ export class IncidentTracker {
     return {
       ...cause,
       incident: {id, kind: cause.kind, cause: finding, since, witnessed, ...blank},
-      heldAt: at,
-      turnedAt: at,
+      lastPresentAt: at,
+      changedAt: at,
     };
   }
 
-  #explains({kind, scopes, incident, heldAt, turnedAt}: Tracked, finding: Finding): boolean {
+  #isConsequence({kind, scopes, incident, lastPresentAt, changedAt}: Tracked, finding: Finding): boolean {
     const {since, witnessed} = this.#sighting(finding);
-    const holds = heldAt === this.#at;
+    const holds = lastPresentAt === this.#at;
     if (kind === 'blind' && holds) return true;
     if (kind === 'finding')
       return holds && isSideOf(incident.cause, finding) && Math.abs(since - incident.since) < leadMs;
     if (kind === 'ordered' && finding.code === 'RestartPending' && since >= incident.since)
-      return this.#at - heldAt < failoverMs;
+      return this.#at - lastPresentAt < failoverMs;
     if (kind === 'path')
       return finding.level === 'unknown'
         ? [incident.cause.where, 'cluster'].includes(finding.where)
         : holds && finding.code === 'NoTolerance';
     if (finding.code === 'NoTolerance')
       return (
-        (holds || this.#at - heldAt < failoverMs || currentStage(incident) !== 'over') &&
+        (holds || this.#at - lastPresentAt < failoverMs || currentStage(incident) !== 'over') &&
         since >= incident.since - leadMs
       );
     if (since < incident.since - leadMs || (incident.witnessed && !witnessed)) return false;
@@ -219,7 +226,7 @@ export class IncidentTracker {
         isAlarming(each.incident) &&
         keyOf(each.incident.cause) === keyOf(finding),
     );
-    // Nobody orders a crash, and a boot explains none.
+    // Neither a planned operation nor a boot explains a failed unit.
     const isCrash = finding.params['state'] === 'failed' && kind !== 'service';
     const isNewFault =
       currentStage(incident) === 'over' &&
@@ -234,20 +241,26 @@ export class IncidentTracker {
       );
     if (
       !holds &&
-      this.#at - heldAt > (/Joining|Donor|Syncing|HealPending/.test(finding.code) ? wayBackMs.data : wayBackMs.services)
+      this.#at - lastPresentAt >
+        (/Joining|Donor|Syncing|HealPending/.test(finding.code) ? recoveryLimitMs.data : recoveryLimitMs.services)
     )
       return false;
     if (scopes.some((scope) => followsFrom(scope, finding))) return true;
-    const isNearTurn = !holds || kind === 'ordered' || since - turnedAt < failoverMs;
-    return isNearTurn && this.#isPassing(finding) && scopes.some((scope) => isDisturbedBy(scope, finding));
+    const isNearChange = !holds || kind === 'ordered' || since - changedAt < failoverMs;
+    return isNearChange && this.#isPassing(finding) && scopes.some((scope) => isDisturbedBy(scope, finding));
   }
 
-  #story(tracked: Tracked, found: Finding | undefined, left: Set<Finding>, raw: Judgement): Story | undefined {
+  #advanceIncident(
+    tracked: Tracked,
+    found: Finding | undefined,
+    remaining: Set<Finding>,
+    raw: Judgement,
+  ): Explained | undefined {
     const at = this.#at;
     const {kind, incident: old} = tracked;
-    const isFound = found !== undefined && left.delete(found);
-    const effects = [...left].filter((each) => this.#explains(tracked, each));
-    for (const each of effects) left.delete(each);
+    const isFound = found !== undefined && remaining.delete(found);
+    const effects = [...remaining].filter((each) => this.#isConsequence(tracked, each));
+    for (const each of effects) remaining.delete(each);
     const isOver = !isFound && effects.length === 0;
     if (isOver && !old.confirmed && kind !== 'ordered') return undefined;
     const before = currentStage(old);
@@ -281,7 +294,7 @@ export class IncidentTracker {
       confirmed:
         old.confirmed ||
         (!isOver &&
-          (!old.witnessed || at - tracked.turnedAt >= delayMs) &&
+          (!old.witnessed || at - tracked.changedAt >= delayMs) &&
           !(kind === 'finding' && this.#isPassing(head))),
       level,
       worst: rollUp([old.worst, level]),
@@ -297,9 +310,9 @@ export class IncidentTracker {
   }
 }
 
-type Story = {readonly tracked: Tracked; readonly findings: readonly Finding[]};
+type Explained = {readonly tracked: Tracked; readonly findings: readonly Finding[]};
 
-/** On a controller that was seen to come back, and serves nobody yet. */
+/** The finding is on a controller that was observed to return and is not serving yet. */
 function isStillStarting({witnessed, cause}: Incident, stage: IncidentStage, {where, code}: Finding): boolean {
   return (
     witnessed &&
@@ -310,6 +323,13 @@ function isStillStarting({witnessed, cause}: Incident, stage: IncidentStage, {wh
   );
 }
 
+/** For example `261226-103000-server1`: the start in UTC, and what the incident is about. */
+function incidentId(since: Instant, causeKey: string): string {
+  const time = new Date(since).toISOString().slice(2, 19).replaceAll(/[-:]/g, '').replace('T', '-');
+  return `${time}-${causeKey.replace('controller@', '').replaceAll(/\W+/g, '-')}`;
+}
+
+/** The finding that heads an incident whose cause has cleared while its consequences remain. */
 function recovering({kind, cause}: Incident): Finding {
   if (kind === 'ordered') return cause;
   const {where, service = 'host'} = cause;
@@ -318,7 +338,7 @@ function recovering({kind, cause}: Incident): Finding {
     : returning(where);
 }
 
-/** While it is not settled who holds the address: whoever has newly claimed it, else who had it. */
-function whileInDoubt(vip: Judgement['vip'], holder: HostName | undefined): Judgement['vip'] {
+/** While the VIP's owner is unconfirmed, reports the new claimant if there is one, or else the previous owner. */
+function vipWhileUnconfirmed(vip: Judgement['vip'], holder: HostName | undefined): Judgement['vip'] {
   return holder === undefined ? vip : {...vip, owners: [vip.owners.find((owner) => owner !== holder) ?? holder]};
 }

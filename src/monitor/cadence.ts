@@ -1,40 +1,40 @@
 // Decides when the poller judges: shortly after new readings arrive, once for readings that arrive together.
 
 export type Cadence = {
-  /** Something new came in; `complete` once every question has been answered at least once. */
+  /** Signals a new reading. `complete` is true once every task has finished at least once. */
   request(complete: boolean): void;
   stop(): void;
 };
 
-/** Answers that come within this time are judged together. */
-const gapMs = 100;
+/** Readings that arrive within this time are judged together. */
+const batchMs = 100;
 /**
- * The first judgement waits for every first answer: half an answer looks like a fault. A controller that is off is known to be
- * so within the timeout of its reach probe; only one that hangs in some other way is not waited for any longer than this.
+ * The first judgement waits for every task's first reading, because a partial snapshot looks like a fault. A
+ * powered-off controller fails its reach probe sooner, so this limit matters only if a probe hangs.
  */
-const firstMs = 6000;
+const firstJudgementTimeoutMs = 6000;
 
 export function startCadence(judge: () => void): Cadence {
   const startedAt = performance.now();
   let timer: NodeJS.Timeout | undefined;
-  let begun = false;
+  let hasStarted = false;
   const fire = (): void => {
     timer = undefined;
-    begun = true;
+    hasStarted = true;
     judge();
   };
   return {
     request(complete) {
-      if (!begun && !complete) {
-        timer ??= setTimeout(fire, Math.max(0, firstMs - (performance.now() - startedAt)));
+      if (!hasStarted && !complete) {
+        timer ??= setTimeout(fire, Math.max(0, firstJudgementTimeoutMs - (performance.now() - startedAt)));
         return;
       }
-      if (!begun) {
-        begun = true;
+      if (!hasStarted) {
+        hasStarted = true;
         clearTimeout(timer);
         timer = undefined;
       }
-      timer ??= setTimeout(fire, gapMs);
+      timer ??= setTimeout(fire, batchMs);
     },
     stop: () => clearTimeout(timer),
   };

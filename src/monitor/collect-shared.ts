@@ -1,3 +1,5 @@
+// Runs a cluster-wide probe on one controller, and on the next one if that fails (docs/services.md#principles).
+
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Instant, Reading} from '../core/reading.ts';
@@ -21,12 +23,12 @@ type SharedDeps = {
 };
 
 /** Twice the interval at which controllers are pinged. */
-const justNowMs = 4_000;
+const recentlyReachedMs = 4_000;
 
-/** One vantage may use up this share of the probe's time, so that a hung one leaves time for the next. */
+/** The share of the probe's time that one controller may use, so that a hung one leaves time for the next. */
 const shareOfOneObserver = 0.7;
 
-/** `none` only if every controller that answers says so; `lost` with the last error if no vantage gives an answer. */
+/** Returns `none` only if every responding controller reports that, and `lost` with the last error if none succeeds. */
 export async function collectShared<P extends PerClusterProbe>(
   id: P,
   deps: SharedDeps,
@@ -38,9 +40,9 @@ export async function collectShared<P extends PerClusterProbe>(
   let last: Reading<PerClusterFacts[P]> | undefined;
   let partial: Reading<PerClusterFacts[P]> | undefined;
   let deadline: Instant | undefined;
-  let left = order;
-  while (left.length > 0) {
-    const host = justReached(left, deps) ?? (await deps.gate.firstReached(left));
+  let untried = order;
+  while (untried.length > 0) {
+    const host = recentlyReached(untried, deps) ?? (await deps.gate.firstReached(untried));
     if (host === undefined) break;
     deadline ??= deps.now() + total;
     const timeoutMs = Math.min(total * shareOfOneObserver, deadline - deps.now());
@@ -48,18 +50,21 @@ export async function collectShared<P extends PerClusterProbe>(
     const reading = await readFrom(id, host, timeoutMs, deps);
     if (reading.kind === 'seen' && (definition.isWhole?.(reading.value) ?? true)) return reading;
     if (reading.kind === 'seen') partial ??= reading;
-    // A failure outweighs "not installed here": only silence-free agreement makes `none`.
+    // A failure takes precedence over "not installed": the result is `none` only if no controller failed.
     if (last?.kind !== 'lost' || reading.kind === 'lost') last = reading;
-    left = left.filter((each) => each !== host);
+    untried = untried.filter((each) => each !== host);
   }
   return partial ?? last ?? lostReading(noObserver(order), {where: 'cluster', now: deps.now});
 }
 
-/** The first choice, if it answered a moment ago: then nobody waits for a ping. If it is gone since, the gate ends the question. */
-function justReached(order: readonly HostName[], {previous, now}: SharedDeps): HostName | undefined {
+/**
+ * The preferred controller, if it responded recently enough to skip the ping. If it has failed since, the gate aborts
+ * the probe.
+ */
+function recentlyReached(order: readonly HostName[], {previous, now}: SharedDeps): HostName | undefined {
   const [first] = order;
   const reach = first === undefined ? undefined : previous.hosts.reach[first];
-  return reach?.kind === 'seen' && now() - reach.at <= justNowMs ? first : undefined;
+  return reach?.kind === 'seen' && now() - reach.at <= recentlyReachedMs ? first : undefined;
 }
 
 function readFrom<P extends PerClusterProbe>(

@@ -1,4 +1,4 @@
-// Collects a Snapshot: every wanted probe on every enabled host at the same time, each under a timeout of its own.
+// Collects a snapshot: runs the requested probes on all hosts concurrently, each with its own timeout.
 
 import {isController} from '../config/order.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
@@ -27,21 +27,23 @@ export type CollectDeps = {
   readonly config: ClusterConfig;
   readonly transport: Pick<Transport, 'connection'>;
   readonly now: () => Instant;
-  /** What was seen before: decides who is asked first, and lets a lost reading keep its last value for showing. */
+  /** The previous snapshot. It decides which host is probed first, and supplies the last value of a failed reading. */
   readonly previous?: Snapshot;
   /** No probe may take longer than this, whatever its own timeout. */
   readonly timeoutMs?: number;
-  /** Once a host is lost, everything else ends this long after the start: for those who want an answer, not a poll. */
+  /** If a host is unreachable, all other probes are aborted this long after the start. One-shot commands use this. */
   readonly afterLossUntilMs?: number;
-  /** false: peers are not asked about silent controllers again (the second of two quick looks). */
+  /** If false, the peers are not asked to ping unresponsive controllers. The second of two collections sets this. */
   readonly askPeers?: boolean;
-  /** Where compute nodes are so many that they are looked at in turns. */
+  /** Reports progress when there are so many compute nodes that they are probed in batches. */
   readonly progress?: ((done: number, total: number) => void) | undefined;
 };
 
-/** Once one host answered, the others have this long: `status` must answer within 6 s while a controller is powered off. */
-const patienceMs = 2_500;
-/** From then on peers are asked about whoever is still silent; their pings end before our patience does. */
+/**
+ * Once one host has responded, the others get this long, so that `status` finishes within 6 s with a controller down.
+ */
+const slowHostTimeoutMs = 2_500;
+/** After this time the peers ping the hosts that have not responded. Their pings finish before `slowHostTimeoutMs`. */
 const lateAfterMs = 900;
 
 type Target =
@@ -49,24 +51,24 @@ type Target =
   | {readonly kind: 'compute'; readonly host: ComputeNodeConfig};
 
 /**
- * Never rejects: what fails reads `lost`, what is not enabled or not installed reads `none`. A host that cannot be reached
- * loses its other readings at the same moment and with the same error, so that it costs one timeout, not seven.
+ * Never rejects: a failed probe reads `lost`, and a service that is not enabled or not installed reads `none`. When a
+ * host is unreachable, all of its probes fail together with the same error, so it costs only one timeout.
  */
 export async function collect(probes: readonly ProbeId[], deps: CollectDeps, signal: AbortSignal): Promise<Snapshot> {
   const nodes = probes.some(isOfAllHosts) ? deps.config.nodes.compute_nodes : [];
-  // A machine that is a controller too is read as one.
-  const asked = nodes
+  // A compute node that is also a controller is probed as a controller.
+  const computeNodes = nodes
     .filter((node) => !isController(deps.config, node))
     .map((host): Target => ({kind: 'compute', host}));
   const controllers = deps.config.nodes.controllers.map((host): Target => ({kind: 'controller', host}));
-  if (asked.length <= hostsAtOnce) return collectFrom([...controllers, ...asked], probes, deps, signal);
-  // Each with a time of its own; the controllers last, because plans need their readings fresh.
+  if (computeNodes.length <= hostsAtOnce) return collectFrom([...controllers, ...computeNodes], probes, deps, signal);
+  // Each node gets its own timeout. The controllers come last, because plans need their readings to be fresh.
   const own = probes.filter((id) => id === 'reach' || isOfAllHosts(id));
   let done = 0;
-  const seen = await fewAtATime(asked, async (node) => {
+  const seen = await fewAtATime(computeNodes, async (node) => {
     const {hosts} = await collectFrom([node], own, deps, AbortSignal.any([signal]));
     done += 1;
-    deps.progress?.(done, asked.length);
+    deps.progress?.(done, computeNodes.length);
     return hosts;
   });
   const snapshot = await collectFrom(controllers, probes, deps, signal);
@@ -117,7 +119,7 @@ class Collection {
     );
     const options = {
       reachIsAsked: wanted.has('reach'),
-      patienceMs,
+      patienceMs: slowHostTimeoutMs,
       lateAfterMs,
       afterLossUntilMs: deps.afterLossUntilMs,
       onLate: (reached: readonly HostName[], unresponsive: readonly HostName[]) => {
@@ -147,7 +149,7 @@ class Collection {
     };
   }
 
-  /** One probe on every host it belongs to. */
+  /** Runs one probe on every host to which it applies. */
   async #column<P extends PerHostProbe>(id: P): Promise<Readonly<Record<HostName, Reading<PerHostFacts[P]>>>> {
     if (!this.#wanted.has(id)) return {};
     const hosts = this.#targets.filter((target) => target.kind === 'controller' || this.#asksComputeNodes(id));
@@ -161,7 +163,7 @@ class Collection {
     return Object.fromEntries(readings);
   }
 
-  /** A survey is for all hosts; whether a compute node is reached matters only to those who survey it. */
+  /** A survey covers all hosts. The reachability of a compute node matters only together with a survey. */
   #asksComputeNodes(id: PerHostProbe): boolean {
     return isOfAllHosts(id) || (id === 'reach' && this.#wanted.has('survey'));
   }
@@ -185,7 +187,7 @@ class Collection {
     return reading;
   }
 
-  /** One reader a host and collection: what several probes ask of the service manager goes out as one command. */
+  /** There is one reader per host and collection, so that the systemd queries of all probes become one command. */
   #reader(host: HostName): HostReader {
     const known = this.#readers.get(host);
     if (known !== undefined) return known;
@@ -204,7 +206,7 @@ class Collection {
       config: this.#deps.config,
       transport: this.#deps.transport,
       now: this.#deps.now,
-      ownReports: () => this.#ownWords(),
+      ownReports: () => this.#glusterReports(),
       previous: before ?? emptySnapshot(this.#deps.config.cluster.name, this.#deps.now()),
       gate: this.#gate,
       limit: (timeoutMs) => this.#limit(timeoutMs),
@@ -213,8 +215,10 @@ class Collection {
     return withLast(reading, before?.shared[id]);
   }
 
-  /** Gluster of each controller: this collection's own readings where it makes them, else what was seen before. */
-  async #ownWords(): Promise<OwnReports> {
+  /**
+   * The Gluster reading of each controller: from this collection if it includes that probe, or else the previous one.
+   */
+  async #glusterReports(): Promise<OwnReports> {
     return this.#wanted.has('glusterfs') ? this.#glusterfs() : (this.#deps.previous?.hosts.glusterfs ?? {});
   }
 

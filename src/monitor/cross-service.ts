@@ -1,5 +1,5 @@
-// What only shows across services: lost, unreachable or partitioned controllers, the VIP on an unhealthy node
-// (docs/services.md#cross-service-rules).
+// Findings that need the readings of several services: down, unreachable or partitioned controllers, and the VIP on an
+// unhealthy controller (docs/services.md#cross-service-rules).
 
 import {mountFault} from '../cluster/gluster-mount.ts';
 import {peerMatrix} from '../cluster/gluster-peers.ts';
@@ -32,7 +32,7 @@ export function judgeCrossService(input: JudgeInput, services: Services): readon
   ];
 }
 
-/** X1, X2: one finding for a controller that we cannot reach, whatever its services say. */
+/** X1, X2: one finding for an unreachable controller, whatever its services report. */
 function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
   const reading = readingOf(input.snapshot, 'reach', host);
   if (reading.kind !== 'lost') return [];
@@ -40,26 +40,27 @@ function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
   const raw = votes.map((vote) => `${vote.by} ${vote.service}: ${vote.says} (${vote.saw})`).join('\n');
   const params = {error: reading.error.what, peers: [...new Set(votes.map((vote) => vote.by))].join(', ')};
   const evidence = {command: `ssh ${host}`, raw: `${reading.error.what}\n${raw}`.trim(), at: reading.at};
-  const of = (code: CodeWith<keyof typeof params>, level: Finding['level']): readonly Finding[] => [
+  const toFinding = (code: CodeWith<keyof typeof params>, level: Finding['level']): readonly Finding[] => [
     asFinding({code, level, where: host, service: 'host', params, evidence}),
   ];
-  if (presence === 'lost') return of('ControllerLost', 'warning');
-  if (presence === 'alive') return of('ManagementPathLost', 'warning');
-  // Our own way in is wrong, and that says nothing at all about the controller.
-  if (reading.error.code === 'auth' || reading.error.code === 'host-key') return of('ControllerRefusesUs', 'unknown');
-  return of('ControllerUnreachable', 'unknown');
+  if (presence === 'lost') return toFinding('ControllerLost', 'warning');
+  if (presence === 'alive') return toFinding('ManagementPathLost', 'warning');
+  // A rejected login is a problem of our access, and shows nothing about the controller's health.
+  if (reading.error.code === 'auth' || reading.error.code === 'host-key')
+    return toFinding('ControllerRefusesUs', 'unknown');
+  return toFinding('ControllerUnreachable', 'unknown');
 }
 
-/** It answers us and none of its peers. They notice within seconds; glusterd takes half a minute. */
+/** Redis responds to us but to none of its peers. They notice within seconds, whereas glusterd takes half a minute. */
 function isRedisCutOff(input: JudgeInput, host: HostName): boolean {
   const votes = redisVotes(input, host).filter(({by}) => by !== host);
-  // One that has just started is still gone for them.
+  // The peers still report an instance that has just started as down.
   const answers =
     Number(seenValue(readingOf(input.snapshot, 'redis', host))?.instances[0]?.info?.['uptime_in_seconds']) > 30;
   return answers && votes.length > 0 && votes.every(({says}) => says === 'gone');
 }
 
-/** X3: reachable for us, and in the minority of two quorum services: cut off from its peers. */
+/** X3: the controller is reachable from here but in the minority of two quorum services, so it is isolated. */
 function partitionFindings(input: JudgeInput): readonly Finding[] {
   const view = galeraView(input.snapshot, input.config);
   const members = controllersOf(input.config, 'glusterfs');
@@ -93,7 +94,7 @@ function partitionFindings(input: JudgeInput): readonly Finding[] {
     }));
 }
 
-/** X4: the address is where the services are not. */
+/** X4: the VIP is on a controller whose services are unhealthy. */
 function vipFindings(input: JudgeInput): readonly Finding[] {
   return vipOwners(input).flatMap((host): readonly Finding[] => {
     const faults = [...galeraFault(input, host), ...mountFaults(input, host), ...proxyFault(input, host)];
@@ -143,8 +144,8 @@ function mountFaults(input: JudgeInput, host: HostName): readonly Text[] {
 }
 
 /**
- * Whoever comes through the address meets nginx there, or nobody where the web services are not meant to run; where it answers
- * nowhere the address is no worse there than elsewhere.
+ * Clients of the VIP need nginx on its owner, so a controller without the web services counts as a fault too. If nginx
+ * responds nowhere, moving the VIP would not help.
  */
 function proxyFault(input: JudgeInput, host: HostName): readonly Text[] {
   const answers = (each: HostName): boolean | undefined => {
@@ -157,7 +158,7 @@ function proxyFault(input: JudgeInput, host: HostName): readonly Text[] {
   return answers(host) === false && elsewhere ? [t('nginx does not respond')] : [];
 }
 
-/** X5: slurmctld in control there cannot write its state: a standby will take over as soon as the heartbeat is old enough. */
+/** X5: the active slurmctld cannot write its state, so a standby takes over once the heartbeat is old enough. */
 function takeoverFindings(input: JudgeInput): readonly Finding[] {
   const {inControl, heartbeat, timeout} = slurmView(input);
   if (inControl === null || heartbeat === null) return [];
@@ -169,7 +170,7 @@ function takeoverFindings(input: JudgeInput): readonly Finding[] {
   return [{code: 'SlurmTakeoverImminent', level: 'warning', where: host, service: 'slurm', params}];
 }
 
-/** The mount's own connections leave a replica set without its quorum: it still answers, and refuses every write. */
+/** The mount's own brick connections lack quorum for a replica set, so it responds but refuses every write. */
 function lacksQuorum({snapshot}: JudgeInput, {brickLinks}: GlusterFacts): boolean {
   const volume = seenValue(snapshot.shared.glusterVolume)?.volume;
   if (volume === undefined || volume === null || brickLinks?.length !== volume.bricks.length) return false;
@@ -177,7 +178,7 @@ function lacksQuorum({snapshot}: JudgeInput, {brickLinks}: GlusterFacts): boolea
   return brickSets(linked, volume).some((set) => !hasQuorum(set, volume));
 }
 
-/** Tolerance 0 is a warning even when everything is green (docs/services.md#failure-tolerance). */
+/** A fault tolerance of 0 is a warning even if every service is healthy (docs/services.md#failure-tolerance). */
 function toleranceFindings(services: Services): readonly Finding[] {
   if (clusterTolerance(services) !== 0) return [];
   const names = countingServices.filter((id) => services[id].level !== 'none' && services[id].tolerance === 0);

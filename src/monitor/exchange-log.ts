@@ -1,4 +1,4 @@
-// Keeps, for each reading, the last conversation with the controller: commands as sent, raw answers, how long each took.
+// Keeps the commands, raw responses and durations behind the latest reading of each probe, for the evidence pages.
 
 import {type Exchange, quoteArgv, type ReadCommand} from '../core/argv.ts';
 import {toHpchaError} from '../core/error.ts';
@@ -7,13 +7,13 @@ import type {HostName} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import type {HostConnection, HostReader, Output, ReadResult, RedisReply, SqlRow, Transport} from '../transport/host.ts';
 
-/** An answer is kept up to this many characters, and a reading up to this many exchanges: about 2 MB for five controllers. */
-const answerLimit = 8000;
+/** Limits the characters per response and the exchanges per reading, to about 2 MB for five controllers. */
+const responseLimit = 8000;
 const exchangeLimit = 32;
 
 type Draft = {readonly reader: HostReader; keep(): void};
 
-/** One conversation a reading; a newer one replaces it as a whole, when it has ended. */
+/** Holds one list of exchanges per reading. A newer list replaces it when its probe has finished. */
 export class ExchangeLog {
   readonly #kept = new Map<string, readonly Exchange[]>();
   readonly #now: () => Instant;
@@ -26,19 +26,19 @@ export class ExchangeLog {
     return this.#kept.get(`${probe}@${host}`) ?? [];
   }
 
-  /** A reader that writes down what goes through it; `keep` puts it in place of the last conversation. */
+  /** Wraps a reader so that it records its exchanges. `keep` stores them in place of the previous ones. */
   begin(probe: ProbeId, host: HostName | 'cluster', reader: HostReader): Draft {
     const written: Exchange[] = [];
     return {
-      reader: writingReader(reader, written, this.#now),
+      reader: recordingReader(reader, written, this.#now),
       keep: () => {
-        // A look that was given up may still answer into the draft: what is kept does not change any more.
+        // An aborted probe may still append to the draft, so a copy is stored.
         if (written.length > 0) this.#kept.set(`${probe}@${host}`, written.slice(0, exchangeLimit));
       },
     };
   }
 
-  /** The same for whatever controllers a probe of the whole cluster turns to; answers of all of them are kept together. */
+  /** Like `begin`, for a cluster-wide probe. The exchanges with all controllers are kept together. */
   beginShared(
     probe: ProbeId,
     transport: Pick<Transport, 'connection'>,
@@ -49,11 +49,11 @@ export class ExchangeLog {
     const drafts: Exchange[] = [];
     const connection = (host: HostName): HostConnection => {
       const real = transport.connection(host);
-      const reader = writingReader(real.reader, drafts, this.#now, `${host}: `);
+      const reader = recordingReader(real.reader, drafts, this.#now, `${host}: `);
       return {
         host: real.host,
         reader,
-        // Nobody who only looks ever touches these.
+        // These are getters so that a read-only caller never accesses them.
         get inspector() {
           return real.inspector;
         },
@@ -73,10 +73,10 @@ export class ExchangeLog {
   }
 }
 
-function writingReader(reader: HostReader, written: Exchange[], now: () => Instant, prefix = ''): HostReader {
+function recordingReader(reader: HostReader, written: Exchange[], now: () => Instant, prefix = ''): HostReader {
   const write = (command: string, kind: Exchange['kind'], answer: string, at: Instant, tookMs?: number): void => {
     if (written.length >= exchangeLimit * 2) return;
-    const head = answer.slice(0, answerLimit);
+    const head = answer.slice(0, responseLimit);
     const took = tookMs ?? now() - at;
     written.push({
       command: prefix + command,
@@ -87,10 +87,10 @@ function writingReader(reader: HostReader, written: Exchange[], now: () => Insta
       cut: answer.length - head.length,
     });
   };
-  const asked = async <T>(command: string, ask: () => Promise<T>, text: (answer: T) => string): Promise<T> => {
+  const recorded = async <T>(command: string, send: () => Promise<T>, text: (answer: T) => string): Promise<T> => {
     const at = now();
     try {
-      const answer = await ask();
+      const answer = await send();
       write(command, 'answer', text(answer), at);
       return answer;
     } catch (thrown) {
@@ -101,7 +101,7 @@ function writingReader(reader: HostReader, written: Exchange[], now: () => Insta
   return {
     host: reader.host,
     address: reader.address,
-    read: (command, signal) => asked(lineOf(command), () => reader.read(command, signal), outputText),
+    read: (command, signal) => recorded(lineOf(command), () => reader.read(command, signal), outputText),
     async readAll(commands, signal) {
       const at = now();
       const results = await reader.readAll(commands, signal);
@@ -111,11 +111,11 @@ function writingReader(reader: HostReader, written: Exchange[], now: () => Insta
       }
       return results;
     },
-    query: (sql, signal, options) => asked(sql, () => reader.query(sql, signal, options), rowsText),
+    query: (sql, signal, options) => recorded(sql, () => reader.query(sql, signal, options), rowsText),
     redis: (port, command, signal, options) =>
-      asked(`redis ${port}: ${command.join(' ')}`, () => reader.redis(port, command, signal, options), replyText),
+      recorded(`redis ${port}: ${command.join(' ')}`, () => reader.redis(port, command, signal, options), replyText),
     ping: (signal) =>
-      asked(
+      recorded(
         'ping',
         () => reader.ping(signal),
         ({user, rttMs}) => `${user}, ${rttMs.toFixed(1)} ms`,
@@ -141,7 +141,7 @@ function resultText(result: ReadResult): {
   return {kind: 'answer', text: outputText(result.output), tookMs: result.output.tookMs};
 }
 
-/** One row a line; a row of name and value as the client of MariaDB prints it. */
+/** Prints one row per line with tab-separated values, as the MariaDB client does. */
 function rowsText(rows: readonly SqlRow[]): string {
   return rows
     .map((row) =>

@@ -7,7 +7,7 @@ import type {HostName} from '../core/service.ts';
 export class HostGates {
   readonly #open = new Map<HostName, AbortController>();
 
-  /** Aborts with the outer signal, or when the controller's reach is lost. */
+  /** Returns a signal that aborts with the outer one, or when the controller becomes unreachable. */
   signalFor(host: HostName, outer: AbortSignal): AbortSignal {
     const gate = this.#open.get(host) ?? new AbortController();
     this.#open.set(host, gate);

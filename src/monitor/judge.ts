@@ -1,4 +1,4 @@
-// Judges a snapshot: every service by its own judge, then what only shows across services, then the roll-up. Pure.
+// Judges a snapshot: first each service, then the cross-service rules, then the overall level. This is pure.
 
 import {vipOwners} from '../cluster/keepalived.ts';
 import {isBuiltByOthers} from '../cluster/ownership.ts';
@@ -14,12 +14,12 @@ import {judgeCrossService} from './cross-service.ts';
 import {withMaintenanceRemedy, withoutSetup} from './remedies.ts';
 
 /**
- * The verdict on a snapshot. The level is the worst of all services and findings (critical > unknown > warning > ok); a
- * service that is not enabled, not deployed or was not asked has no say. Nothing that was not seen is ever ok.
+ * The overall level is the worst of all services and findings (critical > unknown > warning > ok). A service that is
+ * not enabled, not deployed or not probed does not count. Nothing that could not be read is ever ok.
  */
 export function judge(input: JudgeInput): Judgement {
   const parts = mapServices((id) =>
-    id === 'host' ? watchedServices[id].judge(input) : unlessNowhere(input, id, watchedServices[id].judge(input)),
+    id === 'host' ? watchedServices[id].judge(input) : unlessNotDeployed(input, id, watchedServices[id].judge(input)),
   );
   const services = mapServices((id) => withOffCells(input, id, parts[id].verdict));
   const cross = judgeCrossService(input, services);
@@ -40,22 +40,23 @@ export function judge(input: JudgeInput): Judgement {
 }
 
 /**
- * A service that every controller which answered calls not installed has no say, also while another controller cannot be
- * reached: that controller has its own finding, and would otherwise be found once more by each service that never was. Only
- * while those who answered are the more: one that was just reinstalled must not speak for two that lie dark with all the data.
+ * Ignores a service that every responding controller reports as not installed, even while another controller is
+ * unreachable. That controller has its own finding, which each missing service would otherwise repeat. This applies
+ * only if the responding controllers outnumber the others: one reinstalled controller must not speak for two
+ * unreachable ones that have all the data.
  */
-function unlessNowhere(input: JudgeInput, id: PerHostProbe & ServiceId, part: JudgePart): JudgePart {
+function unlessNotDeployed(input: JudgeInput, id: PerHostProbe & ServiceId, part: JudgePart): JudgePart {
   const readings = input.config.nodes.controllers.map((each) => ({
     reading: readingOf(input.snapshot, id, each.hostname),
     reach: readingOf(input.snapshot, 'reach', each.hostname),
   }));
   const absent = readings.filter(({reading}) => reading.kind === 'none' && reading.why === 'not-deployed').length;
-  const dark = readings.filter(({reading}) => reading.kind === 'lost').length;
-  const unresponsive = readings.every(
+  const unread = readings.filter(({reading}) => reading.kind === 'lost').length;
+  const isAbsentOrUnreachable = readings.every(
     ({reading, reach}) => reading.kind === 'none' || (reading.kind === 'lost' && reach.kind === 'lost'),
   );
-  if (absent === 0 || !unresponsive) return part;
-  if (absent <= dark) return {...part, verdict: {...part.verdict, level: rollUp([part.verdict.level, 'unknown'])}};
+  if (absent === 0 || !isAbsentOrUnreachable) return part;
+  if (absent <= unread) return {...part, verdict: {...part.verdict, level: rollUp([part.verdict.level, 'unknown'])}};
   const cells = Object.entries(part.verdict.controllers).map(([host, cell]): [HostName, Cell] => [
     host,
     cell.reading === 'lost' ? {...cell, level: 'none', word: word('not-seen')} : cell,
@@ -67,7 +68,7 @@ function unlessNowhere(input: JudgeInput, id: PerHostProbe & ServiceId, part: Ju
   };
 }
 
-/** A snapshot in which nothing at all was seen rolls up to unknown, not to the ok of an empty list. */
+/** A snapshot without any successful reading is unknown, although an empty list of levels would roll up to ok. */
 function overallLevel(
   input: JudgeInput,
   services: Readonly<Record<ServiceId, ServiceVerdict>>,
@@ -75,10 +76,10 @@ function overallLevel(
 ): Level {
   const given = [...Object.values(services).map((each) => each.level), ...findings.map((each) => each.level)];
   const level = rollUp(given);
-  return level === 'ok' && !sawAnything(input) ? 'unknown' : level;
+  return level === 'ok' && !hasAnyReading(input) ? 'unknown' : level;
 }
 
-function sawAnything({snapshot, config}: JudgeInput): boolean {
+function hasAnyReading({snapshot, config}: JudgeInput): boolean {
   return config.nodes.controllers.some((controller) =>
     Object.values(snapshot.hosts).some((readings) => readings[controller.hostname]?.kind === 'seen'),
   );
@@ -96,7 +97,7 @@ function controllersOfJudgement(input: JudgeInput): Judgement['controllers'] {
   return Object.fromEntries(entries);
 }
 
-/** A cell that is missing reads as one that is still being asked for. */
+/** Adds a cell for each controller on which the service is disabled. A missing cell would be shown as still loading. */
 function withOffCells({config}: JudgeInput, id: ServiceId, verdict: ServiceVerdict): ServiceVerdict {
   const off = config.nodes.controllers.filter(
     ({hostname, services}) => id !== 'host' && !services[id] && verdict.controllers[hostname] === undefined,

@@ -1,4 +1,4 @@
-// The probes as tasks for the poller: one a probe and controller, one a probe of the whole cluster.
+// Turns the probes into tasks for the poller: one per probe and controller, and one per cluster-wide probe.
 
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import {type Instant, type Reading, withLast} from '../core/reading.ts';
@@ -27,18 +27,18 @@ export type PollTaskDeps = {
   readonly config: ClusterConfig;
   readonly transport: Pick<Transport, 'connection'>;
   readonly now: () => Instant;
-  /** Keeps what was asked and answered, for the evidence pages. */
+  /** Records the commands and responses for the evidence pages. */
   readonly exchanges?: ExchangeLog;
 };
 
-/** Everything that the console keeps asking. What is not enabled on a controller is not asked there. */
+/** All tasks that the console polls. A service is not probed on a controller where it is disabled. */
 export function pollTasks(deps: PollTaskDeps): readonly PollTask[] {
   const {controllers} = deps.config.nodes;
   const hostTasks = hostPollTasks(controllers, deps);
   return [...hostTasks, ...clusterProbes.map((id) => clusterTask(id, deps))];
 }
 
-/** What is asked of these controllers alone; nothing about the cluster as a whole. */
+/** The per-host tasks of these controllers, without the cluster-wide ones. */
 export function hostPollTasks(controllers: readonly ControllerConfig[], deps: PollTaskDeps): readonly PollTask[] {
   const gates = new HostGates();
   return controllers.flatMap((controller) =>
@@ -46,7 +46,7 @@ export function hostPollTasks(controllers: readonly ControllerConfig[], deps: Po
   );
 }
 
-/** The snapshot before anything was asked: what is not enabled reads so from the beginning. */
+/** The snapshot before the first poll. Disabled services are marked as such from the start. */
 export function initialSnapshot({config, now}: Pick<PollTaskDeps, 'config' | 'now'>): Snapshot {
   let snapshot = emptySnapshot(config.cluster.name, now());
   for (const controller of config.nodes.controllers) {
@@ -72,15 +72,15 @@ function hostTask<P extends PerHostProbe>(
     watchedMs: definition.watchedMs,
     async read(snapshot, outer) {
       const reach = readingOf(snapshot, 'reach', host);
-      // A controller that does not answer a ping is not asked six more questions until it does.
+      // A controller that does not respond to the ping gets no other probes until it does.
       const known = id !== 'reach' && reach.kind === 'lost' ? {...reach, at: now()} : undefined;
       const reader = (): HostReader => transport.connection(host).reader;
-      const talk = known === undefined ? exchanges?.begin(id, host, reader()) : undefined;
+      const recording = known === undefined ? exchanges?.begin(id, host, reader()) : undefined;
       const reading: Reading<PerHostFacts[P]> =
         known === undefined
           ? await attempt<PerHostFacts[P]>(
               async (signal) =>
-                definition.read(withUnitNames(talk?.reader ?? reader(), config), {config, controller}, signal),
+                definition.read(withUnitNames(recording?.reader ?? reader(), config), {config, controller}, signal),
               {
                 where: host,
                 timeoutMs: definition.timeoutMs,
@@ -89,7 +89,7 @@ function hostTask<P extends PerHostProbe>(
               },
             )
           : {kind: 'lost', error: known.error, at: known.at};
-      talk?.keep();
+      recording?.keep();
       if (id === 'reach') gates.settle(host, reading);
       return {
         answered: reading.kind !== 'lost',
@@ -105,11 +105,11 @@ function clusterTask<P extends PerClusterProbe>(id: P, {config, transport, now, 
     intervalMs: perClusterProbes[id].intervalMs,
     watchedMs: perClusterProbes[id].watchedMs,
     async read(snapshot, signal) {
-      // The collector knows whom to ask and whom to ask next; what was seen before decides the order.
-      const talk = exchanges?.beginShared(id, transport);
-      const deps = {config, transport: talk?.transport ?? transport, now, previous: snapshot};
+      // The collector chooses the controller and the fallback, in an order that depends on the previous snapshot.
+      const recording = exchanges?.beginShared(id, transport);
+      const deps = {config, transport: recording?.transport ?? transport, now, previous: snapshot};
       const collected = await collect([id], deps, signal);
-      talk?.keep();
+      recording?.keep();
       const reading: Reading<PerClusterFacts[P]> = collected.shared[id];
       return {
         answered: reading.kind !== 'lost',

@@ -1,4 +1,5 @@
-// Keeps asking: every probe at its own interval, never twice at once, sooner after a bad answer, until it is stopped.
+// Polls each probe at its own interval until it is stopped. A probe never overlaps itself, and a first failure is
+// retried sooner.
 
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
@@ -11,11 +12,11 @@ export type PollTask = {
   /** `mariadb@server1`, `slurmCluster`. */
   readonly key: string;
   readonly intervalMs: number;
-  /** The interval while a stream tells of changes by itself (`isWatched`); then asking is only the second line of defence. */
+  /** The longer interval that applies while an event stream reports changes (`isWatched`) and polling is a fallback. */
   readonly watchedMs?: number | undefined;
   /**
-   * Asks once, within its own timeout. Resolves with what to put into the snapshot; a failure is a lost reading, not a
-   * rejection. `answered` is false for a lost one.
+   * Runs the probe once, within its timeout. `fold` puts the reading into a snapshot. A failure is a `lost` reading
+   * with `answered` false, not a rejection.
    */
   read(
     snapshot: Snapshot,
@@ -29,63 +30,63 @@ export type PollTask = {
 export type PollerOptions = {
   readonly tasks: readonly PollTask[];
   readonly initial: Snapshot;
-  /** `history[0]` holds for every reading the sample before it, never the same one again. */
+  /** For every reading, `history[0]` holds the preceding sample, never the same one. */
   judge(snapshot: Snapshot, history: readonly Snapshot[]): Judgement;
   now(): number;
   listener(judgement: Judgement, snapshot: Snapshot): void;
-  /** Whether changes of what the task asks for are being told by a stream just now. Absent: never. */
+  /** Whether an event stream currently reports changes for this task. The default is false. */
   isWatched?(key: string): boolean;
   /**
-   * Milliseconds after every round moment of the wall clock (`now`) at which what is watched is asked. For those of many pollers
-   * on machines that share something: with a different one each, they do not all ask in the same second. Absent: from its start.
+   * Aligns the polls of watched tasks to the wall clock (`now`), with this offset. Pollers on different hosts use
+   * different offsets, so that they do not all poll in the same second. By default, the process start is used.
    */
   readonly heartbeatLateMs?: number;
-  /** A bug in a probe or judge. Polling goes on: a console for outages does not stop at one. */
+  /** Called for a bug in a probe or a judge. Polling continues, because the console is needed most during an outage. */
   failed(thrown: unknown): void;
 };
 
 export type Poller = {
   stop(): void;
   refresh(): void;
-  /** Something has changed: asks these tasks (all of them without keys) now and again a little later, when it has settled. */
+  /** Runs these tasks (by default all) now, and again a little later when the change has settled. */
   poke(keys?: readonly string[]): void;
   snapshot(): Snapshot;
-  /** Everything was asked, and nothing that was told or lost is still being looked into. */
+  /** Whether every task has succeeded and no repeat after a change is pending. */
   isSettled(): boolean;
 };
 
-/** After a first bad answer the question is asked again at once: a hypothesis is confirmed or dropped (docs/services.md#second-sample). */
+/** A first failure is retried this soon, to confirm or discard it (docs/services.md#second-sample). */
 const confirmMs = 400;
 
-/** After a poke the question is asked again after each of these: peers see a change a moment later than where it happened. */
+/** After a poke, a task is repeated after each of these delays, because peers notice a change a little later. */
 const settleMs: readonly number[] = [600, 1500, 3000];
-/** However many changes are told, no question is asked more often than this because of them. */
+/** The minimum time between two runs of a task that pokes trigger. */
 const pokeGapMs = 300;
 
-type Round = {
+type TaskState = {
   timer?: NodeJS.Timeout;
   busy: boolean;
   answered: boolean;
   again: boolean;
-  /** How many of the looks after a poke are still to come. */
+  /** How many of the repeats after a poke are still pending. */
   settling: number;
   askedAt: number;
 };
 
 /**
- * Milliseconds to the next multiple of the interval, so that all that is watched is asked in one breath and judged once: an
- * idle console is woken, and judges, a few times a minute in place of twice a second.
+ * The time to the next multiple of the interval. All watched tasks then run together and are judged once, so an idle
+ * console wakes up a few times a minute instead of twice a second.
  */
 function toNextHeartbeat(everyMs: number, {heartbeatLateMs, now}: PollerOptions): number {
   const clock = heartbeatLateMs === undefined ? performance.now() : now() - heartbeatLateMs;
   return everyMs - (clock % everyMs);
 }
 
-/** Starts asking at once. Nothing in here ends it but `stop`. */
+/** Starts polling immediately, and continues until `stop` is called. */
 export function startPoller(options: PollerOptions): Poller {
   const abort = new AbortController();
-  const rounds = new Map<PollTask, Round>();
-  const unanswered = new Set(options.tasks);
+  const states = new Map<PollTask, TaskState>();
+  const neverFinished = new Set(options.tasks);
   let snapshot = options.initial;
   let judged: Judgement | null = null;
   let history: readonly Snapshot[] = [];
@@ -93,9 +94,9 @@ export function startPoller(options: PollerOptions): Poller {
   const cadence = startCadence(() => {
     try {
       const judgement = options.judge(snapshot, priorHistory(snapshot, history));
-      const questions = questionsBetween(judged, judgement);
+      const confirmingTasks = questionsBetween(judged, judgement);
       judged = judgement;
-      for (const [task, round] of rounds) if (questions.includes(task.key)) void ask(task, round);
+      for (const [task, state] of states) if (confirmingTasks.includes(task.key)) void poll(task, state);
       options.listener(judgement, snapshot);
       history = keepHistory(history, snapshot);
     } catch (thrown) {
@@ -103,75 +104,75 @@ export function startPoller(options: PollerOptions): Poller {
     }
   });
 
-  const ask = async (task: PollTask, round: Round): Promise<void> => {
-    // An overlapping question is not asked twice; the answer that is on its way is followed by another look.
-    if (round.busy) {
-      round.again = true;
+  const poll = async (task: PollTask, state: TaskState): Promise<void> => {
+    // A task that is still running is not started twice. It runs again as soon as it has finished.
+    if (state.busy) {
+      state.again = true;
       return;
     }
-    clearTimeout(round.timer);
-    round.busy = true;
-    round.askedAt = performance.now();
-    const before = round.answered;
+    clearTimeout(state.timer);
+    state.busy = true;
+    state.askedAt = performance.now();
+    const before = state.answered;
     try {
       const {answered, fold} = await task.read(snapshot, abort.signal);
-      round.answered = answered;
+      state.answered = answered;
       if (!abort.signal.aborted) snapshot = {...fold(snapshot), at: options.now()};
     } catch (thrown) {
       if (!abort.signal.aborted) options.failed(thrown);
     }
-    round.busy = false;
+    state.busy = false;
     if (abort.signal.aborted) return;
-    unanswered.delete(task);
-    cadence.request(unanswered.size === 0);
-    const firstBad = before && !round.answered;
-    const delay = round.again ? 0 : firstBad ? Math.min(confirmMs, task.intervalMs) : nextDelay(task, round);
-    round.again = false;
-    round.timer = setTimeout(() => void ask(task, round), delay);
+    neverFinished.delete(task);
+    cadence.request(neverFinished.size === 0);
+    const isFirstFailure = before && !state.answered;
+    const delay = state.again ? 0 : isFirstFailure ? Math.min(confirmMs, task.intervalMs) : nextDelay(task, state);
+    state.again = false;
+    state.timer = setTimeout(() => void poll(task, state), delay);
   };
 
-  const nextDelay = (task: PollTask, round: Round): number => {
-    const settle = round.settling > 0 ? settleMs[settleMs.length - round.settling] : undefined;
+  const nextDelay = (task: PollTask, state: TaskState): number => {
+    const settle = state.settling > 0 ? settleMs[settleMs.length - state.settling] : undefined;
     if (settle !== undefined) {
-      round.settling -= 1;
+      state.settling -= 1;
       return Math.min(settle, task.intervalMs);
     }
-    // What was not answered is not watched either: the stream comes from the same place.
-    const watched = round.answered && options.isWatched?.(task.key) === true;
+    // A task that failed does not count as watched, because its stream comes from the same host.
+    const watched = state.answered && options.isWatched?.(task.key) === true;
     return watched && task.watchedMs !== undefined ? toNextHeartbeat(task.watchedMs, options) : task.intervalMs;
   };
 
-  const poke = (task: PollTask, round: Round): void => {
-    round.settling = settleMs.length;
-    if (round.busy) {
-      round.again = true;
+  const poke = (task: PollTask, state: TaskState): void => {
+    state.settling = settleMs.length;
+    if (state.busy) {
+      state.again = true;
       return;
     }
-    clearTimeout(round.timer);
-    const wait = Math.max(0, pokeGapMs - (performance.now() - round.askedAt));
-    round.timer = setTimeout(() => void ask(task, round), wait);
+    clearTimeout(state.timer);
+    const wait = Math.max(0, pokeGapMs - (performance.now() - state.askedAt));
+    state.timer = setTimeout(() => void poll(task, state), wait);
   };
 
   for (const task of options.tasks) {
-    const round: Round = {busy: false, answered: true, again: false, settling: 0, askedAt: 0};
-    rounds.set(task, round);
-    void ask(task, round);
+    const state: TaskState = {busy: false, answered: true, again: false, settling: 0, askedAt: 0};
+    states.set(task, state);
+    void poll(task, state);
   }
   return {
     stop() {
       abort.abort();
       cadence.stop();
-      for (const round of rounds.values()) clearTimeout(round.timer);
+      for (const state of states.values()) clearTimeout(state.timer);
     },
     refresh() {
-      for (const [task, round] of rounds) void ask(task, round);
+      for (const [task, state] of states) void poll(task, state);
     },
     poke(keys) {
       if (abort.signal.aborted) return;
-      for (const [task, round] of rounds) if (keys === undefined || keys.includes(task.key)) poke(task, round);
+      for (const [task, state] of states) if (keys === undefined || keys.includes(task.key)) poke(task, state);
     },
     snapshot: () => snapshot,
     isSettled: () =>
-      unanswered.size === 0 && [...rounds.values()].every(({settling, answered}) => settling === 0 && answered),
+      neverFinished.size === 0 && [...states.values()].every(({settling, answered}) => settling === 0 && answered),
   };
 }

@@ -1,3 +1,7 @@
+// Reads the cluster once, and quickly repeats the probes that showed a problem, because one bad sample is only a
+// suspicion (docs/services.md#second-sample).
+
+import type {FindingCode} from '../core/finding.ts';
 import type {ServiceId} from '../core/service.ts';
 import {countingServices} from '../core/service.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
@@ -7,21 +11,26 @@ import {type CollectDeps, collect} from './collect.ts';
 import {judge} from './judge.ts';
 import {mergeReadings} from './merge-readings.ts';
 
-/** A second look must not make the answer late: what has not answered by then keeps its first reading. */
+/** The timeout of the second collection. A probe that has not finished by then keeps its first reading. */
 const secondReadMs = 1_500;
-/** No question of a single look takes longer, unless its caller allows it: an answer about the rest is worth more than waiting. */
+/**
+ * The default timeout of each probe in the first collection. A timely result for the rest is worth more than waiting.
+ */
 const firstReadMs = 6_000;
-/** The same while a controller is lost: the first look took seconds already, and 6 s are promised for all. */
+/** The timeout of the second collection while a controller is unreachable. Both together must finish within 6 s. */
 const secondReadAfterLossMs = 1_000;
-/** A dead controller makes others' commands hang for a while: a mount for its ping-timeout, a ping of slurmctld for its own. */
+/**
+ * The deadline of the first collection while a controller is unreachable. Its failure blocks commands on the others for
+ * a while, such as a mount until Gluster's ping-timeout, or a ping of slurmctld.
+ */
 const afterLossUntilMs = 4_200;
 
-/** Probes that any judgement across services leans on, so a second look at one of them is a look at all. */
-const witnesses: readonly ProbeId[] = ['reach', ...countingServices];
+/** The probes that provide the peers' evidence about an unreachable controller. */
+const peerEvidenceProbes: readonly ProbeId[] = ['reach', ...countingServices];
 
 export type JudgedSnapshot = {readonly judgement: Judgement; readonly snapshot: Snapshot};
 
-/** Collects and judges; where that is not ok, collects what is bad once more and judges both snapshots together. */
+/** Collects and judges. If there is a problem, repeats the affected probes and judges both snapshots together. */
 export async function readTwice(
   probes: readonly ProbeId[],
   deps: CollectDeps,
@@ -33,7 +42,7 @@ export async function readTwice(
     signal,
   );
   const judged = judge({snapshot: first, config: deps.config, history: []});
-  const again = suspects(probes, judged);
+  const again = probesToRepeat(probes, judged);
   if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondRead(finding.code))) {
     return {judgement: judged, snapshot: first};
   }
@@ -49,18 +58,18 @@ export async function readTwice(
   return {judgement: judge({snapshot: second, config: deps.config, history: [first]}), snapshot: second};
 }
 
-/** The 6 s count from the start of the command, which takes a second on a busy machine. 0 in a process that has run for longer. */
+/** The 6 s include the program's start-up, which can take a second under load. Returns 0 in a long-running process. */
 function startUpMs(): number {
   const uptimeMs = process.uptime() * 1000;
   return uptimeMs < 2000 ? Math.min(uptimeMs, 1200) : 0;
 }
 
-/** Said as `info` by a first look, and worth more if the second one sees it too. */
-function needsSecondRead(code: string): boolean {
-  return secondSample.has(code);
+/** These findings are `info` after one sample, and more severe if a second sample confirms them. */
+function needsSecondRead(code: FindingCode): boolean {
+  return codesNeedingSecondSample.has(code);
 }
 
-const secondSample: ReadonlySet<string> = new Set([
+const codesNeedingSecondSample: ReadonlySet<FindingCode> = new Set<FindingCode>([
   'GlusterHealPending',
   'GaleraQueue',
   'GaleraLinkFlaps',
@@ -69,16 +78,16 @@ const secondSample: ReadonlySet<string> = new Set([
   'GaleraLag',
 ]);
 
-function suspects(probes: readonly ProbeId[], judged: Judgement): readonly ProbeId[] {
-  const bad = new Set<ServiceId>(
+function probesToRepeat(probes: readonly ProbeId[], judged: Judgement): readonly ProbeId[] {
+  const affectedServices = new Set<ServiceId>(
     judged.findings.flatMap((finding) =>
       finding.service === undefined || finding.level === 'ok' ? [] : [finding.service],
     ),
   );
-  const wanted = new Set<ProbeId>([...bad].flatMap((service) => probesOf(service)));
-  // After a loss the peers are the witnesses, and what they said before they noticed it is worth nothing.
-  const unreached = Object.values(judged.controllers).some((controller) => controller.reach === 'lost');
-  if (unreached) for (const id of witnesses) wanted.add(id);
+  const wanted = new Set<ProbeId>([...affectedServices].flatMap((service) => probesOf(service)));
+  // The peers must be probed again, because their first readings may be from before they noticed the failure.
+  const isAnyUnreachable = Object.values(judged.controllers).some((controller) => controller.reach === 'lost');
+  if (isAnyUnreachable) for (const id of peerEvidenceProbes) wanted.add(id);
   return probes.filter((id) => wanted.has(id));
 }
 

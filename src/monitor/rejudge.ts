@@ -11,7 +11,7 @@ export function rejudge(snapshots: readonly Snapshot[], config: ClusterConfig): 
   const tracker = new IncidentTracker(config);
   let history: readonly Snapshot[] = [];
   return snapshots.map((recorded) => {
-    // An older build has no column for a probe that came later.
+    // A recording from an older version has no readings for probes that were added later.
     const snapshot = {...recorded, hosts: {...emptySnapshot(recorded.cluster, recorded.at).hosts, ...recorded.hosts}};
     const raw = judge({snapshot, config, history: priorHistory(snapshot, history)});
     history = keepHistory(history, snapshot);

@@ -4,7 +4,7 @@ import type {Finding} from '../core/finding.ts';
 import {seenValue} from '../core/reading.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
-/** `start` would bring up what somebody has taken out, perhaps to change its disk: `maintenance off` takes its place. */
+/** `start` would start services that an operator has stopped on purpose, so the remedy is `maintenance off`. */
 export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Finding[]): readonly Finding[] {
   return findings.map((finding) => {
     const {where, remedy, code} = finding;
@@ -14,7 +14,10 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
   });
 }
 
-/** `start` and `setup` refuse a cluster that others built. Its settings are mended by a takeover, a database by its own action. */
+/**
+ * `start` and `setup` refuse a cluster that another tool set up. `adopt` fixes its settings, and `bootstrap-galera`
+ * recovers its database.
+ */
 export function withoutSetup(finding: Finding): Finding {
   const {remedy, ...rest} = finding;
   if (finding.code === 'RedisMasterWithoutReplica') return {...rest, remedy: 'adopt'};

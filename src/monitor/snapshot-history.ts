@@ -1,4 +1,4 @@
-// Which earlier snapshots are kept for the judges: dense for the last seconds, thin for the last quarter of an hour.
+// Keeps earlier snapshots for the judges: densely for the last seconds, and sparsely for the last 15 minutes.
 
 import type {Reading} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
@@ -12,14 +12,14 @@ import {
 } from '../core/snapshot.ts';
 
 const denseGapMs = 1000;
-/** Longer than the slowest probe's interval, so that for every reading the one before it is still there. */
+/** The dense part spans more than the slowest probe's interval, so that every reading's predecessor is still there. */
 const denseCount = 24;
 const thinGapMs = 30_000;
 const keepMs = 15 * 60_000;
 
 /**
- * The history with `snapshot` in front, newest first; at most about sixty, which share all readings that did not change.
- * What leaves the dense part stays only if the newest of the thin part is old enough: so the thin part spans its time.
+ * Returns the history with `snapshot` in front, newest first. It holds about 60 snapshots at most, and they share
+ * unchanged readings. A snapshot that leaves the dense part is kept only if the newest sparse one is old enough.
  */
 export function keepHistory(history: readonly Snapshot[], snapshot: Snapshot): readonly Snapshot[] {
   const newest = history[0];
@@ -31,15 +31,13 @@ export function keepHistory(history: readonly Snapshot[], snapshot: Snapshot): r
   return [snapshot, ...history.slice(0, denseCount - 1), ...(stays ? [leaving] : []), ...thin];
 }
 
-// What the judges compare with: for every reading of now, what was read before it. One sample is never counted twice.
-
 /**
- * The history as judges want it: first the samples before those of now, then older snapshots as they were.
+ * The history for the judges: first a snapshot of each probe's preceding samples, then the older snapshots.
  *
- * Probes are polled apart from each other, so two snapshots that follow one another share most of their readings. A judge that
- * looks for a second bad sample (docs/services.md#second-sample) would find the first one again: while a controller dies, one member's view
- * is a moment newer than another's, and that moment must not be confirmed by itself. So each probe's readings of all controllers
- * are taken from the newest snapshot that is older than every one of its readings of now.
+ * Probes are polled independently, so consecutive snapshots share most readings. A judge that needs a second bad sample
+ * (docs/services.md#second-sample) would otherwise find the first one again. For example, while a controller fails, one
+ * member's view is slightly newer than another's, and that must not confirm itself. So each probe's readings are taken
+ * from the newest snapshot that is older than all of its current readings.
  */
 export function priorHistory(now: Snapshot, history: readonly Snapshot[]): readonly Snapshot[] {
   const chosen: Snapshot[] = [];
@@ -57,12 +55,12 @@ export function priorHistory(now: Snapshot, history: readonly Snapshot[]): reado
     prior = withShared(prior, probe, before);
   }
   if (chosen.length === 0) return [];
-  // The newest of them: what is said to have held since then has held at least so long.
+  // Use the newest time, so that a duration measured from it is never overestimated.
   const at = Math.max(...chosen.map((snapshot) => snapshot.at));
   return [{...prior, at}, ...history.filter((older) => older.at < at)];
 }
 
-/** When the oldest of the readings was made; undefined where nothing was asked. */
+/** The time of the oldest reading, or undefined if no probe ran. */
 function oldestOf(readings: readonly Reading<unknown>[]): number | undefined {
   const times = readings.flatMap((reading) => (reading.kind === 'none' ? [] : [reading.at]));
   return times.length === 0 ? undefined : Math.min(...times);

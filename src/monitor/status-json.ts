@@ -1,4 +1,4 @@
-// `status --json`, schema 1: other readers depend on these names.
+// Builds the output of `status --json` (schema 1). Other programs depend on these field names.
 
 import type {Finding} from '../core/finding.ts';
 import {currentStage} from '../core/incident.ts';
@@ -10,12 +10,12 @@ import {incidentJson} from '../incidents/report.ts';
 import {storyLine} from '../incidents/story.ts';
 import {findingText} from '../text/findings.ts';
 
-/** Programs read it: its words are English whatever the operator speaks. */
+/** The texts are always English, because programs read this output. */
 export function statusJson(judgement: Judgement, evidenceAgeMs?: number): string {
   return JSON.stringify({...statusOf(judgement), evidenceAgeMs});
 }
 
-/** The same for the pages, with Korean beside our words. */
+/** The same for the portal, with the Korean translation of each text. */
 export function bilingualStatusJson(judgement: Judgement): string {
   return storedJson(statusOf(judgement));
 }
@@ -76,7 +76,7 @@ function serviceJson(verdict: ServiceVerdict): object {
   };
 }
 
-/** For pages, in both languages; without a time of day, because nobody here knows the reader's zone. */
+/** The incident summary in both languages. It omits the time of day, because the reader's time zone is unknown. */
 function storyOf(head: Finding, judgement: Judgement): Message {
   const timeless = {...judgement, incidents: (judgement.incidents ?? []).map((each) => ({...each, witnessed: false}))};
   const line = (language: Language): string => storyLine(head, timeless, {language, zoneOffsetMinutes: 0});

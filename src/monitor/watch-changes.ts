@@ -17,7 +17,7 @@ import type {Transport} from '../transport/host.ts';
 export type ChangeWatch = {
   /** Whether both streams of that controller are open. */
   isOpen(host: HostName): boolean;
-  /** Whether a change of what that poll task asks for would be told. */
+  /** Whether the streams would report a change in what that poll task reads. */
   covers(task: string): boolean;
   stop(): void;
 };
@@ -25,62 +25,63 @@ export type ChangeWatch = {
 export type ChangeWatchDeps = {
   readonly config: ClusterConfig;
   readonly transport: Pick<Transport, 'connection'>;
-  /** Without keys: everything. */
+  /** Triggers these poll tasks, or all of them if `keys` is undefined. */
   poke(keys: readonly string[] | undefined): void;
-  /** Told whenever the streams of a controller begin or cease to be heard. */
+  /** Called when the streams of a controller open or close. */
   readonly reported: (host: HostName, open: boolean, why: Text | null) => void;
 };
 
-/** Of those who told of the change: behind the costly questions about everything else their answers would wait. */
+/** The cheap probes that detect a failover get this head start, so that they do not wait behind the expensive ones. */
 const headStartMs = 600;
 
-type Ear = {readonly open: Set<string>; heard: boolean};
+type HostStreams = {readonly open: Set<string>; heard: boolean};
 
-/** Opens two streams a controller and keeps them open. A controller that cannot be followed is polled as before. */
+/** Opens two streams per controller and keeps them open. A controller without streams is polled at the normal rate. */
 export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
   const abort = new AbortController();
   const {config, transport} = deps;
   const hosts = config.nodes.controllers.map(({hostname}) => hostname);
-  const ears = new Map<HostName, Ear>(hosts.map((host) => [host, {open: new Set(), heard: false}]));
+  const streamsByHost = new Map<HostName, HostStreams>(hosts.map((host) => [host, {open: new Set(), heard: false}]));
 
-  let rest: NodeJS.Timeout | undefined;
+  let pokeAllTimer: NodeJS.Timeout | undefined;
   const wake = (keys: readonly string[] | undefined): void => {
     deps.poke(keys ?? hosts.flatMap((host) => ['reach', 'keepalived', 'mariadb'].map((probe) => `${probe}@${host}`)));
-    if (keys !== undefined || rest !== undefined) return;
-    rest = setTimeout(() => {
-      rest = undefined;
+    if (keys !== undefined || pokeAllTimer !== undefined) return;
+    pokeAllTimer = setTimeout(() => {
+      pokeAllTimer = undefined;
       deps.poke(undefined);
     }, headStartMs).unref();
   };
-  const follow = (host: HostName, ear: Ear, command: ReadCommand, wakeOf: (line: string) => Wake): void => {
+  const follow = (host: HostName, streams: HostStreams, command: ReadCommand, wakeOf: (line: string) => Wake): void => {
     const sink = {
       onLine: (line: string) => wake(tasksOf(wakeOf(line), host, hosts)),
       onState: (state: {readonly kind: 'open' | 'lost'; readonly error?: Error}): void => {
-        if (state.kind === 'open') ear.open.add(command.name);
-        else ear.open.delete(command.name);
-        const allOpen = ear.open.size === readsOf.length;
-        if (allOpen === ear.heard) return;
-        ear.heard = allOpen;
+        if (state.kind === 'open') streams.open.add(command.name);
+        else streams.open.delete(command.name);
+        const allOpen = streams.open.size === streamKinds.length;
+        if (allOpen === streams.heard) return;
+        streams.heard = allOpen;
         deps.reported(host, allOpen, state.error?.message ?? null);
-        // What happened before the first line, or while nothing was heard, is found by asking.
+        // Only a poll can find changes from before the stream opened, or from while it was closed.
         deps.poke(undefined);
       },
     };
     transport.connection(host).follow(command, sink, abort.signal);
   };
 
-  const readsOf: readonly (readonly [ReadCommand, (line: string) => Wake])[] = [
+  const streamKinds: readonly (readonly [ReadCommand, (line: string) => Wake])[] = [
     [addressChangesCommand, (line) => wakeOfAddress(line, config.network.vip)],
     [unitChangesCommand, wakeOfJournal],
   ];
-  for (const [host, ear] of ears) for (const [command, wakeOf] of readsOf) follow(host, ear, command, wakeOf);
+  for (const [host, streams] of streamsByHost)
+    for (const [command, wakeOf] of streamKinds) follow(host, streams, command, wakeOf);
 
-  const isOpen = (host: HostName): boolean => ears.get(host)?.heard === true;
+  const isOpen = (host: HostName): boolean => streamsByHost.get(host)?.heard === true;
   return {
     isOpen,
     covers(task) {
       const host = task.includes('@') ? task.slice(task.indexOf('@') + 1) : undefined;
-      // A cluster-wide question is watched only where every controller is heard.
+      // A cluster-wide probe is covered only if the streams of every controller are open.
       return host === undefined ? hosts.every(isOpen) : isOpen(host);
     },
     stop: () => abort.abort(),

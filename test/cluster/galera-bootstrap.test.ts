@@ -1,4 +1,5 @@
-// Which node may bootstrap where files are missing, damaged or lie: and never one that another is known to be ahead of.
+// The choice of the bootstrap node when state files are missing, damaged or wrong. It never has a lower seqno than
+// another node.
 
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
@@ -98,7 +99,7 @@ it.each<[string, Node[], object, string[]?]>([
   expect(decideBootstrap(given(nodes, overrides))).toMatchObject(wanted);
 });
 
-it('writes a whole file where there is none, between the stop and the start of the arbitrator', () => {
+it('writes a missing grastate.dat, and keeps the arbitrator stopped during the bootstrap', () => {
   const state = {...given([{file: null, at: 6}, stopped(5, false)]), arbitrator: 'server3'};
   const decision = decideBootstrap(state);
   const steps = decision.kind === 'bootstrap' ? bootstrapSteps(decision, state, config) : [];
@@ -107,11 +108,11 @@ it('writes a whole file where there is none, between the stop and the start of t
     content: [expect.stringContaining(uuidA)],
   });
   expect(steps.map(({title}) => title).join('|')).toMatch(
-    /^stop garb.*bootstrap the cluster.*start and join\|start the arbitrator/,
+    /^stop garb.*bootstrap the cluster.*start mariadb and join the cluster\|start the arbitrator/,
   );
 });
 
-it('never lets a node lead that another is ahead of, or may be', () => {
+it('never bootstraps a node if another has or may have a higher seqno', () => {
   const at = fc.integer({min: 0, max: 3});
   const node = fc.oneof(
     fc
@@ -140,7 +141,7 @@ it('never lets a node lead that another is ahead of, or may be', () => {
   fc.assert(fc.property(fc.array(node, {minLength: 1, maxLength: 5}), holds), {seed: 21, numRuns: 500});
 });
 
-it('starts no node into a serving cluster whose data tell nothing of where they belong', () => {
+it('does not join a node to a running cluster if its state UUID is unknown', () => {
   const evidence = [
     {
       host: 'server1',

@@ -1,4 +1,4 @@
-// How a server would come back: by an IST only where a donor still holds its next commit and shares its history.
+// A server rejoins by IST only if a donor has the same state UUID and still holds the server's next commit.
 
 import {describe, expect, it} from 'vitest';
 import {type ForecastHost, forecastReturn} from '../../src/cluster/galera-figures.ts';
@@ -27,7 +27,7 @@ function stopped(seqno: bigint, history = uuid): ForecastHost {
 const forecast = (subject: ForecastHost, ...donors: readonly ForecastHost[]) =>
   forecastReturn(subject, [subject, ...donors]);
 
-describe('a server that has to come back', () => {
+describe('a server that must rejoin', () => {
   it('gets an IST from those donors whose cache reaches back to its next commit', () => {
     const found = forecast(stopped(900n), donor('server1', '1000', '901'), donor('server2', '990', '950'));
     expect(found).toEqual({kind: 'ist', missed: 100n, donors: ['server1']});
@@ -41,7 +41,7 @@ describe('a server that has to come back', () => {
     });
   });
 
-  it('gets an SST with another history, and without a position after a crash', () => {
+  it('gets an SST with another state UUID, or without a seqno after a crash', () => {
     expect(forecast(stopped(900n, 'other'), donor('server1', '1000', '1'))).toEqual({
       kind: 'sst',
       why: 'other-history',
@@ -49,12 +49,12 @@ describe('a server that has to come back', () => {
     expect(forecast(stopped(-1n), donor('server1', '1000', '1'))).toEqual({kind: 'sst', why: 'no-position'});
   });
 
-  it('is promised nothing where no member of a Primary component was seen now', () => {
+  it('gets no forecast if no Primary member is currently readable', () => {
     expect(forecast(stopped(900n))).toEqual({kind: 'unknown'});
     expect(forecast(stopped(900n), donor('server1', '1000', '1', false))).toEqual({kind: 'unknown'});
   });
 
-  it('that does not answer is judged by where it stood last', () => {
+  it('is forecast from its last known seqno if it does not respond', () => {
     expect(forecast(donor('server3', '950', '1', false), donor('server1', '1000', '1'))).toEqual({
       kind: 'ist',
       missed: 50n,
@@ -64,11 +64,11 @@ describe('a server that has to come back', () => {
 });
 
 describe('a member', () => {
-  it('tells how many commits back it could send', () => {
+  it('reports how many commits it can send by IST', () => {
     expect(forecast(donor('server1', '1000', '901'))).toEqual({kind: 'member', kept: 100n});
   });
 
-  it('that is being copied to is in transfer, whatever else it says', () => {
+  it('is in transfer while it receives an SST, whatever its status', () => {
     const joining = {...stopped(-1n), facts: {...stopped(-1n).facts, process: 'sst' as const}};
     expect(forecast(joining, donor('server1', '1000', '1'))).toEqual({kind: 'transfer'});
   });

@@ -1,4 +1,4 @@
-// Facts that several parts of the program need: they are decided in `src/cluster`, so that status, actions and drills say the same.
+// Status, actions and drills agree on shared facts, because each fact is decided once, in `src/cluster`.
 
 import {describe, expect, it} from 'vitest';
 import {rolesOf} from '../../src/actions/drills/catalogue.ts';
@@ -13,11 +13,11 @@ import {slurmView} from '../../src/cluster/slurm.ts';
 import {seen, withReadings} from '../actions/support/cluster.ts';
 import {config, controller, healthy, hosts, master, owner, redis, replica, vrrp} from '../actions/support/healthy.ts';
 
-describe('who holds the virtual address', () => {
+describe('the VIP owner', () => {
   const before = {...seen(owner), at: 1_000};
   const after = {...seen(vrrp({vipOn: 'eth0', vrrpState: 'MASTER', now: 9_000, lastTransitionAt: 8_000})), at: 9_000};
 
-  it('is not whom another took it over from, although that one was last seen with it', () => {
+  it('is not the previous owner, although its last reading shows the VIP', () => {
     const snapshot = withReadings(healthy(), 'keepalived', {server1: before, server2: after, server3: seen(vrrp())});
     expect(vipOwners({snapshot, config})).toEqual(['server2']);
     expect(rolesOf(snapshot, config).vipOwner).toBe('server2');
@@ -25,8 +25,8 @@ describe('who holds the virtual address', () => {
   });
 });
 
-describe('who is in control of Slurm', () => {
-  it('is nobody whose heartbeat is older than SlurmctldTimeout', () => {
+describe('the active slurmctld', () => {
+  it('is never one whose heartbeat is older than SlurmctldTimeout', () => {
     const old = controller({heartbeat: {index: 0, writtenAt: 100, ageSeconds: 3600, digest: 'x'}});
     const snapshot = withReadings(healthy(), 'slurm', Object.fromEntries(hosts.map((host) => [host, seen(old)])));
     expect(slurmView({snapshot, config}).inControl).toBeNull();
@@ -35,8 +35,8 @@ describe('who is in control of Slurm', () => {
   });
 });
 
-describe('which Redis is master', () => {
-  it('is open while two call themselves master, whatever the sentinels say: status names both, nothing may move them', () => {
+describe('the Redis master', () => {
+  it('is undecided while two instances are masters: status names both, and a switchover is refused', () => {
     const snapshot = withReadings(healthy(), 'redis', {
       server1: seen(redis(master)),
       server2: seen(redis(master)),
@@ -51,11 +51,11 @@ describe('which Redis is master', () => {
   });
 });
 
-describe('whether a database serves', () => {
+describe('whether a database accepts queries', () => {
   it.each([
     ['Synced', '4', true],
     ['Donor', '2', true],
-    // What keepalived's own check refuses as well.
+    // keepalived's own check rejects this state too.
     ['Joined', '3', false],
     ['Joining', '1', false],
   ])('%s: %s', (_, state, expected) => {

@@ -1,4 +1,5 @@
-// Every recording of the folder, judged by today's rules, against its story. Stories are model-labelled, from what was done to the lab.
+// Judges every recording by the current rules and compares the result with stories.json. The expected results are
+// model-labelled, from the faults that were injected in the lab.
 
 import {copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -13,7 +14,7 @@ import {incidentMarkdown} from '../../src/incidents/report.ts';
 import {headlines} from '../../src/incidents/story.ts';
 
 const folder = join(import.meta.dirname, 'recorded');
-/** `changes`: of the verdict, at most; `critical`: the codes that were truly so. */
+/** `changes` is the most verdict changes allowed. `critical` lists the codes that were really critical. */
 const stories: Record<string, {causes: string[]; changes: number; critical: string[]}> = JSON.parse(
   readFileSync(join(folder, 'stories.json'), 'utf8'),
 );
@@ -23,7 +24,7 @@ it.each(readdirSync(folder).flatMap((file) => /(.*)\.hpcha$/.exec(file)?.[1] ?? 
   const story = stories[name];
   if (story === undefined) throw new Error(`write its story into stories.json`);
   const result = await judged(name);
-  // From the first picture on in which everybody had answered.
+  // Skip the start, until every controller has responded once.
   const moments = result.moments
     .slice(result.moments.findIndex(({today}) => today.level === 'ok'))
     .map(({today}) => today);
@@ -45,7 +46,7 @@ it.each([
   ['mariadb-killed', 'ServiceReturning'],
   ['ordered-galera-restart', 'OrderedChange'],
   ['ssh-lost-to-all', 'NoControllerReachable'],
-])('%s is one line for a while: %s', async (name, code) => {
+])('%s is summarised for a while by the single finding %s', async (name, code) => {
   const lines = (await judged(name)).moments.map(({today}) =>
     headlines(today)
       .filter((each) => each.level !== 'info' || each.heads)
@@ -55,7 +56,7 @@ it.each([
   expect(lines).toContain(code);
 });
 
-it('opens a log of version 1, and tells it for a ticket in both languages', async () => {
+it('reads an incident log of version 1 and prints it as Markdown in both languages', async () => {
   const home = mkdtempSync(join(tmpdir(), 'hpcha-incidents-'));
   onTestFinished(() => rmSync(home, {recursive: true}));
   mkdirSync(join(home, 'hpcha/incidents'), {recursive: true});

@@ -16,24 +16,24 @@ import {positionOf} from './position.ts';
 const restoreWindowSeconds = 15;
 
 export function decideAutomatically(evidence: BootstrapCase): BootstrapDecision {
-  // No operator is there to attest anything.
+  // No operator is present to confirm an override.
   const given = {...evidence, overrides: []};
   const decision = decideBootstrap(given);
   if (decision.kind === 'refuse') return decision;
   const stopped = given.seen.filter((node) => isStoppedOnPurpose(node, given));
-  const objections = given.seen.flatMap(({host}) => markObjections(host, given));
+  const blockers = given.seen.flatMap(({host}) => markerBlockers(host, given));
   if (decision.kind === 'join') {
     // A server that is in maintenance does not keep another one from joining the Primary component.
     const missing = decision.missing.filter((host) => !stopped.some((node) => node.host === host));
-    if (missing.length > 0 && objections.length === 0) return {...decision, missing};
+    if (missing.length > 0 && blockers.length === 0) return {...decision, missing};
   }
-  const findings = [...objections, ...stopped.map(stoppedFinding), ...decisionObjections(decision, given)];
+  const findings = [...blockers, ...stopped.map(stoppedFinding), ...decisionBlockers(decision, given)];
   return findings.length === 0 ? decision : {kind: 'refuse', row: decision.row, findings};
 }
 
 /**
- * systemd keeps the intent. A server that should run and could not start is `failed`. One that was told to stop is `inactive`, and
- * `maintenance on` masks it.
+ * The unit state shows the intent. A server that should run but could not start is `failed`. One that was stopped on
+ * purpose is `inactive`, and `maintenance on` masks it.
  */
 function isStoppedOnPurpose({host, facts: {unit}}: SeenNode, {recovery}: BootstrapCase): boolean {
   const isStopped = ['inactive', 'deactivating'].includes(unit.active) || unit.enabled.startsWith('masked');
@@ -44,13 +44,13 @@ function stoppedFinding({host, facts: {unit}}: SeenNode): Finding {
   return galeraFinding('GaleraStoppedOnPurpose', host, {state: `${unit.active}, ${unit.enabled}`});
 }
 
-function markObjections(host: HostName, {recovery}: BootstrapCase): readonly Finding[] {
-  const marks = recovery[host]?.automatic;
-  if (marks === undefined) return [deferred(t('the recovery state of {host} could not be read', {host}))];
-  return marks.hasUnfinishedWork ? [deferred(t('an upgrade or a restore is not finished on {host}', {host}))] : [];
+function markerBlockers(host: HostName, {recovery}: BootstrapCase): readonly Finding[] {
+  const markers = recovery[host]?.automatic;
+  if (markers === undefined) return [deferred(t('the recovery state of {host} could not be read', {host}))];
+  return markers.hasUnfinishedWork ? [deferred(t('an upgrade or a restore is not finished on {host}', {host}))] : [];
 }
 
-function decisionObjections(decision: BootstrapDecision, given: BootstrapCase): readonly Finding[] {
+function decisionBlockers(decision: BootstrapDecision, given: BootstrapCase): readonly Finding[] {
   switch (decision.kind) {
     case 'await-start':
       return [stillStarting(decision.on)];
@@ -76,7 +76,10 @@ function withoutPosition(candidate: HostName, running: readonly HostName[], give
   return [...given.bare, ...empty].map((host) => galeraFinding('GaleraPositionUnproven', host, {candidate}));
 }
 
-/** Every server forgets the candidate when it starts. So a record that all of them still have belongs to a bootstrap that failed. */
+/**
+ * Every server forgets the candidate when it starts. So a record that all of them still have belongs to a bootstrap
+ * that failed.
+ */
 function secondCandidate(candidate: HostName, {hosts, recovery}: BootstrapCase): readonly Finding[] {
   const recorded = new Set(hosts.map((host) => recovery[host]?.automatic?.candidate ?? null));
   const [first = null] = recorded;

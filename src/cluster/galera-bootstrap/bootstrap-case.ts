@@ -15,21 +15,21 @@ import {recoveryOf} from './position.ts';
 export type Unseen = {
   readonly host: HostName;
   readonly why: Text;
-  /** A controller that was seen gets an answer from its database port: it runs, whatever ssh says. */
+  /** Controllers that can connect to its database port. If there are any, it is running although SSH fails. */
   readonly answersTo: readonly HostName[];
 };
 
 export type BootstrapCase = {
   readonly clusterName: string;
-  /** All database controllers in column order; the first is where accounting writes. */
+  /** All database controllers, in the order of the configuration. Slurm accounting writes to the first. */
   readonly hosts: readonly HostName[];
-  /** Votes without data that a component may count beside its servers: 0 or 1. */
+  /** The number of arbitrators that a component may contain in addition to its servers: 0 or 1. */
   readonly arbitrators: number;
-  /** The arbitrator's controller, where it was seen to have one. */
+  /** The arbitrator's controller, if garbd was found there. */
   readonly arbitrator?: HostName;
   readonly seen: readonly SeenNode[];
   readonly unseen: readonly Unseen[];
-  /** Not deployed: no data. */
+  /** Controllers on which MariaDB is not deployed, and which therefore have no data. */
   readonly bare: readonly HostName[];
   readonly recovery: Readonly<Record<HostName, GaleraRecoveryFacts | undefined>>;
   readonly overrides: readonly string[];
@@ -41,11 +41,11 @@ export function bootstrapCase(snapshot: Snapshot, config: ClusterConfig, overrid
   const given = {...caseOf(evidence, galeraName(config), recovery), overrides};
   const arbitrator = arbitratorOf(config)?.hostname;
   if (arbitrator === undefined) return given;
-  const isThere = (seenValue(readingOf(snapshot, 'mariadb', arbitrator))?.arbitrator ?? null) !== null;
-  return {...given, arbitrators: 1, ...(isThere ? {arbitrator} : {})};
+  const isDeployed = (seenValue(readingOf(snapshot, 'mariadb', arbitrator))?.arbitrator ?? null) !== null;
+  return {...given, arbitrators: 1, ...(isDeployed ? {arbitrator} : {})};
 }
 
-/** The case without anybody's word; without `recovery` also without what only `bootstrap-galera` collects. */
+/** A case without overrides. `recovery` holds the readings that only `bootstrap-galera` collects. */
 export function caseOf(
   evidence: readonly GaleraEvidence[],
   clusterName: string,

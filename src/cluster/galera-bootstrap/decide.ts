@@ -1,4 +1,5 @@
-// Decides how a Galera that does not serve comes back: rows B1 to B14 of docs/services.md#galera-bootstrap. Pure.
+// Decides how to recover a Galera cluster that does not serve. This pure function implements rows B1 to B14 of
+// docs/services.md#galera-bootstrap; the first matching row wins.
 
 import type {HostName} from '../../core/service.ts';
 import {decideAtRest} from './at-rest.ts';
@@ -13,8 +14,8 @@ import {decideStarting} from './starting.ts';
 
 export function decideBootstrap(given: BootstrapCase): BootstrapDecision {
   return (
-    splitBrain(given) ??
-    dataElsewhere(given) ??
+    refuseSplitBrain(given) ??
+    refuseOtherDatadir(given) ??
     decideJoin(given) ??
     decideStarting(given) ??
     decideNonPrimary(given) ??
@@ -22,19 +23,19 @@ export function decideBootstrap(given: BootstrapCase): BootstrapDecision {
   );
 }
 
-/** An old copy in /var/lib/mysql would be taken for that node's position. */
-function dataElsewhere({seen}: BootstrapCase): BootstrapDecision | undefined {
+/** If the data directory is elsewhere, stale files in /var/lib/mysql would be mistaken for the node's position. */
+function refuseOtherDatadir({seen}: BootstrapCase): BootstrapDecision | undefined {
   const findings = seen.flatMap(({host, facts: {otherDatadir: path}}) =>
     path === undefined ? [] : [galeraFinding('GaleraDatadirElsewhere', host, {path})],
   );
   return findings.length === 0 ? undefined : {kind: 'refuse', row: 'B6a', findings};
 }
 
-/** B2: never decided by a program (docs/services.md#split-brain). */
-function splitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
-  const apart = primarySides(seen);
-  if (apart.length < 2) return undefined;
-  const primary = apart.flatMap(({nodes}) => nodes);
+/** B2: only an operator can choose between the sides of a split-brain (docs/services.md#split-brain). */
+function refuseSplitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
+  const components = primarySides(seen);
+  if (components.length < 2) return undefined;
+  const primary = components.flatMap(({nodes}) => nodes);
   const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(historyOf(facts))}`).join(', ');
   return {
     kind: 'refuse',
@@ -44,8 +45,8 @@ function splitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
 }
 
 /**
- * Who is started first by a plain `start`, which asks nobody and collects nothing: the last one out after an orderly stop (B9), or the
- * first of all where nobody has data (B7). undefined: it takes `bootstrap-galera`.
+ * The node that `start` may bootstrap without overrides or recovery readings: the last node to leave in a clean
+ * shutdown (B9), or the first node if none has data (B7). Returns undefined if `bootstrap-galera` is needed.
  */
 export function plainStart(
   evidence: readonly GaleraEvidence[],

@@ -4,32 +4,34 @@ import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 
-/** A node that was not seen, or whose position is not known, and that the operator has attested not to matter. */
-type Attested = {readonly without: readonly HostName[]; readonly accepted: readonly Finding[]};
+/** The nodes that the plan leaves out, and the findings that the operator has overridden or must be warned of. */
+type AcceptedRisks = {readonly without: readonly HostName[]; readonly accepted: readonly Finding[]};
 
 export type BootstrapDecision =
   | {readonly kind: 'refuse'; readonly row: string; readonly findings: readonly Finding[]}
-  /** B1: a Primary component exists; only what is missing is started, one by one. */
+  /** B1: a Primary component exists. The missing servers are started one at a time. */
   | ({
       readonly kind: 'join';
       readonly row: 'B1';
       readonly primary: readonly HostName[];
       readonly missing: readonly HostName[];
-    } & Attested)
-  /** B11: positions that only a recovery can tell. */
+    } & AcceptedRisks)
+  /** B11: the positions of these nodes must be recovered before a decision is possible. */
   | {readonly kind: 'recover'; readonly row: 'B11'; readonly on: readonly HostName[]}
-  /** What runs serves nobody and keeps the others from leading: it is stopped, and all are compared at rest. */
+  /** These servers are running without serving. They are stopped so that all positions can be compared. */
   | {
       readonly kind: 'stop';
       readonly row: 'B3' | 'B4';
       readonly on: readonly HostName[];
       readonly why: Text;
-      /** The saved view with which all servers have waited together. Starting them together again (B10) would not help. */
+      /**
+       * The saved view with which all servers have waited together. Starting them together again (B10) would not help.
+       */
       readonly viewTried?: string;
     }
   /** B3: servers that have just started either find a Primary component or give up within `startWindowSeconds`. */
   | {readonly kind: 'await-start'; readonly row: 'B3'; readonly on: readonly HostName[]}
-  /** Give Galera the time in which it re-forms by itself. */
+  /** B4: Galera gets time to restore the Primary component automatically. */
   | {readonly kind: 'wait'; readonly row: 'B4'; readonly on: readonly HostName[]; readonly component: string}
   | ({
       readonly kind: 'pc-bootstrap';
@@ -37,12 +39,12 @@ export type BootstrapDecision =
       readonly on: HostName;
       readonly members: readonly HostName[];
       readonly stopped: readonly HostName[];
-      /** Of the stopped: their positions cannot be recovered, and their data are put aside before they join. */
+      /** Stopped nodes whose positions cannot be recovered. Their data directories are saved before they join. */
       readonly aside: readonly HostName[];
       readonly uuid: string;
       readonly seqno: bigint;
-    } & Attested)
-  /** B10: all of the saved view are there; started together they re-form it themselves. */
+    } & AcceptedRisks)
+  /** B10: every member of the saved view is available. Started together, they restore the Primary component. */
   | {readonly kind: 'pc-recovery'; readonly row: 'B10'; readonly hosts: readonly HostName[]; readonly view: string}
   | ({
       readonly kind: 'bootstrap';
@@ -50,16 +52,16 @@ export type BootstrapDecision =
       readonly on: HostName;
       readonly uuid: string;
       readonly seqno: bigint;
-      /** The others in the order in which they join: furthest first. */
+      /** The other nodes in the order in which they join, highest seqno first. */
       readonly others: readonly HostName[];
       readonly because: Text;
-      /** How far the next best is behind, where that is known. */
+      /** The number of transactions by which the second-best node is behind, or 0 if there is none. */
       readonly gap: bigint;
-      /** Their positions cannot be recovered: their data are put aside before they join. */
+      /** Nodes whose data directories are saved before they join, because an SST could destroy unique data. */
       readonly aside: readonly HostName[];
       /**
-       * Somebody who was not seen may have gone further. With the history that he knows he would come back by an incremental transfer, keep
-       * his own commits and lack the new ones; of a new one he can only take a full copy.
+       * Whether the cluster starts with a new state UUID. An unreachable node may have newer commits. With the old UUID
+       * it would rejoin by IST, keep its own commits and miss the new ones. A new UUID forces an SST.
        */
       readonly isNewHistory: boolean;
-    } & Attested);
+    } & AcceptedRisks);

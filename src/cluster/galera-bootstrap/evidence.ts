@@ -1,4 +1,4 @@
-// What decisions about Galera rest on: each node's state and position, the sides of a split, and what forbids a join.
+// The state of each Galera node, as the decisions about starting and bootstrapping need it.
 
 import {controllersOf} from '../../config/order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -9,14 +9,14 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {inPrimary, zeroUuid} from '../mariadb.ts';
 
-/** `unseen`: it could not be asked and may be alive and serving. `bare`: nothing of a database is there yet. */
+/** `unseen`: the node could not be read and may be serving. `bare`: MariaDB is not deployed there. */
 export type GaleraEvidence = {readonly host: HostName} & (
   | {readonly kind: 'unseen'; readonly why: Text}
   | {readonly kind: 'bare'}
   | {readonly kind: 'seen'; readonly facts: GaleraFacts}
 );
 
-/** In column order, which is also the order of preference. */
+/** In the order of the configuration, which is also the order of preference. */
 export function galeraEvidence(snapshot: Snapshot, config: ClusterConfig): readonly GaleraEvidence[] {
   return controllersOf(config, 'mariadb').map(({hostname}) => evidenceOf(snapshot, hostname));
 }
@@ -28,7 +28,7 @@ function evidenceOf(snapshot: Snapshot, host: HostName): GaleraEvidence {
   return reading.why === 'not-deployed' ? {host, kind: 'bare'} : {host, kind: 'unseen', why: t('it was not queried')};
 }
 
-/** The history that its data belongs to: the running server's, else grastate.dat's; undefined where there is none. */
+/** The state UUID of the node's data: from the running server, or else from grastate.dat. */
 export function historyOf(facts: GaleraFacts): string | undefined {
   const {grastate} = facts;
   const onDisk = grastate === null || grastate === 'malformed' ? undefined : grastate.uuid;
@@ -40,17 +40,17 @@ export function isPrimary(facts: GaleraFacts): boolean {
   return inPrimary(facts.status);
 }
 
-/** In the Primary component, and with all that it has: no state transfer, neither to it nor from it. */
+/** In the Primary component and Synced, so it is neither a joiner nor a donor. */
 export function isSynced(facts: GaleraFacts): boolean {
   return isPrimary(facts) && facts.status?.['wsrep_local_state'] === '4';
 }
 
-/** A server without Galera, as the distribution's package starts it: stopping it loses nothing that a cluster knows. */
+/** A server without Galera, as the distribution's package starts it. Stopping it does not affect the cluster. */
 export function isStandalone(facts: GaleraFacts): boolean {
   return facts.variables?.['wsrep_on'] === 'OFF';
 }
 
-/** A server process, a state transfer, the unit on its way up, or a process table that could not be read: not at rest. */
+/** True for a server process, a state transfer, a starting unit, or a process table that could not be read. */
 export function isUp(facts: GaleraFacts): boolean {
   if (isStandalone(facts)) return false;
   return facts.process !== 'none' || ['active', 'activating', 'reloading'].includes(facts.unit.active);
@@ -61,19 +61,19 @@ export function isStarting(facts: GaleraFacts): boolean {
   return facts.process === 'running' && facts.status === null && facts.unit.active === 'activating';
 }
 
-/** What a server that is not Primary is doing, in its own words where it has any. */
+/** The state of a server that is not Primary, as the server reports it if it responds. */
 export function stateOf(facts: GaleraFacts): Text {
   if (facts.process === 'sst') return t('state transfer');
   return facts.status?.['wsrep_local_state_comment'] ?? facts.sqlError ?? `${facts.unit.active} (${facts.unit.sub})`;
 }
 
-/** Databases of its own without ever having been in a cluster: a join would overwrite them. */
+/** The node has databases but has never been in a cluster, so joining would overwrite them. */
 export function holdsForeignData(facts: GaleraFacts): boolean {
   if (isPrimary(facts) || facts.grastate !== null) return false;
   return (facts.databases ?? []).length > 0 || facts.datadir === 'data';
 }
 
-/** No data that anybody could miss and no history. */
+/** The node has neither user data nor a state UUID. */
 export function isFresh(evidence: GaleraEvidence): boolean {
   if (evidence.kind === 'bare') return true;
   if (evidence.kind === 'unseen') return false;

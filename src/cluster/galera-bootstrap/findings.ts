@@ -4,7 +4,7 @@ import {asFinding, type Finding, type FindingCode, type FindingParams} from '../
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 
-/** A finding that stands against a bootstrap. */
+/** A critical finding that refuses a bootstrap. */
 export function galeraFinding<Code extends FindingCode>(
   code: Code,
   where: HostName | 'cluster',
@@ -21,24 +21,24 @@ export function galeraFinding<Code extends FindingCode>(
   });
 }
 
-/** The same, where an operator may take it upon himself by `--override CODE:HOST`. */
+/** Lets the operator accept the risk with `--override CODE:HOST`. */
 export function overridable(finding: Finding): Finding {
   return {...finding, overridable: true};
 }
 
 /**
- * B5: whoever cannot be seen may be alive and ahead. Attesting that a machine is off is the operator's word; a machine whose
- * database port answers to a peer is on, and no word changes that.
+ * B5: an unreachable node may be running and may have newer commits. The operator can confirm that it is powered off,
+ * unless a peer can connect to its database port, which proves that it is running.
  */
 export function unseenFindings({unseen, hosts}: BootstrapCase): readonly Finding[] {
-  const each = unseen.map(({host, why, answersTo}) =>
+  const perHost = unseen.map(({host, why, answersTo}) =>
     answersTo.length > 0
       ? galeraFinding('GaleraUnseenAlive', host, {why, names: answersTo.join(', ')})
       : overridable(galeraFinding('GaleraUnseen', host, {why})),
   );
   const reachable = hosts.length - unseen.length;
   const majority = majorityOf(hosts.length);
-  if (reachable >= majority) return each;
+  if (reachable >= majority) return perHost;
   const params = {count: reachable, total: hosts.length, names: unseen.map(({host}) => host).join(', ')};
-  return [...each, overridable(galeraFinding('GaleraBelowMajority', 'cluster', params))];
+  return [...perHost, overridable(galeraFinding('GaleraBelowMajority', 'cluster', params))];
 }

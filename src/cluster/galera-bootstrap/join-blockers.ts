@@ -1,28 +1,28 @@
+// Checks that a stopped server can join a Primary component without losing data that only it has.
+
 import type {Finding} from '../../core/finding.ts';
 import type {SeenNode} from './evidence.ts';
 import {historyOf, shortUuid} from './evidence.ts';
 import {galeraFinding} from './findings.ts';
 
-/** `reached`: how far its data are known to have come; -1 where that is not known. */
-export function joinBlockers(
-  {host, facts}: SeenNode,
-  reached: bigint,
-  primary: readonly SeenNode[],
-): readonly Finding[] {
+/** `seqno` is the position of the stopped node, or -1 if it is unknown. */
+export function joinBlockers({host, facts}: SeenNode, seqno: bigint, primary: readonly SeenNode[]): readonly Finding[] {
   const own = historyOf(facts);
   const cluster = primary.map((node) => historyOf(node.facts)).find((uuid) => uuid !== undefined);
   if (facts.grastate === 'malformed') return [galeraFinding('GaleraGrastateMalformed', host, {}, 'bootstrap-galera')];
-  if (own === undefined) return strangeData({host, facts, kind: 'seen'}, primary);
+  if (own === undefined) return foreignDataBlockers({host, facts, kind: 'seen'}, primary);
   if (own !== cluster)
-    return [galeraFinding('GaleraOtherHistory', host, {own: shortUuid(own), cluster: shortUuid(cluster)}, chooses)];
+    return [
+      galeraFinding('GaleraOtherHistory', host, {own: shortUuid(own), cluster: shortUuid(cluster)}, splitBrainRemedy),
+    ];
   const committed = furthest(primary);
-  // Galera would abort its start, and whoever forces it throws those commits away.
-  return committed >= 0n && reached > committed
-    ? [galeraFinding('GaleraAheadOfCluster', host, {own: String(reached), cluster: String(committed)}, chooses)]
+  // Galera would abort the start, and forcing it would discard the extra commits.
+  return committed >= 0n && seqno > committed
+    ? [galeraFinding('GaleraAheadOfCluster', host, {own: String(seqno), cluster: String(committed)}, splitBrainRemedy)]
     : [];
 }
 
-/** How far the servers of a component have come; -1 where none of them says. */
+/** The highest committed seqno of these servers, or -1 if none reports one. */
 export function furthest(nodes: readonly SeenNode[]): bigint {
   return nodes
     .map(({facts}) => facts.status?.['wsrep_last_committed'] ?? '')
@@ -30,11 +30,11 @@ export function furthest(nodes: readonly SeenNode[]): bigint {
     .reduce((a, b) => (a > b ? a : b), -1n);
 }
 
-const chooses = 'resolve-split-brain';
+const splitBrainRemedy = 'resolve-split-brain';
 
-/** Without a history its data are a torn copy of the cluster's, or somebody's own: then the names are others. */
-function strangeData({host, facts}: SeenNode, primary: readonly SeenNode[]): readonly Finding[] {
+/** Data without a state UUID is either an interrupted SST or unrelated data. Other database names show the latter. */
+function foreignDataBlockers({host, facts}: SeenNode, primary: readonly SeenNode[]): readonly Finding[] {
   const shared = new Set(primary.flatMap((node) => node.facts.databases ?? []));
-  const strange = (facts.databases ?? []).filter((name) => !shared.has(name));
-  return strange.length > 0 ? [galeraFinding('GaleraForeignData', host, {databases: strange.join(', ')})] : [];
+  const foreign = (facts.databases ?? []).filter((name) => !shared.has(name));
+  return foreign.length > 0 ? [galeraFinding('GaleraForeignData', host, {databases: foreign.join(', ')})] : [];
 }

@@ -15,30 +15,30 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
   const names = primary.map(({host}) => host);
   const outside = given.seen.filter((each) => !primary.includes(each));
   const missing = outside.filter(({facts}) => !isUp(facts)).map(({host}) => host);
-  const notSeen = given.unseen.map(({host, why}) =>
+  const unreachableNotices = given.unseen.map(({host, why}) =>
     galeraFinding('GaleraUnseenWithPrimary', host, {why, names: names.join(', ')}),
   );
-  const {blockers, accepted} = applyOverrides(wantedForLock(given), given.overrides);
+  const {blockers, accepted} = applyOverrides(minorityLockBlockers(given), given.overrides);
   const findings = [
     ...outside.flatMap((node) => startBlockers(node, primary, given)),
-    ...(missing.length === 0 ? notSeen : blockers),
+    ...(missing.length === 0 ? unreachableNotices : blockers),
   ];
   if (missing.length === 0 || findings.length > 0) {
     const exists = galeraFinding('GaleraPrimaryExists', 'cluster', {names: names.join(', ')});
     return {kind: 'refuse', row: 'B1', findings: [exists, ...findings]};
   }
-  const nameless = outside.filter(
+  const withoutUuid = outside.filter(
     (node) => lacksState(node) && positionOf(node, given.recovery[node.host]).kind === 'unknown',
   );
-  if (nameless.length > 0) return {kind: 'recover', row: 'B11', on: nameless.map(({host}) => host)};
-  // Whoever joins a living Primary cannot split it: a controller that is not seen keeps nobody else from coming back.
+  if (withoutUuid.length > 0) return {kind: 'recover', row: 'B11', on: withoutUuid.map(({host}) => host)};
+  // Joining a Primary component cannot split it, so an unreachable controller does not block the others.
   return {
     kind: 'join',
     row: 'B1',
     primary: names,
     missing,
     without: accepted.map(({where}) => where),
-    accepted: notSeen,
+    accepted: unreachableNotices,
   };
 }
 
@@ -48,16 +48,16 @@ function startBlockers(node: SeenNode, primary: readonly SeenNode[], given: Boot
   const settings = settingsBlockers(node, given);
   if (settings.length > 0) return settings;
   const position = positionOf(node, given.recovery[host]);
-  const reached = position.kind === 'known' ? position.seqno : -1n;
-  if (!lacksState(node)) return joinBlockers(node, reached, primary);
+  const seqno = position.kind === 'known' ? position.seqno : -1n;
+  if (!lacksState(node)) return joinBlockers(node, seqno, primary);
   if (position.kind === 'failed') return [galeraFinding('GaleraGrastateUnreadable', host, {})];
   if (position.kind !== 'known') return [];
-  const grastate = {uuid: position.uuid, seqno: reached, safeToBootstrap: null};
-  return joinBlockers({...node, facts: {...facts, grastate}}, reached, primary);
+  const grastate = {uuid: position.uuid, seqno, safeToBootstrap: null};
+  return joinBlockers({...node, facts: {...facts, grastate}}, seqno, primary);
 }
 
-/** A minority gets the lock only without the others (`Plan.without`), and that takes the operator's word that they are off. */
-function wantedForLock(given: BootstrapCase): readonly Finding[] {
+/** A minority gets the cluster lock only through `Plan.without`, so the operator must confirm that the rest are off. */
+function minorityLockBlockers(given: BootstrapCase): readonly Finding[] {
   const findings = unseenFindings(given);
   const isMinority = findings.some(({where}) => where === 'cluster');
   return isMinority ? findings.filter(({where}) => where !== 'cluster') : [];

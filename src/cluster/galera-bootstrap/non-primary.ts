@@ -11,18 +11,18 @@ import {historyOf, isUp, type SeenNode, shortUuid} from './evidence.ts';
 import {galeraFinding, overridable, unseenFindings} from './findings.ts';
 import {lacksState, positionOf} from './position.ts';
 
-/** How long a wait for Galera to re-form by itself counts: after that, somebody may have mended a cable again. */
-const waitCountsSeconds = 600;
+/** How long a completed wait for Galera to recover stays valid. After that, the network may have been repaired. */
+const waitValidSeconds = 600;
 
 export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | undefined {
   const running = given.seen.filter(({facts}) => isUp(facts));
   if (running.length === 0) return undefined;
   const stopped = given.seen.filter((each) => !running.includes(each));
-  const reached = running.map((node) => ({node, seqno: committed(node)}));
-  const best = reached.reduce((a, b) => (b.seqno > a.seqno ? b : a));
-  const everywhere = [
+  const positions = running.map((node) => ({node, seqno: lastCommitted(node)}));
+  const best = positions.reduce((a, b) => (b.seqno > a.seqno ? b : a));
+  const commonBlockers = [
     ...unseenFindings(given),
-    ...historiesApart([...running, ...stopped], given),
+    ...uuidMismatch([...running, ...stopped], given),
     ...stopped.filter(lacksState).flatMap((node) => settingsBlockers(node, given)),
   ];
   const ahead = stopped.filter((node) => isAhead(node, best.seqno, given)).map(({host}) => host);
@@ -31,27 +31,28 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
     return stopFirst(
       running,
       t('{ahead} has a higher seqno than {hosts}', {ahead: ahead.join(', '), hosts: members.join(', ')}),
-      everywhere,
+      commonBlockers,
       given,
     );
-  const objections = [
-    ...everywhere,
-    ...componentsApart(running, given),
-    ...unresponsiveTo(running, given),
+  const findings = [
+    ...commonBlockers,
+    ...separateComponents(running, given),
+    ...brokenLinks(running, given),
     ...stopped.flatMap((node) => failedRecovery(node, given)),
   ];
-  const {blockers, accepted} = applyOverrides(objections, given.overrides);
+  const {blockers, accepted} = applyOverrides(findings, given.overrides);
   if (blockers.length > 0) return {kind: 'refuse', row: 'B4', findings: blockers};
-  // pc.bootstrap keeps the history, and newer commits of whoever is off would come back as a silent fork: only a start gives a new one.
+  // pc.bootstrap keeps the state UUID, so an unreachable node with newer commits could rejoin with diverged data. Only
+  // a restart creates a new UUID.
   if (given.unseen.length > 0) {
     const why = t('{hosts} may have newer commits, so the other nodes must restart with a new state UUID', {
       hosts: given.unseen.map(({host}) => host).join(', '),
     });
-    return stopFirst(running, why, everywhere, given);
+    return stopFirst(running, why, commonBlockers, given);
   }
   const unknown = stopped.filter((node) => positionOf(node, given.recovery[node.host]).kind === 'unknown');
   if (unknown.length > 0) return {kind: 'recover', row: 'B11', on: unknown.map(({host}) => host)};
-  if (!waited(running, given))
+  if (!hasWaited(running, given))
     return {kind: 'wait', row: 'B4', on: members, component: running.map(componentOf).join('; ')};
   return {
     kind: 'pc-bootstrap',
@@ -67,43 +68,44 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   };
 }
 
-function committed({facts}: SeenNode): bigint {
+function lastCommitted({facts}: SeenNode): bigint {
   const text = facts.status?.['wsrep_last_committed'] ?? '';
   return /^\d+$/.test(text) ? BigInt(text) : -1n;
 }
 
 /**
- * Size and members of a component as this node lists them. Outside of a Primary it names only itself, the others are
- * "unspecified" (seen with Galera 26.4.23), so the text tells one node whether its component changed, and nothing to another.
+ * The size and the members of the node's component. Outside a Primary component, a node lists only itself and shows the
+ * others as "unspecified" (Galera 26.4.23). The text therefore shows whether one node's component has changed, but
+ * cannot be compared between nodes.
  */
 export function componentOf({facts}: SeenNode): string {
   const size = facts.status?.['wsrep_cluster_size'] ?? '?';
   return `${size} ${[...(facts.status?.['wsrep_incoming_addresses'] ?? '').split(',')].sort().join(',')}`;
 }
 
-/** Every member has watched its own component stay as it is now. */
-function waited(running: readonly SeenNode[], {recovery}: BootstrapCase): boolean {
+/** Every member has recently waited, and its component has not changed since. */
+function hasWaited(running: readonly SeenNode[], {recovery}: BootstrapCase): boolean {
   return running.every((node) => {
     const record = recovery[node.host]?.waited;
-    return record != null && record.component === componentOf(node) && record.agoSeconds <= waitCountsSeconds;
+    return record != null && record.component === componentOf(node) && record.agoSeconds <= waitValidSeconds;
   });
 }
 
-function historiesApart(nodes: readonly SeenNode[], {recovery}: BootstrapCase): readonly Finding[] {
-  const of = (node: SeenNode): string | undefined => {
+function uuidMismatch(nodes: readonly SeenNode[], {recovery}: BootstrapCase): readonly Finding[] {
+  const uuidOf = (node: SeenNode): string | undefined => {
     const position = positionOf(node, recovery[node.host]);
     return historyOf(node.facts) ?? (position.kind === 'known' ? position.uuid : undefined);
   };
-  if (new Set(nodes.flatMap((node) => of(node) ?? [])).size < 2) return [];
-  const sides = nodes.map((node) => `${node.host}: ${shortUuid(of(node))}`).join(', ');
+  if (new Set(nodes.flatMap((node) => uuidOf(node) ?? [])).size < 2) return [];
+  const sides = nodes.map((node) => `${node.host}: ${shortUuid(uuidOf(node))}`).join(', ');
   return [galeraFinding('GaleraHistoriesApart', 'cluster', {sides}, 'resolve-split-brain')];
 }
 
 /**
- * Two components of which one is made Primary: that would be the split. All that run must be in one component, and nobody else
- * in it (a member that could not be reached): the size says both. An arbitrator counts as a member.
+ * Making one of two components Primary would cause a split-brain. All running servers must be in one component, and it
+ * must contain no unreachable member. The reported size shows both. An arbitrator counts as a member.
  */
-function componentsApart(running: readonly SeenNode[], {arbitrators}: BootstrapCase): readonly Finding[] {
+function separateComponents(running: readonly SeenNode[], {arbitrators}: BootstrapCase): readonly Finding[] {
   const sizes = running.map(({facts}) => Number(facts.status?.['wsrep_cluster_size'] ?? '0'));
   const fits = (size: number): boolean => size >= running.length && size <= running.length + arbitrators;
   if (sizes.every(fits)) return [];
@@ -111,8 +113,8 @@ function componentsApart(running: readonly SeenNode[], {arbitrators}: BootstrapC
   return [galeraFinding('GaleraComponentsApart', 'cluster', {sides, count: running.length})];
 }
 
-/** The network between members must carry in both directions, or the new Primary falls apart again. */
-function unresponsiveTo(running: readonly SeenNode[], {recovery}: BootstrapCase): readonly Finding[] {
+/** The members must reach each other in both directions, or the new Primary component would split again. */
+function brokenLinks(running: readonly SeenNode[], {recovery}: BootstrapCase): readonly Finding[] {
   return running.flatMap(({host}) =>
     running
       .filter((peer) => peer.host !== host && recovery[host]?.answers[peer.host] !== true)
@@ -121,17 +123,17 @@ function unresponsiveTo(running: readonly SeenNode[], {recovery}: BootstrapCase)
 }
 
 /**
- * A stopped node has commits that the servers which run lack: they were cut off while the others went on. Made Primary they would
- * cost those commits, so they are stopped, and the furthest of all leads.
+ * Stops the running servers, because another node has or may have commits that they lack. Making them Primary would
+ * lose those commits. Once all are stopped, the node with the highest seqno is bootstrapped.
  */
 function stopFirst(
   running: readonly SeenNode[],
   why: Text,
-  objections: readonly Finding[],
+  findings: readonly Finding[],
   given: BootstrapCase,
 ): BootstrapDecision {
   const settings = given.seen.flatMap((node) => settingsBlockers(node, given));
-  const {blockers} = applyOverrides([...objections, ...settings], given.overrides);
+  const {blockers} = applyOverrides([...findings, ...settings], given.overrides);
   if (blockers.length > 0) return {kind: 'refuse', row: 'B4', findings: blockers};
   const on = running.map(({host}) => host);
   return {kind: 'stop', row: 'B4', on, why};

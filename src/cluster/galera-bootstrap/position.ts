@@ -10,15 +10,18 @@ import type {SeenNode} from './evidence.ts';
 import {isFresh} from './evidence.ts';
 
 export type Position =
-  /** No data and no history: it can be behind nobody and ahead of nobody. */
+  /** The node has no data and no state UUID, so it is neither ahead of nor behind another node. */
   | {readonly kind: 'empty'}
   | {readonly kind: 'known'; readonly uuid: string; readonly seqno: bigint; readonly by: 'clean stop' | 'recovery'}
-  /** Nobody has asked its data yet. */
+  /** No recovery has been run yet. */
   | {readonly kind: 'unknown'}
-  /** A recovery was tried and failed: treated like a node that cannot be seen (row B11). */
+  /** The recovery failed. The node is treated like an unreachable one (row B11). */
   | {readonly kind: 'failed'; readonly why: Text};
 
-/** A valid seqno in grastate.dat is a clean stop and wins over a recovery (row B11); -1 says nothing (docs/services.md#galera-facts). */
+/**
+ * A valid seqno in grastate.dat means a clean shutdown and takes precedence over a recovery (row B11). A seqno of -1
+ * gives no information (docs/services.md#galera-facts).
+ */
 export function positionOf(node: SeenNode, recovery: GaleraRecoveryFacts | undefined): Position {
   if (isFresh(node)) return {kind: 'empty'};
   const {grastate} = node.facts;
@@ -28,7 +31,7 @@ export function positionOf(node: SeenNode, recovery: GaleraRecoveryFacts | undef
   const recovered = recovery?.recovered ?? null;
   if (recovered === null) return {kind: 'unknown'};
   if (recovered.kind === 'error') return {kind: 'failed', why: recovered.why};
-  // Zero uuid: a transfer that did not end, or an inconsistency: no data that anybody could lead with.
+  // A zero UUID results from an interrupted transfer or an inconsistency. Such data cannot be bootstrapped.
   if (recovered.uuid === zeroUuid || recovered.seqno < 0n) return {kind: 'empty'};
   return {kind: 'known', uuid: recovered.uuid, seqno: recovered.seqno, by: 'recovery'};
 }
@@ -37,7 +40,7 @@ export function recoveryOf(snapshot: Snapshot, host: HostName): GaleraRecoveryFa
   return seenValue(readingOf(snapshot, 'galeraRecovery', host));
 }
 
-/** grastate.dat says that it left last. The flag of a node without a history proves nothing. */
+/** grastate.dat has safe_to_bootstrap: 1. The flag is ignored on a node without a state UUID. */
 export function claimsLastOut({facts}: SeenNode): boolean {
   const {grastate} = facts;
   return (
@@ -45,12 +48,12 @@ export function claimsLastOut({facts}: SeenNode): boolean {
   );
 }
 
-/** grastate.dat is missing, empty or cut off: Galera reads all three alike, and only the data can say whose they are. */
+/** grastate.dat is missing, empty or truncated. Only a recovery can then determine the state UUID. */
 export function lacksState({facts}: SeenNode): boolean {
   return facts.grastate === null || facts.grastate === 'malformed';
 }
 
-/** Galera took the history out of its file: it died within a change of definitions or a transfer, or was voted inconsistent. */
+/** Galera zeroed the UUID in grastate.dat: the node crashed during DDL or a state transfer, or was voted out. */
 export function isDamaged({facts: {grastate}}: SeenNode): boolean {
   return grastate !== null && grastate !== 'malformed' && grastate.uuid === zeroUuid;
 }

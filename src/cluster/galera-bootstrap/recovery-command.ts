@@ -1,10 +1,10 @@
-// The command line that brings a Galera without a Primary component back, as `status` and `start` print it.
+// The command line that recovers Galera when it has no Primary component, as `status` and `start` print it.
 
 import {caseOf} from './bootstrap-case.ts';
 import type {GaleraEvidence} from './evidence.ts';
 import {unseenFindings} from './findings.ts';
 
-/** `bootstrap-galera`, with each override that it needs for the controllers that were not seen. */
+/** `bootstrap-galera` with the overrides that it needs for the unreachable controllers. */
 export function recoveryCommand(evidence: readonly GaleraEvidence[]): string {
   const overrides = unseenFindings(caseOf(evidence, '')).map(({code, where}) =>
     where === 'cluster' ? `--override ${code}` : `--override ${code}:${where}`,

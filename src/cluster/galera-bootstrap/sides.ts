@@ -6,8 +6,8 @@ import {historyOf, isPrimary} from './evidence.ts';
 export type Side = {readonly uuid: string; readonly nodes: readonly SeenNode[]};
 
 /**
- * The clusters that serve writes. Two that were bootstrapped from one history have the same uuid and different rows
- * (TwoPrimariesSameHistory, docs/services.md#galera-thresholds): only their lists of members tell them apart.
+ * The clusters that accept writes. Two that were bootstrapped from the same data have the same UUID but diverge
+ * (TwoPrimariesSameHistory, docs/services.md#galera-thresholds). Only their member lists distinguish them.
  */
 export function primarySides(seen: readonly SeenNode[]): readonly Side[] {
   return seen
@@ -19,14 +19,17 @@ export function primarySides(seen: readonly SeenNode[]): readonly Side[] {
     }, []);
 }
 
-/** One shared member is enough: while somebody joins or leaves, the lists differ for a moment. A list that is not complete tells nothing. */
+/**
+ * One shared member is enough, because the lists differ briefly while a node joins or leaves. An incomplete list is no
+ * evidence of a split.
+ */
 function areTogether(a: SeenNode, b: SeenNode): boolean {
   if ((historyOf(a.facts) ?? '') !== (historyOf(b.facts) ?? '')) return false;
   const [ours, theirs] = [membersOf(a), membersOf(b)];
   return ours === undefined || theirs === undefined || ours.some((member) => theirs.includes(member));
 }
 
-/** An arbitrator's entry is empty; `AUTO` is a member that has not told its address yet. */
+/** An arbitrator's entry is empty. `AUTO` is a member that has not announced its address yet. */
 function membersOf({facts}: SeenNode): readonly string[] | undefined {
   const members = (facts.status?.['wsrep_incoming_addresses'] ?? '').split(',').map((entry) => entry.trim());
   const named = members.filter((entry) => entry !== '');

@@ -7,7 +7,10 @@ import type {BootstrapDecision} from './decision.ts';
 import {isStarting, isUp, type SeenNode, stateOf} from './evidence.ts';
 import {galeraFinding, unseenFindings} from './findings.ts';
 
-/** A server without a saved view gives up after 30 s (pc.wait_prim_timeout). Servers with the same view meet within seconds. */
+/**
+ * A server without a saved view gives up after 30 s (pc.wait_prim_timeout). Servers with the same view meet within
+ * seconds.
+ */
 export const startWindowSeconds = 60;
 
 /** A server in a state transfer, or one that hangs after its start, is never stopped: that could cost its data. */
@@ -15,7 +18,7 @@ export function decideStarting(given: BootstrapCase): BootstrapDecision | undefi
   const busy = given.seen.filter(({facts}) => isUp(facts) && (facts.status === null || facts.process === 'sst'));
   if (busy.length === 0) return undefined;
   const {blockers} = applyOverrides(unseenFindings(given), given.overrides);
-  const undecided = busy.filter((node) => !waitsInVain(node, given));
+  const undecided = busy.filter((node) => !waitsForever(node, given));
   const stuck = undecided.filter((node) => !hasJustStarted(node, given));
   if (blockers.length > 0 || stuck.length > 0) {
     const findings = stuck.map(({host, facts}) => galeraFinding('GaleraBootstrapBusy', host, {state: stateOf(facts)}));
@@ -35,19 +38,22 @@ function hasJustStarted({host, facts}: SeenNode, {recovery}: BootstrapCase): boo
 }
 
 /**
- * A server that starts with a saved view waits for exactly the members of that view, without a time limit and before it opens its data
- * (seen with Galera 26.4.23). Galera restores the component only if all of them are present and have saved the same view.
+ * A server that starts with a saved view waits for exactly the members of that view, without a time limit and before it
+ * opens its data (seen with Galera 26.4.23). Galera restores the component only if all of them are present and have
+ * saved the same view.
  */
-function waitsInVain({host, facts}: SeenNode, given: BootstrapCase): boolean {
+function waitsForever({host, facts}: SeenNode, given: BootstrapCase): boolean {
   const {savedView, serverAgeSeconds = 0} = given.recovery[host] ?? {};
   const savedMembers = savedView?.members.length ?? 0;
   // `deactivating`: a stop was requested, and it ignores SIGTERM while it waits.
   const isWaiting = facts.process === 'running' && ['activating', 'deactivating'].includes(facts.unit.active);
-  // An arbitrator that has lost its state comes back under a new identity, so the saved view may count more members than there are servers.
+  // An arbitrator that has lost its state comes back under a new identity, so the saved view may count more members
+  // than there are servers.
   const running = given.seen.filter((other) => isUp(other.facts)).length;
   const memberIsMissing = running < Math.max(given.hosts.length, savedMembers);
   const viewsDiffer = savedViewIds(given).length > 1;
-  // A server whose gvwstate.dat is torn has no readable view and waits forever too. One whose view names only itself does not wait.
+  // A server whose gvwstate.dat is torn has no readable view and waits forever too. One whose view names only itself
+  // does not wait.
   const isOverdue = serverAgeSeconds >= startWindowSeconds && savedMembers !== 1;
   return isWaiting && (isOverdue || (savedMembers > 1 && (memberIsMissing || viewsDiffer)));
 }
