@@ -6,9 +6,9 @@ export type {Exchange, ReadCommand} from './read-command.ts'; // FORWARD
 export type Argv = readonly [string, ...string[]];
 
 /** Quotes one argument so that a POSIX shell passes it on unchanged. */
-export function quoteWord(word: string): string {
-  if (word !== '' && /^[A-Za-z0-9_@%+=:,./-]+$/.test(word)) return word;
-  return `'${word.replaceAll("'", `'\\''`)}'`;
+export function quoteWord(argument: string): string {
+  if (argument !== '' && /^[A-Za-z0-9_@%+=:,./-]+$/.test(argument)) return argument;
+  return `'${argument.replaceAll("'", `'\\''`)}'`;
 }
 
 /** Builds a command line that a POSIX shell splits back into exactly this argv. SSH can carry only a command line. */

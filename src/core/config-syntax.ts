@@ -1,14 +1,14 @@
 // Removes comments and quotes when a line of a service's configuration file is parsed.
 
 /** The line up to the first comment character that is neither quoted nor escaped with a backslash. */
-export function withoutComment(line: string, marks: string, quotes = `"'`): string {
-  let open = '';
+export function withoutComment(line: string, commentCharacters: string, quotes = `"'`): string {
+  let openQuote = '';
   for (let at = 0; at < line.length; at += 1) {
     const char = line.charAt(at);
     if (char === '\\') at += 1;
-    else if (char === open) open = '';
-    else if (open === '' && quotes.includes(char)) open = char;
-    else if (open === '' && marks.includes(char)) return line.slice(0, at);
+    else if (char === openQuote) openQuote = '';
+    else if (openQuote === '' && quotes.includes(char)) openQuote = char;
+    else if (openQuote === '' && commentCharacters.includes(char)) return line.slice(0, at);
   }
   return line;
 }

@@ -1,6 +1,6 @@
 // The supported distributions, with their package names, their unit names and the versions in their archives.
 
-import {type Program, tooOld, type Versions, versionsOn} from './capabilities.ts';
+import {type Program, tooOld, type Versions, versionsOnHost} from './capabilities.ts';
 import type {SurveyFacts} from './facts/survey.ts';
 import {isAtLeast} from './package-version.ts';
 
@@ -101,7 +101,7 @@ const units: Distribution['units'] = {
 };
 
 /** This entry also supplies the defaults for releases that are not listed. */
-const newest: Distribution = {
+const newestDistribution: Distribution = {
   id: 'debian-13',
   title: 'Debian 13',
   codename: 'trixie',
@@ -118,7 +118,7 @@ const newest: Distribution = {
 };
 
 const distributions: readonly Distribution[] = [
-  newest,
+  newestDistribution,
   {
     id: 'debian-12',
     title: 'Debian 12',
@@ -219,7 +219,7 @@ const distributions: readonly Distribution[] = [
  * Packages that were split off from another one, with the first version that has them. Older archives lack these names,
  * and apt installs nothing if even one name is unknown.
  */
-const splitOff: Readonly<Record<string, {readonly program: Program; readonly from: string}>> = {
+const splitPackages: Readonly<Record<string, {readonly program: Program; readonly from: string}>> = {
   'glusterfs-cli': {program: 'glusterfs', from: '9.3'},
   'mariadb-server-galera': {program: 'mariadb', from: '12.3'},
   'slurm-wlm-mysql-plugin': {program: 'slurm', from: '22.05.7'},
@@ -239,22 +239,22 @@ export const supportedTitles: readonly string[] = distributions
 export function distributionOf(survey: SurveyFacts): Distribution | undefined {
   const {os, offered} = survey;
   const id = `${os.id}-${os.version}`;
-  const isReadable = ['debian', 'ubuntu'].includes(os.id) && offered?.['keepalived'] !== undefined;
-  const unlisted = {...newest, id, title: `${os.id} ${os.version || os.codename}`, codename: os.codename};
-  const row = distributions.find((each) => each.id === id) ?? (isReadable ? unlisted : undefined);
+  const hasPackageLists = ['debian', 'ubuntu'].includes(os.id) && offered?.['keepalived'] !== undefined;
+  const unlisted = {...newestDistribution, id, title: `${os.id} ${os.version || os.codename}`, codename: os.codename};
+  const row = distributions.find((each) => each.id === id) ?? (hasPackageLists ? unlisted : undefined);
   if (row === undefined) return undefined;
-  const versions = versionsOn(survey, row.versions);
-  const isThere = (name: string): boolean => {
-    const part = splitOff[name];
-    if (part === undefined || survey.packages[name] !== undefined) return true;
+  const versions = versionsOnHost(survey, row.versions);
+  const isAvailable = (name: string): boolean => {
+    const splitPackage = splitPackages[name];
+    if (splitPackage === undefined || survey.packages[name] !== undefined) return true;
     // The host's own package lists are more reliable than the table.
-    return offered != null ? offered[name] !== undefined : isAtLeast(versions[part.program], part.from);
+    return offered != null ? offered[name] !== undefined : isAtLeast(versions[splitPackage.program], splitPackage.from);
   };
   const {glusterfs, slurmController, mariadb} = row.packages;
   const split = {
-    glusterfs: glusterfs.filter(isThere),
-    slurmController: slurmController.filter(isThere),
-    mariadb: mariadb.filter(isThere),
+    glusterfs: glusterfs.filter(isAvailable),
+    slurmController: slurmController.filter(isAvailable),
+    mariadb: mariadb.filter(isAvailable),
   };
   return {...row, versions, packages: {...row.packages, ...split}};
 }
@@ -270,7 +270,7 @@ export const packageGroups: readonly (readonly string[])[] = Object.values(packa
 
 /** Whether an archive counts as complete without this package. */
 export function isOptionalPackage(name: string): boolean {
-  return name in splitOff || [...packages.valkey, ...packages.redis, ...packages.grafana].includes(name);
+  return name in splitPackages || [...packages.valkey, ...packages.redis, ...packages.grafana].includes(name);
 }
 
 /** Converts an architecture name of Node.js or `uname -m` to Debian's name. */
@@ -283,12 +283,12 @@ export function isPackageName(name: string): boolean {
   return /^[a-z0-9][a-z0-9+.-]+$/.test(name);
 }
 
-const successions = [
+const upgradePaths = [
   ['bullseye', 'bookworm', 'trixie', 'forky'],
   ['focal', 'jammy', 'noble', 'resolute'],
 ];
 
 /** The code name of the only release that can be upgraded directly to the given one. */
 export function releaseBefore(codename: string): string | undefined {
-  return successions.map((line) => line[line.indexOf(codename) - 1]).find((each) => each !== undefined);
+  return upgradePaths.map((line) => line[line.indexOf(codename) - 1]).find((each) => each !== undefined);
 }

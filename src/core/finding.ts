@@ -4,7 +4,7 @@
 import type {FindingMessages} from '../text/findings.ts';
 import {compareLevels, type FindingLevel} from './level.ts';
 import type {Params} from './message.ts';
-import type {Holes} from './message-catalogue.ts';
+import type {Placeholders} from './message-catalogue.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
 
@@ -26,23 +26,26 @@ export type Evidence = {
  */
 export type FindingCode = keyof FindingMessages;
 
-type OpenHoles<Code extends FindingCode, Given> = Exclude<Holes<FindingMessages[Code]['en']>, 'host' | Given>;
+type OpenPlaceholders<Code extends FindingCode, Given> = Exclude<
+  Placeholders<FindingMessages[Code]['en']>,
+  'host' | Given
+>;
 
 /**
  * The values for the placeholders of the code's message. `{host}` is always filled from `where`. `Given` names the
  * placeholders that a helper function fills itself.
  */
 export type FindingParams<Code extends FindingCode, Given = never> = Params &
-  Readonly<Record<OpenHoles<Code, Given>, Params[string]>>;
+  Readonly<Record<OpenPlaceholders<Code, Given>, Params[string]>>;
 
 /** The same values as a last argument, which is optional if the message has no open placeholder. */
-export type FindingArgs<Code extends FindingCode, Given = never> = [OpenHoles<Code, Given>] extends [never]
+export type FindingArgs<Code extends FindingCode, Given = never> = [OpenPlaceholders<Code, Given>] extends [never]
   ? [params?: Params]
   : [params: FindingParams<Code, Given>];
 
 /** The codes whose messages need only the placeholders in `Given`. */
 export type CodeWith<Given> = {
-  [Code in FindingCode]: [OpenHoles<Code, Given>] extends [never] ? Code : never;
+  [Code in FindingCode]: [OpenPlaceholders<Code, Given>] extends [never] ? Code : never;
 }[FindingCode];
 
 /** A code together with the parameters that its message needs. */
@@ -50,9 +53,9 @@ export type Statement<Given = never> = {
   [Code in FindingCode]: {readonly code: Code; readonly params: FindingParams<Code, Given>};
 }[FindingCode];
 
-export type Finding = Statement & Circumstances;
+export type Finding = Statement & FindingContext;
 
-type Circumstances = {
+type FindingContext = {
   readonly level: FindingLevel;
   readonly where: HostName | 'cluster';
   readonly service?: ServiceId;
@@ -71,7 +74,7 @@ type Circumstances = {
  * Skips the type check of the parameters. Use it only for stored findings, and in helpers whose own arguments are
  * already checked against the code.
  */
-export function asFinding(finding: {readonly code: string; readonly params: Params} & Circumstances): Finding {
+export function asFinding(finding: {readonly code: string; readonly params: Params} & FindingContext): Finding {
   return finding as Finding;
 }
 
@@ -84,9 +87,9 @@ export function sortFindings(findings: readonly Finding[]): readonly Finding[] {
 
 /** Identifies a finding across snapshots by its code, its host and the object that it concerns. */
 export function keyOf({code, where, params}: Pick<Finding, 'code' | 'where' | 'params'>): string {
-  const about =
+  const subject =
     params['service'] ?? params['name'] ?? params['path'] ?? (code.startsWith('Unit') ? params['unit'] : undefined);
-  return about === undefined ? `${code}@${where}` : `${code}@${where}:${about}`;
+  return subject === undefined ? `${code}@${where}` : `${code}@${where}:${subject}`;
 }
 
 /**
@@ -99,14 +102,14 @@ export function isOverridden({code, where, overridable}: Finding, overrides: rea
   return overrides.includes(`${code}:${where}`) || (where === 'cluster' && overrides.includes(code));
 }
 
-export type Overridden = {
+export type OverrideResult = {
   /** The findings that still block the action. */
   readonly blockers: readonly Finding[];
   /** The findings that the operator overrode. The plan repeats them as warnings. */
   readonly accepted: readonly Finding[];
 };
 
-export function applyOverrides(findings: readonly Finding[], overrides: readonly string[]): Overridden {
+export function applyOverrides(findings: readonly Finding[], overrides: readonly string[]): OverrideResult {
   const accepted = findings.filter((finding) => isOverridden(finding, overrides));
   return {blockers: findings.filter((finding) => !accepted.includes(finding)), accepted};
 }

@@ -12,7 +12,9 @@ export const recoveryConfigFile = `${recoverySettingsDirectory}/cluster.json`;
 export const recoveryKeyFile = `${recoverySettingsDirectory}/key`;
 
 export const recoveryStateDirectory = '/var/lib/hpcha/galera-recovery';
-/** Holds one empty file, named after the candidate, from the start of a bootstrap until this host's server has started. */
+/**
+ * Holds one empty file, named after the candidate, from the start of a bootstrap until this host's server has started.
+ */
 export const candidateDirectory = `${recoveryStateDirectory}/candidate`;
 /** Exists while a run of this host may hold the cluster lock. It survives a power failure. */
 export const runInProgressFile = `${recoveryStateDirectory}/run-in-progress`;

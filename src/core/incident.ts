@@ -75,8 +75,8 @@ export function alarmsBetween(before: readonly Incident[], after: readonly Incid
 export const retainedIncidents = 200;
 
 /** Merges the confirmed incidents among the updates into `known`, newest first. */
-export function withIncidents(known: readonly Incident[], news: readonly Incident[]): readonly Incident[] {
-  const fresh = news.filter((each) => each.confirmed && !known.includes(each));
+export function withIncidents(known: readonly Incident[], updates: readonly Incident[]): readonly Incident[] {
+  const fresh = updates.filter((each) => each.confirmed && !known.includes(each));
   if (fresh.length === 0) return known;
   const byId = new Map([...known, ...fresh].map((each) => [each.id, each]));
   return [...byId.values()].sort((a, b) => b.since - a.since).slice(0, retainedIncidents);

@@ -5,14 +5,14 @@
  * length.
  */
 export function addressBlocks(addresses: readonly string[]): readonly string[] {
-  const numbers = [...new Set(addresses)].map(numberOf).sort((a, b) => a - b);
+  const numbers = [...new Set(addresses)].map(addressToNumber).sort((a, b) => a - b);
   const blocks: string[] = [];
   let covered = 0;
   for (const [index, first] of numbers.entries()) {
     if (index < covered) continue;
     let size = 1;
     while (first % (size * 2) === 0 && numbers[index + size * 2 - 1] === first + size * 2 - 1) size *= 2;
-    const address = addressOf(first);
+    const address = numberToAddress(first);
     blocks.push(size === 1 ? address : `${address}/${32 - Math.log2(size)}`);
     covered = index + size;
   }
@@ -23,22 +23,22 @@ export function addressBlocks(addresses: readonly string[]): readonly string[] {
  * The addresses themselves or, if there are too many, the narrowest patterns such as `10.0.3.*` that stay within the
  * limit.
  */
-export function addressPatterns(addresses: readonly string[], most: number): readonly string[] {
-  const patterns = (retained: number) => [
-    ...new Set(addresses.map((each) => [...each.split('.').slice(0, retained), '*'].slice(0, 4).join('.'))),
+export function addressPatterns(addresses: readonly string[], maxPatterns: number): readonly string[] {
+  const patterns = (octets: number) => [
+    ...new Set(addresses.map((each) => [...each.split('.').slice(0, octets), '*'].slice(0, 4).join('.'))),
   ];
-  return [4, 3, 2, 1].map(patterns).find((list) => list.length <= most) ?? ['*'];
+  return [4, 3, 2, 1].map(patterns).find((list) => list.length <= maxPatterns) ?? ['*'];
 }
 
 /** Adds `count` to an address. */
 export function addressAfter(address: string, count: number): string {
-  return addressOf(numberOf(address) + count);
+  return numberToAddress(addressToNumber(address) + count);
 }
 
-function numberOf(address: string): number {
+function addressToNumber(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-function addressOf(number: number): string {
+function numberToAddress(number: number): string {
   return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
 }

@@ -7,7 +7,7 @@ import {isText, Phrase} from './message.ts';
  * The suffix for Korean members, as in `"title": "stop nginx", "title#ko": "…"`. OpenID Connect tags its claims in the
  * same way. A reader that knows only English can ignore these members.
  */
-const tag = '#ko';
+const koreanSuffix = '#ko';
 
 /** Like `JSON.stringify`, but keeps both languages of every phrase. */
 export function storedJson(value: unknown, indent?: number): string {
@@ -44,28 +44,29 @@ export function withKorean(value: unknown): unknown {
   if (!isRecord(value) || !Object.values(value).some(holdsPhrase)) return value;
   const tagged = Object.entries(value)
     .filter(([, member]) => holdsPhrase(member))
-    .map(([name, member]) => [name + tag, koreanOf(member)]);
+    .map(([name, member]) => [name + koreanSuffix, koreanTexts(member)]);
   return {...value, ...Object.fromEntries(tagged)};
 }
 
 /** Restores the phrases of one object. Use it in a custom reviver. */
 export function withPhrases(value: unknown): unknown {
-  return isRecord(value) ? phrasedMembers(value) : value;
+  return isRecord(value) ? restorePhraseMembers(value) : value;
 }
 
-export function phrasedMembers(value: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  const isTagged = (name: string): boolean => name.endsWith(tag) && Object.hasOwn(value, name.slice(0, -tag.length));
+export function restorePhraseMembers(value: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  const isTagged = (name: string): boolean =>
+    name.endsWith(koreanSuffix) && Object.hasOwn(value, name.slice(0, -koreanSuffix.length));
   if (!Object.keys(value).some(isTagged)) return value;
   return Object.fromEntries(
     Object.entries(value)
       .filter(([name]) => !isTagged(name))
-      .map(([name, member]) => [name, paired(member, value[name + tag])]),
+      .map(([name, member]) => [name, pairWithKorean(member, value[name + koreanSuffix])]),
   );
 }
 
 /** Whether the JSON text contains a phrase. */
 export function hasKorean(json: string): boolean {
-  return json.includes(`${tag}"`);
+  return json.includes(`${koreanSuffix}"`);
 }
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -78,11 +79,12 @@ export function holdsPhrase(value: unknown): boolean {
 }
 
 /** Arrays keep their shape, with null for each element that is not a phrase. */
-function koreanOf(value: unknown): unknown {
-  return Array.isArray(value) ? value.map(koreanOf) : value instanceof Phrase ? value.ko : null;
+function koreanTexts(value: unknown): unknown {
+  return Array.isArray(value) ? value.map(koreanTexts) : value instanceof Phrase ? value.ko : null;
 }
 
-function paired(english: unknown, korean: unknown): unknown {
-  if (Array.isArray(english) && Array.isArray(korean)) return english.map((each, at) => paired(each, korean[at]));
+function pairWithKorean(english: unknown, korean: unknown): unknown {
+  if (Array.isArray(english) && Array.isArray(korean))
+    return english.map((each, at) => pairWithKorean(each, korean[at]));
   return isText(english) && typeof korean === 'string' ? new Phrase(String(english), korean) : english;
 }

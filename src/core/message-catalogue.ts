@@ -3,24 +3,29 @@
 
 import {fill, type Language, type Messages, type Params, Phrase} from './message.ts';
 
-export type Holes<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Holes<Rest> : never;
-type IfSameHoles<En, Ko, Then> = [Holes<En>, Holes<Ko>] extends [Holes<Ko>, Holes<En>] ? Then : never;
+export type Placeholders<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Placeholders<Rest> : never;
+type IfSamePlaceholders<En, Ko, Then> = [Placeholders<En>, Placeholders<Ko>] extends [
+  Placeholders<Ko>,
+  Placeholders<En>,
+]
+  ? Then
+  : never;
 
 /** The remaining arguments of a call: a value for each placeholder of the template. */
-export type ParamsOf<Template> = [Holes<Template>] extends [never]
+export type ParamsOf<Template> = [Placeholders<Template>] extends [never]
   ? [Params?]
-  : [Params & Readonly<Record<Holes<Template>, Params[string]>>];
+  : [Params & Readonly<Record<Placeholders<Template>, Params[string]>>];
 
 /** Type-checks a catalogue that is keyed by ID, and returns it unchanged. */
 export function defineMessages<const Table extends Messages>(
-  table: Table & {readonly [Id in keyof Table]: IfSameHoles<Table[Id]['en'], Table[Id]['ko'], Table[Id]>},
+  table: Table & {readonly [Id in keyof Table]: IfSamePlaceholders<Table[Id]['en'], Table[Id]['ko'], Table[Id]>},
 ): Table {
   return table;
 }
 
 /** Type-checks a catalogue that is keyed by ID, and returns a function that renders one of its texts. */
 export function defineTexts<const Table extends Messages>(
-  table: Table & {readonly [Id in keyof Table]: IfSameHoles<Table[Id]['en'], Table[Id]['ko'], Table[Id]>},
+  table: Table & {readonly [Id in keyof Table]: IfSamePlaceholders<Table[Id]['en'], Table[Id]['ko'], Table[Id]>},
 ) {
   return <Id extends keyof Table & string>(
     language: Language,
@@ -37,13 +42,13 @@ export function defineTexts<const Table extends Messages>(
  * a function, so that a command that prints no Korean never builds it.
  */
 export function definePhrases<const Table extends Readonly<Record<string, string>>>(
-  table: () => Table & {readonly [En in keyof Table]: IfSameHoles<En, Table[En], Table[En]>},
+  table: () => Table & {readonly [En in keyof Table]: IfSamePlaceholders<En, Table[En], Table[En]>},
 ): () => Table {
   return table;
 }
 
 /** Bounds the cache, because `phraseOf` also receives IDs that are in no catalogue. */
-const mostIds = 5_000;
+const maxCachedIds = 5_000;
 
 /** Returns the functions that create phrases from a catalogue, and `phrases()`, which builds the catalogue once. */
 export function phraseMaker<Table extends Readonly<Record<string, string>>>(catalogue: () => Table) {
@@ -52,20 +57,20 @@ export function phraseMaker<Table extends Readonly<Record<string, string>>>(cata
     built ??= catalogue();
     return built;
   };
-  const koreanOf = (id: string): string => (Object.hasOwn(phrases(), id) ? phrases()[id] : undefined) ?? id;
+  const koreanTemplate = (id: string): string => (Object.hasOwn(phrases(), id) ? phrases()[id] : undefined) ?? id;
   // Recent phrases are cached, because a plan repeats the same few titles for up to ten thousand hosts.
-  const newest = new Map<string, readonly {readonly params: Params; readonly phrase: Phrase}[]>();
+  const recentPhrases = new Map<string, readonly {readonly params: Params; readonly phrase: Phrase}[]>();
   /**
    * For an ID that is known only at run time, such as a message from a zod schema. An ID that is not in the catalogue
    * is the same in both languages.
    */
-  const phraseOf = (id: string, params: Params = none): Phrase => {
-    const before = newest.get(id) ?? [];
-    for (const each of before) if (areSame(each.params, params)) return each.phrase;
-    const inKorean = (): string => fill({en: id, ko: koreanOf(id)}, 'ko', params);
+  const phraseOf = (id: string, params: Params = noParams): Phrase => {
+    const before = recentPhrases.get(id) ?? [];
+    for (const each of before) if (areParamsEqual(each.params, params)) return each.phrase;
+    const inKorean = (): string => fill({en: id, ko: koreanTemplate(id)}, 'ko', params);
     const phrase = new Phrase(fill({en: id, ko: id}, 'en', params), inKorean);
-    if (newest.size > mostIds) newest.clear();
-    newest.set(id, [{params, phrase}, ...before.slice(0, 15)]);
+    if (recentPhrases.size > maxCachedIds) recentPhrases.clear();
+    recentPhrases.set(id, [{params, phrase}, ...before.slice(0, 15)]);
     return phrase;
   };
   /**
@@ -76,9 +81,9 @@ export function phraseMaker<Table extends Readonly<Record<string, string>>>(cata
   return {t, phraseOf, phrases};
 }
 
-const none: Params = {};
+const noParams: Params = {};
 
-function areSame(one: Params, other: Params): boolean {
+function areParamsEqual(one: Params, other: Params): boolean {
   for (const name in one) if (one[name] !== other[name]) return false;
   for (const name in other) if (!(name in one)) return false;
   return true;

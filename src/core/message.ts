@@ -65,11 +65,11 @@ export function joinTexts(parts: readonly Text[], separator = ''): Text {
 }
 
 /** A tag for templates that contain only punctuation, as in concat`${host}: ${why}`. */
-export function concat(signs: TemplateStringsArray, ...parts: readonly (Text | number)[]): Text {
+export function concat(literals: TemplateStringsArray, ...parts: readonly (Text | number)[]): Text {
   return joinTexts(
-    signs.flatMap((sign, index) => {
+    literals.flatMap((literal, index) => {
       const part = parts[index] ?? '';
-      return [sign, typeof part === 'number' ? String(part) : part];
+      return [literal, typeof part === 'number' ? String(part) : part];
     }),
   );
 }
@@ -88,8 +88,8 @@ export function firstLine(text: Text): Text {
  * noticed.
  */
 export function fill(message: Message, language: Language, params: Params = {}): string {
-  const filled = message[language].replace(/\{(\w+)\}/g, (hole, name: string) => {
-    const value = params[name] ?? hole;
+  const filled = message[language].replace(/\{(\w+)\}/g, (placeholder, name: string) => {
+    const value = params[name] ?? placeholder;
     return typeof value === 'number' ? String(value) : translate(value, language);
   });
   return language === 'ko' ? withParticles(filled) : filled;

@@ -13,7 +13,7 @@ export {Permit} from './permit.ts'; // FORWARD
  * `/var/lib/hpcha/pending/NAME` on the host. A `restart` operation acts only while its marker exists, and removes it
  * after its checks have passed. A run that dies between a change and its restart therefore cannot lose the restart.
  */
-export type MarkName = string;
+export type RestartMarkerName = string;
 
 /** A file whose entire content hpcha-tui manages. */
 export type ManagedFile = {
@@ -32,7 +32,7 @@ export type FileOperation = ManagedFile & {
    * go through the daemon's protocol.
    */
   readonly seed?: boolean;
-  readonly marks?: readonly MarkName[];
+  readonly marks?: readonly RestartMarkerName[];
 };
 
 /**
@@ -41,7 +41,7 @@ export type FileOperation = ManagedFile & {
  */
 export type FilesOperation = {
   readonly kind: 'files';
-  readonly files: readonly (ManagedFile & {readonly marks: readonly MarkName[]})[];
+  readonly files: readonly (ManagedFile & {readonly marks: readonly RestartMarkerName[]})[];
 };
 
 /** The lines between `# BEGIN hpcha NAME` and `# END hpcha NAME`. The rest of the file is left untouched. */
@@ -50,7 +50,7 @@ export type BlockOperation = {
   readonly path: string;
   readonly name: string;
   readonly content: Content;
-  readonly marks?: readonly MarkName[];
+  readonly marks?: readonly RestartMarkerName[];
 };
 
 /**
@@ -63,7 +63,7 @@ export type LineOperation = {
   readonly match: string;
   readonly line: string;
   readonly append: boolean;
-  readonly marks?: readonly MarkName[];
+  readonly marks?: readonly RestartMarkerName[];
 };
 
 export type DirectoryOperation = {
@@ -114,7 +114,7 @@ export type UnitOperation = {
    */
   readonly masked?: 'runtime' | 'persistent' | false;
   /** The pending restarts that a fresh start makes unnecessary. */
-  readonly clears?: readonly MarkName[];
+  readonly clears?: readonly RestartMarkerName[];
 };
 
 /** Restarts or reloads the unit if its restart marker exists, and otherwise does nothing. */
@@ -126,7 +126,7 @@ export type RestartOperation = {
    * the target as active regardless.
    */
   readonly members?: readonly string[];
-  readonly mark: MarkName;
+  readonly mark: RestartMarkerName;
   readonly how: 'restart' | 'reload';
 };
 
@@ -179,7 +179,7 @@ export type ExecOperation = {
   /** The account that runs the command, such as 'mysql'. The default is root. */
   readonly user?: string;
   readonly unless: {readonly argv: Argv; readonly expect: Expectation};
-  readonly marks?: readonly MarkName[];
+  readonly marks?: readonly RestartMarkerName[];
   /**
    * The last lines of output are shown to the operator as the result. Without this flag they are shown only on failure.
    */
@@ -218,7 +218,11 @@ export type VerifyOperation = {
  * Installs the single executable of the Runner's own build at `path`, as root with mode 0755, unless the SHA-256
  * already matches.
  */
-export type ProgramOperation = {readonly kind: 'program'; readonly path: string; readonly marks?: readonly MarkName[]};
+export type ProgramOperation = {
+  readonly kind: 'program';
+  readonly path: string;
+  readonly marks?: readonly RestartMarkerName[];
+};
 
 /**
  * Uploads a file or a directory tree from the Runner's host to `path`. A file is sent if its size, modification time or

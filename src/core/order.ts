@@ -13,7 +13,7 @@ export type Order = {readonly service: ServiceId; readonly action: string};
  */
 export const ordersFolder = '/run/hpcha/ordered';
 
-const namesOfService: readonly (readonly [ServiceId, RegExp])[] = [
+const serviceNamePatterns: readonly (readonly [ServiceId, RegExp])[] = [
   ['glusterfs', /gluster|brick|\.mount\b/],
   ['mariadb', /mariadb|galera|garb|split-brain/],
   ['redis', /redis/],
@@ -24,14 +24,14 @@ const namesOfService: readonly (readonly [ServiceId, RegExp])[] = [
 
 /** The service that a unit, a stage or an action is named after. */
 export function serviceNamedIn(name: string): ServiceId | undefined {
-  return namesOfService.find(([, pattern]) => pattern.test(name))?.[0];
+  return serviceNamePatterns.find(([, pattern]) => pattern.test(name))?.[0];
 }
 
 /**
  * The change that a step announces if it has work to do, or undefined if no service can be affected. A drill announces
  * nothing, because its fault must be detected like a real one.
  */
-export function orderOf({action}: Pick<Plan, 'action'>, {operation, stage}: Step): Order | undefined {
+export function plannedChangeForStep({action}: Pick<Plan, 'action'>, {operation, stage}: Step): Order | undefined {
   if (['drill', 'test', 'backup', 'slurm-job', 'slurm-reservation', 'silence', 'test-alerts'].includes(action))
     return undefined;
   if (action === 'node' || action === 'upgrade') return {service: 'host', action};

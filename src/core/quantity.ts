@@ -86,8 +86,8 @@ export function byteProgress(done: number, total: number): string {
 }
 
 /** The first items and the number of the others: `a, b (+3)`. */
-export function fewOf(items: readonly string[], most: number): string {
-  return items.slice(0, most).join(', ') + (items.length > most ? ` (+${items.length - most})` : '');
+export function fewOf(items: readonly string[], maxItems: number): string {
+  return items.slice(0, maxItems).join(', ') + (items.length > maxItems ? ` (+${items.length - maxItems})` : '');
 }
 
 /** `2026-12-26 07:30:00` in UTC, from milliseconds since 1970. */

@@ -12,31 +12,31 @@ type Value = string | number;
  */
 const unwritable = /[\p{Cc}\uE000\uE001]/u;
 
-function plain(value: Value, file: string): string {
+function printableText(value: Value, file: string): string {
   const text = String(value);
   if (unwritable.test(text)) throw new Error(`a value holds a character that ${file} cannot carry`);
   return text;
 }
 
-function refuse(text: string, pattern: RegExp, file: string): string {
+function rejectIfMatches(text: string, pattern: RegExp, file: string): string {
   if (text === '' || pattern.test(text)) throw new Error(`${file} cannot carry ${JSON.stringify(text)}`);
   return text;
 }
 
 /** Always adds single quotes, for the places where deployed files have always had them. */
 function shellQuoted(value: Value): string {
-  return `'${plain(value, 'a shell program').replaceAll("'", `'\\''`)}'`;
+  return `'${printableText(value, 'a shell program').replaceAll("'", `'\\''`)}'`;
 }
 
 /** One argument for sh or bash (POSIX, Shell Command Language, 2.2 Quoting). */
 function shell(value: Value): string {
-  const text = plain(value, 'a shell program');
+  const text = printableText(value, 'a shell program');
   return /^$|^[#~]|[:=]~|[\s|&;<>()$`\\"'*?[\]{}!]/u.test(text) ? shellQuoted(text) : text;
 }
 
 /** A value inside a string that the template puts in double quotes. */
 function shellWithin(value: Value): string {
-  return plain(value, 'a shell program').replaceAll(/[\\"$`]/g, '\\$&');
+  return printableText(value, 'a shell program').replaceAll(/[\\"$`]/g, '\\$&');
 }
 
 /**
@@ -44,8 +44,8 @@ function shellWithin(value: Value): string {
  * (systemd.unit(5)).
  */
 function unitLine(value: Value): string {
-  const text = plain(value, 'a unit of systemd');
-  return refuse(text, /^\s|[\s\\]$/u, 'a line of a unit').replaceAll('%', '%%');
+  const text = printableText(value, 'a unit of systemd');
+  return rejectIfMatches(text, /^\s|[\s\\]$/u, 'a line of a unit').replaceAll('%', '%%');
 }
 
 /**
@@ -53,7 +53,7 @@ function unitLine(value: Value): string {
  * Quoting).
  */
 function unitWord(value: Value): string {
-  const text = plain(value, 'a unit of systemd').replaceAll('%', '%%').replaceAll('\\', '\\\\');
+  const text = printableText(value, 'a unit of systemd').replaceAll('%', '%%').replaceAll('\\', '\\\\');
   return /^$|[\s"']/u.test(text) ? `"${text.replaceAll('"', '\\"')}"` : text;
 }
 
@@ -71,41 +71,41 @@ function unitArgument(value: Value): string {
  * parse_config.c).
  */
 function slurm(value: Value): string {
-  const text = refuse(plain(value, 'slurm.conf'), /"/, 'slurm.conf').replaceAll(/[\\#]/g, '\\$&');
+  const text = rejectIfMatches(printableText(value, 'slurm.conf'), /"/, 'slurm.conf').replaceAll(/[\\#]/g, '\\$&');
   return /\s/u.test(text) ? `"${text}"` : text;
 }
 
 /** One argument in redis.conf or sentinel.conf (Redis, sdssplitargs). */
 function redis(value: Value): string {
-  const text = plain(value, 'redis.conf');
+  const text = printableText(value, 'redis.conf');
   return /^$|[\s"']/u.test(text) ? `"${text.replaceAll(/["\\]/g, '\\$&')}"` : text;
 }
 
 /** A value in a MariaDB option file, where `#` starts a comment anywhere (MariaDB, my_default.c). */
 function mariadb(value: Value): string {
-  const text = plain(value, 'an option file of MariaDB');
+  const text = printableText(value, 'an option file of MariaDB');
   return /^$|^\s|\s$|[#"'\\]/u.test(text) ? `"${text.replaceAll(/["\\]/g, '\\$&')}"` : text;
 }
 
 /** One parameter for nginx, which cannot escape a dollar sign (nginx, ngx_conf_file.c). */
 function nginx(value: Value): string {
-  const text = refuse(plain(value, 'the configuration of nginx'), /\$/, 'the configuration of nginx');
+  const text = rejectIfMatches(printableText(value, 'the configuration of nginx'), /\$/, 'the configuration of nginx');
   return /[\s;{}"'\\#]/u.test(text) ? `"${text.replaceAll(/["\\]/g, '\\$&')}"` : text;
 }
 
 /** One argument in chrony.conf, which has no quoting. */
 function chrony(value: Value): string {
-  return refuse(plain(value, 'chrony.conf'), /\s|^[!;#%]/u, 'chrony.conf');
+  return rejectIfMatches(printableText(value, 'chrony.conf'), /\s|^[!;#%]/u, 'chrony.conf');
 }
 
 /** One argument in keepalived.conf, where `!` and `#` start a comment and `$` starts a definition. */
 function keepalived(value: Value): string {
-  return refuse(plain(value, 'keepalived.conf'), /^[@~]|[\s!#$"'\\{}]/u, 'keepalived.conf');
+  return rejectIfMatches(printableText(value, 'keepalived.conf'), /^[@~]|[\s!#$"'\\{}]/u, 'keepalived.conf');
 }
 
 /** A YAML string. It is quoted if it would otherwise be null or not a valid plain scalar. */
 function yaml(value: Value): string {
-  const text = plain(value, 'a YAML file');
+  const text = printableText(value, 'a YAML file');
   return /^(|~|null)$|^[\s!&*\-?|>@`"'%#{}[\],:]|: |:$| #|\s$/iu.test(text) ? JSON.stringify(text) : text;
 }
 
@@ -114,9 +114,9 @@ function yaml(value: Value): string {
  * parsers treat as a comment.
  */
 function fstab(value: Value): string {
-  return plain(value, '/etc/fstab').replaceAll(
+  return printableText(value, '/etc/fstab').replaceAll(
     /[ \\#]/g,
-    (sign) => `\\${sign.charCodeAt(0).toString(8).padStart(3, '0')}`,
+    (character) => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`,
   );
 }
 

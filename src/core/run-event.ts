@@ -37,9 +37,9 @@ export type Actor = {readonly user: string; readonly sudoUser?: string; readonly
 /** Why a run ended before its first step or between two steps. The command line maps `code` to its exit code. */
 export type RunStop = {readonly code: ErrorCode; readonly what: Text; readonly hint?: Text};
 
-type At = {readonly at: Instant; readonly seq: number};
+type EventStamp = {readonly at: Instant; readonly seq: number};
 
-export type RunEvent = At &
+export type RunEvent = EventStamp &
   (
     | {
         readonly type: 'run-started';
@@ -98,7 +98,7 @@ export type RunEvent = At &
 
 export type RunEventOf<Type extends RunEvent['type']> = Extract<RunEvent, {type: Type}>;
 
-type WithoutAt<Event> = Event extends unknown ? Omit<Event, keyof At> : never;
+type WithoutStamp<Event> = Event extends unknown ? Omit<Event, keyof EventStamp> : never;
 
 /** An event before the run log adds its sequence number and time. */
-export type RunEventBody = WithoutAt<RunEvent>;
+export type RunEventBody = WithoutStamp<RunEvent>;

@@ -67,7 +67,7 @@ export function foldRunEvent(before: RunProgress, event: RunEvent): RunProgress 
     case 'cancel-requested':
       return {...now, cancelBy: event.by};
     case 'run-finished':
-      return {...now, counts: event.counts, finished: endOf(event)};
+      return {...now, counts: event.counts, finished: finishedState(event)};
     case 'stage-finished':
     case 'note':
     case 'heartbeat':
@@ -84,7 +84,7 @@ export function foldRunEvent(before: RunProgress, event: RunEvent): RunProgress 
 export function countsLine(counts: RunCounts): string {
   const rest = [
     ...(counts.unknown === 0 ? [] : [`${counts.unknown} unknown`]),
-    ...(counts.skipped === 0 ? [] : [`${counts.skipped} not begun`]),
+    ...(counts.skipped === 0 ? [] : [`${counts.skipped} not started`]),
   ];
   return [`${counts.changed} changed, ${counts.unchanged} unchanged, ${counts.failed} failed`, ...rest].join(', ');
 }
@@ -130,19 +130,19 @@ function finishStep(now: RunProgress, event: RunEventOf<'step-finished'>): RunPr
   return {...withStep(now, event.step, change), counts};
 }
 
-function endOf(event: RunEventOf<'run-finished'>): RunProgress['finished'] {
+function finishedState(event: RunEventOf<'run-finished'>): RunProgress['finished'] {
   return {result: event.result, tookMs: event.tookMs, account: event.account ?? null, stop: event.stop ?? null};
 }
 
 /** The JSON output for a finished or followed run. */
-export function runJson(runId: string, progress: RunProgress, gone: boolean): object {
+export function runJson(runId: string, progress: RunProgress, isRunnerGone: boolean): object {
   const {started, finished, counts, steps} = progress;
   return {
     schema: 1,
     runId,
     action: started?.plan.action ?? null,
     title: started?.plan.title ?? null,
-    result: finished?.result ?? (gone ? 'unknown' : null),
+    result: finished?.result ?? (isRunnerGone ? 'unknown' : null),
     counts,
     steps: (started?.plan.steps ?? []).map((step, index) => {
       const {id, on, title, stage} = step;

@@ -77,12 +77,12 @@ export function revealContent(content: Content, values: SecretValues): string {
       if (typeof part === 'string') return part;
       const value = values.get(part.secret);
       if (value === undefined) throw new Error(`no value for the secret "${part.secret}"`);
-      return formed(value.reveal(), part.form ?? 'plain');
+      return inForm(value.reveal(), part.form ?? 'plain');
     })
     .join('');
 }
 
-function formed(value: string, form: SecretForm): string {
+function inForm(value: string, form: SecretForm): string {
   const [kind, cluster = ''] = form.split('/');
   switch (kind) {
     case 'token-seed':

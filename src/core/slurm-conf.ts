@@ -10,8 +10,8 @@ export type SlurmLine = readonly (readonly [key: string, value: string])[];
 
 /** Comments are removed first, even inside quotes. Lines that end in a backslash are then joined. */
 export function slurmLines(text: string): readonly SlurmLine[] {
-  const bare = text.split('\n').map((line) => withoutComment(line, '#', '').trimEnd());
-  return bare
+  const uncommented = text.split('\n').map((line) => withoutComment(line, '#', '').trimEnd());
+  return uncommented
     .join('\n')
     .replaceAll('\\\n', '')
     .split('\n')

@@ -1,7 +1,7 @@
 // Expands and compresses Slurm hostlist expressions such as `n[01-02],gpu1` (Slurm, src/common/hostlist.c).
 
 /** Slurm's limit for one range (MAX_RANGE). Here it applies to the whole list. */
-const mostHosts = 65_536;
+const maxHosts = 65_536;
 
 /** `n[01-02],gpu1` → n01, n02, gpu1. */
 export function expandHosts(list: string): readonly string[] {
@@ -9,18 +9,18 @@ export function expandHosts(list: string): readonly string[] {
     .flatMap((item) =>
       item.split(/\[([\d,-]*)\]/).reduce<readonly string[]>(
         (names, part, index) => {
-          const ends = index % 2 === 0 ? [part] : part.split(',').flatMap(numbersOf);
-          return names.slice(0, Math.ceil(mostHosts / ends.length)).flatMap((name) => ends.map((end) => name + end));
+          const ends = index % 2 === 0 ? [part] : part.split(',').flatMap(expandRange);
+          return names.slice(0, Math.ceil(maxHosts / ends.length)).flatMap((name) => ends.map((end) => name + end));
         },
         [''],
       ),
     )
-    .slice(0, mostHosts);
+    .slice(0, maxHosts);
 }
 
-function numbersOf(range: string): readonly string[] {
+function expandRange(range: string): readonly string[] {
   const [from = '', to = from] = range.split('-');
-  const length = Math.min(mostHosts, Number(to) - Number(from) + 1);
+  const length = Math.min(maxHosts, Number(to) - Number(from) + 1);
   return Array.from({length}, (_, index) => String(Number(from) + index).padStart(from.length, '0'));
 }
 

@@ -31,12 +31,12 @@ export type SlurmJobId = {
   readonly step: string | null;
 };
 
-const form =
+const jobIdPattern =
   /^(?:([1-9]\d{0,9})(?:_(\d{1,7})|_\[([\d,:%.-]*)(\]?)|\+(\d{1,4}))?|(s[0-9A-HJKMNP-TV-Z]{13}))(?:\.(batch|extern|interactive|TBD|\d{1,10}(?:\+\d{1,4})?))?$/;
 
 /** Returns null for text that is not a Slurm job ID. */
 export function parseJobId(text: string): SlurmJobId | null {
-  const found = form.exec(text);
+  const found = jobIdPattern.exec(text);
   if (found === null) return null;
   const [, number, task, list, bracket, offset, sluid, step = null] = found;
   const job = number ?? sluid ?? '';
@@ -79,7 +79,7 @@ export function jobToQuery({job, part}: SlurmJobId): string {
 }
 
 /** More tasks would make the argument too long. */
-const mostNamed = 500;
+const maxNamedTasks = 500;
 
 /**
  * Like `jobToQuery`, but names each task of a short list individually. Otherwise squeue shows pending tasks as one row
@@ -89,8 +89,8 @@ const mostNamed = 500;
 export function tasksToQuery(id: SlurmJobId): string {
   const {job, part} = id;
   if (part.kind !== 'tasks' || part.isCut) return jobToQuery(id);
-  const tasks = tasksOf(part.ranges, mostNamed + 1);
-  return tasks.length > mostNamed ? job : tasks.map((task) => `${job}_${task}`).join(',');
+  const tasks = expandTasks(part.ranges, maxNamedTasks + 1);
+  return tasks.length > maxNamedTasks ? job : tasks.map((task) => `${job}_${task}`).join(',');
 }
 
 /**
@@ -112,10 +112,10 @@ export function jobToOrder({job, part, step}: SlurmJobId): string | null {
 }
 
 /** Lists the tasks of the ranges, up to a limit. */
-function tasksOf(ranges: readonly TaskRange[], most = Number.POSITIVE_INFINITY): readonly number[] {
+function expandTasks(ranges: readonly TaskRange[], limit = Number.POSITIVE_INFINITY): readonly number[] {
   const tasks: number[] = [];
   for (const {first, last, step} of ranges) {
-    for (let task = first; task <= last && tasks.length < most; task += step) tasks.push(task);
+    for (let task = first; task <= last && tasks.length < limit; task += step) tasks.push(task);
   }
   return tasks;
 }
@@ -126,7 +126,7 @@ export function plainTasks(ranges: readonly TaskRange[]): string {
     .flatMap(({first, last, step}) => {
       if (first === last) return [`${first}`];
       if (step === 1) return [`${first}-${last}`];
-      return tasksOf([{first, last, step}]).map(String);
+      return expandTasks([{first, last, step}]).map(String);
     })
     .join(',');
 }
@@ -135,9 +135,9 @@ export function plainTasks(ranges: readonly TaskRange[]): string {
  * Whether a row of squeue or sacct overlaps the requested ID. For example, `123_4` matches `123`, and `123_[1-9]` and
  * `123_4` match each other.
  */
-export function belongsTo(row: SlurmJobId, asked: SlurmJobId): boolean {
-  if (row.job !== asked.job) return false;
-  const [a, b] = [row.part, asked.part];
+export function belongsTo(row: SlurmJobId, requested: SlurmJobId): boolean {
+  if (row.job !== requested.job) return false;
+  const [a, b] = [row.part, requested.part];
   if (a.kind === 'whole' || b.kind === 'whole') return true;
   if (a.kind === 'component' || b.kind === 'component') {
     return a.kind === 'component' && b.kind === 'component' && a.offset === b.offset;

@@ -27,7 +27,9 @@ export const leaseUnits = {etcd: 'hpcha-etcd.service', store: 'hpcha-slurm-store
 /** The name of the internal command that only systemd and plans run. */
 export const supervisorCommand = 'slurm-ha';
 
-/** Half of `slurm.controller_timeout` goes to the lease. The rest is for an election in etcd and the start of slurmctld. */
+/**
+ * Half of `slurm.controller_timeout` goes to the lease. The rest is for an election in etcd and the start of slurmctld.
+ */
 export function leaseSeconds(controllerTimeout: number): number {
   return Math.max(3, Math.floor(controllerTimeout / 2));
 }

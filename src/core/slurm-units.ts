@@ -1,22 +1,22 @@
 // Converts memory sizes and durations as users type them (`4GB`, `512m`, `1h`) into the formats of sbatch(1). The web
 // pages and the web services share this code.
 
-const units = ['K', 'M', 'G', 'T'] as const;
+const memoryUnits = ['K', 'M', 'G', 'T'] as const;
 
 /** `4GB` → `4G`, `1.5g` → `1536M`. Text that is not a memory size is returned unchanged, for validation to reject. */
 export function memoryWord(text: string): string {
   const [, amount = '', letter = 'M'] = /^(\d{1,9}(?:\.\d{1,3})?) ?(?:([kmgt])(?:i?b)?)?$/i.exec(text.trim()) ?? [];
   if (amount === '') return text;
-  const unit = units.find((one) => one === letter.toUpperCase()) ?? 'M';
+  const unit = memoryUnits.find((one) => one === letter.toUpperCase()) ?? 'M';
   if (!amount.includes('.')) return text.trim() === amount ? amount : `${amount}${unit}`;
-  const smaller = units[units.indexOf(unit) - 1];
+  const smaller = memoryUnits[memoryUnits.indexOf(unit) - 1];
   return smaller === undefined ? text : `${Math.ceil(Number(amount) * 1024)}${smaller}`;
 }
 
-const seconds = {d: 86_400, h: 3600, m: 60, s: 1} as const;
+const secondsPerUnit = {d: 86_400, h: 3600, m: 60, s: 1} as const;
 
 /** Days, hours, minutes and seconds, with English abbreviations or the Korean units `일`, `시간`, `분`, `초`. */
-const parts =
+const durationPattern =
   /^(?:(\d{1,5}(?:\.\d{1,3})?)(?:d|days?|일))?(?:(\d{1,7}(?:\.\d{1,3})?)(?:h|hrs?|hours?|시간))?(?:(\d{1,9}(?:\.\d{1,3})?)(?:m|mins?|minutes?|분))?(?:(\d{1,9})(?:s|secs?|seconds?|초))?$/i;
 
 /**
@@ -24,13 +24,15 @@ const parts =
  * invalid text are returned unchanged. So is a duration of zero, which Slurm would treat as unlimited.
  */
 export function timeWord(text: string): string {
-  const [whole, d = 0, h = 0, m = 0, s = 0] = parts.exec(text.replaceAll(/\s/g, '')) ?? [];
+  const [whole, d = 0, h = 0, m = 0, s = 0] = durationPattern.exec(text.replaceAll(/\s/g, '')) ?? [];
   if (whole === undefined) return text;
-  const total = Math.ceil(Number(d) * seconds.d + Number(h) * seconds.h + Number(m) * seconds.m + Number(s));
+  const total = Math.ceil(
+    Number(d) * secondsPerUnit.d + Number(h) * secondsPerUnit.h + Number(m) * secondsPerUnit.m + Number(s),
+  );
   if (total === 0) return text;
-  const days = Math.floor(total / seconds.d);
+  const days = Math.floor(total / secondsPerUnit.d);
   const two = (value: number): string => String(Math.floor(value)).padStart(2, '0');
-  const rest = `${two((total % seconds.h) / seconds.m)}:${two(total % seconds.m)}`;
-  const hours = (total % seconds.d) / seconds.h;
+  const rest = `${two((total % secondsPerUnit.h) / secondsPerUnit.m)}:${two(total % secondsPerUnit.m)}`;
+  const hours = (total % secondsPerUnit.d) / secondsPerUnit.h;
   return days === 0 ? `${Math.floor(hours)}:${rest}` : `${days}-${two(hours)}:${rest}`;
 }

@@ -7,7 +7,7 @@
  */
 const motion = /(\r|\x08|\x1b\[\d*[ABCDGJK])/;
 /** The start of such a sequence, whose end has not arrived yet. */
-const begunMotion = /\x1b(?:\[\d*)?$/;
+const incompleteSequence = /\x1b(?:\[\d*)?$/;
 
 export function splitMotions(text: string): readonly string[] {
   return text.split(motion);
@@ -15,7 +15,7 @@ export function splitMotions(text: string): readonly string[] {
 
 /** The number of trailing characters that may be an incomplete sequence. */
 export function begunLength(text: string): number {
-  return begunMotion.exec(text)?.[0].length ?? 0;
+  return incompleteSequence.exec(text)?.[0].length ?? 0;
 }
 
 /** Characters that occupy two cells, such as East Asian letters and emoji. */
@@ -71,10 +71,10 @@ class Screen {
         this.#row = Math.min(this.#lines.length - 1, this.#row + steps);
         break;
       case 'C':
-        this.#column += Math.min(steps, widest);
+        this.#column += Math.min(steps, maxColumns);
         break;
       case 'G':
-        this.#column = Math.min(steps, widest) - 1;
+        this.#column = Math.min(steps, maxColumns) - 1;
         break;
       case 'K':
         this.#eraseLine(count);
@@ -95,16 +95,16 @@ class Screen {
   #put(text: string): void {
     const before = this.#lines[this.#row];
     // The fast path covers a new line, and a progress bar that is at least as long as the previous one.
-    const isWhole =
+    const replacesLine =
       before === '' || (typeof before === 'string' && isNarrow(before + text) && text.length >= before.length);
-    if (isWhole && this.#column === 0) {
+    if (replacesLine && this.#column === 0) {
       this.#lines[this.#row] = text;
-      this.#column = isNarrow(text) ? text.length : cellsOf(text).length;
+      this.#column = isNarrow(text) ? text.length : toCells(text).length;
       return;
     }
     const cells = this.#cells();
     while (cells.length < this.#column) cells.push(' ');
-    const written = cellsOf(text);
+    const written = toCells(text);
     // Overwriting half of a wide character erases all of it.
     if (cells[this.#column] === '') cells[this.#column - 1] = ' ';
     const end = this.#column + written.length;
@@ -123,17 +123,17 @@ class Screen {
   #cells(): string[] {
     const line = this.#lines[this.#row] ?? '';
     if (typeof line !== 'string') return line;
-    const cells = cellsOf(line);
+    const cells = toCells(line);
     this.#lines[this.#row] = cells;
     return cells;
   }
 }
 
 /** Limits cursor movement, so that a program cannot create a line of gigabytes. No terminal is wider. */
-const widest = 1000;
+const maxColumns = 1000;
 
 /** One entry per cell. The second cell of a wide character is an empty string. */
-function cellsOf(text: string): string[] {
+function toCells(text: string): string[] {
   const cells: string[] = [];
   for (const letter of text) {
     if (combining.test(letter) && cells.length > 0) cells[cells.length - 1] += letter;

@@ -4,7 +4,7 @@
 import {createPrivateKey, createPublicKey, hkdfSync} from 'node:crypto';
 
 /** The header of an Ed25519 private key in PKCS #8 (RFC 8410 §7). The 32 bytes of the key follow it. */
-const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex');
+const pkcs8Header = Buffer.from('302e020100300506032b657004220420', 'hex');
 
 /**
  * The 32 bytes of the private key in base64url. `secret` is web.jwt_secret, and `cluster` is the cluster's name
@@ -17,7 +17,7 @@ export function tokenSeed(secret: string, cluster: string): string {
 /** The 32 bytes of the matching public key in base64url. */
 export function tokenKey(secret: string, cluster: string): string {
   const seed = Buffer.from(tokenSeed(secret, cluster), 'base64url');
-  const key = createPrivateKey({key: Buffer.concat([pkcs8Head, seed]), format: 'der', type: 'pkcs8'});
+  const key = createPrivateKey({key: Buffer.concat([pkcs8Header, seed]), format: 'der', type: 'pkcs8'});
   const {x} = createPublicKey(key).export({format: 'jwk'});
   if (typeof x !== 'string') throw new Error('the public key has no x');
   return x;

@@ -16,7 +16,7 @@ export function mayReplicate(one: string, other: string): boolean {
  * Keys and values of slurm.conf and cgroup.conf that stop the daemons from starting, by the release that removed them
  * (Slurm's release notes).
  */
-const goneFromSlurm: Readonly<Record<string, readonly string[]>> = {
+const removedSlurmSettings: Readonly<Record<string, readonly string[]>> = {
   '21.08': ['CacheGroups', 'CheckpointType', 'MemLimitEnforce'],
   '22.05': ['TaskAffinity', 'CgroupReleaseAgentDir'],
   '23.02': ['SlurmctldPlugstack'],
@@ -24,12 +24,12 @@ const goneFromSlurm: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Those of the given keys and values that this version no longer accepts, each with the release that removed it. */
-export function goneSlurmKeys(words: readonly string[], version: string): readonly string[] {
-  const used = new Set(words.map((word) => word.toLowerCase()));
-  return Object.entries(goneFromSlurm).flatMap(([since, gone]) =>
-    gone
-      .filter((word) => used.has(word.toLowerCase()) && isAtLeast(version, since))
-      .map((word) => `${word} (${since})`),
+export function goneSlurmKeys(settings: readonly string[], version: string): readonly string[] {
+  const used = new Set(settings.map((setting) => setting.toLowerCase()));
+  return Object.entries(removedSlurmSettings).flatMap(([since, removed]) =>
+    removed
+      .filter((setting) => used.has(setting.toLowerCase()) && isAtLeast(version, since))
+      .map((setting) => `${setting} (${since})`),
   );
 }
 
@@ -58,9 +58,9 @@ export function slurmSeries(version: string): string {
  * next three from 24.11 on (Slurm's upgrade guide).
  */
 export function slurmSuccessors(version: string): readonly string[] {
-  const own = slurmSeries(version);
-  const position = slurmReleases.indexOf(own);
+  const ownVersion = slurmSeries(version);
+  const position = slurmReleases.indexOf(ownVersion);
   return position < 0
-    ? [own]
+    ? [ownVersion]
     : slurmReleases.slice(position, position + 4).filter((each, index) => index < 3 || isAtLeast(each, '24.11'));
 }

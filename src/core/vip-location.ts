@@ -15,6 +15,8 @@ export function vipLocationOf({vip, services}: Judgement): VipLocation {
   const {level, controllers} = services.keepalived;
   if (level === 'none') return 'unused';
   // An unreachable controller has the level `unknown`. One whose peers confirm that it is down has the level `warning`.
-  const unseen = Object.values(controllers).some((cell) => cell.reading === 'lost' && cell.level === 'unknown');
-  return unseen || level === 'unknown' ? 'unknown' : 'nowhere';
+  const hasUnreachableController = Object.values(controllers).some(
+    (cell) => cell.reading === 'lost' && cell.level === 'unknown',
+  );
+  return hasUnreachableController || level === 'unknown' ? 'unknown' : 'nowhere';
 }

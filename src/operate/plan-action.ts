@@ -22,7 +22,7 @@ export {namedRun} from './named-run.ts'; // FORWARD
  * How long to keep probing before a refusal that rests on failed probes is accepted. A host that is up will respond
  * eventually, as will its services. A host whose state is unknown gets the time of a slow login.
  */
-const patienceMs = {there: 30_000, unheard: 10_000, gone: 0} as const;
+const retryTimeMs = {up: 30_000, unknown: 10_000, down: 0} as const;
 
 /**
  * The retry time in milliseconds, counted from the first probe. With 0, there is still one retry.
@@ -32,16 +32,16 @@ const patienceMs = {there: 30_000, unheard: 10_000, gone: 0} as const;
  */
 export function patienceFor(snapshot: Snapshot): number {
   const reach = Object.entries(snapshot.hosts.reach);
-  const pingsOf = (host: HostName): readonly boolean[] =>
+  const peerPings = (host: HostName): readonly boolean[] =>
     reach.flatMap(([, reading]) => (reading.kind === 'seen' ? (reading.value.hears?.[host] ?? []) : []));
-  const each = reach.map(([host, reading]): keyof typeof patienceMs => {
-    if (reading.kind !== 'lost') return 'there';
-    if (reading.error.code !== 'timeout') return 'gone';
-    const pings = pingsOf(host);
-    if (pings.includes(true)) return 'there';
-    return pings.includes(false) ? 'gone' : 'unheard';
+  const each = reach.map(([host, reading]): keyof typeof retryTimeMs => {
+    if (reading.kind !== 'lost') return 'up';
+    if (reading.error.code !== 'timeout') return 'down';
+    const pings = peerPings(host);
+    if (pings.includes(true)) return 'up';
+    return pings.includes(false) ? 'down' : 'unknown';
   });
-  return Math.min(patienceMs.there, ...each.map((state) => patienceMs[state]));
+  return Math.min(retryTimeMs.up, ...each.map((state) => retryTimeMs[state]));
 }
 
 export type {ActionRequest} from '../core/action-form.ts';
@@ -49,7 +49,7 @@ export type {ActionRequest} from '../core/action-form.ts';
 /** The plan or refusal, and the snapshot that it is based on. */
 export type Asked = {readonly answer: PlanResult; readonly snapshot: Snapshot};
 
-export type AskDeps = {
+export type PlanActionDeps = {
   readonly config: ClusterConfig;
   readonly transport: Transport;
   /** The state directory with this host's run logs, which an action may refer to. */
@@ -61,13 +61,17 @@ export type AskDeps = {
  * A probe that timed out on a busy host keeps running there and is not repeated until it ends, so an immediate retry
  * would learn nothing.
  */
-const pauseMs = 1_500;
+const retryPauseMs = 1_500;
 
 /** The limit for reading the audit log. An unresponsive controller has no entries that the others lack. */
-const pastMs = 5_000;
+const auditReadTimeoutMs = 5_000;
 
 /** Probes the cluster and returns the action's plan or refusal. */
-export async function askAction(request: ActionRequest, deps: AskDeps, signal: AbortSignal): Promise<PlanResult> {
+export async function askAction(
+  request: ActionRequest,
+  deps: PlanActionDeps,
+  signal: AbortSignal,
+): Promise<PlanResult> {
   return (await askWithEvidence(request, deps, signal)).answer;
 }
 
@@ -75,28 +79,36 @@ export async function askAction(request: ActionRequest, deps: AskDeps, signal: A
  * Also returns the snapshot. If the action refuses while some probes have failed, the cluster is probed again, because
  * one slow probe on a busy host should not block an operation.
  */
-export async function askWithEvidence(request: ActionRequest, deps: AskDeps, signal: AbortSignal): Promise<Asked> {
-  const since = performance.now();
+export async function askWithEvidence(
+  request: ActionRequest,
+  deps: PlanActionDeps,
+  signal: AbortSignal,
+): Promise<Asked> {
+  const startedAt = performance.now();
   const {transport, state, config} = deps;
   const controllers = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
   // The audit log is read concurrently with the probes, and takes no longer than they do when a controller is down.
-  const soon = AbortSignal.any([signal, AbortSignal.timeout(pastMs)]);
-  const remembered = pastOperations(state, config.cluster.name, controllers, soon);
+  const auditSignal = AbortSignal.any([signal, AbortSignal.timeout(auditReadTimeoutMs)]);
+  const pastOperationsRead = pastOperations(state, config.cluster.name, controllers, auditSignal);
   const run = await namedRun(request.input, state);
   for (let reads = 1; ; reads += 1) {
     const snapshot = {
-      ...(await withBundle(await read(request, deps, signal), config.packages?.offline)),
+      ...(await withBundle(await collectSnapshot(request, deps, signal), config.packages?.offline)),
       siteFiles: await readSiteFiles(config),
     };
-    const past = await remembered;
-    const answer = planOf(request, snapshot, config, {past, ...run});
-    if (answer.kind !== 'refusal' || !hasHoles(snapshot) || signal.aborted) return {answer, snapshot};
-    if (reads > 1 && performance.now() - since > patienceFor(snapshot)) return {answer, snapshot};
-    await pauseUnlessAborted(pauseMs, signal);
+    const past = await pastOperationsRead;
+    const answer = runPlanner(request, snapshot, config, {past, ...run});
+    if (answer.kind !== 'refusal' || !hasFailedReadings(snapshot) || signal.aborted) return {answer, snapshot};
+    if (reads > 1 && performance.now() - startedAt > patienceFor(snapshot)) return {answer, snapshot};
+    await pauseUnlessAborted(retryPauseMs, signal);
   }
 }
 
-function read(request: ActionRequest, {config, transport, progress}: AskDeps, signal: AbortSignal): Promise<Snapshot> {
+function collectSnapshot(
+  request: ActionRequest,
+  {config, transport, progress}: PlanActionDeps,
+  signal: AbortSignal,
+): Promise<Snapshot> {
   return collect(
     plannerOf(request.action).needs,
     {config: narrowed(config, request), transport, now: () => Date.now(), progress},
@@ -114,12 +126,12 @@ export function narrowed(config: ClusterConfig, {action, input}: ActionRequest):
   };
 }
 
-function hasHoles(snapshot: Snapshot): boolean {
+function hasFailedReadings(snapshot: Snapshot): boolean {
   const perHost = Object.values(snapshot.hosts).flatMap((column) => Object.values(column));
   return [...perHost, ...Object.values(snapshot.shared)].some((reading) => reading.kind === 'lost');
 }
 
-function planOf(
+function runPlanner(
   request: ActionRequest,
   snapshot: Snapshot,
   config: ClusterConfig,

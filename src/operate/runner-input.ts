@@ -10,22 +10,22 @@ import type {PasswordLogin} from '../transport/open-transport.ts';
 import type {PeerAccess} from '../transport/peer-link.ts';
 import type {ActionRequest} from './plan-action.ts';
 
-const key = '$secret';
+const secretKey = '$secret';
 
 /** Serialises a value including its secrets. The result may only be written to the Runner's stdin. */
 export function packSecrets(value: object): string {
   return JSON.stringify(value, function (this: Record<string, unknown>, name: string, plain: unknown) {
     // `plain` has already passed through Secret.toJSON and is masked. The parent object still has the Secret itself.
     const original = this[name];
-    return original instanceof Secret ? {[key]: original.reveal()} : withKorean(plain);
+    return original instanceof Secret ? {[secretKey]: original.reveal()} : withKorean(plain);
   });
 }
 
 /** The inverse of `packSecrets`. The result is not validated, because it comes from the parent process. */
 export function unpackSecrets<T>(text: string): T {
   return JSON.parse(text, (_name: string, value: unknown) => {
-    if (typeof value !== 'object' || value === null || !(key in value)) return withPhrases(value);
-    const inner = value[key];
+    if (typeof value !== 'object' || value === null || !(secretKey in value)) return withPhrases(value);
+    const inner = value[secretKey];
     return typeof inner === 'string' && Object.keys(value).length === 1 ? new Secret(inner) : value;
   });
 }

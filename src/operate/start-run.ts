@@ -5,7 +5,7 @@ import {type Plan, packPlan, planHash} from '../core/plan.ts';
 import type {Actor} from '../core/run-event.ts';
 import type {Secret, SecretValues} from '../core/secret.ts';
 import {currentActor} from '../runner/actor.ts';
-import {onceSecrets} from '../runner/one-time-secrets.ts';
+import {generateOneTimeSecrets} from '../runner/one-time-secrets.ts';
 import {newRunId, stateDirectory} from '../runner/record/run-directory.ts';
 import {spawnRunner} from '../runner/spawn-runner.ts';
 import type {PasswordLogin} from '../transport/open-transport.ts';
@@ -38,7 +38,7 @@ export type StartedRun = {
 export async function startRun(start: RunStart): Promise<StartedRun> {
   const {login} = start;
   const runId = newRunId();
-  const once = onceSecrets(start.plan);
+  const once = generateOneTimeSecrets(start.plan);
   const state = stateDirectory(start.env);
   const input: RunnerInput = {
     runId,

@@ -4,11 +4,11 @@ import {hostname, userInfo} from 'node:os';
 import type {Actor} from '../core/run-event.ts';
 
 export function currentActor(env: Readonly<Record<string, string | undefined>>): Actor {
-  const behind = env['SUDO_USER'];
-  return {user: userInfo().username, console: hostname(), ...(behind === undefined ? {} : {sudoUser: behind})};
+  const sudoUser = env['SUDO_USER'];
+  return {user: userInfo().username, console: hostname(), ...(sudoUser === undefined ? {} : {sudoUser})};
 }
 
 export function actorText(actor: Actor): string {
-  const behind = actor.sudoUser === undefined ? '' : ` (${actor.sudoUser})`;
-  return `${actor.user}${behind}@${actor.console}`;
+  const sudoUser = actor.sudoUser === undefined ? '' : ` (${actor.sudoUser})`;
+  return `${actor.user}${sudoUser}@${actor.console}`;
 }

@@ -3,7 +3,7 @@
 import {script} from '../core/argv.ts';
 import {toHpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
-import {orderOf, ordersFolder} from '../core/order.ts';
+import {ordersFolder, plannedChangeForStep} from '../core/order.ts';
 import type {Permit} from '../core/permit.ts';
 import type {Plan, Step} from '../core/plan.ts';
 import type {HostConnection} from '../transport/host.ts';
@@ -15,18 +15,18 @@ const announceScript = 'mkdir -p "$1" && : >"$1/$2.$3" && find "$1" -name "$2.*"
  * The returned function announces each change once per controller. It returns an error message instead of throwing,
  * because a missing announcement only causes a false alert and must not stop a repair.
  */
-export function announcer(
+export function createAnnouncer(
   plan: Plan,
   controllers: readonly HostConnection[],
   permit: Permit,
 ): (step: Step, signal: AbortSignal) => Promise<Text | null> {
-  const left = new Set<string>();
+  const announced = new Set<string>();
   return async (step, signal) => {
-    const order = orderOf(plan, step);
+    const change = plannedChangeForStep(plan, step);
     const writer = controllers.find(({host}) => host === step.on)?.writer;
-    if (order === undefined || writer === undefined || left.has(`${step.on} ${order.service}`)) return null;
-    left.add(`${step.on} ${order.service}`);
-    const argv = script('hpcha-order', announceScript, ordersFolder, order.service, order.action);
+    if (change === undefined || writer === undefined || announced.has(`${step.on} ${change.service}`)) return null;
+    announced.add(`${step.on} ${change.service}`);
+    const argv = script('hpcha-order', announceScript, ordersFolder, change.service, change.action);
     try {
       const output = await writer.run(argv, permit, {timeoutMs: 10_000}, signal);
       return output.exitCode === 0 ? null : commandFailed(step.on, argv, output).text;

@@ -16,7 +16,7 @@ const algorithm = {name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256'} as const
 export async function makeAuthority(now: number): Promise<string> {
   // A CA is created once in a cluster's life, so the library is loaded only here. It needs the polyfill to load first.
   await import('reflect-metadata');
-  const {BasicConstraintsExtension, KeyUsageFlags, KeyUsagesExtension, X509CertificateGenerator} = await import(
+  const {BasicConstraintsExtension, KeyUsageFlags, KeyUsagesExtension, Name, X509CertificateGenerator} = await import(
     '@peculiar/x509'
   );
   const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
@@ -26,7 +26,7 @@ export async function makeAuthority(now: number): Promise<string> {
       keys,
       signingAlgorithm: algorithm,
       // The random suffix distinguishes the CAs of several clusters in a browser's list.
-      name: [{CN: [{utf8String: `HPC cluster authority ${randomBytes(4).toString('hex')}`}]}],
+      name: new Name([{CN: [{utf8String: `HPC cluster authority ${randomBytes(4).toString('hex')}`}]}]),
       notBefore: new Date(now - dayMs),
       notAfter: new Date(now + validityMs),
       extensions: [

@@ -27,7 +27,7 @@ export type Execution = {
 /** Resolves when every step has finished or been skipped. A failed step never makes it reject. */
 export async function executePlan(plan: Plan, deps: ExecuteDeps, signal: AbortSignal): Promise<Execution> {
   const run = new PlanRun(plan, deps, signal);
-  for (const lanes of laneGroups(plan.stages)) await Promise.all(lanes.map((lane) => run.lane(lane)));
+  for (const lanes of laneGroups(plan.stages)) await Promise.all(lanes.map((lane) => run.runLane(lane)));
   return run.execution();
 }
 
@@ -53,8 +53,8 @@ class PlanRun {
   private readonly bad: {step: Step; result: StepResult; saw: Text}[] = [];
   private stoppedBy: Text | null = null;
   private readonly failAlone: ReadonlySet<HostName>;
-  private readonly givenUp = new Set<HostName>();
-  private readonly fatal: Step[] = [];
+  private readonly failedNodes = new Set<HostName>();
+  private readonly fatalSteps: Step[] = [];
   private readonly byStage: ReadonlyMap<string, readonly Step[]>;
 
   constructor(plan: Plan, deps: ExecuteDeps, signal: AbortSignal) {
@@ -65,26 +65,30 @@ class PlanRun {
     this.signal = signal;
   }
 
-  async lane(stages: readonly Stage[]): Promise<void> {
-    for (const stage of stages) await this.stage(stage);
+  async runLane(stages: readonly Stage[]): Promise<void> {
+    for (const stage of stages) await this.runStage(stage);
   }
 
-  async stage(stage: Stage): Promise<void> {
+  async runStage(stage: Stage): Promise<void> {
     const steps = this.byStage.get(stage.id) ?? [];
-    const stopping = this.stopping(stage);
+    const stopping = this.shouldStop(stage);
     if (stage.when === 'after-failure' && this.bad.length === 0) {
       for (const step of steps) this.deps.emit({type: 'step-finished', step: step.id, result: 'skipped', tookMs: 0});
       return;
     }
-    if (stage.when !== undefined) return this.wayBack(stage, steps);
+    if (stage.when !== undefined) return this.runCleanupStage(stage, steps);
     if (stopping) {
       for (const step of steps) this.skip(step);
       return;
     }
     this.deps.emit({type: 'stage-started', stage: stage.id});
     const byHost = Map.groupBy(steps, (step) => step.on);
-    const atOnce = stage.mode === 'rolling' ? 1 : (stage.atOnce ?? hostsAtOnce);
-    await fewAtATime([...byHost.values()], (own) => this.host(stage, own), Math.max(1, atOnce));
+    const concurrency = stage.mode === 'rolling' ? 1 : (stage.atOnce ?? hostsAtOnce);
+    await fewAtATime(
+      [...byHost.values()],
+      (hostSteps) => this.runHostSteps(stage, hostSteps),
+      Math.max(1, concurrency),
+    );
     this.deps.emit({type: 'stage-finished', stage: stage.id});
   }
 
@@ -92,57 +96,57 @@ class PlanRun {
    * A cleanup stage runs regardless of earlier failures, unless another operation has taken the lock. A failed step
    * does not stop the others.
    */
-  private async wayBack(stage: Stage, steps: readonly Step[]): Promise<void> {
+  private async runCleanupStage(stage: Stage, steps: readonly Step[]): Promise<void> {
     this.deps.emit({type: 'stage-started', stage: stage.id});
     const queues = [...Map.groupBy(steps, (step) => step.on).values()];
-    const all = async (queue: readonly Step[]): Promise<void> => {
+    const runQueue = async (queue: readonly Step[]): Promise<void> => {
       for (const step of queue) {
         if (await this.deps.lock.isTaken()) this.skip(step);
         else await this.step(step, {...this.deps, stopRequested: () => null});
       }
     };
-    if (stage.mode === 'rolling') for (const queue of queues) await all(queue);
-    else await Promise.all(queues.map(all));
+    if (stage.mode === 'rolling') for (const queue of queues) await runQueue(queue);
+    else await Promise.all(queues.map(runQueue));
     this.deps.emit({type: 'stage-finished', stage: stage.id});
   }
 
   /** Removes the nodes that have already failed from the step's checks, so that it does not wait for them. */
-  private withoutGivenUp(step: Step): Step {
-    if (this.givenUp.size === 0) return step;
+  private withoutFailedNodes(step: Step): Step {
+    if (this.failedNodes.size === 0) return step;
     return {
       ...step,
       after: step.after.map((check) => {
         const {nodes} = check.args;
         return Array.isArray(nodes)
-          ? {...check, args: {...check.args, nodes: nodes.filter((node) => !this.givenUp.has(node))}}
+          ? {...check, args: {...check.args, nodes: nodes.filter((node) => !this.failedNodes.has(node))}}
           : check;
       }),
     };
   }
 
-  private async host(stage: Stage, steps: readonly Step[]): Promise<void> {
+  private async runHostSteps(stage: Stage, steps: readonly Step[]): Promise<void> {
     for (const step of steps) {
-      if (!this.stopping(stage)) await this.deps.lock.untilConfirmed((line) => this.tell(step, line));
-      if (this.stopping(stage) || this.givenUp.has(step.on)) this.skip(step);
-      else await this.step(this.withoutGivenUp(step));
+      if (!this.shouldStop(stage)) await this.deps.lock.untilConfirmed((line) => this.reportProgress(step, line));
+      if (this.shouldStop(stage) || this.failedNodes.has(step.on)) this.skip(step);
+      else await this.step(this.withoutFailedNodes(step));
     }
   }
 
   private async step(step: Step, deps: StepDeps = this.deps): Promise<void> {
-    const begun = this.deps.clock.now();
+    const startedAt = this.deps.clock.now();
     this.deps.emit({type: 'step-started', step: step.id});
-    const outcome = await executeStep(step, deps, (line) => this.tell(step, line), this.signal);
+    const outcome = await executeStep(step, deps, (line) => this.reportProgress(step, line), this.signal);
     this.results.set(step.id, outcome.result);
     if (outcome.result === 'failed' || outcome.result === 'unknown') {
       this.bad.push({step, result: outcome.result, saw: outcome.saw ?? ''});
-      if (this.failAlone.has(step.on)) this.givenUp.add(step.on);
-      else this.fatal.push(step);
+      if (this.failAlone.has(step.on)) this.failedNodes.add(step.on);
+      else this.fatalSteps.push(step);
     }
-    const tookMs = Math.round(this.deps.clock.now() - begun);
+    const tookMs = Math.round(this.deps.clock.now() - startedAt);
     this.deps.emit({type: 'step-finished', step: step.id, tookMs, ...outcome});
   }
 
-  private tell(step: Step, line: Text): void {
+  private reportProgress(step: Step, line: Text): void {
     this.deps.emit({type: 'step-progress', step: step.id, line});
   }
 
@@ -151,14 +155,14 @@ class PlanRun {
     this.deps.emit({type: 'step-finished', step: step.id, result: 'skipped', tookMs: 0});
   }
 
-  private stopping(stage: Stage): boolean {
-    if (this.fatal.some((step) => this.stops(step, stage))) return true;
+  private shouldStop(stage: Stage): boolean {
+    if (this.fatalSteps.some((step) => this.failureStopsStage(step, stage))) return true;
     this.stoppedBy ??= this.deps.stopRequested();
     return this.stoppedBy !== null;
   }
 
-  private stops(bad: Step, stage: Stage): boolean {
-    const group = this.plan.stages.find(({id}) => id === bad.stage)?.group;
+  private failureStopsStage(failedStep: Step, stage: Stage): boolean {
+    const group = this.plan.stages.find(({id}) => id === failedStep.stage)?.group;
     return group === undefined || group === stage.group;
   }
 

@@ -14,8 +14,8 @@ import {t} from '../text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
 import type {Applied, ApplyContext, Inspection} from './operations/contract.ts';
 import {applyOperation, inspectOperation} from './operations/registry.ts';
-import {clearMark, leaveMarks} from './operations/restart-markers.ts';
-import {askChecks, askTimeoutMs, type CheckDeps, waitForChecks} from './poll-checks.ts';
+import {createRestartMarkers, removeRestartMarker} from './operations/restart-markers.ts';
+import {type CheckDeps, checkTimeoutMs, evaluateChecks, waitForChecks} from './poll-checks.ts';
 import type {ProgramSource} from './send-file.ts';
 
 export type StepDeps = CheckDeps & {
@@ -47,7 +47,7 @@ export type StepOutcome = {
 /**
  * If the connection breaks during a change, the host has this long to respond again before the outcome is `unknown`.
  */
-const returnTimeoutMs = 30_000;
+const reconnectTimeoutMs = 30_000;
 /** Some changes take effect shortly after their command, such as a peer connecting. They are awaited for this long. */
 const settleTimeoutMs = 20_000;
 
@@ -62,7 +62,7 @@ export async function executeStep(
 ): Promise<StepOutcome> {
   const run = new StepRun(step, deps, progress, signal);
   try {
-    return await run.go();
+    return await run.run();
   } catch (thrown) {
     return {result: 'failed', saw: errorText(toHpchaError(thrown, step.on))};
   }
@@ -83,42 +83,45 @@ class StepRun {
     this.deadline = deps.clock.now() + step.timeoutMs;
   }
 
-  async go(): Promise<StepOutcome> {
+  async run(): Promise<StepOutcome> {
     const {step, deps, signal} = this;
     // The inspection is never cached, because a step may depend on what an earlier step has just changed on another
     // host.
-    const inspection = await inspectOperation(step.operation, this.looking(), signal);
-    if (!inspection.needed) return this.settled('unchanged', {});
+    const inspection = await inspectOperation(step.operation, this.inspectContext(), signal);
+    if (!inspection.needed) return this.verify('unchanged', {});
     if (step.before.length > 0) {
-      const before = await askChecks(step.before, step.on, deps, signal);
+      const before = await evaluateChecks(step.before, step.on, deps, signal);
       if (before.holds !== 'yes')
-        return {result: 'failed', saw: joined(t('not started, because these preconditions are not met:'), before.saw)};
+        return {
+          result: 'failed',
+          saw: joinLines(t('not started, because these preconditions are not met:'), before.saw),
+        };
     }
     return this.change(inspection);
   }
 
   private async change(inspection: Inspection): Promise<StepOutcome> {
     const shown = inspection.diff === undefined ? {} : {diff: inspection.diff};
-    const context = this.acting();
-    const unannounced = (await this.deps.announce?.(this.step, this.signal)) ?? null;
-    if (unannounced !== null) this.progress(unannounced);
-    await leaveMarks(inspection.marks ?? marksOf(this.step), context, this.signal);
+    const context = this.applyContext();
+    const announceError = (await this.deps.announce?.(this.step, this.signal)) ?? null;
+    if (announceError !== null) this.progress(announceError);
+    await createRestartMarkers(inspection.marks ?? restartMarkers(this.step), context, this.signal);
     let applied: Applied;
     try {
       applied = await this.apply(context);
     } catch (thrown) {
       const error = toHpchaError(thrown, this.step.on);
-      return {...(await this.afterBreak(error)), ...shown};
+      return {...(await this.afterApplyError(error)), ...shown};
     }
-    const result = leavesAsItWas(this.step) ? 'unchanged' : 'changed';
-    return {...(await this.settled(result, applied)), ...shown};
+    const result = leavesNoChange(this.step) ? 'unchanged' : 'changed';
+    return {...(await this.verify(result, applied)), ...shown};
   }
 
   private async apply(context: ApplyContext): Promise<Applied> {
     const {operation, receives, timeoutMs} = this.step;
     if (receives === undefined) return applyOperation(operation, context, this.signal);
     const report = (): void => {
-      context.inspector.inspect(['du', '-sh', receives], {timeoutMs: askTimeoutMs}, this.signal).then(
+      context.inspector.inspect(['du', '-sh', receives], {timeoutMs: checkTimeoutMs}, this.signal).then(
         ({stdout}) => this.progress(t('{size} received so far', {size: stdout.split('\t')[0] ?? ''})),
         (thrown: unknown) => this.progress(toHpchaError(thrown, this.step.on).text),
       );
@@ -136,22 +139,22 @@ class StepRun {
    * A command that was refused or failed is a failure. A broken connection proves nothing, so the host is inspected
    * again first.
    */
-  private async afterBreak(error: HpchaError): Promise<StepOutcome> {
-    const inTheDark = error.code === 'unreachable' || error.code === 'timeout' || error.code === 'cancelled';
-    if (!inTheDark) return {result: 'failed', saw: errorText(error)};
-    if (leavesAsItWas(this.step)) return {result: 'unknown', saw: errorText(error)};
+  private async afterApplyError(error: HpchaError): Promise<StepOutcome> {
+    const isOutcomeUnknown = error.code === 'unreachable' || error.code === 'timeout' || error.code === 'cancelled';
+    if (!isOutcomeUnknown) return {result: 'failed', saw: errorText(error)};
+    if (leavesNoChange(this.step)) return {result: 'unknown', saw: errorText(error)};
     this.progress(t('{what}; checking whether the change was applied anyway', {what: error.what}));
-    const until = this.deps.clock.now() + Math.min(returnTimeoutMs, Math.max(0, this.left()));
+    const until = this.deps.clock.now() + Math.min(reconnectTimeoutMs, Math.max(0, this.remainingMs()));
     do {
       try {
-        const again = await inspectOperation(this.step.operation, this.looking(), this.signal);
-        if (!again.needed)
-          return await this.settled('changed', {
+        const inspection = await inspectOperation(this.step.operation, this.inspectContext(), this.signal);
+        if (!inspection.needed)
+          return await this.verify('changed', {
             saw: t('{what}; verified that the change was applied anyway', {what: error.what}),
           });
         return {
           result: 'unknown',
-          saw: joined(
+          saw: joinLines(
             errorText(error),
             t('the change has not been applied so far; it is safe to run the command again'),
           ),
@@ -163,7 +166,7 @@ class StepRun {
     } while (this.deps.clock.now() < until && !this.signal.aborted);
     return {
       result: 'unknown',
-      saw: joined(
+      saw: joinLines(
         errorText(error),
         t('{host} is still not responding, so it is unknown whether the change was applied', {host: this.step.on}),
       ),
@@ -171,62 +174,62 @@ class StepRun {
   }
 
   /** Success must be observed, through the step's checks or, if it has none, by inspecting the operation again. */
-  private async settled(result: 'changed' | 'unchanged', applied: Applied): Promise<StepOutcome> {
+  private async verify(result: 'changed' | 'unchanged', applied: Applied): Promise<StepOutcome> {
     const saw = applied.saw === undefined || applied.saw === '' ? {} : {saw: applied.saw};
     if (this.step.after.length > 0) {
-      const isEnough = (): boolean => this.deps.stopRequested() !== null;
-      const options = {timeoutMs: Math.max(0, this.left()), progress: this.progress, isEnough};
-      const seen = await waitForChecks(this.step.after, this.step.on, options, this.deps, this.signal);
+      const shouldStop = (): boolean => this.deps.stopRequested() !== null;
+      const options = {timeoutMs: Math.max(0, this.remainingMs()), progress: this.progress, shouldStop};
+      const summary = await waitForChecks(this.step.after, this.step.on, options, this.deps, this.signal);
       const stop = this.deps.stopRequested();
-      if (seen.holds !== 'yes' && stop !== null && this.left() > 0) {
-        const what = joined(applied.saw, stop, t('stopped waiting for these checks:'), seen.saw);
-        return {result: leavesAsItWas(this.step) ? 'skipped' : 'unknown', saw: what};
+      if (summary.holds !== 'yes' && stop !== null && this.remainingMs() > 0) {
+        const what = joinLines(applied.saw, stop, t('stopped waiting for these checks:'), summary.saw);
+        return {result: leavesNoChange(this.step) ? 'skipped' : 'unknown', saw: what};
       }
-      if (seen.holds !== 'yes') {
-        const what = joined(applied.saw, t('timed out waiting for these checks:'), seen.saw);
-        return {result: seen.holds === 'no' ? 'failed' : 'unknown', saw: what};
+      if (summary.holds !== 'yes') {
+        const what = joinLines(applied.saw, t('timed out waiting for these checks:'), summary.saw);
+        return {result: summary.holds === 'no' ? 'failed' : 'unknown', saw: what};
       }
-    } else if (result === 'changed' && provesItself(this.step)) {
-      const open = await this.stillNeeded();
-      if (open !== null)
+    } else if (result === 'changed' && isVerifiableByInspection(this.step)) {
+      const remainingDiff = await this.remainingDifference();
+      if (remainingDiff !== null)
         return {
           result: 'failed',
-          saw: joined(applied.saw, t('the command succeeded, but the change did not take effect:'), open),
+          saw: joinLines(applied.saw, t('the command succeeded, but the change did not take effect:'), remainingDiff),
         };
     }
-    for (const mark of applied.clears ?? []) await clearMark(mark, this.acting(), this.signal);
+    for (const mark of applied.clears ?? []) await removeRestartMarker(mark, this.applyContext(), this.signal);
     return {result, ...saw};
   }
 
-  private async stillNeeded(): Promise<Text | null> {
-    const until = this.deps.clock.now() + Math.min(settleTimeoutMs, Math.max(0, this.left()));
+  private async remainingDifference(): Promise<Text | null> {
+    const until = this.deps.clock.now() + Math.min(settleTimeoutMs, Math.max(0, this.remainingMs()));
     for (;;) {
-      const again = await inspectOperation(this.step.operation, this.looking(), this.signal);
-      if (!again.needed) return null;
+      const inspection = await inspectOperation(this.step.operation, this.inspectContext(), this.signal);
+      if (!inspection.needed) return null;
       if (this.deps.clock.now() >= until || this.signal.aborted)
-        return again.diff ?? t('the host is still not in the expected state');
+        return inspection.diff ?? t('the host is still not in the expected state');
       await this.deps.clock.sleep(300, this.signal);
     }
   }
 
-  private left(): number {
+  private remainingMs(): number {
     return this.deadline - this.deps.clock.now();
   }
 
-  private looking() {
+  private inspectContext() {
     const {connection, secrets, program} = this.deps;
     return {inspector: connection(this.step.on).inspector, secrets, ...(program === undefined ? {} : {program})};
   }
 
-  private acting(): ApplyContext {
+  private applyContext(): ApplyContext {
     const {writer} = this.deps.connection(this.step.on);
-    const timeoutMs = Math.max(1_000, this.left());
+    const timeoutMs = Math.max(1_000, this.remainingMs());
     const {drill} = this.deps;
     const drills =
       drill === undefined
         ? {}
         : {drill: (spec: DrillSpec, signal: AbortSignal) => drill(this.step, spec, this.progress, signal)};
-    return {...this.looking(), writer, permit: this.deps.permit, timeoutMs, progress: this.progress, ...drills};
+    return {...this.inspectContext(), writer, permit: this.deps.permit, timeoutMs, progress: this.progress, ...drills};
   }
 }
 
@@ -234,7 +237,7 @@ class StepRun {
  * Whether a second inspection can confirm the change. It cannot for a restart, whose marker is removed only after the
  * checks, or for a reload, which leaves no trace.
  */
-function provesItself({operation}: Step): boolean {
+function isVerifiableByInspection({operation}: Step): boolean {
   return !(
     operation.kind === 'restart' ||
     operation.kind === 'verify' ||
@@ -244,20 +247,20 @@ function provesItself({operation}: Step): boolean {
 }
 
 /** A verification or a drill undoes its own effects, so the host is not inspected afterwards. */
-function leavesAsItWas({operation}: Step): boolean {
+function leavesNoChange({operation}: Step): boolean {
   return operation.kind === 'verify' || operation.kind === 'drill';
 }
 
-function marksOf({operation}: Step): readonly string[] {
+function restartMarkers({operation}: Step): readonly string[] {
   return 'marks' in operation ? (operation.marks ?? []) : [];
 }
 
 function errorText({where, what, text, hint}: HpchaError): Text {
-  return joined(where === '' ? what : text, hint && t('do: {hint}', {hint}));
+  return joinLines(where === '' ? what : text, hint && t('do: {hint}', {hint}));
 }
 
 /** Joins the non-empty texts with newlines. */
-function joined(...lines: readonly (Text | undefined)[]): Text {
+function joinLines(...lines: readonly (Text | undefined)[]): Text {
   return joinTexts(
     lines.flatMap((line) => line || []),
     '\n',

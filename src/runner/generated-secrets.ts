@@ -27,7 +27,7 @@ const defaultLength = 32;
  */
 const authorityNames = ['generated.web_ca', 'generated.slurm_ca'];
 
-export type GeneratedSeen = {
+export type StoredSecrets = {
   /** The values that are stored on the controllers, by full name, such as `generated.vrrp`. */
   readonly found: ReadonlyMap<string, Secret>;
   /** The secrets that are missing on each reachable controller. */
@@ -37,7 +37,7 @@ export type GeneratedSeen = {
 };
 
 /** Every `generated.NAME` that the plan's operations refer to. */
-export function generatedNames(plan: Plan): readonly string[] {
+export function generatedSecretNames(plan: Plan): readonly string[] {
   const names = plan.steps.flatMap(({operation}) => secretNames(operation));
   return [...new Set(names)].filter((name) => name.startsWith(prefix)).sort();
 }
@@ -46,21 +46,21 @@ export function generatedNames(plan: Plan): readonly string[] {
  * Reads the stored secrets. Unreachable controllers are ignored, and receive the values in a later run. Rejects with
  * `refused` if two controllers have different values, because the one in use cannot be determined.
  */
-export async function seeGenerated(
+export async function readGeneratedSecrets(
   names: readonly string[],
   inspectors: readonly HostInspector[],
   signal: AbortSignal,
-): Promise<GeneratedSeen> {
+): Promise<StoredSecrets> {
   const found = new Map<string, Secret>();
   const lacking: {host: HostName; name: string}[] = [];
   for (const name of names) {
     const stored = await Promise.all(inspectors.map((inspector) => readStored(name, inspector, signal)));
-    const keepers = stored.filter((each) => each.kind === 'kept');
-    const [first] = keepers;
-    if (new Set(keepers.map(({value}) => value)).size > 1)
-      throw conflict(
+    const present = stored.filter((each) => each.kind === 'kept');
+    const [first] = present;
+    if (new Set(present.map(({value}) => value)).size > 1)
+      throw conflictError(
         name,
-        keepers.map(({host}) => host),
+        present.map(({host}) => host),
       );
     if (first !== undefined) found.set(name, new Secret(first.value));
     for (const each of stored) if (each.kind === 'lacking') lacking.push({host: each.host, name});
@@ -72,32 +72,32 @@ export async function seeGenerated(
  * Returns the values of the given secrets. Stored ones are reused, absent ones are generated, and each is written to
  * the controllers that lack it.
  */
-export async function provideGenerated(
+export async function ensureGeneratedSecrets(
   names: readonly string[],
   controllers: readonly HostConnection[],
   permit: Permit,
   signal: AbortSignal,
 ): Promise<SecretValues> {
-  const seen = await seeGenerated(
+  const secrets = await readGeneratedSecrets(
     names,
     controllers.map(({inspector}) => inspector),
     signal,
   );
-  const values = new Map(seen.found);
-  for (const name of seen.absent) values.set(name, await makeSecret(name));
-  for (const {host, name} of seen.lacking) {
+  const values = new Map(secrets.found);
+  for (const name of secrets.absent) values.set(name, await generateSecret(name));
+  for (const {host, name} of secrets.lacking) {
     const writer = controllers.find((each) => each.host === host)?.writer;
     const value = values.get(name);
     if (writer === undefined || value === undefined) continue;
     await writer.run(['mkdir', '-p', '-m', '0700', '/etc/hpcha', directory], permit, {timeoutMs: 10_000}, signal);
-    const file = {path: fileOf(name), content: value.reveal(), mode: '0600', owner: 'root', group: 'root'};
+    const file = {path: secretPath(name), content: value.reveal(), mode: '0600', owner: 'root', group: 'root'};
     await writer.writeFile(file, permit, signal);
   }
   return values;
 }
 
 /** Generates a new value. A dry run uses one as a stand-in and then discards it. */
-export async function makeSecret(name: string): Promise<Secret> {
+export async function generateSecret(name: string): Promise<Secret> {
   if (authorityNames.includes(name)) return new Secret((await makeAuthority(Date.now())).trim());
   const bytes = lengths[name.slice(prefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));
@@ -110,7 +110,7 @@ type Stored =
 async function readStored(name: string, inspector: HostInspector, signal: AbortSignal): Promise<Stored> {
   const {host} = inspector;
   try {
-    const file = await inspector.readFile(fileOf(name), signal);
+    const file = await inspector.readFile(secretPath(name), signal);
     const value = file?.content.trim() ?? '';
     return value === '' ? {kind: 'lacking', host} : {kind: 'kept', host, value};
   } catch (thrown) {
@@ -119,17 +119,17 @@ async function readStored(name: string, inspector: HostInspector, signal: AbortS
   }
 }
 
-function conflict(name: string, hosts: readonly HostName[]): HpchaError {
+function conflictError(name: string, hosts: readonly HostName[]): HpchaError {
   return new HpchaError({
     code: 'refused',
     where: hosts.join(', '),
     what: t('the secret {name} differs between the controllers, so the value in use is unknown', {name}),
     hint: t('keep {path} on the controller whose service works, delete it on the others, then run the command again', {
-      path: fileOf(name),
+      path: secretPath(name),
     }),
   });
 }
 
-function fileOf(name: string): string {
+function secretPath(name: string): string {
   return `${directory}/${name.slice(prefix.length)}`;
 }

@@ -8,12 +8,12 @@ import {secretNames} from './secret-names.ts';
 
 const oncePrefix = 'once.';
 /** Easily confused characters are left out, because the password is read from a screen and typed. */
-const letters = 'abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789';
+const alphabet = 'abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789';
 const groups = 4;
 const groupLength = 5;
 
 /** Generates a password for each `once.NAME` in the plan. Its 20 characters from an alphabet of 56 give 116 bits. */
-export function onceSecrets(plan: Plan): SecretValues {
+export function generateOneTimeSecrets(plan: Plan): SecretValues {
   const names = plan.steps
     .flatMap(({operation}) => secretNames(operation))
     .filter((name) => name.startsWith(oncePrefix));
@@ -22,6 +22,6 @@ export function onceSecrets(plan: Plan): SecretValues {
 
 function oneTimePassword(): string {
   const group = (): string =>
-    Array.from({length: groupLength}, () => letters.charAt(randomInt(letters.length))).join('');
+    Array.from({length: groupLength}, () => alphabet.charAt(randomInt(alphabet.length))).join('');
   return Array.from({length: groups}, group).join('-');
 }

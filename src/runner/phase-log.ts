@@ -12,9 +12,9 @@ const directory = '/var/log/multihead_cluster';
 const phaseNames = ['prepare', 'glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'verify'] as const;
 
 /** The maximum number of characters per phase and run. The run log keeps the rest. */
-const longest = 256 * 1024;
+const maxLogCharacters = 256 * 1024;
 
-const append = programText('runner/append-log.sh');
+const appendScript = programText('runner/append-log.sh');
 
 export function phaseLogName(phase: number): string {
   return `phase${phase}_${phaseNames[phase] ?? 'other'}.log`;
@@ -34,7 +34,9 @@ export function phaseLogText(plan: Plan, phase: number, events: readonly RunEven
     for (const detail of [event.diff, event.saw]) if (detail !== undefined) lines.push(indented(String(detail)));
   }
   const text = `${lines.join('\n')}\n`;
-  return text.length <= longest ? text : `${text.slice(0, longest)}\n… truncated; the run log has the rest\n`;
+  return text.length <= maxLogCharacters
+    ? text
+    : `${text.slice(0, maxLogCharacters)}\n… truncated; the run log has the rest\n`;
 }
 
 /** Appends the text to the phase's log on every controller. Returns the controllers on which that failed. */
@@ -45,7 +47,7 @@ export async function copyPhaseLog(
   permit: Permit,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const argv = script('hpcha-log', append, directory, phaseLogName(phase));
+  const argv = script('hpcha-log', appendScript, directory, phaseLogName(phase));
   const outcomes = await Promise.allSettled(
     controllers.map(async ({host, writer}) => {
       const output = await writer.run(argv, permit, {stdin: text, timeoutMs: 10_000}, signal);
@@ -83,7 +85,7 @@ export class PhaseLogs {
   private readonly controllers: readonly HostConnection[];
   private readonly permit: Permit;
   private readonly events: () => readonly RunEvent[];
-  private readonly begun = new Set<number>();
+  private readonly startedPhases = new Set<number>();
   private readonly copies = new Map<number, Promise<readonly string[]>>();
 
   constructor(plan: Plan, controllers: readonly HostConnection[], permit: Permit, events: () => readonly RunEvent[]) {
@@ -98,7 +100,7 @@ export class PhaseLogs {
     const at = stages.findIndex((stage) => stage.id === id);
     const phase = stages[at]?.phase;
     if (phase === undefined) return;
-    this.begun.add(phase);
+    this.startedPhases.add(phase);
     const more = stages.slice(at + 1).some((stage) => stage.phase === phase);
     if (!more) this.copy(phase);
   }
@@ -108,9 +110,9 @@ export class PhaseLogs {
    * written.
    */
   async finish(): Promise<readonly Finding[]> {
-    for (const phase of this.begun) if (!this.copies.has(phase)) this.copy(phase);
+    for (const phase of this.startedPhases) if (!this.copies.has(phase)) this.copy(phase);
     const missing = [...this.copies].map(async ([phase, copy]) =>
-      (await copy).map((host): Finding => notCopied(host, phaseLogName(phase))),
+      (await copy).map((host): Finding => logNotWrittenFinding(host, phaseLogName(phase))),
     );
     return (await Promise.all(missing)).flat();
   }
@@ -121,6 +123,6 @@ export class PhaseLogs {
   }
 }
 
-function notCopied(host: string, log: string): Finding {
+function logNotWrittenFinding(host: string, log: string): Finding {
   return {code: 'PhaseLogNotCopied', level: 'info', where: host, params: {log}};
 }

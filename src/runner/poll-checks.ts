@@ -17,7 +17,7 @@ export type CheckDeps = {
   inspector(host: HostName): HostInspector;
 };
 
-export type ChecksSeen = {
+export type CheckSummary = {
   /**
    * `yes` if all checks pass, `no` if at least one fails, and `unknown` if none fails but at least one could not be
    * evaluated.
@@ -30,24 +30,24 @@ export type ChecksSeen = {
 };
 
 /** Limits one evaluation, so that a hanging check cannot use up the time of the others. */
-export const askTimeoutMs = 15_000;
+export const checkTimeoutMs = 15_000;
 const firstPauseMs = 150;
 const longestPauseMs = 1_000;
 /** How often a waiting step reports progress. */
 const progressEveryMs = 5_000;
 
 /** Evaluates all checks once, concurrently. */
-export async function askChecks(
+export async function evaluateChecks(
   checks: readonly Check[],
-  home: HostName,
+  defaultHost: HostName,
   deps: CheckDeps,
   signal: AbortSignal,
-): Promise<ChecksSeen> {
-  const answers = await Promise.all(
-    checks.map(async (check) => ({check, result: await ask(check, home, deps, signal)})),
+): Promise<CheckSummary> {
+  const results = await Promise.all(
+    checks.map(async (check) => ({check, result: await evaluateCheck(check, defaultHost, deps, signal)})),
   );
-  const failing = answers.filter(({result}) => result.holds !== 'yes');
-  const shown = failing.length === 0 ? answers : failing;
+  const failing = results.filter(({result}) => result.holds !== 'yes');
+  const shown = failing.length === 0 ? results : failing;
   return {
     holds: failing.length === 0 ? 'yes' : failing.some(({result}) => result.holds === 'no') ? 'no' : 'unknown',
     saw: joinTexts(
@@ -62,7 +62,7 @@ export type WaitOptions = {
   readonly timeoutMs: number;
   readonly progress: (line: Text) => void;
   /** Whether the run was asked to stop, so that waiting should end. */
-  readonly isEnough: () => boolean;
+  readonly shouldStop: () => boolean;
 };
 
 /**
@@ -71,26 +71,27 @@ export type WaitOptions = {
  */
 export async function waitForChecks(
   checks: readonly Check[],
-  home: HostName,
+  defaultHost: HostName,
   options: WaitOptions,
   deps: CheckDeps,
   signal: AbortSignal,
-): Promise<ChecksSeen> {
+): Promise<CheckSummary> {
   const start = deps.clock.now();
   let reportedAt = start;
   let pause = firstPauseMs;
   for (;;) {
-    const seen = await askChecks(checks, home, deps, signal);
+    const summary = await evaluateChecks(checks, defaultHost, deps, signal);
     const now = deps.clock.now();
-    if (seen.holds === 'yes' || now - start >= options.timeoutMs || signal.aborted || options.isEnough()) return seen;
+    if (summary.holds === 'yes' || now - start >= options.timeoutMs || signal.aborted || options.shouldStop())
+      return summary;
     if (now - reportedAt >= progressEveryMs) {
       reportedAt = now;
       const times = {passed: seconds(now - start), limit: seconds(options.timeoutMs)};
       options.progress(
         t('waiting for {checks}, {passed} s of {limit} s: {saw}', {
-          checks: seen.waitingFor,
+          checks: summary.waitingFor,
           ...times,
-          saw: firstLine(seen.saw),
+          saw: firstLine(summary.saw),
         }),
       );
     }
@@ -99,14 +100,19 @@ export async function waitForChecks(
   }
 }
 
-async function ask(check: Check, home: HostName, deps: CheckDeps, signal: AbortSignal): Promise<CheckResult> {
-  const question = deps.checks.get(check.name);
-  if (question === undefined) return {holds: 'unknown', saw: t('this version of hpcha-tui has no such check')};
-  const host = check.on ?? home;
-  const bounded = AbortSignal.any([signal, AbortSignal.timeout(askTimeoutMs)]);
+async function evaluateCheck(
+  check: Check,
+  defaultHost: HostName,
+  deps: CheckDeps,
+  signal: AbortSignal,
+): Promise<CheckResult> {
+  const evaluate = deps.checks.get(check.name);
+  if (evaluate === undefined) return {holds: 'unknown', saw: t('this version of hpcha-tui has no such check')};
+  const host = check.on ?? defaultHost;
+  const bounded = AbortSignal.any([signal, AbortSignal.timeout(checkTimeoutMs)]);
   const context = {host, reader: deps.reader, inspector: deps.inspector};
   try {
-    return await question(context, check.args, bounded);
+    return await evaluate(context, check.args, bounded);
   } catch (thrown) {
     return {holds: 'unknown', saw: toHpchaError(thrown, host).text};
   }

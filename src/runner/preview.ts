@@ -8,20 +8,20 @@ import {isLarge, type Plan, type Step} from '../core/plan.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import type {HostInspector} from '../transport/host.ts';
-import {generatedNames, makeSecret, seeGenerated} from './generated-secrets.ts';
-import {onceSecrets} from './one-time-secrets.ts';
+import {generatedSecretNames, generateSecret, readGeneratedSecrets} from './generated-secrets.ts';
+import {generateOneTimeSecrets} from './one-time-secrets.ts';
 import type {InspectContext} from './operations/contract.ts';
 import {inspectOperation} from './operations/registry.ts';
-import {short} from './record/journal.ts';
+import {truncateText} from './record/journal.ts';
 import {redactor} from './record/redact.ts';
 import type {ProgramSource} from './send-file.ts';
 
 /** `later` means that the step cannot be inspected until an earlier step has run. It is counted as a change. */
-export type Would = 'change' | 'later' | 'nothing' | 'fail';
+export type PreviewOutcome = 'change' | 'later' | 'nothing' | 'fail';
 
 export type StepPreview = {
   readonly step: Step;
-  readonly would: Would;
+  readonly would: PreviewOutcome;
   /** What would change, with secrets masked. */
   readonly diff?: string;
   /** Why the step would fail or cannot be inspected yet. */
@@ -40,31 +40,39 @@ export async function previewPlan(plan: Plan, deps: PreviewDeps, signal: AbortSi
   const secrets = await withGenerated(plan, deps, signal);
   const redact = redactor(secrets);
   const byHost = Map.groupBy(plan.steps, (step) => step.on);
-  const looked = await fewAtATime([...byHost], async ([host, steps]) => {
-    const previews = await previewHost(steps, {inspector: deps.inspector(host), secrets, ...programOf(deps)}, signal);
-    const isOfMany = isLarge(plan) && !deps.controllers.includes(host);
-    return previews.map((preview) => masked(preview, isOfMany ? (text) => short(redact(text), true) : redact));
+  const previewsByHost = await fewAtATime([...byHost], async ([host, steps]) => {
+    const previews = await previewHost(
+      steps,
+      {inspector: deps.inspector(host), secrets, ...programOption(deps)},
+      signal,
+    );
+    const isAbbreviated = isLarge(plan) && !deps.controllers.includes(host);
+    return previews.map((preview) =>
+      redactPreview(preview, isAbbreviated ? (text) => truncateText(redact(text), true) : redact),
+    );
   });
-  const found = new Map(looked.flat().map((preview) => [preview.step.id, preview]));
-  const acting = new Set(
-    looked
+  const found = new Map(previewsByHost.flat().map((preview) => [preview.step.id, preview]));
+  const stagesWithWork = new Set(
+    previewsByHost
       .flat()
       .filter(({would}) => would === 'change' || would === 'later')
       .map(({step}) => step.stage),
   );
-  return plan.steps.map((step) => afterOthers(found.get(step.id) ?? {step, would: 'nothing'}, plan, acting));
+  return plan.steps.map((step) =>
+    deferIfDependent(found.get(step.id) ?? {step, would: 'nothing'}, plan, stagesWithWork),
+  );
 }
 
 async function withGenerated(plan: Plan, deps: PreviewDeps, signal: AbortSignal): Promise<SecretValues> {
   const inspectors = deps.controllers.map((host) => deps.inspector(host));
-  const seen = await seeGenerated(generatedNames(plan), inspectors, signal);
-  const stand = await Promise.all(seen.absent.map(async (name) => [name, await makeSecret(name)] as const));
-  return new Map([...deps.secrets, ...seen.found, ...stand, ...onceSecrets(plan)]);
+  const stored = await readGeneratedSecrets(generatedSecretNames(plan), inspectors, signal);
+  const standIns = await Promise.all(stored.absent.map(async (name) => [name, await generateSecret(name)] as const));
+  return new Map([...deps.secrets, ...stored.found, ...standIns, ...generateOneTimeSecrets(plan)]);
 }
 
 type HostContext = InspectContext;
 
-function programOf({program}: PreviewDeps): Pick<InspectContext, 'program'> {
+function programOption({program}: PreviewDeps): Pick<InspectContext, 'program'> {
   return program === undefined ? {} : {program};
 }
 
@@ -120,14 +128,14 @@ async function previewStep(
  * An inspection that fails while an earlier stage still has work is not a failure. An example is SQL on a server that
  * joins later.
  */
-function afterOthers(preview: StepPreview, plan: Plan, acting: ReadonlySet<string>): StepPreview {
+function deferIfDependent(preview: StepPreview, plan: Plan, stagesWithWork: ReadonlySet<string>): StepPreview {
   if (preview.would !== 'fail') return preview;
   const before = plan.stages.findIndex((stage) => stage.id === preview.step.stage);
-  const earlier = plan.stages.slice(0, before).some(({id}) => acting.has(id));
+  const earlier = plan.stages.slice(0, before).some(({id}) => stagesWithWork.has(id));
   return earlier ? {...preview, would: 'later'} : preview;
 }
 
-function masked(preview: StepPreview, redact: (text: string) => string): StepPreview {
+function redactPreview(preview: StepPreview, redact: (text: string) => string): StepPreview {
   return {
     ...preview,
     ...(preview.diff === undefined ? {} : {diff: redact(preview.diff)}),

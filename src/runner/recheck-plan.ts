@@ -7,7 +7,7 @@ import {type Plan, type PlanResult, planHash, type Step} from '../core/plan.ts';
 import {findingPhrase} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
 
-const shown = 5;
+const maxDifferences = 5;
 
 /** Lists the first few differences between two plans: the deciding facts first, then the steps. */
 function planDifference(before: Plan, now: Plan): Text {
@@ -17,8 +17,8 @@ function planDifference(before: Plan, now: Plan): Text {
     .map((key) => `${key}: ${String(before.decidedBy[key] ?? 'unknown')} → ${String(now.decidedBy[key] ?? 'unknown')}`);
   const all = [...facts, ...stepDifferences(before.steps, now.steps)];
   if (all.length === 0) return t('its stages are arranged differently');
-  const rest = all.length <= shown ? [] : [t('and {count} more', {count: all.length - shown})];
-  return joinTexts([...all.slice(0, shown), ...rest], '; ');
+  const rest = all.length <= maxDifferences ? [] : [t('and {count} more', {count: all.length - maxDifferences})];
+  return joinTexts([...all.slice(0, maxDifferences), ...rest], '; ');
 }
 
 function stepDifferences(before: readonly Step[], now: readonly Step[]): readonly Text[] {
@@ -38,7 +38,7 @@ function stepDifferences(before: readonly Step[], now: readonly Step[]): readonl
 }
 
 /** Rejects with `refused` and the differences, unless the new plan is identical to the confirmed one. */
-export function mustStillFit(confirmed: Plan, hash: string, fresh: PlanResult): void {
+export function assertPlanUnchanged(confirmed: Plan, hash: string, fresh: PlanResult): void {
   if (fresh.kind !== 'refusal' && planHash(fresh.plan) === hash) return;
   const now =
     fresh.kind === 'refusal'

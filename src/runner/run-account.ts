@@ -9,10 +9,13 @@ import type {HostInspector} from '../transport/host.ts';
 import type {Execution} from './execute-plan.ts';
 
 /** The pending restarts by host. The value is null for a host that does not respond. */
-export type Pending = ReadonlyMap<string, readonly string[] | null>;
+export type PendingRestarts = ReadonlyMap<string, readonly string[] | null>;
 
 /** Reads the restart markers on the given hosts. */
-export async function seePending(inspectors: readonly HostInspector[], signal: AbortSignal): Promise<Pending> {
+export async function readPendingRestarts(
+  inspectors: readonly HostInspector[],
+  signal: AbortSignal,
+): Promise<PendingRestarts> {
   const seen = await Promise.all(
     inspectors.map(async (inspector) => {
       try {
@@ -29,13 +32,13 @@ export async function seePending(inspectors: readonly HostInspector[], signal: A
 }
 
 /** The summary for the operator. Each line describes the state of the cluster. */
-export function accountOf(plan: Plan, execution: Execution, pending: Pending): Text {
+export function accountOf(plan: Plan, execution: Execution, pending: PendingRestarts): Text {
   const {counts, bad, results, stoppedBy} = execution;
   // Identical failures are listed once, with all their hosts.
   const causes = bad.map(({step, result, saw}) => {
     const how = result === 'unknown' ? t('outcome unknown') : t('failed');
-    const here = `${step.on}: `;
-    const seen = mapText(saw, (text) => (text.startsWith(here) ? text.slice(here.length) : text));
+    const hostPrefix = `${step.on}: `;
+    const seen = mapText(saw, (text) => (text.startsWith(hostPrefix) ? text.slice(hostPrefix.length) : text));
     return {on: step.on, cause: concat`${step.title}: ${how}: ${seen}`};
   });
   const lines = [...Map.groupBy(causes, ({cause}) => String(cause)).values()].map(
@@ -49,7 +52,7 @@ export function accountOf(plan: Plan, execution: Execution, pending: Pending): T
   const done = plan.stages.filter((stage) =>
     plan.steps.every((step) => step.stage !== stage.id || isDone(results.get(step.id))),
   );
-  const open = plan.stages.filter((stage) => !done.includes(stage));
+  const unfinished = plan.stages.filter((stage) => !done.includes(stage));
   lines.push(
     t('steps: {changed} changed, {unchanged} unchanged, {skipped} not started', {
       changed: counts.changed,
@@ -57,7 +60,8 @@ export function accountOf(plan: Plan, execution: Execution, pending: Pending): T
       skipped: counts.skipped,
     }),
   );
-  if (open.length > 0) lines.push(t('unfinished stages: {titles}', {titles: few(open.map((stage) => stage.title))}));
+  if (unfinished.length > 0)
+    lines.push(t('unfinished stages: {titles}', {titles: abbreviateTitles(unfinished.map((stage) => stage.title))}));
   for (const [host, marks] of pending) {
     if (marks === null) lines.push(t('{host} does not respond, so its state is unknown', {host}));
     else if (marks.length > 0)
@@ -68,7 +72,7 @@ export function accountOf(plan: Plan, execution: Execution, pending: Pending): T
 }
 
 /** Names only the first few stages, because the rest can be read in the plan. */
-function few(titles: readonly Text[]): Text {
+function abbreviateTitles(titles: readonly Text[]): Text {
   const rest = titles.length <= 4 ? [] : [t('and {count} later stages', {count: titles.length - 4})];
   return joinTexts([...titles.slice(0, 4), ...rest], '; ');
 }

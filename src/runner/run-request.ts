@@ -10,7 +10,7 @@ import type {CheckRegistry, Transport} from '../transport/host.ts';
 import {actorText} from './actor.ts';
 import type {Clock} from './clock.ts';
 import type {DrillSupport} from './drill/drill-deps.ts';
-import type {OpRecord} from './lock/see-locks.ts';
+import type {LockRecord} from './lock/see-locks.ts';
 import type {ProgramSource} from './send-file.ts';
 
 export {actorText, currentActor} from './actor.ts'; // FORWARD
@@ -42,7 +42,7 @@ export type RunnerDeps = {
 };
 
 /** The record that describes this run in the lock on every controller. */
-export function lockRecord(request: RunRequest, startedAt: number): Omit<OpRecord, 'epoch'> {
+export function lockRecord(request: RunRequest, startedAt: number): Omit<LockRecord, 'epoch'> {
   const {runId, plan, actor, reason} = request;
   return {
     opId: runId,

@@ -10,22 +10,22 @@ import type {RunResult, RunStop} from '../core/run-event.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
-import {announcer} from './announce-change.ts';
+import {createAnnouncer} from './announce-change.ts';
 import {auditBody} from './audit/audit-body.ts';
 import {writeAudit} from './audit/copies.ts';
 import {drillStep} from './drill/drill-step.ts';
 import {type ExecuteDeps, type Execution, executePlan, hostsOfPlan} from './execute-plan.ts';
-import {generatedNames, provideGenerated} from './generated-secrets.ts';
+import {ensureGeneratedSecrets, generatedSecretNames} from './generated-secrets.ts';
 import {acquireLock, type ClusterLock} from './lock/cluster-lock.ts';
-import {keepHeartbeat, type LockHeartbeat} from './lock/heartbeat.ts';
+import {type LockHeartbeat, startHeartbeat} from './lock/heartbeat.ts';
 import {makePermit} from './permit.ts';
 import {PhaseLogs} from './phase-log.ts';
-import {mustStillFit} from './recheck-plan.ts';
+import {assertPlanUnchanged} from './recheck-plan.ts';
 import {type Journal, openJournal} from './record/journal.ts';
 import {redactor} from './record/redact.ts';
 import {runDirectory} from './record/run-directory.ts';
 import {processStart, pruneRuns, type RunMeta, writeMeta} from './record/run-meta.ts';
-import {accountOf, seePending} from './run-account.ts';
+import {accountOf, readPendingRestarts} from './run-account.ts';
 import {lockRecord, type RunnerDeps, type RunRequest, stageText} from './run-request.ts';
 import {StopReasons} from './stop-reasons.ts';
 
@@ -37,11 +37,11 @@ import {StopReasons} from './stop-reasons.ts';
 export async function runRunner(request: RunRequest, deps: RunnerDeps, signal: AbortSignal): Promise<RunResult> {
   const runner = new Runner(request, deps, signal);
   await runner.begin();
-  return runner.carryOut();
+  return runner.execute();
 }
 
 /** Either the steps were started, or something prevented that. */
-type Ended = {readonly execution: Execution; readonly stop: null} | {readonly execution: null; readonly stop: RunStop};
+type RunEnd = {readonly execution: Execution; readonly stop: null} | {readonly execution: null; readonly stop: RunStop};
 
 class Runner {
   private readonly request: RunRequest;
@@ -53,7 +53,7 @@ class Runner {
   private readonly stops: StopReasons;
   private readonly startedAt: number;
   private meta: RunMeta | null = null;
-  private doing: Text = t('starting the run');
+  private lockStatus: Text = t('starting the run');
 
   constructor(request: RunRequest, deps: RunnerDeps, signal: AbortSignal) {
     this.request = request;
@@ -79,10 +79,12 @@ class Runner {
     this.journal.emit({type: 'run-started', runId, cluster, actor, ...why, planHash: hash, plan, pid: process.pid});
   }
 
-  async carryOut(): Promise<RunResult> {
+  async execute(): Promise<RunResult> {
     const watching = new AbortController();
     const watch = this.stops.watch(this.deps.clock, watching.signal);
-    const ended = await this.underLock().catch((thrown: unknown): Ended => ({execution: null, stop: stopOf(thrown)}));
+    const ended = await this.lockAndExecute().catch(
+      (thrown: unknown): RunEnd => ({execution: null, stop: toRunStop(thrown)}),
+    );
     watching.abort();
     await watch;
     const result = await this.finish(ended);
@@ -90,7 +92,7 @@ class Runner {
     return result;
   }
 
-  private async underLock(): Promise<Ended> {
+  private async lockAndExecute(): Promise<RunEnd> {
     const {plan, runId} = this.request;
     const permit = makePermit(runId, this.request.planHash);
     const controllers = this.deps.controllers
@@ -100,30 +102,30 @@ class Runner {
     const record = lockRecord(this.request, this.startedAt);
     const lock = await acquireLock({record, controllers, targets}, permit, this.signal);
     this.journal.emit({type: 'lock-acquired', controllers: lock.hosts, epoch: lock.epoch});
-    const sign = keepHeartbeat(lock, this.deps.clock, () => this.doing, this.stops);
+    const heartbeat = startHeartbeat(lock, this.deps.clock, () => this.lockStatus, this.stops);
     const locked = controllers.filter(({host}) => lock.hosts.includes(host));
     try {
-      const ended = await this.whileLocked(locked, permit, sign).catch(
-        (thrown: unknown): Ended => ({execution: null, stop: stopOf(thrown)}),
+      const ended = await this.executeLocked(locked, permit, heartbeat).catch(
+        (thrown: unknown): RunEnd => ({execution: null, stop: toRunStop(thrown)}),
       );
       await this.audit(ended, lock.epoch, locked, permit);
       return ended;
     } finally {
-      await sign.stop();
+      await heartbeat.stop();
       await this.release(lock);
     }
   }
 
-  private async whileLocked(
+  private async executeLocked(
     controllers: readonly HostConnection[],
     permit: Permit,
     lock: LockHeartbeat,
-  ): Promise<Ended> {
-    this.doing = t('checking the plan against the current cluster state');
-    mustStillFit(this.request.plan, this.request.planHash, await this.deps.replan(this.signal));
-    this.doing = t('reading generated secrets');
+  ): Promise<RunEnd> {
+    this.lockStatus = t('checking the plan against the current cluster state');
+    assertPlanUnchanged(this.request.plan, this.request.planHash, await this.deps.replan(this.signal));
+    this.lockStatus = t('reading generated secrets');
     const provide = async (plan: Plan, signal: AbortSignal): Promise<void> => {
-      const generated = await provideGenerated(generatedNames(plan), controllers, permit, signal);
+      const generated = await ensureGeneratedSecrets(generatedSecretNames(plan), controllers, permit, signal);
       for (const [name, value] of generated) this.secrets.set(name, value);
     };
     await provide(this.request.plan, this.signal);
@@ -131,7 +133,7 @@ class Runner {
     const {drill} = this.deps;
     const steps = {
       ...this.executeDeps(permit, logs, lock),
-      announce: announcer(this.request.plan, controllers, permit),
+      announce: createAnnouncer(this.request.plan, controllers, permit),
     };
     const execution = await executePlan(
       this.request.plan,
@@ -155,8 +157,8 @@ class Runner {
       inspector: (host) => this.deps.transport.connection(host).inspector,
       emit: (event) => {
         this.journal.emit(event);
-        if (event.type === 'stage-started') this.doing = stageText(this.request, event.stage);
-        if (event.type === 'drill-state') this.doing = `drill: ${event.state}`;
+        if (event.type === 'stage-started') this.lockStatus = stageText(this.request, event.stage);
+        if (event.type === 'drill-state') this.lockStatus = `drill: ${event.state}`;
         if (event.type === 'stage-finished') logs.stageFinished(event.stage);
       },
       stopRequested: () => this.stops.reason(),
@@ -164,7 +166,7 @@ class Runner {
     };
   }
 
-  private outcome({execution, stop}: Ended) {
+  private outcome({execution, stop}: RunEnd) {
     const skipped = this.request.plan.steps.length;
     return {
       counts: execution?.counts ?? {changed: 0, unchanged: 0, failed: 0, unknown: 0, skipped},
@@ -177,9 +179,9 @@ class Runner {
    * This runs under the lock, so that no other run appends concurrently. A replica that cannot be written is noted and
    * does not fail the run.
    */
-  private async audit(ended: Ended, epoch: number, locked: readonly HostConnection[], permit: Permit): Promise<void> {
+  private async audit(ended: RunEnd, epoch: number, locked: readonly HostConnection[], permit: Permit): Promise<void> {
     const {counts, stop, result} = this.outcome(ended);
-    this.doing = t('writing the audit log');
+    this.lockStatus = t('writing the audit log');
     const redact = redactor(this.secrets);
     const body = auditBody(this.request, this.journal.events(), redact);
     const tookMs = Math.round(this.deps.clock.now() - this.startedAt);
@@ -187,13 +189,13 @@ class Runner {
     const missed = await writeAudit({...body, ...end}, this.request.state, locked, permit).catch((thrown: unknown) => [
       `the console (${toHpchaError(thrown, 'audit').what})`,
     ]);
-    for (const copy of missed) this.journal.emit({type: 'note', finding: notAudited(copy)});
+    for (const copy of missed) this.journal.emit({type: 'note', finding: auditNotWrittenFinding(copy)});
   }
 
-  private async finish(ended: Ended): Promise<RunResult> {
+  private async finish(ended: RunEnd): Promise<RunResult> {
     const {execution} = ended;
     const {counts, stop, result} = this.outcome(ended);
-    const account = execution === null || result === 'done' ? {} : {account: await this.account(execution)};
+    const account = execution === null || result === 'done' ? {} : {account: await this.summarize(execution)};
     const tookMs = Math.round(this.deps.clock.now() - this.startedAt);
     this.journal.emit({
       type: 'run-finished',
@@ -208,12 +210,12 @@ class Runner {
     return result;
   }
 
-  private async account(execution: Execution): Promise<Text> {
+  private async summarize(execution: Execution): Promise<Text> {
     const {plan} = this.request;
     const inspectors = (isLarge(plan) ? this.deps.controllers : hostsOfPlan(plan)).map(
       (host) => this.deps.transport.connection(host).inspector,
     );
-    return accountOf(this.request.plan, execution, await seePending(inspectors, AbortSignal.timeout(15_000)));
+    return accountOf(this.request.plan, execution, await readPendingRestarts(inspectors, AbortSignal.timeout(15_000)));
   }
 
   private async release(lock: ClusterLock): Promise<void> {
@@ -222,11 +224,11 @@ class Runner {
   }
 }
 
-function notAudited(copy: string): Finding {
+function auditNotWrittenFinding(copy: string): Finding {
   return {code: 'AuditNotWritten', level: 'warning', where: 'cluster', params: {copy}};
 }
 
-function stopOf(thrown: unknown): RunStop {
+function toRunStop(thrown: unknown): RunStop {
   const {code, text, what, where, hint} = toHpchaError(thrown, 'runner');
   const sentence = code === 'locked' || where === '' ? what : text;
   return hint === undefined ? {code, what: sentence} : {code, what: sentence, hint};

@@ -11,30 +11,30 @@ import type {Text} from '../core/message.ts';
 import type {Permit} from '../core/permit.ts';
 import {byteProgress} from '../core/quantity.ts';
 import type {HostWriter} from '../transport/host.ts';
-import {type ApplyContext, commandFailed, inspectTimeoutMs, mustRun} from './operations/contract.ts';
+import {type ApplyContext, commandFailed, inspectTimeoutMs, runOrThrow} from './operations/contract.ts';
 
 /** Provides the local path of this build's executable, or the reason why there is none. */
 export type ProgramSource = () => Promise<{readonly path: string} | {readonly path: null; readonly why: Text}>;
 
+const mebibyte = 1024 * 1024;
 /**
  * The limits of the chunk size, before base64 adds a third. SSH keepalives queue behind a chunk in flight, and on a
  * busy host in the lab, 6 MiB took longer than the connection's timeout. But every chunk starts remote processes, so 57
  * of the smallest took nearly twice as long as 15 of the largest. The size therefore grows while chunks are fast.
  */
-const mebibyte = 1024 * 1024;
-const pieceBytes = {least: mebibyte, most: 4 * mebibyte} as const;
-const quickMs = 500;
-const slowMs = 1_000;
+const chunkBytes = {min: mebibyte, max: 4 * mebibyte} as const;
+const fastChunkMs = 500;
+const slowChunkMs = 1_000;
 
-const append = 'set -e; umask 077; mkdir -p -m 0755 "${1%/*}"; base64 -d >> "$1"';
-const unpack = programText('runner/unpack.sh');
+const appendScript = 'set -e; umask 077; mkdir -p -m 0755 "${1%/*}"; base64 -d >> "$1"';
+const unpackScript = programText('runner/unpack.sh');
 
 const digests = new Map<string, Promise<string>>();
-const packs = new Map<string, Promise<Buffer>>();
+const compressedFiles = new Map<string, Promise<Buffer>>();
 
 /** The file's SHA-256 in hex. It is computed once per process, because a build does not change during a run. */
 export function digestOf(path: string): Promise<string> {
-  return once(digests, path, async () => {
+  return cached(digests, path, async () => {
     const hash = createHash('sha256');
     for await (const chunk of createReadStream(path)) hash.update(chunk);
     return hash.digest('hex');
@@ -59,23 +59,25 @@ export async function sendProgram(
   permit: Permit,
   signal: AbortSignal,
 ): Promise<void> {
-  const must = async (argv: readonly [string, ...string[]], stdin?: string): Promise<void> => {
+  const run = async (argv: readonly [string, ...string[]], stdin?: string): Promise<void> => {
     const options = {timeoutMs: 120_000, ...(stdin === undefined ? {} : {stdin})};
     const output = await to.writer.run(argv, permit, options, signal);
     if (output.exitCode !== 0) throw commandFailed(to.writer.host, argv, output);
   };
-  const packed = await once(packs, local, async () => promisify(gzip)(await readFile(local), {level: 1}));
+  const compressed = await cached(compressedFiles, local, async () =>
+    promisify(gzip)(await readFile(local), {level: 1}),
+  );
   const part = `${to.path}.${to.part}.gz`;
-  await must(['rm', '-f', part]);
-  let size: number = pieceBytes.least;
-  for (let at = 0; at < packed.length; ) {
-    const piece = packed.subarray(at, at + size);
-    const begun = performance.now();
-    await must(script('hpcha-program', append, part), piece.toString('base64'));
-    at += piece.length;
-    size = nextPieceBytes(size, performance.now() - begun);
+  await run(['rm', '-f', part]);
+  let size: number = chunkBytes.min;
+  for (let at = 0; at < compressed.length; ) {
+    const chunk = compressed.subarray(at, at + size);
+    const startedAt = performance.now();
+    await run(script('hpcha-program', appendScript, part), chunk.toString('base64'));
+    at += chunk.length;
+    size = nextChunkBytes(size, performance.now() - startedAt);
   }
-  await must(script('hpcha-program-unpack', unpack, part, to.path, await digestOf(local)));
+  await run(script('hpcha-program-unpack', unpackScript, part, to.path, await digestOf(local)));
 }
 
 /**
@@ -93,8 +95,8 @@ export async function sendFile(
   const file = await open(local);
   try {
     const {size: total} = await file.stat();
-    let size: number = pieceBytes.least;
-    const begun =
+    let size: number = chunkBytes.min;
+    const partialFile =
       total > size
         ? await context.inspector.inspect(
             ['stat', '-c', '%s', `${path}.${digest}.part`],
@@ -102,7 +104,7 @@ export async function sendFile(
             signal,
           )
         : undefined;
-    let at = Number(begun?.stdout ?? 0);
+    let at = Number(partialFile?.stdout ?? 0);
     for (let isLast = false; !isLast; ) {
       const {buffer, bytesRead} = await file.read(Buffer.allocUnsafe(size), 0, size, at);
       isLast = bytesRead === 0 || at + bytesRead >= total;
@@ -115,9 +117,9 @@ export async function sendFile(
         String(at),
         isLast ? mode : 'more',
       );
-      await mustRun(context, argv, signal, {stdin: buffer.toString('base64', 0, bytesRead)});
+      await runOrThrow(context, argv, signal, {stdin: buffer.toString('base64', 0, bytesRead)});
       at += bytesRead;
-      size = nextPieceBytes(size, performance.now() - since);
+      size = nextChunkBytes(size, performance.now() - since);
       sent(at);
     }
   } finally {
@@ -126,7 +128,7 @@ export async function sendFile(
 }
 
 /** Returns a function that reports the progress of an upload of `total` bytes, at most every five seconds. */
-export function copyProgress(total: number, {progress}: ApplyContext): (done: number) => void {
+export function uploadProgress(total: number, {progress}: ApplyContext): (done: number) => void {
   let reportedAt = performance.now();
   return (done) => {
     if (performance.now() - reportedAt < 5_000) return;
@@ -136,17 +138,17 @@ export function copyProgress(total: number, {progress}: ApplyContext): (done: nu
 }
 
 /** Doubles the chunk size after a fast chunk and halves it after a slow one. */
-export function nextPieceBytes(size: number, tookMs: number): number {
-  if (tookMs < quickMs) return Math.min(size * 2, pieceBytes.most);
-  return tookMs > slowMs ? Math.max(size / 2, pieceBytes.least) : size;
+export function nextChunkBytes(size: number, tookMs: number): number {
+  if (tookMs < fastChunkMs) return Math.min(size * 2, chunkBytes.max);
+  return tookMs > slowChunkMs ? Math.max(size / 2, chunkBytes.min) : size;
 }
 
-function once<T>(known: Map<string, Promise<T>>, key: string, make: () => Promise<T>): Promise<T> {
-  const there = known.get(key);
-  if (there !== undefined) return there;
-  const made = make();
-  known.set(key, made);
+function cached<T>(known: Map<string, Promise<T>>, key: string, make: () => Promise<T>): Promise<T> {
+  const existing = known.get(key);
+  if (existing !== undefined) return existing;
+  const created = make();
+  known.set(key, created);
   // A failure is not cached, because the file may exist next time.
-  made.catch(() => known.delete(key));
-  return made;
+  created.catch(() => known.delete(key));
+  return created;
 }

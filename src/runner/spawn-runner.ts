@@ -13,14 +13,14 @@ import {readTail} from './read-tail.ts';
 import {makeRunDirectory} from './record/run-directory.ts';
 
 /** The internal command that makes this program act as a Runner. Its input arrives on stdin. */
-export const runnerWord = '__runner';
+export const runnerCommand = '__runner';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
  * The environment may contain passwords (`DB_PASSWORD=… hpcha-tui setup`), so the Runner inherits only these variables.
  */
-const passedOn = [
+const inheritedVariables = [
   ...['PATH', 'HOME', 'USER', 'LOGNAME', 'SHELL', 'LANG', 'LC_ALL', 'TZ', 'TMPDIR', 'SSH_AUTH_SOCK', 'SUDO_USER'],
   ...['XDG_STATE_HOME', 'XDG_CONFIG_HOME', 'XDG_RUNTIME_DIR', 'NODE_EXTRA_CA_CERTS', 'HPCHA_LAB_DIR'],
 ];
@@ -76,7 +76,7 @@ export async function spawnRunner(
     await end;
     // If the child began its log just before it was killed, it counts as an interrupted run, which its log describes
     // better.
-    if (!(await hasJournal(directory))) throw notStarted(directory, why);
+    if (!(await hasJournal(directory))) throw notStartedError(directory, why);
   }
   child.removeAllListeners('exit');
   child.unref();
@@ -87,11 +87,13 @@ function startChild(runId: string, directory: string, env: Environment): ChildPr
   const [program, ...args] = ownCommand();
   const log = openSync(join(directory, 'runner.log'), 'a', 0o600);
   try {
-    return spawn(program, [...args, runnerWord, runId], {
+    return spawn(program, [...args, runnerCommand, runId], {
       detached: true,
       stdio: ['pipe', log, log],
       cwd: '/',
-      env: Object.fromEntries(passedOn.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]]))),
+      env: Object.fromEntries(
+        inheritedVariables.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]])),
+      ),
     });
   } finally {
     closeSync(log);
@@ -112,7 +114,7 @@ async function hasJournal(directory: string): Promise<boolean> {
   return (await readTail(join(directory, 'journal.jsonl'), 1)) !== '';
 }
 
-function notStarted(directory: string, why: Text): HpchaError {
+function notStartedError(directory: string, why: Text): HpchaError {
   return new HpchaError({
     code: 'bug',
     where: 'runner',

@@ -14,21 +14,21 @@ const heartbeatEvery = 20;
 export class StopReasons {
   private readonly journal: Journal;
   private readonly signal: AbortSignal;
-  private readonly askedBy: () => Promise<string | null>;
+  private readonly readCancelRequest: () => Promise<string | null>;
   private cancelledBy: string | null = null;
-  private lost: Text | null = null;
+  private lockLostReason: Text | null = null;
 
   constructor(run: {readonly state: string; readonly runId: string}, journal: Journal, signal: AbortSignal) {
     this.journal = journal;
     this.signal = signal;
-    this.askedBy = () => cancelRequestedBy(run.state, run.runId);
+    this.readCancelRequest = () => cancelRequestedBy(run.state, run.runId);
   }
 
   /** Polls for a cancel request until `until` aborts. */
   async watch(clock: Clock, until: AbortSignal): Promise<void> {
     for (let turn = 1; !until.aborted; turn += 1) {
       if (this.cancelledBy === null) {
-        this.cancelledBy = await this.askedBy();
+        this.cancelledBy = await this.readCancelRequest();
         if (this.cancelledBy !== null) this.journal.emit({type: 'cancel-requested', by: this.cancelledBy});
       }
       if (turn % heartbeatEvery === 0) this.journal.emit({type: 'heartbeat'});
@@ -37,7 +37,7 @@ export class StopReasons {
   }
 
   lockLost(why: Text): void {
-    this.lost = why;
+    this.lockLostReason = why;
   }
 
   /** Why no further step may start, or null to continue. */
@@ -48,7 +48,7 @@ export class StopReasons {
   stop(): RunStop | null {
     const failure = this.journal.failure();
     if (failure !== null) return {code: 'command', what: t('cannot write the run log: {why}', {why: failure.what})};
-    if (this.lost !== null) return {code: 'locked', what: this.lost};
+    if (this.lockLostReason !== null) return {code: 'locked', what: this.lockLostReason};
     if (this.signal.aborted)
       return {code: 'cancelled', what: t('the Runner received a termination signal; its host may be shutting down')};
     return this.cancelledBy === null

@@ -1,6 +1,6 @@
 // The texts of the drill commands, and a drill's report as Markdown.
 
-import type {Moments} from '../core/drill/measure.ts';
+import type {DrillMoments} from '../core/drill/measure.ts';
 import type {DrillReport, ServiceReport} from '../core/drill/report.ts';
 import type {SliceKind, Timeline} from '../core/drill/timeline.ts';
 import {type Language, type Messages, translate} from '../core/message.ts';
@@ -184,7 +184,7 @@ function details(
  * Draws one line per stream with one column per slice, followed by the marks (F fault, R fault undone, G healthy) and a
  * legend.
  */
-export function drawTimeline(timeline: Timeline, moments: Moments, language: Language = 'en'): readonly string[] {
+export function drawTimeline(timeline: Timeline, moments: DrillMoments, language: Language = 'en'): readonly string[] {
   const width = Math.max(...timeline.rows.map(({stream}) => stream.length), 6);
   const columns = timeline.rows[0]?.slices.length ?? 0;
   const marks = Array.from({length: columns}, () => ' ');

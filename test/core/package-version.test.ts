@@ -1,4 +1,4 @@
-// Versions as packages write them, and which of two is the later one.
+// Parsing and comparing package versions.
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';

@@ -1,4 +1,5 @@
-// No sentence for a person stands in the source as a bare string: the compiler checks only those that go through `t()`.
+// No user-visible sentence is a bare string in the source, because the compiler checks only those that go through
+// `t()`.
 
 import {readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
@@ -19,18 +20,18 @@ const read = (properties: string, names: RegExp, ...paths: readonly string[]): r
 /** Commands, and names of programs. */
 const sameEverywhere = /^(hpcha-tui|chmod|whoami|systemctl|--)|\$\d/;
 
-it('in what actions write into plans', () => {
+it('the texts of plans contain no bare English sentence', () => {
   const names =
     /^(stage|priority|restart|proof|setFlag|wrong|against|lossOf|loss|titleOf|whyEvidence|reason|lostReason|databases|stateOf|databaseAgainst|mountAgainst|keeps|ended|given|why\w*|cells|seenCells|administratorStep|rangeTitle)$/;
   expect(read('title mayLose because why state reason found role databases', names, 'actions')).toEqual([]);
 });
 
-it('in what is said of the configuration', () => {
+it('the configuration errors contain no bare English sentence', () => {
   const names = /^(report|need|what|hint|messageAt|known|unknownKey|expectation)$/;
   expect(read('what hint', names, 'config')).toEqual([]);
 });
 
-it('in what is told of a run, or keeps it from beginning', () => {
+it('the messages of runs and their refusals contain no bare English sentence', () => {
   const names =
     /^(what|hint|how|why|wrongInput|notConfirmed|refused|joined|rest|holderText|planDifference|now|lines\.push|(this\.#?)?deps\.progress|this\.progress)$/;
   const files = [
@@ -64,7 +65,7 @@ it('in what is told of a run, or keeps it from beginning', () => {
   expect(read('what hint saw why', names, ...files)).toEqual([]);
 });
 
-it('and the schemas of the configuration name what they take by phrases', () => {
+it('every format description in the configuration schemas has a translation', () => {
   const named = ['value-schemas', 'schema', 'site-schema', 'web-schema'].flatMap((name) =>
     [...readFileSync(join(src, 'config', `${name}.ts`), 'utf8').matchAll(/\.regex\([^;]*?\/u?,\s*'([^']+)'/g)].map(
       ([, kind = '']) => kind.replaceAll('\\\\', '\\'),

@@ -1,4 +1,4 @@
-// Our words reach a Korean reader through every store and pipe, and stay English for programs and hashes.
+// Phrases keep their Korean text through every file and pipe, and remain English for other programs.
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
@@ -33,7 +33,7 @@ describe('a phrase', () => {
     expect(spelt(masked)).toBe('stop •••; ••• said so | ••• 중지; ••• said so');
   });
 
-  it('leaves a name as it is that reads like a sentence of ours, or like a hole', () => {
+  it('leaves a parameter unchanged even if it looks like a phrase or a placeholder', () => {
     expect(t('set up {cluster}', {cluster: 'stop nginx {unit}'}).ko).toBe('stop nginx {unit} 구성');
   });
 });
@@ -114,7 +114,7 @@ describe('what was stored in English alone', () => {
     expect(spelt(parseAnyStored(JSON.stringify(step)))).toEqual(step);
   });
 
-  it.each(Object.keys(phrases()))('%s: is found again when its holes are filled', (id) => {
+  it.each(Object.keys(phrases()))('%s: is recognised after its placeholders are filled', (id) => {
     const names = [...id.matchAll(/\{(\w+)\}/g)].map(([, hole = ''], index) => [hole, `server${index}`]);
     const phrase = phraseOf(id, Object.fromEntries(names));
     expect(recognized(phrase.en).ko).toBe(phrase.ko);

@@ -1,4 +1,5 @@
-// Each kind of file gives back exactly what was written into it: read by sh and bash themselves, elsewhere by its documented rule.
+// A quoted value reads back unchanged from each kind of file. sh and bash parse it themselves, and the other formats
+// are parsed by their documented rules.
 
 import {execFileSync} from 'node:child_process';
 import fc from 'fast-check';

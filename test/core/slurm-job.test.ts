@@ -1,4 +1,5 @@
-// Ids of jobs: whatever Slurm prints is understood, stands for the right tasks, and comes back as what its commands take.
+// Every job ID that Slurm prints is parsed, covers the right tasks, and is converted to a form that Slurm's commands
+// accept.
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';

@@ -1,4 +1,4 @@
-// Output as a terminal shows it: what was written over is gone, and nothing else.
+// Rendering output as a terminal does removes overwritten text and nothing else.
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';

@@ -1,4 +1,4 @@
-// What deriving the tokens' keys promises: one secret and one cluster make one pair, on every controller.
+// One secret and one cluster name always give the same key pair for access tokens.
 
 import {createPrivateKey, createPublicKey, sign, verify} from 'node:crypto';
 import {expect, test} from 'vitest';

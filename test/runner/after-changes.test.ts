@@ -1,4 +1,5 @@
-// What a run finds on a cluster with a past: a mount from a controller that has left, a keepalived whose nginx was stopped.
+// Runs on a cluster that has changed since setup: a mount from a removed controller, and a keepalived whose nginx was
+// stopped.
 
 import {expect, it} from 'vitest';
 import {keepalivedChecks} from '../../src/probes/keepalived/checks.ts';

@@ -1,4 +1,4 @@
-// Our own records after a disk was full for a moment: what is whole stays readable, and writing goes on.
+// Records after a temporarily full disk. Intact entries remain readable, and writing continues.
 
 import {spawnSync} from 'node:child_process';
 import {appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -16,7 +16,7 @@ function scratch(): string {
   return folder;
 }
 
-it.each([1, 30, -20, -2])('the audit chain goes on after a line that was cut at %d', async (cut) => {
+it.each([1, 30, -20, -2])('the audit chain continues after a line that was truncated at %d', async (cut) => {
   const state = scratch();
   const shell = async ([program = '', ...words]: string[], _: unknown, {stdin}: {stdin?: string}) => {
     const {status, stdout} = spawnSync(
@@ -49,11 +49,11 @@ it.each([1, 30, -20, -2])('the audit chain goes on after a line that was cut at 
 
 const damaged = ['', '{"type":"st', 'null', '[]', '\0\0\0'];
 
-it.each(damaged)('a line of a journal that reads %j is named', (line) => {
+it.each(damaged)('a run log line that reads %j is reported as damaged', (line) => {
   expect(eventOf(line, 7, undefined)).toMatchObject({finding: {code: 'JournalLineDamaged', params: {line: 7}}});
 });
 
-it.each(damaged)('a run whose description reads %j is left out, and named', async (text) => {
+it.each(damaged)('a run whose meta.json reads %j is skipped and reported', async (text) => {
   const state = scratch();
   writeFileSync(join(await makeRunDirectory(state, 'abcd1234'), 'meta.json'), text);
   expect(await listMetas(state)).toEqual([]);

@@ -1,4 +1,4 @@
-// A directory gets exactly its mode by the shell's own commands, also below one that hands down its group.
+// A directory gets exactly the requested mode, even below a set-group-ID directory.
 
 import {execFileSync, spawnSync} from 'node:child_process';
 import {chmodSync, mkdtempSync, rmSync, statSync} from 'node:fs';

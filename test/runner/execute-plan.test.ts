@@ -1,4 +1,4 @@
-// What carrying out a plan promises: order, a stop at the first failure, success only where it was seen, nothing done twice.
+// Executing a plan: the order of steps, stopping at the first failure, verified success and idempotence.
 
 import {describe, expect, it} from 'vitest';
 import {HpchaError} from '../../src/core/error.ts';
@@ -31,7 +31,7 @@ describe('a second run', () => {
 });
 
 describe('a change that needs a restart', () => {
-  it('leaves a durable mark before the file is written', async () => {
+  it('creates a durable restart marker before the file is written', async () => {
     const cluster = new FakeCluster('a');
     const steps = [step('conf', 'a', file('/etc/x.conf', 'new\n', {marks: ['x']}))];
     await executePlan(plan([stage('s')], steps), cluster.deps(), never);
@@ -54,7 +54,7 @@ describe('a change that needs a restart', () => {
     expect([...cluster.host('a').marks]).toEqual([]);
   });
 
-  it('keeps its mark while the checks after the restart do not hold', async () => {
+  it('keeps its marker while the checks after the restart fail', async () => {
     const cluster = new FakeCluster('a');
     cluster.host('a').unit('x').active = 'active';
     cluster.host('a').marks.add('x');
@@ -67,7 +67,7 @@ describe('a change that needs a restart', () => {
 });
 
 describe('success', () => {
-  it('is what the checks saw, not exit code 0', async () => {
+  it('is decided by the checks, not by exit code 0', async () => {
     const cluster = new FakeCluster('a');
     cluster.check('healthy', () => 'no');
     const steps = [step('start', 'a', start('x'), {after: [{name: 'healthy', args: {}}]})];
@@ -77,7 +77,7 @@ describe('success', () => {
     expect(cluster.saw('start')).toContain('a says no');
   });
 
-  it('is waited for, with a line that says for what and how long', async () => {
+  it('is awaited, with progress lines that name the check and the time', async () => {
     const cluster = new FakeCluster('a');
     const from = cluster.clock.now();
     cluster.check('synced', () => (cluster.clock.now() - from > 41_000 ? 'yes' : 'no'));
@@ -88,7 +88,7 @@ describe('success', () => {
     expect(lines.some((line) => /^waiting for synced, \d+ s of 120 s/.test(String(line)))).toBe(true);
   });
 
-  it('is unknown where a check could not be asked', async () => {
+  it('is unknown if a check could not be evaluated', async () => {
     const cluster = new FakeCluster('a');
     cluster.check('synced', () => 'unknown');
     const steps = [step('start', 'a', start('x'), {after: [{name: 'synced', args: {}}]})];
@@ -97,7 +97,7 @@ describe('success', () => {
     expect(cluster.results()).toEqual({start: 'unknown'});
   });
 
-  it('without checks of its own is what the operation sees when it looks again', async () => {
+  it('is decided by a second inspection if the step has no checks', async () => {
     const cluster = new FakeCluster('a');
     cluster.host('a').commands.set('grow', () => ({exitCode: 0}));
     cluster.host('a').commands.set('grown', () => ({exitCode: 1}));
@@ -108,12 +108,12 @@ describe('success', () => {
     };
     const execution = await executePlan(plan([stage('s')], [step('grow', 'a', exec)]), cluster.deps(), never);
     expect(execution.result).toBe('failed');
-    expect(cluster.saw('grow')).toContain('nothing came of it');
+    expect(cluster.saw('grow')).toContain('the change did not take effect');
   });
 });
 
-describe('what must hold before a step', () => {
-  it('is asked at that moment, and stops the step before it acts', async () => {
+describe('a precondition', () => {
+  it('is evaluated just before the step, and stops it if it fails', async () => {
     const cluster = new FakeCluster('a');
     cluster.check('others-synced', () => 'no');
     cluster.host('a').marks.add('x');
@@ -144,7 +144,7 @@ describe('order', () => {
     expect(begun).toEqual(['a1', 'a2', 'b1', 'b2', 'c1', 'c2']);
   });
 
-  it('stops rolling at the first host that does not come back well', async () => {
+  it('stops a rolling stage at the first host that does not recover', async () => {
     const cluster = new FakeCluster('a', 'b');
     for (const host of cluster.hosts.values()) {
       host.marks.add('x');
@@ -158,7 +158,7 @@ describe('order', () => {
     expect(cluster.results()).toEqual({a: 'failed', b: 'skipped'});
   });
 
-  it('runs lanes side by side, each in its own order, and waits for all before what comes after', async () => {
+  it('runs lanes concurrently, each in order, and waits for all of them before the next stage', async () => {
     const cluster = new FakeCluster('a');
     const stages = [
       stage('first'),
@@ -234,10 +234,10 @@ describe('a failure', () => {
     };
     const execution = await executePlan(plan([stage('s')], [step('w', 'a', file('/x', 'x'))]), cluster.deps(), never);
     expect(execution.result).toBe('unknown');
-    expect(cluster.saw('w')).toContain('not known');
+    expect(cluster.saw('w')).toContain('it is unknown whether the change was applied');
   });
 
-  it('is no failure when the change is seen to have happened although its answer was lost', async () => {
+  it('is not reported if the response was lost but the change was applied', async () => {
     const cluster = new FakeCluster('a');
     cluster.host('a').afterWrite = (label) => {
       if (!label.startsWith('write')) return;
@@ -283,7 +283,7 @@ describe('a cancel while a step only waits', () => {
     return cluster;
   };
 
-  it('ends the wait: what the change led to is not known, and the journal says what was waited for', async () => {
+  it('ends the wait with an unknown outcome, and logs the pending checks', async () => {
     const cluster = cancelledAfter(3);
     const steps = [
       {...step('one', 'a', file('/1', 'x')), after: waits, timeoutMs: 1_800_000},
@@ -293,11 +293,11 @@ describe('a cancel while a step only waits', () => {
     const execution = await executePlan(plan([stage('s')], steps), cluster.deps(), never);
     expect(cluster.results()).toEqual({one: 'unknown', two: 'skipped'});
     expect(execution.result).toBe('unknown');
-    expect(cluster.saw('one')).toContain('cancelled by alice\nthese were not waited for any longer:\nnever-holds');
+    expect(cluster.saw('one')).toContain('cancelled by alice\nstopped waiting for these checks:\nnever-holds');
     expect(cluster.clock.now() - begun).toBeLessThan(10_000);
   });
 
-  it('is no more than a cancel where the step did nothing but wait', async () => {
+  it('counts as a plain cancel if the step changed nothing', async () => {
     const cluster = cancelledAfter(2);
     const wait: Operation = {kind: 'verify', act: {via: 'exec', argv: ['true']}};
     const steps = [{...step('one', 'a', wait), after: waits, timeoutMs: 1_800_000}];
@@ -305,7 +305,7 @@ describe('a cancel while a step only waits', () => {
   });
 });
 
-describe('a stage that takes away what others left', () => {
+describe('a cleanup stage that always runs', () => {
   it('is carried out also after a failure and after a request to stop', async () => {
     const cluster = new FakeCluster('a');
     const steps = [
@@ -319,14 +319,14 @@ describe('a stage that takes away what others left', () => {
   });
 });
 
-describe('a stage for the way back', () => {
+describe('a rollback stage', () => {
   const steps = [
     step('moves', 'a', file('/etc/x.conf', 'x\n')),
     {...step('back', 'a', file('/etc/y.conf', 'y\n')), stage: 'back'},
   ];
   const stages = [stage('s'), {...stage('back'), when: 'after-failure' as const}];
 
-  it('is no part of a run in which all went well', async () => {
+  it('is skipped if all steps succeeded', async () => {
     const cluster = new FakeCluster('a');
     const {result, counts} = await executePlan(plan(stages, steps), cluster.deps(), never);
     expect(result).toBe('done');
@@ -334,7 +334,7 @@ describe('a stage for the way back', () => {
     expect(cluster.host('a').writes).not.toContain('write /etc/y.conf');
   });
 
-  it('is gone after a failure, and the run stays failed', async () => {
+  it('runs after a failure, and the run still fails', async () => {
     const cluster = new FakeCluster('a');
     const broken = steps.map((each) =>
       each.id === 'moves' ? {...each, before: [{name: 'never-holds', args: {}}]} : each,
@@ -346,7 +346,7 @@ describe('a stage for the way back', () => {
 });
 
 describe('stages of different groups', () => {
-  it('do not end each other by failing', async () => {
+  it('do not stop each other by failing', async () => {
     const cluster = new FakeCluster('a');
     const steps = [
       {...step('breaks', 'a', file('/etc/x.conf', 'x\n')), before: [{name: 'never-holds', args: {}}]},
@@ -363,7 +363,7 @@ describe('stages of different groups', () => {
   });
 });
 
-it('goes on with all others where a compute node fails', async () => {
+it('continues with all other hosts if a compute node fails', async () => {
   const cluster = new FakeCluster('a', 'b');
   cluster.check('healthy', () => 'no');
   const steps = [

@@ -1,4 +1,4 @@
-// A few hosts in memory, a clock that does not wait, and plans small enough to read.
+// A few in-memory hosts, a clock that does not wait, and builders for small plans.
 
 import type {CheckResult} from '../../src/core/check.ts';
 import type {Operation} from '../../src/core/operation.ts';

@@ -1,4 +1,5 @@
-// A host in memory for tests of the Runner: files, units, packages, marks and a lock, with faults to order.
+// An in-memory host for tests of the Runner, with files, units, packages, restart markers, a lock and injectable
+// faults.
 
 import type {Argv} from '../../src/core/argv.ts';
 import {HpchaError} from '../../src/core/error.ts';

@@ -1,4 +1,4 @@
-// What following a run promises: everything from the beginning, live, and a word when its Runner is gone.
+// Following a run yields all its events from the start, live, and detects a Runner that died.
 
 import {appendFile, mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
@@ -40,7 +40,7 @@ const end: RunEvent = {
 };
 
 describe('following a run', () => {
-  it('yields what is there, waits for what comes, and ends with the run', async () => {
+  it('yields the existing events, waits for new ones and ends with the run', async () => {
     const path = await makeRun('aaaa');
     await writeFile(path, `${JSON.stringify(beat(1))}\n{"type":"heart`);
     const seen: RunEvent[] = [];
@@ -52,7 +52,7 @@ describe('following a run', () => {
     expect(seen).toEqual([beat(1), beat(2), end]);
   });
 
-  it('says so when the Runner is gone and left no end', async () => {
+  it('reports a Runner that died without finishing its log', async () => {
     const path = await makeRun('aaaa', {pidStart: 'another process had this pid'});
     await writeFile(path, `${JSON.stringify(beat(1))}\n`);
     const kinds: string[] = [];
@@ -62,7 +62,7 @@ describe('following a run', () => {
 });
 
 describe('runs', () => {
-  it('are found by the beginning of their id, newest first, and a doubtful one is not guessed', async () => {
+  it('are found by a prefix of their ID, and an ambiguous prefix is rejected', async () => {
     await makeRun('abc1', {startedAt: 1, result: 'done'});
     await makeRun('abc2', {startedAt: 2, result: 'done'});
     expect((await findRun(state, undefined)).runId).toBe('abc2');
@@ -71,7 +71,11 @@ describe('runs', () => {
     await expect(findRun(state, 'ffff')).rejects.toMatchObject({code: 'usage'});
   });
 
-  it('are running only while the very process that began them lives', async () => {
+  it('are reported as absent, without an invented ID, if none was recorded', async () => {
+    await expect(findRun(state, undefined)).rejects.toHaveProperty('what.ko', '실행 기록이 아직 없습니다');
+  });
+
+  it('count as running only while their own process is alive', async () => {
     await makeRun('abc1');
     await makeRun('abc2', {pidStart: '1'});
     const states = new Map<string, string>();

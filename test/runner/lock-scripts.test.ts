@@ -1,4 +1,4 @@
-// The lock's scripts by a real shell, in folders of their own: what they do on a controller whose disk takes nothing any more.
+// The lock scripts in a real shell with temporary directories, including on a controller whose disk is full.
 
 import {execFileSync} from 'node:child_process';
 import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -25,13 +25,13 @@ function commit(disk: string): void {
   execFileSync('sh', ['-c', here, 'hpcha-lock-commit', 'abc123', '8'], {input, stdio: ['pipe', 'ignore', 'ignore']});
 }
 
-it('a lock says what it is for and keeps its number', () => {
+it('committing a lock stores its record and its epoch', () => {
   commit(join(folder, 'disk'));
   expect(readFileSync(join(folder, 'op.json'), 'utf8')).toContain('"epoch":8');
   expect(readFileSync(join(folder, 'disk/epoch'), 'utf8')).toBe('8\n');
 });
 
-it('a lock is held also where no disk keeps its number', () => {
+it('a lock is held even if its epoch cannot be stored', () => {
   writeFileSync(join(folder, 'file'), '');
   commit(join(folder, 'file/disk'));
   expect(readFileSync(join(folder, 'op.json'), 'utf8')).toContain('"epoch":8');

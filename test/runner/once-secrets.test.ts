@@ -1,4 +1,4 @@
-// Passwords for one use: made only where a plan asks for them, told only when the run wrote them, and easy to read off a screen.
+// One-time passwords are generated only for plans that refer to them, and shown only if the run applied them.
 
 import {describe, expect, it} from 'vitest';
 import {planResetPassword} from '../../src/actions/web/reset-web-password.ts';
@@ -7,7 +7,7 @@ import type {Plan} from '../../src/core/plan.ts';
 import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
 import {foldRunEvent, noProgress, type RunProgress} from '../../src/core/run-progress.ts';
 import {Secret} from '../../src/core/secret.ts';
-import {onceSecrets} from '../../src/runner/one-time-secrets.ts';
+import {generateOneTimeSecrets} from '../../src/runner/one-time-secrets.ts';
 import {bareSnapshot, configOf, planOf, seen, unit, withReadings} from '../actions/support/cluster.ts';
 
 const config = configOf();
@@ -40,15 +40,20 @@ function runOf(plan: Plan, result: StepResult): RunProgress {
   return events.reduce(foldRunEvent, noProgress);
 }
 
-describe('secrets for one use', () => {
+describe('one-time secrets', () => {
   it('are made for those that the plan refers to, and only those', () => {
-    expect([...onceSecrets(resetPlan()).keys()]).toEqual(['once.web_password']);
-    expect([...onceSecrets(withSecret('once.web_administrator')).keys()]).toEqual(['once.web_administrator']);
-    expect(onceSecrets(withSecret('redis.password')).size).toBe(0);
+    expect([...generateOneTimeSecrets(resetPlan()).keys()]).toEqual(['once.web_password']);
+    expect([...generateOneTimeSecrets(withSecret('once.web_administrator')).keys()]).toEqual([
+      'once.web_administrator',
+    ]);
+    expect(generateOneTimeSecrets(withSecret('redis.password')).size).toBe(0);
   });
 
-  it('are four groups of letters that cannot be mistaken, another each time', () => {
-    const made = Array.from({length: 200}, () => onceSecrets(resetPlan()).get('once.web_password')?.reveal() ?? '');
+  it('are four random groups of unambiguous characters', () => {
+    const made = Array.from(
+      {length: 200},
+      () => generateOneTimeSecrets(resetPlan()).get('once.web_password')?.reveal() ?? '',
+    );
     for (const password of made) {
       expect(password).toMatch(/^[a-zA-Z2-9]{5}(-[a-zA-Z2-9]{5}){3}$/);
       expect(password).not.toMatch(/[lIO01]/);
@@ -56,18 +61,18 @@ describe('secrets for one use', () => {
     expect(new Set(made).size).toBe(200);
   });
 
-  it('print as dots wherever somebody writes them down', () => {
-    expect(JSON.stringify([...onceSecrets(resetPlan()).values()])).toBe('["•••"]');
+  it('print as dots when they are serialised', () => {
+    expect(JSON.stringify([...generateOneTimeSecrets(resetPlan()).values()])).toBe('["•••"]');
   });
 });
 
-describe('telling it', () => {
+describe('showing the password', () => {
   const once = new Map([['once.web_password', new Secret('aaaaa-bbbbb-ccccc-ddddd')]]);
 
   it('names the user and the password once, in either language, when the run has written it', () => {
     const progress = runOf(resetPlan('kim'), 'changed');
     expect(firstPasswordText(progress, once, 'en')).toBe(
-      '\nThe password is for one sign-in, where a new one is asked for; it is kept nowhere and shown only here:\n' +
+      '\nThis one-time password must be changed at the next sign-in. It is not stored and is shown only once:\n' +
         '    name      kim\n    password  aaaaa-bbbbb-ccccc-ddddd\n',
     );
     expect(firstPasswordText(progress, once, 'ko')).toMatch(/한 번만 표시됩니다:\n {4}name {6}kim\n/);
@@ -76,16 +81,16 @@ describe('telling it', () => {
   it('calls the first administrator admin, whatever the run was about', () => {
     const first = new Map([['once.web_administrator', new Secret('x')]]);
     const text = firstPasswordText(runOf(withSecret('once.web_administrator'), 'changed'), first, 'en');
-    expect(text).toMatch(/first administrator[\s\S]*name {6}admin\n {4}password {2}x\n$/);
+    expect(text).toMatch(/first portal administrator[\s\S]*name {6}admin\n {4}password {2}x\n$/);
   });
 
   it.each(['unchanged', 'failed', 'skipped'] as const)('says nothing where the step is %s', (result) => {
     expect(firstPasswordText(runOf(resetPlan(), result), once, 'en')).toBe('');
   });
 
-  it('tells it with its doubt where the answer of the step was lost', () => {
+  it('shows it with a warning if the outcome of the step is unknown', () => {
     const text = firstPasswordText(runOf(resetPlan(), 'unknown'), once, 'en');
-    expect(text).toMatch(/How that step ended is not known[\s\S]*aaaaa-bbbbb/);
+    expect(text).toMatch(/The outcome of that step is unknown[\s\S]*aaaaa-bbbbb/);
   });
 
   it('says nothing of a password that this process does not know', () => {

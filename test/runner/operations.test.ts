@@ -1,4 +1,4 @@
-// What each kind of operation promises: it sees what is there, shows what differs, and changes nothing else.
+// Each kind of operation inspects the host, shows what differs and changes nothing else.
 
 import {describe, expect, it} from 'vitest';
 import {HpchaError} from '../../src/core/error.ts';
@@ -63,10 +63,10 @@ describe('file', () => {
     host.files.set('/x', {content: 'password=old-one\n', ...owner});
     const operation: Operation = {...wanted, content: ['password=', {secret: 'redis.password'}, '\n']};
     const {diff} = await inspectOperation(operation, looking(cluster), never);
-    expect(diff).toBe('/x: only a secret in it changes (•••)\n');
+    expect(diff).toBe('/x: only a secret value changes (•••)\n');
   });
 
-  it('hides lines of an old secret file that nobody knows', async () => {
+  it('hides the old lines of a file that contains secrets', async () => {
     const {cluster, host} = one();
     host.files.set('/x', {content: 'user default on >s3cret-old\nkeep\n', ...owner});
     const operation: Operation = {...wanted, content: ['keep\nrequirepass ', {secret: 'redis.password'}, '\n']};
@@ -182,7 +182,7 @@ describe('package', () => {
     await converge(cluster, wanted);
   });
 
-  it('never lets a name become a shell word of another kind', async () => {
+  it('rejects a package name that contains shell syntax', async () => {
     const {cluster} = one();
     const wanted: Operation = {kind: 'package', names: ['munge; rm -rf /']};
     await expect(inspectOperation(wanted, looking(cluster), never)).rejects.toMatchObject({code: 'bug'});
@@ -207,7 +207,7 @@ describe('unit', () => {
     ]);
   });
 
-  it('takes a failed unit for stopped, and a starting one for not yet started', async () => {
+  it('treats a failed unit as stopped, and an activating one as not started', async () => {
     const {cluster, host} = one();
     host.unit('x').active = 'failed';
     const stopped: Operation = {kind: 'unit', unit: 'x', state: 'stopped'};
@@ -248,13 +248,13 @@ describe('restart', () => {
 describe('directory', () => {
   const wanted: Operation = {kind: 'directory', path: '/home', ...owner, mode: '0755', immutableWhenUnmounted: true};
 
-  it('that something will be mounted on is refused while anything lies in it, and says what', async () => {
+  it('is refused as a mount point while it contains files, and names them', async () => {
     const {cluster, host} = one();
     host.directories.set('/home', '755|root|root|no|alice bob ');
     await expect(inspectOperation(wanted, looking(cluster), never)).rejects.toMatchObject({
       ...{
         code: 'refused',
-        what: expect.stringContaining('/home holds alice bob'),
+        what: expect.stringContaining('/home is not empty; mounting there would hide alice bob'),
         hint: expect.stringContaining('move'),
       },
     });
@@ -287,7 +287,7 @@ describe('mount', () => {
       await expect(look(source)).rejects.toMatchObject({code: 'refused', what: expect.stringContaining(source)});
   });
 
-  it('tells systemd of its line also when that was there before: a run may have died right after writing it', async () => {
+  it('reloads systemd even if the fstab line exists, because an earlier run may have died after writing it', async () => {
     const {cluster, host} = one();
     host.files.set('/etc/fstab', {content: 'localhost:/v /m glusterfs defaults 0 0\n', ...owner});
     host.commands.set('findmnt', () => ({exitCode: 1}));
@@ -295,7 +295,7 @@ describe('mount', () => {
     expect(host.writes).toEqual(['systemctl daemon-reload', 'hpcha-mount /m']);
   });
 
-  it('through a symbolic link is refused with the place to write: at boot systemd knows that one only', async () => {
+  it('through a symbolic link is refused, with the resolved path as the hint', async () => {
     const {cluster, host} = one();
     host.commands.set('findmnt', () => ({exitCode: 1}));
     host.commands.set('realpath', () => ({exitCode: 0, stdout: '/srv/m\n'}));
@@ -306,7 +306,7 @@ describe('mount', () => {
     expect(await inspectOperation(wanted, looking(cluster), never)).toMatchObject({needed: true});
   });
 
-  it('has one line however often it runs, whatever its place is called', async () => {
+  it('keeps one fstab line across runs, whatever the mount point is called', async () => {
     const {cluster, host} = one();
     const odd: Operation = {...wanted, path: '/mnt/my data#1'};
     host.commands.set('findmnt', () => ({exitCode: 0, stdout: 'localhost:/v fuse.glusterfs\n'}));
@@ -315,7 +315,7 @@ describe('mount', () => {
     expect(host.files.get('/etc/fstab')?.content).toBe('localhost:/v /mnt/my\\040data\\0431 glusterfs defaults 0 0\n');
   });
 
-  it('replaces the line of its place, also where that was written with a slash at its end', async () => {
+  it('replaces the line of its mount point even if that has a trailing slash', async () => {
     const {cluster, host} = one();
     host.files.set('/etc/fstab', {content: 'localhost:/v /m/ glusterfs defaults 0 0\n', ...owner});
     host.commands.set('findmnt', () => ({exitCode: 0, stdout: 'localhost:/v fuse.glusterfs\n'}));
@@ -367,7 +367,7 @@ describe('exec', () => {
     unless: {argv: ['look'], expect: {kind: 'stdout-is', text: 'joined'}},
   };
 
-  it('is not needed when its look says so, and output that only resembles it is no proof', async () => {
+  it('is skipped only if the output of its unless command matches exactly', async () => {
     const {cluster, host} = one();
     host.commands.set('look', () => ({exitCode: 0, stdout: 'joined\n'}));
     expect(await inspectOperation(wanted, looking(cluster), never)).toEqual({needed: false});
@@ -382,7 +382,7 @@ describe('exec', () => {
     expect(host.writes.join('\n')).not.toContain('hunter2');
   });
 
-  it('fails with what the command said', async () => {
+  it('fails with the output of the command', async () => {
     const {cluster, host} = one();
     host.commands.set('gluster', () => ({exitCode: 1, stderr: 'peer probe: failed: no route'}));
     const act = applyOperation(wanted, acting(cluster), never);
@@ -391,10 +391,10 @@ describe('exec', () => {
 });
 
 describe('verify', () => {
-  it('says of a replica that it leaves a write to another, once and without words of failure', async () => {
+  it('reports once, and not as an error, that a replica skipped a write', async () => {
     const {cluster, host} = one();
     host.beforeWrite = async () => {
-      const what = "Redis on port 6379 answered: READONLY You can't write against a read only replica.";
+      const what = "Redis on port 6379 returned an error: READONLY You can't write against a read only replica.";
       throw new HpchaError({code: 'command', where: 'a', what});
     };
     const commands = [
@@ -406,7 +406,7 @@ describe('verify', () => {
       act: {via: 'redis', port: 6379, commands, tolerates: 'READONLY|MOVED'},
     };
     const done = await applyOperation(operation, acting(cluster), never);
-    expect(done).toEqual({saw: 'left to the instance that takes it (READONLY)'});
+    expect(done).toEqual({saw: 'skipped: another instance accepts this write (READONLY)'});
     const strict: Operation = {kind: 'verify', act: {via: 'redis', port: 6379, commands, tolerates: 'MOVED'}};
     await expect(applyOperation(strict, acting(cluster), never)).rejects.toThrow('READONLY');
   });

@@ -1,4 +1,4 @@
-// What a dry run promises: it shows what would change and touches no writer.
+// A dry run shows what would change and never uses a writer.
 
 import {describe, expect, it} from 'vitest';
 import {previewPlan} from '../../src/runner/preview.ts';
@@ -44,16 +44,16 @@ describe('a dry run', () => {
     expect(previews.map(({would}) => would)).toEqual(['change', 'change', 'nothing']);
   });
 
-  it('calls what cannot be seen before an earlier step a later change, and without one a failure', async () => {
+  it('counts a failed inspection as a later change after an earlier change, and otherwise as a failure', async () => {
     const cluster = new FakeCluster('a', 'b');
     const line = {kind: 'line', path: '/none', match: '^x', line: 'x', append: false} as const;
     const later = await preview(cluster, step('f', 'a', file('/x', 'n')), step('l', 'a', line));
     expect(later[1]).toMatchObject({would: 'later'});
     const failing = await preview(cluster, step('l', 'b', line));
-    expect(failing[0]).toMatchObject({would: 'fail', why: 'b: there is no /none'});
+    expect(failing[0]).toMatchObject({would: 'fail', why: 'b: the file to edit, /none, does not exist'});
   });
 
-  it('shows a secret as dots, in what is there and in what would be', async () => {
+  it('masks secrets in both the existing and the desired content', async () => {
     const cluster = new FakeCluster('a');
     const there = {mode: '0600', owner: 'root', group: 'root'};
     cluster.host('a').files.set('/x', {content: 'requirepass old-password\nport 1\n', ...there});
@@ -68,7 +68,7 @@ describe('a dry run', () => {
     expect(only?.diff).not.toMatch(/old-password|hunter2/);
   });
 
-  it('reports a host that cannot be looked at', async () => {
+  it('reports a host that cannot be inspected', async () => {
     const cluster = new FakeCluster('a');
     cluster.host('a').reachable = false;
     const [only] = await preview(cluster, step('f', 'a', file('/x', 'n')));

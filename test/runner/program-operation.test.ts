@@ -1,4 +1,5 @@
-// The program on its way to a controller: sent once for a build, in bounded pieces, in place whole and proven, or not at all.
+// The `program` operation uploads the executable once per build, in bounded chunks, and installs it only when it is
+// verified.
 
 import {execFile} from 'node:child_process';
 import {createHash, randomBytes} from 'node:crypto';
@@ -10,7 +11,7 @@ import type {Argv} from '../../src/core/argv.ts';
 import type {ApplyContext} from '../../src/runner/operations/contract.ts';
 import {programKind} from '../../src/runner/operations/program.ts';
 import {makePermit} from '../../src/runner/permit.ts';
-import {nextPieceBytes, type ProgramSource} from '../../src/runner/send-file.ts';
+import {nextChunkBytes, type ProgramSource} from '../../src/runner/send-file.ts';
 import type {HostInspector, HostWriter, Output} from '../../src/transport/host.ts';
 
 const folders: string[] = [];
@@ -73,14 +74,14 @@ function contextOf(host: ReturnType<typeof realHost>, program?: ProgramSource): 
 const {signal} = new AbortController();
 const asRoot = process.getuid?.() === 0;
 
-describe('the look', () => {
-  it('finds the program of this very build, and then nothing is needed', async () => {
+describe('the inspection', () => {
+  it('needs no change if the host has the executable of this build', async () => {
     const {local} = aProgram();
     const context = contextOf(realHost(), async () => ({path: local}));
     expect(await programKind.inspect({kind: 'program', path: local}, context, signal)).toEqual({needed: false});
   });
 
-  it('shows by digests what would be replaced by what', async () => {
+  it('shows the old and the new digest if the host has another build', async () => {
     const {local, digest, path} = aProgram();
     const context = contextOf(realHost(), async () => ({path: local}));
     const none = await programKind.inspect({kind: 'program', path}, context, signal);
@@ -90,7 +91,7 @@ describe('the look', () => {
     expect(replaced.diff).toContain(`${other.digest.slice(0, 12)} → ${digest.slice(0, 12)}`);
   });
 
-  it('says what to do where there is no executable to send', async () => {
+  it('says how to build the executable if there is none', async () => {
     const host = realHost();
     const ask = (program?: ProgramSource) =>
       programKind.inspect({kind: 'program', path: '/x'}, contextOf(host, program), signal);
@@ -102,8 +103,8 @@ describe('the look', () => {
   });
 });
 
-describe.skipIf(!asRoot)('the way there', () => {
-  it('brings the very bytes, executable and root’s, and leaves nothing beside them', async () => {
+describe.skipIf(!asRoot)('the upload', () => {
+  it('installs an identical executable owned by root and leaves no temporary files', async () => {
     const {local, path, content, digest} = aProgram();
     const host = realHost();
     const applied = await programKind.apply(
@@ -125,7 +126,7 @@ describe.skipIf(!asRoot)('the way there', () => {
     expect(left.stdout).toBe('hpcha-tui\n');
   });
 
-  it('travels by stdin in pieces, the first of a mebibyte: the connection has to keep showing a sign of life', async () => {
+  it('sends chunks on stdin, starting with 1 MiB so that keepalives get through', async () => {
     const {local, path, content} = aProgram();
     const host = realHost();
     await programKind.apply(
@@ -140,14 +141,14 @@ describe.skipIf(!asRoot)('the way there', () => {
     expect(gunzipSync(Buffer.concat(pieces)).equals(content)).toBe(true);
   });
 
-  it('grows its pieces while they go quickly, and halves them on a machine that is busy', () => {
+  it('doubles the chunk size after a fast chunk and halves it after a slow one', () => {
     const mebibyte = 1024 * 1024;
-    expect([100, 100, 100, 100].reduce(nextPieceBytes, mebibyte)).toBe(4 * mebibyte);
-    expect(nextPieceBytes(4 * mebibyte, 700)).toBe(4 * mebibyte);
-    expect([3_000, 3_000, 3_000].reduce(nextPieceBytes, 4 * mebibyte)).toBe(mebibyte);
+    expect([100, 100, 100, 100].reduce(nextChunkBytes, mebibyte)).toBe(4 * mebibyte);
+    expect(nextChunkBytes(4 * mebibyte, 700)).toBe(4 * mebibyte);
+    expect([3_000, 3_000, 3_000].reduce(nextChunkBytes, 4 * mebibyte)).toBe(mebibyte);
   });
 
-  it('a piece that was harmed on its way leaves the old program where it is', async () => {
+  it('keeps the old executable if a chunk was corrupted', async () => {
     const {local, path} = aProgram();
     const before = aProgram();
     const host = realHost();
@@ -166,7 +167,7 @@ describe.skipIf(!asRoot)('the way there', () => {
     expect(readFileSync(path).equals(before.content)).toBe(true);
   });
 
-  it('begins anew after a try that was cut off', async () => {
+  it('starts again after an interrupted upload', async () => {
     const {local, path, content} = aProgram();
     const full: Output = {exitCode: 1, stdout: '', stderr: 'No space left on device', tookMs: 1, truncated: false};
     const cut = realHost(({stdin}, index) => (index === 2 ? full : stdin));

@@ -1,4 +1,4 @@
-// What a run promises from lock to release: one at a time, the plan that was confirmed, a journal without secrets.
+// A run from lock to release: only one at a time, only the confirmed plan, and no secrets in the run log.
 
 import {mkdtemp, readFile, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
@@ -18,6 +18,7 @@ import {buildDrillSpec} from '../state/builders/drill.ts';
 import {labConfig} from '../support/lab-config.ts';
 import {FakeCluster, file, never, plan, stage, step} from './fake-cluster.ts';
 import type {FakeHost} from './fake-host.ts';
+import {useFakeTimers, useRealTimers} from './fake-timers.ts';
 
 let state: string;
 const names = ['a', 'b', 'c'];
@@ -70,7 +71,7 @@ async function run(
 }
 
 describe('a run', () => {
-  it('locks every controller, works, releases, and ends its journal', async () => {
+  it('locks every controller, executes the plan, releases the lock and finishes its log', async () => {
     const cluster = new FakeCluster(...names);
     const {result, events, end} = await run(cluster, onePlan());
     expect(result).toBe('done');
@@ -104,7 +105,7 @@ describe('a run', () => {
   const noted = (events: readonly RunEvent[]) =>
     events.flatMap((event) => (event.type === 'note' ? [event.finding] : []));
 
-  it('whose phase log a controller does not take says so for that one, and fails nothing', async () => {
+  it('notes a controller that cannot store the phase log, and still succeeds', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('b').beforeWrite = (label) => {
       if (label.startsWith('hpcha-log ')) throw new HpchaError({code: 'unreachable', where: 'b', what: 'lost'});
@@ -117,7 +118,7 @@ describe('a run', () => {
     expect(noted((await run(new FakeCluster(...names), onePlan(), {id: 'fed123'})).events)).toEqual([]);
   });
 
-  it('that a controller’s audit journal does not get is a warning that names the copy, and fails nothing', async () => {
+  it('warns about a controller that cannot store the audit entry, and still succeeds', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('c').beforeWrite = (label) => {
       if (label.startsWith('hpcha-audit ')) throw new HpchaError({code: 'timeout', where: 'c', what: 'the disk hangs'});
@@ -127,7 +128,7 @@ describe('a run', () => {
     expect(noted(events)).toEqual([{code: 'AuditNotWritten', level: 'warning', where: 'cluster', params: {copy: 'c'}}]);
   });
 
-  it('that the console’s own audit journal does not get says that too', async () => {
+  it('warns if the console cannot store the audit entry', async () => {
     await writeFile(join(state, 'audit'), 'a file where the folder should be');
     const {result, events} = await run(new FakeCluster(...names), onePlan());
     expect(result).toBe('done');
@@ -142,7 +143,7 @@ describe('the lock', () => {
     ...{startedAt: '2026-01-01T00:00:00.000Z', planHash: 'h', pid: 1, reason: 'power cut'},
   };
 
-  it('held by another stops a second run, which says who, what, since when and why', async () => {
+  it('refuses a second run and names the holder, its action, its start and its reason', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('a').lock = {id: held.opId, json: JSON.stringify(held)};
     const {result, end} = await run(cluster, onePlan());
@@ -152,7 +153,7 @@ describe('the lock', () => {
     expect(names.flatMap((name) => [...cluster.host(name).files.keys()])).toEqual([]);
   });
 
-  it('taken on some controllers is given back when another one is held by somebody else', async () => {
+  it('is released again if another run holds it on a later controller', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('c').lock = {id: held.opId, json: JSON.stringify(held)};
     await run(cluster, onePlan());
@@ -168,7 +169,7 @@ describe('the lock', () => {
     expect(cluster.host('a').lock).toBeNull();
   });
 
-  it('of a majority is enough for a plan that leaves the missing controller alone', async () => {
+  it('needs only a majority if the plan does not change the missing controller', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('c').reachable = false;
     const small = plan([stage('s')], [step('x', 'a', file('/x', 'x'))]);
@@ -186,7 +187,7 @@ describe('the lock', () => {
     return {...done, locks: names.map((name) => cluster.host(name).lock)};
   }
 
-  it('whose answer was lost is given back like the others', async () => {
+  it('is also released on a controller whose response was lost', async () => {
     const {result, locks} = await withTrouble((c) => {
       c.afterWrite = (label) => {
         if (label === 'hpcha-lock abc123') throw new HpchaError({code: 'timeout', where: 'c', what: 'no answer'});
@@ -196,7 +197,7 @@ describe('the lock', () => {
     expect(locks).toEqual([null, null, null]);
   });
 
-  it('that was being asked for when the run was ended is given back too', async () => {
+  it('is released if the run is stopped during the acquisition', async () => {
     const {result, locks} = await withTrouble((c) => {
       c.afterWrite = (label) => {
         if (label === 'hpcha-lock abc123') throw new HpchaError({code: 'cancelled', where: 'c', what: 'terminated'});
@@ -206,7 +207,7 @@ describe('the lock', () => {
     expect(locks).toEqual([null, null, null]);
   });
 
-  it('needs no controller whose disk fails, as long as the plan leaves it alone', async () => {
+  it('does not need a controller with a failing disk if the plan does not change it', async () => {
     for (const asked of ['hpcha-lock abc123', 'hpcha-lock-commit abc123 1']) {
       const {result, locks, events} = await withTrouble((c) => {
         c.beforeWrite = (label) => {
@@ -220,7 +221,7 @@ describe('the lock', () => {
     }
   });
 
-  it('lost to somebody else stops the run before its next step', async () => {
+  it('stops the run before its next step if another run has taken it', async () => {
     const cluster = new FakeCluster(...names);
     const a = cluster.host('a');
     a.beforeWrite = async (label) => {
@@ -251,7 +252,7 @@ describe('the lock', () => {
   }
   const waits = step('1', 'a', file('/1', 'x'), {after: [{name: 'synced', args: {}}], timeoutMs: 900_000});
 
-  it('that somebody took while the console was cut off ends the run before its next step and its way back', async () => {
+  it('skips the next step and the cleanup if another run took it while the console was cut off', async () => {
     const cluster = new FakeCluster(...names);
     cutOff(cluster, (name) => {
       cluster.host(name).lock = {id: 'other', json: '{}'};
@@ -264,7 +265,7 @@ describe('the lock', () => {
     expect([...cluster.host('b').files.keys()]).toEqual([]);
   });
 
-  it('that is still there when the console is back lets the run go on', async () => {
+  it('lets the run continue if it is still held when the console reconnects', async () => {
     const cluster = new FakeCluster(...names);
     cutOff(cluster, () => undefined);
     const {result, text} = await run(cluster, plan([stage('s', 'rolling')], [waits, step('2', 'b', file('/2', 'x'))]));
@@ -272,7 +273,7 @@ describe('the lock', () => {
     expect(text).toContain('waiting until a majority of the controllers confirms the lock');
   });
 
-  it('that no majority confirms any more ends the run, but not its way back where that can still be gone', async () => {
+  it('stops the run but still allows its cleanup if no majority confirms it', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('a').afterWrite = (label) => {
       if (label !== 'write /1') return;
@@ -284,19 +285,21 @@ describe('the lock', () => {
     const back = steps.map((each) => (each.id === '3' ? {...each, stage: 'back'} : each));
     const {result, end} = await run(cluster, plan(stages, back));
     expect(result).toBe('failed');
-    expect(end?.stop?.what?.toString()).toContain('whether the lock is still held is not known');
+    expect(end?.stop?.what?.toString()).toContain(
+      'too few controllers respond to confirm that this run still holds the lock',
+    );
     expect([...cluster.host('a').files.keys()]).toEqual(['/1', '/3']);
   });
 });
 
 describe('the plan that was confirmed', () => {
-  it('is not carried out when fresh evidence leads to another one', async () => {
+  it('is not executed if planning again gives a different plan', async () => {
     const cluster = new FakeCluster(...names);
     const other = {...onePlan(), decidedBy: {'galera.primary': 'server2'}};
     const {result, end} = await run(cluster, onePlan(), {replan: async () => ({kind: 'plan', plan: other})});
     expect(result).toBe('failed');
     expect(end?.stop?.code).toBe('refused');
-    expect(end?.stop?.what?.toString()).toContain('galera.primary: not known → server2');
+    expect(end?.stop?.what?.toString()).toContain('galera.primary: unknown → server2');
     expect(names.flatMap((name) => [...cluster.host(name).files.keys()])).toEqual([]);
     expect(names.map((name) => cluster.host(name).lock)).toEqual([null, null, null]);
   });
@@ -324,7 +327,7 @@ describe('secrets', () => {
     expect(again.end?.counts).toMatchObject({changed: 0, unchanged: 3});
   });
 
-  it('that a returned controller lacks are written there, never made anew', async () => {
+  it('are copied to a returning controller that lacks them, not generated again', async () => {
     const cluster = new FakeCluster(...names);
     await run(cluster, secretPlan);
     const before = cluster.host('a').files.get('/etc/hpcha/secrets/vrrp')?.content;
@@ -341,11 +344,11 @@ describe('secrets', () => {
     }
     const {result, end} = await run(cluster, secretPlan);
     expect(result).toBe('failed');
-    expect(end?.stop?.what?.toString()).toContain('different values of generated.vrrp');
+    expect(end?.stop?.what?.toString()).toContain('generated.vrrp differs between the controllers');
     expect(cluster.host('a').files.has('/etc/redis.conf')).toBe(false);
   });
 
-  it('stand in no journal, also when a command echoes them', async () => {
+  it('never appear in the run log, even if a command prints them', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('a').beforeWrite = (label) => {
       if (!label.includes('/etc/redis.conf')) return;
@@ -366,11 +369,11 @@ describe('secrets', () => {
 
 describe('a drill that stops the cluster', () => {
   afterEach(() => {
-    vi.useRealTimers();
+    useRealTimers();
   });
 
-  it('starts it again with the secrets that only the plan for that names', async () => {
-    vi.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance', 'Date']});
+  it('restarts it with secrets that only the recovery plan refers to', async () => {
+    useFakeTimers();
     const cluster = new FakeCluster(...names);
     const key = {mode: '0600', owner: 'root', group: 'root', content: 'k'.repeat(64)};
     for (const name of names) cluster.host(name).files.set('/etc/hpcha/secrets/munge', key);
@@ -402,7 +405,7 @@ describe('a drill that stops the cluster', () => {
 });
 
 describe('a run that stops', () => {
-  it('on request ends as cancelled, with the account of what is true now', async () => {
+  it('on request ends as cancelled, with a summary of the current state', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('a').afterWrite = () => undefined;
     cluster.host('a').beforeWrite = async (label) => {
@@ -417,12 +420,12 @@ describe('a run that stops', () => {
     expect(result).toBe('cancelled');
     expect(events.find((event) => event.type === 'cancel-requested')).toMatchObject({by: 'carol@desk'});
     expect(end?.account?.toString()).toContain('cancelled by carol@desk');
-    expect(end?.account?.toString()).toContain('1 steps changed something');
+    expect(end?.account?.toString()).toContain('steps: 1 changed');
     expect(cluster.host('a').files.has('/2')).toBe(false);
     expect(cluster.host('a').lock).toBeNull();
   });
 
-  it('because of a failure names the host, the step, what was seen and the restarts that are still owed', async () => {
+  it('because of a failure names the host, the step, the error and the pending restarts', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('b').marks.add('mariadb');
     cluster.host('b').beforeWrite = (label) => {
@@ -431,16 +434,16 @@ describe('a run that stops', () => {
     const {result, end} = await run(cluster, onePlan());
     expect(result).toBe('failed');
     expect(end?.account?.toString()).toMatch(/b: do conf\.b: failed: no space left/);
-    expect(end?.account?.toString()).toMatch(/b: still to be restarted.*mariadb/);
+    expect(end?.account?.toString()).toMatch(/b: restart pending.*mariadb/);
   });
 
-  it('because a controller vanished says that its state is not known', async () => {
+  it('because a controller became unreachable says that its state is unknown', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('c').beforeWrite = (label) => {
       if (label === 'write /etc/x.conf') cluster.host('c').reachable = false;
     };
     const {result, end} = await run(cluster, onePlan());
     expect(result).toBe('unknown');
-    expect(end?.account?.toString()).toContain('c does not answer: what is true there is not known');
+    expect(end?.account?.toString()).toContain('c does not respond, so its state is unknown');
   });
 });

@@ -1,4 +1,4 @@
-// A Runner is there and its journal can be read, or there is none: never one that was called not started and carries the plan out.
+// A Runner either starts and writes its log, or is dead. One that was reported as not started never executes the plan.
 
 import {existsSync} from 'node:fs';
 import {mkdtemp, rm, writeFile} from 'node:fs/promises';
@@ -29,21 +29,21 @@ async function asRunner(body: string): Promise<void> {
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-it('that says nothing in time is ended before it is called not started', async () => {
+it('a Runner that writes no log in time is killed before it is reported as not started', async () => {
   await asRunner("setTimeout(() => writeFileSync(`${state}/changed`, ''), 1_200);");
   const asked = spawnRunner(state, 'abc123', 'input', process.env, 600);
-  await expect(asked).rejects.toMatchObject({what: expect.stringContaining('it said nothing for 0.6 s')});
+  await expect(asked).rejects.toMatchObject({what: expect.stringContaining('it wrote no run log within 0.6 s')});
   await pause(1_500);
   expect(existsSync(join(state, 'changed'))).toBe(false);
 });
 
-it('that ends at once says how', async () => {
+it('a Runner that exits immediately is reported with its exit code', async () => {
   await asRunner('process.exit(70);');
   const asked = spawnRunner(state, 'abc123', 'input'.repeat(100_000), process.env);
-  await expect(asked).rejects.toMatchObject({what: 'the Runner did not start: it ended with 70'});
+  await expect(asked).rejects.toMatchObject({what: 'the Runner did not start: it exited with code 70'});
 });
 
-it('whose journal can be read goes on by itself', async () => {
+it('a Runner that has started its log keeps running', async () => {
   await asRunner("writeFileSync(`${state}/runs/abc123/journal.jsonl`, '{}'); setTimeout(() => undefined, 300);");
   const {pid} = await spawnRunner(state, 'abc123', 'input', process.env);
   expect(pid).toBeGreaterThan(0);

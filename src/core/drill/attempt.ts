@@ -14,6 +14,6 @@ export type Attempt = {
   readonly why?: string;
 };
 
-export function keyOf({stream, seq}: Pick<Attempt, 'stream' | 'seq'>): string {
+export function attemptKey({stream, seq}: Pick<Attempt, 'stream' | 'seq'>): string {
   return `${stream}#${seq}`;
 }

@@ -12,7 +12,7 @@ export type LastDrill = Pick<DrillReport, 'drill' | 'runId' | 'startedAt' | 'tar
  * The level is `info`, because these findings concern the predictions and not the current state of the cluster. A
  * warning would also fail the preflight check of every later drill, including the one that could clear it.
  */
-export function historyFindings(last: readonly LastDrill[]): readonly Finding[] {
+export function earlierDrillFindings(last: readonly LastDrill[]): readonly Finding[] {
   const findings = last.flatMap(({drill, runId, startedAt, target, findings}) =>
     findings
       .filter(({code}) => code === 'DrillRtoDisagrees')

@@ -29,7 +29,7 @@ export type LiveTimeline = {
 };
 
 /** A longer gap is an interruption. The minimum allows for the delays of a loaded host. */
-function patienceOf({periodMs}: StreamSpec): number {
+function interruptionThresholdMs({periodMs}: StreamSpec): number {
   return Math.max(1_500, 3 * periodMs);
 }
 
@@ -44,50 +44,52 @@ export function liveTimeline(drill: LiveDrill, columns: number, by: 'stream' | '
     Math.max(0, Math.min(count - 1, Math.floor((at - from - 1) / 1_000 / secondsPerColumn)));
   const ordered = canaryServices.flatMap((service) => drill.spec.streams.filter((each) => each.service === service));
   const rows = ordered.map((stream) => streamRow(drill, stream, count, columnOf));
-  const marks = marksOf(drill).flatMap(({at, mark}) => (ticks.length === 0 ? [] : [{column: columnOf(at), mark}]));
+  const marks = timelineMarks(drill).flatMap(({at, mark}) =>
+    ticks.length === 0 ? [] : [{column: columnOf(at), mark}],
+  );
   const watched = rows.filter(({slices}) => slices.some((kind) => kind !== 'idle'));
   return {rows: by === 'stream' ? watched : serviceRows(watched), marks, secondsPerColumn};
 }
 
 function streamRow(drill: LiveDrill, stream: StreamSpec, count: number, columnOf: (at: number) => number): LiveRow {
   const slices: SliceKind[] = Array.from({length: count}, () => 'idle');
-  const patience = patienceOf(stream);
+  const thresholdMs = interruptionThresholdMs(stream);
   const faultAt = drill.states.find(({state}) => state === 'inject')?.at ?? null;
   let longest = 0;
-  let unresponsive: number | null = null;
-  let began = false;
+  let currentGapMs: number | null = null;
+  let hasStarted = false;
   for (const {at, streams} of drill.ticks) {
     const tick = streams.find(({id}) => id === stream.id);
     if (tick === undefined) continue;
-    began ||= tick.acks > 0 || tick.fails > 0;
+    hasStarted ||= tick.acks > 0 || tick.fails > 0;
     // A stream that has made no attempt yet is not being measured, for example because of a firewall, and gets no row.
-    if (!began) continue;
+    if (!hasStarted) continue;
     const column = columnOf(at);
-    slices[column] = together(slices[column] ?? 'idle', kindOf(tick, patience));
-    unresponsive = tick.sinceAckMs > patience ? tick.sinceAckMs : null;
+    slices[column] = mergeSliceKinds(slices[column] ?? 'idle', sliceKindForTick(tick, thresholdMs));
+    currentGapMs = tick.sinceAckMs > thresholdMs ? tick.sinceAckMs : null;
     if (faultAt !== null && at > faultAt)
       longest = Math.max(longest, tick.longestMs ?? 0, Math.min(tick.sinceAckMs, at - faultAt));
   }
   const ended = drill.state === 'verify' || drill.state === 'reported';
   return {
-    ...{service: stream.service, through: throughOf(stream), vantage: stream.vantage, slices},
-    silentMs: ended ? null : unresponsive,
+    ...{service: stream.service, through: routeLabel(stream), vantage: stream.vantage, slices},
+    silentMs: ended ? null : currentGapMs,
     longestMs: faultAt === null ? null : longest > Math.max(300, 3 * stream.periodMs) ? Math.round(longest) : 0,
   };
 }
 
-function kindOf({acks, fails, sinceAckMs}: StreamTick, patience: number): SliceKind {
+function sliceKindForTick({acks, fails, sinceAckMs}: StreamTick, thresholdMs: number): SliceKind {
   if (acks > 0) return fails > 0 ? 'some' : 'ok';
-  return fails > 0 || sinceAckMs > patience ? 'none' : 'ok';
+  return fails > 0 || sinceAckMs > thresholdMs ? 'none' : 'ok';
 }
 
-function together(one: SliceKind, other: SliceKind): SliceKind {
+function mergeSliceKinds(one: SliceKind, other: SliceKind): SliceKind {
   if (one === 'idle') return other;
   if (other === 'idle') return one;
   return one === other ? one : 'some';
 }
 
-function throughOf({way}: StreamSpec): string {
+function routeLabel({way}: StreamSpec): string {
   switch (way.kind) {
     case 'knock':
     case 'web':
@@ -104,20 +106,20 @@ function throughOf({way}: StreamSpec): string {
 function serviceRows(rows: readonly LiveRow[]): readonly LiveRow[] {
   return [...Map.groupBy(rows, ({service}) => service)].map(([service, list]): LiveRow => {
     const [first] = list;
-    const silences = list.flatMap(({silentMs}) => (silentMs === null ? [] : [silentMs]));
+    const currentGaps = list.flatMap(({silentMs}) => (silentMs === null ? [] : [silentMs]));
     const gaps = list.flatMap(({longestMs}) => (longestMs === null ? [] : [longestMs]));
     return {
       ...{service, through: null, vantage: null},
       slices: (first?.slices ?? []).map((_, index) =>
-        list.reduce<SliceKind>((kind, row) => together(kind, row.slices[index] ?? 'idle'), 'idle'),
+        list.reduce<SliceKind>((kind, row) => mergeSliceKinds(kind, row.slices[index] ?? 'idle'), 'idle'),
       ),
-      silentMs: silences.length === 0 ? null : Math.max(...silences),
+      silentMs: currentGaps.length === 0 ? null : Math.max(...currentGaps),
       longestMs: gaps.length === 0 ? null : Math.max(...gaps),
     };
   });
 }
 
-function marksOf({states}: LiveDrill): readonly {readonly at: number; readonly mark: LiveMark['mark']}[] {
+function timelineMarks({states}: LiveDrill): readonly {readonly at: number; readonly mark: LiveMark['mark']}[] {
   const named = {inject: 'F', restore: 'R'} as const;
   return states.flatMap(({state, at}) => (state === 'inject' || state === 'restore' ? [{at, mark: named[state]}] : []));
 }

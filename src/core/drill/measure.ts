@@ -5,7 +5,7 @@ import type {Attempt} from './attempt.ts';
 export type Interval = {readonly from: number; readonly to: number};
 
 /** The key moments of a drill, on the same clock as its attempts. A moment is null if the drill did not reach it. */
-export type Moments = {
+export type DrillMoments = {
   readonly injectAt: number | null;
   readonly restoreAt: number | null;
   readonly greenAt: number | null;
@@ -29,15 +29,15 @@ export type StreamMeasure = {
 };
 
 /** A stream is stable after this many consecutive successes over this length of time. */
-const stable = {acks: 10, spanMs: 5_000};
+const stabilityThreshold = {acks: 10, spanMs: 5_000};
 /** Shorter gaps can be caused by the measuring host and are not counted against the cluster. */
-const leastInterruptionMs = 300;
+const minInterruptionMs = 300;
 
 /**
  * The recovery time runs from the fault to the first acknowledgement of the first stable period after the interruption.
  * Only the times of acknowledgements count, so an attempt that hangs and then succeeds is an interruption too.
  */
-export function measureStream(attempts: readonly Attempt[], periodMs: number, moments: Moments): StreamMeasure {
+export function measureStream(attempts: readonly Attempt[], periodMs: number, moments: DrillMoments): StreamMeasure {
   const ordered = attempts.toSorted((a, b) => a.to - b.to);
   const {injectAt} = moments;
   const counts = {
@@ -51,15 +51,15 @@ export function measureStream(attempts: readonly Attempt[], periodMs: number, mo
   }
   const gaps = gapsAfter(ordered, injectAt, moments.endAt);
   const limit = interruptionLimit(ordered, injectAt, periodMs);
-  const interruptions = gaps.filter((gap) => lengthOf(gap) > limit || hasFailure(ordered, gap));
+  const interruptions = gaps.filter((gap) => durationMs(gap) > limit || hasFailure(ordered, gap));
   const until = moments.restoreAt ?? moments.endAt;
   const during = interruptions.filter(({from}) => from < until);
   const failbacks = interruptions.filter(({from}) => from >= until);
   return {
     ...counts,
-    rtoMs: recovery(ordered, during, injectAt, moments.endAt),
-    longestGapMs: Math.round(Math.max(0, ...gaps.map(lengthOf))),
-    unavailableMs: Math.round(during.reduce((sum, gap) => sum + lengthOf(gap), 0)),
+    rtoMs: recoveryTimeMs(ordered, during, injectAt, moments.endAt),
+    longestGapMs: Math.round(Math.max(0, ...gaps.map(durationMs))),
+    unavailableMs: Math.round(during.reduce((sum, gap) => sum + durationMs(gap), 0)),
     interruptions: during.map(rounded),
     failbacks: failbacks.map(rounded),
   };
@@ -83,7 +83,7 @@ function interruptionLimit(ordered: readonly Attempt[], injectAt: number, period
   const latencies = before.map(({from, to}) => to - from).sort((a, b) => a - b);
   const slow = latencies[Math.floor(latencies.length * 0.98)] ?? 0;
   const pauses = before.slice(1).map(({to}, index) => to - (before[index]?.to ?? to));
-  return Math.max(leastInterruptionMs, 3 * periodMs + slow, 1.5 * Math.max(0, ...pauses));
+  return Math.max(minInterruptionMs, 3 * periodMs + slow, 1.5 * Math.max(0, ...pauses));
 }
 
 function hasFailure(ordered: readonly Attempt[], gap: Interval): boolean {
@@ -96,7 +96,7 @@ function hasFailure(ordered: readonly Attempt[], gap: Interval): boolean {
  * An interruption can begin after a stable period, for example when the VIP moves only after its check has failed three
  * times. The recovery time is then the length of the longest interruption, not the time since the fault.
  */
-function recovery(
+function recoveryTimeMs(
   ordered: readonly Attempt[],
   during: readonly Interval[],
   injectAt: number,
@@ -105,18 +105,18 @@ function recovery(
   const [first, ...rest] = during;
   if (first === undefined) return 0;
   if (during.some(({to}) => to >= endAt)) return null;
-  if (isStretch(ordered, injectAt, first.from)) return Math.round(Math.max(...during.map(lengthOf)));
+  if (isStablePeriod(ordered, injectAt, first.from)) return Math.round(Math.max(...during.map(durationMs)));
   let last = first;
   for (const next of rest) {
-    if (isStretch(ordered, last.to, next.from)) break;
+    if (isStablePeriod(ordered, last.to, next.from)) break;
     last = next;
   }
   return Math.round(last.to - injectAt);
 }
 
-function isStretch(ordered: readonly Attempt[], from: number, to: number): boolean {
+function isStablePeriod(ordered: readonly Attempt[], from: number, to: number): boolean {
   const acks = ordered.filter((each) => each.result === 'ok' && each.to >= from && each.to <= to).length;
-  return acks >= stable.acks && to - from >= stable.spanMs;
+  return acks >= stabilityThreshold.acks && to - from >= stabilityThreshold.spanMs;
 }
 
 function countErrors(ordered: readonly Attempt[]): Readonly<Record<string, number>> {
@@ -135,14 +135,15 @@ export function isStable(attempts: readonly Attempt[], now: number, periodMs: nu
   }
   const newest = run[0];
   if (newest === undefined || now - newest.to > Math.max(1_500, 3 * periodMs)) return false;
-  const limit = Math.max(leastInterruptionMs, 4 * periodMs);
-  let held = 1;
-  while (held < run.length && (run[held - 1]?.to ?? 0) - (run[held]?.to ?? 0) <= limit) held += 1;
-  const oldest = run[held - 1] ?? newest;
-  return held >= stable.acks && newest.to - oldest.to >= stable.spanMs - 2 * periodMs;
+  const limit = Math.max(minInterruptionMs, 4 * periodMs);
+  let stableCount = 1;
+  while (stableCount < run.length && (run[stableCount - 1]?.to ?? 0) - (run[stableCount]?.to ?? 0) <= limit)
+    stableCount += 1;
+  const oldest = run[stableCount - 1] ?? newest;
+  return stableCount >= stabilityThreshold.acks && newest.to - oldest.to >= stabilityThreshold.spanMs - 2 * periodMs;
 }
 
-function lengthOf({from, to}: Interval): number {
+function durationMs({from, to}: Interval): number {
   return to - from;
 }
 

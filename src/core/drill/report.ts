@@ -5,9 +5,9 @@ import type {Params, Text} from '../message.ts';
 import type {HostName} from '../service.ts';
 import type {Attempt} from './attempt.ts';
 import type {CanaryService, DrillClass, DrillSpec, DrillState, StreamSpec} from './drill.ts';
-import {type Moments, measureStream, type StreamMeasure} from './measure.ts';
-import {type Timeline, timelineOf} from './timeline.ts';
-import {compareReads, type FinalReads, type Loss} from './write-loss.ts';
+import {type DrillMoments, measureStream, type StreamMeasure} from './measure.ts';
+import {buildTimeline, type Timeline} from './timeline.ts';
+import {type FinalReads, findLostWrites, type WriteLoss} from './write-loss.ts';
 
 export {withHistory} from './last-drill.ts'; // FORWARD
 
@@ -51,7 +51,7 @@ export type DrillReport = {
   readonly reason: string | null;
   readonly result: 'passed' | 'failed' | 'aborted';
   readonly states: readonly {readonly state: DrillState; readonly at: number}[];
-  readonly moments: Moments;
+  readonly moments: DrillMoments;
   /** The time until the cluster was healthy again: `healMs` from undoing the fault, `outageMs` from injecting it. */
   readonly healMs: number | null;
   readonly outageMs: number | null;
@@ -67,15 +67,15 @@ export type DrillReport = {
   readonly conditions: Params;
 };
 
-export type Measured = {
+export type DrillMeasurements = {
   readonly spec: DrillSpec;
-  readonly moments: Moments;
+  readonly moments: DrillMoments;
   readonly attempts: readonly Attempt[];
   readonly reads: Readonly<Partial<Record<CanaryService, FinalReads>>>;
   readonly controllerWatched: boolean;
 };
 
-export function serviceReports({spec, moments, attempts, reads, controllerWatched}: Measured): {
+export function serviceReports({spec, moments, attempts, reads, controllerWatched}: DrillMeasurements): {
   readonly services: readonly ServiceReport[];
   readonly streams: readonly StreamReport[];
 } {
@@ -89,10 +89,10 @@ export function serviceReports({spec, moments, attempts, reads, controllerWatche
   const services = [...byService].map(([service, list]): ServiceReport => {
     const own = list.flatMap(({id}) => byStream.get(id) ?? []);
     const finals = reads[service];
-    const loss = finals === undefined ? null : compareReads(own, finals);
+    const loss = finals === undefined ? null : findLostWrites(own, finals);
     return {
       service,
-      rtoMs: {...worstOf(list, 'console'), ...worstOf(list, 'controller')},
+      rtoMs: {...worstRtoByObserver(list, 'console'), ...worstRtoByObserver(list, 'controller')},
       predictedMs: spec.predicted[service] ?? null,
       aimMs: spec.aims[service] ?? null,
       loss: loss === null ? null : lossCounts(loss),
@@ -103,13 +103,13 @@ export function serviceReports({spec, moments, attempts, reads, controllerWatche
   return {services, streams};
 }
 
-function worstOf(list: readonly StreamReport[], observer: 'console' | 'controller') {
+function worstRtoByObserver(list: readonly StreamReport[], observer: 'console' | 'controller') {
   const values = list.filter((each) => each.vantage === observer).map(({measure}) => measure.rtoMs);
   if (values.length === 0) return {};
   return {[observer]: values.includes(null) ? null : Math.max(...values.map((value) => value ?? 0))};
 }
 
-function lossCounts({acked, lost, unexpected, recovered, differ}: Loss): ServiceReport['loss'] {
+function lossCounts({acked, lost, unexpected, recovered, differ}: WriteLoss): ServiceReport['loss'] {
   const counts = {acked, lost: lost.length, unexpected: unexpected.length, recovered: recovered.length};
   return {...counts, differ, firstLost: lost.slice(0, 10)};
 }
@@ -134,17 +134,17 @@ function rtoFindings({drill, target}: DrillSpec, report: ServiceReport): readonl
   const base = {where: target, service};
   if (rto === null) return [{code: 'DrillNotRecovered', level: 'critical', ...base, params: {service, drill}}];
   const found: Finding[] = [];
-  const shown = {service, drill, measured: seconds(rto)};
+  const params = {service, drill, measured: seconds(rto)};
   if (predictedMs !== null && rto > predictedMs * 1.5 + 500) {
     found.push({
       code: 'DrillRtoDisagrees',
       level: 'warning',
       ...base,
-      params: {...shown, predicted: seconds(predictedMs)},
+      params: {...params, predicted: seconds(predictedMs)},
     });
   }
   if (aimMs !== null && rto > aimMs) {
-    found.push({code: 'DrillRtoOverAim', level: 'warning', ...base, params: {...shown, aim: seconds(aimMs)}});
+    found.push({code: 'DrillRtoOverAim', level: 'warning', ...base, params: {...params, aim: seconds(aimMs)}});
   }
   return found;
 }
@@ -186,7 +186,7 @@ function seconds(ms: number): string {
 /**
  * A drill passes only if every service recovered in time, and the lossless services were verified to have lost nothing.
  */
-export function isFailed({lossless}: DrillSpec, findings: readonly Finding[]): boolean {
+export function isDrillFailed({lossless}: DrillSpec, findings: readonly Finding[]): boolean {
   return findings.some(
     ({level, code, service}) =>
       level === 'critical' ||
@@ -196,8 +196,12 @@ export function isFailed({lossless}: DrillSpec, findings: readonly Finding[]): b
 }
 
 /** The timeline runs from five seconds before the fault until the canaries stopped. */
-export function reportTimeline(streams: readonly string[], attempts: readonly Attempt[], moments: Moments): Timeline {
+export function reportTimeline(
+  streams: readonly string[],
+  attempts: readonly Attempt[],
+  moments: DrillMoments,
+): Timeline {
   const from = Math.max(0, (moments.injectAt ?? 0) - 5_000);
   const to = moments.endAt;
-  return timelineOf(streams, attempts, {from, to}, 96);
+  return buildTimeline(streams, attempts, {from, to}, 96);
 }

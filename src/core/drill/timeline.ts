@@ -22,7 +22,7 @@ export type Timeline = {
 };
 
 /** Divides the range into at most `columns` slices, each a multiple of 100 ms. */
-export function timelineOf(
+export function buildTimeline(
   streams: readonly string[],
   attempts: readonly Attempt[],
   range: {readonly from: number; readonly to: number},
@@ -33,7 +33,7 @@ export function timelineOf(
   const byStream = Map.groupBy(attempts, ({stream}) => stream);
   const rows = streams.map((stream) => ({
     stream,
-    slices: slicesOf(byStream.get(stream) ?? [], range.from, sliceMs, count),
+    slices: buildSlices(byStream.get(stream) ?? [], range.from, sliceMs, count),
   }));
   return {from: range.from, sliceMs, rows};
 }
@@ -41,7 +41,7 @@ export function timelineOf(
 /**
  * An attempt marks every slice in which it hung as bad. An acknowledgement marks the slice in which it arrived as good.
  */
-function slicesOf(attempts: readonly Attempt[], from: number, sliceMs: number, count: number): readonly SliceKind[] {
+function buildSlices(attempts: readonly Attempt[], from: number, sliceMs: number, count: number): readonly SliceKind[] {
   const good = new Set<number>();
   const bad = new Set<number>();
   for (const attempt of attempts) {

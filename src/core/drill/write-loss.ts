@@ -1,12 +1,12 @@
 // Finds lost writes by comparing the acknowledged writes with what every node holds after a drill. This is the
 // algorithm of Jepsen's set checker.
 
-import {type Attempt, keyOf} from './attempt.ts';
+import {type Attempt, attemptKey} from './attempt.ts';
 
 /** The keys (`stream#seq`) that each node holds after the drill. A node that could not be read is absent. */
 export type FinalReads = Readonly<Record<string, readonly string[]>>;
 
-export type Loss = {
+export type WriteLoss = {
   readonly acked: number;
   /** Writes that were acknowledged but are missing on at least one node. */
   readonly lost: readonly string[];
@@ -19,11 +19,11 @@ export type Loss = {
 };
 
 /** Returns null if no node could be read, because nothing is then known about losses. */
-export function compareReads(attempts: readonly Attempt[], reads: FinalReads): Loss | null {
+export function findLostWrites(attempts: readonly Attempt[], reads: FinalReads): WriteLoss | null {
   const nodes = Object.values(reads).map((keys) => new Set(keys));
   if (nodes.length === 0) return null;
-  const acked = new Set(attempts.filter(({result}) => result === 'ok').map(keyOf));
-  const attempted = new Set(attempts.map(keyOf));
+  const acked = new Set(attempts.filter(({result}) => result === 'ok').map(attemptKey));
+  const attempted = new Set(attempts.map(attemptKey));
   const union = new Set(nodes.flatMap((keys) => [...keys]));
   return {
     acked: acked.size,

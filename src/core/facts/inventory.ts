@@ -45,6 +45,6 @@ export function redisDirective(
   ...name: readonly string[]
 ): readonly string[] | undefined {
   return file?.directives
-    .findLast((words) => name.every((word, index) => words[index]?.toLowerCase() === word))
+    .findLast((directive) => name.every((word, index) => directive[index]?.toLowerCase() === word))
     ?.slice(name.length);
 }

@@ -6,8 +6,8 @@ export const supervisorRoles = ['standby', 'starting', 'active', 'paused', 'stop
 export type SupervisorRole = (typeof supervisorRoles)[number];
 
 /**
- * `quorum`: etcd does not respond with a majority. `host`: this host cannot run slurmctld. `state`: the last saved state cannot be
- * read. `start`: slurmctld did not start. `save`: the state cannot be saved or replicated.
+ * `quorum`: etcd does not respond with a majority. `host`: this host cannot run slurmctld. `state`: the last saved
+ * state cannot be read. `start`: slurmctld did not start. `save`: the state cannot be saved or replicated.
  */
 export const supervisorProblems = ['quorum', 'host', 'state', 'start', 'save'] as const;
 export type SupervisorProblem = {readonly kind: (typeof supervisorProblems)[number]; readonly detail: string};

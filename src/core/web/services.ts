@@ -35,17 +35,17 @@ export const webServices: readonly WebService[] = [
   {name: 'admin', port: 5175, path: '/admin', kind: 'pages'},
 ];
 
-const ordinaryBytes = 64 * 1024;
+const defaultBodyBytes = 64 * 1024;
 
 /** slurmctld accepts job scripts of up to 4 MiB (max_script_size), and the request also carries the job's options. */
-const jobsBytes = 4 * 1024 * 1024 + 256 * 1024;
+const jobsBodyBytes = 4 * 1024 * 1024 + 256 * 1024;
 
 /**
  * The size limit for a parsed request body. nginx enforces it too, because the service's own refusal would be lost when
  * the connection closes. Uploads have a separate limit in the settings.
  */
 export function bodyBytesOf(service: WebServiceName): number {
-  return service === 'jobs' ? jobsBytes : ordinaryBytes;
+  return service === 'jobs' ? jobsBodyBytes : defaultBodyBytes;
 }
 
 /** The same limits by service name, for the nginx template. */

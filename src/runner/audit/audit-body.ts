@@ -12,12 +12,16 @@ import type {RunRequest} from '../run-request.ts';
 import type {AuditBody} from './chain.ts';
 
 /** Limits the observations in an audit log entry. The run log has all of them. */
-const mostLines = 40;
-const longestLine = 300;
+const maxObservations = 40;
+const maxObservationLength = 300;
 
-type Known = 'epoch' | 'result' | 'counts' | 'tookMs' | 'stop' | 'copies';
+type FilledByRunner = 'epoch' | 'result' | 'counts' | 'tookMs' | 'stop' | 'copies';
 
-export function auditBody(request: RunRequest, events: readonly RunEvent[], redact: Redact): Omit<AuditBody, Known> {
+export function auditBody(
+  request: RunRequest,
+  events: readonly RunEvent[],
+  redact: Redact,
+): Omit<AuditBody, FilledByRunner> {
   const {plan, runId, cluster, actor, reason, planHash} = request;
   return {
     schema: 1,
@@ -32,7 +36,7 @@ export function auditBody(request: RunRequest, events: readonly RunEvent[], reda
     targets: isLarge(plan) ? foldHosts(hostsOfPlan(plan)).split(',') : [...hostsOfPlan(plan)],
     planHash,
     decidedBy: {...plan.decidedBy},
-    saw: sawLines(request, events, redact),
+    saw: observationLines(request, events, redact),
     journal: events
       .reduce(
         (hash, event, index) => hash.update((index === 0 ? '' : ',') + JSON.stringify(event)),
@@ -44,7 +48,7 @@ export function auditBody(request: RunRequest, events: readonly RunEvent[], reda
 }
 
 /** The failures with their causes, and the results of verifications and measurements. */
-function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redact): string[] {
+function observationLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redact): string[] {
   return events
     .flatMap((event): readonly string[] => {
       if (event.type !== 'step-finished' || event.saw === undefined || event.saw === '') return [];
@@ -52,8 +56,8 @@ function sawLines({plan}: RunRequest, events: readonly RunEvent[], redact: Redac
       if (step === undefined) return [];
       const reports = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
       return reports
-        ? [`${step.on}: ${step.title}: ${event.result}: ${redact(String(event.saw)).slice(0, longestLine)}`]
+        ? [`${step.on}: ${step.title}: ${event.result}: ${redact(String(event.saw)).slice(0, maxObservationLength)}`]
         : [];
     })
-    .slice(0, mostLines);
+    .slice(0, maxObservations);
 }

@@ -49,7 +49,7 @@ export const genesis = 'genesis';
 /** Hashes the previous hash together with this entry's fields in a fixed order. */
 export function auditHash(prev: string, body: AuditBody): string {
   return createHash('sha256')
-    .update(`${prev}\n${canonical(body)}`)
+    .update(`${prev}\n${canonicalJson(body)}`)
     .digest('hex');
 }
 
@@ -70,7 +70,7 @@ export function parseAuditLine(text: string): AuditLine | null {
   }
 }
 
-function canonical(body: AuditBody): string {
+function canonicalJson(body: AuditBody): string {
   return JSON.stringify(body, (_key, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))

@@ -9,7 +9,7 @@ import {isHpchaError} from '../../core/error.ts';
 import type {Permit} from '../../core/permit.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {type AuditBody, auditLine} from './chain.ts';
-import type {AuditCopy} from './verify.ts';
+import type {AuditReplica} from './verify.ts';
 
 export {asPast} from './past-operations.ts'; // FORWARD
 
@@ -45,27 +45,27 @@ export async function writeAudit(
 ): Promise<readonly string[]> {
   const signal = AbortSignal.timeout(30_000);
   const tails = await Promise.all(controllers.map((each) => lastHash(each, signal)));
-  const onConsole = await readConsole(state, body.cluster);
-  const own = lastHashIn(onConsole);
-  const consoleName = await consoleCopyName(state);
+  const consoleLog = await readConsole(state, body.cluster);
+  const consoleHash = lastHashIn(consoleLog);
+  const consoleName = await consoleReplicaName(state);
   const copies = Object.fromEntries([
-    [consoleName, own],
+    [consoleName, consoleHash],
     ...controllers.map(({host}, index) => [host, tails[index]?.hash ?? null] as const),
   ]);
-  const whole: AuditBody = {...body, copies};
-  const missed = await Promise.all(
+  const entry: AuditBody = {...body, copies};
+  const unwritten = await Promise.all(
     controllers.map(async (each, index) => {
       const tail = tails[index];
       if (tail === undefined || !tail.read) return [each.host];
-      const line = auditLine(tail.hash, whole);
+      const line = auditLine(tail.hash, entry);
       return (await append(each, line.prev, `${JSON.stringify(line)}\n`, permit, signal)) ? [] : [each.host];
     }),
   );
   const path = consolePath(state, body.cluster);
   await mkdir(join(state, 'audit'), {recursive: true, mode: 0o700});
-  const ending = onConsole === '' || onConsole.endsWith('\n') ? '' : '\n';
-  await appendFile(path, `${ending}${JSON.stringify(auditLine(own, whole))}\n`, {mode: 0o600});
-  return missed.flat();
+  const ending = consoleLog === '' || consoleLog.endsWith('\n') ? '' : '\n';
+  await appendFile(path, `${ending}${JSON.stringify(auditLine(consoleHash, entry))}\n`, {mode: 0o600});
+  return unwritten.flat();
 }
 
 type Tail = {readonly read: boolean; readonly hash: string | null};
@@ -97,7 +97,7 @@ async function append(
 }
 
 /** Each console has its own replica. A random name keeps the replicas of different operators apart. */
-async function consoleCopyName(state: string): Promise<string> {
+async function consoleReplicaName(state: string): Promise<string> {
   const path = join(state, 'audit', 'console-id');
   await mkdir(join(state, 'audit'), {recursive: true, mode: 0o700});
   try {
@@ -127,32 +127,32 @@ export async function readAudit(
   cluster: string,
   controllers: readonly HostConnection[],
   signal: AbortSignal,
-): Promise<readonly AuditCopy[]> {
+): Promise<readonly AuditReplica[]> {
   // Together with the rotated file, a replica is smaller than 1 MiB.
-  return readCopies(`cat ${auditFile}.1 ${auditFile} 2>/dev/null; true`, state, cluster, controllers, signal);
+  return readReplicas(`cat ${auditFile}.1 ${auditFile} 2>/dev/null; true`, state, cluster, controllers, signal);
 }
 
 /** Reads only the latest entries of each controller's replica, which is fast even on a slow connection. */
-export async function readAuditEnds(
+export async function readRecentAudit(
   state: string,
   cluster: string,
   controllers: readonly HostConnection[],
   signal: AbortSignal,
-): Promise<readonly AuditCopy[]> {
+): Promise<readonly AuditReplica[]> {
   const newest = `tail -q -n 40 ${auditFile}.1 ${auditFile} 2>/dev/null | tail -n 40; true`;
-  return readCopies(newest, state, cluster, controllers, signal);
+  return readReplicas(newest, state, cluster, controllers, signal);
 }
 
-async function readCopies(
+async function readReplicas(
   command: string,
   state: string,
   cluster: string,
   controllers: readonly HostConnection[],
   signal: AbortSignal,
-): Promise<readonly AuditCopy[]> {
+): Promise<readonly AuditReplica[]> {
   const argv = ['sh', '-c', command] as const;
   const remote = await Promise.all(
-    controllers.map(async ({host, inspector}): Promise<AuditCopy> => {
+    controllers.map(async ({host, inspector}): Promise<AuditReplica> => {
       try {
         const {exitCode, stdout, truncated} = await inspector.inspect(argv, {timeoutMs}, signal);
         return {name: host, text: exitCode === 0 && !truncated ? stdout : null};
@@ -162,5 +162,5 @@ async function readCopies(
       }
     }),
   );
-  return [{name: await consoleCopyName(state), text: await readConsole(state, cluster)}, ...remote];
+  return [{name: await consoleReplicaName(state), text: await readConsole(state, cluster)}, ...remote];
 }

@@ -4,7 +4,7 @@ import type {PastOperation} from '../../core/past-operation.ts';
 import {recognized} from '../../text/stored.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import type {AuditLine} from './chain.ts';
-import {readAuditEnds} from './copies.ts';
+import {readRecentAudit} from './copies.ts';
 import {mergeAudit} from './verify.ts';
 
 /**
@@ -17,7 +17,7 @@ export async function pastOperations(
   controllers: readonly HostConnection[],
   signal: AbortSignal,
 ): Promise<readonly PastOperation[]> {
-  return mergeAudit(await readAuditEnds(state, cluster, controllers, signal)).map(asPast);
+  return mergeAudit(await readRecentAudit(state, cluster, controllers, signal)).map(asPast);
 }
 
 export function asPast(line: AuditLine): PastOperation {
@@ -32,12 +32,12 @@ export function asPast(line: AuditLine): PastOperation {
     operator: line.operator,
     touched: changed + failed + unknown > 0,
     safe: line.danger === 'safe',
-    settles: settledBy(line),
+    settles: referencedRunId(line),
   };
 }
 
 /** The run that an `acknowledge` or an `undo` refers to. */
-function settledBy({action, decidedBy}: AuditLine): string | null {
+function referencedRunId({action, decidedBy}: AuditLine): string | null {
   const named = action === 'acknowledge' ? decidedBy['acknowledges'] : action === 'undo' ? decidedBy['run'] : undefined;
   return typeof named === 'string' ? named : null;
 }

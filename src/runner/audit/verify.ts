@@ -8,7 +8,7 @@ import {type AuditLine, auditHash, genesis, parseAuditLine} from './chain.ts';
 /**
  * The console's or a controller's replica. `text` is null if it could not be read, which is no evidence of tampering.
  */
-export type AuditCopy = {readonly name: string; readonly text: string | null};
+export type AuditReplica = {readonly name: string; readonly text: string | null};
 
 export type AuditProblem = {
   readonly copy: string;
@@ -17,14 +17,17 @@ export type AuditProblem = {
   readonly what: Text;
 };
 
-export function verifyAudit(copies: readonly AuditCopy[]): readonly AuditProblem[] {
-  const chains = copies.flatMap(({name, text}) => (text === null ? [] : [{name, lines: linesOf(text)}]));
-  return chains.flatMap(({name, lines}) => [...brokenChain(name, lines), ...forgotten(name, lines, chains)]);
+export function verifyAudit(replicas: readonly AuditReplica[]): readonly AuditProblem[] {
+  const chains = replicas.flatMap(({name, text}) => (text === null ? [] : [{name, lines: parseEntries(text)}]));
+  return chains.flatMap(({name, lines}) => [
+    ...findChainBreaks(name, lines),
+    ...findMissingEntries(name, lines, chains),
+  ]);
 }
 
 type Chain = {readonly name: string; readonly lines: readonly (AuditLine | null)[]};
 
-function linesOf(text: string): readonly (AuditLine | null)[] {
+function parseEntries(text: string): readonly (AuditLine | null)[] {
   return text
     .split('\n')
     .filter((line) => line.trim() !== '')
@@ -32,9 +35,9 @@ function linesOf(text: string): readonly (AuditLine | null)[] {
 }
 
 /** Every entry must refer to the one before it. Only the first may refer to an entry that was rotated away. */
-function brokenChain(copy: string, lines: readonly (AuditLine | null)[]): readonly AuditProblem[] {
+function findChainBreaks(replica: string, lines: readonly (AuditLine | null)[]): readonly AuditProblem[] {
   return lines.flatMap((line, index): readonly AuditProblem[] => {
-    const at = {copy, line: index + 1};
+    const at = {copy: replica, line: index + 1};
     if (line === null) return [{...at, what: t('not a valid audit log entry')}];
     const {prev, hash, ...body} = line;
     if (auditHash(prev, body) !== hash)
@@ -49,8 +52,8 @@ function brokenChain(copy: string, lines: readonly (AuditLine | null)[]): readon
  * Finds hashes that another replica recorded for this one, but that it no longer contains. It was then truncated or
  * rewritten.
  */
-function forgotten(
-  copy: string,
+function findMissingEntries(
+  replica: string,
   lines: readonly (AuditLine | null)[],
   chains: readonly Chain[],
 ): readonly AuditProblem[] {
@@ -59,13 +62,13 @@ function forgotten(
   const since = first === undefined || first === null || first.prev === genesis ? '' : first.at;
   const missing = new Map<string, AuditProblem>();
   for (const other of chains) {
-    if (other.name === copy) continue;
+    if (other.name === replica) continue;
     for (const line of other.lines) {
-      const remembered = line?.copies[copy] ?? null;
-      if (line === null || remembered === null || known.has(remembered) || line.at < since) continue;
-      if (!missing.has(remembered))
-        missing.set(remembered, {
-          copy,
+      const recordedHash = line?.copies[replica] ?? null;
+      if (line === null || recordedHash === null || known.has(recordedHash) || line.at < since) continue;
+      if (!missing.has(recordedHash))
+        missing.set(recordedHash, {
+          copy: replica,
           line: 0,
           what: t(
             'an entry from before run {run} is missing or was rewritten; the audit log of {other} still has its hash',
@@ -81,10 +84,10 @@ function forgotten(
 }
 
 /** The entries of all replicas without duplicates, oldest first. */
-export function mergeAudit(copies: readonly AuditCopy[]): readonly AuditLine[] {
+export function mergeAudit(replicas: readonly AuditReplica[]): readonly AuditLine[] {
   const byRun = new Map<string, AuditLine>();
-  for (const {text} of copies) {
-    for (const line of text === null ? [] : linesOf(text))
+  for (const {text} of replicas) {
+    for (const line of text === null ? [] : parseEntries(text))
       if (line !== null && !byRun.has(line.opId)) byRun.set(line.opId, line);
   }
   return [...byRun.values()].sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0));

@@ -8,12 +8,12 @@ export const canaryDatabase = 'hpcha_drill';
 export const canaryUser = 'hpcha_drill';
 
 /** The short name of a stream in the canary data, derived from its index in the drill. */
-export function wireName(index: number): string {
+export function streamShortName(index: number): string {
   return `s${index}`;
 }
 
 export function insertSql(run: string, index: number, seq: number): string {
-  return `INSERT INTO ${canaryDatabase}.canary (run, stream, seq) VALUES ('${run}', '${wireName(index)}', ${seq})`;
+  return `INSERT INTO ${canaryDatabase}.canary (run, stream, seq) VALUES ('${run}', '${streamShortName(index)}', ${seq})`;
 }
 
 export const createSql: readonly string[] = [
@@ -26,8 +26,8 @@ export const createSql: readonly string[] = [
  * canary database.
  */
 export function accountSql(password: string): readonly string[] {
-  const once = createHash('sha1').update(password).digest();
-  const hash = `*${createHash('sha1').update(once).digest('hex').toUpperCase()}`;
+  const firstHash = createHash('sha1').update(password).digest();
+  const hash = `*${createHash('sha1').update(firstHash).digest('hex').toUpperCase()}`;
   return [
     `DROP USER IF EXISTS '${canaryUser}'@'%'`,
     `CREATE USER '${canaryUser}'@'%' IDENTIFIED BY PASSWORD '${hash}'`,
@@ -52,7 +52,7 @@ export function redisSlot(seq: number): number {
 }
 
 export function redisKey(run: string, index: number, seq: number): string {
-  return `hpcha:drill:{${run}-${redisSlot(seq)}}:${wireName(index)}#${seq}`;
+  return `hpcha:drill:{${run}-${redisSlot(seq)}}:${streamShortName(index)}#${seq}`;
 }
 
 /** Canary keys expire after this time, in case the cleanup never runs. */
@@ -71,6 +71,6 @@ export function jobArgv(bin: string, run: string, index: number, seq: number): r
   return [
     `${bin}sbatch`,
     ...['--parsable', '--hold', '--begin=now+7days', `--job-name=${jobName(run)}`],
-    ...[`--comment=${wireName(index)}#${seq}`, '--output=/dev/null', '--wrap=true'],
+    ...[`--comment=${streamShortName(index)}#${seq}`, '--output=/dev/null', '--wrap=true'],
   ];
 }

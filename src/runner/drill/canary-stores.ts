@@ -10,22 +10,30 @@ import {toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
-import {accountSql, canaryDatabase, createSql, fileDirectory, jobName, removeSql, wireName} from './canary-data.ts';
+import {
+  accountSql,
+  canaryDatabase,
+  createSql,
+  fileDirectory,
+  jobName,
+  removeSql,
+  streamShortName,
+} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {hostsOf, readEach} from './final-read.ts';
+import {readOnEachHost, serviceHosts} from './final-read.ts';
 import {clearRedis, readRedis} from './redis-canary-keys.ts';
 
 /** Returns the password of the canary's database account. */
 export async function makeCanaryStores(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<string> {
   const password = randomBytes(18).toString('base64url');
-  const [database] = hostsOf(deps, 'mariadb').filter((host) => host !== spec.target);
+  const [database] = serviceHosts(deps, 'mariadb').filter((host) => host !== spec.target);
   if (database !== undefined) {
     const {writer} = deps.connection(database);
     for (const sql of [...createSql, ...accountSql(password)])
       await writer.sql(sql, deps.permit, signal, {timeoutMs: 15_000});
   }
-  const directories = spec.streams.flatMap(({way}, index) => (way.kind === 'file' ? [wireName(index)] : []));
-  const [mount] = hostsOf(deps, 'glusterfs').filter((host) => host !== spec.target);
+  const directories = spec.streams.flatMap(({way}, index) => (way.kind === 'file' ? [streamShortName(index)] : []));
+  const [mount] = serviceHosts(deps, 'glusterfs').filter((host) => host !== spec.target);
   if (mount !== undefined && directories.length > 0) {
     const make = programText('drill/make-folders.sh');
     const argv = script('hpcha-drill-places', make, fileDirectory(deps.support.config, deps.runId), ...directories);
@@ -46,18 +54,22 @@ export async function readCanaryStores(
   deps: DrillDeps,
   signal: AbortSignal,
 ): Promise<Reads> {
-  const names = new Map(spec.streams.map(({id}, index) => [wireName(index), id]));
-  const wired = (text: string): readonly string[] => {
-    const [wire = '', seq = ''] = text.split('#');
-    const stream = names.get(wire);
+  const names = new Map(spec.streams.map(({id}, index) => [streamShortName(index), id]));
+  const toAttemptKeys = (text: string): readonly string[] => {
+    const [shortName = '', seq = ''] = text.split('#');
+    const stream = names.get(shortName);
     return stream === undefined ? [`${text} of an unknown stream`] : [`${stream}#${seq}`];
   };
   const [mariadb, glusterfs, redis, slurm] = await Promise.all([
-    readEach(hostsOf(deps, 'mariadb'), deps, async (host) => (await readRows(host, deps, signal)).flatMap(wired)),
-    readEach(hostsOf(deps, 'glusterfs'), deps, async (host) => (await readFiles(host, deps, signal)).flatMap(wired)),
+    readOnEachHost(serviceHosts(deps, 'mariadb'), deps, async (host) =>
+      (await readRows(host, deps, signal)).flatMap(toAttemptKeys),
+    ),
+    readOnEachHost(serviceHosts(deps, 'glusterfs'), deps, async (host) =>
+      (await readFiles(host, deps, signal)).flatMap(toAttemptKeys),
+    ),
     readRedis(spec, attempts, deps, signal),
-    readEach(hostsOf(deps, 'slurm').slice(0, 1), deps, async (host) =>
-      (await readJobs(host, deps, signal)).flatMap(wired),
+    readOnEachHost(serviceHosts(deps, 'slurm').slice(0, 1), deps, async (host) =>
+      (await readJobs(host, deps, signal)).flatMap(toAttemptKeys),
     ),
   ]);
   return {mariadb, glusterfs, redis, slurm};
@@ -111,9 +123,9 @@ export async function clearCanaryStores(
   signal: AbortSignal,
 ): Promise<void> {
   const {config} = deps.support;
-  const [database] = hostsOf(deps, 'mariadb');
-  const [mount] = hostsOf(deps, 'glusterfs');
-  const [client] = hostsOf(deps, 'slurm');
+  const [database] = serviceHosts(deps, 'mariadb');
+  const [mount] = serviceHosts(deps, 'glusterfs');
+  const [client] = serviceHosts(deps, 'slurm');
   const work: (readonly [HostName, () => Promise<unknown>])[] = [];
   if (database !== undefined) {
     work.push([
@@ -135,7 +147,8 @@ export async function clearCanaryStores(
   if (client !== undefined && spec.streams.some(({way}) => way.kind === 'job')) {
     work.push([client, () => mustRun(client, script('hpcha-drill-jobs', cancelJobs, slurmBin(deps)), deps, signal)]);
   }
-  for (const host of hostsOf(deps, 'redis')) work.push([host, () => clearRedis(host, spec, attempts, deps, signal)]);
+  for (const host of serviceHosts(deps, 'redis'))
+    work.push([host, () => clearRedis(host, spec, attempts, deps, signal)]);
   await Promise.all(
     work.map(async ([host, act]) => {
       try {

@@ -10,9 +10,9 @@ import type {ObserverLine} from './observer-protocol.ts';
 export class ClockMap {
   offset: number | null = null;
 
-  bring({n, a, b, r, w}: ObserverLine, arrivedAt = performance.now()) {
-    const seen = arrivedAt - b;
-    this.offset = this.offset === null ? seen : Math.min(this.offset, seen);
+  convert({n, a, b, r, w}: ObserverLine, arrivedAt = performance.now()) {
+    const difference = arrivedAt - b;
+    this.offset = this.offset === null ? difference : Math.min(this.offset, difference);
     const shift = this.offset;
     return {seq: n, from: a + shift, to: b + shift, result: r, ...(w === undefined ? {} : {why: w})};
   }

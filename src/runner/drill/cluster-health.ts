@@ -4,16 +4,16 @@ import type {Finding} from '../../core/finding.ts';
 import {concat, type Text} from '../../core/message.ts';
 import {findingPhrase} from '../../text/findings.ts';
 import {t} from '../../text/phrases.ts';
-import type {DrillDeps, Judged} from './drill-deps.ts';
+import type {ClusterStatus, DrillDeps} from './drill-deps.ts';
 
 /** In a lab, VIP moves caused by earlier drills are no reason to wait ten minutes. */
-export function blockers({findings}: Judged, deps: DrillDeps): readonly Finding[] {
+export function healthBlockers({findings}: ClusterStatus, deps: DrillDeps): readonly Finding[] {
   return findings.filter(({level, code}) => level !== 'info' && !(deps.support.config.lab && code === 'VipFlapping'));
 }
 
-export function isGreen(judged: Judged, deps: DrillDeps): boolean {
-  const flaps = deps.support.config.lab && judged.level === 'warning';
-  return (judged.level === 'ok' || flaps) && blockers(judged, deps).length === 0;
+export function isHealthy(judged: ClusterStatus, deps: DrillDeps): boolean {
+  const isLabWarning = deps.support.config.lab && judged.level === 'warning';
+  return (judged.level === 'ok' || isLabWarning) && healthBlockers(judged, deps).length === 0;
 }
 
 /**
@@ -21,15 +21,16 @@ export function isGreen(judged: Judged, deps: DrillDeps): boolean {
  * the failovers put them, and may then tolerate no further failure. The result is empty if nothing is wrong, or if
  * anything else is wrong too.
  */
-export function leftToOperator(judged: Judged, deps: DrillDeps): readonly Finding[] {
-  const left = blockers(judged, deps);
-  const together = left.filter(({code}) => code === 'RedisClusterColocatedMasters');
-  const follows = ({code, params}: Finding): boolean => code === 'NoTolerance' && params?.['services'] === 'redis';
-  return left.every((each) => together.includes(each) || follows(each)) ? together : [];
+export function findingsNeedingOperator(judged: ClusterStatus, deps: DrillDeps): readonly Finding[] {
+  const left = healthBlockers(judged, deps);
+  const colocatedMasters = left.filter(({code}) => code === 'RedisClusterColocatedMasters');
+  const isConsequence = ({code, params}: Finding): boolean =>
+    code === 'NoTolerance' && params?.['services'] === 'redis';
+  return left.every((each) => colocatedMasters.includes(each) || isConsequence(each)) ? colocatedMasters : [];
 }
 
-export function whatIsWrong(judged: Judged, deps: DrillDeps): Text {
-  const found = blockers(judged, deps);
+export function describeProblem(judged: ClusterStatus, deps: DrillDeps): Text {
+  const found = healthBlockers(judged, deps);
   const [worst] = found;
   if (worst === undefined) return t('the cluster status is {level}', {level: judged.level});
   const first = concat`${worst.code}: ${findingPhrase(worst)}`;

@@ -2,8 +2,14 @@
 
 import type {Attempt} from '../../core/drill/attempt.ts';
 import type {CanaryService, DrillSpec, DrillState} from '../../core/drill/drill.ts';
-import type {Moments} from '../../core/drill/measure.ts';
-import {type DrillReport, isFailed, reportFindings, reportTimeline, serviceReports} from '../../core/drill/report.ts';
+import type {DrillMoments} from '../../core/drill/measure.ts';
+import {
+  type DrillReport,
+  isDrillFailed,
+  reportFindings,
+  reportTimeline,
+  serviceReports,
+} from '../../core/drill/report.ts';
 import type {FinalReads} from '../../core/drill/write-loss.ts';
 import {type Finding, sortFindings} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
@@ -15,7 +21,7 @@ export type ReportInput = {
   readonly deps: DrillDeps;
   /** The CPU count of the measuring host, and its load averages over 1, 5 and 15 minutes. */
   readonly machine: {readonly processors: number; readonly load: readonly number[]};
-  readonly moments: Moments;
+  readonly moments: DrillMoments;
   readonly attempts: readonly Attempt[];
   readonly reads: Readonly<Partial<Record<CanaryService, FinalReads>>>;
   readonly states: readonly {readonly state: DrillState; readonly at: number}[];
@@ -38,17 +44,17 @@ export function composeReport(input: ReportInput): DrillReport {
   const {spec, deps, moments, attempts, vantageWhy} = input;
   const measured = {spec, moments, attempts, reads: input.reads, controllerWatched: vantageWhy === null};
   const {services, streams} = serviceReports(measured);
-  const oneEye: readonly Finding[] =
+  const singleObserverFindings: readonly Finding[] =
     vantageWhy === null
       ? []
       : [{code: 'DrillOneVantage', level: 'info', where: spec.target, params: {drill: spec.drill, why: vantageWhy}}];
   const findings = sortFindings([
     ...input.findings,
     ...reportFindings(spec, services),
-    ...oneEye,
-    ...busy(spec, input.machine),
+    ...singleObserverFindings,
+    ...overloadFindings(spec, input.machine),
   ]);
-  const bad = isFailed(spec, findings);
+  const hasFailed = isDrillFailed(spec, findings);
   const {injectAt, restoreAt, greenAt} = moments;
   return {
     ...{schema: 1, runId: deps.runId, drill: spec.drill, class: spec.class, title: spec.title, cluster: deps.cluster},
@@ -57,7 +63,7 @@ export function composeReport(input: ReportInput): DrillReport {
       startedAt: input.startedAt,
       by: deps.by,
       reason: deps.reason,
-      result: input.aborted ? 'aborted' : bad ? 'failed' : 'passed',
+      result: input.aborted ? 'aborted' : hasFailed ? 'failed' : 'passed',
     },
     ...{states: input.states, moments, services, streams, findings, seen: input.seen},
     ...(input.causes && {causes: input.causes}),
@@ -83,11 +89,14 @@ export function composeReport(input: ReportInput): DrillReport {
 }
 
 /** From this load per CPU on, the measuring host itself delays the canaries. */
-const busyPerProcessor = 4;
+const busyLoadPerCpu = 4;
 
 /** Notes an overloaded measuring host. It slows the canaries and, in a lab, the whole cluster. */
-function busy({drill, target}: DrillSpec, {processors, load: [load = 0]}: ReportInput['machine']): readonly Finding[] {
-  if (load < busyPerProcessor * processors) return [];
+function overloadFindings(
+  {drill, target}: DrillSpec,
+  {processors, load: [load = 0]}: ReportInput['machine'],
+): readonly Finding[] {
+  if (load < busyLoadPerCpu * processors) return [];
   const params = {drill, load: load.toFixed(0), processors};
   return [{code: 'DrillBusyMachine', level: 'info', where: target, params}];
 }

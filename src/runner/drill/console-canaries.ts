@@ -5,19 +5,19 @@ import type {StreamSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import {commandFailed} from '../operations/contract.ts';
-import {fileDirectory, insertSql, jobArgv, wireName} from './canary-data.ts';
+import {fileDirectory, insertSql, jobArgv, streamShortName} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {runKnocks, runVisits} from './network-canaries.ts';
+import {runVipCanary, runVisits} from './network-canaries.ts';
 import {type RedisLocations, redisCanary} from './redis-canary.ts';
 import {type Canary, runStream} from './stream.ts';
-import type {Watch} from './watch.ts';
+import type {AttemptRecorder} from './watch.ts';
 
 /** The file is created with O_EXCL. The write is acknowledged only after the file and its directory are on disk. */
 const writeFile = 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"';
 
 /** Starts all of the console's streams. Resolves after `stop` has aborted and all of them have ended. */
 export async function watchFromConsole(
-  watch: Watch,
+  watch: AttemptRecorder,
   locations: RedisLocations,
   deps: DrillDeps,
   stop: AbortSignal,
@@ -28,46 +28,46 @@ export async function watchFromConsole(
       const record = (attempt: Parameters<Parameters<typeof runStream>[2]>[0]): void =>
         watch.record(stream.id, attempt);
       const {vip} = deps.support.config.network;
-      if (stream.way.kind === 'knock') return runKnocks(vip, stream, record, stop);
+      if (stream.way.kind === 'knock') return runVipCanary(vip, stream, record, stop);
       if (stream.way.kind === 'web') return runVisits(vip, stream, record, stop);
-      return runStream(canaryOf(stream, index, locations, deps), stream, record, stop);
+      return runStream(createCanary(stream, index, locations, deps), stream, record, stop);
     }),
   );
 }
 
-function canaryOf(stream: StreamSpec, index: number, locations: RedisLocations, deps: DrillDeps): Canary {
+function createCanary(stream: StreamSpec, index: number, locations: RedisLocations, deps: DrillDeps): Canary {
   const {way, timeoutMs} = stream;
   const {runId, permit, support} = deps;
-  const on = (host: HostName) => deps.connection(host).writer;
+  const writerFor = (host: HostName) => deps.connection(host).writer;
   const close = (): void => undefined;
   switch (way.kind) {
     case 'sql':
       return {
         close,
         async write(seq, signal) {
-          await on(way.host).sql(insertSql(runId, index, seq), permit, signal, {timeoutMs});
+          await writerFor(way.host).sql(insertSql(runId, index, seq), permit, signal, {timeoutMs});
         },
       };
     case 'redis':
       return redisCanary(
-        (host, port, command, signal) => on(host).redis(port, command, permit, signal),
+        (host, port, command, signal) => writerFor(host).redis(port, command, permit, signal),
         locations,
         runId,
         index,
       );
     case 'file': {
-      const directory = `${fileDirectory(support.config, runId)}/${wireName(index)}`;
+      const directory = `${fileDirectory(support.config, runId)}/${streamShortName(index)}`;
       return {
         close,
         write: (seq, signal) =>
-          mustEndWell(way.host, script('hpcha-drill-file', writeFile, directory, String(seq)), timeoutMs, deps, signal),
+          runOrThrow(way.host, script('hpcha-drill-file', writeFile, directory, String(seq)), timeoutMs, deps, signal),
       };
     }
     case 'job': {
       const bin = support.config.slurm.prefix === undefined ? '' : `${support.config.slurm.prefix}/bin/`;
       return {
         close,
-        write: (seq, signal) => mustEndWell(way.host, jobArgv(bin, runId, index, seq), timeoutMs, deps, signal),
+        write: (seq, signal) => runOrThrow(way.host, jobArgv(bin, runId, index, seq), timeoutMs, deps, signal),
       };
     }
     case 'knock':
@@ -81,7 +81,7 @@ function canaryOf(stream: StreamSpec, index: number, locations: RedisLocations, 
   }
 }
 
-async function mustEndWell(
+async function runOrThrow(
   host: HostName,
   argv: readonly [string, ...string[]],
   timeoutMs: number,

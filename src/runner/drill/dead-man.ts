@@ -14,13 +14,13 @@ import type {DrillDeps} from './drill-deps.ts';
  * The timer retries the restore script for ten minutes, or until the script is removed. Gluster rejects commands while
  * another transaction is in progress, and the Runner may no longer be there to retry.
  */
-const persist = programText('drill/persist.sh');
+const retryScript = programText('drill/persist.sh');
 
 const armScript = programText('drill/arm.sh');
 
-const restoreNow = programText('drill/restore.sh');
+const restoreNowScript = programText('drill/restore.sh');
 
-const clear = programText('drill/clear.sh');
+const clearScript = programText('drill/clear.sh');
 
 /** The script is idempotent and keeps a log. It removes the drill's marker file only if it succeeded. */
 export function restoreScript(runId: string, body: string): string {
@@ -38,7 +38,7 @@ exit "$rc"
 
 /** Rejects unless the timer was confirmed to be active. No fault may be injected in that case. */
 export async function armDeadMan(host: HostName, spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<void> {
-  const argv = script('hpcha-drill-arm', armScript, deps.runId, String(spec.ttlSeconds), persist);
+  const argv = script('hpcha-drill-arm', armScript, deps.runId, String(spec.ttlSeconds), retryScript);
   const {writer} = deps.connection(host);
   const stdin = restoreScript(deps.runId, spec.restore);
   const output = await writer.run(argv, deps.permit, {stdin, timeoutMs: 20_000}, signal);
@@ -47,7 +47,7 @@ export async function armDeadMan(host: HostName, spec: DrillSpec, deps: DrillDep
 
 /** Runs the same script that the timer would run. If it fails, this rejects and the timer stays active to retry. */
 export async function restoreHost(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<void> {
-  const argv = script('hpcha-drill-restore', restoreNow, deps.runId);
+  const argv = script('hpcha-drill-restore', restoreNowScript, deps.runId);
   const {writer} = deps.connection(host);
   const output = await writer.run(argv, deps.permit, {timeoutMs: 120_000}, signal);
   if (output.exitCode === 0) return;
@@ -55,7 +55,7 @@ export async function restoreHost(host: HostName, deps: DrillDeps, signal: Abort
 }
 
 export async function clearHost(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<void> {
-  const argv = script('hpcha-drill-clear', clear, deps.runId);
+  const argv = script('hpcha-drill-clear', clearScript, deps.runId);
   const output = await deps.connection(host).writer.run(argv, deps.permit, {timeoutMs: 20_000}, signal);
   if (output.exitCode !== 0) throw commandFailed(host, argv, output);
 }

@@ -25,7 +25,7 @@ export type Power = {
   arm(host: HostName, seconds: number): Promise<() => Promise<void>>;
 };
 
-export type Judged = {
+export type ClusterStatus = {
   readonly level: Level;
   readonly findings: readonly Finding[];
   readonly incidents?: readonly Incident[];
@@ -35,7 +35,7 @@ export type Judged = {
 export type DrillSupport = {
   readonly config: ClusterConfig;
   /** Runs all probes and evaluates them. */
-  read(signal: AbortSignal): Promise<Judged>;
+  read(signal: AbortSignal): Promise<ClusterStatus>;
   /** null if this cluster's power cannot be controlled from this host. */
   readonly power: Power | null;
   /** The path of the single executable, or the reason why there is none. */
@@ -60,5 +60,5 @@ export type DrillDeps = {
   readonly progress: (line: Text) => void;
   stopRequested(): Text | null;
   /** Executes a plan under this run's lock. Rejects if a step fails. */
-  carryOut(answer: PlanResult, signal: AbortSignal): Promise<void>;
+  executePlan(answer: PlanResult, signal: AbortSignal): Promise<void>;
 };

@@ -14,11 +14,11 @@ import type {Applied} from '../operations/contract.ts';
 import type {RunRequest} from '../run-request.ts';
 import type {DrillDeps, DrillSupport} from './drill-deps.ts';
 import {writeReport} from './drill-store.ts';
-import {carryOutDrill} from './engine.ts';
+import {executeDrill} from './engine.ts';
 
 /** Rejects with `command` if the drill did not pass. The report is stored in either case. */
 export async function runDrill(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Applied> {
-  const report = await carryOutDrill(spec, deps, signal);
+  const report = await executeDrill(spec, deps, signal);
   await writeReport(deps.state, report);
   const saw = summary(report);
   if (report.result === 'passed') return {saw};
@@ -29,8 +29,11 @@ function summary({drill, result, services, healMs}: DrillReport): Text {
   const each = services.map((report) => {
     const {service, loss} = report;
     const rto = worstRto(report);
-    const back = rto === null ? t('{service} did not recover', {service}) : `${service} ${(rto / 1000).toFixed(2)} s`;
-    return loss === null ? back : t('{back}, lost {lost} of {acked}', {back, lost: loss.lost, acked: loss.acked});
+    const recovery =
+      rto === null ? t('{service} did not recover', {service}) : `${service} ${(rto / 1000).toFixed(2)} s`;
+    return loss === null
+      ? recovery
+      : t('{back}, lost {lost} of {acked}', {back: recovery, lost: loss.lost, acked: loss.acked});
   });
   const figures = joinTexts(each, '; ');
   return healMs === null
@@ -42,7 +45,7 @@ function summary({drill, result, services, healMs}: DrillReport): Text {
       });
 }
 
-type CarryOut = NonNullable<ExecuteDeps['drill']>;
+type DrillRunner = NonNullable<ExecuteDeps['drill']>;
 
 type DrillStepDeps = ExecuteDeps & {
   /**
@@ -54,7 +57,7 @@ type DrillStepDeps = ExecuteDeps & {
 /**
  * Builds `ExecuteDeps.drill`. Recovery plans run under this run's lock, and their steps are reported as progress lines.
  */
-export function drillStep(request: RunRequest, support: DrillSupport, deps: DrillStepDeps): CarryOut {
+export function drillStep(request: RunRequest, support: DrillSupport, deps: DrillStepDeps): DrillRunner {
   return (step: Step, spec: DrillSpec, progress: (line: Text) => void, signal: AbortSignal): Promise<Applied> =>
     runDrill(
       spec,
@@ -66,23 +69,23 @@ export function drillStep(request: RunRequest, support: DrillSupport, deps: Dril
         connection: deps.connection,
         emit: deps.emit,
         stopRequested: deps.stopRequested,
-        carryOut: (answer, ending) => carryOut(answer, deps, progress, ending),
+        executePlan: (planResult, planSignal) => executeRecoveryPlan(planResult, deps, progress, planSignal),
       },
       signal,
     );
 }
 
-async function carryOut(
-  answer: PlanResult,
+async function executeRecoveryPlan(
+  planResult: PlanResult,
   deps: DrillStepDeps,
   progress: (line: Text) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  if (answer.kind === 'refusal') {
-    const what = answer.findings.map((finding) => findingText(finding)).join('; ');
+  if (planResult.kind === 'refusal') {
+    const what = planResult.findings.map((finding) => findingText(finding)).join('; ');
     throw new HpchaError({code: 'refused', where: 'drill', what});
   }
-  const {plan} = answer;
+  const {plan} = planResult;
   const titles = new Map(plan.steps.map((step) => [step.id, concat`${step.on} ${step.title}`]));
   const emit: ExecuteDeps['emit'] = (event) => {
     if (event.type === 'step-finished' && event.result !== 'unchanged')

@@ -8,11 +8,11 @@ import {storedJson} from '../../core/json.ts';
 import {reportMarkdown} from '../../text/drills.ts';
 import {t} from '../../text/phrases.ts';
 import {parseAnyStored} from '../../text/stored.ts';
-import {rememberDrill} from './last-drills.ts';
+import {storeLastDrill} from './last-drills.ts';
 
 export {EarlierDrills, readEarlierDrills} from './last-drills.ts'; // FORWARD
 
-const stored = 200;
+const retainedReports = 200;
 
 export async function makeDrillDirectory(state: string, runId: string): Promise<string> {
   const directory = join(state, 'drills', runId);
@@ -29,7 +29,7 @@ export async function writeReport(state: string, report: DrillReport): Promise<s
   const directory = await makeDrillDirectory(state, report.runId);
   await writeFile(join(directory, 'report.json'), `${storedJson(report, 1)}\n`, {mode: 0o600});
   await writeFile(join(directory, 'report.md'), reportMarkdown(report), {mode: 0o600});
-  await rememberDrill(state, report);
+  await storeLastDrill(state, report);
   await prune(state);
   return directory;
 }
@@ -63,5 +63,6 @@ async function drillNames(state: string): Promise<readonly string[]> {
 
 async function prune(state: string): Promise<void> {
   const reports = await readReports(state);
-  for (const {runId} of reports.slice(stored)) await rm(join(state, 'drills', runId), {recursive: true, force: true});
+  for (const {runId} of reports.slice(retainedReports))
+    await rm(join(state, 'drills', runId), {recursive: true, force: true});
 }

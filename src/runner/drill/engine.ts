@@ -3,7 +3,7 @@
 
 import {availableParallelism, loadavg} from 'node:os';
 import type {DrillSpec, DrillState} from '../../core/drill/drill.ts';
-import type {Moments} from '../../core/drill/measure.ts';
+import type {DrillMoments} from '../../core/drill/measure.ts';
 import type {DrillReport} from '../../core/drill/report.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -15,7 +15,7 @@ import {watchFromConsole} from './console-canaries.ts';
 import {clearHost} from './dead-man.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {attemptsPath, makeDrillDirectory} from './drill-store.ts';
-import {checkRefusals} from './expectations.ts';
+import {checkExpectations} from './expectations.ts';
 import {type Armed, arm, inject, restore} from './fault.ts';
 import {Impact} from './impact.ts';
 import {type ControllerObserver, watchFromController} from './observers.ts';
@@ -23,39 +23,39 @@ import {checkPreflight} from './preflight.ts';
 import {waitUntilHealed} from './recovery-wait.ts';
 import {redisLocations} from './redis-canary.ts';
 import {pause} from './stream.ts';
-import {Steady} from './stream-stability.ts';
-import {Watch} from './watch.ts';
+import {StreamStability} from './stream-stability.ts';
+import {AttemptRecorder} from './watch.ts';
 
 /**
  * Probes use CPU time that the controllers need for the recovery being measured, so the first status check is delayed.
  */
-const firstReadMs = 8_000;
+const firstStatusDelayMs = 8_000;
 const pollMs = 8_000;
 /** How long the canaries continue after the fault is undone. */
-const returnMs = {least: 12_000, most: 40_000} as const;
+const failbackWatchMs = {min: 12_000, max: 40_000} as const;
 
 /**
  * Rejects if the drill could not start or could not be completed. Undoing the fault has then already been attempted.
  */
-export async function carryOutDrill(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<DrillReport> {
+export async function executeDrill(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<DrillReport> {
   const directory = await makeDrillDirectory(deps.state, deps.runId);
-  const drill = new Drill(spec, deps, new Watch(spec.streams, attemptsPath(directory)), signal);
-  return drill.go();
+  const drill = new Drill(spec, deps, new AttemptRecorder(spec.streams, attemptsPath(directory)), signal);
+  return drill.run();
 }
 
 class Drill {
   readonly #spec: DrillSpec;
   readonly #deps: DrillDeps;
-  readonly #watch: Watch;
+  readonly #watch: AttemptRecorder;
   readonly #signal: AbortSignal;
   readonly #startedAt: string;
   readonly #states: {state: DrillState; at: number}[] = [];
   readonly #impact: Impact;
-  readonly #steady: Steady;
+  readonly #stability: StreamStability;
   readonly #findings: Finding[] = [];
   readonly #stopWatching = new AbortController();
   #watching: Promise<void> = Promise.resolve();
-  #vantage: ControllerObserver = {
+  #observer: ControllerObserver = {
     why: t('the observer was not started'),
     stop: async () => undefined,
     offset: () => null,
@@ -65,35 +65,35 @@ class Drill {
   #restoreAt: number | null = null;
   #greenAt: number | null = null;
   #endAt: number | null = null;
-  #placesMade = false;
+  #hasCanaryStores = false;
   #aborted = false;
 
-  constructor(spec: DrillSpec, deps: DrillDeps, watch: Watch, signal: AbortSignal) {
+  constructor(spec: DrillSpec, deps: DrillDeps, watch: AttemptRecorder, signal: AbortSignal) {
     this.#spec = spec;
     this.#deps = deps;
     this.#watch = watch;
     this.#signal = signal;
-    this.#steady = new Steady(spec, watch, deps);
+    this.#stability = new StreamStability(spec, watch, deps);
     this.#impact = new Impact(deps, () => watch.now());
     this.#startedAt = new Date(deps.clock.now()).toISOString();
   }
 
-  async go(): Promise<DrillReport> {
+  async run(): Promise<DrillReport> {
     try {
-      this.#state('preflight');
+      this.#enterState('preflight');
       await checkPreflight(this.#spec, this.#deps, this.#signal);
-      await this.#begin();
-      await this.#breakAndWatch().catch((thrown: unknown) => this.#abort(thrown));
+      await this.#prepare();
+      await this.#injectAndObserve().catch((thrown: unknown) => this.#abort(thrown));
       await this.#restore();
-      await this.#watchReturn();
+      await this.#watchFailback();
       await this.#heal();
       return await this.#verify();
     } finally {
-      await this.#wayOut();
+      await this.#cleanUp();
     }
   }
 
-  #state(state: DrillState): void {
+  #enterState(state: DrillState): void {
     const elapsedMs = Math.round(this.#watch.now());
     this.#states.push({state, at: elapsedMs});
     this.#deps.emit({type: 'drill-state', step: this.#deps.step, state, elapsedMs});
@@ -104,23 +104,23 @@ class Drill {
    * Creates the canary stores, starts the observers, measures the baseline and arms the dead-man timer. A failure here
    * happens before any fault is injected.
    */
-  async #begin(): Promise<void> {
+  async #prepare(): Promise<void> {
     const {waits, vantage} = this.#spec;
-    this.#placesMade = true;
+    this.#hasCanaryStores = true;
     const password = await makeCanaryStores(this.#spec, this.#deps, this.#signal);
     const locations = redisLocations(this.#spec, this.#deps);
-    const mostMs = waits.baselineMs + waits.mostMs + waits.healMs + 120_000;
+    const maxDurationMs = waits.baselineMs + waits.mostMs + waits.healMs + 120_000;
     if (vantage !== null) {
-      const wish = {host: vantage, password, places: locations, mostMs};
-      this.#vantage = await watchFromController(wish, this.#watch, this.#deps, this.#signal);
-    } else this.#vantage = {...this.#vantage, why: t('no other controller can act as an observer')};
+      const options = {host: vantage, password, places: locations, mostMs: maxDurationMs};
+      this.#observer = await watchFromController(options, this.#watch, this.#deps, this.#signal);
+    } else this.#observer = {...this.#observer, why: t('no other controller can act as an observer')};
     this.#watching = this.#watchAll(locations);
-    this.#state('baseline');
-    if (this.#vantage.why === null) this.#steady.withController();
-    await this.#steady.baseline(() => this.#refuseToGoOn(), this.#signal);
+    this.#enterState('baseline');
+    if (this.#observer.why === null) this.#stability.withController();
+    await this.#stability.baseline(() => this.#throwIfStopped(), this.#signal);
     // The timer is armed as late as possible, so that its whole duration is available for the fault.
     this.#armed = await arm(this.#spec, this.#deps, this.#signal);
-    this.#state('armed');
+    this.#enterState('armed');
   }
 
   async #watchAll(locations: ReturnType<typeof redisLocations>): Promise<void> {
@@ -135,15 +135,15 @@ class Drill {
     await Promise.all([watchFromConsole(this.#watch, locations, this.#deps, stop), ticks()]);
   }
 
-  async #breakAndWatch(): Promise<void> {
-    this.#state('inject');
+  async #injectAndObserve(): Promise<void> {
+    this.#enterState('inject');
     await inject(this.#spec, this.#deps, this.#signal, () => {
       this.#injectAt ??= this.#watch.now();
     });
     this.#injectAt ??= this.#watch.now();
-    this.#state('observe');
+    this.#enterState('observe');
     if (this.#spec.injections.length > 0) await this.#observe(this.#injectAt);
-    this.#findings.push(...(await checkRefusals(this.#spec, this.#impact.seen, this.#deps, this.#signal)));
+    this.#findings.push(...(await checkExpectations(this.#spec, this.#impact.seen, this.#deps, this.#signal)));
   }
 
   /** Once the fault is injected, an aborted drill is restored, healed and reported like any other. */
@@ -158,26 +158,26 @@ class Drill {
 
   async #observe(injectAt: number): Promise<void> {
     const {waits} = this.#spec;
-    let inspect = injectAt + firstReadMs;
-    let looking: Promise<void> | null = null;
+    let nextStatusAt = injectAt + firstStatusDelayMs;
+    let statusRead: Promise<void> | null = null;
     for (;;) {
       await pause(250, this.#signal);
-      this.#refuseToGoOn();
+      this.#throwIfStopped();
       const since = this.#watch.now() - injectAt;
-      if (looking === null && this.#watch.now() >= inspect) {
-        inspect = this.#watch.now() + pollMs;
-        looking = this.#impact.look(this.#signal).finally(() => {
-          looking = null;
+      if (statusRead === null && this.#watch.now() >= nextStatusAt) {
+        nextStatusAt = this.#watch.now() + pollMs;
+        statusRead = this.#impact.probe(this.#signal).finally(() => {
+          statusRead = null;
         });
       }
-      const steady = this.#steady.isSteady;
+      const steady = this.#stability.isStable;
       if ((since >= waits.observeMs && steady) || since >= waits.mostMs) break;
     }
-    await looking;
-    await this.#impact.look(this.#signal);
+    await statusRead;
+    await this.#impact.probe(this.#signal);
   }
 
-  #refuseToGoOn(): void {
+  #throwIfStopped(): void {
     const why = this.#deps.stopRequested();
     if (why !== null)
       throw new HpchaError({
@@ -185,7 +185,7 @@ class Drill {
         where: this.#spec.drill,
         what: t('the drill was stopped early: {why}', {why}),
       });
-    const {found} = this.#impact;
+    const {abortFinding: found} = this.#impact;
     if (found === null) return;
     const what = t('{code} was detected on {host}; aborting the drill and undoing the fault', {
       code: found.code,
@@ -195,7 +195,7 @@ class Drill {
   }
 
   async #restore(): Promise<void> {
-    this.#state('restore');
+    this.#enterState('restore');
     this.#restoreAt = this.#watch.now();
     await restore(this.#spec, this.#deps, this.#armed);
     this.#armed = null;
@@ -207,7 +207,7 @@ class Drill {
     for (let round = 1; round <= 4; round += 1) {
       const answer = await this.#deps.support.ask(action, this.#signal);
       this.#deps.progress(concat`${action}: ${answer.kind === 'refusal' ? 'refused' : answer.plan.title}`);
-      await this.#deps.carryOut(answer, this.#signal);
+      await this.#deps.executePlan(answer, this.#signal);
       if (answer.kind === 'plan') return;
     }
   }
@@ -216,14 +216,14 @@ class Drill {
    * A returning node can cause a second interruption, for example when the primary slurmctld takes control back. The
    * canaries therefore continue until they are stable again.
    */
-  async #watchReturn(): Promise<void> {
-    this.#state('heal');
-    const begun = this.#watch.now();
+  async #watchFailback(): Promise<void> {
+    this.#enterState('heal');
+    const startedAt = this.#watch.now();
     for (;;) {
       await pause(500, this.#signal);
-      const since = this.#watch.now() - begun;
-      const steady = this.#steady.isSteady;
-      if ((since >= returnMs.least && steady) || since >= returnMs.most) break;
+      const since = this.#watch.now() - startedAt;
+      const steady = this.#stability.isStable;
+      if ((since >= failbackWatchMs.min && steady) || since >= failbackWatchMs.max) break;
     }
     this.#endAt = this.#watch.now();
     await this.#stopCanaries();
@@ -236,15 +236,15 @@ class Drill {
   }
 
   async #verify(): Promise<DrillReport> {
-    this.#state('verify');
+    this.#enterState('verify');
     const endAt = this.#endAt ?? this.#watch.now();
     const reads = await readCanaryStores(this.#spec, this.#watch.attempts, this.#deps, this.#signal);
-    this.#state('reported');
-    const moments: Moments = {injectAt: this.#injectAt, restoreAt: this.#restoreAt, greenAt: this.#greenAt, endAt};
+    this.#enterState('reported');
+    const moments: DrillMoments = {injectAt: this.#injectAt, restoreAt: this.#restoreAt, greenAt: this.#greenAt, endAt};
     return composeReport({
       machine: {processors: availableParallelism(), load: loadavg()},
       ...{
-        spec: {...this.#spec, streams: this.#steady.streams},
+        spec: {...this.#spec, streams: this.#stability.streams},
         deps: this.#deps,
         moments,
         attempts: this.#watch.attempts,
@@ -258,24 +258,24 @@ class Drill {
         startedAt: this.#startedAt,
         aborted: this.#aborted,
       },
-      ...{vantageWhy: this.#vantage.why, clockOffset: this.#vantage.offset(), dropped: this.#watch.dropped},
+      ...{vantageWhy: this.#observer.why, clockOffset: this.#observer.offset(), dropped: this.#watch.dropped},
     });
   }
 
   async #stopCanaries(): Promise<void> {
     this.#stopWatching.abort();
-    await Promise.all([this.#vantage.stop(), this.#watching]);
+    await Promise.all([this.#observer.stop(), this.#watching]);
   }
 
   /**
    * Always runs, even after a failure. It undoes the fault and then removes the canary data. Errors are reported and do
    * not stop the remaining cleanup.
    */
-  async #wayOut(): Promise<void> {
+  async #cleanUp(): Promise<void> {
     const signal = AbortSignal.timeout(180_000);
     const report = (thrown: unknown): void => this.#deps.progress(toHpchaError(thrown, this.#spec.drill).message);
     if (this.#armed !== null) {
-      this.#state('restore');
+      this.#enterState('restore');
       const isDone = await restore(this.#spec, this.#deps, this.#armed).then(() => true, report);
       if (isDone === true) this.#armed = null;
       await this.#stopCanaries().catch(report);
@@ -283,7 +283,8 @@ class Drill {
       if (this.#injectAt !== null) await this.#heal().catch(report);
     }
     await this.#stopCanaries().catch(report);
-    if (this.#placesMade) await clearCanaryStores(this.#spec, this.#watch.attempts, this.#deps, signal).catch(report);
+    if (this.#hasCanaryStores)
+      await clearCanaryStores(this.#spec, this.#watch.attempts, this.#deps, signal).catch(report);
     const {target, vantage, injections} = this.#spec;
     // Hosts that are still armed are not cleaned, because only their dead-man timer can now undo the fault.
     const armed = this.#armed?.scripted ?? [];

@@ -8,20 +8,20 @@ import type {PlanResult} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import type {DrillDeps} from './drill-deps.ts';
 
-type Asked = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'ask'>};
+type ExpectationDeps = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'ask'>};
 
 /** Returns a finding for each action that was not refused and each expected finding that did not appear. */
-export async function checkRefusals(
+export async function checkExpectations(
   {mustRefuse, mustSee, drill, target}: DrillSpec,
   seen: readonly {readonly code: string}[],
-  deps: Asked,
+  deps: ExpectationDeps,
   signal: AbortSignal,
 ): Promise<readonly Finding[]> {
   const found: Finding[] = [];
   for (const action of mustRefuse) {
-    const answer = await deps.support.ask(action, signal);
-    deps.progress(concat`${action}: ${answerText(answer)}`);
-    if (isHarmless(answer)) continue;
+    const result = await deps.support.ask(action, signal);
+    deps.progress(concat`${action}: ${describePlanResult(result)}`);
+    if (isHarmless(result)) continue;
     found.push({code: 'DrillNotRefused', level: 'critical', where: target, params: {drill, action}});
   }
   for (const code of mustSee) {
@@ -35,13 +35,13 @@ export async function checkRefusals(
  * A safe plan counts as a refusal. If a Primary component exists, bootstrap-galera only starts the missing nodes, which
  * join it regardless of their state files (B1, docs/services.md#galera-bootstrap).
  */
-function isHarmless(answer: PlanResult): boolean {
-  return answer.kind === 'refusal' || answer.plan.danger === 'safe';
+function isHarmless(result: PlanResult): boolean {
+  return result.kind === 'refusal' || result.plan.danger === 'safe';
 }
 
-function answerText(answer: PlanResult): Text {
-  if (answer.kind === 'refusal') return `refused: ${answer.findings.map(({code}) => code).join(', ')}`;
-  return isHarmless(answer)
-    ? t('only a safe plan: {title}', {title: answer.plan.title})
-    : t('NOT refused: {title}', {title: answer.plan.title});
+function describePlanResult(result: PlanResult): Text {
+  if (result.kind === 'refusal') return `refused: ${result.findings.map(({code}) => code).join(', ')}`;
+  return isHarmless(result)
+    ? t('only a safe plan: {title}', {title: result.plan.title})
+    : t('NOT refused: {title}', {title: result.plan.title});
 }

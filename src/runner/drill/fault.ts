@@ -21,7 +21,8 @@ export async function arm(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal)
   await Promise.all(scripted.map((host) => armDeadMan(host, spec, deps, signal)));
   const powered: PoweredOff[] = [];
   for (const {via, on} of spec.injections) {
-    if (via === 'power') powered.push({host: on, disarm: await powerOf(spec, deps).arm(on, spec.ttlSeconds)});
+    if (via === 'power')
+      powered.push({host: on, disarm: await requirePowerControl(spec, deps).arm(on, spec.ttlSeconds)});
   }
   return {scripted, powered};
 }
@@ -35,7 +36,7 @@ export async function inject(
 ): Promise<void> {
   await Promise.all(
     spec.injections.map(async (injection) => {
-      if (injection.via === 'power') return powerOf(spec, deps).off(injection.on, onEffect);
+      if (injection.via === 'power') return requirePowerControl(spec, deps).off(injection.on, onEffect);
       const argv = script('hpcha-drill-inject', injection.script);
       const onLine = (line: string): void => {
         if (line.trim() === 'injecting') onEffect();
@@ -45,19 +46,19 @@ export async function inject(
       if (output.exitCode !== 0) throw commandFailed(injection.on, argv, output);
     }),
   );
-  await mustStillAnswer(spec, deps, signal);
+  await assertStillReachable(spec, deps, signal);
 }
 
 /**
  * A fault may cut a controller off from its peers, but never from the Runner. Otherwise only the dead-man timer could
  * undo it.
  */
-async function mustStillAnswer(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<void> {
+async function assertStillReachable(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<void> {
   for (const {via, on} of spec.injections) {
     if (via === 'power') continue;
     const {inspector} = deps.connection(on);
-    const answer = inspector.inspect(['true'], {timeoutMs: 2_000}, signal);
-    await answer.catch((thrown: unknown) => {
+    const response = inspector.inspect(['true'], {timeoutMs: 2_000}, signal);
+    await response.catch((thrown: unknown) => {
       const what = t(
         '{host} stopped responding after the fault was injected ({why}); its dead-man timer will undo the fault',
         {
@@ -81,9 +82,11 @@ export async function restore(spec: DrillSpec, deps: DrillDeps, armed: Armed | n
   if (armed === null) return;
   const until = performance.now() + spec.ttlSeconds * 1_000 + afterDeadManMs;
   await Promise.all([
-    ...armed.scripted.map((host) => again(() => restoreHost(host, deps, AbortSignal.timeout(150_000)), deps, until)),
+    ...armed.scripted.map((host) =>
+      retryUntil(() => restoreHost(host, deps, AbortSignal.timeout(150_000)), deps, until),
+    ),
     ...armed.powered.map(({host, disarm}) =>
-      again(
+      retryUntil(
         async () => {
           await deps.support.power?.on(host);
           await disarm();
@@ -95,10 +98,10 @@ export async function restore(spec: DrillSpec, deps: DrillDeps, armed: Armed | n
   ]);
 }
 
-async function again(act: () => Promise<void>, deps: DrillDeps, until: number): Promise<void> {
+async function retryUntil(attempt: () => Promise<void>, deps: DrillDeps, until: number): Promise<void> {
   for (;;) {
     try {
-      return await act();
+      return await attempt();
     } catch (thrown) {
       if (performance.now() > until) throw thrown;
       deps.progress(t('undoing the fault failed, retrying: {why}', {why: toHpchaError(thrown, 'drill').text}));
@@ -107,7 +110,7 @@ async function again(act: () => Promise<void>, deps: DrillDeps, until: number): 
   }
 }
 
-function powerOf(spec: DrillSpec, deps: DrillDeps): Power {
+function requirePowerControl(spec: DrillSpec, deps: DrillDeps): Power {
   const {power} = deps.support;
   if (power !== null) return power;
   throw new HpchaError({

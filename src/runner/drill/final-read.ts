@@ -10,12 +10,12 @@ import type {DrillDeps} from './drill-deps.ts';
 type Location = ManagedService;
 
 /** The controllers that run the service, in display order. */
-export function hostsOf(deps: DrillDeps, service: Location): readonly HostName[] {
+export function serviceHosts(deps: DrillDeps, service: Location): readonly HostName[] {
   return controllersOf(deps.support.config, service).map(({hostname}) => hostname);
 }
 
 /** The keys on each host. A host that cannot be read is reported as progress and has no entry. */
-export async function readEach(
+export async function readOnEachHost(
   hosts: readonly HostName[],
   deps: DrillDeps,
   read: (host: HostName) => Promise<readonly string[]>,

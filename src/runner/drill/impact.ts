@@ -4,37 +4,37 @@ import {toHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import {type Incident, withIncidents} from '../../core/incident.ts';
 import {t} from '../../text/phrases.ts';
-import type {DrillDeps, Judged} from './drill-deps.ts';
+import type {ClusterStatus, DrillDeps} from './drill-deps.ts';
 
 /** These findings mean that data is at risk, so they abort the drill immediately (docs/services.md#drill-engine). */
 const abortCodes = /SplitBrain|TwoPrimaries|DualControl|Diverged/;
 
-type Watched = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'read'>};
+type ImpactDeps = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'read'>};
 
-export type Seen = {readonly code: string; readonly where: string; readonly at: number};
+export type SeenFinding = {readonly code: string; readonly where: string; readonly at: number};
 
 export class Impact {
-  readonly #deps: Watched;
+  readonly #deps: ImpactDeps;
   readonly #now: () => number;
-  readonly #seen = new Map<string, Seen>();
-  readonly #after: Finding[] = [];
-  #found: Finding | null = null;
+  readonly #seen = new Map<string, SeenFinding>();
+  readonly #afterRestore: Finding[] = [];
+  #abortFinding: Finding | null = null;
   #incidents: readonly Incident[] = [];
 
   /** `now` returns the milliseconds since the start of the drill. */
-  constructor(deps: Watched, now: () => number) {
+  constructor(deps: ImpactDeps, now: () => number) {
     this.#deps = deps;
     this.#now = now;
   }
 
   /** Every finding with the time of its first appearance. */
-  get seen(): readonly Seen[] {
+  get seen(): readonly SeenFinding[] {
     return [...this.#seen.values()];
   }
 
   /** The finding that requires an abort, or null. */
-  get found(): Finding | null {
-    return this.#found;
+  get abortFinding(): Finding | null {
+    return this.#abortFinding;
   }
 
   /**
@@ -42,26 +42,26 @@ export class Impact {
    * the report.
    */
   get afterRestore(): readonly Finding[] {
-    return this.#after;
+    return this.#afterRestore;
   }
 
   /**
    * Probes the cluster while the fault is active. A failure is reported but does not abort the drill, because the fault
    * may have caused it.
    */
-  async look(signal: AbortSignal): Promise<void> {
+  async probe(signal: AbortSignal): Promise<void> {
     try {
-      const worst = this.#take(await this.#deps.support.read(signal));
-      this.#found ??= worst;
+      const worst = this.#record(await this.#deps.support.read(signal));
+      this.#abortFinding ??= worst;
     } catch (thrown) {
       this.#deps.progress(t('a status check failed: {why}', {why: toHpchaError(thrown, 'drill').text}));
     }
   }
 
   /** Records a status that was read after the fault was undone. */
-  lookedAfterRestore(judged: Judged): void {
-    const worst = this.#take(judged);
-    if (worst !== null && !this.#after.some(({code}) => code === worst.code)) this.#after.push(worst);
+  recordAfterRestore(judged: ClusterStatus): void {
+    const worst = this.#record(judged);
+    if (worst !== null && !this.#afterRestore.some(({code}) => code === worst.code)) this.#afterRestore.push(worst);
   }
 
   /** The causes of the incidents during the drill, oldest first. */
@@ -72,7 +72,7 @@ export class Impact {
       .toReversed();
   }
 
-  #take({findings, incidents = []}: Judged): Finding | null {
+  #record({findings, incidents = []}: ClusterStatus): Finding | null {
     this.#incidents = withIncidents(this.#incidents, incidents);
     for (const {code, where, level} of findings) {
       // DrillResidue only reports this drill's own marker file on the target.

@@ -4,7 +4,7 @@
 import {mkdir, readdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import * as z from 'zod';
-import {historyFindings, type LastDrill} from '../../core/drill/last-drill.ts';
+import {earlierDrillFindings, type LastDrill} from '../../core/drill/last-drill.ts';
 import type {DrillReport} from '../../core/drill/report.ts';
 import {asFinding, type Finding} from '../../core/finding.ts';
 import {storedJson} from '../../core/json.ts';
@@ -14,9 +14,9 @@ import {parseAnyStored} from '../../text/stored.ts';
 import {stateDirectory} from '../record/run-directory.ts';
 
 /** Enough for every kind of drill, including those of a later version. */
-const most = 64;
+const maxSummaries = 64;
 
-const lastDrill = z.object({
+const lastDrillSchema = z.object({
   schema: z.literal(1),
   drill: z.string(),
   runId: z.string(),
@@ -34,9 +34,9 @@ const lastDrill = z.object({
 });
 
 /** An aborted drill has no complete measurement, so it does not replace the previous summary. */
-export async function rememberDrill(state: string, report: DrillReport): Promise<void> {
+export async function storeLastDrill(state: string, report: DrillReport): Promise<void> {
   if (report.result === 'aborted') return;
-  const directory = directoryOf(state, report.cluster);
+  const directory = summaryDirectory(state, report.cluster);
   await mkdir(directory, {recursive: true, mode: 0o700});
   const {drill, runId, startedAt, target} = report;
   const findings = report.findings.map(({code, level, where, service, params}) => ({
@@ -51,29 +51,29 @@ export async function rememberDrill(state: string, report: DrillReport): Promise
 
 /** The summaries for one cluster. Unreadable files are skipped, so that they cannot make a status check fail. */
 export async function readLastDrills(state: string, cluster: string): Promise<readonly LastDrill[]> {
-  const directory = directoryOf(state, cluster);
-  const names = await namesIn(directory);
-  const read = await Promise.all(names.map((name) => readOne(join(directory, name))));
+  const directory = summaryDirectory(state, cluster);
+  const names = await listSummaryFiles(directory);
+  const read = await Promise.all(names.map((name) => readSummary(join(directory, name))));
   return read.filter((each) => each !== null);
 }
 
-function directoryOf(state: string, cluster: string): string {
+function summaryDirectory(state: string, cluster: string): string {
   return join(state, 'drills', 'last', encodeURIComponent(cluster));
 }
 
-async function namesIn(directory: string): Promise<readonly string[]> {
+async function listSummaryFiles(directory: string): Promise<readonly string[]> {
   try {
     const names = await readdir(directory);
-    return names.filter((name) => name.endsWith('.json')).slice(0, most);
+    return names.filter((name) => name.endsWith('.json')).slice(0, maxSummaries);
   } catch (thrown) {
     if (isFileError(thrown)) return [];
     throw thrown;
   }
 }
 
-async function readOne(path: string): Promise<LastDrill | null> {
+async function readSummary(path: string): Promise<LastDrill | null> {
   try {
-    const {findings, ...rest} = lastDrill.parse(parseAnyStored(await readFile(path, 'utf8')));
+    const {findings, ...rest} = lastDrillSchema.parse(parseAnyStored(await readFile(path, 'utf8')));
     return {
       ...rest,
       findings: findings.map(({service, ...finding}) =>
@@ -99,7 +99,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export async function readEarlierDrills(cluster: string, env: Environment): Promise<readonly Finding[]> {
   if (env['XDG_STATE_HOME'] === undefined && env['HOME'] === undefined) return [];
   const last: readonly LastDrill[] = await readLastDrills(stateDirectory(env), cluster);
-  return historyFindings(last);
+  return earlierDrillFindings(last);
 }
 
 /** How long the cached findings are used. A drill takes minutes, and rereading a few small files is cheap. */

@@ -6,40 +6,44 @@ import {connect} from 'node:net';
 import type {AttemptResult} from '../../core/drill/attempt.ts';
 import {type Pace, pause, type Recorded} from './stream.ts';
 
-export type Ending = {readonly result: AttemptResult; readonly why?: string};
+export type AttemptEnd = {readonly result: AttemptResult; readonly why?: string};
 
 /** Starts one attempt and returns a function that abandons it. Only the first call of `end` counts. */
-export type Connect = (end: (ending: Ending) => void) => () => void;
+export type StartAttempt = (end: (ending: AttemptEnd) => void) => () => void;
 
 /**
  * Resolves when `stop` aborts. Open attempts then end within their timeout. At most `timeoutMs / periodMs` attempts are
  * open concurrently.
  */
 async function runOverlapping(
-  connect: Connect,
+  connect: StartAttempt,
   {periodMs, timeoutMs}: Pace,
   record: (attempt: Recorded) => void,
   stop: AbortSignal,
 ): Promise<void> {
-  const begun = performance.now();
+  const startedAt = performance.now();
   for (let seq = 1; !stop.aborted; seq += 1) {
     overlappingAttempt(connect, timeoutMs, (ending, from) => record({seq, from, to: performance.now(), ...ending}));
-    await pause(begun + seq * periodMs - performance.now(), stop);
+    await pause(startedAt + seq * periodMs - performance.now(), stop);
   }
 }
 
-function overlappingAttempt(connect: Connect, timeoutMs: number, report: (ending: Ending, from: number) => void): void {
+function overlappingAttempt(
+  connect: StartAttempt,
+  timeoutMs: number,
+  report: (ending: AttemptEnd, from: number) => void,
+): void {
   const from = performance.now();
   let open = true;
-  const end = (ending: Ending): void => {
+  const end = (ending: AttemptEnd): void => {
     if (!open) return;
     open = false;
     clearTimeout(timer);
     report(ending, from);
-    giveUp();
+    abandon();
   };
   const timer = setTimeout(() => end({result: 'fail', why: 'timeout'}), timeoutMs);
-  const giveUp = connect(end);
+  const abandon = connect(end);
 }
 
 /** The discard port (RFC 863). Nothing listens on it, so the kernel of the VIP's owner refuses immediately. */
@@ -48,7 +52,7 @@ const port = 9;
 /**
  * The VIP canary connects to a closed port many times a second. A refused connection proves that a host holds the VIP.
  */
-export async function runKnocks(
+export async function runVipCanary(
   address: string,
   pace: Pace,
   record: (attempt: Recorded) => void,
@@ -74,7 +78,7 @@ export async function runKnocks(
  * The metrics service is healthy only while it has a fresh cluster status from the realtime service, on which every
  * page depends. The endpoint needs no login and writes nothing.
  */
-const path = '/api/monitoring/healthz';
+const healthPath = '/api/monitoring/healthz';
 
 /**
  * The web canary sends each request through the VIP and nginx on a new connection. Status 200 is an acknowledgement.
@@ -90,16 +94,19 @@ export async function runVisits(
   return runOverlapping(
     (end) => {
       // The certificate is not validated here. `test --test web` checks it.
-      const asking = request({host: address, port, path, agent: false, rejectUnauthorized: false}, (answer) => {
-        const {statusCode: status = 0} = answer;
-        answer.resume();
-        end(status === 200 ? {result: 'ok'} : {result: 'fail', why: String(status)});
-      });
-      asking.on('error', (error: Error & {readonly code?: string}) => {
+      const outgoing = request(
+        {host: address, port, path: healthPath, agent: false, rejectUnauthorized: false},
+        (response) => {
+          const {statusCode: status = 0} = response;
+          response.resume();
+          end(status === 200 ? {result: 'ok'} : {result: 'fail', why: String(status)});
+        },
+      );
+      outgoing.on('error', (error: Error & {readonly code?: string}) => {
         end({result: 'fail', why: error.code ?? 'error'});
       });
-      asking.end();
-      return () => void asking.destroy();
+      outgoing.end();
+      return () => void outgoing.destroy();
     },
     pace,
     record,

@@ -9,10 +9,10 @@ import {HpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
 import {RedisClient} from '../../transport/redis.ts';
 import {mariadbPort, mariadbSocket, SqlClient} from '../../transport/sql.ts';
-import {insertSql, jobArgv, wireName} from './canary-data.ts';
-import {runKnocks, runVisits} from './network-canaries.ts';
+import {insertSql, jobArgv, streamShortName} from './canary-data.ts';
+import {runVipCanary, runVisits} from './network-canaries.ts';
 import {NetworkLink} from './network-link.ts';
-import {type ObserverLine, type ObserverOrder, orderSchema} from './observer-protocol.ts';
+import {type ObserverLine, type ObserverRequest, requestSchema} from './observer-protocol.ts';
 import {redisCanary} from './redis-canary.ts';
 import {type Canary, type Recorded, runStream} from './stream.ts';
 
@@ -21,20 +21,22 @@ import {type Canary, type Recorded, runStream} from './stream.ts';
  * locally before it is reported.
  */
 export async function runObserver(text: string, report: (line: string) => void, stop: AbortSignal): Promise<void> {
-  const order = orderSchema.parse(JSON.parse(text));
-  await mkdir(dirname(order.journal), {recursive: true, mode: 0o700});
-  const journal = openSync(order.journal, 'a', 0o600);
+  const request = requestSchema.parse(JSON.parse(text));
+  await mkdir(dirname(request.journal), {recursive: true, mode: 0o700});
+  const journal = openSync(request.journal, 'a', 0o600);
   const sync = setInterval(() => fdatasyncSync(journal), 1_000);
-  const ending = AbortSignal.any([stop, AbortSignal.timeout(order.mostMs)]);
+  const stopOrTimeout = AbortSignal.any([stop, AbortSignal.timeout(request.mostMs)]);
   const print = (index: number, {seq, from, to, result, why}: Recorded): void => {
     const line: ObserverLine = {i: index, n: seq, a: from, b: to, r: result, ...(why === undefined ? {} : {w: why})};
-    const words = JSON.stringify(line);
-    writeSync(journal, `${words}\n`);
-    report(`${words}\n`);
+    const json = JSON.stringify(line);
+    writeSync(journal, `${json}\n`);
+    report(`${json}\n`);
   };
   try {
     await Promise.all(
-      order.streams.map((stream) => watchOne(order, stream, (attempt) => print(stream.index, attempt), ending)),
+      request.streams.map((stream) =>
+        runRequestedStream(request, stream, (attempt) => print(stream.index, attempt), stopOrTimeout),
+      ),
     );
   } finally {
     clearInterval(sync);
@@ -43,20 +45,20 @@ export async function runObserver(text: string, report: (line: string) => void, 
   }
 }
 
-type OrderedStream = ObserverOrder['streams'][number];
+type RequestedStream = ObserverRequest['streams'][number];
 
-async function watchOne(
-  order: ObserverOrder,
-  stream: OrderedStream,
+async function runRequestedStream(
+  request: ObserverRequest,
+  stream: RequestedStream,
   record: (attempt: Recorded) => void,
   stop: AbortSignal,
 ): Promise<void> {
-  if (stream.kind === 'knock') return runKnocks(order.vip, stream, record, stop);
-  if (stream.kind === 'web') return runVisits(order.vip, stream, record, stop);
-  return runStream(await canaryOf(order, stream), stream, record, stop);
+  if (stream.kind === 'knock') return runVipCanary(request.vip, stream, record, stop);
+  if (stream.kind === 'web') return runVisits(request.vip, stream, record, stop);
+  return runStream(await createCanary(request, stream), stream, record, stop);
 }
 
-async function canaryOf(order: ObserverOrder, {kind, index, timeoutMs}: OrderedStream): Promise<Canary> {
+async function createCanary(request: ObserverRequest, {kind, index, timeoutMs}: RequestedStream): Promise<Canary> {
   switch (kind) {
     case 'sql':
       return sqlCanary(
@@ -65,27 +67,27 @@ async function canaryOf(order: ObserverOrder, {kind, index, timeoutMs}: OrderedS
           account: async () => ({user: 'root'}),
           prepare: [],
         }),
-        ...([order.run, index, timeoutMs] as const),
+        ...([request.run, index, timeoutMs] as const),
       );
     case 'sql-vip': {
-      const {user, password} = order.account;
+      const {user, password} = request.account;
       return sqlCanary(
-        new SqlClient(new NetworkLink('vip', order.vip, 500), {
+        new SqlClient(new NetworkLink('vip', request.vip, 500), {
           target: {kind: 'tcp', port: mariadbPort},
           account: async () => ({user, password: new Secret(password)}),
           prepare: [],
         }),
-        ...([order.run, index, timeoutMs] as const),
+        ...([request.run, index, timeoutMs] as const),
       );
     }
     case 'redis':
-      return directRedis(order, index, timeoutMs);
+      return directRedis(request, index, timeoutMs);
     case 'file':
-      return fileCanary(join(order.directory, wireName(index)));
+      return fileCanary(join(request.directory, streamShortName(index)));
     case 'job':
       return {
         close: () => undefined,
-        write: (seq, signal) => runCommand(jobArgv(order.bin, order.run, index, seq), signal),
+        write: (seq, signal) => runCommand(jobArgv(request.bin, request.run, index, seq), signal),
       };
     case 'knock':
     case 'web':
@@ -102,20 +104,20 @@ function sqlCanary(client: SqlClient, run: string, index: number, timeoutMs: num
   };
 }
 
-function directRedis({redis, run}: ObserverOrder, index: number, timeoutMs: number): Canary {
+function directRedis({redis, run}: ObserverRequest, index: number, timeoutMs: number): Canary {
   const clients = new Map<string, RedisClient>();
   const password = redis.password === null ? undefined : new Secret(redis.password);
-  const clientOf = (host: string, port: number): RedisClient => {
+  const clientFor = (host: string, port: number): RedisClient => {
     const key = `${host} ${port}`;
     const known = clients.get(key);
     if (known !== undefined) return known;
     const address = redis.hosts.find(({name}) => name === host)?.address ?? host;
-    const made = new RedisClient(new NetworkLink(host, address, timeoutMs), port, password);
-    clients.set(key, made);
-    return made;
+    const client = new RedisClient(new NetworkLink(host, address, timeoutMs), port, password);
+    clients.set(key, client);
+    return client;
   };
   const canary = redisCanary(
-    (host, port, command, signal) => clientOf(host, port).command(command, timeoutMs, signal),
+    (host, port, command, signal) => clientFor(host, port).command(command, timeoutMs, signal),
     ...([redis, run, index] as const),
   );
   return {
@@ -138,11 +140,11 @@ async function fileCanary(directory: string): Promise<Canary> {
       } finally {
         await file.close();
       }
-      const folder = await open(directory, 'r');
+      const parent = await open(directory, 'r');
       try {
-        await folder.sync();
+        await parent.sync();
       } finally {
-        await folder.close();
+        await parent.close();
       }
     },
     close: () => undefined,
@@ -168,9 +170,9 @@ export async function runObserverProcess(signal: AbortSignal): Promise<number> {
   for await (const chunk of process.stdin) chunks.push(Buffer.from(chunk));
   // A closed stdout means that the drill is gone, so the canaries must stop writing. The attempts so far are in the
   // local log.
-  const unread = new AbortController();
-  process.stdout.on('error', () => unread.abort());
-  const stop = AbortSignal.any([signal, unread.signal]);
+  const stdoutClosed = new AbortController();
+  process.stdout.on('error', () => stdoutClosed.abort());
+  const stop = AbortSignal.any([signal, stdoutClosed.signal]);
   await runObserver(Buffer.concat(chunks).toString('utf8'), (line) => void process.stdout.write(line), stop);
   return 0;
 }

@@ -6,13 +6,15 @@ import * as z from 'zod';
 /** Both sides come from the same build. An observer from another build rejects the request. */
 export const observerVersion = 1;
 
-const wayKinds = ['knock', 'web', 'sql', 'sql-vip', 'redis', 'file', 'job'] as const;
+const routeKinds = ['knock', 'web', 'sql', 'sql-vip', 'redis', 'file', 'job'] as const;
 
-export const orderSchema = z.object({
+export const requestSchema = z.object({
   version: z.literal(observerVersion),
   run: z.string(),
   vip: z.string(),
-  streams: z.array(z.object({index: z.number(), kind: z.enum(wayKinds), periodMs: z.number(), timeoutMs: z.number()})),
+  streams: z.array(
+    z.object({index: z.number(), kind: z.enum(routeKinds), periodMs: z.number(), timeoutMs: z.number()}),
+  ),
   account: z.object({user: z.string(), password: z.string()}),
   redis: z.object({
     mode: z.enum(['sentinel', 'cluster']),
@@ -29,7 +31,7 @@ export const orderSchema = z.object({
   mostMs: z.number(),
 });
 
-export type ObserverOrder = z.output<typeof orderSchema>;
+export type ObserverRequest = z.output<typeof requestSchema>;
 
 /**
  * One attempt: stream index `i`, sequence number `n`, start `a`, end `b`, result `r` and reason `w`. Times are on the

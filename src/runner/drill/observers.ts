@@ -9,36 +9,36 @@ import {digestCommand, digestOf, sendProgram} from '../send-file.ts';
 import {canaryUser, fileDirectory} from './canary-data.ts';
 import {ClockMap} from './clock-map.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {type ObserverOrder, observerVersion, parseLine} from './observer-protocol.ts';
+import {type ObserverRequest, observerVersion, parseLine} from './observer-protocol.ts';
 import type {RedisLocations} from './redis-canary.ts';
-import type {Watch} from './watch.ts';
+import type {AttemptRecorder} from './watch.ts';
 
-const folder = '/var/lib/hpcha/bin';
+const executableDirectory = '/var/lib/hpcha/bin';
 /** The path where phase 6 installs the executable for the web services. */
-const deployed = '/usr/local/lib/hpcha/hpcha-tui';
+const deployedExecutable = '/usr/local/lib/hpcha/hpcha-tui';
 /** Deletes older builds, because each takes 150 MiB. */
-const tidy = `find "\${1%/*}" -name 'hpcha-tui-*' ! -path "$1" -delete`;
+const deleteOldBuilds = `find "\${1%/*}" -name 'hpcha-tui-*' ! -path "$1" -delete`;
 
 /**
  * Uploads the executable once per build, and returns its remote path. Rejects if the upload fails, for example for lack
  * of space.
  */
-export async function bringProgram(
+export async function uploadObserver(
   local: string,
   host: HostName,
   deps: DrillDeps,
   signal: AbortSignal,
 ): Promise<string> {
   const digest = await digestOf(local);
-  const path = `${folder}/hpcha-tui-${digest.slice(0, 12)}`;
+  const path = `${executableDirectory}/hpcha-tui-${digest.slice(0, 12)}`;
   const {inspector, writer} = deps.connection(host);
-  const there = await inspector.inspect(['test', '-x', path], {timeoutMs: 10_000}, signal);
-  if (there.exitCode === 0) return path;
-  const same = await inspector.inspect(digestCommand(deployed), {timeoutMs: 30_000}, signal);
-  if (same.exitCode === 0 && same.stdout.startsWith(digest)) return deployed;
+  const existing = await inspector.inspect(['test', '-x', path], {timeoutMs: 10_000}, signal);
+  if (existing.exitCode === 0) return path;
+  const deployedDigest = await inspector.inspect(digestCommand(deployedExecutable), {timeoutMs: 30_000}, signal);
+  if (deployedDigest.exitCode === 0 && deployedDigest.stdout.startsWith(digest)) return deployedExecutable;
   deps.progress(t('uploading the hpcha-tui executable to {host} (once per build)', {host}));
   await sendProgram(local, {writer, path, part: deps.runId}, deps.permit, signal);
-  await writer.run(script('hpcha-drill-tidy', tidy, path), deps.permit, {timeoutMs: 30_000}, signal);
+  await writer.run(script('hpcha-drill-tidy', deleteOldBuilds, path), deps.permit, {timeoutMs: 30_000}, signal);
   return path;
 }
 
@@ -51,7 +51,7 @@ export type ControllerObserver = {
   offset(): number | null;
 };
 
-export type ObserverWish = {
+export type ObserverOptions = {
   readonly host: HostName;
   readonly password: string;
   readonly places: RedisLocations;
@@ -60,33 +60,33 @@ export type ObserverWish = {
 
 /** Never rejects. A drill is still valid with one observer, and its report gives the reason. */
 export async function watchFromController(
-  wish: ObserverWish,
-  watch: Watch,
+  options: ObserverOptions,
+  watch: AttemptRecorder,
   deps: DrillDeps,
   signal: AbortSignal,
 ): Promise<ControllerObserver> {
   const program = deps.support.program();
-  if (program.path === null) return none(program.why);
+  if (program.path === null) return noObserver(program.why);
   try {
-    const path = await bringProgram(program.path, wish.host, deps, signal);
-    return start(path, wish, watch, deps, signal);
+    const path = await uploadObserver(program.path, options.host, deps, signal);
+    return startObserver(path, options, watch, deps, signal);
   } catch (thrown) {
-    return none(toHpchaError(thrown, wish.host).message);
+    return noObserver(toHpchaError(thrown, options.host).message);
   }
 }
 
-function none(why: Text): ControllerObserver {
+function noObserver(why: Text): ControllerObserver {
   return {why, stop: async () => undefined, offset: () => null};
 }
 
-function start(
+function startObserver(
   path: string,
-  wish: ObserverWish,
-  watch: Watch,
+  options: ObserverOptions,
+  watch: AttemptRecorder,
   deps: DrillDeps,
   signal: AbortSignal,
 ): ControllerObserver {
-  const {host, mostMs} = wish;
+  const {host, mostMs} = options;
   const unit = `hpcha-drill-${deps.runId}-watch`;
   const seconds = Math.ceil(mostMs / 1000) + 10;
   const argv = [
@@ -94,15 +94,15 @@ function start(
     ...[`--property=RuntimeMaxSec=${seconds}`, '--property=KillSignal=SIGTERM', path, '__vantage'],
   ] as const;
   const clock = new ClockMap();
-  const take = (text: string): void => {
+  const recordLine = (text: string): void => {
     const line = parseLine(text);
     const stream = line === null ? undefined : watch.streams[line.i];
-    if (line !== null && stream !== undefined) watch.record(stream.id, clock.bring(line));
+    if (line !== null && stream !== undefined) watch.record(stream.id, clock.convert(line));
   };
   const {writer} = deps.connection(host);
-  const stdin = JSON.stringify(orderOf(wish, watch, deps));
+  const stdin = JSON.stringify(buildRequest(options, watch, deps));
   const running = writer
-    .run(argv, deps.permit, {stdin, timeoutMs: mostMs + 30_000, onLine: take}, signal)
+    .run(argv, deps.permit, {stdin, timeoutMs: mostMs + 30_000, onLine: recordLine}, signal)
     .catch((thrown: unknown) =>
       deps.progress(t('the observer on {host} failed: {why}', {host, why: toHpchaError(thrown, host).text})),
     );
@@ -121,7 +121,11 @@ function start(
   };
 }
 
-function orderOf({host, password, places, mostMs}: ObserverWish, watch: Watch, deps: DrillDeps): ObserverOrder {
+function buildRequest(
+  {host, password, places, mostMs}: ObserverOptions,
+  watch: AttemptRecorder,
+  deps: DrillDeps,
+): ObserverRequest {
   const {config} = deps.support;
   const secret = deps.secrets.get('redis.password');
   return {

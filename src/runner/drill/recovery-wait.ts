@@ -6,13 +6,13 @@ import type {Finding} from '../../core/finding.ts';
 import {concat, joinTexts, type Text} from '../../core/message.ts';
 import {findingPhrase} from '../../text/findings.ts';
 import {t} from '../../text/phrases.ts';
-import {isGreen, leftToOperator, whatIsWrong} from './cluster-health.ts';
-import type {DrillDeps, Judged} from './drill-deps.ts';
+import {describeProblem, findingsNeedingOperator, isHealthy} from './cluster-health.ts';
+import type {ClusterStatus, DrillDeps} from './drill-deps.ts';
 import type {Impact} from './impact.ts';
 import {pause} from './stream.ts';
 
 /** The cluster counts as recovered after this many consecutive healthy status checks. */
-const greenReads = 2;
+const requiredHealthyChecks = 2;
 
 export type Healed = {
   /** The drill time of the first of these healthy checks, or null if the cluster did not recover in time. */
@@ -29,28 +29,28 @@ export async function waitUntilHealed(
   signal: AbortSignal,
 ): Promise<Healed> {
   const until = now() + spec.waits.healMs;
-  let green = 0;
+  let healthy = 0;
   let first: number | null = null;
-  let wrong: Text = t('the cluster status could not be read');
+  let problem: Text = t('the cluster status could not be read');
   while (now() < until) {
     const at = now();
-    const judged = await readOrNull(spec, deps, signal);
-    if (judged === null) green = 0;
+    const judged = await tryReadStatus(spec, deps, signal);
+    if (judged === null) healthy = 0;
     else {
-      impact.lookedAfterRestore(judged);
-      const left = leftToOperator(judged, deps);
-      green = left.length > 0 || isGreen(judged, deps) ? green + 1 : 0;
-      first = green === 0 ? null : (first ?? at);
-      if (green >= greenReads) return {greenAt: first, findings: leftToDo(spec, left)};
-      wrong = whatIsWrong(judged, deps);
+      impact.recordAfterRestore(judged);
+      const left = findingsNeedingOperator(judged, deps);
+      healthy = left.length > 0 || isHealthy(judged, deps) ? healthy + 1 : 0;
+      first = healthy === 0 ? null : (first ?? at);
+      if (healthy >= requiredHealthyChecks) return {greenAt: first, findings: operatorTaskFindings(spec, left)};
+      problem = describeProblem(judged, deps);
     }
     await pause(1_000, signal);
   }
-  const params = {drill: spec.drill, seconds: Math.round(spec.waits.healMs / 1000), what: wrong};
+  const params = {drill: spec.drill, seconds: Math.round(spec.waits.healMs / 1000), what: problem};
   return {greenAt: null, findings: [{code: 'DrillNotHealed', level: 'critical', where: spec.target, params}]};
 }
 
-function leftToDo({drill, target}: DrillSpec, left: readonly Finding[]): readonly Finding[] {
+function operatorTaskFindings({drill, target}: DrillSpec, left: readonly Finding[]): readonly Finding[] {
   if (left.length === 0) return [];
   const what = joinTexts(
     left.map((each) => concat`${each.code}: ${findingPhrase(each)}`),
@@ -60,7 +60,7 @@ function leftToDo({drill, target}: DrillSpec, left: readonly Finding[]): readonl
 }
 
 /** Returns null and reports the error if the status could not be read. */
-async function readOrNull({drill}: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<Judged | null> {
+async function tryReadStatus({drill}: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<ClusterStatus | null> {
   try {
     return await deps.support.read(signal);
   } catch (thrown) {

@@ -1,13 +1,13 @@
 // Reads the keys of the Redis canary back from every instance after a drill, and deletes them.
 
-import {type Attempt, keyOf} from '../../core/drill/attempt.ts';
+import {type Attempt, attemptKey} from '../../core/drill/attempt.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import type {FinalReads} from '../../core/drill/write-loss.ts';
 import {toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import {redisKey, redisSlot} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {hostsOf, readEach} from './final-read.ts';
+import {readOnEachHost, serviceHosts} from './final-read.ts';
 
 /**
  * With Sentinel, every instance has every key. In Redis Cluster, all instances are queried to find each key's owner.
@@ -19,17 +19,17 @@ export async function readRedis(
   signal: AbortSignal,
 ): Promise<FinalReads> {
   const {mode} = deps.support.config.redis;
-  const wanted = spec.streams.flatMap(({id, way}, index) =>
+  const redisAttempts = spec.streams.flatMap(({id, way}, index) =>
     way.kind === 'redis' ? attempts.filter(({stream}) => stream === id).map((attempt) => ({attempt, index})) : [],
   );
-  const found = await readEach(hostsOf(deps, 'redis'), deps, async (host) => {
+  const found = await readOnEachHost(serviceHosts(deps, 'redis'), deps, async (host) => {
     const keys: string[] = [];
-    for (const port of portsOf(deps)) {
-      for (const piece of atOnce(wanted, ({attempt}) => attempt.seq)) {
-        const names = piece.map(({attempt, index}) => redisKey(deps.runId, index, attempt.seq));
+    for (const port of redisPorts(deps)) {
+      for (const batch of batchBySlot(redisAttempts, ({attempt}) => attempt.seq)) {
+        const names = batch.map(({attempt, index}) => redisKey(deps.runId, index, attempt.seq));
         const reply = await mget(host, port, names, deps, signal);
-        piece.forEach(({attempt}, index) => {
-          if (reply?.[index] != null) keys.push(keyOf(attempt));
+        batch.forEach(({attempt}, index) => {
+          if (reply?.[index] != null) keys.push(attemptKey(attempt));
         });
       }
     }
@@ -37,7 +37,7 @@ export async function readRedis(
   });
   if (mode === 'sentinel') return found;
   // The keys of an unreadable host exist nowhere else and would wrongly count as lost, so the result is unknown.
-  if (Object.keys(found).length < hostsOf(deps, 'redis').length) return {};
+  if (Object.keys(found).length < serviceHosts(deps, 'redis').length) return {};
   return {cluster: [...new Set(Object.values(found).flat())]};
 }
 
@@ -45,7 +45,7 @@ export async function readRedis(
  * Splits the items into batches of at most 500 keys of one hash slot, because Redis Cluster rejects commands that span
  * slots.
  */
-function atOnce<T>(items: readonly T[], seqOf: (item: T) => number): readonly (readonly T[])[] {
+function batchBySlot<T>(items: readonly T[], seqOf: (item: T) => number): readonly (readonly T[])[] {
   const bySlot = Object.values(Object.groupBy(items, (item) => redisSlot(seqOf(item))));
   return bySlot.flatMap((list = []) =>
     Array.from({length: Math.ceil(list.length / 500)}, (_, at) => list.slice(at * 500, (at + 1) * 500)),
@@ -72,10 +72,10 @@ export async function clearRedis(
   signal: AbortSignal,
 ): Promise<void> {
   const indexOf = new Map(spec.streams.map(({id}, index) => [id, index]));
-  const mine = attempts.filter(({stream}) => spec.streams[indexOf.get(stream) ?? -1]?.way.kind === 'redis');
-  for (const port of portsOf(deps)) {
-    for (const piece of atOnce(mine, ({seq}) => seq)) {
-      const names = piece.map(({stream, seq}) => redisKey(deps.runId, indexOf.get(stream) ?? 0, seq));
+  const redisAttempts = attempts.filter(({stream}) => spec.streams[indexOf.get(stream) ?? -1]?.way.kind === 'redis');
+  for (const port of redisPorts(deps)) {
+    for (const batch of batchBySlot(redisAttempts, ({seq}) => seq)) {
+      const names = batch.map(({stream, seq}) => redisKey(deps.runId, indexOf.get(stream) ?? 0, seq));
       try {
         await deps.connection(host).writer.redis(port, ['UNLINK', ...names], deps.permit, signal);
       } catch (thrown) {
@@ -87,6 +87,6 @@ export async function clearRedis(
   }
 }
 
-function portsOf({support: {config}}: DrillDeps): readonly number[] {
+function redisPorts({support: {config}}: DrillDeps): readonly number[] {
   return config.redis.mode === 'cluster' ? [6379, 6380] : [6379];
 }

@@ -10,7 +10,7 @@ import type {DrillDeps} from './drill-deps.ts';
 import type {Canary} from './stream.ts';
 
 /** Sends a command to one instance. Rejects with an HpchaError. */
-export type AskRedis = (
+export type SendRedisCommand = (
   host: string,
   port: number,
   command: readonly [string, ...string[]],
@@ -27,15 +27,20 @@ export type RedisLocations = {
 
 type Location = {readonly host: string; readonly port: number};
 
-export function redisCanary(ask: AskRedis, locations: RedisLocations, run: string, index: number): Canary {
+export function redisCanary(send: SendRedisCommand, locations: RedisLocations, run: string, index: number): Canary {
   const masters = new Map<number, Location>();
   const set = async (at: Location, seq: number, signal: AbortSignal): Promise<void> => {
-    await ask(at.host, at.port, ['SET', redisKey(run, index, seq), String(seq), 'EX', String(redisKeySeconds)], signal);
+    await send(
+      at.host,
+      at.port,
+      ['SET', redisKey(run, index, seq), String(seq), 'EX', String(redisKeySeconds)],
+      signal,
+    );
   };
   return {
     async write(seq, signal) {
       const slot = locations.mode === 'cluster' ? redisSlot(seq) : 0;
-      const master = masters.get(slot) ?? (await findMaster(ask, locations, seq, signal));
+      const master = masters.get(slot) ?? (await findMaster(send, locations, seq, signal));
       masters.delete(slot);
       try {
         await set(master, seq, signal);
@@ -61,7 +66,7 @@ function movedTo(thrown: unknown, {hosts}: RedisLocations): Location | null {
 
 /** Queries a different Sentinel on each turn. In Redis Cluster, any instance redirects to the key's owner. */
 async function findMaster(
-  ask: AskRedis,
+  send: SendRedisCommand,
   {mode, masterName, hosts, asked}: RedisLocations,
   turn: number,
   signal: AbortSignal,
@@ -74,7 +79,7 @@ async function findMaster(
       what: t('no other controller can be queried for the Redis master'),
     });
   if (mode === 'cluster') return {host: first, port: 6379 + (turn % 2)};
-  const reply = await ask(first, 26_379, ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName], signal);
+  const reply = await send(first, 26_379, ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName], signal);
   const address = Array.isArray(reply) ? reply[0] : null;
   const found = hosts.find((host) => host.address === address);
   if (found !== undefined) return {host: found.name, port: 6379};
@@ -89,6 +94,6 @@ async function findMaster(
 export function redisLocations(spec: DrillSpec, deps: DrillDeps): RedisLocations {
   const {config} = deps.support;
   const hosts = controllersOf(config, 'redis').map(({hostname, ip_address}) => ({name: hostname, address: ip_address}));
-  const asked = hosts.map(({name}) => name).filter((name) => name !== spec.target);
-  return {mode: config.redis.mode, masterName: config.redis.sentinel.master_name, hosts, asked};
+  const queriedHosts = hosts.map(({name}) => name).filter((name) => name !== spec.target);
+  return {mode: config.redis.mode, masterName: config.redis.sentinel.master_name, hosts, asked: queriedHosts};
 }

@@ -48,13 +48,13 @@ type Outcome = Pick<Recorded, 'result' | 'why'>;
 async function attempt(canary: Canary, seq: number, timeoutMs: number, stop: AbortSignal): Promise<Outcome> {
   const timeout = AbortSignal.timeout(timeoutMs);
   const signal = AbortSignal.any([timeout, stop]);
-  const gaveUp = new Promise<Outcome>((resolve) => {
+  const abandoned = new Promise<Outcome>((resolve) => {
     const end = (): void => resolve({result: 'info', why: stop.aborted ? 'stopped' : 'timeout'});
     if (signal.aborted) end();
     else signal.addEventListener('abort', end, {once: true});
   });
   const done = canary.write(seq, signal).then((): Outcome => ({result: 'ok'}), classify);
-  return Promise.race([done, gaveUp]);
+  return Promise.race([done, abandoned]);
 }
 
 /**
@@ -64,13 +64,14 @@ async function attempt(canary: Canary, seq: number, timeoutMs: number, stop: Abo
 function classify(thrown: unknown): Outcome {
   if (!isHpchaError(thrown)) return {result: 'fail', why: 'other'};
   if (thrown.code === 'missing') return {result: 'fail', why: 'refused'};
-  if (thrown.code === 'command') return {result: 'fail', why: answerWord(String(thrown.what))};
+  if (thrown.code === 'command') return {result: 'fail', why: errorKeyword(String(thrown.what))};
   return {result: 'info', why: thrown.code};
 }
 
 /** Extracts the SQL error number, the first word of a Redis error, or the exit code from an error message. */
-function answerWord(what: string): string {
-  return /answered:? (-?[A-Z]+|\d{4})/.exec(what)?.[1] ?? /exit code (\d+)/.exec(what)?.[0] ?? 'error';
+function errorKeyword(what: string): string {
+  const serverError = /(?:returned an error:|MariaDB error) (-?[A-Z]+|\d{4})/.exec(what)?.[1];
+  return serverError ?? /exit code (\d+)/.exec(what)?.[0] ?? 'error';
 }
 
 export function pause(ms: number, signal: AbortSignal): Promise<void> {

@@ -8,16 +8,16 @@ import {isStable} from '../../core/drill/measure.ts';
 import type {Recorded} from './stream.ts';
 
 /** Enough for ten streams at ten attempts a second for twenty minutes. Further attempts are dropped and counted. */
-const mostAttempts = 150_000;
+const maxAttempts = 150_000;
 
-export class Watch {
+export class AttemptRecorder {
   /** The value of performance.now() at the start of the drill. All times in the report are relative to it. */
   readonly zero = performance.now();
   readonly streams: readonly StreamSpec[];
   readonly attempts: Attempt[] = [];
   readonly #byStream = new Map<string, Attempt[]>();
   readonly #file: number;
-  #ticked = new Map<string, number>();
+  #countsAtLastTick = new Map<string, number>();
   dropped = 0;
 
   constructor(streams: readonly StreamSpec[], path: string) {
@@ -35,7 +35,7 @@ export class Watch {
    * `tick` syncs the file once a second.
    */
   record(stream: string, recorded: Recorded): void {
-    if (this.attempts.length >= mostAttempts) {
+    if (this.attempts.length >= maxAttempts) {
       this.dropped += 1;
       return;
     }
@@ -68,9 +68,9 @@ export class Watch {
     const now = this.now();
     return this.streams.map(({id}) => {
       const all = this.of(id);
-      const before = this.#ticked.get(id) ?? 0;
+      const before = this.#countsAtLastTick.get(id) ?? 0;
       const fresh = all.slice(before);
-      this.#ticked.set(id, all.length);
+      this.#countsAtLastTick.set(id, all.length);
       const acks = fresh.filter(({result}) => result === 'ok');
       const last = all.findLast(({result}) => result === 'ok');
       const sinceAckMs = Math.round(last === undefined ? now : now - last.to);

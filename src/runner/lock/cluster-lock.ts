@@ -11,7 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {commandFailed} from '../operations/contract.ts';
 import {acquireScript, commitScript, heartbeatScript, releaseScript} from './lock-scripts.ts';
-import {holders, lockedError, type OpRecord, seeLocks} from './see-locks.ts';
+import {holders, type LockRecord, lockedError, seeLocks} from './see-locks.ts';
 
 export {recordOrphan, releaseOrphan} from './release-orphan.ts'; // FORWARD
 
@@ -19,7 +19,7 @@ export type ClusterLock = {
   readonly hosts: readonly HostName[];
   readonly epoch: number;
   /** Sends a heartbeat to every locked controller, and returns whether this run still holds the lock. */
-  readonly heartbeat: (doing: Text, timeoutMs: number) => Promise<LockAnswer>;
+  readonly heartbeat: (status: Text, timeoutMs: number) => Promise<HeartbeatResult>;
   release(signal: AbortSignal): Promise<void>;
 };
 
@@ -27,10 +27,12 @@ export type ClusterLock = {
  * `held` means that a majority has just confirmed the lock. `silent` means that no controller denied it, but too few
  * responded.
  */
-export type LockAnswer = {readonly kind: 'held' | 'silent'} | {readonly kind: 'taken' | 'released'; readonly why: Text};
+export type HeartbeatResult =
+  | {readonly kind: 'held' | 'silent'}
+  | {readonly kind: 'taken' | 'released'; readonly why: Text};
 
 export type LockRequest = {
-  readonly record: Omit<OpRecord, 'epoch'>;
+  readonly record: Omit<LockRecord, 'epoch'>;
   /** All controllers in configuration order, so that two concurrent runs collide on the first one. */
   readonly controllers: readonly HostConnection[];
   /** The controllers that the plan changes. The run must not start unless all of them are locked. */
@@ -52,29 +54,29 @@ const timeoutMs = 20_000;
 export async function acquireLock(request: LockRequest, permit: Permit, signal: AbortSignal): Promise<ClusterLock> {
   // A controller may hold the lock even if its response was lost, so the release goes to every controller that was
   // contacted.
-  const asked: HostConnection[] = [];
+  const contacted: HostConnection[] = [];
   try {
     const attempts: Attempt[] = [];
     for (const connection of request.controllers) {
-      asked.push(connection);
-      const attempt = await attemptOn(connection, request.record, permit, signal);
+      contacted.push(connection);
+      const attempt = await acquireOn(connection, request.record, permit, signal);
       attempts.push(attempt);
-      if (attempt.kind === 'busy') throw await whoHolds(request, signal);
+      if (attempt.kind === 'busy') throw await describeHolderError(request, signal);
     }
-    refuseTooFew(request, attempts);
+    assertEnoughLocked(request, attempts);
     const epoch = Math.max(...attempts.map((attempt) => (attempt.kind === 'held' ? attempt.epoch : 0))) + 1;
     const record = {...request.record, epoch};
     const committed = await Promise.all(attempts.map((attempt) => commit(attempt, record, permit, signal)));
-    refuseTooFew(request, committed);
+    assertEnoughLocked(request, committed);
     const connections = committed.filter(({kind}) => kind === 'held').map(({connection}) => connection);
-    return heldLock({connections, asked, epoch}, request, permit);
+    return heldLock({connections, asked: contacted, epoch}, request, permit);
   } catch (thrown) {
-    await releaseAll(asked, request.record.opId, permit, AbortSignal.timeout(timeoutMs));
+    await releaseAll(contacted, request.record.opId, permit, AbortSignal.timeout(timeoutMs));
     throw thrown;
   }
 }
 
-async function attemptOn(
+async function acquireOn(
   connection: HostConnection,
   record: LockRequest['record'],
   permit: Permit,
@@ -88,23 +90,23 @@ async function attemptOn(
     if (output.exitCode === 75) return {kind: 'busy', connection};
     throw commandFailed(connection.host, argv, output);
   } catch (thrown) {
-    return lostOn(connection, thrown);
+    return failedAttempt(connection, thrown);
   }
 }
 
 /** A controller whose disk or commands fail is treated like an unreachable one, and the others decide. */
-function lostOn(connection: HostConnection, thrown: unknown): Attempt {
+function failedAttempt(connection: HostConnection, thrown: unknown): Attempt {
   const lost = ['unreachable', 'timeout', 'auth', 'host-key', 'command'];
   if (!isHpchaError(thrown) || !lost.includes(thrown.code)) throw thrown;
   return {kind: 'lost', connection, error: thrown};
 }
 
-async function whoHolds(request: LockRequest, signal: AbortSignal): Promise<HpchaError> {
-  const sights = await seeLocks(
+async function describeHolderError(request: LockRequest, signal: AbortSignal): Promise<HpchaError> {
+  const states = await seeLocks(
     request.controllers.map(({inspector}) => inspector),
     signal,
   );
-  const others = holders(sights).filter((holder) => holder.lock.record?.opId !== request.record.opId);
+  const others = holders(states).filter((holder) => holder.lock.record?.opId !== request.record.opId);
   if (others.length > 0) return lockedError(others);
   return new HpchaError({
     code: 'locked',
@@ -114,11 +116,11 @@ async function whoHolds(request: LockRequest, signal: AbortSignal): Promise<Hpch
   });
 }
 
-function refuseTooFew({controllers, targets}: LockRequest, attempts: readonly Attempt[]): void {
+function assertEnoughLocked({controllers, targets}: LockRequest, attempts: readonly Attempt[]): void {
   const lost = attempts.filter((attempt) => attempt.kind === 'lost');
   const majority = majorityOf(controllers.length);
-  const missing = lost.filter(({connection}) => targets.includes(connection.host));
-  if (attempts.length - lost.length >= majority && missing.length === 0) return;
+  const unlockedTargets = lost.filter(({connection}) => targets.includes(connection.host));
+  if (attempts.length - lost.length >= majority && unlockedTargets.length === 0) return;
   const what = joinTexts(
     lost.map(({connection, error}) => concat`${connection.host}: ${error.what}`),
     '; ',
@@ -139,7 +141,7 @@ function refuseTooFew({controllers, targets}: LockRequest, attempts: readonly At
 }
 
 /** Stores the final lock record, with its epoch, on a locked controller. */
-async function commit(attempt: Attempt, record: OpRecord, permit: Permit, signal: AbortSignal): Promise<Attempt> {
+async function commit(attempt: Attempt, record: LockRecord, permit: Permit, signal: AbortSignal): Promise<Attempt> {
   if (attempt.kind !== 'held') return attempt;
   const {connection} = attempt;
   const argv = script('hpcha-lock-commit', commitScript, record.opId, String(record.epoch));
@@ -149,32 +151,36 @@ async function commit(attempt: Attempt, record: OpRecord, permit: Permit, signal
     if (output.exitCode !== 0) throw commandFailed(connection.host, argv, output);
     return attempt;
   } catch (thrown) {
-    return lostOn(connection, thrown);
+    return failedAttempt(connection, thrown);
   }
 }
 
-type Taken = {
+type AcquiredLock = {
   readonly connections: readonly HostConnection[];
   readonly asked: readonly HostConnection[];
   readonly epoch: number;
 };
 
-function heldLock({connections, asked, epoch}: Taken, {record, controllers}: LockRequest, permit: Permit): ClusterLock {
+function heldLock(
+  {connections, asked, epoch}: AcquiredLock,
+  {record, controllers}: LockRequest,
+  permit: Permit,
+): ClusterLock {
   const majority = majorityOf(controllers.length);
   return {
     hosts: connections.map(({host}) => host),
     epoch,
-    async heartbeat(doing, timeoutMs) {
-      const signs = await Promise.all(
-        connections.map((each) => heartbeatOn(each, record.opId, doing, permit, timeoutMs)),
+    async heartbeat(status, timeoutMs) {
+      const replies = await Promise.all(
+        connections.map((each) => heartbeatOn(each, record.opId, status, permit, timeoutMs)),
       );
-      const stolen = connections.filter((_each, index) => signs[index] === 'stolen').map(({host}) => host);
+      const stolen = connections.filter((_each, index) => replies[index] === 'stolen').map(({host}) => host);
       if (stolen.length > 0)
         return {kind: 'taken', why: t('another operation has taken the lock on {hosts}', {hosts: stolen.join(', ')})};
       // A controller that was powered off restarts without the lock. An unresponsive one may still hold it.
-      if (signs.filter((sign) => sign !== 'gone').length < majority)
+      if (replies.filter((reply) => reply !== 'gone').length < majority)
         return {kind: 'released', why: t('the lock was released on a majority of the controllers')};
-      return {kind: signs.filter((sign) => sign === 'held').length >= majority ? 'held' : 'silent'};
+      return {kind: replies.filter((reply) => reply === 'held').length >= majority ? 'held' : 'silent'};
     },
     release: (signal) => releaseAll(asked, record.opId, permit, signal),
   };
@@ -183,11 +189,11 @@ function heldLock({connections, asked, epoch}: Taken, {record, controllers}: Loc
 async function heartbeatOn(
   connection: HostConnection,
   opId: string,
-  doing: Text,
+  status: Text,
   permit: Permit,
   timeoutMs: number,
 ): Promise<'held' | 'gone' | 'stolen' | 'silent'> {
-  const options = {stdin: `${doing}\n`, timeoutMs};
+  const options = {stdin: `${status}\n`, timeoutMs};
   const signal = AbortSignal.timeout(timeoutMs + 500);
   try {
     const output = await connection.writer.run(

@@ -10,15 +10,15 @@ export const commitScript = programText('lock/commit.sh');
 export const heartbeatScript = programText('lock/beat.sh');
 
 /** Removes the markers of planned changes, except those of `stop` (src/core/planned-change.ts). */
-const endOrders = `[ ! -d "$d/ordered" ] || find "$d/ordered" -type f ! -name '*.stop' -delete`;
+const clearPlannedChanges = `[ ! -d "$d/ordered" ] || find "$d/ordered" -type f ! -name '*.stop' -delete`;
 
 /**
  * Releases the lock only if run $1 holds it. The run's claim file is removed first, so that an acquisition still in
  * flight fails.
  */
-export const releaseScript = withConstants(programText('lock/release.sh'), {endOrders});
+export const releaseScript = withConstants(programText('lock/release.sh'), {endOrders: clearPlannedChanges});
 
 /** Releases the lock regardless of its holder, even if the record is unreadable. Only `runs release` uses it. */
-export const clearScript = withConstants(programText('lock/clear.sh'), {endOrders});
+export const clearScript = withConstants(programText('lock/clear.sh'), {endOrders: clearPlannedChanges});
 
 export const readScript = programText('lock/look.sh');

@@ -8,12 +8,12 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {actorText, currentActor} from '../actor.ts';
-import {readAuditEnds, writeAudit} from '../audit/copies.ts';
+import {readRecentAudit, writeAudit} from '../audit/copies.ts';
 import {mergeAudit} from '../audit/verify.ts';
 import {commandFailed} from '../operations/contract.ts';
 import {makePermit} from '../permit.ts';
 import {clearScript, releaseScript} from './lock-scripts.ts';
-import {type Holder, holderText, span} from './see-locks.ts';
+import {formatLockAge, type Holder, holderText} from './see-locks.ts';
 
 /** Returns the controllers on which the lock was released. Rejects with `refused` while the holder is alive. */
 export async function releaseOrphan(
@@ -26,7 +26,7 @@ export async function releaseOrphan(
       code: 'refused',
       where: 'lock',
       what: t('the lock is in use; its Runner sent a heartbeat {ago} ago: {who}', {
-        ago: span(holder.lock.heartbeatSeconds),
+        ago: formatLockAge(holder.lock.heartbeatSeconds),
         who: holderText(holder),
       }),
       hint: t('cancel the run on the host that started it: {command}', {
@@ -38,15 +38,15 @@ export async function releaseOrphan(
   const argv =
     id === undefined ? script('hpcha-lock-clear', clearScript) : script('hpcha-lock-release', releaseScript, id);
   const permit = makePermit('release', id ?? 'unknown');
-  const mine = connections.filter(({host}) => holder.hosts.includes(host));
-  for (const {host, writer} of mine) {
+  const lockedConnections = connections.filter(({host}) => holder.hosts.includes(host));
+  for (const {host, writer} of lockedConnections) {
     const output = await writer.run(argv, permit, {timeoutMs: 10_000}, signal);
     if (output.exitCode !== 0) throw commandFailed(host, argv, output);
   }
-  return mine.map(({host}) => host);
+  return lockedConnections.map(({host}) => host);
 }
 
-type Location = {
+type AuditLocation = {
   readonly cluster: string;
   readonly state: string;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -58,13 +58,13 @@ type Location = {
  */
 export async function recordOrphan(
   {lock, hosts}: Holder,
-  {cluster, state, env}: Location,
+  {cluster, state, env}: AuditLocation,
   connections: readonly HostConnection[],
 ): Promise<void> {
   const {record} = lock;
   if (record === null) return;
   const signal = AbortSignal.timeout(10_000);
-  const known = mergeAudit(await readAuditEnds(state, cluster, connections, signal));
+  const known = mergeAudit(await readRecentAudit(state, cluster, connections, signal));
   if (known.some(({opId}) => opId === record.opId)) return;
   const body = {
     schema: 1 as const,
@@ -91,6 +91,6 @@ export async function recordOrphan(
     saw: [],
     journal: createHash('sha256').update('').digest('hex'),
   };
-  const mine = connections.filter(({host}) => hosts.includes(host));
-  await writeAudit(body, state, mine, makePermit('release', record.opId));
+  const lockedConnections = connections.filter(({host}) => hosts.includes(host));
+  await writeAudit(body, state, lockedConnections, makePermit('release', record.opId));
 }

@@ -11,7 +11,7 @@ import {parseAnyStored, recognized} from '../../text/stored.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import {readScript} from './lock-scripts.ts';
 
-const opSchema = z.object({
+const lockRecordSchema = z.object({
   opId: z.string(),
   epoch: z.number(),
   action: z.string(),
@@ -25,15 +25,15 @@ const opSchema = z.object({
   pid: z.number(),
 });
 
-export type OpRecord = z.output<typeof opSchema>;
+export type LockRecord = z.output<typeof lockRecordSchema>;
 
 /** The state of the lock on one controller. */
-export type LockSeen =
+export type LockState =
   | {readonly kind: 'free'}
   | {
       readonly kind: 'held';
       /** null if the lock is held but its record cannot be read. */
-      readonly record: OpRecord | null;
+      readonly record: LockRecord | null;
       /**
        * The seconds since the lock was acquired and since the last heartbeat, by the controller's clock
        * (docs/services.md#locks).
@@ -45,7 +45,7 @@ export type LockSeen =
       readonly doing: Text;
     };
 
-export type LockHeld = Extract<LockSeen, {kind: 'held'}>;
+export type LockHeld = Extract<LockState, {kind: 'held'}>;
 
 /**
  * A Runner sends a heartbeat every five seconds. After six missed ones it is presumed dead, but its lock is not
@@ -59,7 +59,7 @@ export function isOrphaned(lock: LockHeld): boolean {
 }
 
 /** Parses the output of lock/look.sh: `key=value` lines followed by the record. */
-export function parseLock(text: string): LockSeen {
+export function parseLock(text: string): LockState {
   if (text.trim() === 'free') return {kind: 'free'};
   const start = text.indexOf('{');
   const head = start === -1 ? text : text.slice(0, start);
@@ -79,9 +79,9 @@ export function parseLock(text: string): LockSeen {
   };
 }
 
-function parseRecord(text: string): OpRecord | null {
+function parseRecord(text: string): LockRecord | null {
   try {
-    const parsed = opSchema.safeParse(parseAnyStored(text));
+    const parsed = lockRecordSchema.safeParse(parseAnyStored(text));
     return parsed.success ? parsed.data : null;
   } catch {
     // The file is partly written or was not written by hpcha-tui. The lock is still held, but its holder is unknown.
@@ -89,9 +89,9 @@ function parseRecord(text: string): OpRecord | null {
   }
 }
 
-export type LockSight = {
+export type HostLockState = {
   readonly host: HostName;
-  readonly seen: LockSeen | {readonly kind: 'lost'; readonly error: HpchaError};
+  readonly seen: LockState | {readonly kind: 'lost'; readonly error: HpchaError};
 };
 
 /**
@@ -100,7 +100,7 @@ export type LockSight = {
 export async function seeLocks(
   inspectors: readonly HostInspector[],
   signal: AbortSignal,
-): Promise<readonly LockSight[]> {
+): Promise<readonly HostLockState[]> {
   return Promise.all(
     inspectors.map(async (inspector) => {
       try {
@@ -117,9 +117,9 @@ export async function seeLocks(
 export type Holder = {readonly lock: LockHeld; readonly hosts: readonly HostName[]; readonly orphaned: boolean};
 
 /** Groups the locks by operation. An operation is orphaned only if its lock is orphaned on all of its controllers. */
-export function holders(sights: readonly LockSight[]): readonly Holder[] {
+export function holders(states: readonly HostLockState[]): readonly Holder[] {
   const found = new Map<string, {lock: LockHeld; hosts: HostName[]; orphaned: boolean}>();
-  for (const {host, seen} of sights) {
+  for (const {host, seen} of states) {
     if (seen.kind !== 'held') continue;
     const id = seen.record?.opId ?? `unknown on ${host}`;
     const known = found.get(id);
@@ -139,14 +139,14 @@ export function holderText({lock, hosts: holding}: Holder): Text {
   const hosts = holding.join(', ');
   if (record === null) return t('an unidentified holder on {hosts} (its lock record cannot be read)', {hosts});
   const {operator: who, action, opId: run, startedAt: at, reason} = record;
-  const about = {who, action, run, at, age: span(lock.ageSeconds), hosts};
+  const about = {who, action, run, at, age: formatLockAge(lock.ageSeconds), hosts};
   const holder =
     reason === undefined
       ? t('{who}: {action}, run {run}, since {at} ({age}), on {hosts}', about)
       : t('{who}: {action}, run {run}, since {at} ({age}), reason: {reason}, on {hosts}', {...about, reason});
   return String(doing) === ''
     ? holder
-    : t('{holder}; last status, {ago} ago: {doing}', {holder, ago: span(lock.heartbeatSeconds), doing});
+    : t('{holder}; last status, {ago} ago: {doing}', {holder, ago: formatLockAge(lock.heartbeatSeconds), doing});
 }
 
 /** The error for a run that finds the cluster locked. */
@@ -157,7 +157,7 @@ export function lockedError(found: readonly Holder[]): HpchaError {
   const who = found.map(holderText).reduce((all, one) => (all === '' ? one : t('{all}; and by {one}', {all, one})), '');
   const host = first?.consoleHost ?? t('the host that started it');
   const command = (verb: string): string => `hpcha-tui runs ${verb} ${id}`.trim();
-  const age = span(found[0]?.lock.heartbeatSeconds ?? 0);
+  const age = formatLockAge(found[0]?.lock.heartbeatSeconds ?? 0);
   const text = orphaned
     ? {
         what: t('the cluster is locked by {who}. The lock is orphaned: its Runner has sent no heartbeat for {age}', {
@@ -177,7 +177,7 @@ export function lockedError(found: readonly Holder[]): HpchaError {
   return new HpchaError({code: 'locked', where: 'lock', ...text});
 }
 
-export function span(seconds: number): string {
+export function formatLockAge(seconds: number): string {
   const whole = Math.max(0, Math.round(seconds));
   if (whole < 60) return `${whole} s`;
   if (whole < 3600) return `${Math.floor(whole / 60)} min ${whole % 60} s`;

@@ -6,62 +6,62 @@ import type {BlockOperation} from '../../core/operation.ts';
 import {revealContent, type SecretValues} from '../../core/secret.ts';
 import {t} from '../../text/phrases.ts';
 import type {OperationKind} from './contract.ts';
-import {announce} from './files.ts';
+import {reloadSystemdFor} from './files.ts';
 import {maskedDiff} from './masked-diff.ts';
 
 export const blockKind: OperationKind<BlockOperation> = {
   async inspect(block, {inspector, secrets}, signal) {
-    const there = await inspector.readFile(block.path, signal);
-    const before = there?.content ?? '';
+    const current = await inspector.readFile(block.path, signal);
+    const before = current?.content ?? '';
     if (withBlock(before, block, secrets) === before) return {needed: false};
     const old = blockIn(before, block);
     return {needed: true, diff: maskedDiff(`${block.path} (block ${block.name})`, old, block.content)};
   },
 
   async apply(block, context, signal) {
-    const there = await context.inspector.readFile(block.path, signal);
+    const current = await context.inspector.readFile(block.path, signal);
     await context.writer.writeFile(
       {
         path: block.path,
-        content: withBlock(there?.content ?? '', block, context.secrets),
-        mode: there?.mode ?? '0644',
-        owner: there?.owner ?? 'root',
-        group: there?.group ?? 'root',
+        content: withBlock(current?.content ?? '', block, context.secrets),
+        mode: current?.mode ?? '0644',
+        owner: current?.owner ?? 'root',
+        group: current?.group ?? 'root',
       },
       context.permit,
       signal,
     );
-    await announce([block.path], context, signal);
+    await reloadSystemdFor([block.path], context, signal);
     return {};
   },
 };
 
 function withBlock(before: string, block: BlockOperation, secrets: SecretValues) {
   const inner = revealContent(block.content, secrets).replace(/\n*$/, '\n');
-  const text = `${begin(block.name)}\n${inner}${end(block.name)}\n`;
-  const span = spanOf(before, block);
+  const text = `${beginMarker(block.name)}\n${inner}${endMarker(block.name)}\n`;
+  const span = findBlock(before, block);
   if (span !== null) return before.slice(0, span.from) + text + before.slice(span.to);
   return before === '' || before.endsWith('\n') ? before + text : `${before}\n${text}`;
 }
 
 function blockIn(before: string, block: BlockOperation): string | null {
-  const span = spanOf(before, block);
+  const span = findBlock(before, block);
   if (span === null) return null;
   return before.slice(span.from, span.to).split('\n').slice(1, -2).join('\n').concat('\n');
 }
 
 /** The range from the start of the BEGIN line to the end of the END line, including its newline. */
-function spanOf(text: string, {name, path}: BlockOperation): {readonly from: number; readonly to: number} | null {
-  const from = lineStart(text, begin(name), 0);
+function findBlock(text: string, {name, path}: BlockOperation): {readonly from: number; readonly to: number} | null {
+  const from = lineStart(text, beginMarker(name), 0);
   if (from === null) return null;
-  const last = lineStart(text, end(name), from);
+  const last = lineStart(text, endMarker(name), from);
   // Without the END line, the block's extent is unknown. Leaving its lines in place would keep outdated addresses in
   // effect.
   if (last === null)
     throw new HpchaError({
       code: 'bad-data',
       where: path,
-      what: t('the line "{line}" is missing', {line: end(name)}),
+      what: t('the line "{line}" is missing', {line: endMarker(name)}),
       hint: t('add this line again after the last line of the block, or delete the block'),
     });
   const newline = text.indexOf('\n', last);
@@ -78,5 +78,5 @@ function lineStart(text: string, line: string, from: number): number | null {
   return null;
 }
 
-const begin = (name: string): string => `# BEGIN hpcha ${name}`;
-const end = (name: string): string => `# END hpcha ${name}`;
+const beginMarker = (name: string): string => `# BEGIN hpcha ${name}`;
+const endMarker = (name: string): string => `# END hpcha ${name}`;

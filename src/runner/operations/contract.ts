@@ -4,7 +4,7 @@ import type {Argv} from '../../core/argv.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
-import type {MarkName, Operation} from '../../core/operation.ts';
+import type {Operation, RestartMarkerName} from '../../core/operation.ts';
 import type {Permit} from '../../core/permit.ts';
 import type {SecretValues} from '../../core/secret.ts';
 import {t} from '../../text/phrases.ts';
@@ -35,14 +35,14 @@ export type Inspection = {
   /** What would change, with secrets masked. It is absent if nothing would. */
   readonly diff?: string;
   /** The restart markers to create, if they depend on what differs. By default, those of the operation are used. */
-  readonly marks?: readonly MarkName[];
+  readonly marks?: readonly RestartMarkerName[];
 };
 
 export type Applied = {
   /** The command output that belongs in the run log. */
   readonly saw?: Text;
   /** The restart markers that this change made unnecessary. They are removed after the step's checks have passed. */
-  readonly clears?: readonly MarkName[];
+  readonly clears?: readonly RestartMarkerName[];
 };
 
 export type OperationKind<O extends Operation> = {
@@ -59,7 +59,7 @@ export type OperationKind<O extends Operation> = {
 export const inspectTimeoutMs = 30_000;
 
 /** Runs a command, by default as root. Unless it exits with 0, this rejects with its last lines of output. */
-export async function mustRun(
+export async function runOrThrow(
   context: ApplyContext,
   argv: Argv,
   signal: AbortSignal,

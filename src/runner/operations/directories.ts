@@ -6,14 +6,14 @@ import {HpchaError} from '../../core/error.ts';
 import type {DirectoryOperation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {inspectTimeoutMs, lastLines, mustRun, type OperationKind} from './contract.ts';
+import {inspectTimeoutMs, lastLines, type OperationKind, runOrThrow} from './contract.ts';
 import {octal} from './files.ts';
 
-const readDirectory = programText('runner/read-directory.sh');
+const readDirectoryScript = programText('runner/read-directory.sh');
 
-const make = programText('runner/make-directory.sh');
+const makeDirectoryScript = programText('runner/make-directory.sh');
 
-type Seen =
+type DirectoryState =
   | {readonly kind: 'none'}
   | {readonly kind: 'mounted'}
   | {
@@ -27,33 +27,46 @@ type Seen =
     };
 
 export const directoryKind: OperationKind<DirectoryOperation> = {
-  async inspect(wanted, {inspector}, signal) {
-    const seen = await see(wanted.path, inspector, signal);
-    if (seen.kind === 'none') return {needed: true, diff: `${wanted.path}: new directory ${described(wanted)}\n`};
+  async inspect(desired, {inspector}, signal) {
+    const state = await readDirectoryState(desired.path, inspector, signal);
+    if (state.kind === 'none')
+      return {needed: true, diff: `${desired.path}: new directory ${describeDirectory(desired)}\n`};
     // A mounted file system has its own owner and mode, and hides the directory below it.
-    if (seen.kind === 'mounted') return {needed: false};
-    refuseHiding(wanted, seen, inspector.host);
+    if (state.kind === 'mounted') return {needed: false};
+    assertMountPointEmpty(desired, state, inspector.host);
     const differs =
-      octal(seen.mode) !== octal(wanted.mode) ||
-      seen.owner !== wanted.owner ||
-      seen.group !== wanted.group ||
-      (wanted.immutableWhenUnmounted === true && !seen.immutable);
+      octal(state.mode) !== octal(desired.mode) ||
+      state.owner !== desired.owner ||
+      state.group !== desired.group ||
+      (desired.immutableWhenUnmounted === true && !state.immutable);
     if (!differs) return {needed: false};
-    const before = `${seen.mode} ${seen.owner}:${seen.group}${seen.immutable ? ' immutable' : ''}`;
-    return {needed: true, diff: `${wanted.path}: ${before} → ${described(wanted)}\n`};
+    const before = `${state.mode} ${state.owner}:${state.group}${state.immutable ? ' immutable' : ''}`;
+    return {needed: true, diff: `${desired.path}: ${before} → ${describeDirectory(desired)}\n`};
   },
 
-  async apply(wanted, context, signal) {
-    const immutable = wanted.immutableWhenUnmounted === true ? 'yes' : 'no';
-    const argv = script('hpcha-directory', make, wanted.path, wanted.mode, wanted.owner, wanted.group, immutable);
-    await mustRun(context, argv, signal);
+  async apply(desired, context, signal) {
+    const immutable = desired.immutableWhenUnmounted === true ? 'yes' : 'no';
+    const argv = script(
+      'hpcha-directory',
+      makeDirectoryScript,
+      desired.path,
+      desired.mode,
+      desired.owner,
+      desired.group,
+      immutable,
+    );
+    await runOrThrow(context, argv, signal);
     return {};
   },
 };
 
-async function see(path: string, inspector: HostInspector, signal: AbortSignal): Promise<Seen> {
+async function readDirectoryState(
+  path: string,
+  inspector: HostInspector,
+  signal: AbortSignal,
+): Promise<DirectoryState> {
   const output = await inspector.inspect(
-    script('hpcha-directory-look', readDirectory, path),
+    script('hpcha-directory-look', readDirectoryScript, path),
     {timeoutMs: inspectTimeoutMs},
     signal,
   );
@@ -72,17 +85,21 @@ async function see(path: string, inspector: HostInspector, signal: AbortSignal):
 }
 
 /** A mount hides the files in its mount point, which may be local home directories with the SSH keys for logging in. */
-function refuseHiding(wanted: DirectoryOperation, seen: Extract<Seen, {kind: 'directory'}>, host: string): void {
+function assertMountPointEmpty(
+  desired: DirectoryOperation,
+  state: Extract<DirectoryState, {kind: 'directory'}>,
+  host: string,
+): void {
   // An immutable directory was already accepted as a mount point, and nothing can have been added since.
-  if (wanted.immutableWhenUnmounted !== true || seen.immutable || seen.holds === '') return;
+  if (desired.immutableWhenUnmounted !== true || state.immutable || state.holds === '') return;
   const what = t('the mount point {path} is not empty; mounting there would hide {files}', {
-    path: wanted.path,
-    files: seen.holds,
+    path: desired.path,
+    files: state.holds,
   });
   const hint = t('move these files elsewhere on {host}, or choose another mount point', {host});
   throw new HpchaError({code: 'refused', where: host, what, hint});
 }
 
-function described(wanted: DirectoryOperation): string {
-  return `${wanted.mode} ${wanted.owner}:${wanted.group}${wanted.immutableWhenUnmounted === true ? ' immutable' : ''}`;
+function describeDirectory(desired: DirectoryOperation): string {
+  return `${desired.mode} ${desired.owner}:${desired.group}${desired.immutableWhenUnmounted === true ? ' immutable' : ''}`;
 }

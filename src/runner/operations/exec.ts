@@ -6,19 +6,19 @@ import {isHpchaError} from '../../core/error.ts';
 import type {ExecOperation, Expectation} from '../../core/operation.ts';
 import {revealContent} from '../../core/secret.ts';
 import type {Output} from '../../transport/host.ts';
-import {inspectTimeoutMs, lastLines, mustRun, type OperationKind} from './contract.ts';
+import {inspectTimeoutMs, lastLines, type OperationKind, runOrThrow} from './contract.ts';
 
 export const execKind: OperationKind<ExecOperation> = {
   async inspect(operation, {inspector}, signal) {
     const user = operation.user === undefined ? {} : {user: operation.user};
-    const asked = inspector.inspect(operation.unless.argv, {timeoutMs: inspectTimeoutMs, ...user}, signal);
-    const output = await asked.catch(nothingThere);
+    const inspection = inspector.inspect(operation.unless.argv, {timeoutMs: inspectTimeoutMs, ...user}, signal);
+    const output = await inspection.catch(ignoreMissingProgram);
     if (output !== null && asExpected(output, operation.unless.expect)) return {needed: false};
     return {needed: true, diff: `run: ${quoteArgv(operation.argv)}\n`};
   },
 
   async apply(operation, context, signal) {
-    const output = await mustRun(context, operation.argv, signal, {
+    const output = await runOrThrow(context, operation.argv, signal, {
       ...(operation.stdin === undefined ? {} : {stdin: revealContent(operation.stdin, context.secrets)}),
       ...(operation.user === undefined ? {} : {user: operation.user}),
     });
@@ -27,7 +27,7 @@ export const execKind: OperationKind<ExecOperation> = {
 };
 
 /** If the `unless` program is not installed yet, the operation counts as needed. */
-function nothingThere(thrown: unknown): null {
+function ignoreMissingProgram(thrown: unknown): null {
   if (isHpchaError(thrown) && thrown.code === 'missing') return null;
   throw thrown;
 }

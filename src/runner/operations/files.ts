@@ -4,7 +4,7 @@
 import type {FileOperation, FilesOperation, ManagedFile} from '../../core/operation.ts';
 import {revealContent} from '../../core/secret.ts';
 import type {FileRead} from '../../transport/root-files.ts';
-import {type ApplyContext, type InspectContext, mustRun, type OperationKind} from './contract.ts';
+import {type ApplyContext, type InspectContext, type OperationKind, runOrThrow} from './contract.ts';
 import {maskedDiff} from './masked-diff.ts';
 
 /** The files that are missing or differ in content, mode or owner, each with a masked diff. */
@@ -14,22 +14,22 @@ export async function differingFiles<F extends ManagedFile>(
   signal: AbortSignal,
 ): Promise<readonly {readonly file: F; readonly diff: string}[]> {
   const paths = files.map(({path}) => path);
-  const there = await inspector.readFiles(paths, signal);
+  const current = await inspector.readFiles(paths, signal);
   return files.flatMap((file, index) => {
-    const diff = difference(file, there[index] ?? null, revealContent(file.content, secrets));
+    const diff = difference(file, current[index] ?? null, revealContent(file.content, secrets));
     return diff === '' ? [] : [{file, diff}];
   });
 }
 
 /** Returns '' if nothing differs. */
-function difference(file: ManagedFile, there: FileRead | null, content: string): string {
+function difference(file: ManagedFile, current: FileRead | null, content: string): string {
   const {path} = file;
-  if (there === null) return maskedDiff(path, null, file.content);
+  if (current === null) return maskedDiff(path, null, file.content);
   const parts: string[] = [];
-  if (there.content !== content) parts.push(maskedDiff(path, there.content, file.content));
-  if (octal(there.mode) !== octal(file.mode)) parts.push(`${path}: mode ${there.mode} → ${file.mode}\n`);
-  if (there.owner !== file.owner || there.group !== file.group) {
-    parts.push(`${path}: owner ${there.owner}:${there.group} → ${file.owner}:${file.group}\n`);
+  if (current.content !== content) parts.push(maskedDiff(path, current.content, file.content));
+  if (octal(current.mode) !== octal(file.mode)) parts.push(`${path}: mode ${current.mode} → ${file.mode}\n`);
+  if (current.owner !== file.owner || current.group !== file.group) {
+    parts.push(`${path}: owner ${current.owner}:${current.group} → ${file.owner}:${file.group}\n`);
   }
   return parts.join('');
 }
@@ -44,7 +44,7 @@ export async function writeFiles(
     content: revealContent(content, context.secrets),
   }));
   await context.writer.writeFiles(revealed, context.permit, signal);
-  await announce(
+  await reloadSystemdFor(
     files.map(({path}) => path),
     context,
     signal,
@@ -57,16 +57,20 @@ export function octal(mode: string): number {
 }
 
 /** systemd does not notice changes to unit files, fstab or tmpfiles.d until it is told to reread them. */
-export async function announce(paths: readonly string[], context: ApplyContext, signal: AbortSignal): Promise<void> {
+export async function reloadSystemdFor(
+  paths: readonly string[],
+  context: ApplyContext,
+  signal: AbortSignal,
+): Promise<void> {
   if (
     paths.some(
       (path) => /^\/(etc|run|usr\/local\/lib|usr\/lib|lib)\/systemd\/system\//.test(path) || path === '/etc/fstab',
     )
   ) {
-    await mustRun(context, ['systemctl', 'daemon-reload'], signal);
+    await runOrThrow(context, ['systemctl', 'daemon-reload'], signal);
   }
   const temporary = paths.filter((path) => /^\/(etc|usr\/lib)\/tmpfiles\.d\//.test(path));
-  if (temporary.length > 0) await mustRun(context, ['systemd-tmpfiles', '--create', ...temporary], signal);
+  if (temporary.length > 0) await runOrThrow(context, ['systemd-tmpfiles', '--create', ...temporary], signal);
 }
 
 export const fileKind: OperationKind<FileOperation> = {

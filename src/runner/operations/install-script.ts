@@ -5,7 +5,7 @@ import {withConstants} from '../../core/argv.ts';
 import {bundlePath} from './offline-bundle.ts';
 
 /** The first line of the temporary policy-rc.d, by which a leftover one is recognised. */
-const policyMark = '# hpcha: no service is started by a package while it is being installed';
+const policyMarker = '# hpcha: no service is started by a package while it is being installed';
 
 /**
  * The installation runs in its own mount namespace, so its two overrides vanish however it ends.
@@ -18,10 +18,10 @@ const policyMark = '# hpcha: no service is started by a package while it is bein
  * with MariaDB, Redis and slurmctld in their default configuration. deb-systemd-helper writes to a copy of
  * /etc/systemd/system, and everything except the links of services is copied back, such as logrotate's timer.
  */
-const outer = (names: readonly string[]): string =>
-  withConstants(programText('packages/without-starts.sh'), {policyMark, names: names.join(' ')});
+const namespaceScript = (names: readonly string[]): string =>
+  withConstants(programText('packages/without-starts.sh'), {policyMark: policyMarker, names: names.join(' ')});
 
-const inner = programText('packages/install.sh');
+const aptScript = programText('packages/install.sh');
 
 /**
  * The names go into the script unquoted, so the caller must have validated them. An empty list upgrades all packages.
@@ -31,7 +31,7 @@ export function installScript(names: readonly string[], fromBundle = false): str
 cat > /run/hpcha/install.sh <<'END_OF_INSTALL'
 verb=${names.length === 0 ? 'dist-upgrade' : 'install'}
 source='${fromBundle ? `-c ${bundlePath}/apt.conf` : ''}'
-${inner}
+${aptScript}
 END_OF_INSTALL
-${outer(names)}`;
+${namespaceScript(names)}`;
 }

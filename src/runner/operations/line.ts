@@ -5,38 +5,38 @@ import type {LineOperation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import type {OperationKind} from './contract.ts';
-import {announce} from './files.ts';
+import {reloadSystemdFor} from './files.ts';
 import {plainDiff} from './masked-diff.ts';
 
 export const lineKind: OperationKind<LineOperation> = {
   async inspect(operation, {inspector}, signal) {
-    const there = await existing(operation, inspector, signal);
-    const next = withLine(there.content, operation, inspector.host);
-    if (next === there.content) return {needed: false};
-    return {needed: true, diff: plainDiff(operation.path, there.content, next)};
+    const current = await readExistingFile(operation, inspector, signal);
+    const next = withLine(current.content, operation, inspector.host);
+    if (next === current.content) return {needed: false};
+    return {needed: true, diff: plainDiff(operation.path, current.content, next)};
   },
 
   async apply(operation, context, signal) {
-    const there = await existing(operation, context.inspector, signal);
+    const current = await readExistingFile(operation, context.inspector, signal);
     await context.writer.writeFile(
       {
         path: operation.path,
-        content: withLine(there.content, operation, context.writer.host),
-        mode: there.mode,
-        owner: there.owner,
-        group: there.group,
+        content: withLine(current.content, operation, context.writer.host),
+        mode: current.mode,
+        owner: current.owner,
+        group: current.group,
       },
       context.permit,
       signal,
     );
-    await announce([operation.path], context, signal);
+    await reloadSystemdFor([operation.path], context, signal);
     return {};
   },
 };
 
-async function existing(operation: LineOperation, inspector: HostInspector, signal: AbortSignal) {
-  const there = await inspector.readFile(operation.path, signal);
-  if (there !== null) return there;
+async function readExistingFile(operation: LineOperation, inspector: HostInspector, signal: AbortSignal) {
+  const current = await inspector.readFile(operation.path, signal);
+  if (current !== null) return current;
   throw new HpchaError({
     code: 'missing',
     where: inspector.host,

@@ -4,12 +4,12 @@ import {createTwoFilesPatch} from 'diff';
 import {type Content, maskContent, secretsIn} from '../../core/secret.ts';
 
 /** The maximum number of lines in one diff. Further lines are only counted. */
-const longest = 400;
+const maxDiffLines = 400;
 
 /**
  * Matches `key = value` and `key value` if the key suggests a secret. The value is then masked, whoever wrote the file.
  */
-const telltale =
+const secretSettingPattern =
   /^(\s*[#;]?\s*[\w.-]*(?:pass(?:word|wd|phrase)?|secret|token|auth|credential|api_?key|private_?key)[\w.-]*\s*[:=\s]\s*)(\S.*)$/i;
 
 /**
@@ -22,7 +22,7 @@ export function maskedDiff(path: string, before: string | null, after: Content):
   const previous = before === null ? '' : maskOld(before, after, next);
   if (before !== null && previous === next) return `${path}: only a secret value changes (•••)\n`;
   const patch = createTwoFilesPatch(before === null ? '/dev/null' : path, path, previous, next, '', '', {context: 2});
-  return cut(patch);
+  return truncatePatch(patch);
 }
 
 /** The same diff for content without secret references. */
@@ -33,30 +33,30 @@ export function plainDiff(path: string, before: string | null, after: string): s
 function maskOld(before: string, after: Content, next: string): string {
   const wanted = next.split('\n');
   const wantedLines = new Set(wanted);
-  const holes = wanted.filter((line) => line.includes('•••')).map(lineWithHoles);
-  const secretive = secretsIn(after).length > 0;
+  const secretLines = wanted.filter((line) => line.includes('•••')).map(secretLinePattern);
+  const hasSecrets = secretsIn(after).length > 0;
   return before
     .split('\n')
     .map((line) => {
       if (wantedLines.has(line)) return line;
-      const same = holes.find((hole) => hole.pattern.test(line));
+      const same = secretLines.find((secretLine) => secretLine.pattern.test(line));
       if (same !== undefined) return same.line;
-      return secretive ? '••• (hidden: this file contains secrets)' : maskValue(line);
+      return hasSecrets ? '••• (hidden: this file contains secrets)' : maskValue(line);
     })
     .join('\n');
 }
 
-function lineWithHoles(line: string): {readonly line: string; readonly pattern: RegExp} {
+function secretLinePattern(line: string): {readonly line: string; readonly pattern: RegExp} {
   const literal = line.split('•••').map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return {line, pattern: new RegExp(`^${literal.join('.*')}$`)};
 }
 
 function maskValue(line: string): string {
-  return line.replace(telltale, (_all, name: string) => `${name}•••`);
+  return line.replace(secretSettingPattern, (_all, name: string) => `${name}•••`);
 }
 
-function cut(patch: string): string {
+function truncatePatch(patch: string): string {
   const lines = patch.split('\n').filter((line) => !/^(=+$|Index: )/.test(line));
-  if (lines.length <= longest) return lines.join('\n');
-  return [...lines.slice(0, longest), `… ${lines.length - longest} more lines`].join('\n');
+  if (lines.length <= maxDiffLines) return lines.join('\n');
+  return [...lines.slice(0, maxDiffLines), `… ${lines.length - maxDiffLines} more lines`].join('\n');
 }

@@ -7,10 +7,10 @@ import type {MountOperation} from '../../core/operation.ts';
 import {quote, readFstabField} from '../../core/quoting.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {commandFailed, inspectTimeoutMs, mustRun, type OperationKind} from './contract.ts';
+import {commandFailed, inspectTimeoutMs, type OperationKind, runOrThrow} from './contract.ts';
 import {plainDiff} from './masked-diff.ts';
 
-const start = programText('runner/start-mount.sh');
+const startMountScript = programText('runner/start-mount.sh');
 
 export const mountKind: OperationKind<MountOperation> = {
   async inspect(mount, {inspector}, signal) {
@@ -18,9 +18,9 @@ export const mountKind: OperationKind<MountOperation> = {
       inspector.readFile('/etc/fstab', signal),
       mountedSource(mount.path, inspector, signal),
     ]);
-    if (mounted !== null && !(await isSame(mount, mounted, inspector, signal)))
-      throw otherSource(mount, mounted, inspector.host);
-    if (mounted === null) await refuseLink(mount.path, inspector, signal);
+    if (mounted !== null && !(await isSameVolume(mount, mounted, inspector, signal)))
+      throw wrongSourceError(mount, mounted, inspector.host);
+    if (mounted === null) await assertNoSymlink(mount.path, inspector, signal);
     const before = table?.content ?? '';
     const after = withEntry(before, mount);
     const parts = [
@@ -40,9 +40,9 @@ export const mountKind: OperationKind<MountOperation> = {
     }
     // Reload even if the line already existed. An interrupted run or a manual edit may have added it without telling
     // systemd.
-    await mustRun(context, ['systemctl', 'daemon-reload'], signal);
+    await runOrThrow(context, ['systemctl', 'daemon-reload'], signal);
     if ((await mountedSource(mount.path, context.inspector, signal)) === null) {
-      await mustRun(context, script('hpcha-mount', start, mount.path), signal);
+      await runOrThrow(context, script('hpcha-mount', startMountScript, mount.path), signal);
     }
     return {};
   },
@@ -61,7 +61,7 @@ async function mountedSource(path: string, inspector: HostInspector, signal: Abo
  * systemd names the mount unit after the resolved path, but starts the unit for the literal path, which does not exist.
  * Call this only while nothing is mounted, because resolving a path on a hung mount blocks.
  */
-async function refuseLink(path: string, inspector: HostInspector, signal: AbortSignal): Promise<void> {
+async function assertNoSymlink(path: string, inspector: HostInspector, signal: AbortSignal): Promise<void> {
   const argv = ['realpath', '--canonicalize-missing', path] as const;
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
   if (output.exitCode !== 0) throw commandFailed(inspector.host, argv, output);
@@ -79,7 +79,7 @@ async function refuseLink(path: string, inspector: HostInspector, signal: AbortS
   });
 }
 
-function otherSource(mount: MountOperation, mounted: string, host: string): HpchaError {
+function wrongSourceError(mount: MountOperation, mounted: string, host: string): HpchaError {
   const what = t('{found} is mounted on {path}; expected {wanted}', {
     found: mounted,
     path: mount.path,
@@ -92,13 +92,13 @@ function otherSource(mount: MountOperation, mounted: string, host: string): Hpch
 /**
  * Any server of the pool provides the same volume, but a server of another cluster may have a volume of the same name.
  */
-async function isSame(
+async function isSameVolume(
   {source, servers, path}: MountOperation,
   mounted: string,
   inspector: HostInspector,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const [wanted, found] = [partsOf(source), partsOf(mounted)];
+  const [wanted, found] = [parseSource(source), parseSource(mounted)];
   if (found.name !== wanted.name) return false;
   if ([wanted.server, ...servers].includes(found.server)) return true;
   // The mount table may name a controller that has since been removed. The client's arguments also list its backup
@@ -116,7 +116,7 @@ async function isSame(
   return servers.some((each) => client.includes(`--volfile-server=${each}`));
 }
 
-function partsOf(source: string): {readonly server: string; readonly name: string} {
+function parseSource(source: string): {readonly server: string; readonly name: string} {
   const cut = source.indexOf(':');
   return {server: source.slice(0, Math.max(0, cut)), name: source.slice(cut + 1).replace(/^\//, '')};
 }
@@ -126,8 +126,8 @@ function withEntry(before: string, mount: MountOperation): string {
   const entry = `${fields.join(' ')} 0 0`;
   const lines = before.split('\n');
   // A trailing slash names the same mount point, and must not lead to a second line.
-  const locationOf = (line: string) => readFstabField(line.trim().split(/\s+/)[1] ?? '').replace(/\/+$/, '');
-  const at = lines.findIndex((line) => !line.trimStart().startsWith('#') && locationOf(line) === mount.path);
+  const mountPointIn = (line: string) => readFstabField(line.trim().split(/\s+/)[1] ?? '').replace(/\/+$/, '');
+  const at = lines.findIndex((line) => !line.trimStart().startsWith('#') && mountPointIn(line) === mount.path);
   if (at !== -1) return lines.with(at, entry).join('\n');
   return before === '' || before.endsWith('\n') ? `${before}${entry}\n` : `${before}\n${entry}\n`;
 }

@@ -8,7 +8,7 @@ import {type BundleFile, readManifest} from '../../bundle/manifest.ts';
 import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
-import {copyProgress, digestOf, sendFile} from '../send-file.ts';
+import {digestOf, sendFile, uploadProgress} from '../send-file.ts';
 import type {ApplyContext} from './contract.ts';
 
 export const bundlePath = '/var/cache/hpcha/bundle';
@@ -17,33 +17,34 @@ export const bundlePath = '/var/cache/hpcha/bundle';
  * The host's own apt decides which packages it needs. Missing or damaged files in the bundle are reported before any of
  * them is sent. Rejects with an HpchaError.
  */
-export async function bringPackages(
-  folder: string,
+export async function uploadBundlePackages(
+  bundleDirectory: string,
   names: readonly string[],
   context: ApplyContext,
   signal: AbortSignal,
 ): Promise<void> {
   const where = context.writer.host;
-  const manifest = await readManifest(folder);
+  const manifest = await readManifest(bundleDirectory);
   const send = async (files: readonly BundleFile[]): Promise<void> => {
-    const bad: string[] = [];
+    const invalidFiles: string[] = [];
     for (const {file, sha256} of files)
-      if (!existsSync(join(folder, file)) || (await digestOf(join(folder, file))) !== sha256) bad.push(file);
-    if (bad.length > 0)
+      if (!existsSync(join(bundleDirectory, file)) || (await digestOf(join(bundleDirectory, file))) !== sha256)
+        invalidFiles.push(file);
+    if (invalidFiles.length > 0)
       throw new HpchaError({
         code: 'missing',
         where,
-        what: t('missing or damaged in the bundle: {names}', {names: bad.join(', ')}),
-        hint: `hpcha-tui bundle --release ${manifest.system} --output ${folder}`,
+        what: t('missing or damaged in the bundle: {names}', {names: invalidFiles.join(', ')}),
+        hint: `hpcha-tui bundle --release ${manifest.system} --output ${bundleDirectory}`,
       });
-    const report = copyProgress(
+    const report = uploadProgress(
       files.reduce((sum, {bytes}) => sum + bytes, 0),
       context,
     );
     let done = 0;
     for (const {file, bytes} of files) {
       await sendFile(
-        join(folder, file),
+        join(bundleDirectory, file),
         {path: `${bundlePath}/${file}`, mode: '0644'},
         context,
         (sent) => report(done + sent),

@@ -6,9 +6,9 @@ import {HpchaError} from '../../core/error.ts';
 import type {PackageOperation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
-import {commandFailed, inspectTimeoutMs, mustRun, type OperationKind} from './contract.ts';
+import {commandFailed, inspectTimeoutMs, type OperationKind, runOrThrow} from './contract.ts';
 import {installScript} from './install-script.ts';
-import {bringPackages, bundlePath} from './offline-bundle.ts';
+import {bundlePath, uploadBundlePackages} from './offline-bundle.ts';
 import {runJob} from './transient-unit.ts';
 
 export {runJob} from './transient-unit.ts'; // FORWARD
@@ -27,31 +27,31 @@ export const packageKind: OperationKind<PackageOperation> = {
         diff: changes.map((line) => `${line.replace(/[[\]()]/g, '')}\n`).join(''),
       };
     }
-    const missing = await missingOf(wanted.names, inspector, signal);
+    const missing = await missingPackages(wanted.names, inspector, signal);
     if (missing.length === 0) return {needed: false};
     return {needed: true, diff: `install ${missing.join(' ')}\n`};
   },
 
   async apply(wanted, context, signal) {
-    const missing = wanted.upgrade ? [] : await missingOf(wanted.names, context.inspector, signal);
+    const missing = wanted.upgrade ? [] : await missingPackages(wanted.names, context.inspector, signal);
     if (missing.length === 0 && !wanted.upgrade) return {};
     const {bundle} = wanted;
-    if (bundle !== undefined) await bringPackages(bundle, missing, context, signal);
+    if (bundle !== undefined) await uploadBundlePackages(bundle, missing, context, signal);
     const result = await runJob(installScript(missing, bundle !== undefined), context, signal);
     if (result.exitCode !== 0)
       throw new HpchaError({code: 'command', where: context.writer.host, ...aptFailure(String(result.tail))});
-    if (bundle !== undefined) await mustRun(context, ['rm', '-rf', bundlePath], signal);
+    if (bundle !== undefined) await runOrThrow(context, ['rm', '-rf', bundlePath], signal);
     return {};
   },
 };
 
 /** Half-installed and half-configured packages count as missing. */
-async function missingOf(
+async function missingPackages(
   names: readonly string[],
   inspector: HostInspector,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  for (const name of names) refuseOddName(name, inspector.host);
+  for (const name of names) assertPackageName(name, inspector.host);
   const argv = ['dpkg-query', '-W', '-f', '${Package} ${db:Status-Status}\\n', '--', ...names] as const;
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
   // Exit code 1 means that dpkg does not know some of the packages. It still prints the others.
@@ -65,7 +65,7 @@ async function missingOf(
   return names.filter((name) => !installed.has(name));
 }
 
-function refuseOddName(name: string, host: string): void {
+function assertPackageName(name: string, host: string): void {
   if (isPackageName(name)) return;
   throw new HpchaError({code: 'bug', where: host, what: t('"{name}" is not a package name', {name})});
 }

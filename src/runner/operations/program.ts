@@ -10,8 +10,8 @@ import {type InspectContext, inspectTimeoutMs, type OperationKind} from './contr
 export const programKind: OperationKind<ProgramOperation> = {
   async inspect({path}, context, signal) {
     const wanted = await digestOf(await localProgram(context));
-    const there = await context.inspector.inspect(digestCommand(path), {timeoutMs: inspectTimeoutMs}, signal);
-    const found = there.exitCode === 0 ? (there.stdout.trim().split(/\s+/)[0] ?? '') : '';
+    const remoteDigest = await context.inspector.inspect(digestCommand(path), {timeoutMs: inspectTimeoutMs}, signal);
+    const found = remoteDigest.exitCode === 0 ? (remoteDigest.stdout.trim().split(/\s+/)[0] ?? '') : '';
     if (found === wanted) return {needed: false};
     return {needed: true, diff: `${path}: sha256 ${found.slice(0, 12) || 'none'} → ${wanted.slice(0, 12)}\n`};
   },

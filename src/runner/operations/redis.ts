@@ -11,18 +11,18 @@ type Args = readonly [string, ...string[]];
 
 export const redisKind: OperationKind<RedisOperation> = {
   async inspect(operation, {inspector}, signal) {
-    const command = words(operation.look.command, inspector.host);
+    const command = requireCommand(operation.look.command, inspector.host);
     const reply = await inspector.redis(operation.port, command, signal);
     if (new RegExp(operation.look.matches, 'm').test(replyText(reply))) return {needed: false};
-    const lines = operation.commands.map((each) => each.map((word) => shown(word)).join(' '));
+    const lines = operation.commands.map((each) => each.map((argument) => displayArgument(argument)).join(' '));
     return {needed: true, diff: lines.map((line) => `redis ${operation.port}: ${line}\n`).join('')};
   },
 
   async apply(operation, context, signal) {
     for (const command of operation.commands) {
       const revealed: string[] = [];
-      for (const word of command) revealed.push(await reveal(word, operation.port, context, signal));
-      await context.writer.redis(operation.port, words(revealed, context.writer.host), context.permit, signal);
+      for (const argument of command) revealed.push(await resolveArgument(argument, operation.port, context, signal));
+      await context.writer.redis(operation.port, requireCommand(revealed, context.writer.host), context.permit, signal);
     }
     return {};
   },
@@ -34,15 +34,20 @@ export function replyText(reply: RedisReply): string {
   return typeof reply === 'object' ? reply.map(replyText).join('\n') : String(reply);
 }
 
-async function reveal(word: RedisWord, port: number, context: ApplyContext, signal: AbortSignal): Promise<string> {
-  if (typeof word === 'string') return word;
-  if ('secret' in word) return revealContent([word], context.secrets);
+async function resolveArgument(
+  argument: RedisWord,
+  port: number,
+  context: ApplyContext,
+  signal: AbortSignal,
+): Promise<string> {
+  if (typeof argument === 'string') return argument;
+  if ('secret' in argument) return revealContent([argument], context.secrets);
   const reply = replyText(await context.inspector.redis(port, ['CLUSTER', 'NODES'], signal));
-  const id = nodeId(reply, word.nodeIdOf);
+  const id = nodeId(reply, argument.nodeIdOf);
   if (id !== null) return id;
   const what = t('CLUSTER NODES of the Redis instance on port {port} lists no usable node at {address}', {
     port,
-    address: word.nodeIdOf,
+    address: argument.nodeIdOf,
   });
   throw new HpchaError({code: 'missing', where: context.writer.host, what});
 }
@@ -57,12 +62,12 @@ function nodeId(nodes: string, address: string): string | null {
   return null;
 }
 
-function shown(word: RedisWord): string {
-  if (typeof word === 'string') return word;
-  return 'secret' in word ? '•••' : `<id of ${word.nodeIdOf}>`;
+function displayArgument(argument: RedisWord): string {
+  if (typeof argument === 'string') return argument;
+  return 'secret' in argument ? '•••' : `<id of ${argument.nodeIdOf}>`;
 }
 
-function words(given: readonly string[], host: string): Args {
+function requireCommand(given: readonly string[], host: string): Args {
   const [first, ...rest] = given;
   if (first !== undefined) return [first, ...rest];
   throw new HpchaError({code: 'bug', where: host, what: 'an empty Redis command in a plan'});

@@ -10,7 +10,7 @@ export const sqlKind: OperationKind<SqlOperation> = {
   async inspect(operation, {inspector, secrets}, signal) {
     const query = revealContent(operation.look.query, secrets);
     const rows = await inspector.query(query, signal, {timeoutMs: inspectTimeoutMs});
-    if (asText(rows) === revealContent(operation.look.expect, secrets).trim()) return {needed: false};
+    if (rowsAsText(rows) === revealContent(operation.look.expect, secrets).trim()) return {needed: false};
     const diff = operation.statements.map((statement) => `sql: ${maskContent(statement)}\n`).join('');
     return {needed: true, diff};
   },
@@ -26,7 +26,7 @@ export const sqlKind: OperationKind<SqlOperation> = {
 };
 
 /** Formats rows for comparison with `expect`: tabs between columns, newlines between rows, and `NULL` for null. */
-export function asText(rows: readonly SqlRow[]): string {
+export function rowsAsText(rows: readonly SqlRow[]): string {
   return rows
     .map((row) =>
       Object.values(row)

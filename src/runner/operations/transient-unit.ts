@@ -7,16 +7,16 @@ import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {pauseUnlessAborted} from '../../transport/errors.ts';
-import {type ApplyContext, lastLines, mustRun} from './contract.ts';
+import {type ApplyContext, lastLines, runOrThrow} from './contract.ts';
 
 /** The files are in /run, so that a reboot removes them together with the job. */
 const directory = '/run/hpcha/jobs';
 
-const begin = programText('packages/begin.sh');
+const beginScript = programText('packages/begin.sh');
 
-const wait = programText('packages/wait.sh');
+const waitScript = programText('packages/wait.sh');
 
-const clear = 'rm -f "$1/$2.sh" "$1/$2.out" "$1/$2.rc"';
+const clearScript = 'rm -f "$1/$2.sh" "$1/$2.out" "$1/$2.rc"';
 
 /** How often the job's latest output is fetched while it runs. */
 const longestWaitSeconds = 3;
@@ -30,23 +30,23 @@ export type JobResult = {readonly exitCode: number; readonly tail: Text};
 export async function runJob(body: string, context: ApplyContext, signal: AbortSignal): Promise<JobResult> {
   const id = randomBytes(6).toString('hex');
   const deadline = performance.now() + context.timeoutMs;
-  await mustRun(context, script('hpcha-job-begin', begin, directory, id), signal, {stdin: body});
+  await runOrThrow(context, script('hpcha-job-begin', beginScript, directory, id), signal, {stdin: body});
   let shown = '';
   while (performance.now() < deadline) {
-    const seen = await inspectJob(id, context, deadline, signal);
-    if (seen.kind === 'ended') {
-      await mustRun(context, script('hpcha-job-clear', clear, directory, id), signal);
-      return seen;
+    const state = await inspectJob(id, context, deadline, signal);
+    if (state.kind === 'ended') {
+      await runOrThrow(context, script('hpcha-job-clear', clearScript, directory, id), signal);
+      return state;
     }
-    if (seen.kind === 'gone') {
+    if (state.kind === 'gone') {
       const what = t('the command on {host} was interrupted by a reboot or by systemctl stop; last output: {what}', {
         host: context.writer.host,
-        what: seen.tail,
+        what: state.tail,
       });
       throw new HpchaError({code: 'unreachable', where: context.writer.host, what});
     }
-    if (seen.tail !== '' && String(seen.tail) !== shown) context.progress(seen.tail);
-    shown = String(seen.tail);
+    if (state.tail !== '' && String(state.tail) !== shown) context.progress(state.tail);
+    shown = String(state.tail);
   }
   const what = t('still running after {seconds} s as unit {unit}: {what}', {
     seconds: Math.round(context.timeoutMs / 1000),
@@ -61,20 +61,20 @@ export async function runJob(body: string, context: ApplyContext, signal: AbortS
   });
 }
 
-type JobSeen = ({readonly kind: 'ended'} & JobResult) | {readonly kind: 'gone' | 'running'; readonly tail: Text};
+type JobState = ({readonly kind: 'ended'} & JobResult) | {readonly kind: 'gone' | 'running'; readonly tail: Text};
 
-async function inspectJob(id: string, context: ApplyContext, deadline: number, signal: AbortSignal): Promise<JobSeen> {
-  const turn = Math.max(1, Math.min(longestWaitSeconds, Math.floor((deadline - performance.now()) / 1000)));
-  const argv = script('hpcha-job-wait', wait, directory, id, String(turn));
+async function inspectJob(id: string, context: ApplyContext, deadline: number, signal: AbortSignal): Promise<JobState> {
+  const waitSeconds = Math.max(1, Math.min(longestWaitSeconds, Math.floor((deadline - performance.now()) / 1000)));
+  const argv = script('hpcha-job-wait', waitScript, directory, id, String(waitSeconds));
   try {
-    const output = await mustRun(context, argv, signal, {timeoutMs: 15_000});
+    const output = await runOrThrow(context, argv, signal, {timeoutMs: 15_000});
     const [first = '', ...rest] = output.stdout.split('\n');
     if (first === 'running' || first === 'gone') return {kind: first, tail: lastLines(rest.join('\n'), 3)};
     return {kind: 'ended', exitCode: Number(first), tail: lastLines(rest.join('\n'), 200)};
   } catch (thrown) {
     // The job continues without the Runner, so a lost connection only requires reconnecting.
-    const gone = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
-    if (!gone || signal.aborted || performance.now() >= deadline) throw thrown;
+    const isConnectionError = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
+    if (!isConnectionError || signal.aborted || performance.now() >= deadline) throw thrown;
     await pauseUnlessAborted(1000, signal);
     return {kind: 'running', tail: t('connection lost, reconnecting')};
   }

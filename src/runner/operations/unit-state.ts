@@ -19,19 +19,19 @@ export type UnitState = {
 
 const properties = 'LoadState,ActiveState,UnitFileState,MainPID,NeedDaemonReload';
 
-export async function seeUnit(unit: string, inspector: HostInspector, signal: AbortSignal): Promise<UnitState> {
-  return (await seeUnits([unit], inspector, signal))[0];
+export async function readUnitState(unit: string, inspector: HostInspector, signal: AbortSignal): Promise<UnitState> {
+  return (await readUnitStates([unit], inspector, signal))[0];
 }
 
 /** Reads all units with one command, and returns their states in the same order. */
-export async function seeUnits(
+export async function readUnitStates(
   units: readonly [string, ...string[]],
   inspector: HostInspector,
   signal: AbortSignal,
 ): Promise<readonly [UnitState, ...UnitState[]]> {
   const argv = ['systemctl', 'show', '--no-pager', '-p', properties, '--', ...units] as const;
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
-  const [first, ...others] = output.stdout.split('\n\n').flatMap((block) => readState(block) ?? []);
+  const [first, ...others] = output.stdout.split('\n\n').flatMap((block) => parseUnitState(block) ?? []);
   if (output.exitCode === 0 && first !== undefined && others.length === units.length - 1) return [first, ...others];
   const what = t('cannot read the state of {unit} with systemctl: {why}', {
     unit: units.join(', '),
@@ -40,7 +40,7 @@ export async function seeUnits(
   throw new HpchaError({code: 'command', where: inspector.host, what});
 }
 
-function readState(block: string): UnitState | null {
+function parseUnitState(block: string): UnitState | null {
   const values = new Map(block.split('\n').map((line) => splitOnce(line)));
   const active = values.get('ActiveState');
   if (active === undefined) return null;

@@ -7,14 +7,14 @@ import {HpchaError} from '../../core/error.ts';
 import type {UploadOperation} from '../../core/operation.ts';
 import {fewOf, formatBytes} from '../../core/quantity.ts';
 import {t} from '../../text/phrases.ts';
-import {copyProgress, sendFile} from '../send-file.ts';
-import {type InspectContext, inspectTimeoutMs, mustRun, type OperationKind} from './contract.ts';
+import {sendFile, uploadProgress} from '../send-file.ts';
+import {type InspectContext, inspectTimeoutMs, type OperationKind, runOrThrow} from './contract.ts';
 
-type Item = {readonly local: string; readonly path: string; readonly size: number; readonly seconds: number};
+type UploadFile = {readonly local: string; readonly path: string; readonly size: number; readonly seconds: number};
 
 export const uploadKind: OperationKind<UploadOperation> = {
   async inspect(upload, context, signal) {
-    const items = await changed(upload, context, signal);
+    const items = await changedFiles(upload, context, signal);
     return items.length === 0
       ? {needed: false}
       : {
@@ -26,28 +26,28 @@ export const uploadKind: OperationKind<UploadOperation> = {
         };
   },
   async apply(upload, context, signal) {
-    const items = await changed(upload, context, signal);
-    const report = copyProgress(
+    const items = await changedFiles(upload, context, signal);
+    const report = uploadProgress(
       items.reduce((sum, {size}) => sum + size, 0),
       context,
     );
     let done = 0;
     for (const {local, path, size, seconds} of items) {
       await sendFile(local, {path, mode: upload.mode}, context, (sent) => report(done + sent), signal);
-      await mustRun(context, ['touch', '-d', `@${seconds}`, path], signal);
+      await runOrThrow(context, ['touch', '-d', `@${seconds}`, path], signal);
       done += size;
     }
     return {};
   },
 };
 
-async function changed(
+async function changedFiles(
   {source, path, mode, optional}: UploadOperation,
   {inspector}: InspectContext,
   signal: AbortSignal,
-): Promise<readonly Item[]> {
+): Promise<readonly UploadFile[]> {
   if (optional && !existsSync(source)) return [];
-  const items = await itemsOf(source, path).catch((cause: Error) => {
+  const items = await listFiles(source, path).catch((cause: Error) => {
     throw new HpchaError({
       code: 'missing',
       where: source,
@@ -68,15 +68,15 @@ async function changed(
       what: t('the directory contains too many files to compare'),
       hint: t('store these files on the shared volume instead'),
     });
-  const there = new Set(stdout.split('\n'));
-  return items.filter((item) => !there.has(`${item.size} ${item.seconds} ${Number(mode)} ${item.path}`));
+  const existing = new Set(stdout.split('\n'));
+  return items.filter((item) => !existing.has(`${item.size} ${item.seconds} ${Number(mode)} ${item.path}`));
 }
 
-async function itemsOf(local: string, path: string): Promise<readonly Item[]> {
+async function listFiles(local: string, path: string): Promise<readonly UploadFile[]> {
   const facts = await stat(local);
   if (!facts.isDirectory())
     return facts.isFile() ? [{local, path, size: facts.size, seconds: Math.floor(facts.mtimeMs / 1000)}] : [];
   return (
-    await Promise.all((await readdir(local)).map((name) => itemsOf(join(local, name), `${path}/${name}`)))
+    await Promise.all((await readdir(local)).map((name) => listFiles(join(local, name), `${path}/${name}`)))
   ).flat();
 }

@@ -7,40 +7,40 @@ import type {UserOperation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import type {OperationKind} from './contract.ts';
-import {commandFailed, inspectTimeoutMs, mustRun} from './contract.ts';
+import {commandFailed, inspectTimeoutMs, runOrThrow} from './contract.ts';
 
 const probeScript = 'getent passwd "$1"; getent group "$2"; true';
 
-type Seen = {readonly uid: number | null; readonly gid: number | null};
+type AccountIds = {readonly uid: number | null; readonly gid: number | null};
 
 export const userKind: OperationKind<UserOperation> = {
   async inspect(user, {inspector}, signal) {
-    const seen = await see(user, inspector, signal);
-    refuseOtherNumbers(user, seen, inspector.host);
-    if (seen.uid !== null && seen.gid !== null) return {needed: false};
+    const current = await readAccountIds(user, inspector, signal);
+    assertIdsMatch(user, current, inspector.host);
+    if (current.uid !== null && current.gid !== null) return {needed: false};
     const number = user.uid === undefined ? '' : ` uid ${user.uid}`;
     return {needed: true, diff: `user ${user.name}${number} in group ${user.group}\n`};
   },
 
   async apply(user, context, signal) {
-    const seen = await see(user, context.inspector, signal);
+    const current = await readAccountIds(user, context.inspector, signal);
     const system = user.system ? ['--system'] : [];
-    if (seen.gid === null) {
+    if (current.gid === null) {
       const gid = user.gid === undefined ? [] : ['--gid', String(user.gid)];
-      await mustRun(context, ['groupadd', ...system, ...gid, user.group], signal);
+      await runOrThrow(context, ['groupadd', ...system, ...gid, user.group], signal);
     }
-    if (seen.uid === null) {
+    if (current.uid === null) {
       const uid = user.uid === undefined ? [] : ['--uid', String(user.uid)];
       const account = ['--gid', user.group, '--home-dir', user.home, '--shell', user.shell, '--no-create-home'];
-      await mustRun(context, ['useradd', ...system, ...uid, ...account, user.name], signal);
+      await runOrThrow(context, ['useradd', ...system, ...uid, ...account, user.name], signal);
     }
     // useradd and groupadd sync the new account files, but not the renames that put them in place.
-    await mustRun(context, ['sync', '/etc'], signal);
+    await runOrThrow(context, ['sync', '/etc'], signal);
     return {};
   },
 };
 
-async function see(user: UserOperation, inspector: HostInspector, signal: AbortSignal): Promise<Seen> {
+async function readAccountIds(user: UserOperation, inspector: HostInspector, signal: AbortSignal): Promise<AccountIds> {
   const argv = script('hpcha-user-look', probeScript, user.name, user.group);
   const output = await inspector.inspect(argv, {timeoutMs: inspectTimeoutMs}, signal);
   if (output.exitCode !== 0) throw commandFailed(inspector.host, argv, output);
@@ -51,14 +51,14 @@ async function see(user: UserOperation, inspector: HostInspector, signal: AbortS
   return {uid: uid === undefined ? null : Number(uid), gid: gid === undefined ? null : Number(gid)};
 }
 
-function refuseOtherNumbers(user: UserOperation, seen: Seen, host: string): void {
-  const wrongUid = seen.uid !== null && user.uid !== undefined && seen.uid !== user.uid;
-  const wrongGid = seen.gid !== null && user.gid !== undefined && seen.gid !== user.gid;
+function assertIdsMatch(user: UserOperation, current: AccountIds, host: string): void {
+  const wrongUid = current.uid !== null && user.uid !== undefined && current.uid !== user.uid;
+  const wrongGid = current.gid !== null && user.gid !== undefined && current.gid !== user.gid;
   if (!wrongUid && !wrongGid) return;
   const what = t('{user} has UID {uid} and GID {gid}; expected UID {wantedUid} and GID {wantedGid}', {
     user: user.name,
-    uid: String(seen.uid),
-    gid: String(seen.gid),
+    uid: String(current.uid),
+    gid: String(current.gid),
     wantedUid: user.uid ?? 'any',
     wantedGid: user.gid ?? 'any',
   });

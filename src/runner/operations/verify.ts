@@ -2,7 +2,7 @@
 
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {VerifyOperation} from '../../core/operation.ts';
-import {type ApplyContext, lastLines, mustRun, type OperationKind} from './contract.ts';
+import {type ApplyContext, lastLines, type OperationKind, runOrThrow} from './contract.ts';
 
 type RedisAct = Extract<VerifyOperation['act'], {via: 'redis'}>;
 
@@ -13,7 +13,7 @@ export const verifyKind: OperationKind<VerifyOperation> = {
 
   async apply({act}, context, signal) {
     if (act.via === 'redis') return verifyRedis(act, context, signal);
-    const output = await mustRun(
+    const output = await runOrThrow(
       context,
       act.argv,
       signal,

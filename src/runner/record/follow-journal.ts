@@ -10,7 +10,7 @@ import type {Clock} from '../clock.ts';
 import {runDirectory} from './run-directory.ts';
 import {readMeta, runState} from './run-meta.ts';
 
-export type Followed =
+export type FollowedEntry =
   | {readonly kind: 'event'; readonly event: RunEvent}
   /** The Runner's process no longer exists and the log has no final event, so the run's result is unknown. */
   | {readonly kind: 'gone'};
@@ -24,12 +24,12 @@ export async function* followJournal(
   runId: string,
   clock: Clock,
   signal: AbortSignal,
-): AsyncGenerator<Followed> {
+): AsyncGenerator<FollowedEntry> {
   const file = await open(join(runDirectory(state, runId), 'journal.jsonl'), 'r');
   try {
     let position = 0;
     let rest = '';
-    let askedAt = clock.now();
+    let checkedAt = clock.now();
     let gone = false;
     let number = 0;
     let parse = parseAnyStored;
@@ -58,8 +58,8 @@ export async function* followJournal(
         return;
       }
       if (signal.aborted) return;
-      if (clock.now() - askedAt >= aliveEveryMs) {
-        askedAt = clock.now();
+      if (clock.now() - checkedAt >= aliveEveryMs) {
+        checkedAt = clock.now();
         const meta = await readMeta(state, runId);
         // The log is read once more after the process has died, because it may have written its last lines just before.
         gone = meta === null || (await runState(meta)) !== 'running';

@@ -23,10 +23,10 @@ export type Journal = {
 };
 
 /** These events are not synced, because losing them in a power failure does no harm. */
-const unsynced = new Set<RunEvent['type']>(['step-progress', 'heartbeat', 'drill-tick']);
+const unsyncedEvents = new Set<RunEvent['type']>(['step-progress', 'heartbeat', 'drill-tick']);
 
 /** Truncates long output, so that the file stays bounded. */
-const longestText = 64 * 1024;
+const maxTextLength = 64 * 1024;
 
 /**
  * Creates the run log in the directory. Writes are synchronous, so that an event is on disk before whatever follows it.
@@ -35,19 +35,19 @@ export function openJournal(directory: string, clock: Clock, redact: Redact): Jo
   const file = openSync(join(directory, 'journal.jsonl'), 'ax', 0o600);
   const events: RunEvent[] = [];
   let failure: HpchaError | null = null;
-  let isOfMany = false;
+  let isLargePlan = false;
   return {
     emit(body) {
-      if (body.type === 'run-started') isOfMany = isLarge(body.plan);
-      const event: RunEvent = {...cleaned(body, redact, isOfMany), seq: events.length, at: clock.now()};
+      if (body.type === 'run-started') isLargePlan = isLarge(body.plan);
+      const event: RunEvent = {...redactEvent(body, redact, isLargePlan), seq: events.length, at: clock.now()};
       events.push(event);
       try {
         // A failed write may have left a partial line, which must not run into this one.
         writeFileSync(file, `${failure === null ? '' : '\n'}${storedJson(event)}\n`);
         // For a large plan, only every thousandth step event is synced. Losing some is safe, because every step
         // inspects its host before it acts.
-        const mayWait = isOfMany && 'step' in event && event.seq % 1000 !== 0;
-        if (!unsynced.has(event.type) && !mayWait) fdatasyncSync(file);
+        const canSkipSync = isLargePlan && 'step' in event && event.seq % 1000 !== 0;
+        if (!unsyncedEvents.has(event.type) && !canSkipSync) fdatasyncSync(file);
       } catch (thrown) {
         failure ??= toHpchaError(thrown, 'journal');
       }
@@ -59,36 +59,36 @@ export function openJournal(directory: string, clock: Clock, redact: Redact): Jo
 }
 
 /** Redacts everything that came from a host. A plan contains only references to secrets and needs no redaction. */
-function cleaned(body: RunEventBody, redact: Redact, isOfMany: boolean): RunEventBody {
+function redactEvent(body: RunEventBody, redact: Redact, isLargePlan: boolean): RunEventBody {
   switch (body.type) {
     case 'run-started':
       return {...body, plan: packPlan(body.plan)};
     case 'step-progress':
-      return {...body, line: mapText(body.line, (line) => short(redact(line)))};
+      return {...body, line: mapText(body.line, (line) => truncateText(redact(line)))};
     case 'step-finished':
       return {
         ...body,
-        ...(body.diff === undefined ? {} : {diff: short(redact(body.diff), isOfMany)}),
-        ...(body.saw === undefined ? {} : {saw: mapText(body.saw, (saw) => short(redact(saw)))}),
+        ...(body.diff === undefined ? {} : {diff: truncateText(redact(body.diff), isLargePlan)}),
+        ...(body.saw === undefined ? {} : {saw: mapText(body.saw, (saw) => truncateText(redact(saw)))}),
       };
     case 'run-finished':
       return {
         ...body,
         ...(body.account === undefined ? {} : {account: mapText(body.account, redact)}),
-        ...stopped(body, redact),
+        ...redactStop(body, redact),
       };
     default:
       return body;
   }
 }
 
-function stopped(body: RunEventBody & {readonly type: 'run-finished'}, redact: Redact) {
+function redactStop(body: RunEventBody & {readonly type: 'run-finished'}, redact: Redact) {
   if (body.stop === undefined) return {};
   return {stop: {...body.stop, what: mapText(body.stop.what, redact)}};
 }
 
 /** The truncated text is copied, because a slice would keep the whole string in memory. */
-export function short(text: string, isOfMany = false): string {
-  const longest = isOfMany ? 200 : longestText;
-  return text.length <= longest ? text : `${Buffer.from(text.slice(0, longest))}… (cut)`;
+export function truncateText(text: string, isLargePlan = false): string {
+  const maxLength = isLargePlan ? 200 : maxTextLength;
+  return text.length <= maxLength ? text : `${Buffer.from(text.slice(0, maxLength))}… (cut)`;
 }

@@ -7,7 +7,7 @@ export type Redact = (text: string) => string;
 /**
  * Redacting shorter values would mask ordinary words. Configuration validation rejects such passwords where it matters.
  */
-const shortestValue = 4;
+const minSecretLength = 4;
 
 /** Returns a function that replaces every known secret, in plain or hashed form, with •••. */
 export function redactor(values: SecretValues): Redact {
@@ -15,7 +15,7 @@ export function redactor(values: SecretValues): Redact {
   for (const name of values.keys()) {
     for (const form of ['plain', 'mysql-native', 'sha256'] as const) {
       const needle = revealContent([{secret: name, form}], values).trim();
-      if (needle.length >= shortestValue) needles.add(needle);
+      if (needle.length >= minSecretLength) needles.add(needle);
     }
   }
   // The longest values come first, so that a secret that contains another one is masked completely.

@@ -47,18 +47,18 @@ export async function writeMeta(state: string, meta: RunMeta): Promise<void> {
  * `damagedRuns`).
  */
 export async function readMeta(state: string, runId: string): Promise<RunMeta | null> {
-  const meta = await metaOf(state, runId);
+  const meta = await loadMeta(state, runId);
   return meta === 'damaged' ? null : meta;
 }
 
 /** The directories of the runs that no list shows, because their meta.json cannot be parsed. */
 export async function damagedRuns(state: string): Promise<readonly string[]> {
   const ids = await runIds(state);
-  const metas = await Promise.all(ids.map((id) => metaOf(state, id)));
+  const metas = await Promise.all(ids.map((id) => loadMeta(state, id)));
   return ids.filter((_id, index) => metas[index] === 'damaged').map((id) => runDirectory(state, id));
 }
 
-async function metaOf(state: string, runId: string): Promise<RunMeta | 'damaged' | null> {
+async function loadMeta(state: string, runId: string): Promise<RunMeta | 'damaged' | null> {
   let text: string;
   try {
     text = await readFile(join(runDirectory(state, runId), 'meta.json'), 'utf8');

@@ -1,4 +1,4 @@
-// A drill as a screen sees it: states and ticks folded from the events of its run.
+// The live state of a drill is derived from the events of its run.
 
 import {expect, it} from 'vitest';
 import type {DrillSpec} from '../../../src/core/drill/drill.ts';
@@ -31,6 +31,6 @@ it('keeps its states in order and a bounded number of ticks', () => {
   expect(live?.ticks.at(-1)?.at).toBe((retainedTicks + 49) * 1000);
 });
 
-it('is nothing for a run without a drill', () => {
+it('is null for a run without a drill', () => {
   expect(foldDrill(null, tick(1))).toBeNull();
 });

@@ -1,10 +1,10 @@
-// What the figures of a drill mean: when a service counts as back, what is lost, and what is only noise.
+// The measurements of a drill: when a service counts as recovered, which writes are lost, and which gaps are noise.
 
 import {describe, expect, it} from 'vitest';
 import type {Attempt} from '../../../src/core/drill/attempt.ts';
 import {isStable, measureStream} from '../../../src/core/drill/measure.ts';
-import {timelineOf} from '../../../src/core/drill/timeline.ts';
-import {compareReads} from '../../../src/core/drill/write-loss.ts';
+import {buildTimeline} from '../../../src/core/drill/timeline.ts';
+import {findLostWrites} from '../../../src/core/drill/write-loss.ts';
 import {drawTimeline} from '../../../src/text/drills.ts';
 
 type Piece = {readonly until: number; readonly result?: Attempt['result']; readonly why?: string};
@@ -26,7 +26,7 @@ const moments = {injectAt: 10_000, restoreAt: 30_000, greenAt: 40_000, endAt: 45
 const measure = (attempts: readonly Attempt[]) => measureStream(attempts, 100, moments);
 
 describe('recovery time', () => {
-  it('is nothing where nobody noticed', () => {
+  it('is 0 if the stream was not interrupted', () => {
     expect(measure(stream({until: 45_000}))).toMatchObject({rtoMs: 0, interruptions: [], failed: 0});
   });
 
@@ -61,11 +61,11 @@ describe('recovery time', () => {
     expect(measure(attempts).rtoMs).toBe(900);
   });
 
-  it('is never, where nothing came back while it was watched', () => {
+  it('is null if the service did not recover during the drill', () => {
     expect(measure(stream({until: 10_000}, {until: 45_000, result: 'info'})).rtoMs).toBeNull();
   });
 
-  it('tells a second interruption, when the node returns, from the first', () => {
+  it('distinguishes the interruption of a failback from the first one', () => {
     const attempts = stream(
       {until: 10_000},
       {until: 12_000, result: 'fail'},
@@ -78,7 +78,7 @@ describe('recovery time', () => {
 });
 
 describe('stable', () => {
-  it('wants ten in a row over five seconds, up to now', () => {
+  it('requires ten consecutive acknowledgements over the last five seconds', () => {
     const attempts = stream({until: 3_000, result: 'fail'}, {until: 9_000});
     expect(isStable(attempts, 9_000, 100)).toBe(true);
     expect(isStable(attempts, 12_000, 100)).toBe(false);
@@ -94,19 +94,19 @@ describe('writes', () => {
     {stream: 'a', seq: 4, from: 3, to: 4, result: 'fail'},
   ];
 
-  it('are lost when one node lacks an acknowledged one, recovered when an unsure one is there', () => {
-    const loss = compareReads(attempts, {n1: ['a#1', 'a#2', 'a#3'], n2: ['a#1', 'a#3', 'b#9']});
+  it('are lost if a node lacks an acknowledged one, and recovered if an unacknowledged one exists', () => {
+    const loss = findLostWrites(attempts, {n1: ['a#1', 'a#2', 'a#3'], n2: ['a#1', 'a#3', 'b#9']});
     expect(loss).toEqual({acked: 2, lost: ['a#2'], unexpected: ['b#9'], recovered: ['a#3'], differ: true});
   });
 
-  it('are not known to be there where nobody could be read', () => {
-    expect(compareReads(attempts, {})).toBeNull();
+  it('are unknown if no node could be read', () => {
+    expect(findLostWrites(attempts, {})).toBeNull();
   });
 });
 
-it('the picture shows where nothing was acknowledged, and what happened when', () => {
+it('the timeline shows the gaps in acknowledgements and the moments of the drill', () => {
   const attempts = stream({until: 10_000}, {until: 13_000, result: 'fail'}, {until: 20_000});
-  const timeline = timelineOf(['s'], attempts, {from: 5_000, to: 20_000}, 15);
+  const timeline = buildTimeline(['s'], attempts, {from: 5_000, to: 20_000}, 15);
   const marks = {injectAt: 10_000, restoreAt: 15_000, greenAt: 18_500, endAt: 20_000};
   expect(drawTimeline(timeline, marks).slice(0, 2)).toEqual(['s      █████···███████', '            F    R  G']);
 });

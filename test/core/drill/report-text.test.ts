@@ -1,4 +1,4 @@
-// The report of a drill is read in either language, from the same figures; what was kept is English.
+// A drill's report shows the same measurements in English and Korean.
 
 import {describe, expect, it} from 'vitest';
 import type {DrillReport} from '../../../src/core/drill/report.ts';
@@ -35,16 +35,16 @@ const report: DrillReport = {
 };
 
 describe('the report of a drill', () => {
-  it('says in Korean how it ended, whom it was about, and what the figures are', () => {
+  it('shows the result, the target and the measurements in Korean', () => {
     const text = reportMarkdown(report, 'ko');
     expect(text).toContain('# D08 Redis 마스터 강제 종료: 통과');
     expect(text).toContain('클러스터 lab, 대상 server1, W등급');
-    expect(text).toContain('복원 후 3.00 s, 장애 후 10.00 s에 모두 정상');
-    expect(text).toContain('| redis | 2.00 s | 2.40 s | 돌아오지 않음 |');
+    expect(text).toContain('원상 복구 3.00 s 후, 장애 주입 10.00 s 후에 정상');
+    expect(text).toContain('| redis | 2.00 s | 2.40 s | 복구되지 않음 |');
     expect(text).toContain('- 경고: ');
     expect(text).toContain('상태: 사전 점검 0.00 s, 장애 주입 5.00 s');
-    expect(text).toContain('조건: 이 서버의 부하 0.1 0.2 0.3, 시도 40');
-    expect(text).toContain('한 칸 1초; F 장애, R 복원');
+    expect(text).toContain('조건: 이 서버의 평균 부하 0.1 0.2 0.3, 시도 횟수 40');
+    expect(text).toContain('한 칸 1초; F 장애, R 원상 복구');
   });
 
   it('leaves no English sentence in the Korean one', () => {
@@ -57,17 +57,17 @@ describe('the report of a drill', () => {
     expect(figures(reportMarkdown(report, 'ko'))).toEqual(figures(reportMarkdown(report, 'en')));
   });
 
-  it('still says in English what it always said', () => {
+  it('shows the observers, the recovery and the measurements in English', () => {
     const text = reportMarkdown(report, 'en');
     expect(text).toContain('- cluster lab, target server1, class W');
-    expect(text).toContain('- watched from this machine and server3');
-    expect(text).toContain('- all green 3.00 s after restore, 10.00 s after the fault');
-    expect(text).toContain('| service | predicted | this machine | controller | aim |');
+    expect(text).toContain('- observed from this host and from server3');
+    expect(text).toContain('- healthy 3.00 s after the fault was undone, 10.00 s after it was injected');
+    expect(text).toContain('| service | predicted | this host | controller | target |');
   });
 });
 
-describe('the one line of a drill that ended', () => {
-  it('is read in Korean from an old journal, service by service', () => {
+describe('the summary line of a drill', () => {
+  it('is translated to Korean from an old run log, service by service', () => {
     expect(
       recognized('D08 passed: redis 2.40 s, lost 1 of 30; mariadb 0.00 s, lost 0 of 40; green 3.0 s after restore').ko,
     ).toBe('D08 통과: redis 2.40 s, 유실 1/30; mariadb 0.00 s, 유실 0/40; 복원 3.0초 후 정상');

@@ -1,9 +1,9 @@
-// What the figures of a drill are found to mean: predictions, aims, and writes that are gone.
+// The findings that follow from a drill's measurements: missed predictions, missed targets and lost writes.
 
 import {describe, expect, it} from 'vitest';
 import type {Attempt} from '../../../src/core/drill/attempt.ts';
 import type {DrillSpec, StreamSpec} from '../../../src/core/drill/drill.ts';
-import {isFailed, reportFindings, serviceReports} from '../../../src/core/drill/report.ts';
+import {isDrillFailed, reportFindings, serviceReports} from '../../../src/core/drill/report.ts';
 import type {FinalReads} from '../../../src/core/drill/write-loss.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 
@@ -47,24 +47,24 @@ describe('recovery', () => {
     expect(findings[0]).toMatchObject({service: 'mariadb', params: {service: 'mariadb', drill: 'D14'}});
   });
 
-  it('that was not watched at all is not taken for one without interruption', () => {
+  it('that was not measured is not reported as uninterrupted', () => {
     expect(codes(found([]))).toEqual([`critical DrillNotRecovered ${spec.target}`]);
   });
 
-  it('that one of two vantages did not see is none', () => {
+  it('that only one of two observers saw counts as not recovered', () => {
     const both = [...attempts(1_000), ...attempts(60_000, there.id)];
     expect(codes(found(both, {controllerWatched: true}))).toEqual([`critical DrillNotRecovered ${spec.target}`]);
     expect(found(both)).toEqual([]);
   });
 
-  it('that took half as long again as predicted, and half a second more, disagrees with the prediction: a warning', () => {
+  it('that exceeds 1.5 times the prediction plus half a second gives a warning', () => {
     expect(found(attempts(3_400))).toEqual([]);
     const findings = found(attempts(3_600));
     expect(codes(findings)).toEqual([`warning DrillRtoDisagrees ${spec.target}`]);
     expect(findings[0]?.params).toMatchObject({measured: '3.6 s', predicted: '2.0 s'});
   });
 
-  it('that took longer than aimed at is a warning of its own', () => {
+  it('that misses its target gives a separate warning', () => {
     const unpredicted: DrillSpec = {...spec, predicted: {}};
     expect(found(attempts(4_900), {spec: unpredicted})).toEqual([]);
     const findings = found(attempts(5_000), {spec: unpredicted});
@@ -82,7 +82,7 @@ describe('acknowledged writes', () => {
   const acked = list.filter(({result}) => result === 'ok').map(({stream, seq}) => `${stream}#${seq}`);
   const short = {n1: acked, n2: acked.slice(2)};
 
-  it('that a node lacks are lost: critical where nothing may be, a warning where some may', () => {
+  it('that a node lacks are critical for a lossless service, and a warning otherwise', () => {
     const findings = found(list, {reads: short});
     expect(codes(findings)).toEqual([`critical DrillWritesLost ${spec.target}`]);
     expect(findings[0]?.params).toMatchObject({lost: 2, acked: acked.length});
@@ -91,15 +91,15 @@ describe('acknowledged writes', () => {
     ]);
   });
 
-  it('that could not be read anywhere are not taken for kept: unknown', () => {
+  it('that could not be read on any node are unknown, not preserved', () => {
     const findings = found(list, {reads: {}});
     expect(codes(findings)).toEqual([`unknown DrillWritesUnread ${spec.target}`]);
-    expect(isFailed(spec, findings)).toBe(true);
-    expect(isFailed({...spec, lossless: []}, findings)).toBe(false);
+    expect(isDrillFailed(spec, findings)).toBe(true);
+    expect(isDrillFailed({...spec, lossless: []}, findings)).toBe(false);
     expect(found(list)).toEqual([]);
   });
 
-  it('that every node has are not, nor are those that were never acknowledged', () => {
+  it('are not lost if every node has them, and unacknowledged writes never are', () => {
     expect(found(list, {reads: {n1: acked, n2: acked}})).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
-// The audit journal: a line cannot be changed, removed, inserted or cut off in one copy without the copies showing it.
+// The audit log. Changing, removing, inserting or truncating entries in one replica is detected.
 
 import {describe, expect, it} from 'vitest';
 import {type AuditBody, auditLine, genesis, parseAuditLine} from '../../../src/runner/audit/chain.ts';
-import {type AuditCopy, mergeAudit, verifyAudit} from '../../../src/runner/audit/verify.ts';
+import {type AuditReplica, mergeAudit, verifyAudit} from '../../../src/runner/audit/verify.ts';
 
 function body(index: number): Omit<AuditBody, 'copies'> {
   return {
@@ -41,7 +41,7 @@ function copiesOf(count: number): Record<string, string[]> {
   return lines;
 }
 
-function asCopies(lines: Readonly<Record<string, readonly string[]>>): readonly AuditCopy[] {
+function asCopies(lines: Readonly<Record<string, readonly string[]>>): readonly AuditReplica[] {
   return Object.entries(lines).map(([name, own]) => ({name, text: own.map((line) => `${line}\n`).join('')}));
 }
 
@@ -60,14 +60,14 @@ function rewritten(lines: readonly string[], from: number, change: (line: AuditB
   return kept;
 }
 
-describe('the audit journal', () => {
-  it('is whole when nobody touched it, and begins with the genesis', () => {
+describe('the audit log', () => {
+  it('verifies if untouched, and starts with genesis', () => {
     const lines = copiesOf(4);
     expect(verifyAudit(asCopies(lines))).toEqual([]);
     expect(parseAuditLine(lines['server1']?.[0] ?? '')?.prev).toBe(genesis);
   });
 
-  it('shows a changed word, a removed line and a torn line', () => {
+  it('detects a changed field, a removed entry and a partial line', () => {
     const lines = copiesOf(4);
     const own = lines['server1'] ?? [];
     const changed = {...lines, server1: own.map((line) => line.replace('alice', 'mallory'))};
@@ -77,32 +77,32 @@ describe('the audit journal', () => {
       verifyAudit(asCopies(removed))
         .map(({what}) => what)
         .join(),
-    ).toMatch(/removed or exchanged/);
+    ).toMatch(/removed or replaced/);
     const torn = {...lines, server1: [...own.slice(0, 3), (own[3] ?? '').slice(0, 50)]};
     expect(verifyAudit(asCopies(torn)).some(({copy, line}) => copy === 'server1' && line === 4)).toBe(true);
   });
 
-  it('shows a copy that was rewritten with a chain right in itself, because the others remember its hashes', () => {
+  it('detects a consistently rewritten replica by the hashes in the other replicas', () => {
     const lines = copiesOf(4);
     const forged = rewritten(lines['server1'] ?? [], 1, (line) => ({...line, operator: 'nobody'}));
     const problems = verifyAudit(asCopies({...lines, server1: forged}));
     expect(problems.map(({copy}) => copy)).toEqual(['server1', 'server1']);
-    expect(problems[0]?.what?.toString()).toMatch(/remembers a line/);
+    expect(problems[0]?.what?.toString()).toMatch(/still has its hash/);
   });
 
-  it('shows a copy whose end was cut off', () => {
+  it('detects a truncated replica', () => {
     const lines = copiesOf(4);
     const problems = verifyAudit(asCopies({...lines, console: (lines['console'] ?? []).slice(0, 2)}));
     expect(problems.map(({copy}) => copy)).toEqual(['console']);
   });
 
-  it('does not accuse a copy that cannot be read, or one that was away while others went on', () => {
+  it('reports no problem for an unreadable replica or one that missed entries while it was down', () => {
     const lines = copiesOf(3);
     expect(verifyAudit([...asCopies({console: lines['console'] ?? []}), {name: 'server1', text: null}])).toEqual([]);
     expect(verifyAudit(asCopies({...lines, server9: []}))).toEqual([]);
   });
 
-  it('tells every operation once, oldest first, from all copies together', () => {
+  it('merges all replicas, listing each operation once and oldest first', () => {
     const lines = copiesOf(3);
     const merged = mergeAudit(
       asCopies({console: (lines['console'] ?? []).slice(0, 1), server1: lines['server1'] ?? []}),

@@ -1,4 +1,4 @@
-// The final read of a drill: what the nodes have, and never what one of them could not say.
+// Reading the canary data back after a drill. An unreadable node never counts as a loss.
 
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -47,7 +47,7 @@ function deps(mode: 'sentinel' | 'cluster', mute: readonly string[], told: strin
       };
       return {...plain, writer: {...plain.writer, redis}};
     },
-    ...{emit: never, stopRequested: () => null, carryOut: async () => never()},
+    ...{emit: never, stopRequested: () => null, executePlan: async () => never()},
     progress: (line) => told.push(String(line)),
   };
 }
@@ -56,20 +56,20 @@ const read = async (mode: 'sentinel' | 'cluster', mute: readonly string[] = [], 
   (await readCanaryStores(spec, attempts, deps(mode, mute, told), new AbortController().signal)).redis;
 
 describe('the keys of a Redis cluster', () => {
-  it('are what all its nodes have together', async () => {
+  it('are the union of the keys of all nodes', async () => {
     expect(await read('cluster')).toEqual({cluster: [`${stream}#1`, `${stream}#2`, `${stream}#3`]});
   });
 
-  it('are not known where one node could not be read: what it has would pass for lost', async () => {
+  it('are unknown if one node is unreadable, because its keys would count as lost', async () => {
     const told: string[] = [];
     expect(await read('cluster', ['server2'], told)).toEqual({});
-    expect(told.join()).toContain('the final read on server2 failed');
+    expect(told.join()).toContain('cannot read the canary data back on server2');
     expect(await read('cluster', ['server1', 'server2', 'server3'])).toEqual({});
   });
 });
 
 describe('the keys of a master with replicas', () => {
-  it('are each node’s own; one that could not be read has no say', async () => {
+  it('are read per node, and an unreadable node is left out', async () => {
     expect(await read('sentinel', ['server2'])).toEqual({server1: [`${stream}#1`], server3: [`${stream}#3`]});
   });
 });
@@ -84,7 +84,7 @@ for (const [id, name] of jobs) {
 }
 `;
 
-it('cancels the jobs of drills, and none that only another job’s name speaks of', async () => {
+it('cancels drill jobs, but not a job ID that is embedded in a job name', async () => {
   const prefix = mkdtempSync(path.join(tmpdir(), 'hpcha-drill-jobs-'));
   onTestFinished(() => rmSync(prefix, {recursive: true}));
   writeFileSync(`${prefix}/squeue`, fakeSqueue, {mode: 0o755});

@@ -1,4 +1,4 @@
-// What a drill's report says of the measuring itself, and what makes a drill passed or failed.
+// What a drill's report says about the measurement, and when a drill passes or fails.
 
 import {describe, expect, it} from 'vitest';
 import type {Attempt} from '../../../src/core/drill/attempt.ts';
@@ -27,7 +27,7 @@ const deps: DrillDeps = {
   clock: {now: () => 0, sleep: async () => undefined},
   permit: makePermit('test', 'hash'),
   secrets: new Map(),
-  ...{connection: never, emit: never, progress: never, stopRequested: () => null, carryOut: async () => never()},
+  ...{connection: never, emit: never, progress: never, stopRequested: () => null, executePlan: async () => never()},
 };
 
 const built = buildDrillSpec();
@@ -61,25 +61,25 @@ function report(over: Partial<ReportInput> = {}): DrillReport {
 const found = ({findings}: DrillReport) => findings.map(({level, code, where}) => `${level} ${code} ${where}`);
 
 describe('a report', () => {
-  it('of a drill watched by two on a quiet machine finds nothing, and passes', () => {
+  it('passes without findings with two observers on an idle host', () => {
     expect(found(report())).toEqual([]);
     expect(report()).toMatchObject({result: 'passed', vantage: spec.vantage, healMs: 10_000, outageMs: 30_000});
   });
 
-  it('says which service was not watched, and why', () => {
+  it('says which service was not measured, and why', () => {
     const why = 'the configuration enables them on no other controller';
     const {conditions} = report({spec: {...spec, unwatched: {web: why}}});
-    expect(conditions).toMatchObject({web: `not watched: ${why}`});
+    expect(conditions).toMatchObject({web: `not measured: ${why}`});
   });
 
-  it('says why only this machine watched, and passes all the same', () => {
+  it('passes with one observer and says why there was no second', () => {
     const one = report({vantageWhy: 'there is no executable to send'});
     expect(found(one)).toEqual([`info DrillOneVantage ${spec.target}`]);
     expect(one).toMatchObject({result: 'passed', vantage: null, vantageWhy: 'there is no executable to send'});
     for (const finding of one.findings) expect(findingText(finding, 'en')).toContain('there is no executable to send');
   });
 
-  it('says that this machine was too busy to measure well, from four waiting processes for each processor on', () => {
+  it('notes an overloaded measuring host from a load of four per CPU', () => {
     expect(found(report({machine: {processors: 2, load: [7.9, 1, 1]}}))).toEqual([]);
     const busy = report({machine: {processors: 2, load: [8, 1, 1]}});
     expect(found(busy)).toEqual([`info DrillBusyMachine ${spec.target}`]);
@@ -87,7 +87,7 @@ describe('a report', () => {
     expect(busy.result).toBe('passed');
   });
 
-  it('fails a drill whose recovery took longer than aimed at, or never came', () => {
+  it('fails a drill whose recovery missed its target or never happened', () => {
     const slow = report({attempts: attempts(6_000)});
     expect(found(slow)).toEqual([`warning DrillRtoOverAim ${spec.target}`]);
     expect(slow.result).toBe('failed');
@@ -97,7 +97,7 @@ describe('a report', () => {
     });
   });
 
-  it('fails a drill that lost writes where none may be lost, and only there', () => {
+  it('fails a drill for lost writes only if the service must be lossless', () => {
     const list = attempts(1_000);
     const keys = list.filter(({result}) => result === 'ok').map((each) => `${each.stream}#${each.seq}`);
     const reads = {mariadb: {server1: keys, server2: keys.slice(1)}};

@@ -1,4 +1,5 @@
-// The dead-man's scripts by a real shell, with a systemd and a gluster that are told what to say: it is there until the fault is taken back.
+// The dead-man scripts in a real shell with fake systemd and gluster commands. The timer stays until the fault is
+// undone.
 
 import {spawnSync} from 'node:child_process';
 import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -62,11 +63,11 @@ function deps(): DrillDeps {
     ...{runId: 'ab12', state: '', cluster: 'lab', by: 'root@c1', reason: null, step: 's'},
     clock: {now: () => 0, sleep: async () => undefined},
     ...{permit: makePermit('test', 'hash'), secrets: new Map(), connection},
-    ...{emit: unused, progress: unused, stopRequested: unused, carryOut: unused},
+    ...{emit: unused, progress: unused, stopRequested: unused, executePlan: unused},
   };
 }
 
-it('is still there after a restore that failed, and goes after one that went through', async () => {
+it('keeps the timer after a failed restore and removes it after a successful one', async () => {
   refusing(1);
   await armDeadMan('server3', {...buildDrillSpec(), restore}, deps(), never);
   await expect(restoreHost('server3', deps(), never)).rejects.toMatchObject({code: 'command'});
@@ -76,7 +77,7 @@ it('is still there after a restore that failed, and goes after one that went thr
   expect(asked()).toContain('stop hpcha-drill-ab12-restore.timer');
 });
 
-it('tries again by itself where nobody else is left to do it', async () => {
+it('retries automatically if the Runner is gone', async () => {
   refusing(3);
   await armDeadMan('server3', {...buildDrillSpec(), restore}, deps(), never);
   const timer = readFileSync(join(folder, 'timer'), 'utf8').trim();

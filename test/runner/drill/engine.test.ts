@@ -1,4 +1,5 @@
-// The engine from preflight to report over hosts in memory: whatever happens in the middle, the fault is taken back, and it is told.
+// The drill engine from preflight to report, on in-memory hosts. Whatever happens during a drill, the fault is undone
+// and reported.
 
 import {mkdtempSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -9,22 +10,23 @@ import type {DrillReport} from '../../../src/core/drill/report.ts';
 import {HpchaError} from '../../../src/core/error.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
-import {carryOutDrill} from '../../../src/runner/drill/engine.ts';
+import {executeDrill} from '../../../src/runner/drill/engine.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import type {HostConnection, Output} from '../../../src/transport/host.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {FakeHost} from '../fake-host.ts';
+import {useFakeTimers, useRealTimers} from '../fake-timers.ts';
 
 let state: string;
 
 beforeEach(() => {
   state = mkdtempSync(join(tmpdir(), 'hpcha-drill-'));
-  vi.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance', 'Date']});
+  useFakeTimers();
 });
 
 afterEach(() => {
-  vi.useRealTimers();
+  useRealTimers();
   rmSync(state, {recursive: true, force: true});
 });
 
@@ -92,10 +94,10 @@ async function carryOut(world: World) {
     },
     progress: (line) => told.push(String(line)),
     stopRequested: () => world.stopRequested?.(now) ?? null,
-    carryOut: async () => undefined,
+    executePlan: async () => undefined,
   };
   let report: DrillReport | Error | null = null;
-  void carryOutDrill(spec, deps, new AbortController().signal).then(
+  void executeDrill(spec, deps, new AbortController().signal).then(
     (done) => {
       report = done;
     },
@@ -114,7 +116,7 @@ function reported({report}: {readonly report: DrillReport | Error}): DrillReport
 
 const codes = (report: DrillReport): readonly string[] => report.findings.map(({code}) => code);
 
-it('arms before it breaks, restores, and passes when all is green again', async () => {
+it('arms the timer before injecting, undoes the fault, and passes when the cluster is healthy again', async () => {
   const done = await carryOut({});
   expect(reported(done).result).toBe('passed');
   expect(reported(done).states.map(({state: each}) => each)).toEqual([
@@ -127,14 +129,14 @@ it('arms before it breaks, restores, and passes when all is green again', async 
   expect(order[0]).toBeGreaterThanOrEqual(0);
 });
 
-it('breaks nothing while not everything is green', async () => {
+it('injects nothing while the cluster is unhealthy', async () => {
   const down: Finding = {code: 'GaleraNodeDown', level: 'warning', where: 'server2', params: {state: 'failed'}};
   const {report, scripts} = await carryOut({look: () => [down]});
   expect(report).toMatchObject({code: 'refused'});
   expect(scripts.join()).not.toContain('hpcha-drill-inject');
 });
 
-it('is restored, healed and reported as aborted when somebody asks for its end in the middle', async () => {
+it('undoes the fault, waits for recovery and reports an abort if the drill is cancelled', async () => {
   const done = await carryOut({stopRequested: (now) => (now === 'observe' ? 'cancelled by kim' : null)});
   const report = reported(done);
   expect(report.result).toBe('aborted');
@@ -143,7 +145,7 @@ it('is restored, healed and reported as aborted when somebody asks for its end i
   expect(report.healMs).not.toBeNull();
 });
 
-it('ends at once for two in control, and says which', async () => {
+it('aborts immediately if two slurmctld are active, and names the finding', async () => {
   const dual: Finding = {
     code: 'SlurmDualControl',
     level: 'critical',
@@ -155,7 +157,7 @@ it('ends at once for two in control, and says which', async () => {
   expect(report.seen.map(({code}) => code)).toContain('SlurmDualControl');
 });
 
-it('goes on when a look fails in the middle of the fault', async () => {
+it('continues if a status check fails during the fault', async () => {
   const done = await carryOut({
     look: (now) => {
       if (now === 'observe') throw new HpchaError({code: 'timeout', where: 'server1', what: 'no answer'});
@@ -163,19 +165,19 @@ it('goes on when a look fails in the middle of the fault', async () => {
     },
   });
   expect(reported(done).result).toBe('passed');
-  expect(done.told).toContain('a look failed');
+  expect(done.told).toContain('a status check failed');
 });
 
-it('tries to restore until its dead-man is long due, so that whoever lost ssh for a while still reports', async () => {
+it('retries undoing the fault past the dead-man timer, so a temporary SSH outage still gives a report', async () => {
   const done = await carryOut({restores: (turn) => turn > 20});
   expect(reported(done).result).toBe('passed');
-  expect(done.told.match(/restoring failed, trying again/g)).toHaveLength(20);
+  expect(done.told.match(/undoing the fault failed, retrying/g)).toHaveLength(20);
 });
 
-it('leaves it to the dead-man when the target never answers again, and does not wait for ever', async () => {
+it('gives up and relies on the dead-man timer if the target never responds again', async () => {
   const {report, told, scripts} = await carryOut({restores: () => false});
   expect(report).toMatchObject({code: 'unreachable'});
-  expect(told).toContain('restoring failed');
+  expect(told).toContain('undoing the fault failed');
   expect(scripts).not.toContain('server3 hpcha-drill-clear');
 });
 
@@ -187,7 +189,7 @@ const thirdDown: Finding = {
   params: {state: 'failed'},
 };
 
-it('fails when not everything is green again in the time that healing may take, and says what is wrong', async () => {
+it('fails and names the problem if the cluster is not healthy in time', async () => {
   const report = reported(await carryOut({look: (now) => (now === 'heal' ? [thirdDown] : [])}));
   expect(report.result).toBe('failed');
   expect(report.findings.filter(({code}) => code === 'DrillNotHealed')).toMatchObject([
@@ -200,7 +202,7 @@ it('fails when not everything is green again in the time that healing may take, 
   expect(report.healMs).toBeNull();
 });
 
-it('does not take looks that all failed for healing', async () => {
+it('does not count failed status checks as recovery', async () => {
   const done = await carryOut({
     look: (now) => {
       if (now === 'heal') throw new HpchaError({code: 'timeout', where: 'server1', what: 'no answer'});
@@ -211,7 +213,7 @@ it('does not take looks that all failed for healing', async () => {
   expect(reported(done).result).toBe('failed');
 });
 
-it('is not said to be unhealed because of what was mended in time', async () => {
+it('does not report a problem that was fixed in time', async () => {
   let looks = 0;
   const look = (now: DrillState | null): readonly Finding[] => {
     if (now === 'heal') looks += 1;
@@ -231,7 +233,7 @@ const together: Finding = {
   params: {count: 2, masters: '6379, 6380'},
 };
 
-it('counts as healed when only that is left which no service mends by itself, and says what is to be done', async () => {
+it('counts as recovered and lists the remaining task if only an operator can fix what is left', async () => {
   const follows: Finding = {code: 'NoTolerance', level: 'warning', where: 'cluster', params: {services: 'redis'}};
   const report = reported(await carryOut({look: (now) => (now === 'heal' ? [together, follows] : [])}));
   expect(report.result).toBe('passed');
@@ -241,7 +243,7 @@ it('counts as healed when only that is left which no service mends by itself, an
   ]);
 });
 
-it('is not healed where more than that is left', async () => {
+it('does not count as recovered if another problem remains too', async () => {
   const more: Finding = {code: 'NoTolerance', level: 'warning', where: 'cluster', params: {services: 'redis, mariadb'}};
   const unhealed = reported(await carryOut({look: (now) => (now === 'heal' ? [together, more] : [])}));
   expect(codes(unhealed)).toContain('DrillNotHealed');

@@ -1,4 +1,4 @@
-// What is seen while a drill lasts: what ends it, what is only told, and a look that fails.
+// Findings during a drill: which ones abort it, which are only recorded, and what a failed status check does.
 
 import {expect, it} from 'vitest';
 import {asFinding, type Finding} from '../../../src/core/finding.ts';
@@ -13,36 +13,36 @@ function harmOf(look: () => Promise<readonly Finding[]>) {
   return {harm: new Impact({support, progress: (line) => told.push(String(line))}, () => 1_234), told};
 }
 
-it('ends a drill for two in control at once, not for the node that the drill itself has stopped', async () => {
+it('aborts for two active slurmctld, but not for the node that the drill stopped', async () => {
   const {harm} = harmOf(async () => [finding('GaleraNodeDown', 'critical'), finding('SlurmDualControl', 'critical')]);
-  await harm.look(AbortSignal.timeout(1_000));
-  expect(harm.found?.code).toBe('SlurmDualControl');
+  await harm.probe(AbortSignal.timeout(1_000));
+  expect(harm.abortFinding?.code).toBe('SlurmDualControl');
   expect(harm.seen).toEqual([
     {code: 'GaleraNodeDown', where: 'server2', at: 1_234},
     {code: 'SlurmDualControl', where: 'server2', at: 1_234},
   ]);
 });
 
-it('does not end for a suspicion, which says so by its level', async () => {
+it('does not abort for a finding that is not yet critical', async () => {
   const {harm} = harmOf(async () => [finding('GaleraSplitBrain', 'warning')]);
-  await harm.look(AbortSignal.timeout(1_000));
-  expect(harm.found).toBeNull();
+  await harm.probe(AbortSignal.timeout(1_000));
+  expect(harm.abortFinding).toBeNull();
 });
 
-it('reports what is seen only after the fault was taken back, once', async () => {
+it('reports a finding once if it appears only after the fault was undone', async () => {
   const {harm} = harmOf(async () => []);
   const judged = {level: 'critical' as const, findings: [finding('SlurmDualControl', 'critical')]};
-  harm.lookedAfterRestore(judged);
-  harm.lookedAfterRestore(judged);
+  harm.recordAfterRestore(judged);
+  harm.recordAfterRestore(judged);
   expect(harm.afterRestore.map(({code}) => code)).toEqual(['SlurmDualControl']);
-  expect(harm.found).toBeNull();
+  expect(harm.abortFinding).toBeNull();
 });
 
-it('tells of a look that fails and lets the drill go on to its restore', async () => {
+it('reports a failed status check and lets the drill continue', async () => {
   const {harm, told} = harmOf(async () => {
     throw new Error('no answer');
   });
-  await harm.look(AbortSignal.timeout(1_000));
+  await harm.probe(AbortSignal.timeout(1_000));
   expect(told.join('\n')).toContain('no answer');
-  expect(harm.found).toBeNull();
+  expect(harm.abortFinding).toBeNull();
 });

@@ -1,4 +1,5 @@
-// A prediction that the last drill did not keep stands at every look, until a newer drill of that kind keeps it.
+// A drill that contradicted its prediction is reported by every status check until a newer drill of that kind matches
+// it.
 
 import {mkdtemp, readdir, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
@@ -48,13 +49,13 @@ afterEach(async () => {
   await rm(home, {recursive: true, force: true});
 });
 
-describe('what a drill left standing', () => {
-  it('is nothing where there was none, and where this machine keeps no state', async () => {
+describe('the findings of earlier drills', () => {
+  it('are empty without a drill or without a state directory', async () => {
     expect(await standing()).toEqual([]);
     expect(await readEarlierDrills('test', {})).toEqual([]);
   });
 
-  it('is the disagreement with the prediction alone, as information, with its report and the way to try it again', async () => {
+  it('contain only the missed prediction, as info, with commands to show and to repeat the drill', async () => {
     await writeReport(state(), report({findings: [overAim, slow]}));
     const found = await standing();
     expect(found).toMatchObject([
@@ -62,11 +63,11 @@ describe('what a drill left standing', () => {
     ]);
     expect(found[0]?.evidence?.command).toBe('hpcha-tui drill report aaaa');
     expect(found.map((finding) => findingText(finding, 'ko'))).toEqual([
-      'D08: redis 회복에 24.0 s 걸렸습니다. 설정으로 예측한 값은 3.0 s입니다.',
+      'D08: redis 복구에 24.0 s 걸렸습니다. 설정으로 예측한 값은 3.0 s입니다.',
     ]);
   });
 
-  it('stands until a newer drill of that kind agrees', async () => {
+  it('remain until a newer drill of that kind matches the prediction', async () => {
     await writeReport(state(), report({findings: [slow]}));
     await writeReport(state(), report({runId: 'bbbb', drill: 'D03', findings: []}));
     expect(await standing()).toHaveLength(1);
@@ -74,24 +75,24 @@ describe('what a drill left standing', () => {
     expect(await standing()).toEqual([]);
   });
 
-  it('is not taken back by a drill that was ended before its time', async () => {
+  it('are not cleared by an aborted drill', async () => {
     await writeReport(state(), report({findings: [slow]}));
     await writeReport(state(), report({runId: 'bbbb', result: 'aborted', findings: []}));
     expect(await standing()).toHaveLength(1);
   });
 
-  it('is of its own cluster alone, whatever that is called', async () => {
+  it('belong to one cluster only, whatever its name', async () => {
     await writeReport(state(), report({cluster: '../other/place', findings: [slow]}));
     expect(await standing()).toEqual([]);
     expect(await standing('../other/place')).toHaveLength(1);
   });
 
-  it('is no report, and leaves the reports as they are', async () => {
+  it('are not listed as reports and do not affect them', async () => {
     await writeReport(state(), report({findings: [slow]}));
     expect((await readReports(state())).map(({runId}) => runId)).toEqual(['aaaa']);
   });
 
-  it('is left out where its file is damaged: a look does not fail for it', async () => {
+  it('skip a damaged file instead of failing the status check', async () => {
     await writeReport(state(), report({findings: [slow]}));
     const directory = join(state(), 'drills', 'last', 'test');
     for (const name of await readdir(directory)) await writeFile(join(directory, name), '{"schema":1,');
@@ -99,11 +100,11 @@ describe('what a drill left standing', () => {
   });
 });
 
-describe('a judgement with it', () => {
+describe('a judgement with these findings', () => {
   const config = configOf();
   const judged = judge({snapshot: healthy(config), config, history: []});
 
-  it('is as good as without: the verdict is about the cluster as it is now', async () => {
+  it('keeps its level, which describes the current cluster', async () => {
     await writeReport(state(), report({findings: [slow]}));
     const told = withHistory(judged, await standing());
     expect(told.level).toBe(judged.level);
@@ -111,13 +112,13 @@ describe('a judgement with it', () => {
     expect(told.findings.map(({code}) => code)).toContain('DrillRtoDisagrees');
   });
 
-  it('is the same where nothing stands', () => {
+  it('is unchanged if there are none', () => {
     expect(withHistory(judged, [])).toBe(judged);
   });
 });
 
 describe('the console', () => {
-  it('shows what was read last, and reads again when that is old', async () => {
+  it('shows the cached findings and refreshes them when they are old', async () => {
     const answers: (readonly Finding[])[] = [[slow], []];
     let reads = 0;
     const drills = new EarlierDrills(
@@ -134,7 +135,7 @@ describe('the console', () => {
     expect(reads).toBe(2);
   });
 
-  it('tells a read that failed, and keeps what it had', async () => {
+  it('reports a failed refresh and keeps the cached findings', async () => {
     const failures: unknown[] = [];
     const drills = new EarlierDrills(
       () => Promise.reject(new Error('disk')),

@@ -1,10 +1,10 @@
-// The canary of Redis: every master of a cluster is written to, and a key that belongs elsewhere is no failure.
+// The Redis canary writes to every master of a cluster and follows redirections.
 
 import {describe, expect, it} from 'vitest';
 import {keySlot} from '../../../src/actions/verify.ts';
 import {HpchaError} from '../../../src/core/error.ts';
 import {redisKey} from '../../../src/runner/drill/canary-data.ts';
-import {type AskRedis, type RedisLocations, redisCanary} from '../../../src/runner/drill/redis-canary.ts';
+import {type RedisLocations, redisCanary, type SendRedisCommand} from '../../../src/runner/drill/redis-canary.ts';
 
 const hosts = [1, 2, 3].map((number) => ({name: `server${number}`, address: `10.0.0.10${number}`}));
 const places = (mode: RedisLocations['mode']): RedisLocations => ({
@@ -19,7 +19,7 @@ const never = new AbortController().signal;
 /** A cluster of which each third of the slots is served by one controller; `dead` does not answer. */
 function cluster(dead: string | null) {
   const written: string[] = [];
-  const ask: AskRedis = async (host, port, [, key = '']) => {
+  const ask: SendRedisCommand = async (host, port, [, key = '']) => {
     const owner = ownerOf(key);
     if (host === dead) throw new HpchaError({code: 'timeout', where: host, what: 'no answer'});
     if (host !== owner || port !== 6379) {
@@ -27,7 +27,7 @@ function cluster(dead: string | null) {
       throw new HpchaError({
         code: 'command',
         where: host,
-        what: `Redis answered: MOVED ${slotOf(key)} ${address}:6379`,
+        what: `Redis returned an error: MOVED ${slotOf(key)} ${address}:6379`,
       });
     }
     written.push(host);
@@ -37,7 +37,7 @@ function cluster(dead: string | null) {
 }
 
 describe('in a cluster', () => {
-  it('writes to every master, and follows where a key belongs to another', async () => {
+  it('writes to every master and follows MOVED', async () => {
     const {ask, written} = cluster(null);
     const canary = redisCanary(ask, places('cluster'), 'abcdef', 0);
     for (let seq = 1; seq <= 48; seq += 1) await canary.write(seq, never);
@@ -45,7 +45,7 @@ describe('in a cluster', () => {
     expect(new Set(written)).toEqual(new Set(['server1', 'server2', 'server3']));
   });
 
-  it('feels the loss of any one of them, and only in the keys that it served', async () => {
+  it('fails only for the keys of a master that is down', async () => {
     const {ask, written} = cluster('server1');
     const canary = redisCanary(ask, places('cluster'), 'abcdef', 0);
     const results: (readonly [string, boolean])[] = [];
@@ -64,7 +64,7 @@ describe('in a cluster', () => {
 it('asks the sentinels once for the master, and again after a failure', async () => {
   let master = '10.0.0.101';
   const asked: string[] = [];
-  const ask: AskRedis = async (host, _port, [command]) => {
+  const ask: SendRedisCommand = async (host, _port, [command]) => {
     if (command === 'SENTINEL') {
       asked.push(host);
       return [master, '6379'];

@@ -1,4 +1,4 @@
-// The canary of the web services: what counts as an answer, and that one which hangs hides nothing.
+// The web canary: which responses count as success, and that a hanging request does not delay later ones.
 
 import {createServer, type Server} from 'node:https';
 import {afterEach, describe, expect, it} from 'vitest';
@@ -51,23 +51,23 @@ async function watch(port: number, count: number): Promise<readonly Recorded[]> 
 }
 
 describe('the canary of the web services', () => {
-  it('asks for the word of a service that has a fresh picture of the cluster, and takes 200 for an answer', async () => {
+  it('requests the health endpoint of the metrics service and counts 200 as success', async () => {
     const seen: string[] = [];
     const attempts = await watch(await serve(() => 200, seen), 3);
     expect(attempts.map(({result}) => result)).toEqual(['ok', 'ok', 'ok']);
     expect(new Set(seen)).toEqual(new Set(['/api/monitoring/healthz']));
   });
 
-  it.each([503, 429])('counts %i as a failure, by its number', async (status) => {
+  it.each([503, 429])('counts %i as a failure and records the status', async (status) => {
     const [attempt] = await watch(await serve(() => status), 1);
     expect(attempt).toMatchObject({result: 'fail', why: String(status)});
   });
 
-  it('counts nobody there as a failure', async () => {
+  it('counts a refused connection as a failure', async () => {
     expect((await watch(9, 1))[0]).toMatchObject({result: 'fail', why: 'ECONNREFUSED'});
   });
 
-  it('does not wait for one that hangs: those after it are answered, and it ends as timed out', async () => {
+  it('continues past a hanging request and records it as timed out', async () => {
     const port = await serve((seq) => (seq === 1 ? null : 200));
     const attempts = await watchUntil(port, (ended) => ended.some(({result}) => result === 'fail'), 1_500);
     expect(attempts.slice(0, 3).map(({result}) => result)).toEqual(['ok', 'ok', 'ok']);
