@@ -21,8 +21,8 @@ export const glusterAdvice = {
     ko: '두 호스트 사이의 네트워크와 방화벽을 확인하십시오. glusterd는 자동으로 다시 연결합니다.',
   },
   GlusterPeerRejected: {
-    en: 'Find the host whose `/var/lib/glusterd/vols` differs from the majority. There, stop glusterd, move that directory to a safe place and start glusterd, which then fetches the configuration from its peers. Do not touch the brick.',
-    ko: '`/var/lib/glusterd/vols`가 다수와 다른 호스트를 찾으십시오. 그 호스트에서 glusterd를 중지하고 이 디렉터리를 안전한 곳으로 옮긴 뒤 glusterd를 시작하면 피어에서 구성을 받아 옵니다. 브릭은 건드리지 마십시오.',
+    en: 'Read `/var/log/glusterfs/glusterd.log` on the rejected controller. hpcha-tui cannot repair it in place: reinstall it, do not probe it by hand, and run `hpcha-tui node replace HOST`.',
+    ko: '거부된 컨트롤러의 `/var/log/glusterfs/glusterd.log`를 확인하십시오. hpcha-tui는 이 상태를 그대로 복구하지 못합니다. 재설치한 뒤 직접 probe하지 말고 `hpcha-tui node replace HOST`를 실행하십시오.',
   },
   GlusterVolumeMissing: {
     en: 'Check `storage.gluster.volume_name`. On a new cluster, `hpcha-tui start --phase 1` creates the volume.',
@@ -66,8 +66,8 @@ export const glusterAdvice = {
     ko: '`gluster volume heal VOLUME info split-brain`으로 항목을 확인하고 각각 `hpcha-tui settle-gluster-entry --path PATH --keep HOST`를 실행하십시오.',
   },
   GlusterSelfHealDown: {
-    en: 'Run `hpcha-tui heal-gluster`. If the daemon stops again, read `/var/log/glusterfs/glustershd.log`.',
-    ko: '`hpcha-tui heal-gluster`를 실행하십시오. 데몬이 다시 중지되면 `/var/log/glusterfs/glustershd.log`를 확인하십시오.',
+    en: 'Run `hpcha-tui start --phase 1`. If the daemon stays down, read `/var/log/glusterfs/glustershd.log`.',
+    ko: '`hpcha-tui start --phase 1`을 실행하십시오. 데몬이 시작되지 않으면 `/var/log/glusterfs/glustershd.log`를 확인하십시오.',
   },
   GlusterShapeDiffers: {
     en: 'Correct `storage.gluster.replica_count` and `storage.gluster.arbiter`. `setup` never changes the layout of an existing volume.',
@@ -80,8 +80,8 @@ export const glusterAdvice = {
     ko: '그 위치에 기록된 파일을 보관하고 파일 시스템을 언마운트한 뒤 `hpcha-tui start --phase 1`을 실행하십시오.',
   },
   GlusterMountHung: {
-    en: 'Check that a majority of the bricks is online and reachable from the host. If the error is "Transport endpoint is not connected", run `hpcha-tui start --phase 1` to mount the volume again.',
-    ko: '브릭의 과반수가 온라인이고 해당 호스트에서 접속되는지 확인하십시오. 오류가 "Transport endpoint is not connected"이면 `hpcha-tui start --phase 1`로 볼륨을 다시 마운트하십시오.',
+    en: 'Check that a majority of the bricks is online and reachable from the host. A dead mount ("Transport endpoint is not connected") is mounted again automatically.',
+    ko: '브릭의 과반수가 온라인이고 해당 호스트에서 접속되는지 확인하십시오. 끊어진 마운트("Transport endpoint is not connected")는 자동으로 다시 마운트됩니다.',
   },
   GlusterMountNotInFstab: {en: 'Run `hpcha-tui start --phase 1`.', ko: '`hpcha-tui start --phase 1`을 실행하십시오.'},
   GlusterWriteCheckStale: {
