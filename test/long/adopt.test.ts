@@ -123,7 +123,7 @@ async function adoptUnderLoad(change: (text: string) => string): Promise<void> {
   expect((await act(config, name, 'adopt')).stdout).toMatch(/^0 changed, \d+ unchanged, 0 failed$/m);
 }
 
-describe('as the replaced scripts leave it', () => {
+describe('a cluster built by the legacy scripts', () => {
   let posture: string[];
   beforeAll(async () => {
     await build('legacy');
@@ -132,7 +132,7 @@ describe('as the replaced scripts leave it', () => {
   afterAll(wipe);
   const news = async () => (await found()).filter((each) => !posture.includes(each) && !each.startsWith('VipFlapping'));
 
-  it('is told what will go wrong, and no fault', () => {
+  it('has configuration findings but no faults', () => {
     expect([...new Set(posture.map((each) => each.split('@')[0]))]).toEqual([
       'GaleraAddressEmpty',
       'GaleraFlushOff',
@@ -210,7 +210,7 @@ describe('as the replaced scripts leave it', () => {
     ],
     ['a disk nearly full', 'server3', () => fillDisk('/var/lib/mysql', 95), 'DiskFull@server3'],
   ];
-  it.each(faults)('fault: %s', async (_title, host, fault, expected) => {
+  it.each(faults)('reports the fault and its recovery: %s', async (_title, host, fault, expected) => {
     await on(host, fault().inject);
     try {
       await expect.poll(async () => (await news()).join(' '), {timeout: 30_000}).toContain(expected);
@@ -241,16 +241,18 @@ describe('as the replaced scripts leave it', () => {
     await expect.poll(news, soon).toEqual([]);
   });
 
-  it('is refused by setup, and by a takeover that would lose settings', async () => {
+  it('is refused by setup, and by an adoption that would lose settings', async () => {
     expect((await cli(['setup', '--dry-run', '--config', config])).stderr).toContain('adopt --dry-run');
     expect((await cli(['adopt', '--dry-run', '--config', lab.config])).stderr).toContain(
       'PriorityWeightFairshare=10000',
     );
   });
 
-  it('is taken over under load', async () => {
+  it('is adopted under load without losing data', async () => {
     const shown = await cli(['adopt', '--dry-run', '--config', config]);
-    expect(shown.stdout).toMatch(/log in by socket too.*address held.*redis\.conf.*slurmctld\.service aside/s);
+    expect(shown.stdout).toMatch(
+      /unix_socket authentication for root.*keep the VIP.*redis\.conf.*slurmctld\.service aside/s,
+    );
     await adoptUnderLoad((text) => text.replaceAll('web: false', 'web: true'));
   });
 });
@@ -258,7 +260,7 @@ describe('as the replaced scripts leave it', () => {
 describe('built by hand', () => {
   beforeAll(() => build('by-hand'));
   afterAll(wipe);
-  it('gets copies of its one brick and a shared state under load', async () => {
+  it('gets a replicated volume when it is adopted under load', async () => {
     expect(readFileSync(config, 'utf8')).toContain('master_name: mymaster');
     expect((await found()).join(' ')).not.toMatch(/Down|Lost|UnknownMember|Foreign/);
     await adoptUnderLoad((text) => text.replace('replica_count: 1', 'replica_count: 3'));

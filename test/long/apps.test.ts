@@ -105,7 +105,7 @@ afterAll(async () => {
 it.each([
   ['Shell on a node', 'node'],
   ['Terminal on the controller', 'serv'],
-])('%s: used, left, opened on a phone, ended, started again', async (title, host) => {
+])('%s: keeps its state when reopened on a phone, and can be stopped and started again', async (title, host) => {
   await start(title);
   await open(title);
   await connected();
@@ -119,8 +119,8 @@ it.each([
   await page.setViewportSize({width: 1200, height: 760});
   await page.goto(`${browser.origin}/apps`);
   const row = page.getByRole('article', {name: title});
-  await row.getByRole('button', {name: 'End'}).first().click();
-  await press('End');
+  await row.getByRole('button', {name: 'Stop'}).first().click();
+  await press('Stop');
   await row.getByRole('button', {name: 'Start again'}).first().click();
   await row.getByRole('link', {name: 'Open'}).first().waitFor();
 });
@@ -166,9 +166,11 @@ it('notebook: its kernel outlives the tab', async () => {
   await Promise.all([tree.close(), book.close()]);
 });
 
-it('new app: the file of the manual; and one whose program the nodes lack', async () => {
+it('custom apps: the example from the manual runs, and an app with a missing program is refused', async () => {
   const file =
-    /```yaml\n(title:.*?)```/s.exec(readFileSync(join(import.meta.dirname, '../../docs/apps.md'), 'utf8'))?.[1] ?? '';
+    /```yaml\n(title:.*?)```/s.exec(
+      readFileSync(join(import.meta.dirname, '../../docs/configure/apps.md'), 'utf8'),
+    )?.[1] ?? '';
   expect(file.split('\n').length).toBeLessThanOrEqual(30);
   await site.on(
     'server2',
@@ -185,7 +187,7 @@ it('new app: the file of the manual; and one whose program the nodes lack', asyn
   });
 });
 
-it('template: from a job, shared, with an upload and a licence', async () => {
+it('a shared template made from a job runs with an uploaded file and a licence', async () => {
   const {id: job} = await api(kim, 'POST', '', {
     script: '#!/bin/sh\ncat "$mesh" >solved.txt; echo " $(squeue -h -j $SLURM_JOB_ID -o %W)" >>solved.txt\n',
     options: {name: 'solver'},
@@ -195,7 +197,7 @@ it('template: from a job, shared, with an upload and a licence', async () => {
   await page.getByRole('link', {name: 'Save as template'}).click();
   await press('Add a field');
   await page.getByLabel('Variable').fill('mesh');
-  await page.getByLabel('Kind').selectOption('file');
+  await page.getByLabel('Type').selectOption('file');
   await page.getByLabel('Licences').fill('solver:1');
   await page.getByLabel('Shared with').selectOption('cfd');
   await picture('editor');
@@ -207,13 +209,13 @@ it('template: from a job, shared, with an upload and a licence', async () => {
     .setInputFiles({name: "날개 '1'.msh", mimeType: 'text/plain', buffer: Buffer.from('wing')});
   await expect.poll(() => page.locator('[name=mesh]').inputValue(), soon).toContain('날개');
   await press('Check');
-  await page.getByText('Slurm would take it').waitFor();
+  await page.getByText('Slurm would accept this job').waitFor();
   await picture('form');
   await press('Start');
   await inFiles('solved.txt', 'wing solver:1');
 });
 
-it('desktop: Hangul, clipboard and size', async () => {
+it('desktop: Hangul input, clipboard and resizing work', async () => {
   await start('Desktop');
   await expect
     .poll(async () => (await site.lab.ssh('node001', 'pgrep -P "$(pgrep -n x-terminal)" bash')).exitCode, soon)
@@ -242,7 +244,7 @@ it('desktop: Hangul, clipboard and size', async () => {
   await expect.poll(() => page.evaluate('navigator.clipboard.readText()'), soon).toContain('한글 붙임');
 });
 
-it('desktop: over a line of 60 ms', async () => {
+it('desktop: works with a round-trip time of 60 ms', async () => {
   const line = createServer().on('connect', (_, near) => {
     const far = connect({host: `${site.net}.100`, port: 443, noDelay: true}, () =>
       near.write('HTTP/1.1 200 OK\r\n\r\n'),
@@ -273,7 +275,7 @@ it('desktop: over a line of 60 ms', async () => {
   await far.close();
 });
 
-it('closed to a second user: ports, sockets, secrets, paths', async () => {
+it('another user cannot access the ports, sockets, secrets or paths of a session', async () => {
   const asLee = async (command: string) =>
     (await site.lab.ssh('node001', 'runuser -l lee', {input: command})).stdout.trim();
   // But for a kernel's own, at which it only takes in what its children print, behind a random key (ipykernel, iostream.py).
@@ -308,7 +310,7 @@ it('closed to a second user: ports, sockets, secrets, paths', async () => {
   await other.close();
 });
 
-it('power loss: the same desktop is back without a sign-in', async () => {
+it('the desktop reconnects without a sign-in after its controller loses power', async () => {
   await open('Desktop');
   await connected();
   const host = String((await kim.visitor.ask('GET', '/api/jobs/healthz')).field('node'));
@@ -326,7 +328,7 @@ it('power loss: the same desktop is back without a sign-in', async () => {
   expect(tookMs).toBeLessThanOrEqual(10_000);
 });
 
-it('load: sixty shells and ten desktops', async () => {
+it('sixty shells and ten desktops stay connected at the same time', async () => {
   await page.goto('about:blank');
   const started: [string, string][] = [];
   for (const [app, count] of [

@@ -35,7 +35,7 @@ async function leftOn(host: string): Promise<string> {
 }
 
 describe('test --all', () => {
-  it('passes on a green cluster, moves the address away and back, and leaves nothing behind', async () => {
+  it('passes on a healthy cluster, moves the VIP away and back, and leaves nothing behind', async () => {
     const before = (await untilWell()).vip.owners;
     const {exitCode, tests} = await runTests('--all');
     const passed = tests.filter(({result}) => result === 'passed').map(({test}) => test);
@@ -46,7 +46,7 @@ describe('test --all', () => {
     for (const host of ['server1', 'server2', 'server3']) expect(await leftOn(host)).toBe('');
   });
 
-  it('fails the test of the broken service alone, with exit code 1, and cleans up all the same', async () => {
+  it('fails only the test of the broken service, exits 1, and still cleans up', async () => {
     await world.lab.ssh('server3', 'systemctl stop slurmctld slurmdbd munge');
     const {exitCode, tests} = await runTests('--all');
     await world.lab.ssh('server3', 'systemctl start munge slurmdbd slurmctld');

@@ -82,7 +82,7 @@ async function targetsOf(runId: string): Promise<readonly string[]> {
 }
 
 describe('a drill whose console and Runner are killed in the middle', () => {
-  it.each(scripted)('$id (class $kind) is taken back by its target alone', async ({id}) => {
+  it.each(scripted)('$id (class $kind) is rolled back by its target automatically', async ({id}) => {
     const {started, runId, pid, targets} = await inTheMiddle(id);
     process.kill(pid, 'SIGKILL');
     started.kill('SIGKILL');
@@ -97,7 +97,7 @@ describe('a drill whose console and Runner are killed in the middle', () => {
     await untilWell();
   });
 
-  it('D14: this machine gives the controller its power back, in a process of its own', async () => {
+  it('D14: a separate local process powers the controller on again', async () => {
     await untilWell();
     const started = startCli(['drill', 'run', 'D14', ...(await confirmOf('D14'))]);
     await started.untilLine(/: observe/);
@@ -123,7 +123,7 @@ RULES
 systemd-run --quiet --collect --on-active=${cutSeconds} nft delete table inet hpcha_test_cut`;
 
 describe('a drill whose own ssh to its target is cut in the middle', () => {
-  it.each(scripted)('$id (class $kind) is taken back by its target, while nobody can reach it', async ({id}) => {
+  it.each(scripted)('$id (class $kind) is rolled back by its target while the target is unreachable', async ({id}) => {
     const {started, runId, targets} = await inTheMiddle(id);
     const [target = ''] = targets;
     // The command cuts its own connection: whether its answer came through says nothing.
@@ -152,8 +152,8 @@ async function allOnFirst(): Promise<void> {
   await untilWell();
 }
 
-describe('D14 of the controller that holds everything, five times in a row', () => {
-  it('meets the aims, loses nothing that Galera or Gluster acknowledged, and heals by itself', async () => {
+describe('D14 of the controller with all active roles, five times in a row', () => {
+  it('meets the targets, loses no acknowledged Galera or Gluster write, and recovers automatically', async () => {
     const reports: DrillReport[] = [];
     for (let turn = 0; turn < 5; turn += 1) {
       await world.lab.restore('before-drills');
@@ -187,7 +187,7 @@ function medianOf(reports: readonly DrillReport[], name: string): number {
 }
 
 describe('a power-off while jobs are being submitted', () => {
-  it('never leaves two slurmctld in control', async () => {
+  it('leaves exactly one active slurmctld', async () => {
     await untilWell();
     await run('D14');
     const daemons = await Promise.all(

@@ -28,19 +28,19 @@ afterEach(async () => {
   for (const host of nodes) await stopWriting(lab, host);
 });
 
-describe('bringing Galera back on real controllers', () => {
-  it('after a clean full stop, from the last node out', async () => {
+describe('Galera recovery on real controllers', () => {
+  it('bootstraps from the node that stopped last after a clean stop', async () => {
     await freshTable(lab, 'server1');
     await startWriting(lab, 'server1');
     await untilWritten(lab, 'server1', 20);
     await stopWriting(lab, 'server1');
     await cli(['stop', '--service', 'mariadb', '--config', lab.config, ...yes]);
     const result = await bootstrap(lab.config, ...yes);
-    expect(result.stdout).toMatch(/B9: it left last/);
+    expect(result.stdout).toMatch(/B9: it has safe_to_bootstrap: 1/);
     await expectRecovered(lab, result, 'server1');
   });
 
-  it('after all servers were killed within a second under write load: their saved view re-forms, nothing is bootstrapped', async () => {
+  it('restores the saved view after all servers were killed under write load', async () => {
     await freshTable(lab, 'server1');
     await startWriting(lab, 'server1');
     await untilWritten(lab, 'server1', 50);
@@ -50,7 +50,7 @@ describe('bringing Galera back on real controllers', () => {
     await expectRecovered(lab, result, 'server1');
   });
 
-  it('after the same without a saved view: positions are recovered, the furthest leads', async () => {
+  it('recovers the seqnos and bootstraps from the highest if no view was saved', async () => {
     await freshTable(lab, 'server2');
     await startWriting(lab, 'server2');
     await untilWritten(lab, 'server2', 50);
@@ -58,12 +58,12 @@ describe('bringing Galera back on real controllers', () => {
     await stopWriting(lab, 'server2');
     for (const host of nodes) await lab.ssh(host, 'rm -f /var/lib/mysql/gvwstate.dat');
     const result = await bootstrap(lab.config, ...yes);
-    expect(result.stdout).toContain('recover the positions of');
-    expect(result.stdout).toMatch(/bootstrap \w+ from server\d at \d+ \(B1[23]/);
+    expect(result.stdout).toContain('recover the seqno of');
+    expect(result.stdout).toMatch(/bootstrap \w+ from server\d at seqno \d+ \(B1[23]/);
     await expectRecovered(lab, result, 'server2');
   });
 
-  it('believes no stale flag on a node that is behind: the one ahead leads, also without its file, and nothing is lost', async () => {
+  it('ignores a stale safe_to_bootstrap flag and bootstraps from the node that is ahead', async () => {
     await freshTable(lab, 'server1');
     await stopOne(lab, 'server3');
     await startWriting(lab, 'server1');
@@ -74,12 +74,12 @@ describe('bringing Galera back on real controllers', () => {
     await lab.ssh('server1', 'rm /var/lib/mysql/grastate.dat');
     await lab.ssh('server3', "sed -i 's/^safe_to_bootstrap: 0/safe_to_bootstrap: 1/' /var/lib/mysql/grastate.dat");
     const result = await bootstrap(lab.config, ...yes);
-    expect(result.stderr).toMatch(/server1 is ahead.*server3, which claims to have left last/);
+    expect(result.stderr).toMatch(/server1 \(seqno \d+\) is ahead of server3 .*whose safe_to_bootstrap flag is stale/);
     expect(result.stdout).toMatch(/bootstrap \w+ from server1/);
     await expectRecovered(lab, result, 'server1');
   });
 
-  it('refuses while one controller is unreachable, and while its ssh is gone but it is alive', async () => {
+  it('refuses while a controller is unreachable, including one that runs without sshd', async () => {
     await freshTable(lab, 'server1');
     // Alive and Primary to its peers, ssh gone: it comes back by itself.
     await lab.ssh(
@@ -88,7 +88,7 @@ describe('bringing Galera back on real controllers', () => {
     );
     await expectRefused(lab.config, yes, [
       /server1, server2 are in a Primary component/,
-      /server3 cannot be reached from here/,
+      /server3 is unreachable from here/,
     ]);
     await stopOne(lab, 'server2');
     await stopOne(lab, 'server1');
@@ -96,29 +96,29 @@ describe('bringing Galera back on real controllers', () => {
     await expectRefused(
       lab.config,
       [...yes, ...override],
-      [/server3 cannot be reached from here .* its database port answers server1, server2/],
+      [/server3 is unreachable from here .* server1, server2 can reach its database port/],
     );
     await untilReached('server3');
     await stopOne(lab, 'server3');
     await lab.cut('server3');
-    await expectRefused(lab.config, yes, [/server3 could not be looked at/, /--override GaleraUnseen:server3/]);
+    await expectRefused(lab.config, yes, [/server3 could not be checked/, /--override GaleraUnseen:server3/]);
     await lab.mend('server3');
     await expectRecovered(lab, await bootstrap(lab.config, ...yes), 'server1');
   });
 
-  it('refuses different histories', async () => {
+  it('refuses nodes with different state UUIDs', async () => {
     await cli(['stop', '--service', 'mariadb', '--config', lab.config, ...yes]);
     const swap = (from: string, to: string) =>
       lab.ssh('server2', `sed -i 's/^uuid: .*${from}/uuid:    ${to}/' /var/lib/mysql/grastate.dat`);
     const own = (await lab.ssh('server2', "sed -n 's/^uuid: *//p' /var/lib/mysql/grastate.dat")).stdout.trim();
     const other = `0f0f0f0f${own.slice(8)}`;
     await swap(own, other);
-    await expectRefused(lab.config, yes, [/different histories/, /server2: 0f0f0f0f/, /resolve-split-brain/]);
+    await expectRefused(lab.config, yes, [/different state UUIDs/, /server2: 0f0f0f0f/, /resolve-split-brain/]);
     await swap(other, own);
     await expectRecovered(lab, await bootstrap(lab.config, ...yes), 'server1');
   });
 
-  it('after a loss of power with one machine dead: ends the servers that wait for it, and that one takes a full copy later', async () => {
+  it('kills the servers that wait for a powered-off host, which later joins by SST', async () => {
     await freshTable(lab, 'server1');
     await startWriting(lab, 'server1');
     await untilWritten(lab, 'server1', 20);
@@ -129,13 +129,13 @@ describe('bringing Galera back on real controllers', () => {
       await lab.ssh(host, 'systemctl unmask --runtime mariadb; systemctl start --no-block mariadb');
     await expectRefused(lab.config, yes, [/--override GaleraUnseen:server3/]);
     const result = await bootstrap(lab.config, ...yes, '--override', 'GaleraUnseen:server3');
-    expect(result.stdout).toContain('end mariadb, which waits in vain');
+    expect(result.stdout).toContain('kill mariadb, which is stuck starting');
     await lab.poweron('server3');
     await untilGreen(lab.config, 120_000);
     await expectRecovered(lab, result, 'server1');
   });
 
-  it('takes a machine that went on alone and was left out into the cluster again, without the rows that only it had', async () => {
+  it('lets an excluded node join again without the rows that only it had', async () => {
     await freshTable(lab, 'server1');
     await stopOne(lab, 'server1');
     await stopOne(lab, 'server2');
@@ -153,7 +153,7 @@ describe('bringing Galera back on real controllers', () => {
     expect(own.stdout.trim()).toBe('0');
   });
 
-  it('begins a new history after all were cut apart and one lost its power, which may be ahead', async () => {
+  it('restarts the servers after a full partition in which a node that may be ahead lost power', async () => {
     await freshTable(lab, 'server1');
     await startWriting(lab, 'server1');
     await untilWritten(lab, 'server1', 20);
@@ -164,9 +164,9 @@ describe('bringing Galera back on real controllers', () => {
     await untilReached('server1');
     await stopWriting(lab, 'server1');
     const started = await startTimes();
-    await expectRefused(lab.config, yes, [/server3 could not be looked at/]);
+    await expectRefused(lab.config, yes, [/server3 could not be checked/]);
     const result = await bootstrap(lab.config, ...yes, '--override', 'GaleraUnseen:server3');
-    expect(`${result.stdout}${result.stderr}`).toMatch(/give Galera the time|0 failed/);
+    expect(`${result.stdout}${result.stderr}`).toMatch(/wait for Galera to recover automatically|0 failed/);
     expect(result.exitCode).toBe(0);
     expect(await startTimes()).not.toEqual(started);
     await lab.mend('server3');

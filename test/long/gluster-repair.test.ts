@@ -43,24 +43,24 @@ describe('heal-gluster', () => {
 });
 
 describe('settle-gluster-entry', () => {
-  it('refuses where nothing is in split brain', async () => {
+  it('refuses when no entry is in split-brain', async () => {
     await refusedFor(
       lab.config,
       cluster,
       ['settle-gluster-entry', '--path', '/x', '--keep', 'server1'],
-      [/no entry|nothing|split brain/i],
+      [/no entry in split-brain/],
     );
   });
 });
 
 describe('replace-brick', () => {
-  it('refuses while the brick serves, and one that is no controller’s', async () => {
-    await refusedFor(lab.config, cluster, ['replace-brick', '--host', 'server3'], [/server3/, /serv/]);
+  it('refuses an online brick and a host that is not a controller', async () => {
+    await refusedFor(lab.config, cluster, ['replace-brick', '--host', 'server3'], [/server3/, /is online/]);
     const {exitCode} = await act(lab.config, cluster, 'replace-brick', '--host', 'node001');
     expect([64, 77]).toContain(exitCode);
   });
 
-  it('fills an empty disk from the other copies', async () => {
+  it('fills an empty disk from the other replicas', async () => {
     await on(
       'server1',
       `mkdir -p ${mount}/replace-test && cd ${mount}/replace-test && for i in $(seq 50); do echo $i > f$i; done`,

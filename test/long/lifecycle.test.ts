@@ -47,19 +47,19 @@ describe('under load', () => {
   });
   afterAll(() => load.end('server3'));
 
-  it('keeps its third controller', async () => {
+  it('refuses to remove one of three controllers', async () => {
     expect(await life.attempt('node remove server3')).toMatchObject({
       exitCode: 77,
-      stderr: expect.stringContaining('add a controller'),
+      stderr: expect.stringContaining('Add another controller'),
     });
   });
-  it('gains a fourth', () => life.run(`node add server4 --address ${life.net}.104 --like server3`));
-  it('gains a fifth', () => change(`add server5 --address ${life.net}.105 --like server3`));
-  it('replaces a dead one under another name', async () => {
+  it('adds a fourth controller', () => life.run(`node add server4 --address ${life.net}.104 --like server3`));
+  it('adds a fifth controller', () => change(`add server5 --address ${life.net}.105 --like server3`));
+  it('replaces a dead controller with one of another name', async () => {
     await kill('server2');
     await change(`replace server2 --with server6 --address ${life.net}.106`);
   });
-  it('lets the first and the last go', async () => {
+  it('removes the first controller and a dead controller', async () => {
     await life.run('node remove server1');
     await kill('server5');
     await change('remove server5');
@@ -67,12 +67,12 @@ describe('under load', () => {
     await life.lab.poweron('server1');
     expect(await life.on('server1', 'pgrep -l "keepalived|mariadb|redis|slurm|gluster|hpcha" || true')).toBe('');
   });
-  it('replaces a dead one under its own name', async () => {
+  it('replaces a reinstalled controller under the same name', async () => {
     await life.reinstall('server6');
     await load.serves();
     await change('replace server6');
   });
-  it('gains and loses a compute node', async () => {
+  it('adds and removes a compute node', async () => {
     await life.run(`node add node[002-002] --address ${life.net}.202 --like node001`);
     expect(await life.on('server3', 'srun -w node002 hostname')).toBe('node002');
     await change('remove node002');
@@ -108,7 +108,7 @@ describe('with a repository', () => {
       await life.on(host, `cd .ssh; umask 077; cat >id_ed25519; ssh-keyscan ${life.net}.101 >known_hosts`, `${key}\n`);
   };
 
-  it('takes a snapshot and proves it', async () => {
+  it('takes a backup and verifies it', async () => {
     await life.on('server1', 'mkdir -p /srv/store; mount -t tmpfs -o size=60m none /srv/store');
     await trustStore();
     password('kept in the safe');
@@ -123,7 +123,7 @@ CREATE VIEW doubled AS SELECT twice(id), t FROM a JOIN b USING (id); INSERT INTO
     await life.run('backup');
     expect(await life.run('backup verify')).toMatch(/tables came back.*books/);
   });
-  it('brings parts back', async () => {
+  it('restores a file, a database, Redis and Slurm separately', async () => {
     const before = await everything();
     await life.on('server3', `echo spoilt >'${file}'; scancel -u root; ${redis} set 'a key' 2`);
     await sql('DELETE FROM books.b');
@@ -165,7 +165,7 @@ CREATE VIEW doubled AS SELECT twice(id), t FROM a JOIN b USING (id); INSERT INTO
     password('kept in the safe');
     await life.run('start --phase 2');
   });
-  it('comes back on bare machines', async () => {
+  it('restores the whole cluster on reinstalled hosts', async () => {
     const before = await everything();
     expect((await life.attempt('restore --all')).exitCode).toBe(77);
     for (const host of [...controllers, 'node001']) await life.reinstall(host);

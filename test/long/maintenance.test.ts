@@ -24,7 +24,7 @@ async function places(): Promise<Places> {
   const {status} = await statusOf(lab.config);
   return {
     vip: status.vip.owners.join('+'),
-    slurm: /(\S+) in control/.exec(status.services['slurm']?.line ?? '')?.[1] ?? '?',
+    slurm: /active on (\w+)/.exec(status.services['slurm']?.line ?? '')?.[1] ?? '?',
     redis: /master (\S+?),/.exec(status.services['redis']?.line ?? '')?.[1] ?? '?',
   };
 }
@@ -41,8 +41,8 @@ async function settledAt(wanted: Partial<Places>): Promise<void> {
   });
 }
 
-describe('bringing the address and Slurm together', () => {
-  it('lets the address follow Slurm, and then finds nothing to do', async () => {
+describe('aligning the VIP and the active slurmctld', () => {
+  it('moves the VIP to the active slurmctld, and refuses a second time', async () => {
     const {slurm} = await places();
     const other = slurm === 'server3' ? 'server2' : 'server3';
     if ((await places()).vip !== other) await acted(lab.config, other, 'failover-vip', '--to', other);
@@ -50,10 +50,10 @@ describe('bringing the address and Slurm together', () => {
     await settledAt({vip: slurm, slurm});
     const again = await act(lab.config, slurm, 'align-primary');
     expect(again.exitCode).toBe(77);
-    expect(again.stderr).toMatch(/are on \S+ already/);
+    expect(again.stderr).toMatch(/are already on \S+/);
   });
 
-  it('moves both to a controller that is named, and takes both back', async () => {
+  it('moves both to the named controller and back', async () => {
     await acted(lab.config, 'server2', 'align-primary', '--to', 'server2');
     await settledAt({vip: 'server2', slurm: 'server2'});
     await acted(lab.config, 'server1', 'align-primary', '--to', 'server1');
@@ -71,12 +71,12 @@ describe('bringing the address and Slurm together', () => {
   });
 });
 
-describe('maintenance of the controller that carries everything', () => {
-  it('moves all away, stops it, keeps every service, and refuses a second one', async () => {
+describe('maintenance of the controller with all active roles', () => {
+  it('moves the roles, stops its daemons, keeps all services available, and refuses a second controller', async () => {
     if ((await places()).redis !== 'server1') await acted(lab.config, 'server1', 'switch-redis', '--to', 'server1');
     await settledAt({vip: 'server1', slurm: 'server1', redis: 'server1'});
     const preview = await cli(['can-stop', 'server1', '--config', lab.config]);
-    expect(preview.stdout).toMatch(/virtual address moves to/);
+    expect(preview.stdout).toMatch(/VIP moves to/);
     expect(preview.exitCode).toBe(1);
     await acted(lab.config, 'server1', 'maintenance', 'on', 'server1');
     let now = await places();
@@ -98,7 +98,7 @@ describe('maintenance of the controller that carries everything', () => {
     expect(second.stderr).toMatch(/bricks, below its quorum/);
   });
 
-  it('brings it back: everything heals and is green without a hand', async () => {
+  it('ends with maintenance off, after which the cluster recovers automatically', async () => {
     await acted(lab.config, 'server1', 'maintenance', 'off', 'server1');
     await untilCalm(lab.config, 180_000);
     const masked = await lab.ssh('server1', 'systemctl list-unit-files --state=masked-runtime --no-legend');

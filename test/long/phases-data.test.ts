@@ -7,7 +7,7 @@ import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {bringUp} from '../../src/lab/bring-up.ts';
 import {type Lab, openLab} from '../../src/lab/handle.ts';
 import {labRoot} from '../../src/lab/paths.ts';
-import {takeDown} from '../../src/lab/power-off.ts';
+import {takeDown} from '../../src/lab/take-down.ts';
 import {type CliResult, cli} from '../lab/support/cli.ts';
 
 const name = 'phasesdata';
@@ -63,7 +63,7 @@ function variant(tag: string, change: (yaml: string) => string): string {
 
 const wsrep = (key: string) => `mariadb -NBe "SHOW GLOBAL STATUS LIKE '${key}'" | cut -f2`;
 
-describe('a server that holds databases of its own', () => {
+describe('a server with standalone databases', () => {
   it('is not overwritten: the phase refuses, names them, and touches nothing', async () => {
     await on(
       'server2',
@@ -80,13 +80,13 @@ describe('a server that holds databases of its own', () => {
     expect(await on('server1', 'test -e /etc/hpcha-firewall.nft || echo untouched')).toBe('untouched');
   });
 
-  it('becomes an ordinary member once they are gone', async () => {
+  it('keeps running when those databases are dropped', async () => {
     await on('server2', 'mariadb -e "DROP DATABASE shop"');
     expect(await on('server2', 'systemctl is-active mariadb')).toBe('active');
   });
 });
 
-describe('phases 0 to 2 from machines that have nothing', () => {
+describe('phases 0 to 2 on bare hosts', () => {
   it('end with one Primary cluster of three and one volume mounted on every controller', async () => {
     await expectDone(converge);
     for (const host of controllers) {
@@ -100,7 +100,7 @@ describe('phases 0 to 2 from machines that have nothing', () => {
     }
   });
 
-  it('carry a row and a file from one controller to the others', async () => {
+  it('replicate a row and a file to the other controllers', async () => {
     await on(
       'server1',
       'mariadb -e "CREATE TABLE auth_db.proof (id INT PRIMARY KEY); INSERT INTO auth_db.proof VALUES (42)"',
@@ -112,7 +112,7 @@ describe('phases 0 to 2 from machines that have nothing', () => {
     expect(await on('server2', 'cat /mnt/glusterfs/proof')).toBe('proof');
   });
 
-  it('give accounts only what they need, and nobody a login from anywhere', async () => {
+  it('grant minimal privileges and create no account for all hosts', async () => {
     const accounts = await on('server2', `mariadb -NBe "SELECT User FROM mysql.global_priv WHERE Host='%'"`);
     expect(accounts).toBe('');
     const monitor = await on('server2', 'mariadb -NBe "SHOW GRANTS FOR hpcha_monitor@localhost"');
@@ -124,7 +124,7 @@ describe('phases 0 to 2 from machines that have nothing', () => {
     ]);
   });
 
-  it('keep strangers out of the protocol ports and leave ssh to everybody', async () => {
+  it('close the service ports to hosts outside the cluster and leave ssh open', async () => {
     // This host is on the machines' network and no member of the cluster.
     const address = (await lab.status()).find((machine) => machine.name === 'server1')?.address ?? '';
     const probe = (port: number) => reachable(address, port);
@@ -168,7 +168,7 @@ describe('a database node that is down', () => {
 });
 
 describe('a changed setting', () => {
-  it('reaches the nodes by a restart of one at a time, and the cluster is complete before each', async () => {
+  it('is applied by a rolling restart', async () => {
     const config = variant('flush2', (yaml) => yaml.replace(/^database:$/m, 'database:\n  flush_at_commit: 2'));
     const result = await expectDone(['start', '--phase', '2', '--yes'], config);
     const restarts = [...result.stdout.matchAll(/(server\d)\s+restart the database node/g)].map(([, host]) => host);
@@ -181,20 +181,20 @@ describe('a changed setting', () => {
   });
 });
 
-describe('a volume of another shape', () => {
-  it('is refused, and the refusal names what is and what is wanted', async () => {
+describe('a volume with a different layout', () => {
+  it('is refused with the actual and the configured layout', async () => {
     const config = variant('replica2', (yaml) =>
       yaml.replace(/replica_count: 3/, 'replica_count: 2\n    accept_replica_2: true'),
     );
     const refused = await hpcha(['start', '--phase', '1', '--yes'], config);
     expect(refused.exitCode).toBe(77);
-    expect(refused.stdout + refused.stderr).toMatch(/exists as replica 3 on .*wants replica 2 on /);
+    expect(refused.stdout + refused.stderr).toMatch(/exists as replica 3 on .*specifies replica 2 on /);
     expect(await on('server1', 'gluster volume info data_volume | grep -c ^Brick[0-9]')).toBe('3');
   });
 });
 
 describe('stop, then start', () => {
-  it('ends with nothing running, the last database node recorded and flagged, and the bare mount point unwritable', async () => {
+  it('leaves no daemon running, records and flags the last database node, and makes the mount point unwritable', async () => {
     await expectDone(stopAll);
     for (const host of controllers) {
       expect(await on(host, 'cat /var/lib/hpcha/galera-last-out')).toBe('server1');
@@ -206,9 +206,9 @@ describe('stop, then start', () => {
     expect(again.stdout).toMatch(/\b0 changed,/);
   });
 
-  it('comes back from exactly that node with everything it had', async () => {
+  it('bootstraps from the node that stopped last and keeps all data', async () => {
     const result = await expectDone(converge);
-    expect(result.stdout).toMatch(/server1\s+start the last node out as the first/);
+    expect(result.stdout).toMatch(/server1\s+bootstrap from the node that stopped last/);
     expect(await on('server2', 'mariadb -NBe "SET SESSION wsrep_sync_wait=7; SELECT id FROM auth_db.proof"')).toBe(
       '42',
     );
@@ -216,7 +216,7 @@ describe('stop, then start', () => {
     expect((await expectDone(converge)).stdout).toMatch(/\b0 changed,/);
   });
 
-  it('refuses a flag that is stale: a node further ahead would lose its commits', async () => {
+  it('refuses a stale safe_to_bootstrap flag, because a node with a higher seqno would lose commits', async () => {
     await expectDone([...stopAll, '--service', 'mariadb']);
     const record = '/var/lib/mysql/grastate.dat';
     const seqno = Number(await on('server1', `awk '/^seqno/{print $2}' ${record}`));
@@ -224,7 +224,7 @@ describe('stop, then start', () => {
     await on('server2', `cp -a ${record} /root/grastate.dat && sed -i 's/^seqno:.*/seqno:   ${seqno + 10}/' ${record}`);
     const refused = await hpcha(['start', '--phase', '2', '--yes']);
     expect(refused.exitCode).toBe(77);
-    expect(refused.stdout + refused.stderr).toMatch(/server2 is ahead/);
+    expect(refused.stdout + refused.stderr).toMatch(/server2 \(seqno \d+\) is ahead/);
     expect(await on('server1', 'systemctl is-active mariadb || true')).toBe('inactive');
     await on('server2', `cp -a /root/grastate.dat ${record}`);
     await expectDone(['start', '--phase', '2', '--yes']);

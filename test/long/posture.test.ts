@@ -61,15 +61,15 @@ async function codes(): Promise<readonly string[]> {
   return (await statusOf(lab.config)).status.findings.map(({code}) => code);
 }
 
-describe('posture', () => {
+describe('configuration weaknesses', () => {
   const all = broken.flatMap(([, , expected]) => expected);
 
-  it('is found wanting, each setting by its own finding', async () => {
+  it('are each reported by their own finding', async () => {
     for (const [, command] of broken) await on('server3', command);
     for (const code of all) await untilHolds(`${code} to be found`, async () => (await codes()).includes(code), 90_000);
   });
 
-  it('is mended by the phases that the findings name, and then nothing of it is found', async () => {
+  it('are repaired by the phases that the findings name', async () => {
     const {status} = await statusOf(lab.config);
     for (const code of all) {
       const finding = status.findings.find((each) => each.code === code);

@@ -58,7 +58,7 @@ async function codes(): Promise<readonly string[]> {
 }
 
 describe('switch-redis in cluster mode', () => {
-  it('moves the masters that have a replica there, says what that costs, and spreads them again without losing a key', async () => {
+  it('moves masters to the target, reports the risk, and rebalances them without losing a key', async () => {
     await writeKeys();
     await refusedFor(config, 'server1', ['switch-redis'], [/nothing to rebalance/]);
     await acted(config, 'server2', 'switch-redis', '--to', 'server2');
@@ -79,7 +79,7 @@ describe('switch-redis in cluster mode', () => {
 });
 
 describe('maintenance in cluster mode', () => {
-  it('takes a controller out with its masters moved, brings it back with one, and no key is lost', async () => {
+  it('moves the masters off a controller and returns one afterwards, without losing a key', async () => {
     await writeKeys();
     await acted(config, 'server3', 'maintenance', 'on', 'server3');
     expect(await keysRead()).toBe('100');

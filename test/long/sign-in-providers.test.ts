@@ -41,7 +41,7 @@ function browserOf({app}: TestAuth) {
   };
 }
 
-it('gives a role by the groups of OIDC, and keeps out who is in none', async () => {
+it('assigns a role from the OIDC groups, and refuses a user without a matching group', async () => {
   const issuer = 'http://127.0.0.1:18931';
   const server = new Provider(issuer, {
     clients: [
@@ -67,7 +67,7 @@ it('gives a role by the groups of OIDC, and keeps out who is in none', async () 
   }
 });
 
-it('takes an answer of SAML once, unchanged, from the browser that asked', async () => {
+it('accepts a SAML response only once, unmodified, and from the browser that requested it', async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'hpcha-saml-'));
   onTestFinished(() => rmSync(cwd, {recursive: true}));
   // Unpacked, because installing it would start a web server on this machine.

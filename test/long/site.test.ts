@@ -76,7 +76,7 @@ afterAll(async () => {
   await site.end();
 });
 
-it('is built with all that is its own', async () => {
+it('setup applies all site-specific settings', async () => {
   await site.run('setup');
   expect(await site.on('server2', 'mariadb -Ne "SELECT @@max_connections"; curl -sk https://localhost/own')).toBe(
     '321\nours',
@@ -160,7 +160,7 @@ it.each([
   expect(stdout).toMatch(/NoSuchKey[\s\S]*^0 changed, \d+ unchanged, [12] failed/m);
 });
 
-it('orders jobs and nodes from the terminal', async () => {
+it('controls jobs, nodes and reservations from the command line', async () => {
   const job = await asKim('sbatch --parsable --array=1-4%1 --gres=gpu:1 --wrap "sleep 600"');
   const shown = (format: string) => site.on('server1', `squeue -h -j ${job} -S i -o ${format} | sort | xargs`);
   await expect.poll(() => shown('%T'), soon).toBe('PENDING RUNNING');
@@ -188,7 +188,7 @@ it('holds, releases, shortens and cancels an array in a browser', async () => {
   await signInOn(page, `${browser.origin}/jobs/${job}`, kim.name, kim.password);
   const press = (name: string) => page.getByRole('button', {name, exact: true}).click();
   await press('Hold');
-  await page.getByText('its owner holds it').waitFor();
+  await page.getByText('held by its owner').waitFor();
   await press('Release');
   await press('Limits');
   await page.locator('input[name=timeLimit]').fill('10m');
@@ -199,7 +199,7 @@ it('holds, releases, shortens and cancels an array in a browser', async () => {
   await expect.poll(() => site.on('server1', `squeue -h -t pending -j ${job}`), soon).toBe('');
 });
 
-it('survives each loss, and tells of it once', async () => {
+it('survives the failure of each host and sends one alert for it', async () => {
   await site.calm();
   expect((await statusOf(site.config)).status.tolerance['cluster']).toBe(1);
   // The services that alert may read less than a console does.
@@ -214,7 +214,7 @@ it('survives each loss, and tells of it once', async () => {
       )
       .toEqual([]);
   await site.run('test-alerts');
-  expect(subjects().filter((each) => each?.includes('test from'))).toHaveLength(3);
+  expect(subjects().filter((each) => each?.includes('Test alert from'))).toHaveLength(3);
   const load = await startLoad(site, ['server1', 'server2']);
   const {poweroff, poweron, cut, mend} = site.lab;
   for (const [host, lose, regain] of [
@@ -249,7 +249,7 @@ it('survives each loss, and tells of it once', async () => {
     await regain(host);
     await site.calm();
     expect(await site.on('server1', `squeue -h -j ${job} -o %T`)).toBe('PENDING');
-    await expect.poll(() => subjects().join(), {timeout: 180_000}).toContain(`over: ${host}`);
+    await expect.poll(() => subjects().join(), {timeout: 180_000}).toContain(`resolved: ${host}`);
     process.stdout.write(
       `${host} ${lose === cut ? 'cut' : 'off'}: mail after ${tookMs} ms, over after ${Date.now() - since} ms: ${subjects().join(' | ')}\n`,
     );
@@ -260,7 +260,7 @@ it('survives each loss, and tells of it once', async () => {
           .flatMap((each) => /(\w+): server\d /.exec(each ?? '')?.[0] ?? [])
           .join(''),
       )
-      .toMatch(new RegExp(`^(warning: ${host} )?(critical: ${host} )?over: ${host} $`));
+      .toMatch(new RegExp(`^(warning: ${host} )?(critical: ${host} )?resolved: ${host} $`));
     for (const head of ['server1', 'server2']) await site.on(head, ': >/var/log/hpcha/vrrp-events.log');
   }
   for (const host of ['server1', 'server2']) await cut(host);

@@ -33,11 +33,11 @@ const historyOn = (host: string): Promise<string> =>
   on(host, `mariadb -N -B -e "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'" | cut -f2`);
 
 describe('resolve-split-brain', () => {
-  it('refuses where there is one history only', async () => {
-    await refusedFor(lab.config, cluster, ['resolve-split-brain'], [/one history|1/]);
+  it('refuses when there is only one state UUID', async () => {
+    await refusedFor(lab.config, cluster, ['resolve-split-brain'], [/show no split-brain/]);
   });
 
-  it('discards what one side holds, after a person has named the other, and keeps every acknowledged row of that', async () => {
+  it('discards the data of one side and keeps every acknowledged row of the chosen side', async () => {
     await freshTable(lab, 'server1');
     await on('server3', 'systemctl stop mariadb');
     // Apart for the group's own port only, until the loser's server has ended: by then nothing of it can meet the others.
@@ -62,7 +62,12 @@ describe('resolve-split-brain', () => {
       async () => (await statusOf(lab.config)).status.findings.some(({code}) => code === 'GaleraSplitBrain'),
       60_000,
     );
-    await refusedFor(lab.config, cluster, ['bootstrap-galera'], [/different histories/, /resolve-split-brain/]);
+    await refusedFor(
+      lab.config,
+      cluster,
+      ['bootstrap-galera'],
+      [/two separate clusters accept writes/, /resolve-split-brain/],
+    );
     await refusedFor(
       lab.config,
       cluster,

@@ -30,7 +30,7 @@ afterAll(async () => {
 }, 320_000);
 
 describe('Debian 11 with the traits of Ubuntu, set up from a file of the earlier scripts', () => {
-  it('is what it claims to be: those versions and those traits', async () => {
+  it('has the expected versions and traits', async () => {
     const look = await lab.ssh(
       'server1',
       `. /etc/os-release; echo "$ID $VERSION_ID"; systemctl --version | head -n 1
@@ -61,7 +61,7 @@ networkctl --no-legend list eth0; stat -c %a:%G /usr/local/lib; ufw status; syst
     }
   });
 
-  it('keeps the address where it is while systemd-networkd restarts', async () => {
+  it('keeps the VIP on its owner while systemd-networkd restarts', async () => {
     const [owner = ''] = (await statusOf(config)).status.vip.owners;
     await lab.ssh(owner, ': > /var/log/hpcha/vrrp-events.log; systemctl restart systemd-networkd && networkctl reload');
     await untilGreen(config, 60_000);
@@ -69,7 +69,7 @@ networkctl --no-legend list eth0; stat -c %a:%G /usr/local/lib; ufw status; syst
     expect((await lab.ssh(owner, 'cat /var/log/hpcha/vrrp-events.log')).stdout).toBe('');
   });
 
-  it('comes back green by itself after all machines lost their power at once', async () => {
+  it('recovers automatically after all hosts lost power simultaneously', async () => {
     await lab.save('green');
     await untilGreen(config, 900_000);
     for (const host of hosts) {
@@ -81,7 +81,7 @@ networkctl --no-legend list eth0; stat -c %a:%G /usr/local/lib; ufw status; syst
     }
   }, 1_800_000);
 
-  it('meets the aims of D14, loses nothing of Galera or Gluster, and heals by itself', async () => {
+  it('meets the targets of D14, loses no Galera or Gluster write, and recovers automatically', async () => {
     const [first] = hosts;
     const {status} = await statusOf(config);
     if (!status.vip.owners.includes(first)) await acted(config, first, 'failover-vip', '--to', first);

@@ -106,7 +106,7 @@ it('goes from 12 to 13 only with an empty queue', async () => {
   await site.calm();
 });
 
-it('takes a newer package one controller after the other', async () => {
+it('installs a newer package on one controller at a time without losing a write', async () => {
   for (const host of hosts)
     await site.on(host, 'sed -i "/^Package: munge$/,/^$/s/^Version: .*/&~older/" /var/lib/dpkg/status');
   const load = await startLoad(site, ['server1', 'server2']);
@@ -115,7 +115,7 @@ it('takes a newer package one controller after the other', async () => {
   await site.calm();
 });
 
-it('goes from 13 to the next', async () => {
+it('goes from 13 to forky and keeps jobs and accounts', async () => {
   // A lab has the control groups of its host, and systemd 258 does not run on those of version 1.
   for (const host of hosts)
     await site.on(

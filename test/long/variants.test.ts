@@ -30,7 +30,7 @@ async function deploy(controllers: number, change: (text: string) => string): Pr
   return lab;
 }
 
-describe('deployed for real', () => {
+describe('setup is healthy and idempotent with', () => {
   it('Redis in cluster mode', async () => {
     const lab = await deploy(3, (text) => text.replace(/mode: sentinel/, 'mode: cluster'));
     const state = await lab.ssh(

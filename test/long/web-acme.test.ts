@@ -97,8 +97,8 @@ async function serials(): Promise<readonly string[]> {
 const acme = (): string =>
   `  tls:\n    mode: acme\n    acme:\n      directory: ${acmeDirectory}\n      email: root@example.org\n      ca_file: ${authorityFile}\n`;
 
-describe('an ACME authority', () => {
-  it('gives every controller a certificate for the site’s name, asked for through the address', async () => {
+describe('an ACME CA', () => {
+  it('issues every controller a certificate for the domain, validated through the VIP', async () => {
     await startPebble(90 * 86_400);
     await setup(acme());
     for (const host of controllers) {
@@ -110,14 +110,14 @@ describe('an ACME authority', () => {
     await untilGreen(world.config, 120_000);
   });
 
-  it('is asked nothing by a second setup, nor by the daily timer while the certificate lasts', async () => {
+  it('is not contacted by a second setup or by the timer while the certificate is valid', async () => {
     const given = await serials();
     expect(await setup(acme())).toMatch(/^0 changed, \d+ unchanged, 0 failed$/);
     for (const host of controllers) await on(host, `systemctl start ${certificateUnit}`);
     expect(await serials()).toEqual(given);
   });
 
-  it('is asked for another one in time, and lateness is a finding until then', async () => {
+  it('renews an expired certificate, which is a finding until then', async () => {
     await startPebble(60);
     await on('server2', 'rm -rf /etc/hpcha/web/acme/* && rm -f /etc/hpcha/web/tls/server.crt');
     await on('server2', `systemctl start ${certificateUnit}`);
@@ -132,7 +132,7 @@ describe('an ACME authority', () => {
     expect((await codes()).filter((code) => code.startsWith('WebCertificate'))).toEqual([]);
   });
 
-  it('that is away leaves the certificate that is shown as it is, and the timer’s unit says that it failed', async () => {
+  it('that is down makes the renewal unit fail and leaves the current certificate in place', async () => {
     await on('node001', 'systemctl stop pebble-test.service');
     await on('server3', 'rm -rf /etc/hpcha/web/acme/live /etc/hpcha/web/acme/renewal /etc/hpcha/web/acme/archive');
     const shown = await serials();
@@ -161,7 +161,7 @@ describe('certificates that were given as files', () => {
     }
   }
 
-  it('are the same on all controllers, kept by a second setup, and taken anew by the timer when they changed', async () => {
+  it('are the same on all controllers, survive a second setup, and are reloaded by the timer after a change', async () => {
     await give();
     await setup(files);
     const first = await serials();
@@ -175,7 +175,7 @@ describe('certificates that were given as files', () => {
     expect(second[0]).not.toBe(first[0]);
   });
 
-  it('with a key that belongs to another one change nothing, and the step says whose it is', async () => {
+  it('with a mismatched key fail the step and change nothing', async () => {
     const shown = await serials();
     await on('server1', `openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out ${key}`);
     const failed = await cli(['setup', '--yes', '--config', world.config], {timeoutMs: 900_000});

@@ -90,7 +90,7 @@ describe('signing in', () => {
     const again = await newPage();
     await again.goto(site.origin);
     await fillSignIn(again, 'admin', oneTime);
-    await again.getByText('password is wrong').waitFor();
+    await again.getByText('Incorrect user name or password').waitFor();
     // The tests after this one go on with the new one.
     await admin.visitor.signIn('admin', password);
     Object.assign(admin, {password});
@@ -116,12 +116,12 @@ describe('signing in', () => {
     await page.locator('main#content h1').waitFor();
   });
 
-  it('lets a user into no page of the Admin Portal, and into nothing behind it', async () => {
+  it('denies a user the pages and the API of the Admin Portal', async () => {
     const page = await visit(mina, '/admin/users');
-    await page.getByText('This page is for the role administrator').waitFor();
+    await page.getByText('This page requires the administrator role').waitFor();
     for (const path of ['/admin', '/admin/actions', '/admin/runs', '/admin/logs']) {
       await page.goto(site.origin + path);
-      await page.getByText(/This page is for the role/).waitFor();
+      await page.getByText(/This page requires the \w+ role/).waitFor();
     }
     const asked = {
       users: ['GET', '/api/auth/users'],
@@ -140,7 +140,7 @@ describe('signing in', () => {
 });
 
 describe('the dashboard', () => {
-  it('shows what changes in the cluster without being loaded again, on a connection that lasts', async () => {
+  it('shows changes without a reload, over a single WebSocket', async () => {
     const page = await newPage();
     const sockets: string[] = [];
     page.on('websocket', (socket) => sockets.push(socket.url()));
@@ -212,7 +212,7 @@ function offsetsOf(page: Page): readonly number[] {
 describe('an upload', () => {
   const megabyte = 1024 * 1024;
 
-  it('goes on by itself when the network of the page was cut in the middle, and arrives whole', async () => {
+  it('resumes automatically after a network interruption and arrives intact', async () => {
     const chosen = chosenFile(32);
     const line = await cuttableLine();
     open.push(line.close);
@@ -234,7 +234,7 @@ describe('an upload', () => {
     await arrivedWhole(chosen);
   });
 
-  it('is gone on with in another page after the first was closed, from where it was', async () => {
+  it('resumes from its offset in a new page after the first page was closed', async () => {
     const chosen = chosenFile(32);
     const first = await visit(mina, '/files');
     await first.getByRole('button', {name: 'Upload'}).first().waitFor();
@@ -243,7 +243,7 @@ describe('an upload', () => {
     await expect.poll(() => received(chosen), {timeout: 60_000}).toBeGreaterThan(2 * megabyte);
     await first.context().close();
     const second = await visit(mina, '/files');
-    await second.getByText('Choose the same file again to go on').waitFor();
+    await second.getByText('Choose the same file again to resume').waitFor();
     const kept = await received(chosen);
     expect(kept).toBeGreaterThan(0);
     const offsets = offsetsOf(second);
@@ -255,7 +255,7 @@ describe('an upload', () => {
 });
 
 describe('an administrator in the Admin Portal', () => {
-  it('drains a node by the very plan that the terminal shows, and resumes it', async () => {
+  it('drains a node with the same plan as the command line, and resumes it', async () => {
     const page = await visit(admin, '/admin');
     await page.getByRole('button', {name: 'Drain node001'}).click();
     await page.locator('input[name=why], textarea[name=why]').fill('seen from a page');

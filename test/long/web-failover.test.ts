@@ -238,7 +238,7 @@ function otherThan(...hosts: readonly string[]): string {
 }
 
 describe('a signed-in browser', () => {
-  it('goes on through a planned move of the address: no new page, no missed event, the upload whole', async () => {
+  it('keeps its session, events and upload during a VIP switchover', async () => {
     const owner = ownerOf((await statusOf(world.config)).status);
     const to = otherThan(owner);
     await goThrough({
@@ -248,7 +248,7 @@ describe('a signed-in browser', () => {
     });
   });
 
-  it('goes on through a power failure of whoever holds the address', async () => {
+  it('keeps its session, events and upload when the VIP owner loses power', async () => {
     const owner = ownerOf((await statusOf(world.config)).status);
     const survivor = otherThan(owner);
     await goThrough({

@@ -100,7 +100,7 @@ describe('a token', () => {
       expect([name, ...(await statusesFor(token, 'cookie'))]).toEqual([name, ...refused]);
   });
 
-  it('of our own key that is over, or meant for another cluster, opens none', async () => {
+  it('with a valid signature is refused if it has expired or is for another cluster', async () => {
     const settings = webSettingsSchema.parse(JSON.parse(await on('server1', `cat ${settingsPath}`)));
     const seed = new Secret((await on('server1', 'cat /etc/hpcha/web/secrets/jwt_seed')).trim());
     const {jti: _jti, iat: _iat, exp: _exp, iss: _iss, aud: _aud, ...rest} = claimsIn(accessOf(sera));
@@ -132,7 +132,7 @@ describe('a token', () => {
 });
 
 describe('a session', () => {
-  it('is never one that somebody else has planted', async () => {
+  it('cannot be fixed in advance by another user', async () => {
     const attacker = new WebVisitor(vip);
     await attacker.signIn(tae.name, tae.password);
     const victim = new WebVisitor(vip);
@@ -144,7 +144,7 @@ describe('a session', () => {
     await expect.poll(async () => (await attacker.ask('GET', '/api/auth/me')).status, {timeout: 10_000}).toBe(401);
   });
 
-  it('is not guessed faster by who claims another address with every attempt', async () => {
+  it('is locked after wrong passwords even if each attempt claims another client address', async () => {
     const guessed = await person(admin, {name: 'guessed', role: 'user', unix: null});
     const statuses: number[] = [];
     for (let attempt = 1; attempt <= 12 && statuses.at(-1) !== 429; attempt += 1) {
@@ -269,7 +269,7 @@ describe('a path', () => {
     'http://127.0.0.1:5010/internal/snapshot',
   ];
 
-  it.each(hostile)('like %s leads nowhere', async (path) => {
+  it.each(hostile)('like %s exposes no file or internal route', async (path) => {
     for (const [address, port] of [
       [vip, 443],
       [vip, 80],
@@ -284,7 +284,7 @@ describe('a path', () => {
     }
   });
 
-  it('through a link out of the own folders takes no upload, no output of a job and no file along', async () => {
+  it('through a symbolic link out of the user’s directories is refused for uploads, downloads and job output', async () => {
     await on('server1', `runuser -u sera -- sh -c 'cd ${home} && ln -sfn /tmp away && ln -sfn /etc/shadow shadow'`);
     expect((await beginUpload(sera, `${home}/away/planted`, 4)).status).toBeGreaterThanOrEqual(400);
     for (const path of [`${home}/shadow`, `${home}/away/x`])
@@ -298,7 +298,7 @@ describe('a path', () => {
     expect(await on('server1', 'ls /tmp')).not.toContain('planted');
   });
 
-  it('of an upload with a hostile name is refused or is a name and nothing else', async () => {
+  it('of an upload with a hostile name is refused or treated as a literal name', async () => {
     const names = [
       '../escaped',
       'a/../../escaped',
@@ -332,7 +332,7 @@ describe('a path', () => {
   });
 });
 
-describe('what is too large', () => {
+describe('an oversized request', () => {
   it('is refused by each service, as a body, a header and a length that is only announced', async () => {
     const headers = {'content-type': 'application/json'};
     for (const [who, path] of [
@@ -361,14 +361,14 @@ async function borne(port: number, head: string, drip: string, mostSeconds: numb
   return Number((await on('server1', timed, (mostSeconds + 20) * 1000)).trim()) / 1000;
 }
 
-describe('who sends slowly', () => {
+describe('a slow client', () => {
   const others = async (): Promise<number> => {
     const began = performance.now();
     await new WebVisitor(vip).expect(200, 'GET', '/api/auth/healthz');
     return performance.now() - began;
   };
 
-  it('headers, six hundred at once through nginx, keeps nobody else waiting and is let go', async () => {
+  it('sending headers on 600 connections through nginx delays no other request and is disconnected', async () => {
     const drip = {text: 'x-a: b\r\n', everyMs: 1000};
     const many = await Promise.all(
       Array.from({length: 600}, () => talk(vip, 443, `GET / HTTP/1.1\r\nhost: ${vip}\r\n`, drip)),
@@ -380,7 +380,7 @@ describe('who sends slowly', () => {
     expect(Math.max(...bore)).toBeLessThan(25_000);
   });
 
-  it('bodies, through nginx, keeps nobody else waiting and is let go', async () => {
+  it('sending bodies through nginx delays no other request and is disconnected', async () => {
     const head = `POST /api/auth/login HTTP/1.1\r\nhost: ${vip}\r\ncontent-type: application/json\r\ncontent-length: 60000\r\n\r\n{`;
     const drip = {text: ' ', everyMs: 1000};
     const many = await Promise.all(Array.from({length: 60}, () => talk(vip, 443, head, drip)));
@@ -391,7 +391,7 @@ describe('who sends slowly', () => {
     expect(Math.max(...bore)).toBeLessThan(60_000);
   });
 
-  it('headers or a body straight to a service is let go as well', async () => {
+  it('connected directly to a service is disconnected too', async () => {
     const host = 'Host: x\\r\\n';
     const body = 'Content-Type: application/json\\r\\nContent-Length: 60000\\r\\n\\r\\n';
     for (const port of [5000, 5001, 5002, 5003, 5010, 5173])
@@ -417,7 +417,7 @@ const justified: Readonly<Record<string, string>> = {
 };
 
 describe('TLS', () => {
-  it('is as testssl.sh would have it: 1.2 and 1.3 alone, HSTS, and nothing of MEDIUM or worse that has no reason', async () => {
+  it('passes testssl.sh: only 1.2 and 1.3, HSTS, and no unjustified finding of MEDIUM or worse', async () => {
     await installTestssl();
     const authority = `${world.lab.paths.config}.ca.crt`;
     writeFileSync(authority, await on('server1', 'cat /etc/hpcha/web/tls/ca.crt'));

@@ -41,20 +41,20 @@ async function passes(): Promise<void> {
 }
 
 describe('test --test web', () => {
-  it('uploads, submits and hears of its job through the address, from each controller, and leaves nothing', async () => {
+  it('uploads a file, submits a job and receives its events from each controller, and leaves nothing behind', async () => {
     await passes();
     expect(await leftovers()).toEqual(nothing);
   });
 
   it('that is cancelled leaves nothing either', async () => {
     const run = startCli(['test', '--test', 'web', '--yes', '--config', world.config]);
-    await run.untilLine(/sign in, work and sign out/);
+    await run.untilLine(/sign in, use the portal and sign out/);
     run.kill('SIGINT');
     await run.ended;
     await expect.poll(leftovers, {timeout: 240_000, interval: 3000}).toEqual(nothing);
   });
 
-  it('takes away what one before has left that could not', async () => {
+  it('removes the leftovers of an earlier test', async () => {
     const expires = '$(date -d tomorrow +%F)';
     const numbers = '--uid 61100 --user-group --no-create-home --home-dir /nonexistent --shell /bin/sh';
     await on('server2', `useradd ${numbers} --comment 'hpcha-tui test --test web' --expiredate ${expires} hpcha-test`);
@@ -66,12 +66,12 @@ describe('test --test web', () => {
     expect(await leftovers()).toEqual(nothing);
   });
 
-  it('touches no account of that name that somebody else has made', async () => {
+  it('fails and leaves the account alone if hpcha-test was not created by a test', async () => {
     await on('server3', 'useradd --uid 4799 --shell /bin/bash hpcha-test');
     try {
       const done = await cli(test(), {timeoutMs: 600_000});
       expect(done.exitCode).toBe(1);
-      expect(`${done.stdout}\n${done.stderr}`).toContain('that no test has made');
+      expect(`${done.stdout}\n${done.stderr}`).toContain('was not created by a test');
       expect(await on('server3', 'id -u hpcha-test')).toBe('4799');
     } finally {
       await on('server3', 'userdel hpcha-test');

@@ -43,7 +43,7 @@ async function untilJob(who: Person, id: string, state: string): Promise<void> {
 }
 
 describe('jobs', () => {
-  it('run on a compute node as who submitted them, in the own folder on the shared storage', async () => {
+  it('run on a compute node as the submitting user, in that user’s shared directory', async () => {
     const script = '#!/bin/sh\nid -un; pwd; hostname; echo written > made-by-job\n';
     const submitted = await mina.visitor.expect(201, 'POST', '/api/jobs', {json: {script, options: {name: 'first'}}});
     const id = String(submitted.field('id'));
@@ -74,7 +74,7 @@ describe('jobs', () => {
 });
 
 describe('files', () => {
-  it('outside of the own folders are out of reach, by path and by link', async () => {
+  it('outside the user’s directories are refused, by path and by symbolic link', async () => {
     const links = 'ln -sfn /etc out; ln -sfn /etc/hpcha secrets; ln -sfn .. up';
     await on('server2', `runuser -u mina -- sh -c 'cd ${home} && ${links}'`);
     const paths = [
@@ -104,7 +104,7 @@ describe('files', () => {
     expect(answer.text).not.toContain('made-by-job');
   });
 
-  it('are uploaded in pieces, go on after a cut on another controller, and arrive whole', async () => {
+  it('are uploaded in chunks, resume on another controller after an interruption, and arrive intact', async () => {
     const {status} = await statusOf(world.config);
     const holder = status.vip.owners[0] ?? '';
     const other = Object.entries(status.controllers).find(([host]) => host !== holder)?.[1].address ?? '';
@@ -151,7 +151,7 @@ describe('an administrator', () => {
     expect(await on('server1', 'sinfo -h -n node001 -o %T')).toMatch(/^idle|^mixed/);
   });
 
-  it('is refused what destroys something, and a run of another plan than the one that was shown', async () => {
+  it('cannot run a destructive plan, or a plan other than the one shown', async () => {
     const destructive = await admin.visitor.expect(200, 'POST', '/api/monitoring/actions/stop/plan', {
       json: {input: {}},
     });

@@ -1,4 +1,4 @@
-// What real machines of each release answered (`npm run test:platforms`), through today's probes, judges and phases.
+// Replays the recorded responses of each release (`npm run test:platforms`) through the probes, judges and phases.
 
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -15,7 +15,7 @@ import {replay} from '../support/transcript.ts';
 describe.each([
   [
     'bullseye',
-    ['let the cluster pass ufw', 'proctrack/linuxproc', 'slurmdbd-watch'],
+    ['allow cluster traffic in ufw', 'proctrack/linuxproc', 'slurmdbd-watch'],
     ['slurm-wlm-mysql-plugin', '"glusterfs-cli"'],
   ],
   ['bookworm', ['ssl http2 default_server', 'sentinel-pass'], ['slurm-ping', 'snapshot_isolation']],
