@@ -88,7 +88,7 @@ export function extendSetup(
   return extended;
 }
 
-/** Inserts `added` before the stage with that ID or, given several IDs, before the earliest. Throws if there is none. */
+/** Inserts `added` before the stage with that ID, or the earliest of several. Throws if there is none. */
 export function insertBeforeStage(whole: Part, stageIds: string | readonly string[], added: Part): Part {
   const wanted = [stageIds].flat();
   const index = whole.stages.findIndex(({id}) => wanted.includes(id));

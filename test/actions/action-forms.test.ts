@@ -1,4 +1,4 @@
-// The list of actions: every entry can be planned, is explained in both languages, and reads its own input strictly.
+// Every action in the list can be planned, is explained in both languages, and validates its input.
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
@@ -27,17 +27,17 @@ describe('the list of actions', () => {
     }
   });
 
-  it('can plan each of them, and says which there are for a name that is none', () => {
+  it('has a planner for each action, and rejects an unknown name', () => {
     for (const {id} of all) expect(plannerOf(id).needs.length).toBeGreaterThan(0);
-    expect(() => plannerOf('toString')).toThrow(/there is no action toString/);
+    expect(() => plannerOf('toString')).toThrow(/unknown action toString/);
   });
 
-  it('gives a choice its choices', () => {
+  it('lists the allowed values of every choice field', () => {
     const choices = all.flatMap(({fields}) => fields).filter(({kind}) => kind === 'choice');
     for (const field of choices) expect(field.choices?.length).toBeGreaterThan(1);
   });
 
-  it('writes a flag as the command line does', () => {
+  it('formats a flag as on the command line', () => {
     expect(flagOf({name: 'fromHost'})).toBe('--from-host');
   });
 });

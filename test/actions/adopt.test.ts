@@ -1,4 +1,4 @@
-// Discovery and the plan of a takeover, from what was read on `lab up --like legacy`.
+// Discovery and the plan of `adopt`, from readings recorded on `lab up --like legacy`.
 
 import {describe, expect, it} from 'vitest';
 import {planAdopt} from '../../src/actions/adopt/plan.ts';
@@ -18,7 +18,7 @@ describe('discovery', () => {
   it.each(['server2', 'server3'])('describes the same cluster with %s off', async (off) => {
     expect((await discoverLegacyCluster(off)).file).toEqual((await discoverLegacyCluster()).file);
   });
-  it('reads lists of nodes as Slurm does, and ends soon on absurd ones', () => {
+  it('expands host lists as Slurm does, and limits huge ones', () => {
     expect(expandHosts('r[1-2]n[09-10],gpu')).toEqual(['r1n09', 'r1n10', 'r2n09', 'r2n10', 'gpu']);
     expect(expandHosts('n[0-999999999][0-999999999]')).toHaveLength(65_536);
     expect(
@@ -30,37 +30,40 @@ describe('discovery', () => {
   });
 });
 
-describe('a cluster of others', () => {
-  it('is never set up or started, nor advised to be', async () => {
+describe('a cluster built with other tools', () => {
+  it('is refused by setup and start, and the only suggested remedy is adopt', async () => {
     const given = await legacyContext();
     expect(plannerOf('phases').plan(given)).toMatchObject(refusal('ClusterOfOthers'));
     expect(new Set(judge({...given, history: []}).findings.flatMap(({remedy}) => remedy ?? []))).toEqual(
       new Set(['adopt']),
     );
   });
-  it('is not bootstrapped from files that are not its data', async () => {
+  it('is not bootstrapped if its datadir is elsewhere', async () => {
     const given = await legacyContext(({database}) => set(database, {otherDatadir: '/srv/mysql'}));
     expect(plannerOf('bootstrap-galera').plan(given)).toMatchObject(refusal('GaleraDatadirElsewhere'));
   });
-  it('is warned of two copies without a quorum', async () => {
+  it('gets a warning for replica 2 without a quorum', async () => {
     const given = await legacyContext(({snapshot}) => {
       const {volume} = snapshot.shared.glusterVolume.value;
       set(volume, {replicaCount: 2, bricks: volume.bricks.slice(0, 2), options: {}});
     });
     expect(judge({...given, history: []}).findings.map(({code}) => code)).toContain('GlusterTwoCopies');
   });
-  it.each(['backup', 'failover-vip'])('%s says "nobody" of nobody who was not asked', async (action) => {
-    const given = await legacyContext(({snapshot}) => {
-      for (const column of Object.values<object>(snapshot.hosts))
-        for (const reading of Object.values(column))
-          set(reading, {kind: 'lost', error: {code: 'timeout', what: 'silent'}});
-    });
-    expect(plannerOf(action).plan(given)).toMatchObject(refusal('ReadingLost'));
-  });
+  it.each(['backup', 'failover-vip'])(
+    '%s reports unread controllers instead of drawing a conclusion about them',
+    async (action) => {
+      const given = await legacyContext(({snapshot}) => {
+        for (const column of Object.values<object>(snapshot.hosts))
+          for (const reading of Object.values(column))
+            set(reading, {kind: 'lost', error: {code: 'timeout', what: 'silent'}});
+      });
+      expect(plannerOf(action).plan(given)).toMatchObject(refusal('ReadingLost'));
+    },
+  );
 });
 
-describe('a takeover', () => {
-  it('keeps its order, gives every master a replica, and says what stays', async () => {
+describe('adopt', () => {
+  it('keeps its stage order, gives every master a replica, and reports what it leaves behind', async () => {
     const answer = planAdopt(await legacyContext(({first}) => first.hosts.push(['10.9.9.9', 'server2'])));
     if (answer.kind !== 'plan') throw new Error(JSON.stringify(answer));
     const {stages, steps, notes} = answer.plan;
@@ -103,7 +106,7 @@ describe('a takeover', () => {
         first.listening.push({port: 443, unit: 'apache2'}),
       ],
     ],
-  ])('is refused with %s; can be accepted: %s', async (code, acceptable, change) => {
+  ])('is refused with %s; overridable: %s', async (code, acceptable, change) => {
     expect(planAdopt(await legacyContext(change))).toMatchObject(refusal(code));
     expect(planAdopt(await legacyContext(change, [code]))).toMatchObject(
       acceptable ? {plan: {danger: 'destructive'}} : refusal(code),

@@ -29,7 +29,7 @@ function planned(web: object) {
   return (on: string) => JSON.stringify(part.kind === 'part' && part.steps.filter((each) => each.on === on));
 }
 
-it('is nothing until it is asked for', () => {
+it('deploys nothing unless web.apps is set', () => {
   expect(planned({})('viz')).toBe('[]');
   expect(planned({})('server1')).not.toContain('8443');
 });
@@ -42,7 +42,7 @@ it('installs the chosen apps on marked nodes only, and opens their port', () => 
   expect(on('server1')).toContain('listen 9443 ssl');
 });
 
-it('lets nodes that are alike share one list, and follows a change', () => {
+it('shares one inventory between identical nodes, and updates it after a change', () => {
   const [folder, images] = [mkdtempSync(join(tmpdir(), 'nodes-')), mkdtempSync(join(tmpdir(), 'images-'))];
   const run = (verb: string, host: string) =>
     spawnSync('sh', ['-c', programText('apps/inventory.sh'), '', verb, folder, host, images]).status;

@@ -1,4 +1,4 @@
-// One machine that is a controller and a compute node: each of its two roles has all that it needs, and nothing is done twice.
+// A host that is both a controller and a compute node gets everything that each role needs, and nothing twice.
 
 import {describe, expect, it} from 'vitest';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
@@ -28,7 +28,7 @@ const content = (host: string, path: string): string =>
     .join('');
 
 describe('a controller that is a compute node too', () => {
-  it('is one machine, reached as the controller is', () => {
+  it('counts as one host, with the SSH settings of the controller', () => {
     expect(hostsOf(both).map(({hostname}) => hostname)).toEqual([...names, 'node001']);
     expect(both.nodes.compute_nodes.map(({ssh}) => ssh.user)).toEqual(['ops', 'root']);
   });
@@ -38,7 +38,7 @@ describe('a controller that is a compute node too', () => {
     expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
   });
 
-  it('stands once among the names and the peers', () => {
+  it('appears once in /etc/hosts and in the firewall rules', () => {
     expect(content('node001', '/etc/hosts').match(/server3/g)).toHaveLength(1);
     expect(content('server1', '/etc/hpcha-firewall.nft').match(/10\.0\.0\.103/g)).toHaveLength(2);
     expect(content('server1', '/etc/chrony/conf.d/hpcha.conf').match(/10\.0\.0\.103/g)).toHaveLength(1);
@@ -56,43 +56,43 @@ describe('a controller that is a compute node too', () => {
     expect(text).toMatch(/^NodeName=server3 NodeAddr=10\.0\.0\.103 CPUs=4 /m);
   });
 
-  it('loses a lasting mask of either daemon, which other tools leave there; machines with one role keep theirs', () => {
+  it('has permanent masks of both daemons removed, unlike hosts with one role', () => {
     const masks = plan.steps.filter(({title}) => /mask/.test(String(title)));
     expect(masks.map(({on: host, title}) => `${host}: ${title}`)).toEqual([
-      'server3: take the lasting mask of slurmctld away',
-      'server3: take the lasting mask of slurmd away',
+      'server3: remove the permanent mask of slurmctld',
+      'server3: remove the permanent mask of slurmd',
     ]);
   });
 });
 
-describe('taking it out of service', () => {
+describe('maintenance of a controller that runs jobs', () => {
   const snapshot = healthy();
 
-  it('lets its jobs end before anything else, and gives it new ones last', () => {
+  it('drains the node first, and resumes it last', () => {
     const leave = planOf(
       planMaintenance({snapshot, config: both, input: {host: 'server3', mode: 'on', hours: 1}, overrides: []}),
     );
     expect(leave.steps.slice(0, 3).map(({title}) => title)).toEqual([
-      'let it take no new jobs',
-      'wait until its jobs have ended',
-      'stop slurmd and mask it',
+      'drain the node',
+      'wait for running jobs to finish',
+      'stop and mask slurmd',
     ]);
     expect(leave.stages[0]?.id).toBe('leave-node');
     const back = planOf(
       planMaintenance({snapshot, config: both, input: {host: 'server3', mode: 'off', hours: 1}, overrides: []}),
     );
     const slurm = back.steps.filter(({stage}) => stage === 'return-slurm').map(({title}) => title);
-    expect(slurm).toEqual(['unmask slurmctld and start it', 'unmask slurmd and start it', 'let it take jobs again']);
+    expect(slurm).toEqual(['unmask and start slurmctld', 'unmask and start slurmd', 'resume the node']);
   });
 
-  it('is as before for a controller that runs no jobs', () => {
+  it('adds no drain steps for a controller that runs no jobs', () => {
     const leave = planOf(
       planMaintenance({snapshot, config: both, input: {host: 'server2', mode: 'on', hours: 1}, overrides: []}),
     );
     expect(leave.steps.some(({stage}) => stage === 'leave-node')).toBe(false);
   });
 
-  it('stops slurmd there with everything else, after the controllers of Slurm', () => {
+  it('stops its slurmd in a full stop, after the Slurm controllers', () => {
     const stop = planOf(planStop({snapshot, config: both, input: {}, overrides: []}));
     const slurm = stop.steps
       .map(({on: host, title}) => `${host}: ${title}`)

@@ -1,4 +1,5 @@
-// What a machine gets: by what its package sources offer, else by what is known of its distribution's archive.
+// A host's packages are chosen from its package sources or, until those are read, from what is known about its
+// distribution.
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
@@ -20,13 +21,13 @@ describe('the packages of a distribution', () => {
     ['Debian 12', debian('12'), true, true],
     ['Ubuntu 22.04', ubuntu('22.04'), true, false],
     ['Ubuntu 24.04', ubuntu('24.04'), true, true],
-  ])('%s: those that its archive knows by name', (_, os, cli, plugin) => {
+  ])('%s: only packages that exist in its archive', (_, os, cli, plugin) => {
     const {packages} = rowOf({os});
     expect(packages.glusterfs.includes('glusterfs-cli')).toBe(cli);
     expect(packages.slurmController.includes('slurm-wlm-mysql-plugin')).toBe(plugin);
   });
 
-  it('are decided by the package sources once a machine has read them', () => {
+  it('follow the package sources once the host has read them', () => {
     const offered = {slurmctld: '22.05.8-4', 'slurm-wlm-mysql-plugin': '22.05.8-4', 'glusterfs-server': '9.2-1'};
     const {packages, versions} = rowOf({os: ubuntu('22.04'), offered});
     expect(packages.glusterfs).not.toContain('glusterfs-cli');
@@ -34,13 +35,13 @@ describe('the packages of a distribution', () => {
     expect(versions.slurm).toBe('22.05.8-4');
   });
 
-  it('stay named where they are installed, whatever the sources say later', () => {
+  it('keep the name under which they are installed, even if the sources change', () => {
     const packages = {'glusterfs-cli': '10.1-1', 'glusterfs-server': '10.1-1'};
     expect(rowOf({os: ubuntu('22.04'), packages, offered: {}}).packages.glusterfs).toContain('glusterfs-cli');
   });
 });
 
-describe('what versions can', () => {
+describe('the capabilities of versions', () => {
   it.each([
     ['Debian 11', debian('11'), {sentinelPassword: false, unifiedCgroups: false, vrrpVersion3: true}],
     ['Debian 12', debian('12'), {sentinelPassword: true, unifiedCgroups: true, vrrpVersion3: true}],
@@ -56,7 +57,7 @@ describe('what versions can', () => {
     expect(found).toEqual(expected);
   });
 
-  it('is asked of what is installed first, then of what would be', () => {
+  it('use the installed version first, and otherwise the available one', () => {
     const older = {packages: {'redis-server': '5:6.0.16-1'}, offered: {'redis-server': '5:7.0.15-1'}};
     expect(can(rowOf(older).versions, 'sentinelPassword')).toBe(false);
     expect(can(rowOf({...older, packages: {}}).versions, 'sentinelPassword')).toBe(true);
@@ -64,7 +65,7 @@ describe('what versions can', () => {
 });
 
 describe('a distribution that is too old', () => {
-  it('is refused by name, with what it has and what is the least', () => {
+  it('is refused, with the available and the required version', () => {
     const config = configOf();
     const old = seen(survey('10.0.0.101', {os: ubuntu('20.04')}));
     const snapshot = withReadings(bareSnapshot(config), 'survey', {server1: old});
@@ -72,7 +73,7 @@ describe('a distribution that is too old', () => {
     const lacks = result.kind === 'refusal' ? result.findings.filter(({code}) => code === 'DistributionLacks') : [];
     expect(lacks.map(({service}) => service).sort()).toEqual(['mariadb', 'redis', 'slurm']);
     expect(String(lacks.find(({service}) => service === 'redis')?.params['reason'])).toMatch(
-      /Redis 5\.0\.7.*6\.0 is the/,
+      /Redis 5\.0\.7.*6\.0 or later is required/,
     );
     expect(supportedTitles).toEqual([
       'Debian 11',

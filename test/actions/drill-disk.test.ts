@@ -1,10 +1,10 @@
-// What D16 leaves behind on the controller: the file gone, and a database node that left the others started anew.
+// The restore script of D16 removes the fill file, and restarts a database node that has left the cluster.
 
 import {execFileSync} from 'node:child_process';
 import {expect, it} from 'vitest';
 import {fillDisk} from '../../src/actions/drills/faults.ts';
 
-/** What was done to the unit, by the restore script in a shell that has only these words. */
+/** Runs the restore script with stubbed commands, and returns what it did to the unit. */
 function restored(active: boolean, ready: string): string {
   const fakes = [
     `systemctl() { [ "$1" != is-active ] || return ${active ? 0 : 3}; echo "$*"; }`,
@@ -15,15 +15,15 @@ function restored(active: boolean, ready: string): string {
   return execFileSync('sh', ['-c', `${fakes.join('\n')}\n${restore}`], {encoding: 'utf8'});
 }
 
-it('starts a server that has stopped for want of space', () => {
+it('starts a server that stopped because the disk was full', () => {
   expect(restored(false, '')).toBe('reset-failed mariadb\nstart mariadb\n');
 });
 
-it('starts a node anew that runs on apart from the others: as Inconsistent it would never come back', () => {
+it('restarts an Inconsistent node, which would never rejoin on its own', () => {
   expect(restored(true, 'OFF')).toBe('restart mariadb\n');
 });
 
-it('lets a node be that is ready, and one that says nothing', () => {
+it('does not touch a node that is ready or does not respond', () => {
   expect(restored(true, 'ON')).toBe('');
   expect(restored(true, '')).toBe('');
 });

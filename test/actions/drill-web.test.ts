@@ -1,4 +1,4 @@
-// What a drill promises of the web services: watched from both places through the address where they are, and said where they are not.
+// A drill watches the web services through the VIP from both observers, or reports why it cannot.
 
 import {describe, expect, it} from 'vitest';
 import {planDrill} from '../../src/actions/drill.ts';
@@ -48,18 +48,18 @@ function specOf(result: ReturnType<typeof plan>): DrillSpec {
 const webStreams = ({streams}: DrillSpec) => streams.filter(({service}) => service === 'web').map(({id}) => id);
 
 describe('with web services', () => {
-  it('watches them through the address from this machine and from a controller', () => {
+  it('watches them through the VIP from the console and from a controller', () => {
     expect(webStreams(specOf(plan()))).toEqual(['console web@vip', 'controller web@vip']);
     expect(planOf(plan()).notes).toEqual([]);
   });
 
-  it('expects of them the gap of the address that they are behind', () => {
+  it('predicts the same downtime for them as for the VIP', () => {
     const {predicted} = specOf(plan());
     expect(predicted.web).toBe(predicted.keepalived);
     expect(predicted.web).toBeGreaterThan(0);
   });
 
-  it('asks less than nginx lets one address ask', () => {
+  it('stays below the rate limit of nginx', () => {
     const rates = streamsOf(config, 'server1', 'server3', true).flatMap(({service, periodMs}) =>
       service === 'web' ? [1000 / periodMs] : [],
     );
@@ -67,21 +67,21 @@ describe('with web services', () => {
   });
 });
 
-describe('where they cannot be watched', () => {
+describe('if the web services cannot be watched', () => {
   const off = (services: Readonly<Record<string, boolean>>) => configOf(3, {lab: true}, [{}, services, services]);
 
   it.each([
-    ['not enabled on another controller', off({web: false}), true, /enables them on no other controller/],
-    ['nobody else could take the address', off({keepalived: false}), true, /no other controller can take/],
-    ['not set up', config, false, /phase 6 sets them up/],
+    ['not enabled on another controller', off({web: false}), true, /not enabled on any other controller/],
+    ['no other controller could take the VIP', off({keepalived: false}), true, /no other controller can take/],
+    ['not set up', config, false, /phase 6 deploys them/],
   ])('%s: no canary, and the plan says so', (_name, of, deployed, why) => {
     const result = plan(of, deployed);
     const spec = specOf(result);
     expect(webStreams(spec)).toEqual([]);
     expect(spec.unwatched?.web?.toString()).toMatch(why);
     expectWords(findingOf(result, 'DrillServiceUnwatched'), {
-      en: [/does not watch web/, why],
-      ko: [/web.*관찰하지 않습니다/, /보고서에 해당 수치가 없습니다/],
+      en: [/does not measure web/, why],
+      ko: [/web.*측정하지 않으므로/, /보고서에 해당 결과가 없습니다/],
     });
   });
 });

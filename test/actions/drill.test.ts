@@ -1,4 +1,4 @@
-// What a drill promises before anything is broken: its class, its target, a way back that is armed, canaries beside the target.
+// The plan of a drill: its class, its target, its restore script, and canaries that avoid the target.
 
 import {spawnSync} from 'node:child_process';
 import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -83,7 +83,7 @@ function specOf(result: PlanResult): DrillSpec {
 describe('classes', () => {
   const real = configOf(3, {lab: false});
 
-  it('lab-only drills are refused on anything else, and no override is offered', () => {
+  it('lab-only drills are refused outside a lab, and cannot be overridden', () => {
     const labOnly = drills.filter((drill) => drill.class === 'L');
     expect(labOnly.length).toBeGreaterThan(4);
     for (const {id} of labOnly) {
@@ -93,7 +93,7 @@ describe('classes', () => {
     }
   });
 
-  it('P and W want the target’s name, L the cluster’s', () => {
+  it('P and W are confirmed with the target’s name, L with the cluster’s', () => {
     for (const {id, class: kind} of drills) {
       const {danger, target} = planOf(plan(id));
       if (kind === 'L') expect([danger, target]).toEqual(['destructive', 'test']);
@@ -101,7 +101,7 @@ describe('classes', () => {
     }
   });
 
-  it('waits minutes before a drill where people work, and seconds in a lab', () => {
+  it('the preflight takes minutes in production, and seconds in a lab', () => {
     expect(specOf(plan('D11', {config: real})).waits.preflightMs).toBe(300_000);
     expect(specOf(plan('D11')).waits.preflightMs).toBeLessThan(5_000);
   });
@@ -121,7 +121,7 @@ describe('every drill of class P and W', () => {
 });
 
 describe('D02', () => {
-  /** What its fault does where redis-cli answers these lines: the exit code, and what redis-cli was told. */
+  /** Runs the fault with a redis-cli that prints these lines. Returns the exit code and the input of redis-cli. */
   const injected = (
     answers: readonly string[],
     password = 's3cret',
@@ -142,22 +142,22 @@ describe('D02', () => {
     }
   };
 
-  it('asks the sentinel that this program set up, with the password of its own file', () => {
+  it('authenticates to our sentinel with the password from its file', () => {
     expect(injected(['OK', 'OK'])).toEqual({code: 0, told: 'AUTH s3cret\nSENTINEL FAILOVER hpcha\n'});
   });
 
-  it('hands on letters beyond ASCII as Redis writes them, within the quotes in which redis-cli reads them', () => {
+  it('passes non-ASCII characters in the quoted form that Redis writes', () => {
     const written = String.raw`\xed\x95\x9c-1`;
     expect(injected(['OK', 'OK'], written).told).toBe(`AUTH "${written}"\nSENTINEL FAILOVER hpcha\n`);
   });
 
-  it('is not done where the sentinel accepts the password and refuses to fail over', () => {
+  it('fails if the sentinel accepts the password but refuses the failover', () => {
     expect(injected(['OK', 'NOGOODSLAVE No suitable replica to promote']).code).toBe(1);
   });
 });
 
 describe('D03', () => {
-  it('freezes all of keepalived before it kills it, so that its VRRP process cannot take the address off meanwhile', () => {
+  it('freezes keepalived before killing it, so that its VRRP process cannot remove the VIP', () => {
     const [injection] = specOf(plan('D03')).injections;
     const script = injection?.via === 'script' ? injection.script : '';
     const signals = script.split('\n').filter((line) => line.startsWith('systemctl kill'));
@@ -166,19 +166,19 @@ describe('D03', () => {
 });
 
 describe('targets', () => {
-  it('are the bearers of the role that the drill is about', () => {
+  it('are the controllers that have the drill’s role', () => {
     expect(specOf(plan('D03')).target).toBe('server1');
     expect(specOf(plan('D08')).target).toBe('server3');
     expect(specOf(plan('D06')).target).toBe('server2');
     expect(codesOf(plan('D08', {target: 'server1'}))).toEqual(['DrillWrongTarget@cluster']);
   });
 
-  it('are never the owner of the address where the drill is about a bystander', () => {
+  it('are never the VIP owner in a drill on a bystander', () => {
     expect(specOf(plan('D04')).target).toBe('server3');
     expect(codesOf(plan('D12', {target: 'server1'}))).toEqual(['DrillWrongTarget@cluster']);
   });
 
-  it('must be seen, all of them', () => {
+  it('require every controller to be reachable', () => {
     const dark = withReadings(snapshot, 'reach', {server2: lost('no route')});
     const answer = planDrill({snapshot: dark, config, input: {drill: 'D11'}, overrides: []});
     expect(codesOf(answer)).toEqual(['ControllerUnseen@server2']);
@@ -186,7 +186,7 @@ describe('targets', () => {
 });
 
 describe('a drill is refused', () => {
-  it('where there is none of that name', () => {
+  it('if its name is unknown', () => {
     const answer = plan('D99');
     expect(codesOf(answer)).toEqual(['DrillUnknown@cluster']);
     const finding = findingOf(answer, 'DrillUnknown');
@@ -194,7 +194,7 @@ describe('a drill is refused', () => {
     expectWords(finding, {en: [/no drill D99/, /drill list/], ko: [/D99.*없습니다/, /drill list/]});
   });
 
-  it('with fewer than three controllers: nobody would be left to decide', () => {
+  it('with fewer than three controllers, because no majority would remain', () => {
     const two = configOf(2, {lab: true});
     const answer = plan('D03', {config: two});
     expect(codesOf(answer)).toEqual(['DrillTooFew@cluster']);
@@ -217,37 +217,37 @@ describe('a drill is refused', () => {
     ['D08', 'Redis master', withReadings(snapshot, 'redis', everywhere(redis('master')))],
     ['D06', 'slurmctld', withReadings(snapshot, 'slurm', everywhere(silent))],
     ['D07', 'slurmdbd', withReadings(snapshot, 'slurm', everywhere(silent))],
-  ])('%s while the role %s is nobody’s, several’s or unseen', (drill, role, of) => {
+  ])('%s, unless exactly one controller is known to have the role %s', (drill, role, of) => {
     const answer = planDrill({snapshot: of, config, input: {drill}, overrides: []});
     expect(codesOf(answer)).toEqual(['DrillNoTarget@cluster']);
     const finding = findingOf(answer, 'DrillNoTarget');
     expect(finding).toMatchObject({level: 'critical', params: {drill, role}});
     expectWords(finding, {
-      en: [new RegExp(`${drill} .*"${role}", and none could be named`), /hpcha-tui status.*repair/],
+      en: [new RegExp(`${drill} .*"${role}", but none or several have it`), /hpcha-tui status and fix that first/],
       ko: [
-        new RegExp(`${drill}.*"${role.replace('master', '마스터')}".*찾을 수 없습니다`),
-        /hpcha-tui status.*고치십시오/,
+        new RegExp(`${drill}.*"${role.replace('master', '마스터')}".*정확히 한 대 필요하지만 없거나`),
+        /hpcha-tui status.*해결하십시오/,
       ],
     });
   });
 });
 
-it('no canary goes through the target, and the second vantage is another controller', () => {
+it('no canary goes through the target, and the observer is another controller', () => {
   for (const {id} of drills) {
     const {streams, target, vantage} = specOf(plan(id));
     expect(vantage).not.toBe(target);
     expect(streams.filter(({way}) => 'host' in way && way.host === target)).toEqual([]);
-    // An open file would keep the volume of a full stop from being unmounted.
+    // An open file would prevent a full stop from unmounting the volume.
     expect(new Set(streams.map(({service}) => service)).size).toBe(id === 'D19' ? 3 : 5);
   }
 });
 
 describe('predictions', () => {
-  it('of the address follow the advert interval and the best remaining priority', () => {
+  it('for the VIP follow the advert interval and the highest remaining priority', () => {
     expect(vipFailoverMs(config, 'server1')).toBe(Math.round(600 + ((256 - 90) / 256) * 200));
   });
 
-  it('of a lost controller count only the roles that it has', () => {
+  it('for a failed controller count only the roles that it has', () => {
     expect(specOf(plan('D14', {target: 'server3'})).predicted).toEqual({
       ...{keepalived: 0, mariadb: 2_500, glusterfs: 4_000, redis: 3_000, slurm: 4_000},
     });

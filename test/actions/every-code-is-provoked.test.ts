@@ -1,4 +1,4 @@
-// Every code that an action can say is named by a test that provokes it, so that none is forgotten, and has words.
+// Every finding code of an action is named by a test that provokes it, and has a text in both languages.
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
@@ -7,7 +7,7 @@ import {catalogue} from '../../src/text/findings.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 
-/** These look at the catalogue and provoke nothing. */
+/** These tests only read the catalogue, and provoke nothing. */
 const lookers = ['every-code-is-provoked.test.ts', 'overrides-are-told.test.ts', 'messages.test.ts'];
 
 function texts(directory: string): readonly string[] {
@@ -18,7 +18,9 @@ function texts(directory: string): readonly string[] {
 
 const source = texts('src/actions').join('\n');
 
-/** Words of the catalogue that stand as literals, and whatever stands as a code, with a sentence or without one. */
+/**
+ * Finds string literals that are in the catalogue, and every value of a `code` property, whether it has a text or not.
+ */
 const literals = [...source.matchAll(/'([A-Z][A-Za-z0-9]+)'/g)].map(([, word = '']) => word);
 const given = [...source.matchAll(/\bcode: (?:[^'\n,]*\? )?'([A-Z]\w+)'(?: : '([A-Z]\w+)')?/g)].flatMap(
   ([, one, other]) => [one, other].filter((code) => code !== undefined),
@@ -34,7 +36,7 @@ describe('codes of the whole catalogue', () => {
 });
 
 describe('codes of actions', () => {
-  it('are found, in whichever way they are written', () => {
+  it('are found in the source, however they are written', () => {
     expect(codes.length).toBeGreaterThan(140);
     expect(codes).toEqual(
       expect.arrayContaining([
@@ -52,7 +54,7 @@ describe('codes of actions', () => {
     expect(named.has(code)).toBe(true);
   });
 
-  it.each(codes)('%s says something in English and Korean', (code) => {
+  it.each(codes)('%s has a text in English and Korean', (code) => {
     expect(catalogue[code]?.en ?? '').not.toBe('');
     expect(catalogue[code]?.ko ?? '').toMatch(/[가-힣]/);
   });

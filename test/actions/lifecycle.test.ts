@@ -1,4 +1,4 @@
-// Plans that change the machines, the release or everything: their order, and what stands against them.
+// The order and the refusals of `node`, `upgrade` and `restore` from a snapshot.
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
@@ -17,12 +17,12 @@ const codes = (...asked: Parameters<typeof ask>) => saidBy(ask(...asked)).map(({
 describe('node', () => {
   const swap = {comes: 'server4', goes: 'server3'};
 
-  it('lets the owner of the address know a new controller before that one starts', () => {
+  it('adds a new controller to the peers of the VIP owner before starting its keepalived', () => {
     const ids = planOf(ask('node', {comes: 'server4'}, servingCluster(), configWith(4))).stages.map(({id}) => id);
     expect(ids.filter((id) => /vip-(peers|others)/.test(id))).toEqual(['vip-peers', 'vip-others']);
   });
 
-  it('moves the brick of a dead one, and asks it for nothing', () => {
+  it('replaces the brick of a dead controller, and runs no step on that controller', () => {
     const {steps, without, notes} = planOf(ask('node', swap, withThirdDead(), configWith(4)));
     expect(steps.map(({title}) => title).map(String)).toContain(
       'gluster replace-brick server3:/brick server4:/brick commit force',
@@ -34,7 +34,7 @@ describe('node', () => {
     ]);
   });
 
-  it('resets a sentinel by who is down, wherever in its list that one stands', () => {
+  it('resets a sentinel if any entry of its list is down', () => {
     const {steps} = planOf(ask('node', swap, withThirdDead(), configWith(4)));
     const operation = steps.find(({stage}) => stage === 'members-redis')?.operation;
     const isDone = new RegExp(operation?.kind === 'redis' ? operation.look.matches : '', 'm');
@@ -42,7 +42,7 @@ describe('node', () => {
     expect(lists.map((list) => isDone.test(list))).toEqual([true, false, false]);
   });
 
-  it('refuses what would cost data or the quorum', () => {
+  it('refuses changes that would lose data or the quorum', () => {
     expect(codes('node', swap, withThirdDead(true), configWith(4))).toEqual(['MembersStillAlive']);
     expect(codes('node', swap, withVolume(withThirdDead(), {bricks: [{}, {online: false}]}), configWith(4))).toEqual([
       'MembersVolumeUnfit',
@@ -61,7 +61,7 @@ describe('upgrade', () => {
     ['22.05.8', '23.11'],
     ['23.02.1', '24.11'],
     ['24.11.5', '26.05'],
-  ])('knows that Slurm %s leads to %s at most', (from, to) => {
+  ])('allows an upgrade from Slurm %s to at most %s', (from, to) => {
     expect(slurmSuccessors(from).at(-1)).toBe(to);
   });
 
@@ -72,7 +72,7 @@ describe('upgrade', () => {
     expect(codes('upgrade', {to: '12'}, servingCluster())).toEqual(['UpgradeThere']);
   });
 
-  it('fetches and copies before it stops, and holds before it installs', () => {
+  it('downloads and backs up before it stops, and blocks the services before it installs', () => {
     const {stages, notes} = planOf(ask('upgrade', {to: '13', emptyQueue: true}, servingCluster()));
     expect(stages.map(({id}) => id).join()).toMatch(
       /^upgrade-fetch,.*backup-take.*stop-mariadb.*upgrade-hold,upgrade-packages$/,
@@ -80,12 +80,12 @@ describe('upgrade', () => {
     expect(notes.map(({code}) => code)).toEqual(['UpgradeForgets']);
   });
 
-  it('says that it has not been proven on Ubuntu', () => {
+  it('warns that it is untested on Ubuntu', () => {
     const jammy = servingCluster({os: {id: 'ubuntu', version: '22.04', codename: 'jammy'}});
     expect(codes('upgrade', {to: 'noble', emptyQueue: true}, jammy)).toContain('NotTriedYet');
   });
 
-  it('keeps setup away from machines that are half upgraded', () => {
+  it('makes setup refuse while the upgrade is unfinished', () => {
     const half = servingCluster({underWay: ['held', 'upgrade+to_trixie+empty-queue']});
     expect(saidBy(ask('phases', {from: 0, to: 7}, half))).toMatchObject([
       {code: 'WorkUnfinished', params: {command: 'upgrade --to trixie --empty-queue'}},
@@ -96,19 +96,19 @@ describe('upgrade', () => {
 describe('restore from a snapshot', () => {
   const config = configWith(3, {backup: {repository: '/srv/r', password: 'in the safe'}});
 
-  it('needs a repository, and bare machines for everything', () => {
+  it('needs a repository, and with --all also hosts without a cluster', () => {
     expect(codes('restore', {service: 'redis'}, servingCluster())).toEqual(['BackupNoRepository']);
     expect(codes('restore-cluster', {}, servingCluster(), config)).toEqual(['RestoreNotBare']);
   });
 
-  it('makes no new secret before the old ones are back', () => {
+  it('generates no secret before the old ones are restored', () => {
     expect(JSON.stringify(planOf(ask('restore-cluster', {}, bareSnapshot(config), config)).steps)).not.toContain(
       'generated.',
     );
   });
 
   it.each(['/etc/passwd', '/mnt/glusterfs/../x', '/mnt/glusterfs', '/mnt/glusterfs/slurm'])(
-    'takes no --path %s',
+    'rejects --path %s',
     (path) => {
       expect(() => ask('restore', {path}, servingCluster(), config)).toThrow('--path');
     },

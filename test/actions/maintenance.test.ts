@@ -1,4 +1,4 @@
-// Taking a controller out beside others that are out or broken, and bringing it back, also while another one is dead.
+// Maintenance of a controller while other controllers are in maintenance, broken or dead.
 
 import {describe, expect, it} from 'vitest';
 import {drainEffects} from '../../src/actions/drain-effects.ts';
@@ -15,12 +15,12 @@ import {expectWords, findingOf} from './support/words.ts';
 const maintain = (snapshot: Snapshot, host: string, mode: 'on' | 'off' = 'on', of = config) =>
   planMaintenance({snapshot, config: of, input: {host, mode, hours: 2}, overrides: []});
 
-/** Its server is down, its sentinel answers; and both are down, as in maintenance. */
+/** Two states of Redis: the server is down and the sentinel responds; or both are down, as in maintenance. */
 const silentServer: RedisFacts = {...redis(replica), instances: [instance(null)]};
 const down = redisOf(null, null);
 
-describe('taking a controller out beside another one that is out or broken', () => {
-  it.each(['server1', 'server2'])('is refused on %s where Redis would have too few replicas to take writes', (host) => {
+describe('maintenance on, while another controller is in maintenance or broken', () => {
+  it.each(['server1', 'server2'])('is refused on %s if Redis would have too few replicas to accept writes', (host) => {
     const snapshot = withReadings(healthy(), 'redis', {server3: seen(silentServer)});
     const result = maintain(snapshot, host);
     expect(codesOf(result)).toEqual([`PartRedisWrites@${host}`]);
@@ -29,12 +29,12 @@ describe('taking a controller out beside another one that is out or broken', () 
     expect(levels).toContain('critical PartRedisWrites');
   });
 
-  it('lets the controller go whose Redis is dead: as many replicas are left as before', () => {
+  it('is allowed for the controller whose Redis is dead, because no replica is lost', () => {
     const snapshot = withReadings(healthy(), 'redis', {server2: seen(silentServer), server3: seen(silentServer)});
     expect(planOf(maintain(snapshot, 'server3')).target).toBe('server3');
   });
 
-  it('asks only those who run, and counts as many as there are, beside another controller that is out already', () => {
+  it('checks and counts only the running members', () => {
     const members = Object.fromEntries(
       ['server1', 'server2', 'server3', 'server4'].map((host) => [host, seen(running({wsrep_cluster_size: '4'}))]),
     );
@@ -50,8 +50,8 @@ describe('taking a controller out beside another one that is out or broken', () 
   });
 });
 
-describe('bringing a controller back', () => {
-  it('comes back in the reverse order, the address last; nobody waits for the heal', () => {
+describe('maintenance off', () => {
+  it('starts the services in reverse order and the VIP last, and no service waits for the heal', () => {
     const plan = planOf(maintain(healthy(), 'server2', 'off'));
     expect(plan.stages.map(({id}) => id)).toEqual([
       'return-gluster',
@@ -63,13 +63,13 @@ describe('bringing a controller back', () => {
       'return-heal',
     ]);
     expect(plan.steps.filter(({stage}) => stage === 'return-heal').map(({title}) => title)).toEqual([
-      'wait until everything is healed',
+      'wait for self-heal to finish',
     ]);
     expect(plan.notes).toEqual([]);
   });
 
-  describe('while another one is dead', () => {
-    /** server3 is out, and server1, which had the master, has lost its power. */
+  describe('while another controller is dead', () => {
+    /** server3 is in maintenance, and server1, which had the master, has lost power. */
     const half = (database: GaleraFacts): Snapshot => {
       let snapshot = withReadings(healthy(), 'reach', {server1: lost('no route')});
       for (const probe of ['keepalived', 'slurm', 'glusterfs'] as const)
@@ -87,7 +87,7 @@ describe('bringing a controller back', () => {
     const titles = (plan: Plan, stage: string) =>
       plan.steps.filter((each) => each.stage === stage).map(({title}) => title);
 
-    it('asks the dead one nothing, and lets no service wait for another', () => {
+    it('does not contact the dead controller, and no service waits for another', () => {
       const plan = planOf(maintain(half(alone), 'server3', 'off'));
       const asked = plan.steps.flatMap(({on, before, after}) => [...before, ...after].map((each) => each.on ?? on));
       expect(new Set(asked)).toEqual(new Set(['server2', 'server3']));
@@ -96,14 +96,14 @@ describe('bringing a controller back', () => {
       expect(new Set(plan.stages.map(({group}) => group)).size).toBe(plan.stages.length);
     });
 
-    it('does not wait for a heal that cannot end, and says so', () => {
+    it('skips a heal that cannot finish, and reports that', () => {
       const result = maintain(half(alone), 'server3', 'off');
       expect(planOf(result).stages.map(({id}) => id)).not.toContain('return-heal');
       const finding = findingOf(result, 'ReturnHealUnseen');
       expect(finding).toMatchObject({where: 'server3', params: {away: 'server1'}});
     });
 
-    it('does not wait for it either where the volume cannot be asked, because too few controllers are left', () => {
+    it('skips the heal if too few controllers are left to query the volume', () => {
       const snapshot = half(alone);
       const unseen: Snapshot = {...snapshot, shared: {...snapshot.shared, glusterVolume: lost('no quorum')}};
       const result = maintain(unseen, 'server3', 'off');
@@ -111,16 +111,16 @@ describe('bringing a controller back', () => {
       expect(findingOf(result, 'ReturnHealUnseen').params).toEqual({away: 'server1'});
     });
 
-    it('starts the sentinel whose vote is lacking, once its old data cannot be promoted', () => {
+    it('starts the sentinel whose vote is needed, after preventing the promotion of its stale data', () => {
       const plan = planOf(maintain(half(alone), 'server3', 'off'));
       expect(titles(plan, 'return-redis')).toEqual([
-        'unmask redis-server and start it',
-        'keep it from being promoted with old data',
-        'unmask redis-sentinel and start it',
-        'see Redis in step again',
-        'be a replica like the others again',
+        'unmask and start redis-server',
+        'prevent promotion while its data is stale',
+        'unmask and start redis-sentinel',
+        'wait until Redis is in sync',
+        'reset replica-priority',
       ]);
-      const kept = plan.steps.find(({title}) => String(title) === 'keep it from being promoted with old data');
+      const kept = plan.steps.find(({title}) => String(title) === 'prevent promotion while its data is stale');
       expect(kept?.after).toEqual([
         {
           ...{name: 'sentinel-sees-priority', on: 'server2'},
@@ -129,12 +129,12 @@ describe('bringing a controller back', () => {
       ]);
     });
 
-    it('leaves the database stopped where there is nothing to join, and names what starts it', () => {
+    it('leaves MariaDB stopped if there is no Primary component, and names the command that starts it', () => {
       const result = maintain(half(running({wsrep_cluster_status: 'non-Primary'})), 'server3', 'off');
       expect(titles(planOf(result), 'return-mariadb')).toEqual(['unmask mariadb']);
       expectWords(findingOf(result, 'ReturnNoPrimary'), {
-        en: [/MariaDB on server3 stays stopped/, /bootstrap-galera/],
-        ko: [/server3의 MariaDB는 멈춘 채로/, /bootstrap-galera/],
+        en: [/MariaDB on server3 has nothing to join and stays stopped/, /bootstrap-galera/],
+        ko: [/server3의 MariaDB는 중지된 채로/, /bootstrap-galera/],
       });
     });
   });

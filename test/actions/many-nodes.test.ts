@@ -1,4 +1,4 @@
-// Sites with many compute nodes: ranges of names and addresses, and plans that say once what all get.
+// Sites with many compute nodes: ranges of names and addresses, and packed plans.
 
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
@@ -28,7 +28,7 @@ const read = (written: string) => reviewConfig('', written, {}).config ?? expect
 const numbers = fc.uniqueArray(fc.integer({min: 1, max: 40}), {maxLength: 35});
 const seeded = {seed: 24, numRuns: 40};
 
-it('sends a plan with each file once, and reads the same plan back', () => {
+it('packs each file once, and unpacks to the same plan', () => {
   const config = read(text);
   const plan = planOf(planSetup({config, snapshot: bareSnapshot(config), input: allPhases, overrides: []}));
   const sent = JSON.stringify(packPlan(plan));
@@ -37,7 +37,7 @@ it('sends a plan with each file once, and reads the same plan back', () => {
   expect(planHash(unpackPlan(JSON.parse(sent)))).toBe(planHash(plan));
 });
 
-it('opens a plan of format 2 in a journal', () => {
+it('opens a packed plan of format 2 in a run log', () => {
   const line =
     '{"type":"run-started","seq":0,"at":1,"plan":{"steps":[],"packed":{"format":2,"models":[{"id":"s/a/t","on":"a"}],"hosts":["a","b"],"order":[[0,0],[0,1]]}}}';
   expect(eventOf(line, 1, undefined)).toMatchObject({
@@ -50,7 +50,7 @@ it('opens a plan of format 2 in a journal', () => {
   });
 });
 
-it('takes any machines out of the text, and leaves all others as they were', () => {
+it('removes any set of hosts from the configuration text, and leaves the others unchanged', () => {
   fc.assert(
     fc.property(numbers, (some) => {
       const gone = ['server1', ...some.map((n) => `n${String(n).padStart(3, '0')}`)];
@@ -60,7 +60,7 @@ it('takes any machines out of the text, and leaves all others as they were', () 
   );
 });
 
-it('folds names and addresses into exactly the same ones', () => {
+it('folds host names and addresses without losing or adding any', () => {
   fc.assert(
     fc.property(numbers, (some) => {
       const sorted = some.toSorted((a, b) => a - b);
@@ -78,7 +78,7 @@ it('folds names and addresses into exactly the same ones', () => {
   );
 });
 
-it('counts GPUs whatever sinfo writes beside them', () => {
+it('counts GPUs whatever suffix sinfo prints', () => {
   fc.assert(
     fc.property(numbers, fc.constantFrom('', '(S:0-1)', '(IDX:0,2)'), (counts, note) => {
       expect(parseGpus(counts.map((count) => `gpu:a100:${count}${note},nic:1`).join())).toEqual(
@@ -89,7 +89,7 @@ it('counts GPUs whatever sinfo writes beside them', () => {
   );
 });
 
-it('tells the web services of ten thousand nodes in a small file', () => {
+it('describes 10,000 nodes to the web services in a small file', () => {
   const config = read(text.replace('001-200', '001-9999'));
   const told = publicConfigText(config);
   expect(told.length).toBeLessThan(20_000);

@@ -1,10 +1,10 @@
-// A refusal that may be overridden says how, in both languages.
+// A refusal that can be overridden explains how, in both languages.
 
 import {describe, expect, it} from 'vitest';
 import {catalogue} from '../../src/text/findings.ts';
 
 describe('refusals of actions', () => {
-  it('that may be overridden say how', () => {
+  it('explain --override if they can be overridden', () => {
     for (const code of [
       'GaleraUnseen',
       'GaleraBelowMajority',

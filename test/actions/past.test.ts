@@ -1,4 +1,5 @@
-// What earlier operations say against the next one: too soon, or a bad end that nobody has looked at; and what an override costs.
+// Earlier runs block the next one during a cooldown or after an unacknowledged failure. An override needs the
+// destructive confirmation.
 
 import {describe, expect, it} from 'vitest';
 import {planAcknowledge} from '../../src/actions/acknowledge.ts';
@@ -34,17 +35,17 @@ function codes(action: string, past: readonly PastOperation[], input: ActionInpu
   return pastObjections({action, input, config: of, past, now}).map(({code}) => code);
 }
 
-describe('a bad end', () => {
+describe('an unsuccessful run', () => {
   const failed = op({result: 'failed', stop: 'no answer'});
 
   it.each(['failed', 'unknown', 'cancelled'])(
-    'that is %s keeps its class closed until somebody has looked',
+    'that ended as %s blocks its class until it is acknowledged',
     (result) => {
       expect(codes('switch-redis', [op({result})])).toEqual(['OperationUnresolved']);
     },
   );
 
-  it('names the run, who it was, how it ended and why', () => {
+  it('is reported with its ID, operator, result and reason', () => {
     const [finding] = pastObjections({action: 'switch-redis', input: {}, config, past: [failed], now});
     expect(finding).toMatchObject({
       overridable: true,
@@ -52,7 +53,7 @@ describe('a bad end', () => {
     });
   });
 
-  it('is settled by an acknowledgement, by an undo, or by a later good end of its class', () => {
+  it('is resolved by an acknowledgement, an undo, or a later successful run of its class', () => {
     const word = op({runId: 'bbbb01', action: 'acknowledge', at: now - 1000, touched: false, settles: 'aaaa01'});
     expect(codes('switch-redis', [failed, word])).toEqual([]);
     expect(codes('switch-redis', [failed, {...word, action: 'undo'}])).toEqual([]);
@@ -61,13 +62,13 @@ describe('a bad end', () => {
     expect(codes('failover-vip', [op({...failed, action: 'failover-vip'}), {...repaired, at: now - 1}])).toEqual([]);
   });
 
-  it('is not settled by an acknowledgement of another run, or by one that failed itself', () => {
+  it('is not resolved by an acknowledgement of another run, or by one that failed', () => {
     const word = op({runId: 'bbbb01', action: 'acknowledge', touched: false, settles: 'ffff01'});
     expect(codes('switch-redis', [failed, word])).toEqual(['OperationUnresolved']);
     expect(codes('switch-redis', [failed, {...word, settles: 'aaaa01', result: 'failed'}])).toHaveLength(1);
   });
 
-  it('keeps nothing else closed: no other class, no way back', () => {
+  it('blocks neither other classes nor rollbacks', () => {
     for (const action of ['failover-vip', 'phases', 'stop', 'undo', 'acknowledge'])
       expect(codes(action, [failed])).toEqual([]);
     const moved = op({action: 'failover-vip', result: 'failed'});
@@ -78,12 +79,12 @@ describe('a bad end', () => {
     expect(codes('maintenance', [left], {mode: 'on'})).toEqual(['OperationUnresolved']);
   });
 
-  it('of a run that did nothing, or only collected evidence, keeps nobody waiting', () => {
+  it('blocks nothing if it changed nothing or only collected evidence', () => {
     expect(codes('switch-redis', [op({...failed, touched: false})])).toEqual([]);
     expect(codes('bootstrap-galera', [op({action: 'bootstrap-galera', result: 'failed', safe: true})])).toEqual([]);
   });
 
-  it('of a drill stands against the next drill, but not in a lab, where things are broken on purpose', () => {
+  it('of a drill blocks the next drill, except in a lab', () => {
     const drill = op({action: 'drill', result: 'failed'});
     expect(codes('drill', [drill])).toEqual(['OperationUnresolved']);
     expect(codes('drill', [drill], {}, lab)).toEqual([]);
@@ -93,7 +94,7 @@ describe('a bad end', () => {
 describe('the cooldown', () => {
   const ago = (action: string, seconds: number): PastOperation => op({action, at: now - seconds * 1000});
 
-  it('does not keep bootstrap-galera from following its own run that stopped the servers', () => {
+  it('does not block bootstrap-galera after its own run that stopped the servers', () => {
     expect(codes('bootstrap-galera', [ago('bootstrap-galera', 1)])).toEqual([]);
   });
 
@@ -109,11 +110,11 @@ describe('the cooldown', () => {
     }
   });
 
-  it('lets a bootstrap follow the resolution of a split brain, which ends with it', () => {
+  it('allows bootstrap-galera after resolve-split-brain', () => {
     expect(codes('bootstrap-galera', [ago('resolve-split-brain', 5)])).toEqual([]);
   });
 
-  it('is scaled down in a lab, and a clock ahead of ours makes it no longer', () => {
+  it('is shorter in a lab, and is not extended by a clock that is ahead of ours', () => {
     expect(codes('bootstrap-galera', [ago('bootstrap-galera', 4)], {}, lab)).toEqual([]);
     const [finding] = pastObjections({
       action: 'restart-galera',
@@ -145,24 +146,24 @@ describe('before every action', () => {
     )({snapshot: {...bareSnapshot(config), at: now}, config, input: {}, overrides, past});
   const bad = op({result: 'failed'});
 
-  it('the past is named beside everything else that stands against it', () => {
+  it('blockers from earlier runs are listed with the action’s own', () => {
     const own = {code: 'RedisMastersApart', level: 'critical', where: 'cluster', params: {}} as const;
     const result = asked([], [bad], {kind: 'refusal', findings: [own]});
     expect(codesOf(result)).toEqual(['RedisMastersApart@cluster', 'OperationUnresolved@cluster']);
   });
 
-  it('an override is repeated as a warning and demands the destructive confirmation', () => {
+  it('an override becomes a warning and requires the destructive confirmation', () => {
     expect(codesOf(asked([], [bad], {kind: 'plan', plan}))).toEqual(['OperationUnresolved@cluster']);
     const forced = planOf(asked(['OperationUnresolved'], [bad], {kind: 'plan', plan}));
     expect(forced).toMatchObject({danger: 'destructive', target: 'test'});
     expect(forced.notes.map(({code, level}) => `${level} ${code}`)).toEqual(['warning OperationUnresolved']);
   });
 
-  it('an override that was not needed costs nothing', () => {
+  it('an unnecessary override does not change the confirmation', () => {
     expect(planOf(asked(['OperationUnresolved'], [], {kind: 'plan', plan})).danger).toBe('disruptive');
   });
 
-  it('an override of the action’s own demands it too', () => {
+  it('an override of the action’s own blocker also requires the destructive confirmation', () => {
     const two = configOf(2);
     const synced = Object.fromEntries(
       ['server1', 'server2'].map((host) => [host, seen(running({wsrep_cluster_size: '2'}))]),
@@ -182,13 +183,13 @@ describe('acknowledge', () => {
     planAcknowledge({snapshot: bareSnapshot(config), config, input: {run}, overrides: [], past});
   const bad = op({result: 'unknown'});
 
-  it('is a line in the journal with who and why, and changes nothing', () => {
+  it('has no steps, and only records the acknowledged run', () => {
     const plan = planOf(ask('aaaa', [bad]));
     expect(plan).toMatchObject({danger: 'disruptive', target: 'switch-redis', steps: []});
     expect(plan.decidedBy).toEqual({acknowledges: 'aaaa01'});
   });
 
-  it('names what waits to be looked at where the run is not known', () => {
+  it('lists the unacknowledged runs if the given one is unknown', () => {
     const result = ask('ffff', [bad]);
     expect(result.kind === 'refusal' && result.findings[0]).toMatchObject({
       code: 'AcknowledgeUnknown',
@@ -197,14 +198,14 @@ describe('acknowledge', () => {
     expect(codesOf(ask('', [bad]))).toEqual(['AcknowledgeUnknown@cluster']);
   });
 
-  it('finds nothing to say about a good end, or twice', () => {
+  it('is refused for a run that succeeded or is already acknowledged', () => {
     expect(codesOf(ask('aaaa01', [op()]))).toEqual(['AcknowledgeNothing@cluster']);
     const word = op({runId: 'bbbb01', action: 'acknowledge', settles: 'aaaa01'});
     expect(codesOf(ask('aaaa01', [bad, word]))).toEqual(['AcknowledgeNothing@cluster']);
   });
 });
 
-describe('what an audit line tells of an operation', () => {
+describe('an audit entry', () => {
   const line = {
     ...{schema: 1 as const, at: '2026-01-01T00:00:00.000Z', opId: 'a1', epoch: 1, cluster: 'test', operator: 'bob'},
     ...{reason: null, action: 'undo', title: 't', danger: 'safe', targets: [], planHash: 'h', decidedBy: {run: 'b2'}},
@@ -212,7 +213,7 @@ describe('what an audit line tells of an operation', () => {
     ...{prev: 'p', hash: 'h'},
   };
 
-  it('is whether it touched anything, whether it was safe, and which run it settles', () => {
+  it('shows whether the run changed anything, whether it was safe, and which run it resolves', () => {
     expect(asPast(line)).toMatchObject({runId: 'a1', touched: false, safe: true, settles: 'b2'});
     expect(asPast({...line, counts: {failed: 1}, danger: 'unknown'})).toMatchObject({touched: true, safe: false});
     expect(asPast({...line, action: 'acknowledge', decidedBy: {acknowledges: 'c3'}}).settles).toBe('c3');

@@ -1,4 +1,4 @@
-// How long a drill is predicted to take, by what the running members say of themselves.
+// The predicted downtime of a drill follows the settings that the running members report.
 
 import {expect, it} from 'vitest';
 import {galeraViewChangeMs, predictControllerFailure} from '../../src/actions/drills/predictions.ts';
@@ -11,13 +11,13 @@ it.each([
   ['evs.send_window = 4; evs.suspect_timeout = PT10S', 11_000],
   ['evs.suspect_timeout = PT1M30S', 91_000],
   ['evs.version = 1', 2_500],
-])('Galera that says "%s" notices a loss within %i ms', (text, ms) => {
+])('Galera with the options "%s" detects a failure within %i ms', (text, ms) => {
   const variables = {wsrep_provider_options: text};
   const told = members({server1: {variables}, server2: {variables}, server3: {variables}});
   expect(galeraViewChangeMs(told)).toBe(ms);
 });
 
-it('each controller of a Redis cluster with a master is a loss of Redis, one with replicas only is not', async () => {
+it('in a Redis cluster, only the failure of a controller with a master interrupts Redis', async () => {
   const {snapshot, config} = await recordedCluster({mode: 'cluster', redis: 'cluster-colocated'});
   const predicted = config.nodes.controllers.map(
     ({hostname}) => predictControllerFailure(config, snapshot, rolesOf(snapshot, config), hostname).redis,

@@ -1,4 +1,4 @@
-// Templates: plain text stays text, secrets stay references, and nothing is ever filled with `undefined`.
+// Templates keep secrets as references, and never write `undefined`.
 
 import {describe, expect, it} from 'vitest';
 import {render, renderPlain, text} from '../../src/actions/render.ts';
@@ -11,7 +11,7 @@ describe('render', () => {
     expect(lines).toContain('GALERA_GROUP="c"');
   });
 
-  it('turns every secret in the data into a hole that shows as bullets', () => {
+  it('keeps every secret as a reference that is shown as bullets', () => {
     const rendered = render('mariadb/garb', {
       nodes: {secret: 'redis.password'},
       cluster: 'c',
@@ -37,17 +37,17 @@ describe('render', () => {
     expect(() => render('mariadb/garb', {nodes: 'a', cluster: 'c'})).toThrow(/given undefined/);
   });
 
-  it('refuses a secret where plain text is wanted', () => {
+  it('rejects a secret in a plain-text template', () => {
     expect(() => renderPlain('mariadb/garb', {nodes: 'a', cluster: 'c', options: {secret: 's'}})).toThrow(
       /holds the secret s/,
     );
   });
 
-  it('names a template that there is none of', () => {
+  it('names the template if it does not exist', () => {
     expect(() => render('mariadb/none', {})).toThrow(/mariadb\/none/);
   });
 
-  it('joins parts and references by a tag', () => {
+  it('builds content from a tagged template with references', () => {
     expect(text`ALTER USER x USING '${{secret: 'p', form: 'mysql-native'}}'`).toEqual([
       "ALTER USER x USING '",
       {secret: 'p', form: 'mysql-native'},

@@ -1,4 +1,5 @@
-// What `reset-web-password` promises: the password by stdin and only by reference, asked where the services were seen, proven afterwards.
+// `reset-web-password` passes the password by reference and through stdin, runs on a controller with the web services,
+// and verifies the result.
 
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
@@ -39,15 +40,15 @@ describe('reset-web-password', () => {
     });
   });
 
-  it('asks a controller whose own database was seen, where there is one', () => {
+  it('prefers a controller with a reachable database node', () => {
     expect(planOf(plan(['server1', 'server3'], ['server3'])).steps[0]?.on).toBe('server3');
     expect(planOf(plan(['server1', 'server3'])).steps[0]?.on).toBe('server1');
   });
 
-  it('is refused where the services were seen nowhere, and says how to get them', () => {
+  it('is refused if no controller has the web services, and says how to deploy them', () => {
     expect(codesOf(plan([]))).toEqual(['WebPasswordNowhere@cluster']);
     expectWords(findingOf(plan([]), 'WebPasswordNowhere'), {
-      en: [/could give kim a new password/, /start --phase 6/],
+      en: [/the password of kim cannot be reset/, /start --phase 6/],
       ko: [/kim의 비밀번호를 다시 발급할 수 없습니다/, /start --phase 6/],
     });
     const dark = withReadings(bareSnapshot(config), 'web', {server1: lost('no route')});
@@ -55,14 +56,14 @@ describe('reset-web-password', () => {
     expect(codesOf(result)).toEqual(['WebPasswordNowhere@cluster']);
   });
 
-  it('takes names as Auth does, and nothing that could be a flag', () => {
+  it('accepts the user names that Auth accepts, and none that looks like a flag', () => {
     const {plan: ask} = plannerOf('reset-web-password');
     const given = (user: string) => () => ask({snapshot: bareSnapshot(config), config, input: {user}, overrides: []});
     for (const wrong of ['--json', '-x', 'a b', "x'; --", '']) expect(given(wrong)).toThrow(/--user/);
     expect(given('Kim')).not.toThrow();
   });
 
-  it('cannot be run from a page: the password would be in an answer', () => {
-    expect(whyNotFromWeb(planOf(plan(['server2'])), new Set())).toMatch(/shown at a terminal alone/);
+  it('cannot be run from the portal, because the password would be in a response', () => {
+    expect(String(whyNotFromWeb(planOf(plan(['server2'])), new Set()))).toMatch(/shown only in a terminal/);
   });
 });

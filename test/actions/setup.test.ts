@@ -1,4 +1,4 @@
-// The plan of a setup: computable from bare machines, data through and through, and refused whole when anything stands against it.
+// The plan of `setup` can be computed for new hosts, is pure data, and is refused as a whole if anything blocks it.
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
@@ -35,7 +35,7 @@ describe('a setup without some phases', () => {
     return [...new Set(stages.map(({phase}) => phase))];
   };
 
-  it('leaves out exactly those, and is another plan than the whole', () => {
+  it('omits exactly those, and has another hash than the full plan', () => {
     expect(phasesOf({from: 0, to: 5, skip: [1, 3]})).toEqual([0, 2, 4, 5]);
     const whole = planOf(plan(bare, config, 0, 5));
     const none = planOf(planPhases({snapshot: bare, config, input: {from: 0, to: 5, skip: []}, overrides: []}));
@@ -45,15 +45,15 @@ describe('a setup without some phases', () => {
   });
 });
 
-describe('a setup from bare machines', () => {
+describe('a setup of new hosts', () => {
   const whole = planOf(plan(bare, config));
 
-  it('is planned without having touched anything', () => {
+  it('is planned from the snapshot alone', () => {
     expect(whole.steps.length).toBeGreaterThan(100);
     expect(whole.action).toBe('setup');
   });
 
-  it('installs packages once a host, everything together', () => {
+  it('installs all packages of a host in one step', () => {
     const installs = whole.steps.filter(({operation}) => operation.kind === 'package');
     expect(installs.map(({on}) => on).sort()).toEqual(['node001', 'server1', 'server2', 'server3']);
     const names = installs.find(({on}) => on === 'server1')?.operation;
@@ -62,14 +62,14 @@ describe('a setup from bare machines', () => {
     });
   });
 
-  it('has no secret that the run would not be given: wherever one is named, it is found', () => {
+  it('refers to secrets only where the Runner finds them', () => {
     const named = JSON.stringify(whole.steps).matchAll(/"secret":"([^"]+)"/g);
     const found = new Set(whole.steps.flatMap(({operation}) => secretNames(operation)));
     expect([...new Set([...named].map(([, name]) => name))].sort()).toEqual([...found].sort());
     expect(found).toContain('generated.web_cluster');
   });
 
-  it('builds what needs nothing of each other side by side, but only while nobody uses the cluster yet', () => {
+  it('runs independent phases concurrently, but only on a cluster that has no users yet', () => {
     const groups = laneGroups(whole.stages).filter((lanes) => lanes.length > 1);
     expect(groups.map((lanes) => lanes.map(([first]) => first?.lane))).toEqual([
       ['glusterfs', 'mariadb', 'redis', 'web'],
@@ -84,7 +84,7 @@ describe('a setup from bare machines', () => {
     expect(serving.stages.filter(({lane}) => lane !== undefined)).toEqual([]);
   });
 
-  it('gives every step an id of its own and a stage that exists', () => {
+  it('gives every step a unique ID and an existing stage', () => {
     const ids = whole.steps.map(({id}) => id);
     expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
     const stages = new Set(whole.stages.map(({id}) => id));
@@ -96,16 +96,16 @@ describe('a setup from bare machines', () => {
     expect([...new Set(named)].filter((name) => !checks.has(name))).toEqual([]);
   });
 
-  it('holds no secret, as JSON neither', () => {
+  it('contains no secret, even as JSON', () => {
     const json = JSON.stringify(whole);
     for (const secret of ['p-admin', 'p-auth', 'p-slurm', 'p-redis']) expect(json).not.toContain(secret);
   });
 
-  it('is the same plan with the same hash when asked again', () => {
+  it('has the same hash when it is planned again', () => {
     expect(planHash(planOf(plan(bare, config)))).toBe(planHash(whole));
   });
 
-  it('says which phase each stage belongs to, in order', () => {
+  it('assigns each stage to its phase, in order', () => {
     const phases = whole.stages
       .filter(({id, lane}) => lane !== 'web' && id !== 'mariadb-recovery')
       .map(({phase}) => phase ?? -1);
@@ -114,7 +114,7 @@ describe('a setup from bare machines', () => {
 });
 
 describe('a range of phases', () => {
-  it('installs its own packages when asked for alone', () => {
+  it('installs its own packages when it runs alone', () => {
     const phase1 = planOf(plan(bare, config, 1, 1));
     expect(phase1.action).toBe('start');
     const packages = phase1.steps.flatMap(({operation}) => (operation.kind === 'package' ? operation.names : []));
@@ -122,27 +122,27 @@ describe('a range of phases', () => {
   });
 });
 
-describe('what stands against a setup', () => {
-  it('is a controller that cannot be looked at, named with the reason', () => {
+describe('the preconditions of setup', () => {
+  it('refuse an unreachable controller, with the reason', () => {
     const snapshot = withReadings(bare, 'survey', {server3: lost('connection refused')});
     expect(codesOf(plan(snapshot, config))).toEqual(['ControllerUnseen@server3']);
   });
 
-  it('is not a compute node that is down: it is left out with a warning', () => {
+  it('skip a compute node that is down, with a warning', () => {
     const snapshot = withReadings(bare, 'survey', {node001: lost('connection refused')});
     const left = planOf(plan(snapshot, config, 0, 0));
     expect(left.steps.some(({on}) => on === 'node001')).toBe(false);
     expect(left.notes).toContainEqual(expect.objectContaining({code: 'ComputeNodeSkipped', where: 'node001'}));
   });
 
-  it('is a system that is not in the table', () => {
+  it('refuse an unsupported distribution', () => {
     const arch = seen(survey('10.0.0.102', {os: {id: 'arch', version: 'rolling', codename: ''}}));
     expect(codesOf(plan(withReadings(bare, 'survey', {server2: arch}), config))).toEqual([
       'DistributionUnsupported@server2',
     ]);
   });
 
-  it('is a release that lacks what a service requires, each service named, and only the enabled ones', () => {
+  it('refuse a release that is too old, and name each enabled service that it cannot provide', () => {
     const focal = {os: {id: 'ubuntu', version: '20.04', codename: 'focal'}};
     const snapshot = withReadings(bare, 'survey', {server1: seen(survey('10.0.0.101', focal))});
     expect(codesOf(plan(snapshot, config))).toEqual([
@@ -154,12 +154,12 @@ describe('what stands against a setup', () => {
     expect(plan(snapshot, onlyGluster, 0, 1).kind).toBe('plan');
   });
 
-  it('is a controller that does not have its address', () => {
+  it('refuse a controller that lacks its configured IP address', () => {
     const snapshot = withReadings(bare, 'survey', {server1: seen(survey('192.168.7.7'))});
     expect(codesOf(plan(snapshot, config))).toContain('AddressMissing@server1');
   });
 
-  it('is told all at once, not one after the other', () => {
+  it('are reported all at once', () => {
     const used = seen(survey('10.0.0.102', {brick: 'used'}));
     const foreign = seen(rested(-1n, false));
     const snapshot = withReadings(withReadings(bare, 'survey', {server2: used}), 'mariadb', {server3: foreign});
@@ -167,8 +167,8 @@ describe('what stands against a setup', () => {
   });
 });
 
-describe('the small machines of a lab', () => {
-  it('are told and never refused', () => {
+describe('the small hosts of a lab', () => {
+  it('get a note and are never refused', () => {
     const small = seen(
       survey('10.0.0.101', {cpus: 2, memoryBytes: 2e9, rootDiskBytes: 8e9, virtualisation: 'systemd-nspawn'}),
     );
@@ -180,12 +180,12 @@ describe('the small machines of a lab', () => {
     ]);
   });
 
-  it('keep their hands off a clock and a kernel that are not their own', () => {
+  it('change neither the clock nor the kernel in a container', () => {
     const container = seen(survey('10.0.0.101', {virtualisation: 'lxc'}));
     const {steps} = planOf(plan(withReadings(bare, 'survey', {server1: container}), config, 0, 0));
-    expect(stepTitles(steps, 'server1')).toContain('leave the clock to the machine below');
-    expect(stepTitles(steps, 'server1')).not.toContain('apply the kernel settings');
-    expect(stepTitles(steps, 'server2')).toContain('apply the kernel settings');
+    expect(stepTitles(steps, 'server1')).toContain('stop chronyd from setting the clock in this container');
+    expect(stepTitles(steps, 'server1')).not.toContain('apply the sysctl settings');
+    expect(stepTitles(steps, 'server2')).toContain('apply the sysctl settings');
   });
 });
 
@@ -195,7 +195,7 @@ describe('the firewall', () => {
       operation.kind === 'file' && operation.path === '/etc/hpcha-firewall.nft' ? [operation.content.join('')] : [],
     );
 
-  it('lets every machine of the cluster in, replaces only its own table and has no rule about ssh', () => {
+  it('admits every host of the cluster, replaces only its own table, and has no rule for SSH', () => {
     const [rules = ''] = fileOf(config);
     for (const address of ['10.0.0.101', '10.0.0.102', '10.0.0.103', '10.0.0.201', '10.0.0.100'])
       expect(rules).toContain(address);
@@ -204,7 +204,7 @@ describe('the firewall', () => {
     expect(rules).toContain('policy accept');
   });
 
-  it('lets only controllers ask the helper that acts as root, whatever runs on compute nodes', () => {
+  it('admits only controllers to the helper that runs as root', () => {
     const [rules = ''] = fileOf(config);
     const [, controllers = ''] = /set controllers \{[^=]*= \{([^}]*)\}/.exec(rules) ?? [];
     expect(controllers.trim().split(', ')).toEqual(['10.0.0.101', '10.0.0.102', '10.0.0.103', '10.0.0.100']);
@@ -213,17 +213,17 @@ describe('the firewall', () => {
     expect(closed).toBeLessThan(rules.indexOf('ip saddr @peers accept'));
   });
 
-  it('is taken away by network.firewall: off', () => {
+  it('is removed with network.firewall: off', () => {
     const off = configOf(3, {network: {vip: '10.0.0.100', firewall: 'off'}});
     expect(fileOf(off)).toEqual([]);
     expect(stepTitles(planOf(plan(bareSnapshot(off), off, 0, 0)).steps, 'server1')).toContain(
-      'unload the firewall table',
+      'unload the nftables rules',
     );
   });
 });
 
 describe('danger', () => {
-  it('is none on bare machines, and a restart behind gates where databases run', () => {
+  it('is safe on new hosts, and disruptive if running databases may be restarted', () => {
     expect(planOf(plan(bare, config, 0, 2)).danger).toBe('safe');
     const up = withReadings(bare, 'mariadb', {
       server1: seen(running()),

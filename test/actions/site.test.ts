@@ -1,4 +1,4 @@
-// What setup refuses or says about a site's own settings, users, GPUs, firewall and bundle.
+// The refusals and notes of `setup` for a site's own settings, users, GPUs, firewall and bundle.
 
 import {resolve} from 'node:path';
 import {expect, it} from 'vitest';
@@ -44,7 +44,7 @@ it.each([
   ['BundleNotUsed', 'plan', {packages: {offline: '/b', offline_optional: true}}, {}],
   ['BundleOtherSystem', 'refusal', offline, {bundle: {system: 'debian-12', architecture: 'arm64'}}],
   ['BundleLacks', 'refusal', offline, {bundle: {system: 'debian-12', architecture: 'amd64'}}],
-])('says %s in a %s', (code, kind, file, found) => {
+])('reports %s in a %s', (code, kind, file, found) => {
   const result = setup(file, found);
   expect([result.kind, saidBy(result).map((each) => each.code)]).toEqual([kind, expect.arrayContaining([code])]);
   expect(saidBy(setup({}, {})).map((each) => each.code)).not.toContain(code);

@@ -1,4 +1,4 @@
-// Stop: the safe order, the recorded last database node, and no stop over the head of a controller that was not seen.
+// `stop` uses a safe order, records the last database node, and refuses while a controller is unreachable.
 
 import {describe, expect, it} from 'vitest';
 import {planStop} from '../../src/actions/stop.ts';
@@ -37,7 +37,7 @@ function stop(snapshot: Snapshot, service?: ServiceId, overrides: readonly strin
 describe('a full stop', () => {
   const plan = planOf(stop(up()));
 
-  it('goes from the address down to the disks', () => {
+  it('stops the VIP first and the volume last', () => {
     expect(plan.stages.map(({id}) => id)).toEqual([
       'stop-keepalived',
       ...['stop-web-front', 'stop-web-services'],
@@ -50,14 +50,14 @@ describe('a full stop', () => {
     expect(plan).toMatchObject({danger: 'destructive', target: 'test'});
   });
 
-  it('takes the database nodes one by one, the first controller last and alone', () => {
+  it('stops the database nodes one at a time, and the first controller last', () => {
     const nodes = plan.steps.filter(({stage}) => stage === 'stop-mariadb');
     expect(nodes.map(({on}) => on)).toEqual(['server3', 'server2', 'server1']);
     expect(nodes.at(-1)?.before).toEqual([{name: 'galera-size', args: {size: 1}}]);
     expect(nodes.at(-1)?.after.map(({name}) => name)).toEqual(['galera-at-rest', 'galera-safe-to-bootstrap']);
   });
 
-  it('records the last one on every controller', () => {
+  it('records the last database node on every controller', () => {
     const records = plan.steps.filter(({stage}) => stage === 'stop-mariadb-record');
     expect(records.map(({on}) => on)).toEqual(['server1', 'server2', 'server3']);
     expect(records[0]?.operation).toMatchObject({
@@ -67,7 +67,7 @@ describe('a full stop', () => {
     });
   });
 
-  it('stops the backups of slurmctld before the primary, so that nobody takes over', () => {
+  it('stops the standby slurmctld daemons before the primary, so that none takes over', () => {
     const order = plan.steps.filter(({title}) => String(title) === 'stop slurmctld').map(({on}) => on);
     expect(order).toEqual(['server3', 'server2', 'server1']);
   });
@@ -79,8 +79,8 @@ describe('a full stop', () => {
   });
 });
 
-describe('a stop of what is stopped', () => {
-  it('records nobody as the last one', () => {
+describe('a stop of a stopped cluster', () => {
+  it('records no last database node', () => {
     const down = withReadings(up(), 'mariadb', {
       server1: seen(rested(5n, true)),
       server2: seen(rested(4n, false)),
@@ -93,13 +93,13 @@ describe('a stop of what is stopped', () => {
 });
 
 describe('a stop of one service', () => {
-  it('touches only it, and asks for the name of the cluster', () => {
+  it('stops only that service, and is confirmed with the name of the cluster', () => {
     const plan = planOf(stop(up(), 'redis'));
     expect(new Set(plan.stages.map(({id}) => id))).toEqual(new Set(['stop-sentinels', 'stop-redis-replicas']));
     expect(plan.danger).toBe('disruptive');
   });
 
-  it('does not take the volume from under a Slurm controller that writes to it', () => {
+  it('refuses to stop the volume while slurmctld writes to it', () => {
     const active = {
       slurmctld: {unit: 'slurmctld.service', active: 'active', sub: '', mainPid: 5, restarts: 0, enabled: ''},
     };
@@ -108,7 +108,7 @@ describe('a stop of one service', () => {
     expect(stop(snapshot).kind).toBe('plan');
   });
 
-  it('says so when there is no such thing to stop', () => {
+  it('is refused for a service that cannot be stopped', () => {
     expect(codesOf(stop(up(), 'host'))).toEqual(['ServiceNotStoppable@cluster']);
   });
 });
@@ -118,7 +118,7 @@ describe('a stop of web', () => {
   const marksIn = (given: ReturnType<typeof stop>) =>
     planOf(given).steps.filter(({operation}) => operation.kind === 'exec' && operation.argv.includes(mark));
 
-  it('on every controller takes the mark away everywhere before any nginx goes, so that no check of the address fails', () => {
+  it('removes the in-service marker everywhere before any nginx stops, so that no VIP health check fails', () => {
     const plan = planOf(stop(up(), 'web'));
     expect(plan.stages.map(({id}) => id)).toEqual(['stop-web-mark', 'stop-web-front', 'stop-web-services']);
     const marks = marksIn(stop(up(), 'web'));
@@ -128,7 +128,7 @@ describe('a stop of web', () => {
     expect(plan.danger).toBe('disruptive');
   });
 
-  it('takes it away once: where it is gone, nothing is done', () => {
+  it('skips the removal if the marker is already absent', () => {
     for (const {operation} of marksIn(stop(up(), 'web'))) {
       expect(operation).toMatchObject({
         argv: ['rm', '-f', mark],
@@ -137,18 +137,18 @@ describe('a stop of web', () => {
     }
   });
 
-  it('keeps it while a controller that was left out may serve: the address belongs there', () => {
+  it('keeps the marker if an excluded controller may still serve', () => {
     const away = withReadings(up(), 'reach', {server3: lost('no route')});
     const plan = stop(away, 'web', ['ControllerUnseen:server3']);
     expect(marksIn(plan)).toEqual([]);
     expect(planOf(plan).stages.map(({id}) => id)).toEqual(['stop-web-front', 'stop-web-services']);
   });
 
-  it('keeps it in a full stop: a boot brings everything back, and the check with it', () => {
+  it('keeps the marker in a full stop, because the services start again at boot', () => {
     expect(marksIn(stop(up()))).toEqual([]);
   });
 
-  it('is undone by phase 6, whose last step on each controller leaves the mark again', () => {
+  it('is reversed by phase 6, whose last step on each controller creates the marker', () => {
     const part = webPhase.plan(up(), config);
     if (part.kind !== 'part') throw new Error('refused');
     for (const host of ['server1', 'server2', 'server3']) {
@@ -162,20 +162,20 @@ describe('a stop of web', () => {
     expect([...(field !== undefined && 'choices' in field ? field.choices : [])].sort()).toEqual([...stoppable].sort());
   });
 
-  it('is read in Korean too', () => {
+  it('has Korean titles', () => {
     for (const {title} of [...planOf(stop(up(), 'web')).stages, ...marksIn(stop(up(), 'web'))])
       expect(translate(title, 'ko')).toMatch(/[가-힣]/);
   });
 });
 
-describe('a controller that was not seen', () => {
+describe('an unreachable controller', () => {
   const away = withReadings(up(), 'reach', {server3: lost('no route')});
 
-  it('stands against a stop', () => {
+  it('blocks a stop', () => {
     expect(codesOf(stop(away))).toEqual(['ControllerUnseen@server3']);
   });
 
-  it('is left out when the operator says so by name', () => {
+  it('is excluded by an override that names it', () => {
     const plan = planOf(stop(away, undefined, ['ControllerUnseen:server3']));
     expect(plan.steps.some(({on}) => on === 'server3')).toBe(false);
     expect(plan.danger).toBe('destructive');
@@ -183,7 +183,7 @@ describe('a controller that was not seen', () => {
 });
 
 describe('a state transfer', () => {
-  it('is not interrupted: its receiver would lose what it has', () => {
+  it('is not interrupted, because the joiner would lose its data', () => {
     const receiving = {...running(), process: 'sst' as const};
     expect(codesOf(stop(withReadings(up(), 'mariadb', {server2: seen(receiving)})))).toEqual([
       'GaleraStartBusy@server2',

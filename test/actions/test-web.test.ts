@@ -1,4 +1,5 @@
-// What `test --test web` promises: every service through every way in, one visit at a time, its users gone, and what it does not try.
+// `test --test web` reaches every service by every path, runs one session at a time, cleans up, and reports what it
+// skips.
 
 import {describe, expect, it} from 'vitest';
 import {planTest} from '../../src/actions/test.ts';
@@ -13,12 +14,12 @@ const program = '/usr/local/lib/hpcha/hpcha-tui';
 describe('test --test web', () => {
   const {steps, stages, danger} = planOf(plan());
 
-  it('interrupts nobody and counts as no change', () => {
+  it('interrupts no user and counts as no change', () => {
     expect(danger).toBe('safe');
     expect(steps.every(({operation}) => operation.kind === 'verify')).toBe(true);
   });
 
-  it('sees all eight services through the nginx of each controller and through the address, from every controller', () => {
+  it('checks all eight services through the local nginx and through the VIP, from every controller', () => {
     const seen = steps.flatMap(({on, after}) =>
       after.map(({name, args}) => [name, on, args['address'], [args['services']].flat().length]),
     );
@@ -29,7 +30,7 @@ describe('test --test web', () => {
     expect(seen).toEqual(ways);
   });
 
-  it('visits through the address, from one controller after the other, with no password in any command', () => {
+  it('runs a session through the VIP from one controller at a time, with no password in any command', () => {
     const visits = steps.filter(({stage}) => stage === 'test-web-visit');
     expect(visits.map(({on}) => on)).toEqual(hosts);
     expect(stages.find(({id}) => id === 'test-web-visit')?.mode).toBe('rolling');
@@ -39,12 +40,12 @@ describe('test --test web', () => {
     }
   });
 
-  it('takes its users away whatever became of it', () => {
+  it('removes its users even after a failure', () => {
     expect(stages.find(({id}) => id === 'test-web-clean')?.when).toBe('always');
     expect(steps.filter(({stage}) => stage === 'test-web-clean').map(({on}) => on)).toEqual(hosts);
   });
 
-  it('makes the account on each controller before the first visit, and clears what a test before has left', () => {
+  it('creates the account on each controller and cleans up earlier tests before the first session', () => {
     const prepared = steps.filter(({stage}) => stage === 'test-web-prepare');
     expect(prepared.map(({on}) => on)).toEqual(hosts);
     for (const {operation} of prepared) {
@@ -54,7 +55,7 @@ describe('test --test web', () => {
     expect(stages.map(({id}) => id)).toEqual(['prove', 'prepare', 'visit', 'clean'].map((part) => `test-web-${part}`));
   });
 
-  it('acts as an account that was named, and as it alone', () => {
+  it('uses only the given account if there is one', () => {
     const of = configOf();
     const named = planTest({
       snapshot: bareSnapshot(of),
@@ -69,14 +70,14 @@ describe('test --test web', () => {
     expect(words.join('\n')).not.toContain('hpcha-test');
   });
 
-  it('says what stays, and what it does not try', () => {
+  it('reports what it leaves behind and what it does not test', () => {
     expectWords(findingOf(plan(), 'TestWebTraces'), {
-      en: [/account hpcha-test .* its jobs in the accounting of Slurm/, /outside provider is not tried/],
-      ko: [/Unix 계정 hpcha-test.*Slurm 어카운팅/, /시험하지 않습니다/],
+      en: [/account hpcha-test .* Its jobs remain in Slurm's accounting/, /external provider by hand/],
+      ko: [/Unix 계정 hpcha-test.*Slurm 어카운팅/, /직접 테스트하십시오/],
     });
   });
 
-  it('tries no job where no node could run it, and no file where there is no shared storage', () => {
+  it('skips the job without a compute node, and the files without shared storage', () => {
     const of = configOf();
     const bare = plan({...of, nodes: {...of.nodes, compute_nodes: []}});
     expect(planOf(bare).notes.map(({code}) => code)).toEqual(['TestWebWithoutJob']);
@@ -90,7 +91,7 @@ describe('test --test web', () => {
     expect(JSON.stringify(planOf(plan(off)).steps)).not.toContain('--account');
   });
 
-  it('goes through the controllers alone where nobody keeps the address', () => {
+  it('uses only the controllers’ own addresses without keepalived', () => {
     const off = configOf(
       3,
       {},
@@ -100,7 +101,7 @@ describe('test --test web', () => {
     expect(addresses).toEqual(['10.0.0.101', '10.0.0.102', '10.0.0.103']);
   });
 
-  it('is refused where no controller has web services: a run of nothing would look like a test that passed', () => {
+  it('is refused without web services, because an empty run would look like a passed test', () => {
     const off = configOf(
       3,
       {},

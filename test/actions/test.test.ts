@@ -1,4 +1,4 @@
-// What `test` promises before anything runs: every controller writes, everybody reads, everything is taken away again.
+// The plan of `test`: every controller writes, all controllers read, and the test data is removed.
 
 import {describe, expect, it} from 'vitest';
 import {testOfStage} from '../../src/actions/test/scenario.ts';
@@ -30,7 +30,7 @@ function plan(test: TestInput['test'], of = snapshot) {
 }
 
 describe('test --skip-test', () => {
-  it('leaves out exactly those', () => {
+  it('omits exactly the named tests', () => {
     const input = {test: 'all', skip: ['web', 'backup', 'keepalived']} as const;
     const {stages, danger} = planOf(planTest({snapshot, config, input, overrides: []}));
     expect([...new Set(stages.map(({id}) => testOfStage(id)))]).toEqual(['glusterfs', 'mariadb', 'redis', 'slurm']);
@@ -41,7 +41,7 @@ describe('test --skip-test', () => {
 describe('test --all', () => {
   const {steps, stages, notes} = planOf(plan('all'));
 
-  it('covers all six services and the copies of their databases', () => {
+  it('covers all six services and the database backup', () => {
     const tests = new Set(stages.map(({id}) => testOfStage(id)));
     expect([...tests]).toEqual(['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'backup']);
     expect(notes.map(({code, params}) => `${code} ${params['test']}`)).toEqual(['TestWebTraces web']);
@@ -56,7 +56,7 @@ describe('test --all', () => {
     }
   });
 
-  it('takes its traces away even when something failed, and sees that they are gone', () => {
+  it('removes its test data even after a failure, and verifies the removal', () => {
     const clean = stages.filter(({id}) => id.endsWith('-clean'));
     expect(clean).toHaveLength(7);
     expect(clean.every(({when}) => when === 'always')).toBe(true);
@@ -67,7 +67,7 @@ describe('test --all', () => {
     expect(steps.every(({operation}) => operation.kind === 'verify')).toBe(true);
   });
 
-  it('gives the address back to the controller that had it', () => {
+  it('returns the VIP to its original owner', () => {
     expect(steps.filter(({stage}) => stage === 'test-keepalived-move').map(({on}) => on)).toEqual(['server2']);
     expect(steps.filter(({stage}) => stage === 'test-keepalived-back').map(({on}) => on)).toEqual([
       'server1',
@@ -76,12 +76,12 @@ describe('test --all', () => {
   });
 });
 
-it('only the test of the address interrupts anybody', () => {
+it('only the VIP test interrupts users', () => {
   expect(planOf(plan('mariadb')).danger).toBe('safe');
   expect(planOf(plan('keepalived'))).toMatchObject({danger: 'disruptive', target: 'server2'});
 });
 
-describe('what the configuration does not enable', () => {
+describe('a service that is not enabled', () => {
   const off = {glusterfs: false, mariadb: false, redis: false, slurm: false, keepalived: false, web: false};
   const tested = ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web'] as const;
   const without = (test: string) =>
@@ -96,20 +96,20 @@ describe('what the configuration does not enable', () => {
     const finding = findingOf(result, 'TestNotEnabled');
     expect(finding).toMatchObject({level: 'info', where: 'cluster', params: {test}});
     expectWords(finding, {
-      en: [new RegExp(`enables no ${test} .*was not run`), /Enable it/],
-      ko: [new RegExp(`${test}.*시험하지 않았습니다`), /켜고 구성하십시오/],
+      en: [new RegExp(`The ${test} test was skipped .*does not enable`), /enable the service and run hpcha-tui setup/],
+      ko: [new RegExp(`${test} 테스트를 건너뛰었습니다`), /켜고 hpcha-tui setup을 실행하십시오/],
     });
   };
 
-  it.each(tested)('%s is named beside the tests that run', (test) => {
+  it.each(tested)('%s is reported as skipped when other tests run', (test) => {
     const result = planned('all', without(test));
     expect(planOf(result).stages.filter(({id}) => testOfStage(id) === test)).toEqual([]);
     const named = planOf(result).notes.filter(({code}) => code === 'TestNotEnabled');
-    // Without a database there is nothing to copy either.
+    // Without a database there is no backup to test either.
     expect(named.map(({params}) => params['test'])).toEqual(test === 'mariadb' ? ['mariadb', 'backup'] : [test]);
   });
 
-  it.each(tested)('%s alone is refused: a run of nothing would look like a test that passed', (test) => {
+  it.each(tested)('%s alone is refused, because an empty run would look like a passed test', (test) => {
     const result = planned(test, without(test));
     expect(codesOf(result)).toEqual(['TestNotEnabled@cluster']);
     expectNamed(result, test);
@@ -121,14 +121,14 @@ describe('what the configuration does not enable', () => {
     expectNamed(planned('slurm', nodeless), 'slurm');
   });
 
-  it('refuses all of it where nothing is left', () => {
+  it('refuses --all if no test is left', () => {
     const codes = codesOf(planned('all', configOf(3, {}, [off, off, off])));
     expect(new Set(codes)).toEqual(new Set(['TestNotEnabled@cluster']));
     expect(codes).toHaveLength(7);
   });
 });
 
-it('refuses a cluster of which a controller cannot be seen', () => {
+it('refuses if a controller is unreachable', () => {
   const dark = withReadings(snapshot, 'reach', {server3: lost('no route')});
   expect(codesOf(plan('redis', dark))).toEqual(['ControllerUnseen@server3']);
 });

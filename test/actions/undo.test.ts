@@ -1,4 +1,5 @@
-// Undo: only what a run changed and what names a way back, the last thing first; never while it goes on.
+// `undo` reverses, last first, only the steps that changed something and have an undo operation. It refuses a run in
+// progress.
 
 import {describe, expect, it} from 'vitest';
 import {planUndo} from '../../src/actions/undo.ts';
@@ -53,7 +54,7 @@ function undo(progress: RunProgress | undefined, runIsOver = false): PlanResult 
 }
 
 describe('undo', () => {
-  it('takes back what changed and names a way back, the last step first, and nothing else', () => {
+  it('reverses only changed steps that have an undo operation, last first', () => {
     const progress = progressOf(planWithUndo(), ['changed', 'changed', 'unchanged', 'changed', 'changed', 'changed']);
     const result = undo(progress);
     if (result.kind !== 'plan') throw new Error(result.kind);
@@ -63,7 +64,7 @@ describe('undo', () => {
     expect(result.plan).toMatchObject({danger: 'disruptive', target: 'server2'});
   });
 
-  it('takes back what a run did whose Runner was lost, with the step that it was at', () => {
+  it('includes the running step of a run whose Runner died', () => {
     const cut = progressOf(planWithUndo(), ['changed', 'changed'], false);
     const progress = foldRunEvent(cut, {type: 'step-started', at: 1, seq: 9, step: 'step-2'});
     const result = undo(progress, true);
@@ -71,7 +72,7 @@ describe('undo', () => {
     expect(result.plan.steps.map(({id}) => id)).toEqual(['undo-step-2', 'undo-step-0']);
   });
 
-  it('refuses for a run of another cluster whose controllers are named alike', () => {
+  it('refuses a run of another cluster with the same host names', () => {
     const result = undo(progressOf(planWithUndo(), ['changed'], true, 'other'));
     expect(result).toMatchObject({
       kind: 'refusal',
@@ -79,7 +80,7 @@ describe('undo', () => {
     });
   });
 
-  it('refuses for a run that goes on, that is not known, or that changed nothing with a way back', () => {
+  it('refuses a run that is in progress, unknown, or has nothing to undo', () => {
     const plan = planWithUndo();
     const codes = [progressOf(plan, ['changed'], false), undefined, progressOf(plan, ['unchanged', 'changed'])].map(
       (progress) => {

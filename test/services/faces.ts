@@ -1,4 +1,4 @@
-// Prints what status, the console, the plans and the sudoers file show of controllers on which `lmstat` alone answers.
+// Prints the status, console, plans and sudoers file for controllers on which only `lmstat` responds.
 
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import {planStop} from '../../src/actions/stop.ts';

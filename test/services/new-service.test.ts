@@ -1,4 +1,5 @@
-// A copy of the source gets a made-up service, as docs/architecture.md#adding-something says, and shows it everywhere.
+// Adds a fictional service to a copy of the source, following docs/architecture.md#adding-something, and checks that it
+// appears everywhere.
 
 import {cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -8,7 +9,7 @@ import {expect, it, onTestFinished} from 'vitest';
 
 const root = resolve(import.meta.dirname, '../..');
 
-/** File, what the line stands before, the line. */
+/** Each entry is a file, the text before which the line is inserted, and the line. */
 const lines = [
   ['core/service.ts', '  host: {', "licences: {units: ['lmgrd'], countsForTolerance: false},"],
   ['core/snapshot.ts', '  readonly web:', 'readonly licences: {readonly free: number};'],
@@ -16,7 +17,7 @@ const lines = [
   ['actions/services.ts', '  web: {', "licences: (await import('../licences.ts')).operated,"],
 ] as const;
 
-it('takes four lines beside its own file', {timeout: 300_000}, async () => {
+it('a new service needs only four lines besides its own file', {timeout: 300_000}, async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'hpcha-service-'));
   onTestFinished(() => rmSync(cwd, {recursive: true}));
   for (const name of ['src', 'package.json', 'test/services', 'test/actions/support', 'test/state/builders'])

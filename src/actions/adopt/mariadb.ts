@@ -10,7 +10,7 @@ import {databasePassword} from '../secret-refs.ts';
 import {accountingHosts} from '../slurm/paths.ts';
 import {type Adoption, type AdoptionStep, hostsWith} from './adoption.ts';
 
-/** This runs before anything else, because a server that restarts with an empty gcomm:// bootstraps a second cluster. */
+/** This runs first, because a server that restarts with an empty gcomm:// bootstraps a second cluster. */
 export function makeGaleraRestartSafe(adoption: Adoption): Part {
   const {config} = adoption;
   const hosts = hostsWith(adoption, 'mariadb');

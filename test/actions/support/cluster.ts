@@ -1,4 +1,4 @@
-// A configuration and snapshots to plan from: three controllers, bare or deployed, as the probes would read them.
+// Configurations and snapshots to plan from: three controllers, new or deployed, as the probes would read them.
 
 import {resolveConfig} from '../../../src/config/resolve.ts';
 import {type ClusterConfig, clusterSchema} from '../../../src/config/schema.ts';
@@ -81,7 +81,7 @@ export function survey(address: string, over: Partial<SurveyFacts> = {}): Survey
   };
 }
 
-/** Every machine reachable and freshly installed. */
+/** Every host is reachable and freshly installed. */
 export function bareSnapshot(config: ClusterConfig): Snapshot {
   const snapshot = emptySnapshot(config.cluster.name, 0);
   const hosts = [...config.nodes.controllers, ...config.nodes.compute_nodes];
@@ -131,7 +131,7 @@ export function stopped(over: Partial<GaleraFacts> = {}): GaleraFacts {
   };
 }
 
-/** A stopped member: its grastate.dat as it was left. */
+/** A stopped Galera node with this grastate.dat. */
 export function rested(seqno: bigint, safe: boolean, uuid = historyA): GaleraFacts {
   return stopped({
     grastate: {uuid, seqno, safeToBootstrap: safe},

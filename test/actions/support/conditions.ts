@@ -1,4 +1,5 @@
-// A condition under which a phase warns or refuses: situations in which it holds, those so near that it must not, and its words.
+// Tests for a condition under which a phase warns or refuses: when it holds, similar cases in which it does not, and
+// its text.
 
 import {describe, expect, it} from 'vitest';
 import type {Phase} from '../../../src/actions/phase.ts';
@@ -10,7 +11,7 @@ import {expectWords, findingOf, saidBy, type Words} from './words.ts';
 
 export type Situation = {readonly config: ClusterConfig; readonly snapshot: Snapshot};
 
-/** Bare machines, with one thing changed. */
+/** New hosts, with one thing changed. */
 export function bare(config: ClusterConfig, change: (snapshot: Snapshot) => Snapshot = (same) => same): Situation {
   return {config, snapshot: change(bareSnapshot(config))};
 }
@@ -19,26 +20,26 @@ export type Condition = {
   readonly code: string;
   readonly phase: Phase;
   readonly when: readonly Situation[];
-  /** So near to it that it must not be said. */
+  /** Similar cases that must not produce the finding. */
   readonly unless: readonly Situation[];
   readonly says: Pick<Finding, 'level' | 'where' | 'params'>;
   readonly words: Words;
 };
 
-/** The tests of conditions: each is provoked, and each is left unsaid where it does not hold. */
+/** Defines two tests for each condition: it is reported when it holds, and not otherwise. */
 export function provokeAll(conditions: readonly Condition[]): void {
   describe.each(conditions)('$code', ({code, phase, when, unless, says, words}) => {
-    it.each(when)('is said, with its place, its facts and the way out', ({config, snapshot}) => {
+    it.each(when)('is reported with its location, its facts and the remedy', ({config, snapshot}) => {
       const part = phase.plan(snapshot, config);
       const finding = findingOf(part, code);
       expect(finding).toMatchObject(says);
       expect(finding.params).toEqual(says.params);
-      // What is critical stops the phase before anything is touched; a warning stands beside its steps.
+      // A critical finding refuses the phase. A warning accompanies its steps.
       expect(part.kind).toBe(says.level === 'critical' ? 'refusal' : 'part');
       expectWords(finding, words);
     });
 
-    it.each(unless)('is not said where it does not hold', ({config, snapshot}) => {
+    it.each(unless)('is not reported if it does not hold', ({config, snapshot}) => {
       expect(saidBy(phase.plan(snapshot, config)).map((each) => each.code)).not.toContain(code);
     });
   });

@@ -1,4 +1,4 @@
-// A healthy cluster of three with everything on it, and its readings, for tests of actions that move something.
+// A healthy cluster of three controllers with every service, for tests of actions that move a role.
 
 import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
@@ -7,7 +7,7 @@ import {instance, slurm} from './parts.ts';
 import {withVolume} from './volume.ts';
 
 export const config = configOf(3, {slurm: {db_password: 'x', controller_timeout: 10}});
-/** Two more, for what a second one in maintenance changes. */
+/** Five controllers, for tests with a second one in maintenance. */
 export const five = configOf(5, {slurm: {db_password: 'x', controller_timeout: 10}});
 export const hosts = ['server1', 'server2', 'server3'] as const;
 
@@ -65,7 +65,7 @@ export function controller(over: Partial<SlurmFacts> = {}): SlurmFacts {
   });
 }
 
-/** A healthy cluster with the address, the master and control on server1. */
+/** A healthy cluster with the VIP, the Redis master and the active slurmctld on server1. */
 export function healthy(of = config): Snapshot {
   const names = of.nodes.controllers.map(({hostname}) => hostname);
   const mounted = {

@@ -49,7 +49,9 @@ export function instance(
   };
 }
 
-/** A Redis controller whose sentinel names that address as the master; null: its sentinel does not answer. */
+/**
+ * Redis on a controller whose sentinel reports that address as the master. With null, the sentinel does not respond.
+ */
 export function redis(info: Readonly<Record<string, string>> | null, sentinelSays: string | null): RedisFacts {
   return {
     instances: [instance(info)],

@@ -1,4 +1,4 @@
-// The replicated volume of three as one controller tells it, for tests that change a brick of it.
+// A replica 3 volume as one controller reports it, for tests that change one of its bricks.
 
 import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../../src/core/facts/services.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';

@@ -1,4 +1,4 @@
-// What a finding must say for itself: its place and facts, and in both languages the fault and what to do about it.
+// Helpers to assert a finding: its location, its facts, and the fault and remedy in both languages.
 
 import {expect} from 'vitest';
 import type {PhasePart} from '../../../src/actions/phase.ts';
@@ -7,10 +7,10 @@ import type {Language} from '../../../src/core/message.ts';
 import type {PlanResult} from '../../../src/core/plan.ts';
 import {findingText} from '../../../src/text/findings.ts';
 
-/** The fault, then the way out, as they must stand in the sentence of each language. */
+/** The patterns for the fault and the remedy that the text must match in each language. */
 export type Words = Readonly<Record<Language, readonly [fault: RegExp, wayOut: RegExp]>>;
 
-/** What stands against a plan or a phase, or is noted beside it. */
+/** The blockers or notes of a plan or phase. */
 export function saidBy(result: PlanResult | PhasePart): readonly Finding[] {
   switch (result.kind) {
     case 'refusal':
@@ -22,7 +22,7 @@ export function saidBy(result: PlanResult | PhasePart): readonly Finding[] {
   }
 }
 
-/** The only finding with that code; fails with the codes that there are. */
+/** The only finding with that code. A failure lists the codes that are present. */
 export function findingOf(result: PlanResult | PhasePart, code: string): Finding {
   const all = saidBy(result);
   const found = all.filter((each) => each.code === code);
@@ -32,7 +32,7 @@ export function findingOf(result: PlanResult | PhasePart, code: string): Finding
   return only;
 }
 
-/** In words, with every fact filled in. */
+/** Asserts that the text has no unfilled placeholder and matches the patterns. */
 export function expectWords(finding: Finding, words: Words): void {
   for (const language of ['en', 'ko'] as const) {
     const text = findingText(finding, language);
