@@ -1,5 +1,5 @@
 #!/bin/sh
-# `npm run lab [-- NAME]`: from a fresh clone to a deployed cluster in the console. Run again, it finds everything done.
+# `npm run lab [-- NAME]`: builds the program, deploys a lab and opens the console. Finished steps are skipped.
 set -eu
 cd "$(dirname "$0")/.."
 name=${1:-lab}
@@ -11,7 +11,7 @@ program=dist/package/hpcha-tui
 if [ ! -f $program ] || [ -n "$(find src web templates programs scripts package-lock.json -newer $program -print -quit)" ]; then
   echo "==> build" >&2
   node scripts/build.ts >&2
-  # What controllers run is one file: made here with progress to see, not in the middle of the deployment.
+  # Build the single executable now, with visible progress, instead of during the deployment.
   node scripts/package.ts >&2
 fi
 
@@ -29,7 +29,7 @@ fi
 cat >&2 <<END
 
 The lab is deployed.
-  back in:    bin/hpcha-tui --config $config
+  monitor it: bin/hpcha-tui --config $config
   operate it: bin/hpcha-tui --config $config --operate
   break it:   bin/hpcha-tui lab poweroff server3 --name $name   (and: lab poweron server3 --name $name)
   take down:  bin/hpcha-tui lab down --wipe --name $name

@@ -1,5 +1,5 @@
-// `npm run pictures -- --name LAB`: the pictures of the README from a real, deployed, green lab. None is ever drawn by hand.
-// The last one is of a controller without power; it is powered on again.
+// `npm run pictures -- --name LAB`: takes the console pictures of the README on a deployed, healthy lab. One controller
+// is powered off and on again.
 
 import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -15,11 +15,11 @@ const {values} = parseArgs({
 });
 const size = {columns: 110, rows: 32};
 const program = 'bin/hpcha-tui';
-const patience = 180_000;
+const timeoutMs = 180_000;
 
-/** Waits until the screen fits and has stood still for a moment. */
+/** Waits until the screen matches and has stopped changing. */
 async function settled(ui: WatchedConsole, wanted: RegExp | ((screen: string) => boolean)): Promise<void> {
-  const deadline = performance.now() + patience;
+  const deadline = performance.now() + timeoutMs;
   for (;;) {
     await ui.see(wanted, Math.max(1, deadline - performance.now()));
     const before = ui.screen();
@@ -34,12 +34,12 @@ function take(ui: WatchedConsole, name: string, title: string): void {
   console.error(file);
 }
 
-async function withConsole(argv: readonly string[], look: (ui: WatchedConsole) => Promise<void>): Promise<void> {
-  // A state directory of its own: no alert or run of another day is in the picture.
+async function withConsole(argv: readonly string[], use: (ui: WatchedConsole) => Promise<void>): Promise<void> {
+  // A fresh state directory keeps earlier alerts and runs out of the picture.
   const state = mkdtempSync(path.join(tmpdir(), 'hpcha-pictures-'));
   const ui = watchConsole(program, argv, {...size, env: {XDG_STATE_HOME: state}});
   try {
-    await look(ui);
+    await use(ui);
   } finally {
     await ui.close();
     rmSync(state, {recursive: true, force: true});
@@ -53,15 +53,15 @@ await withConsole(['--config', lab.config], async (ui) => {
   await settled(ui, isGreen);
   take(ui, 'overview', 'The overview of a healthy cluster');
   ui.press('2');
-  await settled(ui, (screen) => /mariadb/.test(screen) && /Synced/.test(screen) && !/not judged/.test(screen));
+  await settled(ui, (screen) => /mariadb/.test(screen) && /Synced/.test(screen) && !/not evaluated/.test(screen));
   take(ui, 'galera', 'Galera: state, members and flow control of every controller');
   ui.press('p');
   await settled(ui, /glusterfs[\s\S]*mariadb[\s\S]*keepalived/);
   ui.press('a');
   ui.press('\r');
-  // Evidence from every controller and what each step would do take a while.
+  // Reading every controller and previewing each step takes a while.
   await settled(ui, /\d+ steps · /);
-  // A cluster that is as it should be has nothing to do: its steps are shown all the same.
+  // On an up-to-date cluster no step would change anything, so show all steps.
   if (/ 0 would change/.test(ui.screen())) ui.press('a');
   await settled(ui, /\d+ steps · /);
   take(ui, 'plan', 'A plan: what each step would do now, before anything is done');
@@ -70,36 +70,38 @@ await withConsole(['--config', lab.config], async (ui) => {
   ui.press('\x1b');
   await new Promise((resolve) => setTimeout(resolve, 300));
   ui.press('L');
-  await settled(ui, /3 of 3 controllers heard/);
+  await settled(ui, /3 of 3 controllers connected/);
   take(ui, 'logs', 'The merged log of all controllers');
 });
 
 await withConsole(['--watch', '--config', lab.config], async (ui) => {
   await settled(ui, isGreen);
   const owner = /VIP \S+ on (\S+)/.exec(ui.screen())?.[1];
-  if (owner === undefined) throw new Error(`nobody holds the VIP:\n${ui.screen()}`);
+  if (owner === undefined) throw new Error(`no controller holds the VIP:\n${ui.screen()}`);
   await lab.poweroff(owner);
   try {
-    // Until the others have taken over everything: that is the picture worth having.
+    // Wait until every service has failed over.
     await settled(
       ui,
       (screen) =>
-        /2 of 3 answer/.test(screen) && /services go on/i.test(screen) && /▲ warning/.test(screen.split('\n')[0] ?? ''),
+        /2 of 3 reachable/.test(screen) &&
+        /services are available/i.test(screen) &&
+        /▲ warning/.test(screen.split('\n')[0] ?? ''),
     );
     take(ui, 'controller-off', 'The holder of the VIP has lost its power; the others have taken over');
   } finally {
     await lab.poweron(owner);
   }
-  await ui.see(isGreen, patience);
+  await ui.see(isGreen, timeoutMs);
 });
 
 await withConsole(['replay', 'examples/failover.hpcha'], async (ui) => {
   await settled(ui, /REPLAY/);
   ui.press(' ');
-  for (let step = 0; step < 40 && !/2 of 3 answer/.test(ui.screen()); step += 1) {
+  for (let step = 0; step < 40 && !/2 of 3 reachable/.test(ui.screen()); step += 1) {
     ui.press('>');
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
-  await settled(ui, /2 of 3 answer[\s\S]*REPLAY paused/);
+  await settled(ui, /2 of 3 reachable[\s\S]*REPLAY paused/);
   take(ui, 'replay', 'A recorded failover, played again');
 });

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Brings the npm packages that the lock file names, if they are not there yet. Silent when there is nothing to do.
+# Installs the npm packages of the lock file. Prints nothing if they are up to date.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -10,7 +10,7 @@ if [ ! -f node_modules/.package-lock.json ] || [ package-lock.json -nt node_modu
     exit 69
   fi
   echo "==> npm packages" >&2
-  # The pinned runtime among them is what everything below runs on, so an older Node is enough for npm itself.
+  # The packages include the pinned Node runtime, so an older Node is enough to run npm.
   npm ci --no-audit --no-fund --loglevel=error >&2
   touch node_modules/.package-lock.json
 fi

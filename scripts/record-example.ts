@@ -1,5 +1,5 @@
-// Records examples/failover.hpcha anew from a real lab: `node scripts/record-example.ts --name LAB` (deployed and green).
-// The holder of the VIP loses its power, and comes back half a minute later. Nothing in the recording is made up.
+// Records examples/failover.hpcha on a deployed, healthy lab: `node scripts/record-example.ts --name LAB`. The VIP
+// owner loses power and returns half a minute later.
 
 import {copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -20,11 +20,11 @@ try {
   await ui.see(isGreen, 120_000);
   await pause(5000);
   const owner = /VIP \S+ on (\S+)/.exec(ui.screen())?.[1];
-  if (owner === undefined) throw new Error(`nobody holds the VIP:\n${ui.screen()}`);
+  if (owner === undefined) throw new Error(`no controller holds the VIP:\n${ui.screen()}`);
   await lab.poweroff(owner);
   const since = performance.now();
   const [lost, moved] = await Promise.all([
-    ui.see(/\d of \d answer/, 30_000, since),
+    ui.see(/\d of \d reachable/, 30_000, since),
     ui.see((screen) => /VIP \S+ on (\S+)/.exec(screen)?.[1] !== owner, 30_000, since),
   ]);
   console.error(`${owner} off: seen after ${Math.round(lost)} ms, the VIP elsewhere after ${Math.round(moved)} ms`);

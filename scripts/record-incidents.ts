@@ -1,4 +1,5 @@
-// Records incidents on a deployed lab, through a real console: `node scripts/record-incidents.ts --name LAB [--out FOLDER] [SCENE…]`.
+// Records incidents on a deployed lab through a real console: `node scripts/record-incidents.ts --name LAB [--out
+// DIRECTORY] [SCENE…]`.
 
 import {copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -9,7 +10,7 @@ import {openLab} from '../src/lab/handle.ts';
 import {acted} from '../test/lab/support/acts.ts';
 import {untilGreen} from '../test/lab/support/cli.ts';
 import {isGreen, watchConsole} from './bench/watched-console.ts';
-import {type Stagehand, scenes} from './incidents/scenes.ts';
+import {type SceneContext, scenes} from './incidents/scenes.ts';
 
 const {values, positionals} = parseArgs({
   options: {name: {type: 'string', default: 'lab'}, out: {type: 'string', default: 'test/incidents/recorded'}},
@@ -27,12 +28,12 @@ async function order(...words: readonly string[]): Promise<void> {
   await acted(lab.config, target, ...words);
 }
 
-/** Scenes move the address more often than a healthy cluster does, which would be a warning for ten minutes. */
+/** Scenes move the VIP so often that the flapping warning would stay for ten minutes. */
 async function forgetMoves(): Promise<void> {
   await Promise.all(['server1', 'server2', 'server3'].map((host) => on(host, ': >/var/log/hpcha/vrrp-events.log')));
 }
 
-async function prepare(): Promise<Stagehand> {
+async function prepare(): Promise<SceneContext> {
   await forgetMoves();
   const {vip, controllers, services} = await untilGreen(lab.config, 120_000);
   const hosts = Object.keys(controllers);

@@ -1,5 +1,5 @@
-// Takes the pictures of the README from the real console on a real cluster, never drawn by hand:
-// `node scripts/screenshot.ts --out docs/pictures/overview.svg --size 100x30 --see 'Synced' [--keys 2] -- bin/hpcha-tui --config FILE`
+// Takes an SVG picture of a terminal program: `node scripts/screenshot.ts --out FILE.svg --size 100x30 --see Synced
+// [--keys 2] -- bin/hpcha-tui --config FILE`
 
 import {mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
@@ -15,7 +15,7 @@ const {values, positionals} = parseArgs({
     size: {type: 'string', default: '100x30'},
     /** What must be on the screen before the picture is taken. */
     see: {type: 'string', default: 'q quit'},
-    /** Pressed one by one once that is seen, then `after` must be seen. */
+    /** Keys to press once `see` has matched. The screen must then match `after`. */
     keys: {type: 'string', default: ''},
     after: {type: 'string'},
     title: {type: 'string', default: 'hpcha-tui'},
@@ -23,7 +23,7 @@ const {values, positionals} = parseArgs({
   },
 });
 const [program, ...args] = positionals;
-if (program === undefined) throw new Error('after --, name the command whose screen is to be pictured');
+if (program === undefined) throw new Error('after --, name the command to take a picture of');
 const [columns = 100, rows = 30] = values.size.split('x').map(Number);
 
 const terminal = new xterm.Terminal({cols: columns, rows, allowProposedApi: true});
@@ -50,7 +50,7 @@ try {
   await ended;
 }
 
-/** Resolves when the pattern is on the screen and the screen has stood still for a moment. */
+/** Resolves when the screen matches the pattern and has stopped changing. */
 async function seen(pattern: RegExp): Promise<void> {
   const deadline = Date.now() + Number(values.timeout) * 1000;
   let before = '';

@@ -1,5 +1,5 @@
-// `npm run test:platforms [RELEASE...] [--keep]`: a cluster on each release of Debian, through all that it has to survive.
-// Writes its row of docs/platforms.md, and the readings that test/platforms replays. A lab that fails stays up.
+// `npm run test:platforms [RELEASE...] [--keep]`: deploys a cluster on each Debian release and tests its recovery. It
+// updates the release's row in docs/platforms.md and the readings that test/platforms replays. A failed lab stays up.
 
 import assert from 'node:assert/strict';
 import {readFileSync, writeFileSync} from 'node:fs';
@@ -63,7 +63,7 @@ async function succeed(...words: readonly string[]): Promise<string> {
   return stdout;
 }
 
-/** Resolves to the whole seconds that it took. */
+/** Returns the duration in whole seconds. */
 async function timed(title: string, work: () => Promise<unknown>): Promise<number> {
   process.stdout.write(`  ${title} … `);
   const since = performance.now();
@@ -73,7 +73,7 @@ async function timed(title: string, work: () => Promise<unknown>): Promise<numbe
   return seconds;
 }
 
-/** Keeps what the machines answer to one look; resolves to the versions that they run. */
+/** Records the hosts' responses to one status query, and returns their package versions. */
 async function record(release: string, file: string): Promise<string> {
   const {config, secrets} = await loadConfig(file, {});
   const signal = AbortSignal.timeout(60_000);
@@ -113,10 +113,10 @@ async function record(release: string, file: string): Promise<string> {
   }
 }
 
-async function prove({release, traits, says, configure}: Platform): Promise<readonly unknown[]> {
+async function testPlatform({release, traits, says, configure}: Platform): Promise<readonly unknown[]> {
   const name = `p${release}`;
   await cli(['lab', 'down', '--wipe', '--name', name]);
-  await timed('machines', () =>
+  await timed('hosts', () =>
     succeed(
       'lab',
       'up',
@@ -132,26 +132,27 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
   const file = join(lab.paths.dir, 'platform.yaml');
   await timed('configuration', async () => writeFileSync(file, await configure(lab), {mode: 0o600}));
   const run = (...words: readonly string[]) => succeed(...words, '--yes', '--config', file);
-  const sure = async (...words: readonly string[]): Promise<readonly string[]> => {
+  const withConfirmation = async (...words: readonly string[]): Promise<readonly string[]> => {
     const {target} = JSON.parse(await succeed(...words, '--dry-run', '--json', '--config', file));
     return [...words, '--yes', '--config', file, '--confirm', target, '--reason', 'test of the platform'];
   };
-  const confirmed = async (...words: readonly string[]): Promise<string> => succeed(...(await sure(...words)));
+  const confirmed = async (...words: readonly string[]): Promise<string> =>
+    succeed(...(await withConfirmation(...words)));
   const sql = async (host: string, text: string) => (await lab.ssh(host, 'mariadb -NB', {input: text})).stdout.trim();
   const setup = await timed('setup', () => run('setup'));
   const {findings} = await untilGreen(file, 300_000);
   const again = await timed('setup again', async () => assert.match(await run('setup'), /^0 changed/m));
   const versions = await record(release, file);
 
-  // A Redis cluster leaves its masters where a failover put them, and says so.
-  const spread = async (): Promise<void> => {
+  // A Redis cluster does not rebalance its masters after a failover, which is a finding.
+  const rebalanceRedis = async (): Promise<void> => {
     if ((await statusOf(file)).status.findings.some(({code}) => code === 'RedisClusterColocatedMasters'))
       await confirmed('switch-redis');
   };
   let outages = '';
   await timed('D14', async () => {
     const {report}: {readonly report: DrillReport} = JSON.parse(
-      (await cli(await sure('drill', 'run', 'D14', '--json'), {timeoutMs: 1_200_000})).stdout,
+      (await cli(await withConfirmation('drill', 'run', 'D14', '--json'), {timeoutMs: 1_200_000})).stdout,
     );
     outages = report.services
       .map(
@@ -161,8 +162,7 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
       .join(', ');
     process.stdout.write(`${outages}; ${report.findings.map(({code}) => code).join(' ')}; `);
     assert.notEqual(report.healMs, null);
-    // Times are told, not judged: they are those of a shared machine.
-    // Slurm acknowledges a job before it has saved it (docs/limits.md).
+    // Times are reported but not asserted, because the machine is shared.
     for (const {service, loss} of report.services) if (service !== 'slurm') assert.equal(loss?.lost ?? 0, 0, service);
   });
   const restore = await timed('backup and restore', async () => {
@@ -175,13 +175,13 @@ async function prove({release, traits, says, configure}: Platform): Promise<read
     await confirmed('restore', '--host', 'server1');
     assert.equal(await sql('server3', 'SET wsrep_sync_wait = 1; SELECT id FROM kept.t'), '7');
   });
-  await spread();
+  await rebalanceRedis();
   await untilCalm(file, 120_000);
   const tests = await timed('test --all', () => confirmed('test', '--all'));
 
-  await spread();
+  await rebalanceRedis();
   const back = await timed('power cut of all', async () => {
-    // The moves of the tests before would count as flapping.
+    // The VIP moves of the earlier tests would count as flapping.
     for (const machine of (await lab.state()).machines)
       await lab.ssh(machine.name, 'truncate -cs0 /var/log/hpcha/vrrp-events.log');
     await lab.save('cut');
@@ -209,7 +209,7 @@ let failed = 0;
 for (const platform of chosen) {
   process.stdout.write(`${platform.release}: ${platform.says}\n`);
   try {
-    const row = `| ${(await prove(platform)).join(' | ')} |`;
+    const row = `| ${(await testPlatform(platform)).join(' | ')} |`;
     const page = join(root, 'docs/platforms.md');
     writeFileSync(page, readFileSync(page, 'utf8').replace(new RegExp(`^\\| ${platform.release} \\|.*`, 'm'), row));
   } catch (thrown) {

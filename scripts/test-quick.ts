@@ -1,5 +1,5 @@
-// `npm run test:quick`: lint, types and the pure tests that the working tree's change can reach, nearest first, in about a minute.
-// What does not fit is named; `npm test` runs everything.
+// `npm run test:quick`: runs lint, types and the pure tests that the current change affects, nearest first, in about a
+// minute. It lists the tests that did not fit. `npm test` runs everything.
 
 import {execFileSync} from 'node:child_process';
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
@@ -9,7 +9,7 @@ import {check, say, secondsSinceStart, type Tally} from './test/step.ts';
 import {vitest} from './test/vitest.ts';
 
 const timesPath = 'node_modules/.cache/hpcha-test-times.json';
-/** Processor seconds for tests: what is left of a minute after lint and types, on two processors. */
+/** The CPU seconds for tests that remain of a minute on two CPUs after lint and types. */
 const budgetSeconds = 60;
 const unknownSeconds = 1.5;
 
@@ -19,7 +19,7 @@ function git(...args: readonly string[]): readonly string[] {
     .filter((line) => line !== '');
 }
 
-/** Uncommitted work, or the last commit where there is none. */
+/** The uncommitted files, or those of the last commit if the tree is clean. */
 function changedFiles(): readonly string[] {
   const uncommitted = [...git('diff', '--name-only', 'HEAD'), ...git('ls-files', '--others', '--exclude-standard')];
   return uncommitted.length > 0 ? uncommitted : git('diff', '--name-only', 'HEAD~1', 'HEAD');
@@ -48,7 +48,7 @@ const chosen = reached.filter(({file}) => {
   left -= times[file] ?? unknownSeconds;
   return left >= 0;
 });
-say(`tests: ${chosen.length} of the ${reached.length} files that ${changed.length} changed ones can reach`);
+say(`tests: ${chosen.length} of the ${reached.length} files affected by ${changed.length} changed files`);
 if (chosen.length > 0) {
   const report = await vitest(
     'pure',
@@ -63,6 +63,6 @@ if (chosen.length > 0) {
   writeFileSync(timesPath, JSON.stringify({...times, ...seconds}));
 }
 const leftOut = reached.slice(chosen.length).map(({file}) => file);
-if (leftOut.length > 0) process.stdout.write(`\nnot run, further away (npm test runs them): ${leftOut.join(' ')}\n`);
+if (leftOut.length > 0) process.stdout.write(`\nnot run for lack of time (npm test runs them): ${leftOut.join(' ')}\n`);
 process.stdout.write(`\n${secondsSinceStart()} s\n${tally.passed} passed, ${tally.failed} failed\n`);
 process.exitCode = tally.failed === 0 ? 0 : 1;

@@ -1,4 +1,4 @@
-// `npm test`: the checks and all test projects, in lanes side by side; ends with one line: `N passed, N failed`.
+// `npm test`: runs the checks and all test projects in parallel lanes. The last line is `N passed, N failed`.
 
 import {existsSync, mkdtempSync, rmSync} from 'node:fs';
 import {cpus, tmpdir} from 'node:os';
@@ -15,51 +15,54 @@ const tally: Tally = {passed: 0, failed: 0};
 const unsteady: string[] = [];
 const times: Timed[] = [];
 
-/** Of the whole machine, because labs are nobody's children. Shared among the processors it is the least that a run can take. */
+/**
+ * The CPU time of the whole machine, because lab hosts are not child processes. Divided by the number of CPUs, it is a
+ * lower bound for the duration of a run.
+ */
 const busySeconds = (): number =>
   cpus().reduce((sum, {times}) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1000;
 const busyBefore = busySeconds();
 
 const onDeployedLab = ['cluster', 'deadlines', 'chaos'];
 const labProjects = long ? ['long'] : [...onDeployedLab, 'machines', 'faults'];
-const wanted = (name: string): boolean =>
+const isSelected = (name: string): boolean =>
   only.length === 0 || only.includes(name) || (only.includes('lab') && labProjects.includes(name));
 
-/** So many files are tried again; more than that is no chance. */
-const secondTries = 6;
+/** If more files than this fail in one project, the failures are not chance and are not retried. */
+const maxRetriedFiles = 6;
 
-/** Of each lane its own: `runs list` and the bound of 50 runs are about a whole state directory. */
+/** Each lane has its own state directory, because `runs list` and the limit of 50 runs apply to a whole directory. */
 const states = mkdtempSync(join(tmpdir(), 'hpcha-test-state-'));
 
-/** Three projects share one deployment, which is taken down here and not by any of them. */
+/** Three projects share one deployed lab, so this script takes it down instead of the projects. */
 function environmentOf(name: string): NodeJS.ProcessEnv {
   if (onDeployedLab.includes(name)) return {HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: join(states, 'cluster')};
   return name === 'machines' || name === 'faults' ? {XDG_STATE_HOME: join(states, name)} : {};
 }
 
-const toTryAgain = new Map<string, Report>();
+const toRetry = new Map<string, Report>();
 
-/** Runs one vitest project, if it is wanted, and adds its counts. */
+/** Runs one vitest project if it is selected, and adds its counts. */
 async function project(name: string, more: readonly string[] = []): Promise<void> {
-  if (!wanted(name)) return;
+  if (!isSelected(name)) return;
   say(`tests: ${name}`);
   const report = await vitest(name, [], more, environmentOf(name));
   tally.passed += report.passed;
   times.push(...report.times);
   // A campaign that lost data once has found a defect, even if a second run would pass.
   const mayRetry = name !== 'chaos' && !report.failedFiles.includes('test/long/chaos.test.ts');
-  if (mayRetry && report.failedFiles.length > 0 && report.failedFiles.length <= secondTries)
-    toTryAgain.set(name, report);
+  if (mayRetry && report.failedFiles.length > 0 && report.failedFiles.length <= maxRetriedFiles)
+    toRetry.set(name, report);
   else tally.failed += report.failed;
   say(`tests: ${name}: done`);
 }
 
 /**
- * Screens and labs have deadlines, and machines are shared: a few files that failed are run once more, with nothing beside them.
- * What fails again has failed; what passes then is named as unsteady, which is a defect to mend.
+ * Screen and lab tests have deadlines that a busy machine can miss, so a few failed files are rerun in isolation. A
+ * file that passes only then is reported as unsteady, which is a defect to fix.
  */
-async function tryAgain(): Promise<void> {
-  for (const [name, {failedFiles, failed}] of toTryAgain) {
+async function retryFailedFiles(): Promise<void> {
+  for (const [name, {failedFiles, failed}] of toRetry) {
     say(`tests: ${name}, once more: ${failedFiles.join(' ')}`);
     const second = await vitest(name, failedFiles, [], environmentOf(name));
     tally.passed += Math.max(0, failed - second.failed);
@@ -68,11 +71,11 @@ async function tryAgain(): Promise<void> {
   }
 }
 
-/** The lab needs root on Linux. Elsewhere it is left out with one loud line, except in CI, where that is a failure. */
+/** The lab needs root on Linux. Elsewhere its tests are skipped with a warning, which is a failure in CI. */
 async function labIsPossible(): Promise<boolean> {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) {
     process.stdout.write(
-      '\n!!! THE LAB SUITE WAS SKIPPED: it needs root on Linux. What it proves is not proven here. !!!\n',
+      '\n!!! THE LAB SUITE WAS SKIPPED: it needs root on Linux. Nothing was tested on real hosts. !!!\n',
     );
     if (inCi) tally.failed += 1;
     return false;
@@ -84,23 +87,23 @@ async function labIsPossible(): Promise<boolean> {
 }
 
 /**
- * The pages need Debian's Chromium, which only root can install; elsewhere they are left out with one loud line. They take a minute
- * and 300 MiB of packages: part of the long run, and of any run that names `browser`.
+ * The browser tests need Debian's Chromium, which only root can install. They take a minute and 300 MiB of packages, so
+ * they run only in the long run or when `browser` is selected.
  */
 async function browserProject(): Promise<void> {
   if (existsSync('/usr/bin/chromium') || process.getuid?.() === 0) return project('browser');
   process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: Chromium is missing, and only root can install it. !!!\n');
 }
 
-/** Several threads of tsc each work out the same types again: twice the processor time. */
+/** tsc runs single-threaded, because each thread would compute the same types and double the CPU time. */
 async function checks(): Promise<void> {
-  if (!wanted('check')) return;
+  if (!isSelected('check')) return;
   await check(tally, 'lint', 'lint and format', 'biome', ['ci', '--colors=off', '--max-diagnostics=30']);
   await check(tally, 'types', 'types', 'tsc', ['--noEmit', '--singleThreaded']);
   await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '--singleThreaded', '-p', 'web']);
 }
 
-/** Deployments bring the single executable to the controllers: made once here, not by each of them; the packages hold it too. */
+/** Deployments and packages both need the single executable, so it is built once here. */
 const packaged = (words: readonly string[], niceness = 0): Promise<boolean> =>
   check(tally, 'package', `packages: ${words.join(' ')}`, 'nice', [
     '-n',
@@ -111,12 +114,13 @@ const packaged = (words: readonly string[], niceness = 0): Promise<boolean> =>
   ]);
 
 /**
- * The processors are the limit, and the deployed cluster takes a third of one for as long as it lives: it is made to live shortly.
- * Bare machines work beside its deployment; what asserts no time fills its pauses afterwards, and ends when it is gone.
+ * CPU time is the bottleneck, and the deployed cluster uses a third of a CPU while it runs, so its lifetime is kept
+ * short. The tests on bare hosts run during its deployment. Tests without deadlines start afterwards and use the idle
+ * time.
  */
 async function inLanes(): Promise<void> {
-  const needsLab = labProjects.some(wanted);
-  const made = needsLab || wanted('package') ? packaged(['executable']) : Promise.resolve(false);
+  const needsLab = labProjects.some(isSelected);
+  const made = needsLab || isSelected('package') ? packaged(['executable']) : Promise.resolve(false);
   const labs = Promise.all([made, needsLab && labIsPossible()]).then((both) => both.every(Boolean));
   const onLab = async (name: string): Promise<void> => {
     if (await labs) await project(name);
@@ -128,11 +132,11 @@ async function inLanes(): Promise<void> {
     await wipe(labName);
     await Promise.all([project('cluster'), screens]);
     await project('deadlines');
-    if (!wanted('chaos') && !onDeployedLab.some((name) => toTryAgain.has(name))) await wipe(labName);
+    if (!isSelected('chaos') && !onDeployedLab.some((name) => toRetry.has(name))) await wipe(labName);
   };
   const packages = async (): Promise<void> => {
     await screens;
-    if (wanted('package') && (await made) && (await packaged(['npm', 'deb', '--as-built'], 19)))
+    if (isSelected('package') && (await made) && (await packaged(['npm', 'deb', '--as-built'], 19)))
       await project('package');
   };
   await Promise.all([onCluster(), onMachines.then(() => project('pure', ['--maxWorkers=100%'])), packages()]);
@@ -141,19 +145,19 @@ async function inLanes(): Promise<void> {
 
 async function longRun(): Promise<void> {
   await checks();
-  if (wanted('long') && (await packaged(['executable'])) && (await labIsPossible())) await project('long');
+  if (isSelected('long') && (await packaged(['executable'])) && (await labIsPossible())) await project('long');
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {
   await (long ? longRun() : inLanes());
   if (only.includes('browser') || (long && only.length === 0)) await browserProject();
-  await tryAgain();
+  await retryFailedFiles();
 }
-if (!long && process.getuid?.() === 0 && labProjects.some(wanted)) await wipe(labName);
+if (!long && process.getuid?.() === 0 && labProjects.some(isSelected)) await wipe(labName);
 rmSync(states, {recursive: true, force: true});
 
-say(`done; ${cpus().length} processors worked for ${Math.round(busySeconds() - busyBefore)} s together`);
-process.stdout.write('\nThe slowest twenty:\n');
+say(`done; ${cpus().length} CPUs were busy for ${Math.round(busySeconds() - busyBefore)} s in total`);
+process.stdout.write('\nThe 20 slowest tests:\n');
 for (const {file, title, tookMs} of times.sort((a, b) => b.tookMs - a.tookMs).slice(0, 20))
   process.stdout.write(`${(tookMs / 1000).toFixed(1).padStart(7)} s  ${file}: ${title}\n`);
 process.stdout.write('\n');

@@ -1,6 +1,5 @@
-// `npm run web-pictures`: pictures of the three front ends for the README, from the built pages in Chromium at the tests'
-// site, which tells states that a lab really had. `--review FOLDER` takes every page, dark and light, English and Korean, wide and on a phone;
-// `--only TEXT` those whose name has it.
+// `npm run web-pictures`: takes the portal pictures of the README in Chromium, from the test site with recorded lab
+// states. `--review DIRECTORY` takes every page in both themes, languages and sizes. `--only TEXT` filters by name.
 
 import {mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
@@ -26,7 +25,7 @@ type Shot = {
   readonly path: string;
   readonly moment: Moment;
   readonly looks: Reads;
-  /** Pressed once the page is there; taken when the plan is shown. */
+  /** A button to press after the page has loaded. The picture is taken when the plan is shown. */
   readonly press?: string;
 };
 
@@ -76,7 +75,7 @@ const listed: readonly Shot[] = Object.entries(looks).flatMap(([name, look]) =>
   ),
 );
 
-/** A site of its own for each, so that no picture has traces of the one before. */
+/** Each picture gets a fresh site, so that it has no traces of the previous one. */
 async function take(browser: Browser, {file, who, path: at, moment, looks, press}: Shot, into: string): Promise<void> {
   const site = await openSite();
   const {page, context} = await openPage(browser, looks);
@@ -99,7 +98,7 @@ async function take(browser: Browser, {file, who, path: at, moment, looks, press
   }
 }
 
-/** Until nothing moves any more: what was just told may still be on its way into the page. */
+/** Takes screenshots until two are identical, because an update may still be arriving. */
 async function settled(page: Page): Promise<Buffer> {
   const shoot = (): Promise<Buffer> => page.screenshot({fullPage: values.review !== undefined});
   let before = await shoot();
@@ -113,7 +112,7 @@ async function settled(page: Page): Promise<Buffer> {
 }
 
 const program = chromiumPath();
-if (program === undefined) throw new Error('there is no Chromium, and this user cannot install it');
+if (program === undefined) throw new Error('Chromium is not installed, and this user cannot install it');
 await buildWeb();
 const into = values.review ?? values.out;
 mkdirSync(into, {recursive: true});

@@ -1,11 +1,11 @@
-// What is done to a lab for each recorded incident: the fault, and what takes it back.
+// The fault and the repair of each recorded incident.
 
 import {setTimeout as hold} from 'node:timers/promises';
 import type {Fault} from '../../src/actions/drills/faults.ts';
 import {fillDisk, freezeUnit, killSlurmctld, killUnit, partition, stopUnit} from '../../src/actions/drills/faults.ts';
 import type {Lab} from '../../src/lab/handle.ts';
 
-export type Stagehand = {
+export type SceneContext = {
   readonly lab: Lab;
   readonly vip: string;
   /** Roles when the scene begins. */
@@ -15,16 +15,16 @@ export type Stagehand = {
   address(host: string): string;
   /** Rejects where the script fails. */
   on(host: string, script: string): Promise<void>;
-  /** A command of the program, confirmed. */
+  /** Runs an hpcha-tui command with confirmation. */
   order(...words: readonly string[]): Promise<void>;
 };
 
-type Scene = (stage: Stagehand) => Promise<void>;
+type Scene = (stage: SceneContext) => Promise<void>;
 
 const all = ['server1', 'server2', 'server3'] as const;
 
 async function during(
-  stage: Stagehand,
+  stage: SceneContext,
   host: string,
   {inject, restore}: Fault,
   meanwhile: number | (() => Promise<void>),
@@ -34,23 +34,23 @@ async function during(
   await stage.on(host, restore);
 }
 
-async function powerless({lab}: Stagehand, host: string, meanwhile: () => Promise<void>): Promise<void> {
+async function whilePoweredOff({lab}: SceneContext, host: string, meanwhile: () => Promise<void>): Promise<void> {
   await lab.poweroff(host);
   await meanwhile();
   await lab.poweron(host);
 }
 
-const secondAddress = ({vip}: Stagehand): Fault => ({
+const secondAddress = ({vip}: SceneContext): Fault => ({
   inject: `ip addr add ${vip}/32 dev lo`,
   restore: `ip addr del ${vip}/32 dev lo`,
 });
 
-/** Takes itself back: nobody can log in to do it. */
+/** The rule removes itself, because nothing can log in while it is active. */
 const noSsh = (seconds: number): string =>
   `systemd-run --quiet sh -c 'sleep 1; nft "add table inet scene; add chain inet scene in { type filter hook input priority -300; }; add rule inet scene in tcp dport 22 drop"; sleep ${seconds}; nft delete table inet scene'`;
 
 export const scenes: Readonly<Record<string, Scene>> = {
-  'power-off-owner': (stage) => powerless(stage, stage.owner, () => hold(25_000)),
+  'power-off-owner': (stage) => whilePoweredOff(stage, stage.owner, () => hold(25_000)),
   'mariadb-killed': (stage) => during(stage, stage.others[1], killUnit('mariadb'), 8),
   'mariadb-stopped-on-owner': (stage) => during(stage, stage.owner, stopUnit('mariadb'), 10),
   'redis-master-killed': (stage) => during(stage, stage.redisMaster, killUnit('redis-server'), 10),
@@ -115,7 +115,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
     stage.on('server2', 'for turn in 1 2 3; do fsfreeze -f /data; sleep 6; fsfreeze -u /data; sleep 1; done'),
   'disk-full': (stage) => during(stage, 'server3', fillDisk('/var/lib/mysql', 100), 22),
   'power-off-and-mariadb-killed': (stage) =>
-    powerless(stage, 'server1', async () => {
+    whilePoweredOff(stage, 'server1', async () => {
       await hold(12_000);
       await during(
         stage,
@@ -125,7 +125,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
       );
     }),
   'power-off-and-address-twice': (stage) =>
-    powerless(stage, stage.owner, async () => {
+    whilePoweredOff(stage, stage.owner, async () => {
       await hold(2000);
       await during(stage, stage.others[1], secondAddress(stage), () =>
         during(stage, stage.others[0], secondAddress(stage), 10),

@@ -1,4 +1,4 @@
-// Turns an emulated terminal screen into an SVG picture: text stays text, so it is sharp, small and can be searched.
+// Renders an emulated terminal screen as SVG. Text stays text, so the picture is sharp, small and searchable.
 
 import type {IBuffer, IBufferCell} from '@xterm/headless';
 import stringWidth from 'string-width';
@@ -14,8 +14,8 @@ const palette = [
   ...['#5c6370', '#ff7b85', '#98d895', '#ffcf69', '#8ac0ff', '#d89aee', '#6fd6dc', '#ffffff'],
 ];
 
-type ReadCommand = {readonly colour: string; readonly bold: boolean; readonly dim: boolean};
-type Run = ReadCommand & {readonly column: number; readonly text: string; readonly cells: number};
+type CellStyle = {readonly colour: string; readonly bold: boolean; readonly dim: boolean};
+type Run = CellStyle & {readonly column: number; readonly text: string; readonly cells: number};
 
 /** The first `rows` lines of the buffer as one SVG document. `title` is read out by screen readers. */
 export function gridSvg(buffer: IBuffer, columns: number, rows: number, title: string): string {
@@ -35,24 +35,24 @@ export function gridSvg(buffer: IBuffer, columns: number, rows: number, title: s
   ].join('\n');
 }
 
-/** Neighbouring cells that look the same become one text. */
+/** Merges neighbouring cells of the same style into one run. */
 function runsOf(buffer: IBuffer, row: number, columns: number): readonly Run[] {
   const line = buffer.getLine(row);
   const runs: Run[] = [];
   for (let column = 0; column < columns; column += 1) {
     const cell = line?.getCell(column);
     if (cell === undefined || cell.getWidth() === 0) continue;
-    const look = lookOf(cell);
+    const style = styleOf(cell);
     const text = cell.getChars() || ' ';
     const last = runs.at(-1);
-    if (last !== undefined && sameLook(last, look)) {
+    if (last !== undefined && sameStyle(last, style)) {
       runs[runs.length - 1] = {...last, text: last.text + text, cells: last.cells + cell.getWidth()};
-    } else runs.push({...look, column, text, cells: cell.getWidth()});
+    } else runs.push({...style, column, text, cells: cell.getWidth()});
   }
   return runs.flatMap(withoutGaps);
 }
 
-/** Wide gaps are places, not text: a renderer that squeezes spaces must not move what follows them. */
+/** Splits a run at wide gaps, so that a renderer that collapses spaces does not shift the following text. */
 function withoutGaps(run: Run): readonly Run[] {
   return [...run.text.matchAll(/\S+(?: \S+)*/g)].map((piece) => {
     const before = run.text.slice(0, piece.index);
@@ -60,16 +60,16 @@ function withoutGaps(run: Run): readonly Run[] {
   });
 }
 
-function lookOf(cell: IBufferCell): ReadCommand {
+function styleOf(cell: IBufferCell): CellStyle {
   const colour = cell.isFgPalette() ? (palette[cell.getFgColor()] ?? foreground) : foreground;
   return {colour, bold: cell.isBold() !== 0, dim: cell.isDim() !== 0};
 }
 
-function sameLook(a: ReadCommand, b: ReadCommand): boolean {
+function sameStyle(a: CellStyle, b: CellStyle): boolean {
   return a.colour === b.colour && a.bold === b.bold && a.dim === b.dim;
 }
 
-/** `textLength` keeps columns in line whatever font the reader's machine has. */
+/** `textLength` keeps the columns aligned in any font. */
 function textOf(run: Run, y: number): string {
   const x = (margin + run.column * cellWidth).toFixed(1);
   const length = (run.cells * cellWidth).toFixed(1);

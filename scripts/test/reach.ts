@@ -1,9 +1,9 @@
-// Which test files a change can reach: along the imports backwards, nearest first.
+// Finds the test files that a change affects by following imports backwards, nearest first.
 
 import {readdirSync, readFileSync, statSync} from 'node:fs';
 import {dirname, join, relative, resolve} from 'node:path';
 
-const folders = ['src', 'web', 'test', 'scripts'];
+const sourceDirectories = ['src', 'web', 'test', 'scripts'];
 
 export type Reached = {readonly file: string; readonly steps: number};
 
@@ -16,11 +16,11 @@ function filesBelow(directory: string): readonly string[] {
 }
 
 /**
- * Test files that import a changed file, directly or through others. A file that is no module (a template, a recorded answer) counts
- * as changed wherever its name or folder stands in a string.
+ * Returns the test files that import a changed file, directly or indirectly. If a changed file is not a module (a
+ * template, a fixture), every module that mentions its name counts as changed.
  */
 export function reachedTests(root: string, changed: readonly string[]): readonly Reached[] {
-  const modules = folders.flatMap((folder) => filesBelow(join(root, folder)));
+  const modules = sourceDirectories.flatMap((folder) => filesBelow(join(root, folder)));
   const texts = new Map(modules.map((path) => [relative(root, path), readFileSync(path, 'utf8')]));
   const importers = new Map<string, string[]>();
   for (const [path, text] of texts) {
@@ -30,7 +30,7 @@ export function reachedTests(root: string, changed: readonly string[]): readonly
     }
   }
   const steps = new Map<string, number>();
-  let edge = changed.flatMap((path) => (texts.has(path) ? [path] : naming(texts, path)));
+  let edge = changed.flatMap((path) => (texts.has(path) ? [path] : modulesMentioning(texts, path)));
   for (let step = 0; edge.length > 0; step += 1) {
     edge = [...new Set(edge)].filter((path) => !steps.has(path));
     for (const path of edge) steps.set(path, step);
@@ -42,7 +42,7 @@ export function reachedTests(root: string, changed: readonly string[]): readonly
     .sort((a, b) => a.steps - b.steps || a.file.localeCompare(b.file));
 }
 
-function naming(texts: ReadonlyMap<string, string>, path: string): readonly string[] {
+function modulesMentioning(texts: ReadonlyMap<string, string>, path: string): readonly string[] {
   const name =
     path
       .split('/')

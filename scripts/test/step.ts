@@ -1,4 +1,4 @@
-// A program that runs beside others: its lines come out as they are written, each with the name of whom they are from.
+// Runs a program concurrently with others, and prefixes each line of its output with a name.
 
 import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';
@@ -16,7 +16,7 @@ export function say(line: string): void {
   process.stdout.write(`==> [${secondsSinceStart()}s] ${line}\n`);
 }
 
-/** Runs to the end and gives the exit code; a program that cannot be started or was killed by a signal gives 1. */
+/** Returns the exit code, or 1 if the program cannot be started or is killed by a signal. */
 export function run(
   name: string,
   command: string,

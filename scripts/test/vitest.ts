@@ -1,4 +1,4 @@
-// One vitest project: its counts, its failed files, and how long each test took.
+// Runs one vitest project and reports its counts, its failed files and the duration of each test.
 
 import {chmodSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -6,7 +6,7 @@ import {join, relative} from 'node:path';
 import * as z from 'zod';
 import {run, type Tally} from './step.ts';
 
-/** A test, or what a file did before and after its tests (a deployment, for instance). Times in milliseconds. */
+/** The duration of a test, or of the hooks of a file (a deployment, for instance). */
 export type Timed = {readonly file: string; readonly title: string; readonly tookMs: number};
 
 export type Report = Tally & {readonly failedFiles: readonly string[]; readonly times: readonly Timed[]};
@@ -25,10 +25,10 @@ const reportSchema = z.object({
   ),
 });
 
-/** What asserts no time leaves the processors to the labs. */
+/** Projects without deadlines run at a lower priority than the labs. */
 const niceness: Readonly<Record<string, number>> = {pure: 10, package: 19};
 
-/** Runs a project, or some of its files. A run that ends badly without a failed test counts as one failure. */
+/** Runs a project or some of its files. A non-zero exit without a failed test counts as one failure. */
 export async function vitest(
   project: string,
   files: readonly string[],
@@ -37,7 +37,7 @@ export async function vitest(
 ): Promise<Report> {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-test-'));
   const path = join(directory, 'report.json');
-  // What tests leave in the temporary folder goes with the report; some of them work there as other users.
+  // Tests use this as their temporary directory, some of them as other users. It is deleted with the report.
   chmodSync(directory, 0o1777);
   const scratch = project === 'pure' || project === 'screen' ? {TMPDIR: directory} : {};
   const status = await run(
@@ -75,7 +75,7 @@ function readReport(path: string): Report {
         const file = relative('.', name);
         const tests = assertionResults.map(({fullName, duration}) => ({file, title: fullName, tookMs: duration ?? 0}));
         const around = endTime - startTime - tests.reduce((sum, {tookMs}) => sum + tookMs, 0);
-        return [...tests, {file, title: '(before and after its tests)', tookMs: around}];
+        return [...tests, {file, title: '(setup and teardown)', tookMs: around}];
       }),
     };
   } catch (cause) {

@@ -1,4 +1,4 @@
-// The words after `lab`: which command, which lab, which flags; flags may stand before or after the command's own words.
+// Parses the arguments of `hpcha-tui lab`. Flags may come before or after the operands.
 
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
@@ -30,7 +30,7 @@ export type ParsedCall = {
   readonly kind: 'call';
   readonly command: Command;
   readonly name: string;
-  /** HOST, TAG, or HOST and the words of its command. */
+  /** The operands: HOST, TAG, or HOST followed by the remote command. */
   readonly words: readonly string[];
   readonly controllers?: number;
   readonly compute?: number;
@@ -38,7 +38,7 @@ export type ParsedCall = {
   readonly traits?: readonly Trait[];
   readonly format?: Format;
   readonly like?: Like;
-  /** Every flag with a value, as it was given. */
+  /** Every flag that takes a value, unparsed. */
   readonly values: ReadonlyMap<string, string>;
   readonly flags: ReadonlySet<Flag>;
 };
@@ -57,11 +57,11 @@ const VALUES = [
   'lang',
   ...CHAOS_VALUES,
 ] as const;
-/** `legacy`: the file of the scripts that this program replaces. */
+/** `legacy` is the configuration format of the shell scripts that this program replaces. */
 const FORMATS = ['legacy'] as const;
 type Format = (typeof FORMATS)[number];
 
-/** Which flags a command takes beside --name. */
+/** The flags that each command accepts in addition to --name. */
 const ALLOWED: Readonly<Record<Command, readonly string[]>> = {
   check: ['install-host-packages'],
   up: ['controllers', 'compute', 'release', 'traits', 'like', 'install-host-packages'],
@@ -90,16 +90,16 @@ const OPERAND: Readonly<Partial<Record<Command, string>>> = {
 
 type Scan = {words: string[]; values: Map<string, string>; flags: Set<Flag>; help: boolean};
 
-/** Parses; throws a usage error that names the word it does not understand. */
+/** Throws a usage error that names the invalid argument. */
 export function parseLabArguments(argv: readonly string[]): ParsedCall | {readonly kind: 'help'} {
   const scan = scanWords(argv);
   const [word, ...args] = scan.words;
   if (scan.help || word === undefined || word === 'help') return {kind: 'help'};
   const command = COMMANDS.find((one) => one === word);
-  if (command === undefined) throw usage(`"${word}" is no lab command`);
+  if (command === undefined) throw usage(`unknown command "${word}"`);
   for (const flag of [...scan.values.keys(), ...scan.flags]) {
     if (flag !== 'name' && flag !== 'lang' && !ALLOWED[command].includes(flag))
-      throw usage(`lab ${command} takes no --${flag}`);
+      throw usage(`lab ${command} does not accept --${flag}`);
   }
   assertOperands(command, args);
   return {
@@ -117,7 +117,7 @@ export function parseLabArguments(argv: readonly string[]): ParsedCall | {readon
 
 function assertOperands(command: Command, args: readonly string[]): void {
   const operand = OPERAND[command];
-  if (operand === undefined && args.length > 0) throw usage(`lab ${command} takes no word "${args[0]}"`);
+  if (operand === undefined && args.length > 0) throw usage(`lab ${command} does not accept the argument "${args[0]}"`);
   if (operand !== undefined && args.length === 0) throw usage(`lab ${command} needs a ${operand}`);
   const takesSeveral = command === 'ssh' || command === 'poweroff';
   if (operand !== undefined && args.length > 1 && !takesSeveral) throw usage(`lab ${command} takes one ${operand}`);
@@ -126,7 +126,7 @@ function assertOperands(command: Command, args: readonly string[]): void {
 function scanWords(argv: readonly string[]): Scan {
   const scan: Scan = {words: [], values: new Map(), flags: new Set(), help: false};
   for (let i = 0; i < argv.length; i += 1) {
-    // After `ssh HOST` everything from the first word that is no flag on belongs to the remote command, as with ssh itself.
+    // As with ssh, the remote command starts at the first argument after `ssh HOST` that is not one of our flags.
     if (scan.words[0] === 'ssh' && scan.words.length === 2 && !/^--(name|help)\b/.test(argv[i] ?? '')) {
       const rest = argv.slice(i);
       scan.words.push(...(rest[0] === '--' ? rest.slice(1) : rest));
@@ -137,7 +137,7 @@ function scanWords(argv: readonly string[]): Scan {
   return scan;
 }
 
-/** Takes the word at `i`; returns how many more it has taken. */
+/** Consumes the argument at `i` and returns how many further arguments it consumed. */
 function scanOne(argv: readonly string[], i: number, scan: Scan): number {
   const word = argv[i] ?? '';
   if (word === '--help' || word === '-h') scan.help = true;
@@ -149,10 +149,10 @@ function scanOne(argv: readonly string[], i: number, scan: Scan): number {
     else if (VALUES.some((one) => one === key)) {
       const value = inline ?? argv[i + 1];
       if (value === undefined) throw usage(`--${key} needs a value`);
-      if (scan.values.has(key)) throw usage(`--${key} was given twice: it takes one value`);
+      if (scan.values.has(key)) throw usage(`--${key} was given more than once`);
       scan.values.set(key, value);
       return inline === undefined ? 1 : 0;
-    } else throw usage(`"${word}" is no flag of the lab`);
+    } else throw usage(`unknown option "${word}"`);
   }
   return 0;
 }
@@ -163,7 +163,7 @@ function numberOf<K extends 'controllers' | 'compute'>(
 ): {readonly [P in K]?: number} | Record<string, never> {
   const text = values.get(key);
   if (text === undefined) return {};
-  if (!/^\d{1,3}$/.test(text)) throw usage(`--${key} ${text}: a number was expected`);
+  if (!/^\d{1,3}$/.test(text)) throw usage(`--${key} ${text}: expected a number`);
   const found: {[P in K]?: number} = {};
   found[key] = Number(text);
   return found;
@@ -189,8 +189,7 @@ function oneOf<T extends string>(
 ): T | undefined {
   const text = values.get(key);
   const found = choices.find((choice) => choice === text);
-  if (text !== undefined && found === undefined)
-    throw usage(`--${key} ${text}: one of ${choices.join(', ')} was expected`);
+  if (text !== undefined && found === undefined) throw usage(`--${key} ${text}: expected one of ${choices.join(', ')}`);
   return found;
 }
 
@@ -198,7 +197,7 @@ function usage(what: string): HpchaError {
   return new HpchaError({code: 'usage', where: 'lab', what, hint: 'see: hpcha-tui lab --help'});
 }
 
-/** What `hpcha-tui lab --help` says. */
+/** The text of `hpcha-tui lab --help`. */
 export function labHelp(language: Language): string {
   const traits = (Object.keys(TRAITS) as Trait[])
     .map((name) => `${' '.repeat(41)}${name.padEnd(11)} ${labText(language, `trait.${name}`)}`)

@@ -1,120 +1,63 @@
-// Boots a machine from its own disk, and knows when it has come up.
+// Boots a lab host from its disk and waits until it is reachable.
 
 import {spawn} from 'node:child_process';
 import {mkdir, open, readFile} from 'node:fs/promises';
-import {connect} from 'node:net';
 import {join} from 'node:path';
-import {programText} from '../assets.ts';
 import {HpchaError} from '../core/error.ts';
-import {hierarchies, machineGroups, makeGroups} from './cgroups.ts';
-import {inMachine, isOn, type LabContext, locationsOf, machineOf, withoutMarks} from './context.ts';
-import {checkDisk, currentMounts, DISK_OPTIONS, makeDisk} from './disk.ts';
-import {attempt, findLeader, isRunning, lastLines, markOf, searchPath} from './host-process.ts';
+import {hierarchies, hostCgroups, makeCgroups} from './cgroups.ts';
+import {inMachine, isOn, type LabContext, machineOf, pathsOfHost, withoutProcesses} from './context.ts';
+import {checkDisk, makeDisk} from './disk.ts';
+import {findLeader, identifyProcess, isRunning} from './host-process.ts';
 import {makeIdentity} from './identity.ts';
-import type {MachinePaths} from './naming.ts';
+import {dataOf, launcherArgv, launcherEnv} from './launcher.ts';
+import {currentMounts} from './mounts.ts';
+import type {HostPaths} from './naming.ts';
 import {plugIn} from './network.ts';
 import {syncDisk} from './page-cache.ts';
-import {clearRemains} from './power-off.ts';
-import type {MachineState} from './state.ts';
+import {releaseResources} from './power-off.ts';
+import {attempt, lastLines, searchPath} from './run-program.ts';
+import {sshBanner} from './ssh-banner.ts';
+import type {HostState} from './state.ts';
 import {waitUntil} from './wait-until.ts';
 
-// The process that becomes a machine's nspawn: own control groups, own mount namespace, own disk.
-
-export type LauncherInput = {
-  readonly places: MachinePaths;
-  readonly base: string;
-  readonly operatorPassword: string;
-  readonly groups: readonly string[];
-  readonly nspawn: readonly string[];
-};
-
-const SCRIPT = programText('lab/boot.sh');
-
-/**
- * argv of the launcher. Its mount namespace is its own: nspawn keeps an unreachable copy of every mount it was born with
- * (it moves its root with MS_MOVE), so a disk mounted in the host would stay busy as long as any other machine lives. This way
- * a machine's mounts and loop device vanish with its last process, whoever killed it. Propagation is `slave`, so that
- * unmounting a deleted network namespace still reaches it.
- */
-export function launcherArgv(input: LauncherInput): readonly string[] {
-  const {places} = input;
-  return [
-    ...['unshare', '--mount', '--propagation', 'slave', '--', 'sh', '-c', SCRIPT, 'sh', ...input.groups, '--'],
-    ...[places.image, places.disk, places.root, input.base, places.identity, input.operatorPassword, DISK_OPTIONS],
-    ...input.nspawn,
-  ];
-}
-
-/** The launcher's whole environment. The lock file beside the root is off, /proc/sys/net is writable as on a real controller. */
-export function launcherEnv(path: string): Record<string, string> {
-  return {
-    PATH: path,
-    LANG: 'C.UTF-8',
-    SYSTEMD_NSPAWN_LOCK: '0',
-    SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'network',
-  };
-}
-
-/** Where the machine's /data is, as its launcher sees it. */
-export function dataOf(paths: MachinePaths): string {
-  return join(paths.disk, 'data');
-}
-
-// Asks whether an sshd answers, without logging in.
-
-/** Whether something that speaks ssh answers there within `timeoutMs`. */
-export function sshBanner(address: string, timeoutMs: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect({host: address, port: 22});
-    const end = (answer: boolean): void => {
-      socket.destroy();
-      resolve(answer);
-    };
-    socket.setTimeout(timeoutMs, () => end(false));
-    socket.once('error', () => end(false));
-    socket.once('data', (data) => end(data.toString('latin1').startsWith('SSH-')));
-    socket.once('close', () => end(false));
-  });
-}
-
-/** Generous, because several labs may boot on two busy cores at once. */
+/** This is generous, because several labs may boot concurrently on two busy CPUs. */
 const BOOT_MS = 180_000;
-/** One try: shorter ones would be given up, on a busy host, just before sshd gets to answer. */
+/** The limit of one attempt. Under load, a shorter one would expire just before sshd responds. */
 const BANNER_MS = 5000;
 
 /**
- * Boots a machine and waits until its sshd answers. A machine that already runs is left alone.
- * With `awaitsUnits` it also waits, for up to a minute, until systemd has finished booting.
+ * Boots a host and waits until its sshd responds. Does nothing if the host is already running. With `awaitsUnits` it
+ * also waits up to a minute for systemd to finish booting.
  */
 export async function powerOn(context: LabContext, name: string, {awaitsUnits = true} = {}): Promise<void> {
-  const machine = machineOf(context, name);
-  if (await isOn(machine)) return;
-  const paths = locationsOf(context, machine);
-  await clearRemains(context, name);
+  const host = machineOf(context, name);
+  if (await isOn(host)) return;
+  const paths = pathsOfHost(context, host);
+  await releaseResources(context, name);
   const mounted = hierarchies(await currentMounts());
-  const groups = machineGroups(mounted, `${context.store.get().index}-${context.store.get().name}`, name);
-  await context.store.changeMachine(name, (old) => ({...withoutMarks(old), power: 'on', groups}));
-  const isFirstBoot = await prepareDisk(context, machine, paths);
+  const groups = hostCgroups(mounted, `${context.store.get().index}-${context.store.get().name}`, name);
+  await context.store.changeMachine(name, (old) => ({...withoutProcesses(old), power: 'on', groups}));
+  const isFirstBoot = await prepareDisk(context, host, paths);
   const {index, traits = []} = context.store.get();
-  await plugIn(index, machine, paths, {up: machine.link === 'up', address: !traits.includes('networkd')});
-  await makeGroups(mounted, groups);
+  await plugIn(index, host, paths, {up: host.link === 'up', address: !traits.includes('networkd')});
+  await makeCgroups(mounted, groups);
   await launch(context, name, paths, groups);
-  if (awaitsUnits && machine.link === 'up') await settle(context, name);
-  // What the first boot writes (machine ID, firewall rules) belongs to the installed system and must survive a power failure.
+  if (awaitsUnits && host.link === 'up') await awaitUnits(context, name);
+  // The first boot writes the machine ID and firewall rules, which must survive a power failure.
   if (isFirstBoot) await syncDisk(machineOf(context, name), paths);
 }
 
 /** Returns whether the disk is new. */
-async function prepareDisk(context: LabContext, machine: MachineState, locations: MachinePaths): Promise<boolean> {
+async function prepareDisk(context: LabContext, host: HostState, locations: HostPaths): Promise<boolean> {
   const {paths, signal} = context;
   const isNew = await makeDisk(locations, signal);
   await checkDisk(locations, signal);
-  await makeIdentity(paths, machine, locations, context.store.get().traits ?? []);
+  await makeIdentity(paths, host, locations, context.store.get().traits ?? []);
   await Promise.all([locations.disk, locations.root].map((dir) => mkdir(dir, {recursive: true})));
   return isNew;
 }
 
-function nspawnArgv(context: LabContext, name: string, paths: MachinePaths): readonly string[] {
+function nspawnArgv(context: LabContext, name: string, paths: HostPaths): readonly string[] {
   return [
     ...['systemd-nspawn', '--boot', '--quiet', '--settings=no', `--directory=${paths.root}`],
     ...[`--network-namespace-path=/run/netns/${paths.netns}`, '--register=no', '--keep-unit'],
@@ -128,7 +71,7 @@ function nspawnArgv(context: LabContext, name: string, paths: MachinePaths): rea
 async function launch(
   context: LabContext,
   name: string,
-  locations: MachinePaths,
+  locations: HostPaths,
   groups: readonly string[],
 ): Promise<void> {
   const {paths, store} = context;
@@ -146,7 +89,7 @@ async function launch(
     stdio: ['ignore', log.fd, log.fd],
     env: launcherEnv(searchPath(process.env)),
   });
-  // Listened for before anything is awaited: the event comes on the next tick, and a missed one never comes again.
+  // Subscribe before the first await, because the event is emitted on the next tick.
   const spawned = new Promise<number>((resolve, reject) => {
     child.once('error', reject);
     child.once('spawn', () => resolve(child.pid ?? -1));
@@ -154,38 +97,41 @@ async function launch(
   child.unref();
   await log.close();
   const pid = await spawned;
-  const nspawn = await markOf(pid);
+  const nspawn = await identifyProcess(pid);
   if (nspawn === undefined) throw await bootFailure(name, locations);
   await context.store.changeMachine(name, (old) => ({...old, nspawn}));
   await awaitBoot(context, name, locations, pid);
 }
 
-async function awaitBoot(context: LabContext, name: string, paths: MachinePaths, nspawn: number): Promise<void> {
+async function awaitBoot(context: LabContext, name: string, paths: HostPaths, nspawn: number): Promise<void> {
   const alive = async (): Promise<void> => {
     if (!(await isRunning(machineOf(context, name).nspawn))) throw await bootFailure(name, paths);
   };
-  const wait = {where: name, timeoutMs: BOOT_MS, signal: context.signal, hint: `its console: ${paths.console}`};
+  const wait = {where: name, timeoutMs: BOOT_MS, signal: context.signal, hint: `see the console log: ${paths.console}`};
   const hasLeader = async (): Promise<boolean> => {
     await alive();
     const leader = await findLeader(nspawn);
     if (leader !== undefined) await context.store.changeMachine(name, (old) => ({...old, leader}));
     return leader !== undefined;
   };
-  await waitUntil(hasLeader, {...wait, what: 'its PID 1 to start'});
+  await waitUntil(hasLeader, {...wait, what: 'PID 1 to start'});
   if (machineOf(context, name).link === 'cut') return;
-  const sshAnswers = async (): Promise<boolean> => {
+  const sshResponds = async (): Promise<boolean> => {
     await alive();
     return sshBanner(machineOf(context, name).address, BANNER_MS);
   };
-  await waitUntil(sshAnswers, {...wait, what: 'its sshd to answer', everyMs: 50});
+  await waitUntil(sshResponds, {...wait, what: 'sshd to respond', everyMs: 50});
 }
 
 /**
- * Waits until systemd has finished booting, whatever came of its units: who logs in at once would meet pam_nologin and half-started units.
- * A database that waits for a machine without power keeps it booting for a quarter of an hour; that machine may be the next to be powered
- * on. The limit is inside: a program in there outlives whoever is killed out here, and holds his output open.
+ * Waits until systemd has finished booting, even if units failed. An earlier login would meet pam_nologin and
+ * half-started units.
+ *
+ * The wait is limited, because a database that waits for a powered-off peer delays the boot for 15 minutes, and that
+ * peer may be powered on next. `timeout` runs inside the host: killing nsenter from outside would leave systemctl
+ * running with our output pipe open.
  */
-async function settle(context: LabContext, name: string): Promise<void> {
+async function awaitUnits(context: LabContext, name: string): Promise<void> {
   const leader = machineOf(context, name).leader;
   if (leader === undefined) return;
   await attempt(inMachine(leader.pid, ['timeout', '60', 'systemctl', 'is-system-running', '--wait']), {
@@ -194,12 +140,14 @@ async function settle(context: LabContext, name: string): Promise<void> {
   });
 }
 
-async function bootFailure(name: string, paths: MachinePaths): Promise<HpchaError> {
+async function bootFailure(name: string, paths: HostPaths): Promise<HpchaError> {
   const text = await readFile(paths.console, 'utf8');
   return new HpchaError({
     code: 'command',
     where: name,
-    what: `its nspawn ended while booting: ${lastLines(text, 5)}`,
+    what: `systemd-nspawn exited during boot: ${lastLines(text, 5)}`,
     hint: `read ${paths.console}`,
   });
 }
+
+export {sshBanner} from './ssh-banner.ts'; // FORWARD

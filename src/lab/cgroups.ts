@@ -1,16 +1,17 @@
-// A control group of its own for every machine in every mounted hierarchy; without it machines share one tree and units fail with 219/CGROUP.
+// Gives every lab host its own cgroup in every mounted hierarchy. Otherwise the hosts share one tree, and their units
+// fail with 219/CGROUP.
 
 import {mkdir, readdir, readFile, rmdir, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import type {Mount} from './disk.ts';
-import {fileExists, isMissing} from './paths.ts';
+import {fileExists, isMissing} from './missing.ts';
+import type {Mount} from './mounts.ts';
 import {waitUntil} from './wait-until.ts';
 
 export type Hierarchy = {readonly path: string; readonly version: 1 | 2; readonly cpuset: boolean};
 
 const PARENT = 'hpcha-lab';
 
-/** The mounted hierarchies: one on a v2 host, the named, controller and unified ones on a hybrid host. */
+/** There is one hierarchy with cgroup v2. A hybrid system has the named, controller and unified ones. */
 export function hierarchies(mounts: readonly Mount[]): readonly Hierarchy[] {
   const seen = new Map<string, Hierarchy>();
   for (const mount of mounts) {
@@ -25,13 +26,13 @@ export function hierarchies(mounts: readonly Mount[]): readonly Hierarchy[] {
   return [...seen.values()];
 }
 
-/** The groups of one machine, one in each hierarchy. Recorded in state.json before they are made. */
-export function machineGroups(mounted: readonly Hierarchy[], lab: string, machine: string): readonly string[] {
-  return mounted.map((hierarchy) => join(hierarchy.path, PARENT, lab, machine));
+/** The cgroups of one host, one per hierarchy. They are recorded in state.json before they are created. */
+export function hostCgroups(mounted: readonly Hierarchy[], lab: string, host: string): readonly string[] {
+  return mounted.map((hierarchy) => join(hierarchy.path, PARENT, lab, host));
 }
 
-/** Makes the groups; an empty v1 cpuset accepts no process, so it inherits its parent's. */
-export async function makeGroups(mounted: readonly Hierarchy[], groups: readonly string[]): Promise<void> {
+/** Creates the cgroups. An empty v1 cpuset accepts no process, so it inherits the values of its parent. */
+export async function makeCgroups(mounted: readonly Hierarchy[], groups: readonly string[]): Promise<void> {
   for (const group of groups) {
     const hierarchy = mounted.find((one) => group.startsWith(`${one.path}/`));
     await mkdir(group, {recursive: true});
@@ -42,16 +43,16 @@ export async function makeGroups(mounted: readonly Hierarchy[], groups: readonly
   }
 }
 
-/** The kernel's weight of a process at nice 5, where one at nice 0 has 1024 (sched(7)). */
-const MACHINE_SHARES = 335;
+/** The scheduler weight of a process at nice 5. A process at nice 0 has 1024 (sched(7)). */
+const HOST_SHARES = 335;
 
 /**
- * A group is scheduled like one process, however many machines are in it: on a busy host all labs together would get what a single
- * compiler gets, and nothing in them would answer in time. So a group weighs as much as one process of low priority for each machine.
+ * A cgroup is scheduled like one process, however many hosts it contains. Under load, all labs together would get the
+ * CPU share of a single compiler and miss their deadlines. So the weight grows with the number of hosts.
  */
 async function setWeight(group: string): Promise<void> {
-  const machines = (await groupsBelow(group, 2)).filter((path) => path.split('/').at(-3) === PARENT).length;
-  const shares = MACHINE_SHARES * Math.max(1, machines);
+  const hosts = (await groupsBelow(group, 2)).filter((path) => path.split('/').at(-3) === PARENT).length;
+  const shares = HOST_SHARES * Math.max(1, hosts);
   await writeIfThere(join(group, 'cpu.shares'), shares);
   await writeIfThere(join(group, 'cpu.weight'), Math.min(10_000, Math.ceil((shares * 100) / 1024)));
 }
@@ -68,8 +69,8 @@ async function inheritCpuset(group: string): Promise<void> {
 }
 
 /**
- * Hands the v2 controllers of a group down to its children. A controller that the kernel will not hand down (realtime
- * processes, a threaded domain) is left where it is: the machine then runs without that accounting.
+ * Delegates the v2 controllers of a cgroup to its children. If the kernel refuses one (realtime processes, a threaded
+ * domain), the host runs without that controller.
  */
 async function delegate(group: string): Promise<void> {
   const own = (await readFile(join(group, 'cgroup.controllers'), 'utf8')).split(/\s+/).filter((name) => name !== '');
@@ -84,7 +85,7 @@ function refusedByKernel(error: unknown): void {
   if (code !== 'EBUSY' && code !== 'EINVAL' && code !== 'EOPNOTSUPP' && code !== 'ENOENT') throw error;
 }
 
-/** The group and all below it, deepest first; `levels` down at most. */
+/** The cgroup and its descendants, deepest first, at most `levels` deep. */
 async function groupsBelow(group: string, levels: number = Number.POSITIVE_INFINITY): Promise<readonly string[]> {
   if (levels < 0) return [];
   const entries = await readdir(group, {withFileTypes: true}).catch((error: unknown) => {
@@ -110,15 +111,15 @@ async function processesIn(group: string): Promise<readonly number[]> {
         .map(Number);
     }),
   );
-  // A process of another pid namespace that is not ours to see reads 0.
+  // A process in a PID namespace that we cannot see is listed as 0.
   return lists.flat().filter((pid) => pid > 0);
 }
 
-/** Kills everything in the groups and removes them; waits until the kernel has let go of each. */
-export async function removeGroups(groups: readonly string[]): Promise<void> {
+/** Kills all processes in the cgroups and waits until each cgroup can be removed. */
+export async function removeCgroups(groups: readonly string[]): Promise<void> {
   for (const group of groups) {
     await waitUntil(() => emptied(group), {
-      what: `the processes in ${group} to end`,
+      what: `the processes in ${group} to exit`,
       where: 'cgroup',
       timeoutMs: 30_000,
     });

@@ -1,57 +1,53 @@
-// What every command of the lab works with: the lab that it opened, its machines, what was asked for, and who is told of progress.
+// Opens an existing lab and looks up its hosts.
 
 import {HpchaError} from '../core/error.ts';
 import {isRunning} from './host-process.ts';
-import {assertLabName, type MachinePaths, machinePaths} from './naming.ts';
-import type {Release} from './packages.ts';
+import {assertLabName, type HostPaths, hostPaths} from './naming.ts';
 import {type LabPaths, type LabRoot, labPaths} from './paths.ts';
-import {type MachineState, readAllStates, readState, type StateStore, stateStore} from './state.ts';
-import type {Trait} from './traits.ts';
+import {type HostState, readAllStates, readState, type StateStore, stateStore} from './state.ts';
 
-/** What every operation on a lab works with. The caller holds the lab's lock while it changes something. */
+/** The context of every operation on a lab. The caller holds the lab's lock while it changes anything. */
 export type LabContext = {
   readonly paths: LabPaths;
   readonly store: StateStore;
   readonly signal?: AbortSignal | undefined;
 };
 
-/** The machine's record. Throws `usage` naming the machines there are. */
-export function machineOf(context: LabContext, name: string): MachineState {
-  const machine = context.store.get().machines.find((one) => one.name === name);
-  if (machine !== undefined) return machine;
+/** Throws a `usage` error that lists the existing hosts if `name` is unknown. */
+export function machineOf(context: LabContext, name: string): HostState {
+  const host = context.store.get().machines.find((one) => one.name === name);
+  if (host !== undefined) return host;
   const names = context.store.get().machines.map((one) => one.name);
   throw new HpchaError({
     code: 'usage',
     where: `lab ${context.store.get().name}`,
-    what: `has no machine "${name}"`,
-    hint: `its machines: ${names.join(', ')}`,
+    what: `has no host "${name}"`,
+    hint: `its hosts: ${names.join(', ')}`,
   });
 }
 
-/** Its namespace, port, disk and directories. */
-export function locationsOf(context: LabContext, machine: MachineState): MachinePaths {
-  return machinePaths(context.paths, context.store.get().index, machine.name);
+/** The host's network namespace, switch port, disk and directories. */
+export function pathsOfHost(context: LabContext, host: HostState): HostPaths {
+  return hostPaths(context.paths, context.store.get().index, host.name);
 }
 
-/** Whether its PID 1 runs now, whatever the record says it should do. */
-export async function isOn(machine: MachineState): Promise<boolean> {
-  return isRunning(machine.leader);
+/** Whether the host's PID 1 is running, regardless of the recorded power state. */
+export async function isOn(host: HostState): Promise<boolean> {
+  return isRunning(host.leader);
 }
 
 /** The record without the processes of the last boot. */
-export function withoutMarks(machine: MachineState): MachineState {
-  const {nspawn: _nspawn, leader: _leader, ...rest} = machine;
+export function withoutProcesses(host: HostState): HostState {
+  const {nspawn: _nspawn, leader: _leader, ...rest} = host;
   return rest;
 }
 
-/** argv that runs inside a machine without its network: works when it is cut off. */
+/** Wraps `argv` to run inside a host through nsenter, which also works while its link is cut. */
 export function inMachine(leader: number, argv: readonly string[]): readonly string[] {
   return ['nsenter', '--target', String(leader), '--all', '--', ...argv];
 }
 
-// Opens a lab that exists.
-
-/** Opens an existing lab for work. Throws `usage` when there is none of that name. */
+/** Throws `usage` if there is no lab of that name. */
 export async function labContext(root: LabRoot, name: string, signal?: AbortSignal): Promise<LabContext> {
   assertLabName(name);
   const paths = labPaths(root, name);
@@ -60,38 +56,11 @@ export async function labContext(root: LabRoot, name: string, signal?: AbortSign
     const names = (await readAllStates(root)).map((one) => one.name);
     const hint =
       names.length === 0
-        ? `make it: hpcha-tui lab up --name ${name}`
-        : `labs here: ${names.join(', ')}; make this one: hpcha-tui lab up --name ${name}`;
+        ? `create it: hpcha-tui lab up --name ${name}`
+        : `existing labs: ${names.join(', ')}; create this one: hpcha-tui lab up --name ${name}`;
     throw new HpchaError({code: 'usage', where: `lab ${name}`, what: 'does not exist', hint});
   }
   return {paths, store: stateStore(paths.state, state), signal};
 }
 
-// Progress lines of the lab: what is being done, with the seconds since the command began.
-
-export type Progress = (line: string) => void;
-
-/** A progress printer; `now` gives milliseconds and is read once here and once a line. */
-export function progressTo(write: (text: string) => void, now: () => number): Progress {
-  const start = now();
-  return (line) => write(`[${((now() - start) / 1000).toFixed(1).padStart(6)}s] ${line}\n`);
-}
-
-// What `lab up` is asked for.
-
-export type UpOptions = {
-  readonly root: LabRoot;
-  readonly name: string;
-  /** How many of each; undefined keeps what the lab has (or 3 and 1 for a new one). */
-  readonly controllers?: number | undefined;
-  readonly compute?: number | undefined;
-  /** What the machines are; undefined keeps what the lab has (or Debian 12 without traits for a new one). */
-  readonly release?: Release | undefined;
-  readonly traits?: readonly Trait[] | undefined;
-  readonly installHostPackages?: boolean;
-  readonly progress: Progress;
-  readonly signal?: AbortSignal | undefined;
-};
-
-export const DEFAULT_CONTROLLERS = 3;
-export const DEFAULT_COMPUTE = 1;
+export {progressTo} from './progress.ts'; // FORWARD

@@ -1,15 +1,18 @@
-// The handle on a running lab that tests, drills and commands use: power, cables, ssh, copies.
+// The API that tests, drills and commands use to control a lab: power, links, ssh and saves.
 
-import {powerOn, sshBanner} from './boot.ts';
-import {isOn, type LabContext, labContext, locationsOf, machineOf, type Progress} from './context.ts';
-import {attempt, type Outcome} from './host-process.ts';
+import {powerOn} from './boot.ts';
+import {isOn, type LabContext, labContext, machineOf, pathsOfHost} from './context.ts';
+import {withLock} from './file-lock.ts';
 import {portState, setPort} from './network.ts';
-import {type LabPaths, labRoot, withLock} from './paths.ts';
+import {type LabPaths, labRoot} from './paths.ts';
 import {powerOffAll} from './power-off.ts';
+import type {Progress} from './progress.ts';
+import {attempt, type Outcome} from './run-program.ts';
 import {restoreLab, saveLab} from './saves.ts';
+import {sshBanner} from './ssh-banner.ts';
 import type {LabState} from './state.ts';
 
-export type MachineStatus = {
+export type HostStatus = {
   readonly name: string;
   readonly role: string;
   readonly address: string;
@@ -25,17 +28,17 @@ export type Lab = {
   /** Path of the lab's my_multihead_cluster.yaml. */
   readonly config: string;
   readonly state: () => Promise<LabState>;
-  readonly status: () => Promise<readonly MachineStatus[]>;
-  /** A power failure: unsynced data is lost. `onCut` is called when the hosts have vanished from the network. */
+  readonly status: () => Promise<readonly HostStatus[]>;
+  /** Simulates a power failure, which loses unsynced data. `onCut` is called when the hosts have left the network. */
   readonly poweroff: (hosts: string | readonly string[], onCut?: () => void) => Promise<void>;
-  readonly poweron: (host: string) => Promise<void>;
-  readonly cut: (host: string) => Promise<void>;
-  readonly mend: (host: string) => Promise<void>;
+  readonly poweron: (hostName: string) => Promise<void>;
+  readonly cut: (hostName: string) => Promise<void>;
+  readonly mend: (hostName: string) => Promise<void>;
   readonly save: (tag: string, orderly?: boolean) => Promise<void>;
   readonly restore: (tag: string) => Promise<void>;
-  /** Runs a command as root over ssh; any exit code is an answer. */
+  /** Runs a command over ssh, as root by default. A non-zero exit code does not reject. */
   readonly ssh: (
-    host: string,
+    hostName: string,
     command: string,
     options?: {readonly timeoutMs?: number; readonly input?: string; readonly user?: string},
   ) => Promise<Outcome>;
@@ -47,15 +50,15 @@ export type OpenOptions = {
   readonly env?: Readonly<Record<string, string | undefined>>;
 };
 
-/** OpenSSH 9's default costs ten times the processor time, and nobody records what passes between namespaces. */
+/** The default of OpenSSH 9 needs ten times the CPU time, and this traffic never leaves the local machine. */
 const cheapExchange = 'KexAlgorithms=curve25519-sha256';
 
-/** Opens an existing lab. Throws `usage` when there is none of that name. */
+/** Throws `usage` if there is no lab of that name. */
 export async function openLab(name: string, options: OpenOptions = {}): Promise<Lab> {
   const root = labRoot(options.env ?? process.env);
   const {paths} = await labContext(root, name);
   const progress = options.progress ?? ((): void => undefined);
-  /** Every change reads the state anew under the lab's lock: another process may have changed it meanwhile. */
+  /** Every change rereads the state under the lab's lock, because another process may have modified it. */
   const locked = <T>(work: (context: LabContext) => Promise<T>): Promise<T> =>
     withLock(paths.lock, async () => work(await labContext(root, name, options.signal)));
   return {
@@ -65,13 +68,13 @@ export async function openLab(name: string, options: OpenOptions = {}): Promise<
     state: async () => (await labContext(root, name)).store.get(),
     status: async () => labStatus(await labContext(root, name)),
     poweroff: (hosts, onCut) => locked((context) => powerOffAll(context, [hosts].flat(), onCut)),
-    poweron: (host) => locked((context) => powerOn(context, host)),
-    cut: (host) => locked((context) => setLink(context, host, 'cut')),
-    mend: (host) => locked((context) => setLink(context, host, 'up')),
+    poweron: (hostName) => locked((context) => powerOn(context, hostName)),
+    cut: (hostName) => locked((context) => setLink(context, hostName, 'cut')),
+    mend: (hostName) => locked((context) => setLink(context, hostName, 'up')),
     save: (tag, orderly = false) => locked((context) => saveLab(context, tag, orderly, progress)),
     restore: (tag) => locked((context) => restoreLab(context, tag, progress)),
-    ssh: async (host, command, ssh = {}) => {
-      const {address} = machineOf(await labContext(root, name), host);
+    ssh: async (hostName, command, ssh = {}) => {
+      const {address} = machineOf(await labContext(root, name), hostName);
       const [, ...args] = sshArgv(paths, ssh.user ?? 'root', address);
       return attempt(['ssh', '-o', cheapExchange, ...args, command], {
         timeoutMs: ssh.timeoutMs ?? 60_000,
@@ -82,7 +85,7 @@ export async function openLab(name: string, options: OpenOptions = {}): Promise<
   };
 }
 
-/** ssh with the lab's key and known hosts, and with nothing of the user's own configuration or agent. */
+/** Uses the lab's key and known_hosts, and ignores the user's ssh configuration and agent. */
 export function sshArgv(paths: LabPaths, user: string, address: string): readonly string[] {
   return [
     ...['ssh', '-F', '/dev/null', '-i', paths.key, '-o', 'IdentitiesOnly=yes', '-o', 'IdentityAgent=none'],
@@ -98,28 +101,28 @@ export function sshArgv(paths: LabPaths, user: string, address: string): readonl
   ];
 }
 
-export async function setLink(context: LabContext, host: string, link: 'up' | 'cut'): Promise<void> {
-  const machine = machineOf(context, host);
-  await context.store.changeMachine(host, (old) => ({...old, link}));
-  if (await isOn(machine))
-    await setPort(context.store.get().index, locationsOf(context, machine), link === 'up' ? 'up' : 'down');
+export async function setLink(context: LabContext, hostName: string, link: 'up' | 'cut'): Promise<void> {
+  const host = machineOf(context, hostName);
+  await context.store.changeMachine(hostName, (old) => ({...old, link}));
+  if (await isOn(host))
+    await setPort(context.store.get().index, pathsOfHost(context, host), link === 'up' ? 'up' : 'down');
 }
 
-/** What every machine is now, asked of the kernel and of its sshd; `lost` is one that should run and does not. */
-export async function labStatus(context: LabContext): Promise<readonly MachineStatus[]> {
+/** Queries the kernel and sshd for each host. The power state `lost` means that it should be running but is not. */
+export async function labStatus(context: LabContext): Promise<readonly HostStatus[]> {
   const {machines, index} = context.store.get();
   return Promise.all(
-    machines.map(async (machine) => {
-      const on = await isOn(machine);
-      const port = await portState(index, locationsOf(context, machine));
+    machines.map(async (host) => {
+      const on = await isOn(host);
+      const port = await portState(index, pathsOfHost(context, host));
       return {
-        name: machine.name,
-        role: machine.role,
-        address: machine.address,
-        power: on ? 'on' : machine.power === 'on' ? 'lost' : 'off',
+        name: host.name,
+        role: host.role,
+        address: host.address,
+        power: on ? 'on' : host.power === 'on' ? 'lost' : 'off',
         link: port === undefined ? 'none' : port === 'up' ? 'up' : 'cut',
-        ssh: on && port === 'up' && (await sshBanner(machine.address, 3000)),
-        ...(on && machine.leader !== undefined ? {leader: machine.leader.pid} : {}),
+        ssh: on && port === 'up' && (await sshBanner(host.address, 3000)),
+        ...(on && host.leader !== undefined ? {leader: host.leader.pid} : {}),
       };
     }),
   );

@@ -1,16 +1,17 @@
-// What makes a machine itself: host name, ssh host keys, and who may log in. Made once, copied over the base at its first boot.
+// Creates the files that are specific to one host: its name, ssh host keys and authorized keys.
 
 import {randomBytes} from 'node:crypto';
 import {chmod, mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
-import {BASE_HOSTS, OPERATORS} from './base.ts';
-import {run} from './host-process.ts';
-import {MACHINE_INTERFACE, type MachinePaths, type MachineSpec, machinePaths} from './naming.ts';
-import {fileExists, type LabPaths} from './paths.ts';
+import {BASE_HOSTS, OPERATORS} from './base-recipe.ts';
+import {fileExists} from './missing.ts';
+import {HOST_INTERFACE, type HostPaths, type HostSpec, hostPaths} from './naming.ts';
+import type {LabPaths} from './paths.ts';
+import {run} from './run-program.ts';
 import type {LabState} from './state.ts';
 import type {Trait} from './traits.ts';
 
-/** The lab's own key pair and operator2's password, made once. */
+/** Creates the lab's key pair and the password of operator2 unless they exist. */
 export async function makeLabKeys(paths: LabPaths): Promise<void> {
   if (!(await fileExists(paths.key))) {
     await run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-C', 'hpcha-lab', '-f', paths.key]);
@@ -21,13 +22,13 @@ export async function makeLabKeys(paths: LabPaths): Promise<void> {
 }
 
 /**
- * Prepares the files that make a machine itself, in a directory that its launcher copies over the base at the first boot.
- * Made under another name and renamed, so that a half-made identity is never used.
+ * The launcher copies this directory over the base image at the first boot. It is created under a temporary name, so
+ * that an incomplete one is never used.
  */
 export async function makeIdentity(
   paths: LabPaths,
-  spec: MachineSpec,
-  locations: MachinePaths,
+  spec: HostSpec,
+  locations: HostPaths,
   traits: readonly Trait[],
 ): Promise<void> {
   if (await fileExists(locations.identity)) return;
@@ -40,7 +41,7 @@ export async function makeIdentity(
   if (traits.includes('networkd')) await addressByNetplan(partial, spec);
   if (traits.includes('no-sources')) await addFile(partial, 'etc/apt/sources.list', '');
   if (traits.includes('ufw-on')) await addFile(partial, 'etc/systemd/system/ssh.service.d/lab-ufw.conf', enableUfw);
-  // The 3,072 bits that -A would choose take a processor second a machine.
+  // The 3072-bit key that -A would generate costs a second of CPU time per host.
   await run(['ssh-keygen', '-q', '-t', 'rsa', '-b', '2048', '-N', '', '-f', join(partial, 'etc/ssh/ssh_host_rsa_key')]);
   await run(['ssh-keygen', '-A', '-f', partial]);
   const publicKey = await readFile(`${paths.key}.pub`, 'utf8');
@@ -49,7 +50,7 @@ export async function makeIdentity(
   await rename(partial, locations.identity);
 }
 
-/** Before the first login, and never again. */
+/** Enables ufw once, before the first login. */
 const enableUfw = `[Service]
 ExecStartPre=/bin/sh -c '[ -e /etc/ufw/lab ] || { ufw logging off; ufw allow 22/tcp; ufw --force enable; touch /etc/ufw/lab; }'
 `;
@@ -60,13 +61,13 @@ async function addFile(root: string, path: string, content: string): Promise<voi
 }
 
 /** A static address as Ubuntu's installer writes it. */
-async function addressByNetplan(root: string, {address}: MachineSpec): Promise<void> {
+async function addressByNetplan(root: string, {address}: HostSpec): Promise<void> {
   const file = [
     'network:',
     '  version: 2',
     '  renderer: networkd',
     '  ethernets:',
-    `    ${MACHINE_INTERFACE}:`,
+    `    ${HOST_INTERFACE}:`,
     '      dhcp4: false',
     '      link-local: []',
     `      addresses: [${address}/24]`,
@@ -87,8 +88,8 @@ async function authorize(home: string, mode: number, publicKey: string): Promise
   await writeFile(join(home, '.ssh/authorized_keys'), publicKey, {mode: 0o600});
 }
 
-/** The public host keys of a machine as known_hosts lines; none for one that was interrupted before it had any. */
-async function hostKeyLines(spec: MachineSpec, paths: MachinePaths): Promise<string> {
+/** Returns the host's public keys as known_hosts lines, or nothing if its identity was never completed. */
+async function hostKeyLines(spec: HostSpec, paths: HostPaths): Promise<string> {
   if (!(await fileExists(paths.identity))) return '';
   const ssh = join(paths.identity, 'etc/ssh');
   const names = (await readdir(ssh)).filter((name) => /^ssh_host_.*_key\.pub$/.test(name)).sort();
@@ -96,9 +97,9 @@ async function hostKeyLines(spec: MachineSpec, paths: MachinePaths): Promise<str
   return keys.map((key) => `${spec.address},${spec.name} ${key.split(' ').slice(0, 2).join(' ').trim()}\n`).join('');
 }
 
-/** Writes the lab's known_hosts from the machines' own keys: nothing is ever learnt from the network. */
+/** Writes known_hosts from the hosts' key files, so that no key is learnt from the network. */
 export async function writeKnownHosts(paths: LabPaths, state: LabState): Promise<void> {
-  const pathsOf = (machine: MachineSpec): MachinePaths => machinePaths(paths, state.index, machine.name);
-  const known = await Promise.all(state.machines.map((machine) => hostKeyLines(machine, pathsOf(machine))));
+  const pathsOf = (host: HostSpec): HostPaths => hostPaths(paths, state.index, host.name);
+  const known = await Promise.all(state.machines.map((host) => hostKeyLines(host, pathsOf(host))));
   await writeFile(paths.knownHosts, known.join(''), {mode: 0o600});
 }

@@ -1,4 +1,4 @@
-// Names and addresses of everything a lab makes, derived from the lab's number and the machine's name alone.
+// Derives all names and addresses of a lab from its index and the host name.
 
 import {join} from 'node:path';
 import {HpchaError} from '../core/error.ts';
@@ -6,16 +6,16 @@ import type {LabPaths} from './paths.ts';
 
 export type Role = 'controller' | 'compute';
 
-export type MachineSpec = {readonly name: string; readonly role: Role; readonly address: string; readonly mac: string};
+export type HostSpec = {readonly name: string; readonly role: Role; readonly address: string; readonly mac: string};
 
-/** Last octets: VIP .100, controllers .101 …, compute nodes .201 …, the host itself .1. */
+/** The last octet is 1 for the local machine, 100 for the VIP, 101… for controllers and 201… for compute nodes. */
 const VIP_OCTET = 100;
-const HOST_OCTET = 1;
+const LOCAL_OCTET = 1;
 export const MAX_CONTROLLERS = 99;
 export const MAX_COMPUTE = 50;
 
-/** The interface's name inside every machine. */
-export const MACHINE_INTERFACE = 'eth0';
+/** The name of the network interface inside every host. */
+export const HOST_INTERFACE = 'eth0';
 
 /** Throws a usage error unless the name can be part of a path, a cluster name and a host name. */
 export function assertLabName(name: string): void {
@@ -23,7 +23,7 @@ export function assertLabName(name: string): void {
   throw new HpchaError({
     code: 'usage',
     where: '--name',
-    what: `"${name}" is no lab name: a letter, then up to 30 lower-case letters, digits or dashes`,
+    what: `"${name}" is not a valid lab name: use a letter followed by up to 30 lower-case letters, digits or dashes`,
     hint: 'for example --name lab2',
   });
 }
@@ -34,125 +34,64 @@ export function subnetPrefix(index: number): string {
 export function vipAddress(index: number): string {
   return `${subnetPrefix(index)}.${VIP_OCTET}`;
 }
-export function hostAddress(index: number): string {
-  return `${subnetPrefix(index)}.${HOST_OCTET}`;
+export function localAddress(index: number): string {
+  return `${subnetPrefix(index)}.${LOCAL_OCTET}`;
 }
 
-/** The one interface that a lab shows in the host (at most 15 characters, IFNAMSIZ). */
-export function hostLink(index: number): string {
+/** The lab's only interface on the local machine. The limit is 15 characters (IFNAMSIZ). */
+export function localLink(index: number): string {
   return `hl${index}`;
 }
 
-/** The namespace that holds the lab's bridge, so that no firewall of the host (Docker's FORWARD DROP) sees its frames. */
+/** The bridge has its own namespace, so that no local firewall rule (Docker's FORWARD DROP) sees its frames. */
 export function switchNamespace(index: number): string {
   return `hl${index}-switch`;
 }
 
-export function machineNamespace(index: number, machine: string): string {
-  return `hl${index}-${machine}`;
+export function machineNamespace(index: number, host: string): string {
+  return `hl${index}-${host}`;
 }
 
-/** The machines of a lab: server1 …, node001 …, each with a hardware address that survives its power-off. */
-export function machineSpecs(index: number, controllers: number, compute: number): readonly MachineSpec[] {
-  const specs: MachineSpec[] = [];
+/** The hosts are server1… and node001…. Their MAC addresses are fixed, so they survive a power-off. */
+export function hostSpecs(index: number, controllers: number, compute: number): readonly HostSpec[] {
+  const specs: HostSpec[] = [];
   for (let n = 1; n <= controllers; n += 1) specs.push(spec(index, `server${n}`, 'controller', VIP_OCTET + n));
   for (let n = 1; n <= compute; n += 1)
     specs.push(spec(index, `node${String(n).padStart(3, '0')}`, 'compute', 200 + n));
   return specs;
 }
 
-function spec(index: number, name: string, role: Role, octet: number): MachineSpec {
+function spec(index: number, name: string, role: Role, octet: number): HostSpec {
   const hex = (value: number): string => value.toString(16).padStart(2, '0');
   return {name, role, address: `${subnetPrefix(index)}.${octet}`, mac: `02:77:4c:00:${hex(index)}:${hex(octet)}`};
 }
 
-/** Everything one machine occupies on the host. */
-export type MachinePaths = {
+/** The resources that one host occupies on the local machine. */
+export type HostPaths = {
   readonly netns: string;
   /** Its port on the lab's bridge, inside the switch namespace. */
   readonly port: string;
   readonly image: string;
-  /** Files that are its own from the first boot on. */
+  /** The directory with the host-specific files that are installed at the first boot. */
   readonly identity: string;
-  /** Where its disk and its root are mounted, in its launcher's mount namespace only. */
+  /** The mount points of the disk and the root. They are mounted only in the launcher's mount namespace. */
   readonly disk: string;
   readonly root: string;
   readonly console: string;
-  /** nspawn's name for it: unique on the host, also with several labs. */
+  /** The nspawn machine name, which is unique across all labs. */
   readonly unit: string;
 };
 
-export function machinePaths(paths: LabPaths, index: number, machine: string): MachinePaths {
-  const dir = join(paths.machines, machine);
+export function hostPaths(paths: LabPaths, index: number, host: string): HostPaths {
+  const dir = join(paths.machines, host);
   return {
-    netns: machineNamespace(index, machine),
-    port: machine,
+    netns: machineNamespace(index, host),
+    port: host,
     image: join(dir, 'disk.img'),
     identity: join(dir, 'identity'),
     disk: join(dir, 'disk'),
     root: join(dir, 'root'),
     console: join(dir, 'console.log'),
-    unit: machineNamespace(index, machine),
+    unit: machineNamespace(index, host),
   };
-}
-
-// Which 10.77.K.0/24 a lab gets: the lowest that no other lab owns and nothing on the host uses.
-
-/** What the host already uses: IPv4 networks as `a.b.c.d/len`, interface names, namespace names. */
-export type HostNetworks = {
-  readonly networks: readonly string[];
-  readonly links: readonly string[];
-  readonly namespaces: readonly string[];
-};
-
-const LAST_INDEX = 254;
-
-function toNumber(address: string): number | undefined {
-  const parts = address.split('.').map(Number);
-  if (parts.length !== 4 || parts.some((part) => !Number.isInteger(part) || part < 0 || part > 255)) return undefined;
-  return parts.reduce((sum, part) => sum * 256 + part, 0);
-}
-
-/** Whether two IPv4 networks in CIDR form share an address. A default route (`/0`) counts as no overlap. */
-export function overlaps(left: string, right: string): boolean {
-  const [a, b] = [range(left), range(right)];
-  return a !== undefined && b !== undefined && a.from <= b.to && b.from <= a.to;
-}
-
-function range(cidr: string): {from: number; to: number} | undefined {
-  const [address = '', length = '32'] = cidr.split('/');
-  const start = toNumber(address);
-  const bits = Number(length);
-  if (start === undefined || !Number.isInteger(bits) || bits < 1 || bits > 32) return undefined;
-  const size = 2 ** (32 - bits);
-  const from = Math.floor(start / size) * size;
-  return {from, to: from + size - 1};
-}
-
-/** Whether the host uses anything that lab number `index` would need. */
-export function isTaken(index: number, host: HostNetworks): boolean {
-  const mine = `${subnetPrefix(index)}.0/24`;
-  const prefix = `${hostLink(index)}-`;
-  return (
-    host.links.includes(hostLink(index)) ||
-    host.namespaces.some((name) => name.startsWith(prefix)) ||
-    host.networks.some((network) => overlaps(mine, network))
-  );
-}
-
-/**
- * Chooses a lab's number (0–254). The default lab prefers 0, all others start at 1, so that the default's addresses are the
- * same everywhere. Throws `refused` when none is free.
- */
-export function chooseIndex(name: string, owned: readonly number[], host: HostNetworks): number {
-  const first = name === 'lab' ? 0 : 1;
-  for (let index = first; index <= LAST_INDEX; index += 1) {
-    if (!owned.includes(index) && !isTaken(index, host)) return index;
-  }
-  throw new HpchaError({
-    code: 'refused',
-    where: `lab ${name}`,
-    what: 'no free network is left in 10.77.0.0/16',
-    hint: 'take another lab down with: hpcha-tui lab down --wipe --name NAME (see: hpcha-tui lab list)',
-  });
 }

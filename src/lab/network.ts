@@ -1,15 +1,9 @@
-// The lab's network: a bridge in a namespace of its own, one veth pair a machine, one into the host; no route leads outside.
+// The lab's network: a bridge in its own namespace, with one veth pair for each host and one for the local machine.
+// There is no route to the outside.
 
-import {attempt, run} from './host-process.ts';
-import {
-  type HostNetworks,
-  hostAddress,
-  hostLink,
-  MACHINE_INTERFACE,
-  type MachinePaths,
-  type MachineSpec,
-  switchNamespace,
-} from './naming.ts';
+import {HOST_INTERFACE, type HostPaths, type HostSpec, localAddress, localLink, switchNamespace} from './naming.ts';
+import {attempt, run} from './run-program.ts';
+import type {LocalNetworks} from './subnet.ts';
 import {waitUntil} from './wait-until.ts';
 
 const BRIDGE = 'bridge0';
@@ -28,8 +22,8 @@ function field(row: unknown, name: string): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
-/** What the host uses now: routes (all tables), interfaces, namespaces. */
-export async function hostNetworks(): Promise<HostNetworks> {
+/** Reads the routes of all tables, the interfaces and the namespaces of the local machine. */
+export async function localNetworks(): Promise<LocalNetworks> {
   const [routes, links, namespaces] = await Promise.all([
     ipJson(['-4', 'route', 'show', 'table', 'all']),
     ipJson(['link', 'show']),
@@ -50,11 +44,11 @@ export async function namespaceNames(): Promise<readonly string[]> {
     .filter((name) => name !== '');
 }
 
-/** Makes the lab's switch and the host's end of it, unless they are there. */
+/** Creates the lab's switch and its link to the local machine unless they exist. */
 export async function makeSwitch(index: number): Promise<void> {
   const names = await namespaceNames();
   const space = switchNamespace(index);
-  const link = hostLink(index);
+  const link = localLink(index);
   if (names.includes(space) && (await linkExists(link))) return;
   await removeSwitch(index);
   await run(['ip', 'netns', 'add', space]);
@@ -77,19 +71,19 @@ export async function makeSwitch(index: number): Promise<void> {
   await run(['ip', 'link', 'add', link, 'type', 'veth', 'peer', 'name', UPLINK, 'netns', space]);
   await run(['ip', '-n', space, 'link', 'set', UPLINK, 'master', BRIDGE, 'up']);
   await run(['ip', '-n', space, 'link', 'set', BRIDGE, 'up']);
-  // The host needs IPv4 only; link-local IPv6 on this interface would just be noise for the host.
+  // Only IPv4 is needed, so the interface gets no link-local IPv6 address.
   await run(['ip', 'link', 'set', link, 'addrgenmode', 'none']);
-  await run(['ip', 'address', 'add', `${hostAddress(index)}/24`, 'dev', link]);
+  await run(['ip', 'address', 'add', `${localAddress(index)}/24`, 'dev', link]);
   await run(['ip', 'link', 'set', link, 'up']);
 }
 
-/** Whether any lab, of whatever lab directory, is up on this host. */
+/** Whether any lab is up on the local machine, in any lab directory. */
 export async function anySwitch(): Promise<boolean> {
   return (await namespaceNames()).some((name) => /^hl\d+-switch$/.test(name));
 }
 
 export async function removeSwitch(index: number): Promise<void> {
-  await removeLink([], hostLink(index));
+  await removeLink([], localLink(index));
   await removeNamespace(switchNamespace(index));
 }
 
@@ -107,13 +101,13 @@ async function removeNamespace(name: string): Promise<void> {
 }
 
 /**
- * The namespace and interface of one machine, and its port on the switch. `up` false leaves the port down (a cut machine), `address`
- * false leaves the address to the machine itself.
+ * Creates a host's namespace, interface and switch port. Without `up` the port stays down (a cut link). Without
+ * `address` the host configures its own IP address.
  */
 export async function plugIn(
   index: number,
-  spec: MachineSpec,
-  paths: MachinePaths,
+  spec: HostSpec,
+  paths: HostPaths,
   {up, address}: {readonly up: boolean; readonly address: boolean},
 ): Promise<void> {
   const space = switchNamespace(index);
@@ -122,25 +116,25 @@ export async function plugIn(
   await run(['ip', '-n', paths.netns, 'link', 'set', 'lo', 'up']);
   await run([
     ...['ip', '-n', space, 'link', 'add', paths.port, 'type', 'veth'],
-    ...['peer', 'name', MACHINE_INTERFACE, 'address', spec.mac, 'netns', paths.netns],
+    ...['peer', 'name', HOST_INTERFACE, 'address', spec.mac, 'netns', paths.netns],
   ]);
   await run(['ip', '-n', space, 'link', 'set', paths.port, 'master', BRIDGE]);
   if (address) {
-    await run(['ip', '-n', paths.netns, 'address', 'add', `${spec.address}/24`, 'dev', MACHINE_INTERFACE]);
-    await run(['ip', '-n', paths.netns, 'link', 'set', MACHINE_INTERFACE, 'up']);
+    await run(['ip', '-n', paths.netns, 'address', 'add', `${spec.address}/24`, 'dev', HOST_INTERFACE]);
+    await run(['ip', '-n', paths.netns, 'link', 'set', HOST_INTERFACE, 'up']);
   }
   if (up) await setPort(index, paths, 'up');
 }
 
-/** Removes a machine's port and namespace, so that no VIP, firewall table or connection of the last boot survives. */
-export async function unplug(index: number, paths: MachinePaths): Promise<void> {
+/** Removes a host's port and namespace, so that no VIP, firewall table or connection survives a reboot. */
+export async function unplug(index: number, paths: HostPaths): Promise<void> {
   const space = switchNamespace(index);
   if ((await namespaceNames()).includes(space)) await removeLink(['-n', space], paths.port);
   await removeNamespace(paths.netns);
 }
 
-/** Takes the switch's side of a machine's cable down or up, and waits until the kernel shows it. */
-export async function setPort(index: number, paths: MachinePaths, to: 'up' | 'down'): Promise<void> {
+/** Sets the switch side of a host's link down or up, and waits until the kernel reports that state. */
+export async function setPort(index: number, paths: HostPaths, to: 'up' | 'down'): Promise<void> {
   const space = switchNamespace(index);
   await run(['ip', '-n', space, 'link', 'set', paths.port, to]);
   await waitUntil(async () => (await portState(index, paths)) === to, {
@@ -150,8 +144,8 @@ export async function setPort(index: number, paths: MachinePaths, to: 'up' | 'do
   });
 }
 
-/** Whether a machine's port is up; undefined when it has none. */
-export async function portState(index: number, paths: MachinePaths): Promise<'up' | 'down' | undefined> {
+/** Returns undefined if the host has no port. */
+export async function portState(index: number, paths: HostPaths): Promise<'up' | 'down' | undefined> {
   const outcome = await attempt(['ip', '-json', '-n', switchNamespace(index), 'link', 'show', 'dev', paths.port]);
   if (outcome.exitCode !== 0) return undefined;
   const rows: unknown = JSON.parse(outcome.stdout);

@@ -1,13 +1,13 @@
-// The one table of Debian packages that lab machines can install: the stack the phases set up and the tools tests use in them.
+// The Debian releases of lab hosts, and the packages that they have or can install.
 
 import {packageGroups} from '../core/distribution.ts';
 
-/** Debian's releases that machines can be. The second one is the release whose whole stack was measured first. */
+/** The Debian releases that a lab can run. */
 export const RELEASES = ['bullseye', 'bookworm', 'trixie'] as const;
 export type Release = (typeof RELEASES)[number];
 export const DEFAULT_RELEASE: Release = 'bookworm';
 
-/** What debootstrap puts into every machine: what a bare server with ssh has, and nothing of the stack. */
+/** What debootstrap installs on every host: a bare server with ssh and no cluster service. */
 export const BASE_PACKAGES: readonly string[] = [
   ...[
     'systemd',
@@ -23,7 +23,7 @@ export const BASE_PACKAGES: readonly string[] = [
   ],
 ];
 
-/** What machines can install: all that the phases ask for, and the tools of tests. */
+/** The packages in the lab's repository: everything that the phases install, and the tools that tests use. */
 export const STACK_PACKAGES: readonly (readonly string[])[] = [
   ...packageGroups,
   ['cron', 'rsync', 'jq', 'python3', 'attr', 'acl', 'psmisc', 'lsof', 'fuse3', 'pv', 'ssl-cert', 'pebble'],

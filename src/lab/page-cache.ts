@@ -1,10 +1,11 @@
-// What happens to a machine's unsynced data: a power failure drops it, a sync writes it to the machine's disk image.
+// Handles a host's unsynced data: a power failure drops it, and a sync writes it to the host's disk image.
 
 import {programText} from '../assets.ts';
 import {HpchaError} from '../core/error.ts';
-import {attempt, isRunning, lastLines, run} from './host-process.ts';
-import type {MachinePaths} from './naming.ts';
-import type {MachineState} from './state.ts';
+import {isRunning} from './host-process.ts';
+import type {HostPaths} from './naming.ts';
+import {attempt, lastLines, run} from './run-program.ts';
+import type {HostState} from './state.ts';
 
 const EXIT_NO_DIRECTORY = 3;
 const EXIT_REFUSED = 77;
@@ -24,20 +25,20 @@ export async function dropUnsyncedData(directory: string, image: string): Promis
 }
 
 /** Must run before PID 1 is killed: the kernel writes everything out when the last process releases the mounts. */
-export async function dropPageCache(machine: MachineState, paths: MachinePaths): Promise<void> {
+export async function dropPageCache(host: HostState, paths: HostPaths): Promise<void> {
   // Without PID 1 the launcher may not have mounted the disk yet.
-  if (!(await isRunning(machine.leader))) return;
-  const disk = await mountedDisk(machine, paths);
+  if (!(await isRunning(host.leader))) return;
+  const disk = await mountedDisk(host, paths);
   if (disk !== undefined) await dropUnsyncedData(disk, paths.image);
 }
 
-/** Syncs this machine's disk only. A plain `sync` would also write out every other machine's page cache. */
-export async function syncDisk(machine: MachineState, paths: MachinePaths): Promise<void> {
-  const disk = await mountedDisk(machine, paths);
+/** Syncs only this host's disk. A plain `sync` would also write out the page cache of every other host. */
+export async function syncDisk(host: HostState, paths: HostPaths): Promise<void> {
+  const disk = await mountedDisk(host, paths);
   if (disk !== undefined) await run(['sync', '--file-system', disk], {timeoutMs: 120_000});
 }
 
-/** The disk is mounted in the mount namespace of the machine's nspawn, which the host reaches through /proc. */
-async function mountedDisk({nspawn}: MachineState, paths: MachinePaths): Promise<string | undefined> {
+/** The disk is mounted in the mount namespace of the host's nspawn process, which is reachable through /proc. */
+async function mountedDisk({nspawn}: HostState, paths: HostPaths): Promise<string | undefined> {
   return nspawn !== undefined && (await isRunning(nspawn)) ? `/proc/${nspawn.pid}/root${paths.disk}` : undefined;
 }

@@ -1,70 +1,71 @@
-// Ends machines: the power of one, or a whole lab with all that it made on the host.
+// Powers off or shuts down lab hosts and releases their resources.
 
 import {rm} from 'node:fs/promises';
 import {HpchaError} from '../core/error.ts';
-import {removeGroups} from './cgroups.ts';
-import {type LabContext, labContext, locationsOf, machineOf, type Progress, withoutMarks} from './context.ts';
-import {diskReleased, removeTree} from './disk.ts';
-import {assertRootOnLinux, restoreLimits} from './host-check.ts';
-import {findByArgument, findEntrants, findLeader, isRunning, signalProcess} from './host-process.ts';
-import {anySwitch, portState, removeSwitch, setPort, unplug} from './network.ts';
+import {removeCgroups} from './cgroups.ts';
+import {type LabContext, machineOf, pathsOfHost, withoutProcesses} from './context.ts';
+import {diskReleased} from './disk.ts';
+import {findByArgument, findLeader, findNsenterProcesses, isRunning, signalProcess} from './host-process.ts';
+import {portState, setPort, unplug} from './network.ts';
 import {dropPageCache} from './page-cache.ts';
-import {HOST_LOCK, type LabRoot, withLock} from './paths.ts';
-import type {MachineState} from './state.ts';
+import type {HostState} from './state.ts';
 import {waitUntil} from './wait-until.ts';
 
 /** systemd's "power off" in a container (SIGRTMIN+4, systemd(1)); glibc's SIGRTMIN is 34. */
 const SIGNAL_POWEROFF = 34 + 4;
 
 /**
- * A power failure of several machines at the same moment. Data that they have not synced is lost.
- * `onCut` is called when all cables are down, which is the moment from which failure detectors are measured.
+ * Simulates a simultaneous power failure of several hosts, which lose their unsynced data. `onCut` is called when all
+ * links are down. Failure detection times are measured from that moment.
  */
 export async function powerOffAll(
   context: LabContext,
   names: readonly string[],
   onCut = (): void => undefined,
 ): Promise<void> {
-  const machines = await disconnect(context, names);
+  const hosts = await disconnect(context, names);
   onCut();
-  await Promise.all(machines.map((machine) => dropPageCache(machine, locationsOf(context, machine))));
-  await kill(context, machines);
+  await Promise.all(hosts.map((host) => dropPageCache(host, pathsOfHost(context, host))));
+  await kill(context, hosts);
 }
 
-/** Stops machines at the same moment, as a power failure does, but everything that they wrote reaches their disks. */
+/** Stops hosts simultaneously like a power failure, but all written data reaches their disks. */
 export async function haltAll(context: LabContext, names: readonly string[]): Promise<void> {
   await kill(context, await disconnect(context, names));
 }
 
-/** The cables go first. Otherwise the kernel sends RSTs for the killed processes, and peers notice unrealistically soon. */
-async function disconnect(context: LabContext, names: readonly string[]): Promise<readonly MachineState[]> {
+/**
+ * The links are cut first. Otherwise the kernel would send RSTs for the killed processes, and peers would notice the
+ * failure unrealistically early.
+ */
+async function disconnect(context: LabContext, names: readonly string[]): Promise<readonly HostState[]> {
   const {index} = context.store.get();
-  const machines = [...new Set(names)].map((name) => machineOf(context, name));
-  for (const {name} of machines) await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
+  const hosts = [...new Set(names)].map((name) => machineOf(context, name));
+  for (const {name} of hosts) await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
   await Promise.all(
-    machines.map(async (machine) => {
-      const paths = locationsOf(context, machine);
+    hosts.map(async (host) => {
+      const paths = pathsOfHost(context, host);
       if ((await portState(index, paths)) === 'up') await setPort(index, paths, 'down');
     }),
   );
-  return machines;
+  return hosts;
 }
 
-/** Kills PID 1, because killing nspawn would leave the machine running. */
-async function kill(context: LabContext, machines: readonly MachineState[]): Promise<void> {
-  await Promise.all(machines.map((machine) => signalProcess(machine.leader, 'SIGKILL')));
-  await Promise.all(machines.map((machine) => clearRemains(context, machine.name)));
+/** Kills PID 1, because killing nspawn would leave the host running. */
+async function kill(context: LabContext, hosts: readonly HostState[]): Promise<void> {
+  await Promise.all(hosts.map((host) => signalProcess(host.leader, 'SIGKILL')));
+  await Promise.all(hosts.map((host) => releaseResources(context, host.name)));
 }
 
-/** Asks systemd to power off and waits; a machine that still runs after the timeout is halted. Returns whether it shut down in time. */
+/** Asks systemd to power off, and halts the host after the timeout. Returns whether it shut down in time. */
 export async function shutDown(context: LabContext, name: string, timeoutMs: number): Promise<boolean> {
-  const machine = machineOf(context, name);
+  const host = machineOf(context, name);
   await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
   let orderly = true;
-  if (await signalProcess(machine.leader, SIGNAL_POWEROFF)) {
+  if (await signalProcess(host.leader, SIGNAL_POWEROFF)) {
     try {
-      await waitUntil(() => ended(machine), {
-        what: 'it to shut down',
+      await waitUntil(() => hasStopped(host), {
+        what: 'the shutdown',
         where: name,
         timeoutMs,
         everyMs: 50,
@@ -80,34 +81,36 @@ export async function shutDown(context: LabContext, name: string, timeoutMs: num
 }
 
 /**
- * Whether PID 1 and nspawn have ended. A machine that shuts down stops everything in it for a moment (systemd-shutdown's SIGSTOP
- * to all), and nsenter stops with its child and is never continued: its child then stays a zombie that PID 1 waits for, even when
- * it is killed. So whoever entered is continued for as long as the machine has not ended.
+ * Whether PID 1 and nspawn have exited.
+ *
+ * systemd-shutdown briefly sends SIGSTOP to every process in the host. nsenter stops together with its child and is
+ * never continued. The child then remains a zombie, and PID 1 waits for it even after SIGKILL. So every nsenter process
+ * is sent SIGCONT until the host has stopped.
  */
-async function ended(machine: MachineState): Promise<boolean> {
-  const runs = (await isRunning(machine.leader)) || (await isRunning(machine.nspawn));
-  if (runs && machine.leader !== undefined) {
-    for (const entrant of await findEntrants(machine.leader.pid)) await signalProcess(entrant, 'SIGCONT');
+async function hasStopped(host: HostState): Promise<boolean> {
+  const runs = (await isRunning(host.leader)) || (await isRunning(host.nspawn));
+  if (runs && host.leader !== undefined) {
+    for (const nsenter of await findNsenterProcesses(host.leader.pid)) await signalProcess(nsenter, 'SIGCONT');
   }
   return !runs;
 }
 
-/** Removes whatever a machine still has on the host: processes, groups, mounts, loop device, port and namespace. Harmless when there is nothing. */
-export async function clearRemains(context: LabContext, name: string): Promise<void> {
-  const machine = machineOf(context, name);
-  const paths = locationsOf(context, machine);
+/** Removes a host's processes, cgroups, mounts, loop device, port and namespace. This is idempotent. */
+export async function releaseResources(context: LabContext, name: string): Promise<void> {
+  const host = machineOf(context, name);
+  const paths = pathsOfHost(context, host);
   const launchers = [
     ...(await findByArgument(`--directory=${paths.root}`)),
-    ...(machine.nspawn === undefined ? [] : [machine.nspawn]),
+    ...(host.nspawn === undefined ? [] : [host.nspawn]),
   ];
   for (const launcher of launchers) {
-    // PID 1 first: nspawn killed alone would leave it running (until its own death signal, which not every version sets).
+    // Kill PID 1 first. It would survive nspawn, because not every version sets a parent-death signal.
     await signalProcess(await findLeader(launcher.pid), 'SIGKILL');
   }
-  await signalProcess(machine.leader, 'SIGKILL');
-  await removeGroups(machine.groups);
+  await signalProcess(host.leader, 'SIGKILL');
+  await removeCgroups(host.groups);
   for (const launcher of launchers) await signalProcess(launcher, 'SIGKILL');
-  await waitUntil(() => ended(machine), {what: 'its processes to end', where: name, timeoutMs: 30_000, everyMs: 50});
+  await waitUntil(() => hasStopped(host), {what: 'its processes to exit', where: name, timeoutMs: 30_000, everyMs: 50});
   await diskReleased(paths);
   await unplug(context.store.get().index, paths);
   await Promise.all(
@@ -115,33 +118,5 @@ export async function clearRemains(context: LabContext, name: string): Promise<v
       rm(`/run/systemd/nspawn/${kind}/${paths.unit}`, {recursive: true, force: true}),
     ),
   );
-  await context.store.changeMachine(name, (old) => ({...withoutMarks(old), groups: []}));
-}
-
-// Takes a lab down and leaves nothing of it on the host.
-
-const SHUTDOWN_MS = 30_000;
-
-/** Takes a lab down: machines shut down in order (with `wipe` they just lose their power), then everything on the host is removed. */
-export async function takeDown(root: LabRoot, name: string, wipe: boolean, progress: Progress): Promise<void> {
-  assertRootOnLinux();
-  const context = await labContext(root, name);
-  await withLock(context.paths.lock, async () => {
-    const fresh = await labContext(root, name);
-    await Promise.all(fresh.store.get().machines.map((machine) => stopForDown(fresh, machine.name, wipe, progress)));
-    await withLock(HOST_LOCK, async () => {
-      await removeSwitch(fresh.store.get().index);
-      if (!(await anySwitch())) await restoreLimits();
-    });
-    progress(`lab ${name}: down`);
-  });
-  if (!wipe) return;
-  await removeTree(context.paths.dir);
-  progress(`lab ${name}: wiped`);
-}
-
-async function stopForDown(context: LabContext, name: string, wipe: boolean, progress: Progress): Promise<void> {
-  const orderly = wipe || (await shutDown(context, name, SHUTDOWN_MS));
-  if (!orderly) progress(`${name}: did not shut down within ${SHUTDOWN_MS / 1000} s, so its power was taken away`);
-  await clearRemains(context, name);
+  await context.store.changeMachine(name, (old) => ({...withoutProcesses(old), groups: []}));
 }

@@ -1,17 +1,18 @@
-// Copies of a whole lab under a tag, and going back to one: the disks of stopped machines, which are single files.
+// Saves the disk images of a whole lab under a tag, and restores them.
 
 import {mkdir, readdir, readFile, rename, stat, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import {powerOn} from './boot.ts';
-import {isOn, type LabContext, locationsOf, type Progress} from './context.ts';
-import {removeTree} from './disk.ts';
-import {assertRoomFor} from './host-check.ts';
-import {run} from './host-process.ts';
+import {isOn, type LabContext, pathsOfHost} from './context.ts';
+import {assertRoomFor} from './disk-space.ts';
+import {fileExists, isMissing} from './missing.ts';
+import {removeTree} from './mounts.ts';
 import {switchNamespace} from './naming.ts';
 import {namespaceNames} from './network.ts';
-import {fileExists, isMissing} from './paths.ts';
 import {haltAll, shutDown} from './power-off.ts';
+import type {Progress} from './progress.ts';
+import {run} from './run-program.ts';
 
 const COPY_MS = 600_000;
 const SHUTDOWN_MS = 60_000;
@@ -21,7 +22,7 @@ function assertTag(tag: string): void {
   throw new HpchaError({
     code: 'usage',
     where: 'TAG',
-    what: `"${tag}" is no tag: letters, digits, dots, dashes and underscores, at most 64`,
+    what: `"${tag}" is not a valid tag: use up to 64 letters, digits, dots, dashes and underscores`,
   });
 }
 
@@ -35,51 +36,53 @@ export async function savedTags(context: LabContext): Promise<readonly string[]>
 }
 
 /**
- * Copies every machine's disk. Machines that run are stopped first and booted again afterwards. They stop all at the same moment,
- * as in a power failure but without losing unsynced data: a healthy cluster then recovers automatically (Galera finds its primary component in
- * gvwstate.dat, docs/services.md#galera-facts). With `orderly` they shut down instead; the controllers then have to recover Galera after each restore, which takes about a minute.
- * A save of the same tag is replaced only when the new one is complete.
+ * Copies the disk of every host. Running hosts are stopped first and booted again afterwards. An existing save with the
+ * same tag is replaced only when the new one is complete.
+ *
+ * By default all hosts stop simultaneously without losing unsynced data. A healthy cluster then recovers automatically,
+ * because Galera finds its Primary component in gvwstate.dat (docs/services.md#galera-facts). With `orderly` they shut
+ * down instead, and the controllers need about a minute to recover Galera after each restore.
  */
 export async function saveLab(context: LabContext, tag: string, orderly: boolean, progress: Progress): Promise<void> {
   assertTag(tag);
   const running = await runningNames(context);
   await (orderly ? shutDownAll(context, running, progress) : haltAll(context, running));
   try {
-    await copyOut(context, tag);
+    await saveDisks(context, tag);
     progress(`saved as ${tag}`);
   } finally {
-    // Also after Ctrl-C: who interrupts a save does not mean to switch the cluster off.
+    // Boot again even after Ctrl-C: interrupting a save must not leave the cluster powered off.
     await startAll({...context, signal: undefined}, running);
   }
   if (running.length > 0) progress(`${running.join(', ')}: running again`);
 }
 
-async function copyOut(context: LabContext, tag: string): Promise<void> {
+async function saveDisks(context: LabContext, tag: string): Promise<void> {
   const target = join(context.paths.saves, tag);
   const partial = join(context.paths.saves, `.partial-${tag}`);
   await removeTree(partial);
   await mkdir(partial, {recursive: true});
   const {machines, base} = context.store.get();
   await assertRoomFor(partial, `a copy of ${machines.length} disks`, await writtenBytes(context));
-  for (const machine of machines) {
-    const {image} = locationsOf(context, machine);
-    if (await fileExists(image)) await copy(image, join(partial, `${machine.name}.img`), context.signal);
+  for (const host of machines) {
+    const {image} = pathsOfHost(context, host);
+    if (await fileExists(image)) await copy(image, join(partial, `${host.name}.img`), context.signal);
   }
   await writeFile(join(partial, 'base'), base);
   await removeTree(target);
   await rename(partial, target);
 }
 
-/** What the disks occupy; they are sparse, so this is far less than their size. */
+/** The space that the sparse images occupy, which is far less than their size. */
 async function writtenBytes(context: LabContext): Promise<number> {
-  const images = context.store.get().machines.map((machine) => locationsOf(context, machine).image);
+  const images = context.store.get().machines.map((host) => pathsOfHost(context, host).image);
   const present = await Promise.all(
     images.map(async (image) => ((await fileExists(image)) ? (await stat(image)).blocks * 512 : 0)),
   );
   return present.reduce((sum, bytes) => sum + bytes, 0);
 }
 
-/** Puts the disks of a save back; running machines lose their power first, and all that the save holds are booted. */
+/** Halts the running hosts, restores the saved disks and boots all hosts. */
 export async function restoreLab(context: LabContext, tag: string, progress: Progress): Promise<void> {
   assertTag(tag);
   const source = join(context.paths.saves, tag);
@@ -99,37 +102,37 @@ export async function restoreLab(context: LabContext, tag: string, progress: Pro
       code: 'refused',
       where: `lab ${lab}`,
       what: 'is down',
-      hint: `first: hpcha-tui lab up --name ${lab}`,
+      hint: `start it first: hpcha-tui lab up --name ${lab}`,
     });
-  const names = context.store.get().machines.map((machine) => machine.name);
+  const names = context.store.get().machines.map((host) => host.name);
   await haltAll(context, names);
-  for (const machine of context.store.get().machines) await putBack(context, machine.name, source);
-  progress(`disks of ${tag} are back`);
+  for (const host of context.store.get().machines) await restoreDisk(context, host.name, source);
+  progress(`restored the disks of ${tag}`);
   await Promise.all(names.map((name) => context.store.changeMachine(name, (old) => ({...old, link: 'up'}))));
   await startAll(context, names);
   progress(`${names.join(', ')}: running`);
 }
 
-/** A machine's layer is only right over the base it was written over. */
+/** An overlay is only valid on the base image that it was written on. */
 async function assertSameBase(context: LabContext, source: string): Promise<void> {
   const base = await readFile(join(source, 'base'), 'utf8');
   if (base === context.store.get().base) return;
   throw new HpchaError({
     code: 'refused',
     where: source,
-    what: `was saved over base ${base}, and this lab stands on ${context.store.get().base}`,
+    what: `was saved on base image ${base}, but this lab uses ${context.store.get().base}`,
     hint: 'delete that save',
   });
 }
 
-async function putBack(context: LabContext, name: string, source: string): Promise<void> {
-  const machine = context.store.get().machines.find((one) => one.name === name);
-  if (machine === undefined) return;
+async function restoreDisk(context: LabContext, name: string, source: string): Promise<void> {
+  const host = context.store.get().machines.find((one) => one.name === name);
+  if (host === undefined) return;
   const saved = join(source, `${name}.img`);
-  const {image} = locationsOf(context, machine);
+  const {image} = pathsOfHost(context, host);
   if (!(await fileExists(saved))) return;
   await mkdir(dirname(image), {recursive: true});
-  // Copied beside and renamed, so that a restore that is killed leaves either the old disk or the saved one.
+  // Copy and then rename, so that a killed restore leaves either the old disk or the saved one.
   await copy(saved, `${image}.part`, context.signal);
   await rename(`${image}.part`, image);
 }
@@ -144,14 +147,14 @@ function copy(from: string, to: string, signal: AbortSignal | undefined): Promis
 
 async function runningNames(context: LabContext): Promise<readonly string[]> {
   const machines = context.store.get().machines;
-  const on = await Promise.all(machines.map((machine) => isOn(machine)));
-  return machines.filter((_, n) => on[n] === true).map((machine) => machine.name);
+  const on = await Promise.all(machines.map((host) => isOn(host)));
+  return machines.filter((_, n) => on[n] === true).map((host) => host.name);
 }
 
 async function shutDownAll(context: LabContext, names: readonly string[], progress: Progress): Promise<void> {
   const stop = async (name: string): Promise<void> => {
     if (await shutDown(context, name, SHUTDOWN_MS)) return;
-    progress(`${name}: did not shut down within ${SHUTDOWN_MS / 1000} s, so its power was taken away`);
+    progress(`${name}: did not shut down within ${SHUTDOWN_MS / 1000} s, so it was powered off`);
   };
   await Promise.all(names.map(stop));
 }

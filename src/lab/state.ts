@@ -1,46 +1,47 @@
-// The lab's memory: everything that it makes on the host, written before it is made, so that taking it down is exact.
+// The lab's state.json. Every resource is recorded before it is created, so that `lab down` can remove all of them.
 
 import {mkdir, readdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../core/error.ts';
-import type {Kind} from './base.ts';
-import type {ProcessMark} from './host-process.ts';
-import type {MachineSpec} from './naming.ts';
+import type {Kind} from './base-recipe.ts';
+import type {ProcessIdentity} from './host-process.ts';
+import {isMissing} from './missing.ts';
+import type {HostSpec} from './naming.ts';
 import {DEFAULT_RELEASE, type Release} from './packages.ts';
-import {isMissing, type LabRoot, labPaths} from './paths.ts';
+import {type LabRoot, labPaths} from './paths.ts';
 import type {Trait} from './traits.ts';
 
-/** One machine. `power` and `link` are what was asked for; whether it really runs is asked of the kernel. */
-export type MachineState = MachineSpec & {
+/** `power` and `link` are the requested states. Only the kernel knows whether the host is running. */
+export type HostState = HostSpec & {
   readonly power: 'on' | 'off';
   readonly link: 'up' | 'cut';
-  /** Control groups that were or are about to be made for its current boot. */
+  /** The cgroups of the current boot, including those that are about to be created. */
   readonly groups: readonly string[];
-  readonly nspawn?: ProcessMark;
-  readonly leader?: ProcessMark;
+  readonly nspawn?: ProcessIdentity;
+  readonly leader?: ProcessIdentity;
 };
 
 export type LabState = {
   readonly schema: 1;
   readonly name: string;
-  /** The K of 10.77.K.0/24 and of every name on the host. */
+  /** The K in 10.77.K.0/24 and in the names of interfaces and namespaces. */
   readonly index: number;
   readonly base: string;
   readonly repo: string;
-  /** What its machines are; labs from before there was a choice say nothing, and are the usual ones. */
+  /** State files of older versions have no release or traits, which means the defaults. */
   readonly release?: Release;
   readonly traits?: readonly Trait[];
-  readonly machines: readonly MachineState[];
-  /** SHA-256 of the YAML as the lab wrote it: one that was edited is never overwritten. */
+  readonly machines: readonly HostState[];
+  /** SHA-256 of the configuration as the lab wrote it. It detects edits, which must not be overwritten. */
   readonly configHash: string;
 };
 
-/** What the machines of a lab are. */
+/** Applies the defaults for release and traits. */
 export function kindOf({release = DEFAULT_RELEASE, traits = []}: Pick<LabState, 'release' | 'traits'>): Kind {
   return {release, traits};
 }
 
-/** Reads a lab's state; undefined when there is no such lab. Throws `bad-data` when the file cannot be understood. */
+/** Returns undefined if there is no such lab. Throws `bad-data` if the file is invalid. */
 export async function readState(file: string): Promise<LabState | undefined> {
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
     if (isMissing(error)) return undefined;
@@ -49,7 +50,7 @@ export async function readState(file: string): Promise<LabState | undefined> {
   return text === undefined ? undefined : parseState(text, file);
 }
 
-/** Checks the fields that taking a lab down depends on. */
+/** Validates the fields that `lab down` depends on. */
 export function parseState(text: string, file: string): LabState {
   try {
     const value: unknown = JSON.parse(text);
@@ -60,8 +61,8 @@ export function parseState(text: string, file: string): LabState {
   throw new HpchaError({
     code: 'bad-data',
     where: file,
-    what: 'is no state of a lab that this version understands',
-    hint: 'if its machines are gone (ip netns list), delete that directory',
+    what: 'is not a valid lab state file for this version',
+    hint: 'if none of its hosts is running (check ip netns list), delete that directory',
   });
 }
 
@@ -72,23 +73,23 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 function isState(value: unknown): value is LabState {
   if (!isRecord(value) || value['schema'] !== 1 || !Array.isArray(value['machines'])) return false;
   const texts = ['name', 'base', 'repo', 'configHash'].every((key) => typeof value[key] === 'string');
-  return texts && Number.isInteger(value['index']) && value['machines'].every(isMachine);
+  return texts && Number.isInteger(value['index']) && value['machines'].every(isHost);
 }
 
-function isMachine(value: unknown): value is MachineState {
+function isHost(value: unknown): value is HostState {
   if (!isRecord(value) || !Array.isArray(value['groups'])) return false;
-  const marks = ['nspawn', 'leader'].every((key) => value[key] === undefined || isMark(value[key]));
+  const marks = ['nspawn', 'leader'].every((key) => value[key] === undefined || isProcessIdentity(value[key]));
   const texts = ['name', 'address', 'mac'].every((key) => typeof value[key] === 'string');
   const words =
     ['controller', 'compute'].includes(String(value['role'])) && ['on', 'off'].includes(String(value['power']));
   return marks && texts && words && ['up', 'cut'].includes(String(value['link']));
 }
 
-function isMark(value: unknown): value is ProcessMark {
+function isProcessIdentity(value: unknown): value is ProcessIdentity {
   return isRecord(value) && Number.isInteger(value['pid']) && typeof value['start'] === 'string';
 }
 
-/** Replaces the file in one step, so that a reader or a crash never sees half of it. */
+/** Replaces the file atomically, so that it is never seen half-written. */
 export async function writeState(file: string, state: LabState): Promise<void> {
   await mkdir(dirname(file), {recursive: true, mode: 0o700});
   await writeFile(`${file}.new`, `${JSON.stringify(state, null, 1)}\n`, {mode: 0o600, flush: true});
@@ -105,11 +106,11 @@ export async function readAllStates(root: LabRoot): Promise<readonly LabState[]>
   return states.filter((state) => state !== undefined);
 }
 
-/** A lab's state in memory and on disk: changes are applied one after another, each written before it takes effect. */
+/** A lab's state in memory and on disk. Changes are serialised, and each is written before it takes effect. */
 export type StateStore = {
   readonly get: () => LabState;
   readonly change: (how: (state: LabState) => LabState) => Promise<void>;
-  readonly changeMachine: (name: string, how: (machine: MachineState) => MachineState) => Promise<void>;
+  readonly changeMachine: (name: string, how: (host: HostState) => HostState) => Promise<void>;
 };
 
 export function stateStore(file: string, initial: LabState): StateStore {
@@ -121,7 +122,7 @@ export function stateStore(file: string, initial: LabState): StateStore {
       await writeState(file, next);
       current = next;
     });
-    // A failed write is reported to its own caller; the next change tries again from the last written state.
+    // Only its own caller sees a failed write. The next change starts from the last written state.
     queue = turn.catch(() => undefined);
     return turn;
   };
@@ -131,7 +132,7 @@ export function stateStore(file: string, initial: LabState): StateStore {
     changeMachine: (name, how) =>
       change((state) => ({
         ...state,
-        machines: state.machines.map((machine) => (machine.name === name ? how(machine) : machine)),
+        machines: state.machines.map((host) => (host.name === name ? how(host) : host)),
       })),
   };
 }

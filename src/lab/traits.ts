@@ -1,14 +1,14 @@
-// In which ways a lab's Debian machine differs from a plain one: each trait a switch of its own, most of them together "ubuntu".
+// Traits are the ways in which a lab host can differ from plain Debian. `ubuntu` selects most of them.
 
 import {HpchaError} from '../core/error.ts';
 
 export type RecipeFile = {readonly path: string; readonly content: string; readonly mode: number};
 
-/** What a trait adds to the tree that all machines stand on. */
+/** What a trait adds to the base image. */
 type TraitRecipe = {
   readonly packages: readonly string[];
   readonly files: readonly RecipeFile[];
-  /** Units that machines without this trait have masked. */
+  /** Units that are masked on hosts without this trait. */
   readonly unmasks: readonly string[];
   /** Shell commands, run as root in the finished tree. */
   readonly commands: readonly string[];
@@ -16,7 +16,7 @@ type TraitRecipe = {
 
 const nothing = {packages: [], files: [], unmasks: [], commands: []};
 
-/** Ubuntu 22.04's own fields. Only the name changes: the packages are still those of the Debian release. */
+/** The fields of Ubuntu 22.04. Only the name changes: the packages are still those of the Debian release. */
 const osRelease = `PRETTY_NAME="Ubuntu 22.04.5 LTS"
 NAME="Ubuntu"
 VERSION_ID="22.04"
@@ -27,7 +27,7 @@ ID_LIKE=debian
 UBUNTU_CODENAME=jammy
 `;
 
-/** A server that people have used for a day has read its package sources; only then can be seen what it would install. */
+/** A server in use has already run `apt-get update`. Without that, the available versions cannot be queried. */
 const packageLists = `[Unit]
 Description=Read the package sources
 ConditionPathExists=!/var/lib/apt/periodic/lab-lists
@@ -41,7 +41,7 @@ ExecStart=/usr/bin/touch /var/lib/apt/periodic/lab-lists
 WantedBy=multi-user.target
 `;
 
-/** No datasource, nothing fetched, nothing of the machine's identity changed: what is left is the order of its units. */
+/** cloud-init gets no datasource and changes nothing. Only the ordering of its units remains in effect. */
 const cloudConfig = `datasource_list: [ None ]
 network: {config: disabled}
 preserve_hostname: true
@@ -52,18 +52,19 @@ apt: {preserve_sources_list: true}
 `;
 
 /**
- * No manuals, as in Ubuntu's minimal images; no geo-replication, as in Gluster's own packages: glusterd would start Python again and again for it.
- * dpkg does not sync each file; the Runner syncs the file system after an installation.
+ * Manuals are excluded, as in Ubuntu's minimal images. Geo-replication is excluded, as in Gluster's own packages,
+ * because glusterd would start Python for it repeatedly. dpkg does not sync each file; the Runner syncs the file system
+ * after an installation.
  */
-const sparingDpkg = `force-unsafe-io
+const minimalDpkgConfig = `force-unsafe-io
 path-exclude=/usr/share/doc/*/*
 path-exclude=/usr/share/man/*/*
 path-exclude=/usr/share/locale/*/*
 path-exclude=/usr/lib/*/glusterfs/gsyncd
 `;
 
-/** For disks, consoles and kernel options that a container has not; each is started at every `daemon-reload`. */
-const idleGenerators = [
+/** These generators handle disks, consoles and kernel options that a container lacks, yet run at every reload. */
+const unusedGenerators = [
   ...['cryptsetup', 'veritysetup', 'integritysetup', 'gpt-auto', 'hibernate-resume', 'bless-boot'],
   ...['debug', 'run', 'getty', 'system-update', 'rc-local'],
 ];
@@ -85,7 +86,7 @@ export const TRAITS = {
   },
   'cloud-init': {
     ...nothing,
-    // debootstrap does not find out who provides what python3-cryptography asks for.
+    // debootstrap cannot resolve the virtual dependency of python3-cryptography.
     packages: ['cloud-init', 'python3-cffi-backend'],
     files: [{path: '/etc/cloud/cloud.cfg.d/95-lab.cfg', mode: 0o644, content: cloudConfig}],
     unmasks: ['systemd-networkd-wait-online.service'],
@@ -93,22 +94,23 @@ export const TRAITS = {
   'usr-local': {
     ...nothing,
     files: [{path: '/etc/staff-group-for-usr-local', mode: 0o644, content: ''}],
-    // As the package base-files does it where that file exists.
+    // The base-files package does the same when that file exists.
     commands: ['find /usr/local -type d -exec chown root:staff {} + -exec chmod 2775 {} +'],
   },
   ufw: {...nothing, packages: ['ufw']},
   user: nothing,
   'ufw-on': nothing,
   'no-sources': nothing,
-  // For tests, which install the stack six times. Its repository is uncompressed too (base.ts).
+  // Speeds up the tests, which install all services six times. The repository is uncompressed too (repository.ts).
   quick: {
     ...nothing,
-    // What GlusterFS depends on and nothing of ours uses. Not perl: the agent has to do with perl-base.
+    // Dependencies of GlusterFS that this program does not use. perl is left out, because the agent must work with
+    // perl-base alone.
     packages: ['libxml2', 'python3', 'python3-cffi-backend', 'python3-jwt', 'python3-prettytable', 'python3-requests'],
     files: [
-      {path: '/etc/dpkg/dpkg.cfg.d/10-lab', mode: 0o644, content: sparingDpkg},
-      // systemd takes an empty file for a mask (systemd.generator(7)).
-      ...idleGenerators.map((name) => ({
+      {path: '/etc/dpkg/dpkg.cfg.d/10-lab', mode: 0o644, content: minimalDpkgConfig},
+      // An empty file masks a generator (systemd.generator(7)).
+      ...unusedGenerators.map((name) => ({
         path: `/etc/systemd/system-generators/systemd-${name}-generator`,
         mode: 0o644,
         content: '',
@@ -121,14 +123,17 @@ export type Trait = keyof typeof TRAITS;
 
 const names = Object.keys(TRAITS).filter((name): name is Trait => name in TRAITS);
 
-/** As it is installed. `ufw-on` and `no-sources` are a site's doing: files of each machine (identity.ts), not of the base. */
+/**
+ * The traits of a fresh Ubuntu installation. `ufw-on` and `no-sources` are choices of a site, and are applied to each
+ * host (identity.ts) instead of the base image.
+ */
 const ubuntu: readonly Trait[] = names.filter((name) => !['ufw-on', 'no-sources', 'quick'].includes(name));
 
 export function isTrait(name: string): name is Trait {
   return names.some((one) => one === name);
 }
 
-/** Parses `ubuntu` or names with commas between them, in the table's order. Throws a usage error that lists what there is. */
+/** Parses a comma-separated list and returns it in the order of `TRAITS`. Throws `usage` for an unknown name. */
 export function parseTraits(text: string): readonly Trait[] {
   const words = text.split(',').map((word) => word.trim());
   const wrong = words.find((word) => word !== 'ubuntu' && !isTrait(word));
@@ -136,8 +141,8 @@ export function parseTraits(text: string): readonly Trait[] {
     throw new HpchaError({
       code: 'usage',
       where: '--traits',
-      what: `"${wrong}" is no trait of a machine`,
-      hint: `ubuntu, or some of: ${names.join(', ')}`,
+      what: `unknown trait "${wrong}"`,
+      hint: `use ubuntu or any of: ${names.join(', ')}`,
     });
   }
   const meant = [...words, ...(words.includes('ubuntu') ? ubuntu : []), ...(words.includes('ufw-on') ? ['ufw'] : [])];
@@ -155,12 +160,12 @@ export function recipeOf(traits: readonly Trait[]): TraitRecipe {
   };
 }
 
-/** Whom the lab's configuration logs in as. The lab itself is always root: it must get in whatever a test has done. */
+/** The ssh user in the lab's configuration. The lab itself always logs in as root, whatever a test has changed. */
 export function loginOf(traits: readonly Trait[]): string {
   return traits.includes('user') ? 'operator1' : 'root';
 }
 
-/** How the base of machines with these traits is called: nothing, `ubuntu`, or the traits themselves. */
+/** The part of a base image's name that describes the traits: empty, `ubuntu`, or the trait names. */
 export function traitsTitle(traits: readonly Trait[]): string {
   const inBase = traits.filter((trait) => ubuntu.includes(trait));
   return [

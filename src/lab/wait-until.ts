@@ -1,4 +1,4 @@
-// Waits for a condition that must be seen to hold, never for a length of time.
+// Polls a condition until it holds.
 
 import {setTimeout as delay} from 'node:timers/promises';
 import {HpchaError} from '../core/error.ts';
@@ -12,7 +12,7 @@ export type WaitOptions = {
   readonly hint?: string;
 };
 
-/** Asks again until `look` is true. Throws `timeout` naming what was waited for, or `cancelled`. */
+/** Calls `read` until it returns true. Throws `timeout` or `cancelled`. */
 export async function waitUntil(read: () => Promise<boolean>, options: WaitOptions): Promise<void> {
   const end = Date.now() + options.timeoutMs;
   for (;;) {

@@ -18,15 +18,15 @@ async function say(argv: readonly string[]): Promise<{code: number; out: string;
   return {code, ...said};
 }
 
-describe('words of the lab command', () => {
-  it('takes flags before and after the command’s own words', () => {
+describe('the arguments of the lab command', () => {
+  it('takes flags before and after the operands', () => {
     const before = parseLabArguments(['--name', 'x', 'poweroff', 'server3']);
     const after = parseLabArguments(['poweroff', 'server3', '--name=x']);
     expect(before).toEqual(after);
     expect(before).toMatchObject({command: 'poweroff', name: 'x', words: ['server3']});
   });
 
-  it('calls the lab "lab" unless told', () => {
+  it('uses the name "lab" by default', () => {
     expect(parseLabArguments(['up'])).toMatchObject({command: 'up', name: 'lab'});
   });
 
@@ -44,20 +44,20 @@ describe('words of the lab command', () => {
   });
 
   it.each([
-    [['frobnicate'], /"frobnicate" is no lab command/],
-    [['up', 'extra'], /takes no word "extra"/],
-    [['up', '--controllers', 'three'], /a number was expected/],
-    [['up', '--controllers', '-1'], /a number was expected/],
-    [['up', '--wipe'], /takes no --wipe/],
+    [['frobnicate'], /unknown command "frobnicate"/],
+    [['up', 'extra'], /does not accept the argument "extra"/],
+    [['up', '--controllers', 'three'], /expected a number/],
+    [['up', '--controllers', '-1'], /expected a number/],
+    [['up', '--wipe'], /does not accept --wipe/],
     [['poweroff'], /needs a HOST/],
     [['save', 'a', 'b'], /takes one TAG/],
     [['status', '--name'], /--name needs a value/],
-    [['status', '--name', 'x', '--name', 'y'], /--name was given twice/],
-    [['down', '--force'], /no flag of the lab/],
+    [['status', '--name', 'x', '--name', 'y'], /--name was given more than once/],
+    [['down', '--force'], /unknown option "--force"/],
     [['up', '--release', 'jammy'], /one of bullseye, bookworm, trixie/],
-    [['up', '--traits', 'ubuntu,snap'], /"snap" is no trait/],
+    [['up', '--traits', 'ubuntu,snap'], /unknown trait "snap"/],
     [['config', '--format', 'xml'], /one of legacy/],
-    [['config', '--release', 'bullseye'], /takes no --release/],
+    [['config', '--release', 'bullseye'], /does not accept --release/],
   ])('says what is wrong with %j, with exit code 64', async (argv, message) => {
     const {code, err, out} = await say(argv);
     expect(err).toMatch(message);

@@ -1,8 +1,9 @@
 // What machines stand on: each kind of them has its own base and packages, and one kind's never replace another's.
 
 import {describe, expect, it} from 'vitest';
-import {baseName, baseRecipe, repoName, sameKind} from '../../src/lab/base.ts';
+import {baseName, baseRecipe, sameKind} from '../../src/lab/base-recipe.ts';
 import {RELEASES} from '../../src/lab/packages.ts';
+import {repoName} from '../../src/lab/repository.ts';
 import {parseTraits, TRAITS} from '../../src/lab/traits.ts';
 
 const kinds = RELEASES.flatMap((release) => [

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {reviewConfig} from '../../src/config/load.ts';
 import {clusterYaml, newPasswords} from '../../src/lab/cluster-yaml.ts';
-import {machineSpecs} from '../../src/lab/naming.ts';
+import {hostSpecs} from '../../src/lab/naming.ts';
 import {labPaths, labRoot} from '../../src/lab/paths.ts';
 import type {LabState} from '../../src/lab/state.ts';
 
@@ -17,7 +17,7 @@ function yamlFor(controllers: number, compute: number): string {
     base: 'b',
     repo: 'r',
     configHash: '',
-    machines: machineSpecs(3, controllers, compute).map((spec) => ({...spec, power: 'off', link: 'up', groups: []})),
+    machines: hostSpecs(3, controllers, compute).map((spec) => ({...spec, power: 'off', link: 'up', groups: []})),
   };
   return clusterYaml(paths, state, newPasswords(), {cpus: 2, memoryMb: 1024});
 }

@@ -1,8 +1,8 @@
 // Reading the kernel's tables: mounts below a path, control group hierarchies of v2 and of hybrid hosts.
 
 import {describe, expect, it} from 'vitest';
-import {hierarchies, machineGroups} from '../../src/lab/cgroups.ts';
-import {mountsUnder, parseMountInfo} from '../../src/lab/disk.ts';
+import {hierarchies, hostCgroups} from '../../src/lab/cgroups.ts';
+import {mountsUnder, parseMountInfo} from '../../src/lab/mounts.ts';
 
 const hybrid = [
   '25 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw',
@@ -28,7 +28,7 @@ describe('tables of the kernel', () => {
   });
 
   it('puts every machine into a group of its own in every hierarchy', () => {
-    const groups = machineGroups(hierarchies(parseMountInfo(hybrid)), '0-lab', 'server1');
+    const groups = hostCgroups(hierarchies(parseMountInfo(hybrid)), '0-lab', 'server1');
     expect(groups).toHaveLength(3);
     expect(groups[1]).toBe('/sys/fs/cgroup/systemd/hpcha-lab/0-lab/server1');
   });

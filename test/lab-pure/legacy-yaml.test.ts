@@ -2,8 +2,9 @@
 
 import {describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
-import {clusterYaml, legacyYaml, newPasswords} from '../../src/lab/cluster-yaml.ts';
-import {machineSpecs} from '../../src/lab/naming.ts';
+import {clusterYaml, newPasswords} from '../../src/lab/cluster-yaml.ts';
+import {legacyYaml} from '../../src/lab/legacy-yaml.ts';
+import {hostSpecs} from '../../src/lab/naming.ts';
 import {labPaths, labRoot} from '../../src/lab/paths.ts';
 import type {LabState} from '../../src/lab/state.ts';
 import {parseTraits} from '../../src/lab/traits.ts';
@@ -18,7 +19,7 @@ const state: LabState = {
   release: 'bullseye',
   traits: parseTraits('ubuntu'),
   configHash: '',
-  machines: machineSpecs(3, 3, 2).map((spec) => ({...spec, power: 'off', link: 'up', groups: []})),
+  machines: hostSpecs(3, 3, 2).map((spec) => ({...spec, power: 'off', link: 'up', groups: []})),
 };
 const passwords = newPasswords();
 const hardware = {cpus: 2, memoryMb: 1024};

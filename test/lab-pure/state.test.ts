@@ -4,7 +4,7 @@ import {mkdtemp, readFile, rm, stat} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {machineSpecs} from '../../src/lab/naming.ts';
+import {hostSpecs} from '../../src/lab/naming.ts';
 import {type LabState, parseState, readState, stateStore, writeState} from '../../src/lab/state.ts';
 
 const state: LabState = {
@@ -14,7 +14,7 @@ const state: LabState = {
   base: 'b',
   repo: 'r',
   configHash: '',
-  machines: machineSpecs(0, 2, 0).map((spec) => ({...spec, power: 'off', link: 'up', groups: []})),
+  machines: hostSpecs(0, 2, 0).map((spec) => ({...spec, power: 'off', link: 'up', groups: []})),
 };
 
 let dir: string;
@@ -45,7 +45,7 @@ describe('state of a lab', () => {
     ['a mark that is no process', JSON.stringify({...state, machines: [{...state.machines[0], leader: 7}]})],
     ['a list', '[]'],
   ])('refuses %s instead of taking down the wrong things', (_, text) => {
-    expect(() => parseState(text, 'state.json')).toThrow(/no state of a lab/);
+    expect(() => parseState(text, 'state.json')).toThrow(/not a valid lab state file/);
   });
 
   it('loses no change when many are made at once', async () => {

@@ -1,7 +1,7 @@
 // Which network a lab gets: never one that the host or another lab uses.
 
 import {describe, expect, it} from 'vitest';
-import {chooseIndex, isTaken, overlaps} from '../../src/lab/naming.ts';
+import {chooseIndex, isTaken, overlaps} from '../../src/lab/subnet.ts';
 
 const free = {networks: [], links: [], namespaces: []};
 

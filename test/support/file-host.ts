@@ -1,4 +1,4 @@
-// A host of which only files and names exist: `grep` is the real one, over a scratch folder that stands for its root.
+// A fake host that has only files. It runs the real `grep` on a scratch directory that stands for its root.
 
 import {spawnSync} from 'node:child_process';
 import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';

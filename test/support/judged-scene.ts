@@ -1,4 +1,4 @@
-// A recorded scene, read by the real probes and judged by the real judge: what the product says about it.
+// Runs the real probes and the real judge on a recorded scene.
 
 import {readFileSync} from 'node:fs';
 import type {ClusterConfig} from '../../src/config/schema.ts';
@@ -16,7 +16,7 @@ export function transcriptOf(service: ServiceId, name: string): Transcript {
   ) as Transcript;
 }
 
-/** The snapshot that collecting the service's probes gives when the hosts say what the transcript says. */
+/** The snapshot that the service's probes collect from the transcript. */
 export async function snapshotOf(service: ServiceId, transcript: Transcript, config: ClusterConfig): Promise<Snapshot> {
   return await collect(probesOf(service), {config, ...replay(transcript)}, new AbortController().signal);
 }
@@ -40,7 +40,7 @@ export function saidBy(part: JudgePart): Said {
   };
 }
 
-/** Reads and judges one scene, after the scenes before it (oldest first), as a console that has been watching. */
+/** Reads and judges one scene, with the earlier scenes (oldest first) as its history. */
 export async function sceneOf(
   service: ServiceId,
   judge: JudgeService,

@@ -1,11 +1,14 @@
-// `toEqual` and `toMatchObject` take a phrase for its English sentence, as JSON does.
+// Makes `toEqual` and `toMatchObject` treat a phrase as its English sentence, as JSON does.
 
 import {expect} from 'vitest';
 import {Phrase} from '../../src/core/message.ts';
 
 const english = (value: unknown): unknown => (value instanceof Phrase ? value.en : value);
 
-/** A copy with strings in place of its own phrases, so that `stringContaining` and the like see them; undefined where it has none. */
+/**
+ * Returns a copy with its phrases replaced by strings for matchers like `stringContaining`, or undefined if it has
+ * none.
+ */
 function withStrings(value: unknown): unknown {
   if (value instanceof Phrase) return value.en;
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return undefined;

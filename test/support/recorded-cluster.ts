@@ -1,4 +1,4 @@
-// A whole cluster put together from scenes recorded on real controllers, read by the real probes and judged by the real judges.
+// Assembles a whole cluster from scenes recorded on real controllers, using the real probes and judges.
 
 import {readFileSync} from 'node:fs';
 import type {ClusterConfig} from '../../src/config/schema.ts';
@@ -31,7 +31,7 @@ export type RecordedCluster = {
 
 const seenAt: Instant = Date.UTC(2026, 10, 23, 3, 4, 19);
 
-/** All that is not named is well. Every reading is of one moment. */
+/** Every service that is not specified is healthy. All readings have the same timestamp. */
 export async function recordedCluster(scenes: RecordedScenes = {}): Promise<RecordedCluster> {
   const config = labConfig({redis: {mode: scenes.mode ?? 'sentinel'}});
   const look = await lookSnapshot(scenes.look ?? 'healthy', config);
@@ -54,7 +54,7 @@ export async function recordedCluster(scenes: RecordedScenes = {}): Promise<Reco
   return judged(atOneMoment(snapshot), config);
 }
 
-/** The same cluster after that controller stopped answering; what it said last is kept, as a console that watched would. */
+/** The same cluster after that controller became unreachable. Its last readings are kept, as in the console. */
 export function withoutAnswer({snapshot, config}: RecordedCluster, host: HostName, silentMs: number): RecordedCluster {
   const at = snapshot.at + silentMs;
   const error = {code: 'timeout', what: `no answer from ${host} within 3.0 s`} as const;
@@ -89,7 +89,7 @@ function judged(snapshot: Snapshot, config: ClusterConfig): RecordedCluster {
   return {config, snapshot, judgement: judge({snapshot, config, history: []})};
 }
 
-/** The scenes of test/fixtures/look were recorded in another lab: its addresses become those of this one. */
+/** The scenes in test/fixtures/look were recorded in another lab, so their addresses are rewritten. */
 async function lookSnapshot(name: string, config: ClusterConfig): Promise<Snapshot> {
   const text = readFileSync(new URL(`../fixtures/look/${name}.json`, import.meta.url), 'utf8');
   const transcript: Transcript = JSON.parse(text.replaceAll('10.77.7.', '10.77.1.'));
@@ -97,7 +97,7 @@ async function lookSnapshot(name: string, config: ClusterConfig): Promise<Snapsh
   return collect(probes, {config, ...replay(transcript)}, new AbortController().signal);
 }
 
-/** Ages of readings that were recorded on different days would mean nothing. */
+/** The scenes were recorded on different days, so the ages of their readings are meaningless. */
 function atOneMoment(snapshot: Snapshot): Snapshot {
   const move = <T>(readings: Readonly<Record<HostName, Reading<T>>>): Readonly<Record<HostName, Reading<T>>> =>
     Object.fromEntries(Object.entries(readings).map(([host, reading]) => [host, moved(reading)]));

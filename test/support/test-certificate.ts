@@ -1,4 +1,4 @@
-// A certificate for a server of a test, made by openssl as phase 6 makes its own; it is its own authority.
+// Creates a self-signed certificate for a test server with openssl.
 
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, readFileSync, rmSync} from 'node:fs';

@@ -1,17 +1,17 @@
-// Finds the texts in source files that somebody will read: literals and templates, by the names around them.
+// Finds user-visible string literals and templates in source files by their context.
 
 import {readdirSync, readFileSync, statSync} from 'node:fs';
 import {join, relative} from 'node:path';
 import {parseAst} from 'rolldown/parseAst';
 
-/** Where texts stand: as these properties (of a table: single words too), and in what these functions and constants hold or are given. */
+/** The properties, functions and constants that hold user-visible texts. In a table, single words count too. */
 export type Places = {
   readonly properties: ReadonlySet<string>;
   readonly tables: ReadonlySet<string>;
   readonly names: RegExp;
 };
 
-/** `text` has a NUL for each of its holes. */
+/** `text` has a NUL in place of each placeholder. */
 export type Found = {readonly at: string; readonly text: string; readonly holes: number; readonly inTable: boolean};
 
 export function sources(directory: string): readonly string[] {
@@ -31,10 +31,10 @@ function nodesOf(value: unknown): readonly Node[] {
   return Array.isArray(value) ? value.filter(isNode) : isNode(value) ? [value] : [];
 }
 
-/** Functions of one file that are given a title, whatever they are called. */
+/** The functions of one file that take a title. */
 const titleTakers = /(?:const|function) (\w+)[^\n]*\(title: Text/g;
 
-/** Whether what stands here is read by somebody, by the nearest thing around it that says so. */
+/** Decides from the nearest enclosing context whether a literal is user-visible. */
 function meaning(around: readonly Node[], source: string, {properties, tables, names}: Places): 'text' | 'cell' | null {
   const givesTitle = new Set([...source.matchAll(titleTakers)].map(([, name]) => name));
   for (const node of around.toReversed()) {

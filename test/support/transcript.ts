@@ -1,4 +1,4 @@
-// A recorded conversation with real hosts, and a transport that answers from it: whole probes are tested on what was really said.
+// Records the responses of real hosts and replays them through a transport, so that probes are tested on real output.
 
 import type {ReadCommand} from '../../src/core/argv.ts';
 import type {ErrorCode} from '../../src/core/error.ts';
@@ -11,7 +11,7 @@ type Ping = Awaited<ReturnType<HostReader['ping']>>;
 
 export type HostTranscript = {
   readonly ping: Ping | Failure;
-  /** By the look's argv, words joined by a space. */
+  /** Keyed by the command's argv, joined with spaces. */
   readonly looks: Readonly<Record<string, Pick<Output, 'exitCode' | 'stdout' | 'stderr'> | Failure>>;
   /** By `PORT WORD WORD …`. */
   readonly redis: Readonly<Record<string, {readonly reply: RedisReply} | Failure>>;
@@ -20,7 +20,7 @@ export type HostTranscript = {
 };
 
 export type Transcript = {
-  /** What was the matter when it was recorded. */
+  /** The condition of the cluster when it was recorded. */
   readonly scene: string;
   /** Instants at which the snapshots were made; replay uses them as its clock. */
   readonly at: number;
@@ -29,12 +29,12 @@ export type Transcript = {
 
 type Faces = Pick<Transport, 'connection'>;
 
-/** How much later than the answers of the others a host that cannot be reached is given up, as it was when recorded. */
+/** How long after the other responses an unreachable host times out, as in the recording. */
 const givenUpAfterMs = 4000;
 
 /**
- * Answers from the transcript alone; what was never asked is a fault of the test. `now` is the clock of the scene: it stands
- * still while hosts answer, and moves on when one is given up.
+ * Responds from the transcript only. A query that was not recorded is an error in the test. `now` is the clock of the
+ * scene: it stands still while hosts respond, and advances when one times out.
  */
 export function replay(transcript: Transcript): {readonly transport: Faces; now(): number} {
   let now = transcript.at;
@@ -97,7 +97,7 @@ function replayReader(host: HostName, recorded: HostTranscript | undefined, give
     },
     ping: async () => {
       if (!('error' in recorded.ping)) return recorded.ping;
-      // Everybody else has answered by the next turn of the event loop: nothing in a replay waits for anything.
+      // All other hosts have responded by the next turn of the event loop, because a replay never waits.
       await new Promise((resolve) => setImmediate(resolve));
       giveUp();
       throw thrown(host, recorded.ping);
@@ -105,7 +105,7 @@ function replayReader(host: HostName, recorded: HostTranscript | undefined, give
   };
 }
 
-/** What systemd says of a unit does not depend on the units that it was asked of beside it. */
+/** systemd's output for a unit does not depend on the other units in the same query. */
 function unitsHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript['looks'][string] | undefined {
   const cut = look.argv.indexOf('--');
   const words = look.argv.slice(0, cut + 1).join(' ');
@@ -125,7 +125,7 @@ function unitsHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript
   return blocks.includes(undefined) ? undefined : {exitCode: 0, stdout: `${blocks.join('\n\n')}\n`, stderr: ''};
 }
 
-/** The scenes have the deciding lines of slurm.conf, without the name of the file before them. */
+/** The scenes contain the relevant lines of slurm.conf without the file name prefix. */
 function confHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript['looks'][string] | undefined {
   if (look.name !== 'slurm-conf') return undefined;
   const said = Object.entries(recorded.looks).find(([asked]) => asked.includes('(ClusterName|'))?.[1];
@@ -134,7 +134,7 @@ function confHeard(recorded: HostTranscript, look: ReadCommand): HostTranscript[
     : {...said, stdout: said.stdout.replaceAll(/^(?=.)/gm, `${look.argv.at(-1)}:`)};
 }
 
-/** Looks that were not asked yet when the oldest scenes were recorded, as on a host where they find nothing. */
+/** Commands that did not exist when the oldest scenes were recorded get the result of a host that has no such data. */
 const newer: ReadonlySet<string> = new Set([
   'gluster-index',
   'gluster-clients',
@@ -155,7 +155,7 @@ const newer: ReadonlySet<string> = new Set([
   'slurm-conf',
 ]);
 
-/** A host that answered nothing else answers nothing to these either. */
+/** A host that responded to nothing else does not respond to these either. */
 function newerThan(recorded: HostTranscript, look: ReadCommand): HostTranscript['looks'][string] | undefined {
   if (!newer.has(look.name)) return undefined;
   return (
@@ -180,7 +180,7 @@ function thrown(where: HostName, {error}: Failure): HpchaError {
   return new HpchaError({...error, where});
 }
 
-/** Passes every question on to the real transport and keeps what came back. */
+/** Forwards every query to the real transport and records the response. */
 export class Recorder {
   readonly #inner: Faces;
   readonly #hosts = new Map<

@@ -32,7 +32,7 @@ const isLoss = (verdict: string | undefined): boolean => verdict === 'warning' |
 
 async function lossOnScreen(): Promise<{readonly tookMs: number; readonly firstLine: string}> {
   const since = performance.now();
-  const lines = await watching.see(/[?✖] server3 [\s\S]*host down/, 10_000);
+  const lines = await watching.see(/[?✖] server3 [\s\S]*stale/, 10_000);
   return {tookMs: performance.now() - since, firstLine: lines[0] ?? ''};
 }
 
@@ -85,7 +85,7 @@ describe('after lab poweroff server3', () => {
   });
 
   it('the console keeps running and opens the page of a degraded service', async () => {
-    await watching.see(/fault tolerance: 0 controllers[\s\S]*server3 (is|has been) down or isolated/, 30_000);
+    await watching.see(/fault tolerance: 0[\s\S]*server3 (is|has been) down or isolated/, 30_000);
     watching.press('2');
     await watching.see(/ mariadb .*2 of 3 Synced/);
     watching.press('\x1b');

@@ -7,7 +7,7 @@ import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {bringUp} from '../../../src/lab/bring-up.ts';
 import {type Lab, openLab, sshArgv} from '../../../src/lab/handle.ts';
 import {labRoot} from '../../../src/lab/paths.ts';
-import {takeDown} from '../../../src/lab/power-off.ts';
+import {takeDown} from '../../../src/lab/take-down.ts';
 import {version} from '../../../src/version.ts';
 
 const name = 'labbare';

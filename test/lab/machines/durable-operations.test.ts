@@ -6,7 +6,7 @@ import type {Operation} from '../../../src/core/operation.ts';
 import {bringUp} from '../../../src/lab/bring-up.ts';
 import {type Lab, openLab} from '../../../src/lab/handle.ts';
 import {labRoot} from '../../../src/lab/paths.ts';
-import {takeDown} from '../../../src/lab/power-off.ts';
+import {takeDown} from '../../../src/lab/take-down.ts';
 import type {ApplyContext} from '../../../src/runner/operations/contract.ts';
 import {applyOperation, inspectOperation} from '../../../src/runner/operations/registry.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';

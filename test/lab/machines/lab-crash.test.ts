@@ -6,8 +6,8 @@ import {afterEach, beforeAll, describe, expect, it} from 'vitest';
 import {bringUp} from '../../../src/lab/bring-up.ts';
 import {openLab} from '../../../src/lab/handle.ts';
 import {labPaths, labRoot} from '../../../src/lab/paths.ts';
-import {takeDown} from '../../../src/lab/power-off.ts';
 import {parseState} from '../../../src/lab/state.ts';
+import {takeDown} from '../../../src/lab/take-down.ts';
 import {program} from '../support/cli.ts';
 import {remainsOf} from '../support/host-remains.ts';
 

@@ -4,9 +4,9 @@ import {mkdir, mkdtemp, symlink, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import {removeTree} from '../../../src/lab/disk.ts';
-import {run} from '../../../src/lab/host-process.ts';
+import {removeTree} from '../../../src/lab/mounts.ts';
 import {dropUnsyncedData} from '../../../src/lab/page-cache.ts';
+import {run} from '../../../src/lab/run-program.ts';
 
 const scratch = await mkdtemp(join(tmpdir(), 'hpcha-guard-'));
 const at = (name: string): string => join(scratch, name);

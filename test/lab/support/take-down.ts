@@ -3,7 +3,7 @@
 import {existsSync, rmSync} from 'node:fs';
 import type {TestProject} from 'vitest/node';
 import {labPaths, labRoot} from '../../../src/lab/paths.ts';
-import {takeDown} from '../../../src/lab/power-off.ts';
+import {takeDown} from '../../../src/lab/take-down.ts';
 import {cachePath, labName} from './deployed-lab.ts';
 import {machinesName} from './machines.ts';
 
