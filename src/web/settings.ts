@@ -90,9 +90,9 @@ function parseJson(file: string, text: string): unknown {
  * For an optional credential. Resolves to undefined if the unit does not have it, but rejects if it exists and cannot
  * be read, so that a fault does not look like a disabled feature.
  */
-export async function ifGiven(asked: Promise<Secret>): Promise<Secret | undefined> {
+export async function ifGiven(requested: Promise<Secret>): Promise<Secret | undefined> {
   try {
-    return await asked;
+    return await requested;
   } catch (thrown) {
     const cause = thrown instanceof Error ? thrown.cause : undefined;
     if (cause instanceof Error && Reflect.get(cause, 'code') === 'ENOENT') return undefined;

@@ -68,8 +68,8 @@ async function passes(one: HealthCheck): Promise<boolean> {
 export function serveHealth(app: WebApp, health: Health, paths: readonly string[]): void {
   for (const path of new Set(paths)) {
     app.get(path, {schema: {hide: true}, config: {rateLimit: false}}, async (_request, reply) => {
-      const answer = await health.ask();
-      return reply.status(answer.status === 'failed' ? 503 : 200).send(answer);
+      const response = await health.ask();
+      return reply.status(response.status === 'failed' ? 503 : 200).send(response);
     });
   }
 }

@@ -94,11 +94,11 @@ async function describeApps(user: AppUser): Promise<object> {
 
 type Launched = {readonly session?: string; readonly job?: string};
 
-async function launch(user: AppUser, asked: AsRequestOf<'app-launch'>): Promise<Launched> {
-  const {app, version} = (await readCatalogue(user)).offers.find(({id}) => id === asked.id) ?? {};
-  if (app === undefined) throw new WebRefusal('app-unknown', {id: asked.id});
-  if (version !== asked.version) throw new WebRefusal('app-changed');
-  const values = valuesOf(app, asked.values);
+async function launch(user: AppUser, requested: AsRequestOf<'app-launch'>): Promise<Launched> {
+  const {app, version} = (await readCatalogue(user)).offers.find(({id}) => id === requested.id) ?? {};
+  if (app === undefined) throw new WebRefusal('app-unknown', {id: requested.id});
+  if (version !== requested.version) throw new WebRefusal('app-changed');
+  const values = valuesOf(app, requested.values);
   for (const [name, path] of Object.entries(values))
     if (
       app.fields[name]?.type === 'file' &&
@@ -108,23 +108,23 @@ async function launch(user: AppUser, asked: AsRequestOf<'app-launch'>): Promise<
       throw new WebRefusal('input-invalid', {field: name, rule: 'readable'});
   const script = scriptOf(app, values);
   const session = app.serve && {
-    app: asked.id,
+    app: requested.id,
     title: app.title,
     serve: app.serve,
     stripPath: app.strip_path,
     role: app.role,
     values,
-    partition: asked.partition ?? null,
+    partition: requested.partition ?? null,
   };
   if (session !== undefined && app.on === 'controller')
-    return asked.dryRun ? {} : startSession(user, session, script, null);
+    return requested.dryRun ? {} : startSession(user, session, script, null);
   const options = {name: titleOf(app), ...slurmOptionsOf(app, values)};
-  const where = await placementArgs(user, app, values, asked.partition ?? options.partition);
+  const where = await placementArgs(user, app, values, requested.partition ?? options.partition);
   const argsWith = (more: SubmitOptions) => [...submitArgs({...options, ...more}, script, user.home), ...where];
   // A real sbatch would accept a job that can never run, such as one above its partition's time limit.
   const trial = await runSlurm(user.run, 'sbatch', ['--test-only', ...argsWith({})], {stdin: Buffer.from(script)});
   if (trial.code !== 0) throw slurmRefusal(trial);
-  if (asked.dryRun) return {};
+  if (requested.dryRun) return {};
   return session === undefined
     ? {job: (await sbatch(user.run, argsWith({}), script)).id}
     : startSession(user, session, script, argsWith);

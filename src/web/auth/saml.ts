@@ -82,9 +82,9 @@ export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: Settings
     scope.post('/saml/callback', async (request, reply) => {
       const [id = '', to] = (request.cookies[cookieNames.saml] ?? '').split(':');
       void reply.clearCookie(cookieNames.saml, cookieAttributes('saml', 0));
-      const answer = new URLSearchParams(String(request.body)).get('SAMLResponse') ?? '';
+      const response = new URLSearchParams(String(request.body)).get('SAMLResponse') ?? '';
       return signInExternally(parts, request, reply, targetSchema.safeParse({to}).data?.to ?? '/', () =>
-        identify(id, answer).catch((cause: unknown) => {
+        identify(id, response).catch((cause: unknown) => {
           throw new WebRefusal('oidc-failed', {}, {cause});
         }),
       );

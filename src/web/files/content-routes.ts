@@ -58,8 +58,8 @@ export function addContentRoutes(app: WebApp, context: WebContext, ask: AsHelper
       },
     },
     async (request, reply) => {
-      const asked = {kind: 'read', path: request.query.path, ...rangeHeaders(request)} as const;
-      const {value, body} = await ask.client.receive(ask.read(request, reply), asked, responseSchema);
+      const requested = {kind: 'read', path: request.query.path, ...rangeHeaders(request)} as const;
+      const {value, body} = await ask.client.receive(ask.read(request, reply), requested, responseSchema);
       describe(reply, value);
       return reply.send(body ?? undefined);
     },
@@ -69,8 +69,8 @@ export function addContentRoutes(app: WebApp, context: WebContext, ask: AsHelper
     {onRequest, schema: {summary: 'Size and ETag of a file', tags, querystring}},
     async (request, reply) => {
       const nothing = {range: null, ifRange: null, ifNoneMatch: null};
-      const asked = {kind: 'read', path: request.query.path, ...nothing} as const;
-      const {value, body} = await ask.client.receive(ask.read(request, reply), asked, responseSchema);
+      const requested = {kind: 'read', path: request.query.path, ...nothing} as const;
+      const {value, body} = await ask.client.receive(ask.read(request, reply), requested, responseSchema);
       body?.destroy();
       describe(reply, value);
       return reply.send();
@@ -92,8 +92,8 @@ function addReadable(app: WebApp, context: WebContext, ask: AsHelper): void {
       },
     },
     async (request, reply) => {
-      const asked = {kind: 'read', path: request.query.path, range: null, ifRange: null, ifNoneMatch: '*'} as const;
-      const {size} = await ask.client.ask(ask.read(request, reply), asked, responseSchema);
+      const requested = {kind: 'read', path: request.query.path, range: null, ifRange: null, ifNoneMatch: '*'} as const;
+      const {size} = await ask.client.ask(ask.read(request, reply), requested, responseSchema);
       return {size};
     },
   );
@@ -114,24 +114,24 @@ function rangeHeaders(request: FastifyRequest): {
   };
 }
 
-function describe(reply: FastifyReply, {answer, name, size, tag, modifiedAt}: ReadResponse): void {
-  void reply.status(answer.status).headers({
+function describe(reply: FastifyReply, {answer: response, name, size, tag, modifiedAt}: ReadResponse): void {
+  void reply.status(response.status).headers({
     etag: tag,
     'last-modified': new Date(modifiedAt).toUTCString(),
     'accept-ranges': 'bytes',
     'cache-control': 'private, no-cache',
   });
-  if (answer.status === 304) return;
-  if (answer.status === 416) {
+  if (response.status === 304) return;
+  if (response.status === 416) {
     void reply.header('content-range', `bytes */${size}`);
     return;
   }
   void reply.headers({
     'content-type': 'application/octet-stream',
     'content-disposition': contentDisposition(name),
-    'content-length': answer.length,
+    'content-length': response.length,
   });
-  if (answer.status === 206) {
-    void reply.header('content-range', `bytes ${answer.from}-${answer.from + answer.length - 1}/${size}`);
+  if (response.status === 206) {
+    void reply.header('content-range', `bytes ${response.from}-${response.from + response.length - 1}/${size}`);
   }
 }

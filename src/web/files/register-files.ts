@@ -67,8 +67,8 @@ function addReadRoutes(app: WebApp, context: WebContext, ask: AsHelper): void {
     },
     async (request, reply) => {
       const {order, ...query} = request.query;
-      const asked = {kind: 'list', ...query, descending: order === 'desc'} as const;
-      return ask.client.ask(ask.read(request, reply), asked, listingSchema);
+      const requested = {kind: 'list', ...query, descending: order === 'desc'} as const;
+      return ask.client.ask(ask.read(request, reply), requested, listingSchema);
     },
   );
   app.get(

@@ -53,8 +53,8 @@ export class UploadStore extends DataStore {
     const {path, overwrite, sha256, modified} = locationIn(upload.metadata ?? {});
     if (upload.size === undefined) throw new WebRefusal('input-invalid', {field: 'Upload-Length', rule: 'needed'});
     const {id, size} = upload;
-    const asked = {kind: 'upload-create', id, path, size, overwrite, sha256, modified} as const;
-    return asUpload(await this.#client.ask(this.#whose, asked, uploadStateSchema));
+    const requested = {kind: 'upload-create', id, path, size, overwrite, sha256, modified} as const;
+    return asUpload(await this.#client.ask(this.#whose, requested, uploadStateSchema));
   }
 
   override async getUpload(id: string): Promise<Upload> {
@@ -71,8 +71,8 @@ export class UploadStore extends DataStore {
   }
 
   override async write(stream: Readable, id: string, offset: number): Promise<number> {
-    const asked = {kind: 'upload-append', id, offset} as const;
-    return (await this.#client.send(this.#whose, asked, stream, offsetSchema)).offset;
+    const requested = {kind: 'upload-append', id, offset} as const;
+    return (await this.#client.send(this.#whose, requested, stream, offsetSchema)).offset;
   }
 
   override async remove(id: string): Promise<void> {
@@ -195,12 +195,12 @@ function makeTus(context: WebContext, ask: AsHelper): TusHandler {
         return undefined;
       },
     });
-    const answer = await tus.handleWeb(asWebRequest(request, origin));
+    const response = await tus.handleWeb(asWebRequest(request, origin));
     if (refused instanceof WebRefusal) throw refused;
     // tus's own errors are plain objects. An Error is one of its limits or a bug of ours.
-    if (refused !== undefined && answer.status >= 500) throw refused;
-    for (const [name, value] of answer.headers) void reply.header(name, value);
-    return reply.status(answer.status).send(answer.status === 204 ? undefined : await answer.text());
+    if (refused !== undefined && response.status >= 500) throw refused;
+    for (const [name, value] of response.headers) void reply.header(name, value);
+    return reply.status(response.status).send(response.status === 204 ? undefined : await response.text());
   };
 }
 

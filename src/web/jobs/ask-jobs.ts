@@ -180,12 +180,12 @@ const compareIds = new Intl.Collator('en', {numeric: true}).compare;
  * pending part, then a running one.
  */
 export async function queryJob(run: SlurmRun, id: string): Promise<Job> {
-  const asked = parseJobId(id);
-  if (asked === null) throw new WebRefusal('job-unknown', {id});
-  const job = jobToQuery(asked);
+  const requested = parseJobId(id);
+  if (requested === null) throw new WebRefusal('job-unknown', {id});
+  const job = jobToQuery(requested);
   const found =
-    pickJob((await queryActiveJobs(run, {job})).jobs, asked) ??
-    pickJob(await queryEndedJobs(run, {job, days: anyDays}), asked);
+    pickJob((await queryActiveJobs(run, {job})).jobs, requested) ??
+    pickJob(await queryEndedJobs(run, {job, days: anyDays}), requested);
   if (found === null) throw new WebRefusal('job-unknown', {id});
   return found;
 }
@@ -197,9 +197,9 @@ export async function queryOwnJob(run: SlurmRun, id: string): Promise<Job> {
   return job;
 }
 
-export function pickJob(jobs: readonly Job[], asked: SlurmJobId): Job | null {
-  const meant = jobsOf(jobs, asked);
-  const same = meant.find(({id}) => isSame(parseJobId(id), asked));
+export function pickJob(jobs: readonly Job[], requested: SlurmJobId): Job | null {
+  const meant = jobsOf(jobs, requested);
+  const same = meant.find(({id}) => isSame(parseJobId(id), requested));
   const phases = ['waiting', 'running', 'ended'] as const;
   return (
     same ?? phases.map((phase) => meant.find((job) => job.phase === phase)).find((job) => job !== undefined) ?? null
@@ -207,14 +207,14 @@ export function pickJob(jobs: readonly Job[], asked: SlurmJobId): Job | null {
 }
 
 /** Selects the rows that belong to an ID. Rows do not show a SLUID, so for one every returned row matches. */
-export function jobsOf(jobs: readonly Job[], asked: SlurmJobId): readonly Job[] {
-  if (asked.job.startsWith('s')) return jobs;
+export function jobsOf(jobs: readonly Job[], requested: SlurmJobId): readonly Job[] {
+  if (requested.job.startsWith('s')) return jobs;
   return jobs.filter(({id}) => {
     const row = parseJobId(id);
-    return row !== null && belongsTo(row, asked);
+    return row !== null && belongsTo(row, requested);
   });
 }
 
-function isSame(row: SlurmJobId | null, asked: SlurmJobId): boolean {
-  return row !== null && JSON.stringify(row.part) === JSON.stringify(asked.part);
+function isSame(row: SlurmJobId | null, requested: SlurmJobId): boolean {
+  return row !== null && JSON.stringify(row.part) === JSON.stringify(requested.part);
 }

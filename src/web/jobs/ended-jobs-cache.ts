@@ -39,7 +39,7 @@ export const maxPollGapMs = 60_000;
 export const freshMs = 10 * 60_000;
 
 export class CachedEnded {
-  readonly #kept = new Map<string, Cached>();
+  readonly #entries = new Map<string, Cached>();
   readonly #now: () => number;
   readonly #limits: CachedLimits;
 
@@ -54,7 +54,7 @@ export class CachedEnded {
    * long, or if a job has disappeared from squeue, since slurmctld can be configured to purge jobs immediately.
    */
   async ask(key: string, askers: JobQueries): Promise<ActiveAndEnded> {
-    const cached = this.#kept.get(key);
+    const cached = this.#entries.get(key);
     if (cached !== undefined && this.#now() - cached.receivedAt < maxPollGapMs) {
       const receivedAt = this.#now();
       const active = await askers.active();
@@ -65,32 +65,32 @@ export class CachedEnded {
         return [active, cached.ended];
       }
     }
-    return this.#askBoth(key, askers);
+    return this.#queryBoth(key, askers);
   }
 
-  async #askBoth(key: string, askers: JobQueries): Promise<ActiveAndEnded> {
-    this.#kept.delete(key);
+  async #queryBoth(key: string, askers: JobQueries): Promise<ActiveAndEnded> {
+    this.#entries.delete(key);
     const at = this.#now();
     const [active, ended] = await Promise.all([askers.active(), askers.ended()]);
     if (ended !== null) {
-      this.#kept.set(key, {at, receivedAt: at, ended, active: idsOf(active), isBeingRenewed: false});
-      this.#forgetOldest();
+      this.#entries.set(key, {at, receivedAt: at, ended, active: idsOf(active), isBeingRenewed: false});
+      this.#evictOldest();
     }
     return [active, ended];
   }
 
-  #forgetOldest(): void {
+  #evictOldest(): void {
     let jobs = 0;
-    for (const cached of this.#kept.values()) jobs += cached.ended.jobs.length;
-    for (const [key, cached] of this.#kept) {
-      if (this.#kept.size <= this.#limits.questions && jobs <= this.#limits.jobs) return;
+    for (const cached of this.#entries.values()) jobs += cached.ended.jobs.length;
+    for (const [key, cached] of this.#entries) {
+      if (this.#entries.size <= this.#limits.questions && jobs <= this.#limits.jobs) return;
       jobs -= cached.ended.jobs.length;
-      this.#kept.delete(key);
+      this.#entries.delete(key);
     }
   }
 
   #renew(key: string, before: number, askers: JobQueries): void {
-    if (this.#kept.get(key)?.isBeingRenewed !== false) return;
+    if (this.#entries.get(key)?.isBeingRenewed !== false) return;
     this.#replace(key, before, (latest) => ({...latest, isBeingRenewed: true}));
     const at = this.#now();
     // A failed refresh drops the entry, so the next caller queries the accounting and sees the error.
@@ -103,11 +103,11 @@ export class CachedEnded {
 
   /** Changes the entry only if it is still the one cached at `at`. */
   #replace(key: string, at: number, change: (latest: Cached) => Cached | null): void {
-    const latest = this.#kept.get(key);
+    const latest = this.#entries.get(key);
     if (latest?.at !== at) return;
     const changed = change(latest);
-    if (changed === null) this.#kept.delete(key);
-    else this.#kept.set(key, changed);
+    if (changed === null) this.#entries.delete(key);
+    else this.#entries.set(key, changed);
   }
 }
 

@@ -43,9 +43,9 @@ export type QueueOptions = {
 
 export class Queue {
   readonly #options: QueueOptions;
-  readonly #kept: CachedEnded;
+  readonly #endedCache: CachedEnded;
   /** Keyed by user. The empty string stands for all users. */
-  readonly #looks = new Map<string, SharedRead<ActiveJobs>>();
+  readonly #reads = new Map<string, SharedRead<ActiveJobs>>();
   readonly #counts: SharedRead<JobCounts>;
   readonly #partitions: SharedRead<readonly Partition[]>;
   readonly #privacy: SharedRead<boolean>;
@@ -54,7 +54,7 @@ export class Queue {
 
   constructor(options: QueueOptions) {
     this.#options = options;
-    this.#kept = new CachedEnded(options.now, cachedLimits);
+    this.#endedCache = new CachedEnded(options.now, cachedLimits);
     const shared = <T>(freshMs: number, read: (run: SlurmRun) => Promise<T>): SharedRead<T> =>
       new SharedRead({read: async () => read(this.#run()), now: options.now, freshMs, usableMs: 2 * freshMs});
     this.#counts = shared(5000, queryStatistics);
@@ -83,14 +83,14 @@ export class Queue {
       // A job submitted to several partitions lists all of them (squeue(1)).
       return {...seen, jobs: seen.jobs.filter((job) => job.partition?.split(',').includes(partition))};
     };
-    return listJobs(filter, {run: this.#run(), kept: this.#kept, active});
+    return listJobs(filter, {run: this.#run(), kept: this.#endedCache, active});
   }
 
   /** Rejects like `list`, and with `job-unknown`. */
   async job(id: string, fresh: boolean): Promise<Job> {
-    const asked = parseJobId(id);
-    if (asked === null || this.#areMany()) return queryJob(this.#run(), id);
-    return pickJob((await this.#activeOf(null, fresh)).jobs, asked) ?? queryJob(this.#run(), id);
+    const requested = parseJobId(id);
+    if (requested === null || this.#areMany()) return queryJob(this.#run(), id);
+    return pickJob((await this.#activeOf(null, fresh)).jobs, requested) ?? queryJob(this.#run(), id);
   }
 
   /** If `user` is null, only the cluster is counted. */
@@ -120,22 +120,22 @@ export class Queue {
 
   async #activeOf(user: string | null, fresh: boolean): Promise<ActiveJobs> {
     const notBefore = fresh ? this.#options.now() : this.#changedAt;
-    if (user !== null && this.#areMany()) return this.#look(user).ask(notBefore);
-    const all = await this.#look('').ask(notBefore);
+    if (user !== null && this.#areMany()) return this.#readFor(user).ask(notBefore);
+    const all = await this.#readFor('').ask(notBefore);
     if (all.jobs.length > maxSharedJobs) this.#manyUntil = this.#options.now() + manyMs;
     if (user === null) return all;
-    return all.isCut ? this.#look(user).ask(notBefore) : {...all, jobs: all.jobs.filter((job) => job.user === user)};
+    return all.isCut ? this.#readFor(user).ask(notBefore) : {...all, jobs: all.jobs.filter((job) => job.user === user)};
   }
 
-  #look(user: string): SharedRead<ActiveJobs> {
-    const known = this.#looks.get(user);
+  #readFor(user: string): SharedRead<ActiveJobs> {
+    const known = this.#reads.get(user);
     if (known !== undefined) return known;
     const {now} = this.#options;
     const read = async () => queryActiveJobs(this.#run(), user === '' ? {} : {user});
     const made = new SharedRead({read, now, freshMs: 1000, usableMs: 5000});
-    this.#looks.set(user, made);
-    const [oldest] = this.#looks.keys();
-    if (this.#looks.size > maxCachedUsers && oldest !== undefined) this.#looks.delete(oldest);
+    this.#reads.set(user, made);
+    const [oldest] = this.#reads.keys();
+    if (this.#reads.size > maxCachedUsers && oldest !== undefined) this.#reads.delete(oldest);
     return made;
   }
 }

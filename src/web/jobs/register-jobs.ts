@@ -202,8 +202,8 @@ function addJobRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources): 
     },
     async (request, reply) => {
       const {stream, bytes, from = null, motions} = request.query;
-      const asked = {kind: 'tail', id: request.params.id, stream, bytes, from, motions} as const;
-      return ask.client.ask(ask.read(request, reply), asked, outputSchema);
+      const requested = {kind: 'tail', id: request.params.id, stream, bytes, from, motions} as const;
+      return ask.client.ask(ask.read(request, reply), requested, outputSchema);
     },
   );
 }

@@ -30,17 +30,17 @@ export function serveActions(app: WebApp, {gate}: WebContext, act: typeof callAc
   app.get('/actions', {onRequest}, async () => ({actions: forms}));
   app.post('/actions/:id/plan', {onRequest, schema: {params: actionParams, body: planBody}}, async (request) => {
     const {token} = callerOf(request);
-    const answer = await act({ask: 'plan', token, action: known(request.params.id), input: request.body.input});
-    if (answer.kind !== 'planned') throw unexpected();
+    const response = await act({ask: 'plan', token, action: known(request.params.id), input: request.body.input});
+    if (response.kind !== 'planned') throw unexpected();
     const language = languageOf(request);
-    const planned = answer.answer;
+    const planned = response.answer;
     if (planned.kind === 'refusal') return {...planned, findings: withText(planned.findings, language)};
     return {...planned, plan: {...planned.plan, notes: withText(planned.plan.notes, language)}};
   });
   app.post('/actions/:id/run', {onRequest, schema: {params: actionParams, body: runBody}}, async (request, reply) => {
     const {token} = callerOf(request);
     const {input, planHash, confirm, reason} = request.body;
-    const answer = await act({
+    const response = await act({
       ask: 'run',
       token,
       action: known(request.params.id),
@@ -49,8 +49,8 @@ export function serveActions(app: WebApp, {gate}: WebContext, act: typeof callAc
       ...(confirm === undefined ? {} : {confirm}),
       ...(reason === undefined ? {} : {reason}),
     });
-    if (answer.kind !== 'started') throw unexpected();
-    return reply.status(202).send({runId: answer.runId});
+    if (response.kind !== 'started') throw unexpected();
+    return reply.status(202).send({runId: response.runId});
   });
 }
 

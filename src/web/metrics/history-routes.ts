@@ -2,9 +2,9 @@
 
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {historyQuery, queryHistory, toRangeQuery} from './ask-history.ts';
 import {jsonBytes, sendJson} from './json-reply.ts';
 import {metrics} from './metric-table.ts';
+import {historyQuery, queryHistory, toRangeQuery} from './query-history.ts';
 import {createTtlCache} from './ttl-cache.ts';
 
 /** The number of cached Prometheus responses. A chart with many series takes several megabytes. */
@@ -18,10 +18,10 @@ export function serveHistory(app: WebApp, {gate, settings, now}: Pick<WebContext
     if (settings.prometheus === null) throw new WebRefusal('history-off');
     const {url} = settings.prometheus;
     const question = toRangeQuery(request.query);
-    const answer = await cachedChart(JSON.stringify(question), async () =>
+    const response = await cachedChart(JSON.stringify(question), async () =>
       jsonBytes(await queryHistory(question, {url, node: settings.node})),
     );
-    return sendJson(reply, answer);
+    return sendJson(reply, response);
   });
   app.get('/history/metrics', {onRequest: gate.requireUser}, async () => ({
     kept: settings.prometheus !== null,

@@ -63,23 +63,23 @@ export type FetchPeerJournal = (
  */
 export function peerJournals(port: number, path: string): FetchPeerJournal {
   return async ({hostname, address}, query, token, signal) => {
-    const asked = Object.entries({...query, host: hostname}).flatMap(([name, value]) =>
+    const requested = Object.entries({...query, host: hostname}).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, String(value)]],
     );
-    const answer = await fetch(`http://${address}:${port}${path}/logs?${new URLSearchParams(asked)}`, {
+    const response = await fetch(`http://${address}:${port}${path}/logs?${new URLSearchParams(requested)}`, {
       headers: {authorization: `Bearer ${token}`},
       redirect: 'error',
       signal: AbortSignal.any([signal, AbortSignal.timeout(peerMs)]),
     });
-    if (!answer.ok) throw new Error(`HTTP ${answer.status}`);
-    return journalSchema.parse(JSON.parse(await boundedText(answer)));
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    return journalSchema.parse(JSON.parse(await boundedText(response)));
   };
 }
 
-async function boundedText(answer: Response): Promise<string> {
+async function boundedText(response: Response): Promise<string> {
   const chunks: Buffer[] = [];
   let length = 0;
-  for await (const chunk of answer.body ?? []) {
+  for await (const chunk of response.body ?? []) {
     length += chunk.length;
     if (length > maxResponseBytes) throw new Error('the response is too large');
     chunks.push(Buffer.from(chunk));

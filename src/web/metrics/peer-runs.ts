@@ -19,7 +19,7 @@ export type RunRequest = {readonly id: string; readonly verb: 'show' | 'cancel';
  */
 export type FetchPeerRun = (
   peer: WebSettings['controllers'][number],
-  question: RunRequest,
+  request: RunRequest,
   signal: AbortSignal,
 ) => Promise<PeerRun>;
 
@@ -34,12 +34,12 @@ export function peerRuns(port: number, path: string): FetchPeerRun {
   return async ({address}, {id, verb, token}, signal) => {
     const where = `http://${address}:${port}${path}/runs/${id}${verb === 'cancel' ? '/cancel' : ''}?here=1`;
     try {
-      const answer = await fetch(where, {
+      const response = await fetch(where, {
         ...{method: verb === 'cancel' ? 'POST' : 'GET', headers: {authorization: `Bearer ${token}`}, redirect: 'error'},
         signal: AbortSignal.any([signal, AbortSignal.timeout(peerMs)]),
       });
-      const body: unknown = await answer.json();
-      if (answer.ok) return {kind: 'found', value: body};
+      const body: unknown = await response.json();
+      if (response.ok) return {kind: 'found', value: body};
       const {error} = errorSchema.parse(body);
       if (error.code === 'run-unknown') return {kind: 'unknown'};
       if (error.code !== 'refused') return {kind: 'lost'};

@@ -25,28 +25,28 @@ export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, 
   const peers = context.settings.controllers.filter(({hostname}) => hostname !== context.settings.node);
   app.get('/runs', {onRequest}, async (request) => {
     const {token} = callerOf(request);
-    const [answer, audit] = await Promise.all([
+    const [response, audit] = await Promise.all([
       act({ask: 'runs', token}),
       reader.read(auditTailCommand, AbortSignal.timeout(8_000)),
     ]);
-    if (answer.kind !== 'runs') throw unexpected();
-    return {runs: answer.runs, audit: auditEntries(audit.stdout)};
+    if (response.kind !== 'runs') throw unexpected();
+    return {runs: response.runs, audit: auditEntries(audit.stdout)};
   });
   /** Searches locally and then on the peers, so that a page keeps following its run after a VIP failover. */
   const seek = async (id: string, token: string, here: boolean, verb: 'show' | 'cancel'): Promise<unknown> => {
     try {
-      const answer = await act({ask: verb, token, runId: id});
-      return answer.kind === 'shown' ? answer.run : {runId: id};
+      const response = await act({ask: verb, token, runId: id});
+      return response.kind === 'shown' ? response.run : {runId: id};
     } catch (thrown) {
       if (!isUnknown(thrown)) throw thrown;
     }
     if (here) throw new WebRefusal('run-unknown', {run: id});
-    const asked = await Promise.all(peers.map((peer) => askPeer(peer, {id, verb, token}, context.signal)));
-    const found = asked.find(({kind}) => kind === 'found');
+    const requested = await Promise.all(peers.map((peer) => askPeer(peer, {id, verb, token}, context.signal)));
+    const found = requested.find(({kind}) => kind === 'found');
     if (found?.kind === 'found') return found.value;
-    const refused = asked.find(({kind}) => kind === 'refused');
+    const refused = requested.find(({kind}) => kind === 'refused');
     if (refused?.kind === 'refused') throw refused.error;
-    const missing = peers.filter((_peer, index) => asked[index]?.kind === 'lost').map(({hostname}) => hostname);
+    const missing = peers.filter((_peer, index) => requested[index]?.kind === 'lost').map(({hostname}) => hostname);
     if (missing.length > 0) throw new WebRefusal('run-not-heard', {run: id, hosts: missing.join(', ')});
     throw new WebRefusal('run-unknown', {run: id});
   };
@@ -54,8 +54,8 @@ export function serveRuns(app: WebApp, context: WebContext, reader: HostReader, 
     seek(request.params.id, callerOf(request).token, request.query.here === '1', 'show'),
   );
   app.post('/runs/:id/cancel', {onRequest, schema: {params, querystring: query}}, async (request, reply) => {
-    const answer = await seek(request.params.id, callerOf(request).token, request.query.here === '1', 'cancel');
-    return reply.status(202).send(answer);
+    const response = await seek(request.params.id, callerOf(request).token, request.query.here === '1', 'cancel');
+    return reply.status(202).send(response);
   });
 }
 

@@ -28,7 +28,7 @@ export function serveStatus(app: WebApp, context: WebContext, ask: SnapshotSourc
   });
   const level = z.object({level: z.enum(['warning', 'critical', 'unknown', 'info']).optional()});
   app.get('/findings', {onRequest: gate.requireUser, schema: {querystring: level}}, async (request, reply) => {
-    const asked = {
+    const requested = {
       level: request.query.level,
       language: languageOf(request),
       evidence: callerOf(request).claims.role !== 'user',
@@ -36,7 +36,7 @@ export function serveStatus(app: WebApp, context: WebContext, ask: SnapshotSourc
     const {judgement} = await ask();
     return sendJson(
       reply,
-      once(judgement, `findings ${JSON.stringify(asked)}`, () => jsonBytes(findingsOf(judgement, asked))),
+      once(judgement, `findings ${JSON.stringify(requested)}`, () => jsonBytes(findingsOf(judgement, requested))),
     );
   });
   serveHistory(app, {gate, settings, now});
@@ -45,14 +45,14 @@ export function serveStatus(app: WebApp, context: WebContext, ask: SnapshotSourc
 
 function findingsOf(
   judgement: Judgement,
-  asked: {readonly level: string | undefined; readonly language: Language; readonly evidence: boolean},
+  requested: {readonly level: string | undefined; readonly language: Language; readonly evidence: boolean},
 ): object {
   const findings = judgement.findings
-    .filter((finding) => asked.level === undefined || finding.level === asked.level)
+    .filter((finding) => requested.level === undefined || finding.level === requested.level)
     .map(({evidence, ...finding}) => ({
       ...finding,
-      what: findingText(finding, asked.language),
-      ...(asked.evidence && evidence !== undefined ? {evidence} : {}),
+      what: findingText(finding, requested.language),
+      ...(requested.evidence && evidence !== undefined ? {evidence} : {}),
     }));
   return {at: new Date(judgement.at).toISOString(), verdict: judgement.level, findings};
 }

@@ -47,7 +47,7 @@ export function startEventFollower(deps: EventFollowerDeps): EventFollower {
 
 class Follower {
   readonly #deps: EventFollowerDeps;
-  #kept: StoredEvent[] = [];
+  #retained: StoredEvent[] = [];
   /** The ID of the event before the first retained one. */
   #base = '';
   #troubled = false;
@@ -77,9 +77,9 @@ class Follower {
   }
 
   #fromMemory(after: string): readonly StoredEvent[] | undefined {
-    if (after === this.#base) return [...this.#kept];
-    const index = this.#kept.findIndex(({id}) => id === after);
-    return index < 0 ? undefined : this.#kept.slice(index + 1);
+    if (after === this.#base) return [...this.#retained];
+    const index = this.#retained.findIndex(({id}) => id === after);
+    return index < 0 ? undefined : this.#retained.slice(index + 1);
   }
 
   async #read(): Promise<boolean> {
@@ -94,7 +94,7 @@ class Follower {
       const last = await store.lastId();
       this.cursor = last;
       this.#base = last;
-      this.#kept = [];
+      this.#retained = [];
       onGap('the event stream no longer contains the last event read');
       return false;
     }
@@ -106,8 +106,8 @@ class Follower {
   }
 
   #keep(events: readonly StoredEvent[]): void {
-    this.#kept.push(...events);
-    const gone = this.#kept.splice(0, Math.max(0, this.#kept.length - retainedEvents));
+    this.#retained.push(...events);
+    const gone = this.#retained.splice(0, Math.max(0, this.#retained.length - retainedEvents));
     this.#base = gone.at(-1)?.id ?? this.#base;
   }
 

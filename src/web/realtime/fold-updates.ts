@@ -66,13 +66,13 @@ export function foldUnresponsive(
   peer: HostName,
   error: HpchaError,
   at: Instant,
-  asked: (id: PerHostProbe) => boolean,
+  requested: (id: PerHostProbe) => boolean,
 ): Snapshot {
   const {code, what, hint} = error;
   const why: ReadError = {code, what, ...(hint === undefined ? {} : {hint})};
   let folded = snapshot;
   for (const id of polledProbes) {
-    if (!asked(id)) continue;
+    if (!requested(id)) continue;
     folded = withHostReading(folded, id, peer, withLast({kind: 'lost', error: why, at}, readingOf(folded, id, peer)));
   }
   return folded;

@@ -52,7 +52,7 @@ export class LiveClient {
   /** Buffers new events while older ones are being fetched. It is undefined at other times. */
   #waiting: StoredEvent[] | undefined;
   /** A resume request that is waiting for Redis to recover. */
-  #owed: ResumeRequest | undefined;
+  #pendingResume: ResumeRequest | undefined;
 
   constructor(who: ClientIdentity, sink: ClientSink, source: LiveSource) {
     this.who = who;
@@ -93,7 +93,7 @@ export class LiveClient {
   /** Called with each batch of new events, unfiltered. */
   events(events: readonly StoredEvent[], now: number): void {
     if (this.#waiting !== undefined) this.#waiting.push(...events);
-    else if (this.#cursor !== undefined && !this.#isFull(now)) this.#give(events);
+    else if (this.#cursor !== undefined && !this.#isFull(now)) this.#deliver(events);
   }
 
   /** Subscribes to these kinds of events, starting after `after` or, by default, after the greeting. */
@@ -115,15 +115,15 @@ export class LiveClient {
   }
 
   async #fetch(past: ResumeRequest, now: number): Promise<void> {
-    this.#owed = undefined;
+    this.#pendingResume = undefined;
     try {
       const events = await this.#source.resume(past.after);
       if (events === null) this.gap('the missed events are no longer stored');
-      else if (!this.#isFull(now)) this.#give(events);
+      else if (!this.#isFull(now)) this.#deliver(events);
     } catch (thrown) {
       if (now - past.since < resumeRetryMs) {
         // Redis may be failing over. The request is retried later, and new events are held back until then.
-        this.#owed = past;
+        this.#pendingResume = past;
         return;
       }
       // Events may have been missed, so the client gets a gap frame.
@@ -131,7 +131,7 @@ export class LiveClient {
     }
     const since = this.#waiting ?? [];
     this.#waiting = undefined;
-    if (!this.#isFull(now)) this.#give(since);
+    if (!this.#isFull(now)) this.#deliver(since);
   }
 
   /** A client that has not subscribed cannot miss events. */
@@ -145,7 +145,7 @@ export class LiveClient {
 
   /** Called several times a second. Resynchronizes a client whose queue has drained, and disconnects a stalled one. */
   async tick(now: number): Promise<void> {
-    if (this.#owed !== undefined) await this.#fetch(this.#owed, now);
+    if (this.#pendingResume !== undefined) await this.#fetch(this.#pendingResume, now);
     if (this.#behindSince === undefined) return;
     if (this.#sink.buffered() > lowWater) {
       if (now - this.#behindSince > stalledMs) this.#sink.close(1013, 'reads too slowly');
@@ -156,7 +156,7 @@ export class LiveClient {
     if (this.#cursor !== undefined) await this.resume(this.#cursor, now);
   }
 
-  #give(events: readonly StoredEvent[]): void {
+  #deliver(events: readonly StoredEvent[]): void {
     for (const stored of events) {
       const {id, event} = stored;
       if (this.#cursor !== undefined && compareIds(id, this.#cursor) <= 0) continue;

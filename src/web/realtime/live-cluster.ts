@@ -14,8 +14,8 @@ import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
 import {asksOn, perClusterProbes, probeDefinitions} from '../../probes/services.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import type {Notifier} from '../alerts/notifier.ts';
-import type {PeerClient} from './ask-peer.ts';
 import {ageOut, foldUnresponsive, foldUpdate} from './fold-updates.ts';
+import type {PeerClient} from './peer-client.ts';
 import {OfferedReadings, type PeerUpdate} from './peer-updates.ts';
 import {sharedTask} from './shared-task.ts';
 
@@ -124,16 +124,16 @@ function peerTask(peer: PeerClient, {config, now, notifier}: LiveClusterDeps, on
     intervalMs: peerMs,
     async read(_snapshot, signal) {
       try {
-        const answer = await peer.ask(signal);
-        if (changes !== undefined && answer.offer.changes !== changes) onChange();
-        notifier?.hear(answer.offer.notices ?? []);
-        changes = answer.offer.changes;
-        return {answered: true, fold: (latest) => foldUpdate(latest, hostname, answer)};
+        const response = await peer.ask(signal);
+        if (changes !== undefined && response.offer.changes !== changes) onChange();
+        notifier?.hear(response.offer.notices ?? []);
+        changes = response.offer.changes;
+        return {answered: true, fold: (latest) => foldUpdate(latest, hostname, response)};
       } catch (thrown) {
         const error = toHpchaError(thrown, hostname);
-        const asked = (id: Parameters<typeof asksOn>[0]): boolean =>
+        const requested = (id: Parameters<typeof asksOn>[0]): boolean =>
           controller !== undefined && asksOn(id, controller, config);
-        return {answered: false, fold: (latest) => foldUnresponsive(latest, hostname, error, now(), asked)};
+        return {answered: false, fold: (latest) => foldUnresponsive(latest, hostname, error, now(), requested)};
       }
     },
   };

@@ -48,14 +48,15 @@ export class OfferedReadings {
   }
 
   /** Takes the local readings from a snapshot, and the cluster-wide readings of the probes that ran here. */
-  take(snapshot: Snapshot, asked: ReadonlySet<PerClusterProbe>): void {
+  take(snapshot: Snapshot, requested: ReadonlySet<PerClusterProbe>): void {
     for (const id of polledProbes) {
       const reading = snapshot.hosts[id][this.#node];
       if (this.#isNew(id, this.#own[id], reading)) this.#own = {...this.#own, [id]: reading};
     }
     for (const id of clusterProbes) {
       const reading = snapshot.shared[id];
-      if (asked.has(id) && this.#isNew(id, this.#shared[id], reading)) this.#shared = {...this.#shared, [id]: reading};
+      if (requested.has(id) && this.#isNew(id, this.#shared[id], reading))
+        this.#shared = {...this.#shared, [id]: reading};
     }
   }
 

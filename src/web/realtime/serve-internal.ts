@@ -8,8 +8,8 @@ import type {Judgement} from '../../core/verdict.ts';
 import {encodeValue} from '../../state/json-codec.ts';
 import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {readingsPath} from './ask-peer.ts';
 import type {LiveCluster} from './live-cluster.ts';
+import {readingsPath} from './peer-client.ts';
 import {type RequestVerifier, signatureHeaders, signResponse} from './peer-signatures.ts';
 import {encodeUpdate} from './peer-updates.ts';
 

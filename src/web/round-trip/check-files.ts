@@ -61,8 +61,8 @@ async function upload(visitor: Visitor, path: string, text: string): Promise<str
     [0, text.slice(0, half)],
     [half, text.slice(half)],
   ] as const) {
-    const asked = await visitor.expect(200, location, {method: 'HEAD', headers: tus});
-    const offset = Number(asked.headers['upload-offset']);
+    const requested = await visitor.expect(200, location, {method: 'HEAD', headers: tus});
+    const offset = Number(requested.headers['upload-offset']);
     if (offset !== from) throw checkFailed('upload', `offset ${offset}, expected ${from}`);
     const headers = {...tus, 'upload-offset': String(from), 'content-type': 'application/offset+octet-stream'};
     await visitor.expect(204, location, {method: 'PATCH', headers, text: piece});

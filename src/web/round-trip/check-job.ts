@@ -37,24 +37,24 @@ const endings =
 /** Rejects with the HpchaError `command` on failure. Resolves to `unchecked` if no node was free. */
 export async function checkJob(visit: JobCheck): Promise<string | {readonly unchecked: string}> {
   const {site, visitor, signal} = visit;
-  const ears = await receiveJobEvents(site, visitor.cookie, signal);
+  const listener = await receiveJobEvents(site, visitor.cookie, signal);
   try {
     const startedAt = performance.now();
     const id = await submit(visit);
-    const first = await ears.hear(id, (states) => states.length > 0, firstEventMs);
+    const first = await listener.hear(id, (states) => states.length > 0, firstEventMs);
     if (first.length === 0)
       throw checkFailed(
         'job event',
-        `none received for job ${id} within ${firstEventMs / 1000} s${troubleSuffix(ears)}`,
+        `none received for job ${id} within ${firstEventMs / 1000} s${troubleSuffix(listener)}`,
       );
-    const states = await ears.hear(id, hasEnded, endMs);
-    if (!hasEnded(states)) return await cancelJob(visit, ears, id, states);
+    const states = await listener.hear(id, hasEnded, endMs);
+    if (!hasEnded(states)) return await cancelJob(visit, listener, id, states);
     const tookMs = Math.round(performance.now() - startedAt);
     if (states.at(-1) !== 'COMPLETED') throw checkFailed(`job ${id}`, `finished with the states ${states.join(', ')}`);
     await checkOutput(visit, id);
     return `job ${id} ran as ${visit.account}; events: ${states.join(', ')}; finished ${tookMs} ms after submission`;
   } finally {
-    ears.close();
+    listener.close();
   }
 }
 
@@ -72,24 +72,24 @@ function hasEnded(states: readonly string[]): boolean {
   return states.some((state) => endings.test(state));
 }
 
-function troubleSuffix(ears: JobEventListener): string {
-  const trouble = ears.trouble();
+function troubleSuffix(listener: JobEventListener): string {
+  const trouble = listener.trouble();
   return trouble === null ? '' : `: ${trouble}`;
 }
 
 /** Cancels the job and expects its final event. A job that started but did not finish is a failure. */
-async function cancelJob({visitor}: JobCheck, ears: JobEventListener, id: string, states: readonly string[]) {
+async function cancelJob({visitor}: JobCheck, listener: JobEventListener, id: string, states: readonly string[]) {
   const {body} = await visitor.expect(200, `/api/jobs/${id}`);
   const [state, reason] = [String(fieldOf(body, 'state')), String(fieldOf(body, 'reason') ?? '')];
   await visitor.expect(200, `/api/jobs/${id}/cancel`, {method: 'POST'});
-  const arrived = await ears.hear(id, hasEnded, firstEventMs);
+  const arrived = await listener.hear(id, hasEnded, firstEventMs);
   if (state !== 'PENDING')
     throw checkFailed(
       `job ${id}`,
-      `still ${state} after ${endMs / 1000} s; events: ${arrived.join(', ')}${troubleSuffix(ears)}`,
+      `still ${state} after ${endMs / 1000} s; events: ${arrived.join(', ')}${troubleSuffix(listener)}`,
     );
   if (!hasEnded(arrived))
-    throw checkFailed('job event', `no final event received, only ${states.join(', ')}${troubleSuffix(ears)}`);
+    throw checkFailed('job event', `no final event received, only ${states.join(', ')}${troubleSuffix(listener)}`);
   return {unchecked: `job ${id} waited ${endMs / 1000} s (${reason}) and was cancelled; events: ${arrived.join(', ')}`};
 }
 

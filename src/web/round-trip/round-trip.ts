@@ -104,9 +104,9 @@ async function sessionParts(deps: RoundTripDeps): Promise<readonly PartResult[]>
   const signIn = await part('sign in', async () => {
     const made = await user();
     const json = {name: made.name, password: made.password.reveal()};
-    const answer = await requestSite(site, '/api/auth/login', {method: 'POST', json}, signal);
-    expectStatus(answer, 200, 'sign in');
-    cookies = cookiesOf(answer);
+    const response = await requestSite(site, '/api/auth/login', {method: 'POST', json}, signal);
+    expectStatus(response, 200, 'sign in');
+    cookies = cookiesOf(response);
     const sid = sessionIdIn(cookies);
     if (sid !== null) onSession(sid);
     const missing = [cookieNames.access, cookieNames.refresh, cookieNames.csrf].filter((name) => !cookies.has(name));

@@ -32,11 +32,11 @@ export type RoundTripOptions = {
 /**
  * Tests the portal at the address `through` and prints each part's result. Resolves to 1 if any part failed, else 0.
  */
-export async function runRoundTrip(wish: RoundTripOptions, through: string, io: AdministratorIo): Promise<number> {
-  const settings = await loadWebSettings(wish.settingsFile);
+export async function runRoundTrip(options: RoundTripOptions, through: string, io: AdministratorIo): Promise<number> {
+  const settings = await loadWebSettings(options.settingsFile);
   const [origin = `https://${settings.vip}`] = settings.origins;
   const site = {address: through, port: 443, origin, authority: await authority()};
-  return withUsers(wish.settingsFile, settings, io, async (users) => {
+  return withUsers(options.settingsFile, settings, io, async (users) => {
     const made: ThrowawayUser[] = [];
     let sid: string | null = null;
     const stopped = new AbortController();
@@ -44,7 +44,7 @@ export async function runRoundTrip(wish: RoundTripOptions, through: string, io: 
     for (const name of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.once(name, () => stopped.abort());
     try {
       const user = async (): Promise<ThrowawayUser> => {
-        const one = await users.make(wish.account);
+        const one = await users.make(options.account);
         made.push(one);
         return one;
       };
@@ -52,7 +52,7 @@ export async function runRoundTrip(wish: RoundTripOptions, through: string, io: 
       const onSession = (id: string): void => {
         sid = id;
       };
-      const task = taskOf(wish, settings);
+      const task = taskOf(options, settings);
       return printResults(await roundTrip({site, user, task, onSession, now: () => Date.now(), signal}), io);
     } finally {
       for (const {id} of made) await users.remove(id, sid);
@@ -73,43 +73,43 @@ export function printResults(results: readonly PartResult[], io: AdministratorIo
 }
 
 /** Removes the leftovers of earlier tests and ensures that the account exists. Resolves to 0, or to 1 on failure. */
-export async function prepareRoundTrip(wish: RoundTripOptions, io: AdministratorIo): Promise<number> {
-  const left = await sweep(wish, io);
-  if (left !== 0 || wish.account === null) return left;
-  if (wish.account === testAccount.name) {
+export async function prepareRoundTrip(options: RoundTripOptions, io: AdministratorIo): Promise<number> {
+  const left = await sweep(options, io);
+  if (left !== 0 || options.account === null) return left;
+  if (options.account === testAccount.name) {
     io.stdout(`${await ensureTestAccount(runCommand, Date.now())}\n`);
     return 0;
   }
-  const {name, uid} = await lookUpAccount(wish.account, Date.now());
+  const {name, uid} = await lookUpAccount(options.account, Date.now());
   io.stdout(`account ${name} has UID ${uid}\n`);
   return 0;
 }
 
 /** Cleans up after a test, whatever its result. Resolves to 0 once nothing from this controller's tests remains. */
-export async function sweepRoundTrip(wish: RoundTripOptions, io: AdministratorIo): Promise<number> {
-  const left = await sweep(wish, io);
+export async function sweepRoundTrip(options: RoundTripOptions, io: AdministratorIo): Promise<number> {
+  const left = await sweep(options, io);
   // The account is kept while it still owns jobs or files. The next test retries, and the account expires anyway.
-  if (left !== 0 || wish.account !== testAccount.name) return left;
+  if (left !== 0 || options.account !== testAccount.name) return left;
   const removed = await removeTestAccount(runCommand);
   io.stdout(removed ? `removed the account ${testAccount.name}\n` : 'no test account remains\n');
   return 0;
 }
 
 /** Attempts every cleanup step even if others fail. Resolves to 0 if all succeeded, else 1. */
-async function sweep(wish: RoundTripOptions, io: AdministratorIo): Promise<number> {
-  const settings = await loadWebSettings(wish.settingsFile);
+async function sweep(options: RoundTripOptions, io: AdministratorIo): Promise<number> {
+  const settings = await loadWebSettings(options.settingsFile);
   const faults: string[] = [];
   const attempt = async (what: string, work: () => Promise<void>): Promise<void> => {
     await work().catch((thrown: unknown) => faults.push(`${what}: ${toHpchaError(thrown, what).message}`));
   };
   await attempt('users', async () => {
-    const left = await withUsers(wish.settingsFile, settings, io, (users) => users.sweep());
+    const left = await withUsers(options.settingsFile, settings, io, (users) => users.sweep());
     if (left > 0) throw new HpchaError({code: 'command', where: 'users', what: `${left} test users remain`});
   });
-  const account = await accountOf(wish);
+  const account = await accountOf(options);
   if (account !== null) {
     const given = {run: runCommand, settings, account, mustBeMounted: true};
-    if (wish.partition !== null && settings.slurm.enabled) await attempt('jobs', () => sweepJobs(given));
+    if (options.partition !== null && settings.slurm.enabled) await attempt('jobs', () => sweepJobs(given));
     await attempt('files', () => sweepFiles(given));
   }
   for (const fault of faults) io.stdout(`FAILED: ${fault}\n`);

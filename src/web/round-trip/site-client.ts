@@ -38,16 +38,16 @@ const maxResponseBytes = 8 * 2 ** 20;
 export async function requestSite(
   site: Site,
   path: string,
-  asked: SiteRequest,
+  requested: SiteRequest,
   signal: AbortSignal,
 ): Promise<SiteResponse> {
-  const body = asked.text ?? (asked.json === undefined ? undefined : JSON.stringify(asked.json));
-  const options = optionsOf(site, path, {...asked.headers, ...headersOf(asked, body)}, signal);
+  const body = requested.text ?? (requested.json === undefined ? undefined : JSON.stringify(requested.json));
+  const options = optionsOf(site, path, {...requested.headers, ...headersOf(requested, body)}, signal);
   return new Promise((resolve, reject) => {
     const fail = (error: unknown): void => reject(siteError(error, `${site.address}${path}`, options.signal));
-    const asking = request({...options, method: asked.method ?? 'GET'}, (answer) => {
-      const {statusCode: status = 0, headers} = answer;
-      textOf(answer).then((text) => resolve({status, headers, body: text}), fail);
+    const asking = request({...options, method: requested.method ?? 'GET'}, (response) => {
+      const {statusCode: status = 0, headers} = response;
+      textOf(response).then((text) => resolve({status, headers, body: text}), fail);
     });
     asking.once('error', fail);
     asking.end(body);
@@ -61,10 +61,10 @@ function headersOf({method, json}: SiteRequest, body: string | undefined): Reado
   return {...type, 'content-length': Buffer.byteLength(body)};
 }
 
-async function textOf(answer: IncomingMessage): Promise<string> {
+async function textOf(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let length = 0;
-  for await (const chunk of answer) {
+  for await (const chunk of response) {
     const piece = Buffer.from(chunk);
     length += piece.length;
     if (length > maxResponseBytes) throw new HpchaError({code: 'parse', where: 'answer', what: 'larger than 8 MiB'});

@@ -98,14 +98,14 @@ export type JobEventListener = {
 /** Subscribes to job events. Every later event is received, or else `trouble` gives the reason. */
 export async function receiveJobEvents(site: Site, cookie: string, signal: AbortSignal): Promise<JobEventListener> {
   const {socket, texts} = await openSocket(site, cookie, signal);
-  const ears = new JobEventLog();
-  const ended = ears.listen(texts);
+  const listener = new JobEventLog();
+  const ended = listener.listen(texts);
   try {
-    await ears.until(() => ears.greeted || ears.over, greetingMs);
-    if (!ears.greeted)
-      throw socketFailure(site, `no hello received${ears.trouble === null ? '' : `: ${ears.trouble}`}`);
+    await listener.until(() => listener.greeted || listener.over, greetingMs);
+    if (!listener.greeted)
+      throw socketFailure(site, `no hello received${listener.trouble === null ? '' : `: ${listener.trouble}`}`);
     // Subscribing from the greeting's event ID ensures that no event is missed.
-    socket.send(JSON.stringify({type: 'subscribe', events: ['jobs'], after: ears.last}));
+    socket.send(JSON.stringify({type: 'subscribe', events: ['jobs'], after: listener.last}));
   } catch (thrown) {
     socket.terminate();
     await ended;
@@ -113,10 +113,10 @@ export async function receiveJobEvents(site: Site, cookie: string, signal: Abort
   }
   return {
     hear: async (job, enough, ms) => {
-      await ears.until(() => ears.over || enough(ears.statesOf(job)), ms);
-      return ears.statesOf(job);
+      await listener.until(() => listener.over || enough(listener.statesOf(job)), ms);
+      return listener.statesOf(job);
     },
-    trouble: () => ears.trouble,
+    trouble: () => listener.trouble,
     close: () => void socket.terminate(),
   };
 }
@@ -127,7 +127,7 @@ class JobEventLog {
   trouble: string | null = null;
   /** The ID of the newest event when the socket was opened. */
   last = '0-0';
-  readonly #heard: {readonly job: string; readonly state: string}[] = [];
+  readonly #events: {readonly job: string; readonly state: string}[] = [];
   #wake: () => void = () => undefined;
 
   /** Never rejects. The reason why the socket closed is stored in `trouble`. */
@@ -146,7 +146,7 @@ class JobEventLog {
   }
 
   statesOf(job: string): readonly string[] {
-    return this.#heard.filter((one) => one.job === job).map(({state}) => state);
+    return this.#events.filter((one) => one.job === job).map(({state}) => state);
   }
 
   /** Resolves when `holds` returns true, or after `ms`. */
@@ -171,6 +171,6 @@ class JobEventLog {
     if (type === 'gap') this.trouble = `events were missed: ${String(fieldOf(text, 'reason'))}`;
     if (type === 'error') this.trouble = String(fieldOf(text, 'error', 'what'));
     if (type !== 'event' || fieldOf(text, 'event', 'kind') !== 'job') return;
-    this.#heard.push({job: String(fieldOf(text, 'event', 'job')), state: String(fieldOf(text, 'event', 'state'))});
+    this.#events.push({job: String(fieldOf(text, 'event', 'job')), state: String(fieldOf(text, 'event', 'state'))});
   }
 }

@@ -9,7 +9,7 @@ export type Cookies = ReadonlyMap<string, string>;
 export type Visitor = {
   readonly cookie: string;
   /** Rejects with the HpchaError `command` if the response has a different status. */
-  readonly expect: (status: number, path: string, asked?: SiteRequest) => Promise<SiteResponse>;
+  readonly expect: (status: number, path: string, requested?: SiteRequest) => Promise<SiteResponse>;
 };
 
 export function visitorOf(site: Site, cookies: Cookies, signal: AbortSignal): Visitor {
@@ -17,10 +17,10 @@ export function visitorOf(site: Site, cookies: Cookies, signal: AbortSignal): Vi
   const own = {cookie, [csrfHeader]: cookies.get(cookieNames.csrf) ?? ''};
   return {
     cookie,
-    expect: async (status, path, asked = {}) => {
-      const answer = await requestSite(site, path, {...asked, headers: {...asked.headers, ...own}}, signal);
-      expectStatus(answer, status, `${asked.method ?? 'GET'} ${path.replace(/\?.*/, '')}`);
-      return answer;
+    expect: async (status, path, requested = {}) => {
+      const response = await requestSite(site, path, {...requested, headers: {...requested.headers, ...own}}, signal);
+      expectStatus(response, status, `${requested.method ?? 'GET'} ${path.replace(/\?.*/, '')}`);
+      return response;
     },
   };
 }

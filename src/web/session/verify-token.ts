@@ -179,8 +179,8 @@ export function cachedStatus(
     if (known !== undefined && known.until > now()) return Promise.resolve(known.sessionStatus);
     const under = asking.get(id);
     if (under !== undefined) return under;
-    const asked = askNow(id, claims);
-    asking.set(id, asked);
-    return asked;
+    const requested = askNow(id, claims);
+    asking.set(id, requested);
+    return requested;
   };
 }

@@ -6,7 +6,7 @@ import {bilingualStatusJson} from '../../../src/monitor/status-json.ts';
 import {uiTexts} from '../../../src/text/console.ts';
 import {status} from '../../../web/shared/api/status.ts';
 import {pageTexts} from '../../../web/shared/words/catalogue.ts';
-import {localizedFinding} from '../../../web/shared/words/spoken.ts';
+import {localizedFinding} from '../../../web/shared/words/localized-findings.ts';
 import {recordedCluster} from '../../support/recorded-cluster.ts';
 
 const holesOf = (text: string): readonly string[] =>

@@ -9,8 +9,8 @@ afterEach(() => void vi.useRealTimers());
 const stays = new AbortController().signal;
 
 function twoAtOnce(maxWaiting = 10): Turns<string> {
-  const mayGo = (who: string, going: readonly string[]): boolean => going.length < 2 && !going.includes(who);
-  return new Turns({mayGo, maxWaiting, waitMs: 5000, busy: () => new Error('busy')});
+  const canStart = (who: string, going: readonly string[]): boolean => going.length < 2 && !going.includes(who);
+  return new Turns({canStart, maxWaiting, waitMs: 5000, busy: () => new Error('busy')});
 }
 
 /** Takes a turn for somebody and writes down when it was had. */

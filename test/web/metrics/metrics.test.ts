@@ -3,10 +3,10 @@
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
 import {emptySnapshot} from '../../../src/core/snapshot.ts';
-import {promQl, toRangeQuery} from '../../../src/web/metrics/ask-history.ts';
 import {grafanaDashboard} from '../../../src/web/metrics/grafana-dashboard.ts';
 import {metrics} from '../../../src/web/metrics/metric-table.ts';
 import {metricDocs, metricsPage} from '../../../src/web/metrics/metrics-page.ts';
+import {promQl, toRangeQuery} from '../../../src/web/metrics/query-history.ts';
 import {leftOutName, maxSeries, metricsText, upName} from '../../../src/web/metrics/write-metrics.ts';
 import type {InternalSnapshot} from '../../../src/web/realtime/serve-internal.ts';
 import {buildJudgement} from '../../state/builders/judgement.ts';

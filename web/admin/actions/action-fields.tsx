@@ -6,7 +6,7 @@ import {useState} from 'react';
 import {isAsked} from '../../../src/core/action-form.ts';
 import type {ActionField, ActionInfo, ActionInput} from '../../shared/api/actions.ts';
 import {useLive} from '../../shared/live/use-live.tsx';
-import {capitalize} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/capitalize.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './action-fields.module.css';
 

@@ -5,16 +5,16 @@ import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import type {ActionInfo, ActionInput, PlanResponse} from '../../shared/api/actions.ts';
 import {listActions, planAction} from '../../shared/api/actions.ts';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
-import {ResourceView} from '../../shared/kit/asked.tsx';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {DangerMark} from '../../shared/plan/danger-mark.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
-import {capitalize} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/capitalize.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import {ActionFields, inputOf, missingIn} from './action-fields.tsx';
 import {PlanPanel} from './plan-panel.tsx';
@@ -47,9 +47,11 @@ function OneAction({offer}: {readonly offer: ActionInfo}): ReactNode {
   const [fault, setFault] = useState<string | null>(null);
   const plan = async (input: ActionInput): Promise<void> => {
     setStage({kind: 'planning'});
-    const answer = await callApi(planAction(offer.id, input));
+    const response = await callApi(planAction(offer.id, input));
     setStage(
-      answer.kind === 'ok' ? {kind: 'planned', input, answer: answer.value} : {kind: 'failed', failure: answer.failure},
+      response.kind === 'ok'
+        ? {kind: 'planned', input, answer: response.value}
+        : {kind: 'failed', failure: response.failure},
     );
   };
   const submit = (event: FormEvent<HTMLFormElement>): void => {

@@ -2,12 +2,12 @@
 
 import type {ReactNode} from 'react';
 import {listActions} from '../../shared/api/actions.ts';
-import {ResourceView} from '../../shared/kit/asked.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {DangerMark} from '../../shared/plan/danger-mark.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';
-import {capitalize} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/capitalize.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './actions-page.module.css';
 

@@ -4,7 +4,7 @@ import {Button, TextInput} from '@mantine/core';
 import type {ClipboardEvent, FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import type {ShownPlan} from '../../shared/api/actions.ts';
-import {capitalize} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/capitalize.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 import style from './confirm.module.css';
 

@@ -5,7 +5,7 @@ import type {ReactNode} from 'react';
 import {useState} from 'react';
 import type {ActionInfo, ActionInput, Planned, PlanResponse} from '../../shared/api/actions.ts';
 import {runPlan} from '../../shared/api/actions.ts';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {FindingList} from '../../shared/findings/finding-list.tsx';
 import {CommandLine} from '../../shared/kit/command-line.tsx';
@@ -27,7 +27,7 @@ type PlanPanelProps = {
   readonly again: () => void;
 };
 
-export function PlanPanel({offer, input, answer, again}: PlanPanelProps): ReactNode {
+export function PlanPanel({offer, input, answer: response, again}: PlanPanelProps): ReactNode {
   const say = useSay();
   const {language} = useWords();
   const read = usePlanWords();
@@ -36,16 +36,16 @@ export function PlanPanel({offer, input, answer, again}: PlanPanelProps): ReactN
       {say('plan.again')}
     </Button>
   );
-  if (answer.kind === 'refusal') {
+  if (response.kind === 'refusal') {
     return (
       <Panel title={say('plan.refused-heading')} tone="critical" aside={button}>
         <p>{say('plan.refused-lead')}</p>
-        {answer.evidence !== null && <Evidence evidence={answer.evidence} />}
-        <FindingList findings={asFindings(answer.findings, language)} />
+        {response.evidence !== null && <Evidence evidence={response.evidence} />}
+        <FindingList findings={asFindings(response.findings, language)} />
       </Panel>
     );
   }
-  const {plan} = answer;
+  const {plan} = response;
   const tone = plan.danger === 'safe' ? undefined : plan.danger === 'disruptive' ? 'warning' : 'critical';
   return (
     <Panel
@@ -58,11 +58,11 @@ export function PlanPanel({offer, input, answer, again}: PlanPanelProps): ReactN
         </>
       }
     >
-      {answer.kind === 'needs-evidence' && answer.why !== null && (
-        <Note level="warning">{say('plan.evidence', {why: answer.why})}</Note>
+      {response.kind === 'needs-evidence' && response.why !== null && (
+        <Note level="warning">{say('plan.evidence', {why: response.why})}</Note>
       )}
       <PlanView plan={plan} />
-      <RunIt offer={offer} input={input} planned={answer} />
+      <RunIt offer={offer} input={input} planned={response} />
     </Panel>
   );
 }
@@ -90,10 +90,10 @@ function RunIt({offer, input, planned}: RunItProps): ReactNode {
   }
   const run = async (confirmed: {readonly confirm?: string; readonly reason?: string}): Promise<void> => {
     setBusy(true);
-    const answer = await callApi(runPlan(offer.id, input, {planHash, ...confirmed}));
+    const response = await callApi(runPlan(offer.id, input, {planHash, ...confirmed}));
     setBusy(false);
-    if (answer.kind === 'ok') go(`runs/${encodeURIComponent(answer.value.runId)}`);
-    else setFailure(answer.failure);
+    if (response.kind === 'ok') go(`runs/${encodeURIComponent(response.value.runId)}`);
+    else setFailure(response.failure);
   };
   return (
     <>

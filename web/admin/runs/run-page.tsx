@@ -4,15 +4,15 @@ import {Button} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {formatDuration} from '../../../src/core/quantity.ts';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {RunStep, ShownRun} from '../../shared/api/runs.ts';
 import {cancelRun, getRun} from '../../shared/api/runs.ts';
-import {ResourceView} from '../../shared/kit/asked.tsx';
 import {FailureNote, Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {Panel} from '../../shared/kit/panel.tsx';
 import {RawText} from '../../shared/kit/raw-text.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {operationLine} from '../../shared/plan/operation-words.ts';
 import {usePlanWords} from '../../shared/plan/use-plan-words.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
@@ -116,15 +116,15 @@ function OneStep({step}: {readonly step: RunStep}): ReactNode {
 
 function CancelRun({id}: {readonly id: string}): ReactNode {
   const say = useSay();
-  const [asked, setAsked] = useState(false);
+  const [requested, setAsked] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
   const cancel = async (): Promise<void> => {
-    const answer = await callApi(cancelRun(id));
-    if (answer.kind === 'ok') setAsked(true);
-    else setFailure(answer.failure);
+    const response = await callApi(cancelRun(id));
+    if (response.kind === 'ok') setAsked(true);
+    else setFailure(response.failure);
   };
   if (failure !== null) return <FailureNote failure={failure} />;
-  if (asked) return <span className="quiet">{say('runs.cancelling')}</span>;
+  if (requested) return <span className="quiet">{say('runs.cancelling')}</span>;
   return (
     <Button variant="default" onClick={() => void cancel()} title={say('runs.cancel-ask')}>
       {say('runs.cancel')}

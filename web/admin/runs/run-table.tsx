@@ -4,7 +4,7 @@ import type {ReactNode} from 'react';
 import {formatDuration} from '../../../src/core/quantity.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
-import {capitalize} from '../../shared/words/head-of.ts';
+import {capitalize} from '../../shared/words/capitalize.ts';
 import {useSay} from '../../shared/words/use-words.tsx';
 
 export type RunLine = {

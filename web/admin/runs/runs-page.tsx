@@ -2,9 +2,9 @@
 
 import type {ReactNode} from 'react';
 import {type ListedRun, listRuns} from '../../shared/api/runs.ts';
-import {ResourceView} from '../../shared/kit/asked.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {usePlanWords} from '../../shared/plan/use-plan-words.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link} from '../../shared/route/router.tsx';

@@ -3,8 +3,8 @@
 import {Button, Group, NativeSelect, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import type {ApiRequest} from '../../shared/api/ask.ts';
-import {callApi} from '../../shared/api/ask.ts';
+import type {ApiRequest} from '../../shared/api/call-api.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Account} from '../../shared/api/session.ts';
 import {role as roleSchema} from '../../shared/api/session.ts';
@@ -34,10 +34,10 @@ export function UserDialog({user, close, done}: UserDialogProps): ReactNode {
     event.preventDefault();
     const fields = new FormData(event.currentTarget);
     setBusy(true);
-    const answer = await callApi<CreatedUser | Account>(requestOf(user, fields));
+    const response = await callApi<CreatedUser | Account>(requestOf(user, fields));
     setBusy(false);
-    if (answer.kind === 'failed') setFailure(answer.failure);
-    else done(issuedPasswordIn(answer.value));
+    if (response.kind === 'failed') setFailure(response.failure);
+    else done(issuedPasswordIn(response.value));
   };
   const faults = fieldFaults(failure, ['name', 'displayName', 'unix'], {
     'user-exists': 'name',
@@ -103,6 +103,6 @@ function requestOf(user: Account | null, fields: FormData): ApiRequest<CreatedUs
   return user === null ? addUser({...values, name: text('name').toLowerCase()}) : changeUser(user.id, values);
 }
 
-function issuedPasswordIn(answer: CreatedUser | Account): IssuedPassword | null {
-  return 'oneTimePassword' in answer ? {name: answer.user.name, password: answer.oneTimePassword} : null;
+function issuedPasswordIn(response: CreatedUser | Account): IssuedPassword | null {
+  return 'oneTimePassword' in response ? {name: response.user.name, password: response.oneTimePassword} : null;
 }

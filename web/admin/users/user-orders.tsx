@@ -3,8 +3,8 @@
 import {Button, Group} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import type {ApiRequest} from '../../shared/api/ask.ts';
-import {callApi} from '../../shared/api/ask.ts';
+import type {ApiRequest} from '../../shared/api/call-api.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Account} from '../../shared/api/session.ts';
 import {changeUser, removeUser, resetPassword, userCommand} from '../../shared/api/users.ts';
@@ -22,11 +22,11 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
   const [failure, setFailure] = useState<Failure | null>(null);
   const [asking, setAsking] = useState<'reset' | 'remove' | null>(null);
   const [said, setSaid] = useState(false);
-  const carryOut = async <T,>(question: ApiRequest<T>, then: (value: T) => void): Promise<void> => {
+  const carryOut = async <T,>(request: ApiRequest<T>, then: (value: T) => void): Promise<void> => {
     setSaid(false);
-    const answer = await callApi(question);
-    if (answer.kind === 'failed') setFailure(answer.failure);
-    else then(answer.value);
+    const response = await callApi(request);
+    if (response.kind === 'failed') setFailure(response.failure);
+    else then(response.value);
   };
   const reset = (): void =>
     void carryOut(resetPassword(user.id), ({oneTimePassword}) => done({name: user.name, password: oneTimePassword}));

@@ -6,10 +6,10 @@ import {IconDeviceDesktop, IconNotebook, IconTemplate, IconTerminal2} from '@tab
 import type {ReactNode} from 'react';
 import type {App, Catalogue} from '../../shared/api/apps.ts';
 import {listApps} from '../../shared/api/apps.ts';
-import {ResourceView} from '../../shared/kit/asked.tsx';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {Link, useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';

@@ -1,7 +1,7 @@
 // Keeps a WebSocket to an interactive session, reconnecting through whichever controller holds the VIP.
 
 import {heartbeatMs} from '../../../src/core/web/services.ts';
-import {renewSession} from '../../shared/api/ask.ts';
+import {renewSession} from '../../shared/api/call-api.ts';
 import {withAccount} from '../../shared/api/session-account.ts';
 
 export type LinkState = 'connected' | 'connecting' | 'refused';

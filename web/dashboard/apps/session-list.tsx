@@ -6,16 +6,16 @@ import {formatDuration, formatMoment} from '../../../src/core/quantity.ts';
 import {isOver} from '../../../src/core/web/services.ts';
 import {waitingReason} from '../../../src/text/job-reasons.ts';
 import {type App, type AppSession, endSession, extendSession, launchApp, listSessions} from '../../shared/api/apps.ts';
-import {type ApiRequest, renewSession} from '../../shared/api/ask.ts';
+import {type ApiRequest, renewSession} from '../../shared/api/call-api.ts';
 import {contentHref} from '../../shared/api/files.ts';
 import {localOffset} from '../../shared/events/local-time.ts';
-import {ResourceView} from '../../shared/kit/asked.tsx';
 import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useSecond} from '../../shared/live/use-live.tsx';
-import {useMutation} from '../../shared/resource/use-order.ts';
+import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import type {TextId} from '../../shared/words/catalogue.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
@@ -104,8 +104,8 @@ function SessionRow({
   useEffect(() => {
     if (hasPages) keepSignedIn();
   }, [hasPages]);
-  const button = (text: TextId, question: ApiRequest<unknown>) => (
-    <Button variant="default" size="xs" disabled={busy} onClick={() => void order(question, done)}>
+  const button = (text: TextId, request: ApiRequest<unknown>) => (
+    <Button variant="default" size="xs" disabled={busy} onClick={() => void order(request, done)}>
       {say(text)}
     </Button>
   );

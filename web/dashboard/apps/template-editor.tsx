@@ -12,12 +12,12 @@ import {
   saveTemplate,
   type Template,
 } from '../../shared/api/apps.ts';
-import {ResourceView} from '../../shared/kit/asked.tsx';
 import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
 import {fieldFaults} from '../../shared/kit/field-faults.ts';
 import {Panel} from '../../shared/kit/panel.tsx';
-import {useMutation} from '../../shared/resource/use-order.ts';
+import {ResourceView} from '../../shared/kit/resource-view.tsx';
+import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
 import {useRoute} from '../../shared/route/router.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';

@@ -3,7 +3,7 @@
 import {Button, Checkbox, Group, Modal} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Entry} from '../../shared/api/files.ts';
 import {deleteEntry} from '../../shared/api/files.ts';
@@ -23,10 +23,10 @@ export function DeleteDialog({entry, close, done}: EntryDialogProps): ReactNode 
   const folder = entry.kind === 'folder';
   const remove = async (): Promise<void> => {
     setBusy(true);
-    const answer = await callApi(deleteEntry(entry.path, folder && recursive));
+    const response = await callApi(deleteEntry(entry.path, folder && recursive));
     setBusy(false);
-    if (answer.kind === 'ok') done();
-    else setFailure(answer.failure);
+    if (response.kind === 'ok') done();
+    else setFailure(response.failure);
   };
   return (
     <Modal opened onClose={close} title={say('files.delete')} closeButtonProps={{'aria-label': say('frame.close')}}>

@@ -4,7 +4,7 @@ import {ActionIcon} from '@mantine/core';
 import {IconDownload} from '@tabler/icons-react';
 import type {MouseEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import type {Entry} from '../../shared/api/files.ts';
 import {checkReadable, contentHref} from '../../shared/api/files.ts';
@@ -21,10 +21,10 @@ export function DownloadButton({entry: {path, name}, refused}: DownloadButtonPro
     event.preventDefault();
     const link = event.currentTarget;
     setBusy(true);
-    const answer = await callApi(checkReadable(path));
+    const response = await callApi(checkReadable(path));
     setBusy(false);
-    refused(answer.kind === 'ok' ? null : answer.failure);
-    if (answer.kind === 'ok') link.click();
+    refused(response.kind === 'ok' ? null : response.failure);
+    if (response.kind === 'ok') link.click();
   };
   return (
     <ActionIcon

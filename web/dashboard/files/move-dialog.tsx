@@ -3,7 +3,7 @@
 import {Button, Group, Modal, TextInput} from '@mantine/core';
 import type {FocusEvent, FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {moveEntry} from '../../shared/api/files.ts';
 import {useReturnedFocus} from '../../shared/kit/dialog.tsx';
@@ -20,10 +20,10 @@ export function MoveDialog({entry, close, done}: EntryDialogProps): ReactNode {
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     setBusy(true);
-    const answer = await callApi(moveEntry(entry.path, to.trim()));
+    const response = await callApi(moveEntry(entry.path, to.trim()));
     setBusy(false);
-    if (answer.kind === 'ok') done();
-    else setFailure(answer.failure);
+    if (response.kind === 'ok') done();
+    else setFailure(response.failure);
   };
   return (
     <Modal

@@ -3,7 +3,7 @@
 import {Button, Group, Modal, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {inFolder, makeFolder} from '../../shared/api/files.ts';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
@@ -21,9 +21,9 @@ export function NewFolder({folder, made}: {readonly folder: string; readonly mad
     event.preventDefault();
     const name = String(new FormData(event.currentTarget).get('name') ?? '').trim();
     if (name === '') return;
-    const answer = await callApi(makeFolder(inFolder(folder, name)));
-    if (answer.kind === 'failed') {
-      setFailure(answer.failure);
+    const response = await callApi(makeFolder(inFolder(folder, name)));
+    if (response.kind === 'failed') {
+      setFailure(response.failure);
       return;
     }
     close();

@@ -1,7 +1,7 @@
 // Uploads one file with the tus protocol. It can resume on another controller or in another browser window.
 
 import type {DetailedError, HttpRequest, Upload as TusUpload} from 'tus-js-client';
-import {callApi, changeHeaders, renewSession} from '../../shared/api/ask.ts';
+import {callApi, changeHeaders, renewSession} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {serviceFailure} from '../../shared/api/failure.ts';
 import type {UnfinishedUpload} from '../../shared/api/files.ts';
@@ -190,8 +190,8 @@ function modifiedOf(file: File): string {
 
 /** A 409 for an offset mismatch can be resumed. A 409 for an existing name is final. */
 function isOffsetMismatch(error: DetailedError): boolean {
-  const asked = error.originalRequest?.getMethod();
-  return asked === 'PATCH' && !(error.originalResponse?.getBody() ?? '').includes('"path-exists"');
+  const requested = error.originalRequest?.getMethod();
+  return requested === 'PATCH' && !(error.originalResponse?.getBody() ?? '').includes('"path-exists"');
 }
 
 function failureOf(error: Error | DetailedError): Failure {

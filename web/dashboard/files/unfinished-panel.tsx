@@ -4,7 +4,7 @@ import {Button, Progress} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useEffect, useState} from 'react';
 import {formatBytes} from '../../../src/core/quantity.ts';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {Failure} from '../../shared/api/failure.ts';
 import {listUnfinishedUploads, removeUnfinished, type UnfinishedUpload} from '../../shared/api/files.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';
@@ -45,12 +45,13 @@ function OneUnfinished({upload, gone}: {readonly upload: UnfinishedUpload; reado
   const name = path.split('/').at(-1) ?? path;
   const giveUp = async (): Promise<void> => {
     setBusy(true);
-    const answer = await callApi(removeUnfinished(id));
+    const response = await callApi(removeUnfinished(id));
     setBusy(false);
     // An upload that was cancelled elsewhere or has completed is gone too.
-    const isGone = answer.kind === 'ok' || (answer.failure.kind === 'told' && answer.failure.code === 'upload-unknown');
+    const isGone =
+      response.kind === 'ok' || (response.failure.kind === 'told' && response.failure.code === 'upload-unknown');
     if (isGone) gone();
-    else setFault(answer.failure);
+    else setFault(response.failure);
   };
   return (
     <li>

@@ -1,7 +1,7 @@
 // The upload queue of this browser window. It lives outside the pages, so uploads continue during navigation.
 
 import {useSyncExternalStore} from 'react';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import type {ApiResult, Failure} from '../../shared/api/failure.ts';
 import {findFreePath, inFolder, makeFolder, parentOf} from '../../shared/api/files.ts';
 import type {Chosen, ChosenFile} from './chosen-files.ts';
@@ -41,9 +41,9 @@ export async function addUploads(folder: string, chosen: Chosen): Promise<Failur
   set([...uploads, ...chosen.files.flatMap((one) => newUpload(folder, one))]);
   startNext();
   for (const path of chosen.emptyFolders) {
-    const answer = await folderAt(inFolder(folder, path));
-    if (answer.kind === 'failed') return answer.failure;
-    notePlaced(parentOf(answer.value.path));
+    const response = await folderAt(inFolder(folder, path));
+    if (response.kind === 'failed') return response.failure;
+    notePlaced(parentOf(response.value.path));
   }
   return null;
 }
@@ -94,12 +94,12 @@ export async function keepBoth(ids: readonly number[]): Promise<void> {
   for (const id of ids) {
     const upload = uploads.find((one) => one.id === id);
     if (upload === undefined) continue;
-    const answer = await callApi(findFreePath(upload.path));
-    if (answer.kind === 'failed') {
-      change(id, {state: 'failed', failure: answer.failure});
+    const response = await callApi(findFreePath(upload.path));
+    if (response.kind === 'failed') {
+      change(id, {state: 'failed', failure: response.failure});
       continue;
     }
-    const {path} = answer.value;
+    const {path} = response.value;
     const name = path.split('/').at(-1) ?? path;
     change(id, {state: 'waiting', failure: null, overwrite: false, path, name});
     startNext();
@@ -168,13 +168,13 @@ function startOne({id, path, overwrite}: Upload, {file, path: below}: ChosenFile
   if (!below.includes('/')) return runUpload({file, path, overwrite}, listener);
   let begun: RunningUpload | null = null;
   let stopped = false;
-  void folderAt(parentOf(path)).then((answer) => {
+  void folderAt(parentOf(path)).then((response) => {
     if (stopped) return;
-    if (answer.kind === 'failed') {
-      listener.failed(answer.failure);
+    if (response.kind === 'failed') {
+      listener.failed(response.failure);
       return;
     }
-    const there = inFolder(answer.value.path, path.split('/').at(-1) ?? '');
+    const there = inFolder(response.value.path, path.split('/').at(-1) ?? '');
     change(id, {path: there});
     begun = runUpload({file, path: there, overwrite}, listener);
   });
@@ -191,8 +191,8 @@ function folderAt(path: string): Promise<ApiResult<{readonly path: string}>> {
   if (known !== undefined) return known;
   const made = callApi(makeFolder(path, true));
   folders.set(path, made);
-  void made.then((answer) => {
-    if (answer.kind === 'failed') folders.delete(path);
+  void made.then((response) => {
+    if (response.kind === 'failed') folders.delete(path);
   });
   return made;
 }

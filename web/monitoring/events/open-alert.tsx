@@ -5,7 +5,7 @@ import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
 import {formatMoment} from '../../../src/core/quantity.ts';
 import {type Acknowledged, acknowledgeAlert} from '../../shared/api/acknowledgements.ts';
-import {callApi} from '../../shared/api/ask.ts';
+import {callApi} from '../../shared/api/call-api.ts';
 import {failureText} from '../../shared/api/failure.ts';
 import type {LiveEvent} from '../../shared/api/live-frames.ts';
 import {hasRole} from '../../shared/api/session.ts';
@@ -28,9 +28,9 @@ export function OpenAlert({alert: {id, event}, seen, said}: OpenAlertProps): Rea
     submitted.preventDefault();
     const comment = String(new FormData(submitted.currentTarget).get('comment') ?? '').trim();
     if (comment === '') return setFault(say('alerts.comment-needed'));
-    const answer = await callApi(acknowledgeAlert(id, comment));
-    if (answer.kind === 'ok') said();
-    else setFault(failureText(answer.failure, say).what);
+    const response = await callApi(acknowledgeAlert(id, comment));
+    if (response.kind === 'ok') said();
+    else setFault(failureText(response.failure, say).what);
   };
   return (
     <article className={style['alert']} data-seen={seen !== null}>

@@ -10,7 +10,7 @@ import {LiveBody} from '../../shared/frame/live-body.tsx';
 import {ChoiceRow} from '../../shared/kit/choice-row.tsx';
 import {PageHead} from '../../shared/kit/page-head.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
-import {localizedFinding} from '../../shared/words/spoken.ts';
+import {localizedFinding} from '../../shared/words/localized-findings.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 
 const levels = ['all', 'critical', 'unknown', 'warning', 'info'] as const;

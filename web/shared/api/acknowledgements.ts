@@ -1,7 +1,7 @@
 // The API for alert acknowledgements, which are stored in the cluster and shared by all users.
 
 import * as z from 'zod/mini';
-import type {ApiRequest} from './ask.ts';
+import type {ApiRequest} from './call-api.ts';
 import {object, string, timestamp} from './schema.ts';
 
 const acknowledged = object({id: string, by: string, at: timestamp, comment: string});

@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import {isRecord} from '../../../src/core/json.ts';
-import type {ApiRequest} from './ask.ts';
+import type {ApiRequest} from './call-api.ts';
 
 export function getConfig(): ApiRequest<unknown> {
   return {

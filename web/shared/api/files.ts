@@ -1,7 +1,7 @@
 // The files API. All paths are absolute paths on the cluster's storage.
 
 import * as z from 'zod/mini';
-import type {ApiRequest} from './ask.ts';
+import type {ApiRequest} from './call-api.ts';
 import {ignoredBody, maybe, object, string, timestamp} from './schema.ts';
 import {withAccount} from './session-account.ts';
 

@@ -1,7 +1,7 @@
 // The API for metric history from the controllers' Prometheus.
 
 import * as z from 'zod/mini';
-import type {ApiRequest} from './ask.ts';
+import type {ApiRequest} from './call-api.ts';
 import {object, record, type Schema, string} from './schema.ts';
 
 /** Epoch seconds and the value, which is null if it is not a number. */

@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import {parseJobId} from '../../../src/core/slurm-job.ts';
-import type {ApiRequest} from './ask.ts';
+import type {ApiRequest} from './call-api.ts';
 import {ignoredBody, maybe, object, record, string, timestamp} from './schema.ts';
 
 export const phases = ['waiting', 'running', 'ended'] as const;

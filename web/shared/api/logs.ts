@@ -1,7 +1,7 @@
 // The API for the controllers' systemd journals.
 
 import * as z from 'zod/mini';
-import type {ApiRequest} from './ask.ts';
+import type {ApiRequest} from './call-api.ts';
 import {maybe, object, string, timestamp} from './schema.ts';
 
 const line = object({at: timestamp, host: string, unit: string, priority: z.number(), text: string});

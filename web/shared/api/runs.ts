@@ -1,7 +1,7 @@
 // The API for the list of runs and for the steps of one run.
 
 import * as z from 'zod/mini';
-import type {ApiRequest} from './ask.ts';
+import type {ApiRequest} from './call-api.ts';
 import {ignoredBody, maybe, object, string, text, timestamp} from './schema.ts';
 
 const listed = object({

@@ -1,7 +1,7 @@
 // The user administration API.
 
 import * as z from 'zod/mini';
-import type {ApiRequest} from './ask.ts';
+import type {ApiRequest} from './call-api.ts';
 import {ignoredBody, maybe, object, string} from './schema.ts';
 import type {Account, Role} from './session.ts';
 import {account} from './session.ts';

@@ -4,7 +4,7 @@ import type {FindingLevel} from '../../../src/core/finding.ts';
 import type {Language} from '../../../src/core/message.ts';
 import type {EventBody} from '../api/live-frames.ts';
 import {textIfAny} from '../words/catalogue.ts';
-import {localizedFinding} from '../words/spoken.ts';
+import {localizedFinding} from '../words/localized-findings.ts';
 import type {Say} from '../words/use-words.tsx';
 
 export function eventLevel(event: EventBody): FindingLevel {

@@ -7,7 +7,7 @@ import type {FindingStatus} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import {EmptyState} from '../kit/panel.tsx';
 import {RawText} from '../kit/raw-text.tsx';
-import {localizedFinding, localizedRule} from '../words/spoken.ts';
+import {localizedFinding, localizedRule} from '../words/localized-findings.ts';
 import {useSay, useWords} from '../words/use-words.tsx';
 import style from './finding-list.module.css';
 import {Remedy} from './remedy.tsx';

@@ -2,7 +2,7 @@
 
 import {Button, Group, Stack, TextInput} from '@mantine/core';
 import {type ReactNode, useState} from 'react';
-import {callApi} from '../api/ask.ts';
+import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import {controlJob, type Job} from '../api/jobs.ts';
 import {Dialog} from '../kit/dialog.tsx';
@@ -16,11 +16,11 @@ export function JobChange({job, order, done}: JobChangeProps): ReactNode {
   const [open, setOpen] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
   const send = async (form: FormData): Promise<void> => {
-    const answer = await callApi(
+    const response = await callApi(
       controlJob(job.id, order, Object.fromEntries([...form].filter(([, value]) => value !== ''))),
     );
-    setFailure(answer.kind === 'failed' ? answer.failure : null);
-    setOpen(answer.kind === 'failed');
+    setFailure(response.kind === 'failed' ? response.failure : null);
+    setOpen(response.kind === 'failed');
     done();
   };
   return (

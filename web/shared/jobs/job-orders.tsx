@@ -4,7 +4,7 @@ import {Button, Group, Modal} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {isHeld} from '../../../src/core/slurm-job.ts';
-import {callApi} from '../api/ask.ts';
+import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import type {Job, JobControl} from '../api/jobs.ts';
 import {controlJob, pendingHetJobId} from '../api/jobs.ts';
@@ -21,10 +21,10 @@ export function JobOrders({job, done, small}: JobOrdersProps): ReactNode {
   const [failure, setFailure] = useState<Failure | null>(null);
   const order = async (which: JobControl): Promise<void> => {
     setBusy(which);
-    const answer = await callApi(controlJob(job.id, which));
+    const response = await callApi(controlJob(job.id, which));
     setBusy(null);
     setAsking(false);
-    setFailure(answer.kind === 'failed' ? answer.failure : null);
+    setFailure(response.kind === 'failed' ? response.failure : null);
     done();
   };
   if (job.phase === 'ended') return failure === null ? null : <FailureNote failure={failure} />;

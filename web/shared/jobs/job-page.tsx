@@ -3,9 +3,9 @@
 import type {ReactNode} from 'react';
 import type {Job} from '../api/jobs.ts';
 import {getJob} from '../api/jobs.ts';
-import {ResourceView} from '../kit/asked.tsx';
 import {PageHead} from '../kit/page-head.tsx';
 import {Panel} from '../kit/panel.tsx';
+import {ResourceView} from '../kit/resource-view.tsx';
 import {useResource} from '../resource/use-resource.ts';
 import {Link} from '../route/router.tsx';
 import {useSay} from '../words/use-words.tsx';

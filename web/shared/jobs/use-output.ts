@@ -1,7 +1,7 @@
 // Follows a job's output. It fetches the tail first and then only new data, and keeps a bounded amount.
 
 import {useCallback, useEffect, useRef, useState} from 'react';
-import {callApi} from '../api/ask.ts';
+import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import type {Job, OutputStream, OutputTail} from '../api/jobs.ts';
 import {getOutput} from '../api/jobs.ts';
@@ -20,10 +20,10 @@ export function useOutput(job: Job, stream: OutputStream): Output {
   const look = useCallback(
     async (signal: AbortSignal) => {
       const before = latest.current;
-      const answer = await callApi({...getOutput(job.id, stream, before?.to ?? null, firstBytes), signal});
+      const response = await callApi({...getOutput(job.id, stream, before?.to ?? null, firstBytes), signal});
       if (signal.aborted) return;
-      setFailure(answer.kind === 'failed' ? answer.failure : null);
-      if (answer.kind === 'ok') setTail(joined(before, answer.value));
+      setFailure(response.kind === 'failed' ? response.failure : null);
+      if (response.kind === 'ok') setTail(joined(before, response.value));
     },
     [job.id, stream],
   );

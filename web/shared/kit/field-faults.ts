@@ -15,11 +15,11 @@ export function fieldFaults(
   fields: readonly string[],
   codes: Readonly<Record<string, string>> = {},
 ): FieldFaults {
-  const told = failure?.kind === 'told' ? failure : null;
+  const reported = failure?.kind === 'told' ? failure : null;
   // The form calls `options.memory` just `memory`.
-  const named = told === null ? undefined : (codes[told.code] ?? told.field?.split('.').at(-1));
-  if (told === null || named === undefined || !fields.includes(named)) return {at: () => undefined, rest: failure};
-  const text = asSentence(told.expected ?? told.what);
+  const named = reported === null ? undefined : (codes[reported.code] ?? reported.field?.split('.').at(-1));
+  if (reported === null || named === undefined || !fields.includes(named)) return {at: () => undefined, rest: failure};
+  const text = asSentence(reported.expected ?? reported.what);
   return {at: (name) => (name === named ? text : undefined), rest: null};
 }
 

@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import type {ClientMessage} from '../../../src/web/realtime/client-message.ts';
-import {callApi, renewSession} from '../api/ask.ts';
+import {callApi, renewSession} from '../api/call-api.ts';
 import {withAccount} from '../api/session-account.ts';
 import {initialView, type LiveView, quietMs, silenceMs, withFrame, withLink} from './live-view.ts';
 
@@ -35,10 +35,10 @@ class ReconnectingSocket {
   readonly listeners = new Set<() => void>();
   #socket: WebSocket | null = null;
   /** When this socket was opened. Each socket gets the full timeout, however long earlier ones were silent. */
-  #begunAt = 0;
+  #openedAt = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
-  readonly #watch = setInterval(() => this.#look(), 1000);
+  readonly #watch = setInterval(() => this.#checkSilence(), 1000);
 
   constructor() {
     window.addEventListener('online', this.#online);
@@ -86,8 +86,8 @@ class ReconnectingSocket {
   #connect(): void {
     clearTimeout(this.#timer);
     if (this.#closed) return;
-    this.#begunAt = performance.now();
-    this.#set(withLink(this.view, 'connecting', this.#begunAt));
+    this.#openedAt = performance.now();
+    this.#set(withLink(this.view, 'connecting', this.#openedAt));
     const {protocol, host} = window.location;
     const opened = new WebSocket(`${protocol === 'https:' ? 'wss' : 'ws'}://${host}${withAccount('/ws')}`);
     this.#socket = opened;
@@ -96,7 +96,7 @@ class ReconnectingSocket {
     opened.onmessage = ({data}) => {
       if (this.#socket !== opened) return;
       heard = true;
-      this.#hear(String(data));
+      this.#onMessage(String(data));
     };
     opened.onclose = () => {
       if (this.#socket !== opened) return;
@@ -107,7 +107,7 @@ class ReconnectingSocket {
     };
   }
 
-  #hear(text: string): void {
+  #onMessage(text: string): void {
     try {
       this.#set(withFrame(this.view, text, performance.now()));
     } catch (thrown) {
@@ -118,9 +118,9 @@ class ReconnectingSocket {
   }
 
   /** A controller that loses power never closes the socket. A ping makes the new VIP owner reset it. */
-  #look(): void {
+  #checkSilence(): void {
     if (this.#socket === null) return;
-    const silent = performance.now() - Math.max(this.view.heardAt ?? 0, this.#begunAt);
+    const silent = performance.now() - Math.max(this.view.heardAt ?? 0, this.#openedAt);
     if (silent > silenceMs) this.#drop();
     else if (silent > quietMs && this.#socket.readyState === WebSocket.OPEN) sendMessage(this.#socket, {type: 'ping'});
   }

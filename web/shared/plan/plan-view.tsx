@@ -6,7 +6,7 @@ import {FindingList} from '../findings/finding-list.tsx';
 import {Note} from '../kit/failure-note.tsx';
 import {EmptyState} from '../kit/panel.tsx';
 import {RawText} from '../kit/raw-text.tsx';
-import {capitalize} from '../words/head-of.ts';
+import {capitalize} from '../words/capitalize.ts';
 import {useSay, useWords} from '../words/use-words.tsx';
 import {operationLine} from './operation-words.ts';
 import {asFindings} from './plan-findings.ts';

@@ -1,8 +1,8 @@
 // Loads a resource and refreshes it periodically. After a failed refresh, the last value is kept with its age.
 
 import {useCallback, useEffect, useRef, useState} from 'react';
-import type {ApiRequest} from '../api/ask.ts';
-import {callApi} from '../api/ask.ts';
+import type {ApiRequest} from '../api/call-api.ts';
+import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 
 export type Resource<T> = {
@@ -21,10 +21,10 @@ type Kept<T> = Pick<Resource<T>, 'value' | 'at' | 'failure' | 'loading'> & {read
  * Loads nothing if the request is null. Reloads every `everySeconds` while the page is visible. A pending request is
  * never aborted for an identical one, or responses slower than the interval would never arrive.
  */
-export function useResource<T>(question: ApiRequest<T> | null, everySeconds?: number): Resource<T> {
-  const path = question?.path ?? null;
-  const latest = useRef(question);
-  latest.current = question;
+export function useResource<T>(request: ApiRequest<T> | null, everySeconds?: number): Resource<T> {
+  const path = request?.path ?? null;
+  const latest = useRef(request);
+  latest.current = request;
   const [round, setRound] = useState(0);
   const underWay = useRef<AbortController | null>(null);
   const onceMore = useRef(false);
@@ -32,12 +32,12 @@ export function useResource<T>(question: ApiRequest<T> | null, everySeconds?: nu
   const [kept, setKept] = useState<Kept<T>>({path, value: null, at: null, failure: null, loading: path !== null});
 
   useEffect(() => {
-    const asked = latest.current;
-    if (asked === null) return;
+    const requested = latest.current;
+    if (requested === null) return;
     const abort = new AbortController();
     underWay.current = abort;
     onceMore.current = false;
-    const more = hasChanged.current ? (asked.whenChanged ?? '') : '';
+    const more = hasChanged.current ? (requested.whenChanged ?? '') : '';
     hasChanged.current = false;
     const over = (): void => {
       if (underWay.current !== abort) return;
@@ -47,14 +47,14 @@ export function useResource<T>(question: ApiRequest<T> | null, everySeconds?: nu
     setKept((before) =>
       before.path === path ? {...before, loading: true} : {path, value: null, at: null, failure: null, loading: true},
     );
-    callApi({...asked, path: `${asked.path}${more}`, signal: abort.signal})
+    callApi({...requested, path: `${requested.path}${more}`, signal: abort.signal})
       .then(
-        (answer) => {
+        (response) => {
           setKept((before) => {
             const old = before.path === path ? before : {value: null, at: null};
-            return answer.kind === 'ok'
-              ? {path, value: answer.value, at: performance.now(), failure: null, loading: false}
-              : {path, value: old.value, at: old.at, failure: answer.failure, loading: false};
+            return response.kind === 'ok'
+              ? {path, value: response.value, at: performance.now(), failure: null, loading: false}
+              : {path, value: old.value, at: old.at, failure: response.failure, loading: false};
           });
         },
         () => undefined,

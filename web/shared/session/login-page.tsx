@@ -4,7 +4,7 @@ import {Button, PasswordInput, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useRef, useState} from 'react';
 import {formatDuration} from '../../../src/core/quantity.ts';
-import {callApi} from '../api/ask.ts';
+import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import {failureText} from '../api/failure.ts';
 import {object} from '../api/schema.ts';

@@ -3,7 +3,7 @@
 import {Button, PasswordInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
-import {callApi} from '../api/ask.ts';
+import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import {ignoredBody} from '../api/schema.ts';
 import {FailureNote} from '../kit/failure-note.tsx';
@@ -32,14 +32,14 @@ export function PasswordForm({name, changed}: PasswordFormProps): ReactNode {
     setFailure(null);
     if (wrong !== null) return;
     setBusy(true);
-    const answer = await callApi({
+    const response = await callApi({
       path: '/api/auth/password',
       method: 'POST',
       body: {current: of('old'), next: of('new')},
       schema: ignoredBody,
     });
     setBusy(false);
-    if (answer.kind === 'failed') return setFailure(answer.failure);
+    if (response.kind === 'failed') return setFailure(response.failure);
     form.reset();
     changed();
   };

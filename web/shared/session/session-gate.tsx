@@ -2,7 +2,7 @@
 
 import type {ReactNode} from 'react';
 import {Activity, useCallback, useEffect, useMemo, useRef, useState} from 'react';
-import {callApi, onSessionEnd} from '../api/ask.ts';
+import {callApi, onSessionEnd} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 import {statusOf} from '../api/failure.ts';
 import type {Account} from '../api/session.ts';
@@ -82,16 +82,16 @@ function useGate() {
     [front],
   );
   const lookAgain = useCallback(async () => {
-    const answer = await callApi({path: '/api/auth/me', schema: accountSchema, asAnybody: true});
-    if (answer.kind === 'ok') {
-      const isOther = shown.current !== null && shown.current.id !== answer.value.id;
-      if (isOther) setGate({kind: 'other', account: answer.value});
-      else arrive(answer.value);
-    } else if (statusOf(answer.failure) === 401) {
+    const response = await callApi({path: '/api/auth/me', schema: accountSchema, asAnybody: true});
+    if (response.kind === 'ok') {
+      const isOther = shown.current !== null && shown.current.id !== response.value.id;
+      if (isOther) setGate({kind: 'other', account: response.value});
+      else arrive(response.value);
+    } else if (statusOf(response.failure) === 401) {
       setGate((now) => (now.kind === 'out' ? now : {kind: 'out', ended: shown.current !== null}));
     } else {
       // Open pages stay open, since the services prevent acting as another user.
-      const {failure} = answer;
+      const {failure} = response;
       setGate((now) => (now.kind === 'looking' ? {kind: 'failed', failure} : now));
     }
   }, [arrive]);

@@ -1,6 +1,6 @@
 // Signs out reliably. The browser remembers the request, across reloads and tabs, until a service has confirmed it.
 
-import {callApi} from '../api/ask.ts';
+import {callApi} from '../api/call-api.ts';
 import {codeOf, type Failure} from '../api/failure.ts';
 import {ignoredBody} from '../api/schema.ts';
 import {sessionMark} from '../api/session-account.ts';
@@ -24,8 +24,8 @@ export function wasSignedOut(mark: string | null): boolean {
 
 /** Resolves to `changed` if the session now belongs to another user. That session is not ended. */
 export async function endSession(): Promise<'ended' | 'changed' | Failure> {
-  const answer = await callApi({path: '/api/auth/logout', method: 'POST', schema: ignoredBody});
-  const isChanged = answer.kind === 'failed' && codeOf(answer.failure) === 'account-changed';
-  if (answer.kind === 'failed' && !isChanged) return answer.failure;
+  const response = await callApi({path: '/api/auth/logout', method: 'POST', schema: ignoredBody});
+  const isChanged = response.kind === 'failed' && codeOf(response.failure) === 'account-changed';
+  if (response.kind === 'failed' && !isChanged) return response.failure;
   return isChanged ? 'changed' : 'ended';
 }

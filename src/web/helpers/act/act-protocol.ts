@@ -104,9 +104,9 @@ export async function callActHelper(
     }
   });
   try {
-    const answer = await promise;
-    if (answer.kind !== 'error') return answer;
-    const {code, where, what, hint} = answer.error;
+    const response = await promise;
+    if (response.kind !== 'error') return response;
+    const {code, where, what, hint} = response.error;
     throw new HpchaError({code, where, what, ...(hint === undefined ? {} : {hint})});
   } finally {
     clearTimeout(timer);

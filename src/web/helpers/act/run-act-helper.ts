@@ -47,28 +47,28 @@ type RequestOf<Kind extends ActRequest['ask']> = Extract<ActRequest, {ask: Kind}
 const planMs = 60_000;
 
 /** Rejects with the HpchaError `auth`, `refused`, `usage`, `locked` or `missing`. */
-export async function handleActRequest(question: ActRequest, deps: ActDeps): Promise<ActResponse> {
-  const claims = await deps.verify(question.token);
-  switch (question.ask) {
+export async function handleActRequest(request: ActRequest, deps: ActDeps): Promise<ActResponse> {
+  const claims = await deps.verify(request.token);
+  switch (request.ask) {
     case 'plan':
-      return {kind: 'planned', answer: await plan(question, deps)};
+      return {kind: 'planned', answer: await plan(request, deps)};
     case 'run':
-      return {kind: 'started', runId: await run(question, claims, deps)};
+      return {kind: 'started', runId: await run(request, claims, deps)};
     case 'runs': {
       const metas = await listMetas(stateDirectory(deps.env));
       const runs = await Promise.all(metas.map(async (meta) => ({...meta, state: await runState(meta)})));
       return {kind: 'runs', runs};
     }
     case 'show':
-      return {kind: 'shown', run: await show(question.runId, deps)};
+      return {kind: 'shown', run: await show(request.runId, deps)};
     case 'cancel':
-      await cancel(question.runId, claims, deps);
-      return {kind: 'cancelling', runId: question.runId};
+      await cancel(request.runId, claims, deps);
+      return {kind: 'cancelling', runId: request.runId};
   }
 }
 
-async function plan(question: RequestOf<'plan'>, deps: ActDeps): Promise<PlanResponse> {
-  const {result, lockedBy} = await planWithLocks(question, deps);
+async function plan(request: RequestOf<'plan'>, deps: ActDeps): Promise<PlanResponse> {
+  const {result, lockedBy} = await planWithLocks(request, deps);
   if (result.kind === 'refusal') return result;
   const names = new Set(deps.secrets.keys());
   return {
@@ -82,17 +82,17 @@ async function plan(question: RequestOf<'plan'>, deps: ActDeps): Promise<PlanRes
 }
 
 /** Plans again, and starts a Runner only if the plan matches the one shown and has been confirmed properly. */
-async function run(question: RequestOf<'run'>, claims: Claims, deps: ActDeps): Promise<string> {
-  const {result, lockedBy} = await planWithLocks(question, deps);
+async function run(request: RequestOf<'run'>, claims: Claims, deps: ActDeps): Promise<string> {
+  const {result, lockedBy} = await planWithLocks(request, deps);
   if (result.kind === 'refusal') {
     const what = `refused: ${result.findings.map(({code, where}) => `${code} (${where})`).join(', ')}`;
-    throw new HpchaError({code: 'refused', where: question.action, what, hint: t('request the plan again')});
+    throw new HpchaError({code: 'refused', where: request.action, what, hint: t('request the plan again')});
   }
-  if (planHash(result.plan) !== question.planHash) {
+  if (planHash(result.plan) !== request.planHash) {
     const what = t('the cluster has changed since the plan was shown; nothing was started');
-    throw new HpchaError({code: 'refused', where: question.action, what, hint: t('review the new plan')});
+    throw new HpchaError({code: 'refused', where: request.action, what, hint: t('review the new plan')});
   }
-  checkConfirmation(result.plan, new Set(deps.secrets.keys()), question);
+  checkConfirmation(result.plan, new Set(deps.secrets.keys()), request);
   const [holder] = lockedBy;
   if (holder !== undefined) {
     const what = t('{who} is running an operation: {title}', {who: holder.operator, title: holder.title});
@@ -102,11 +102,11 @@ async function run(question: RequestOf<'run'>, claims: Claims, deps: ActDeps): P
   const {runId} = await startRun({
     loaded: {config: deps.config, secrets: deps.secrets},
     answers: new Map(),
-    request: {action: question.action, input: question.input, overrides: []},
+    request: {action: request.action, input: request.input, overrides: []},
     plan: result.plan,
-    ...(question.reason === undefined ? {} : {reason: question.reason}),
+    ...(request.reason === undefined ? {} : {reason: request.reason}),
     actor: actorOf(claims, deps),
-    peers: {key: deps.peerKey, token: new Secret(question.token)},
+    peers: {key: deps.peerKey, token: new Secret(request.token)},
     env: deps.env,
   });
   return runId;
@@ -128,7 +128,7 @@ async function planWithLocks(
   try {
     // The peer helpers take longer to start than the evidence timeouts allow, so they are started first.
     await Promise.allSettled(inspectors.map((each) => each.inspect(['true'], {timeoutMs: 15_000}, signal)));
-    const [asked, locks] = await Promise.all([
+    const [requested, locks] = await Promise.all([
       askWithEvidence({action, input, overrides: []}, {config, transport, state: stateDirectory(env)}, signal),
       seeLocks(inspectors, signal),
     ]);
@@ -137,7 +137,7 @@ async function planWithLocks(
       operator: lock.record?.operator ?? 'unknown operator',
       title: lock.record?.title ?? 'unknown operation',
     }));
-    return {result: asked.answer, lockedBy};
+    return {result: requested.answer, lockedBy};
   } finally {
     await transport.close();
   }
@@ -181,11 +181,11 @@ const stateHome = '/var/lib/hpcha/web';
 /** Resolves to 0 once it has responded, even with a refusal. */
 export async function runActHelper(): Promise<number> {
   const stream = stdioStream();
-  const answer = await serveRequest(stream).catch((thrown: unknown): ActResponse => {
+  const response = await serveRequest(stream).catch((thrown: unknown): ActResponse => {
     const {code, where, what, hint} = toHpchaError(thrown, 'act');
     return {kind: 'error', error: {code, where, what, ...(hint === undefined ? {} : {hint})}};
   });
-  writeLine(stream, answer);
+  writeLine(stream, response);
   const {promise, resolve} = Promise.withResolvers<void>();
   stream.once('close', resolve);
   stream.end(resolve);
@@ -195,11 +195,11 @@ export async function runActHelper(): Promise<number> {
 }
 
 async function serveRequest(stream: Duplex): Promise<ActResponse> {
-  const question = await readRequest(stream);
+  const request = await readRequest(stream);
   const config = await publicConfig();
   const {hostname: node} = localController(config);
   const env = {...process.env, HOME: '/root', XDG_STATE_HOME: stateHome};
-  return handleActRequest(question, {
+  return handleActRequest(request, {
     config,
     node,
     secrets: await knownSecrets(),

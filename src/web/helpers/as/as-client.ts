@@ -46,9 +46,9 @@ export class AsClient {
   async receive<T>(whose: OnBehalf, request: AsQuestion, schema: z.ZodType<T>): Promise<Received<T>> {
     return this.#hold(whose, request.kind, async (lease) => {
       await lease.wire.sendLine({token: whose.token, request});
-      const answer = await readResponse(lease, request.kind);
-      const value = schema.parse(answer.value);
-      if (!answer.body) {
+      const response = await readResponse(lease, request.kind);
+      const value = schema.parse(response.value);
+      if (!response.body) {
         lease.giveBack();
         return {value, body: null};
       }
@@ -66,10 +66,10 @@ export class AsClient {
       const sent = sendBody(lease, body);
       const answered = readResponse(lease, request.kind, sent);
       // A refusal can arrive while the body is still being sent, so the response is awaited first.
-      const answer = await answered;
+      const response = await answered;
       await sent;
       lease.giveBack();
-      return schema.parse(answer.value);
+      return schema.parse(response.value);
     });
   }
 
@@ -120,21 +120,21 @@ async function readResponse(
     const line = await lease.wire.line(maxResponseLineBytes);
     lease.answered();
     if (line === null) throw new WebRefusal('helper-failed', {why: 'the helper exited'});
-    const answer = asResponseSchema.parse(JSON.parse(line));
-    if (!answer.ok) {
-      if (!answer.ends) lease.giveBack();
-      throw refusalOf(answer);
+    const response = asResponseSchema.parse(JSON.parse(line));
+    if (!response.ok) {
+      if (!response.ends) lease.giveBack();
+      throw refusalOf(response);
     }
-    return answer;
+    return response;
   } finally {
     startsAfter.finally(() => clearTimeout(timer)).catch(() => undefined);
     clearTimeout(timer);
   }
 }
 
-function refusalOf(answer: Extract<AsResponse, {ok: false}>): WebRefusal {
-  if (isRefusalCode(answer.refusal)) return new WebRefusal(answer.refusal, answer.params);
-  return new WebRefusal('helper-failed', {why: answer.refusal});
+function refusalOf(response: Extract<AsResponse, {ok: false}>): WebRefusal {
+  if (isRefusalCode(response.refusal)) return new WebRefusal(response.refusal, response.params);
+  return new WebRefusal('helper-failed', {why: response.refusal});
 }
 
 function isRefusalCode(code: string): code is RefusalCode {

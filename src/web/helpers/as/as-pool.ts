@@ -72,9 +72,9 @@ export class AsPool {
   readonly #options: PoolOptions;
   readonly #idle = new Map<string, Line[]>();
   readonly #soonFree = new SoonFree<Line>();
-  readonly #places = new Turns<User>({mayGo: hasCapacity, maxWaiting, waitMs, busy});
+  readonly #places = new Turns<User>({canStart: hasCapacity, maxWaiting, waitMs, busy});
   readonly #starts = new Turns<string>({
-    mayGo: (_unix, going) => going.length < maxStarting,
+    canStart: (_unix, going) => going.length < maxStarting,
     maxWaiting,
     waitMs: startWaitMs,
     busy,

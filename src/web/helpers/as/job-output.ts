@@ -27,26 +27,31 @@ export type OutputTail = {
 };
 
 /** Throws `output-missing` if the file does not exist yet, and `path-outside` if it is outside the user's roots. */
-export async function tailOutput(run: SlurmRun, location: Location, asked: AsRequestOf<'tail'>): Promise<OutputTail> {
-  const job = await queryOwnJob(run, asked.id);
-  const path = asked.stream === 'stdout' ? job.stdout : job.stderr;
-  if (path === null) throw new WebRefusal('output-missing', {id: asked.id});
+export async function tailOutput(
+  run: SlurmRun,
+  location: Location,
+  requested: AsRequestOf<'tail'>,
+): Promise<OutputTail> {
+  const job = await queryOwnJob(run, requested.id);
+  const path = requested.stream === 'stdout' ? job.stdout : job.stderr;
+  if (path === null) throw new WebRefusal('output-missing', {id: requested.id});
   const handle = await openFile(location, parsePath(path)).catch((thrown: unknown) => {
-    if (errnoOf(thrown) === 'ENOENT') throw new WebRefusal('output-missing', {id: asked.id}, {cause: thrown});
+    if (errnoOf(thrown) === 'ENOENT') throw new WebRefusal('output-missing', {id: requested.id}, {cause: thrown});
     throw thrown;
   });
   try {
     const {size} = await handle.stat();
     // A file that has become shorter was rewritten.
-    const from = asked.from === null || asked.from > size ? Math.max(0, size - asked.bytes) : asked.from;
-    const wanted = Math.min(asked.bytes, size - from);
+    const from =
+      requested.from === null || requested.from > size ? Math.max(0, size - requested.bytes) : requested.from;
+    const wanted = Math.min(requested.bytes, size - from);
     const {bytesRead, buffer} = await handle.read(Buffer.alloc(wanted), 0, wanted, from);
     const whole = wholeCharacters(buffer.subarray(0, bytesRead), from + bytesRead < size || job.phase !== 'ended');
     const written = whole.toString('utf8');
     const begun = job.phase === 'ended' ? 0 : begunLength(written);
     const text = withMotions(begun === 0 ? written : written.slice(0, -begun));
     const to = from + whole.length - begun;
-    return {path, text: asked.motions ? text : terminalText(text), from, to, size, state: job.state};
+    return {path, text: requested.motions ? text : terminalText(text), from, to, size, state: job.state};
   } finally {
     await handle.close();
   }

@@ -70,28 +70,28 @@ const pollMs = 200;
 export async function controlJob(run: SlurmRun, id: string, order: JobControl): Promise<Job> {
   const before = await queryOwnJob(run, id);
   if (before.phase === 'ended') throw new WebRefusal('job-over', {id, state: before.state});
-  const asked = parseJobId(id);
-  if (asked === null) throw new WebRefusal('job-unknown', {id});
-  if (order !== 'cancel' && (before.phase !== 'waiting' || asked.step !== null)) {
+  const requested = parseJobId(id);
+  if (requested === null) throw new WebRefusal('job-unknown', {id});
+  if (order !== 'cancel' && (before.phase !== 'waiting' || requested.step !== null)) {
     throw new WebRefusal('job-unheld', {id, state: before.state});
   }
-  const target = await targetOf(run, asked, before, order);
+  const target = await targetOf(run, requested, before, order);
   const output =
     order === 'cancel'
       ? await runSlurm(run, 'scancel', target.words)
       : await runSlurm(run, 'scontrol', [order, ...target.words]);
   if (output.code !== 0) throw slurmRefusal(output);
   // When only a step is cancelled, its job continues, so there is nothing to wait for.
-  return asked.step === null ? settled(run, before, target.id, order) : queryJob(run, id);
+  return requested.step === null ? settled(run, before, target.id, order) : queryJob(run, id);
 }
 
 /** Resolves to the updated job. Throws `job-foreign` or Slurm's own refusal. */
 async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'>): Promise<Job> {
   const {id} = request;
-  const asked = parseJobId(id);
-  if (asked === null) throw new WebRefusal('job-foreign', {id});
+  const requested = parseJobId(id);
+  if (requested === null) throw new WebRefusal('job-foreign', {id});
   await queryOwnJob(run, id);
-  const target = jobToOrder(asked) ?? asked.job;
+  const target = jobToOrder(requested) ?? requested.job;
   const args =
     request.kind === 'requeue'
       ? ['requeue', target.replace(/\+.*/, '')]
@@ -109,11 +109,11 @@ async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'
 type Target = {readonly id: SlurmJobId; readonly words: readonly string[]};
 
 /** The target of the command, as arguments that every Slurm version accepts. */
-async function targetOf(run: SlurmRun, asked: SlurmJobId, before: Job, order: JobControl): Promise<Target> {
-  const {job, part} = asked;
+async function targetOf(run: SlurmRun, requested: SlurmJobId, before: Job, order: JobControl): Promise<Target> {
+  const {job, part} = requested;
   // A pending heterogeneous job is one unit: Slurm refuses to cancel a component, and holding one holds all.
   const isOne = part.kind === 'component' && before.phase === 'waiting';
-  const id: SlurmJobId = isOne ? {job, part: {kind: 'whole'}, step: null} : asked;
+  const id: SlurmJobId = isOne ? {job, part: {kind: 'whole'}, step: null} : requested;
   const words = jobToOrder(id);
   if (order === 'cancel') return {id, words: words === null ? ['--state=PENDING', job] : [words]};
   const isArray = before.id.includes('_');

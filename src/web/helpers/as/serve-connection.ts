@@ -55,19 +55,19 @@ export async function serveConnection(wire: Wire, deps: ConnectionDeps): Promise
   for (let wait = firstRequestMs; !wire.over && deps.now() < endsAt; wait = idleMs) {
     const line = await nextLine(wire, wait);
     if (line === null) break;
-    const asked = await parseRequest(line, deps.verify).catch((thrown: unknown) => asError(thrown));
-    if (asked instanceof Error) {
-      deps.audit(JSON.stringify({audit: 'as', outcome: outcomeOf(asked), why: asked.message.slice(0, 300)}));
-      await refuse(wire, asked, true);
+    const requested = await parseRequest(line, deps.verify).catch((thrown: unknown) => asError(thrown));
+    if (requested instanceof Error) {
+      deps.audit(JSON.stringify({audit: 'as', outcome: outcomeOf(requested), why: requested.message.slice(0, 300)}));
+      await refuse(wire, requested, true);
       break;
     }
     try {
-      account = await become(account, asked, deps);
+      account = await become(account, requested, deps);
     } catch (thrown) {
-      await finish(wire, deps, asked, account, {failure: asError(thrown), ends: true, ms: 0});
+      await finish(wire, deps, requested, account, {failure: asError(thrown), ends: true, ms: 0});
       break;
     }
-    if (!(await serveRequest(wire, deps, asked, account, over.signal))) break;
+    if (!(await serveRequest(wire, deps, requested, account, over.signal))) break;
   }
   wire.destroy();
 }
@@ -107,12 +107,16 @@ function parseJson(line: string): unknown {
  * Switches to the request's account. A process keeps one account for life, and another user's token closes the
  * connection.
  */
-async function become(account: UnixAccount | null, asked: ParsedRequest, deps: ConnectionDeps): Promise<UnixAccount> {
+async function become(
+  account: UnixAccount | null,
+  requested: ParsedRequest,
+  deps: ConnectionDeps,
+): Promise<UnixAccount> {
   if (account !== null) {
-    if (account.name !== asked.unix) throw new WebRefusal('token-invalid');
+    if (account.name !== requested.unix) throw new WebRefusal('token-invalid');
     return account;
   }
-  const found = await deps.lookUp(asked.unix);
+  const found = await deps.lookUp(requested.unix);
   await deps.prepare(found);
   deps.drop(found);
   return found;
@@ -122,25 +126,30 @@ async function become(account: UnixAccount | null, asked: ParsedRequest, deps: C
 async function serveRequest(
   wire: Wire,
   deps: ConnectionDeps,
-  asked: ParsedRequest,
+  requested: ParsedRequest,
   account: UnixAccount,
   signal: AbortSignal,
 ): Promise<boolean> {
   const began = deps.now();
-  const withBody = kindsWithBody.has(asked.request.kind);
+  const withBody = kindsWithBody.has(requested.request.kind);
   try {
     const body = withBody ? endsAnyhow(wire.body()) : none();
-    const {value, body: sent} = await deps.carry(asked.request, {account, role: asked.claims.role, body, signal});
+    const {value, body: sent} = await deps.carry(requested.request, {
+      account,
+      role: requested.claims.role,
+      body,
+      signal,
+    });
     // Drain the unread part of the body, or it would be parsed as the next request.
     if (withBody) for await (const _ of body) over(signal);
     await wire.sendLine({ok: true, value, body: sent !== null});
     if (sent !== null && !(await sendBody(wire, sent, account))) return false;
-    await finish(wire, deps, asked, account, {failure: null, ends: false, ms: deps.now() - began});
+    await finish(wire, deps, requested, account, {failure: null, ends: false, ms: deps.now() - began});
     return true;
   } catch (thrown) {
     const failure = storageFailure(thrown, account.name);
     // Close the connection after a refused body, or its remainder would be parsed as the next request.
-    await finish(wire, deps, asked, account, {failure, ends: withBody, ms: deps.now() - began});
+    await finish(wire, deps, requested, account, {failure, ends: withBody, ms: deps.now() - began});
     return !withBody && !wire.over;
   }
 }
@@ -177,11 +186,11 @@ async function sendBody(wire: Wire, body: AsyncIterable<Buffer>, account: UnixAc
 async function finish(
   wire: Wire,
   deps: ConnectionDeps,
-  asked: ParsedRequest,
+  requested: ParsedRequest,
   account: UnixAccount | null,
   end: {readonly failure: Error | null; readonly ends: boolean; readonly ms: number},
 ): Promise<void> {
-  const {claims, unix, request} = asked;
+  const {claims, unix, request} = requested;
   const {failure} = end;
   const line = auditLine({
     user: claims.name,

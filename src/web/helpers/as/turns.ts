@@ -2,7 +2,7 @@
 
 export type TurnsOptions<Who> = {
   /** Whether one more may start, given those that are already running. */
-  readonly mayGo: (who: Who, going: readonly Who[]) => boolean;
+  readonly canStart: (who: Who, going: readonly Who[]) => boolean;
   readonly maxWaiting: number;
   readonly waitMs: number;
   /** The error for a caller that waited too long, or that found the queue full. */
@@ -14,7 +14,7 @@ type WaitingTurn<Who> = {readonly who: Who; readonly go: () => void};
 /** A queue with a custom admission rule. A waiter that cannot start yet does not block those behind it that can. */
 export class Turns<Who> {
   readonly #options: TurnsOptions<Who>;
-  readonly #going: Who[] = [];
+  readonly #running: Who[] = [];
   readonly #waiting: WaitingTurn<Who>[] = [];
 
   constructor(options: TurnsOptions<Who>) {
@@ -23,21 +23,21 @@ export class Turns<Who> {
 
   /** Resolves to an idempotent function that releases the turn. Rejects with `busy`. */
   async take(who: Who, signal: AbortSignal): Promise<() => void> {
-    const {mayGo, maxWaiting, busy} = this.#options;
-    if (mayGo(who, this.#going)) this.#going.push(who);
+    const {canStart, maxWaiting, busy} = this.#options;
+    if (canStart(who, this.#running)) this.#running.push(who);
     else if (signal.aborted || this.#waiting.length >= maxWaiting) throw busy();
     else await this.#wait(who, signal);
     let ended = false;
     return () => {
       if (ended) return;
       ended = true;
-      this.#going.splice(this.#going.indexOf(who), 1);
+      this.#running.splice(this.#running.indexOf(who), 1);
       this.#letGo();
     };
   }
 
   #letGo(): void {
-    for (const {who, go} of [...this.#waiting]) if (this.#options.mayGo(who, this.#going)) go();
+    for (const {who, go} of [...this.#waiting]) if (this.#options.canStart(who, this.#running)) go();
   }
 
   #wait(who: Who, signal: AbortSignal): Promise<void> {
@@ -54,7 +54,7 @@ export class Turns<Who> {
     const go = (): void => {
       leave();
       // Take the turn synchronously, not when the promise resolves, so that no other caller can get in between.
-      this.#going.push(who);
+      this.#running.push(who);
       resolve();
     };
     const waiting = {who, go};

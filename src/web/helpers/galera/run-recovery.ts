@@ -62,13 +62,13 @@ async function recover(recovery: Recovery): Promise<number> {
   for (let runs = 0; runs < maxRuns; runs += 1) {
     const signal = AbortSignal.timeout(planTimeoutMs);
     if (await isLocked(recovery, signal)) return 75;
-    const answer = await askAction(request, {config, transport, state: stateDirectory(env)}, signal);
-    if (answer.kind === 'refusal') {
-      for (const finding of answer.findings) log(`No automatic action (${finding.code}): ${findingText(finding)}`);
+    const response = await askAction(request, {config, transport, state: stateDirectory(env)}, signal);
+    if (response.kind === 'refusal') {
+      for (const finding of response.findings) log(`No automatic action (${finding.code}): ${findingText(finding)}`);
       return 77;
     }
-    if (!(await runPlan(answer.plan, recovery))) return 1;
-    if (answer.kind === 'plan') return (await isLocked(recovery, AbortSignal.timeout(planTimeoutMs))) ? 75 : 0;
+    if (!(await runPlan(response.plan, recovery))) return 1;
+    if (response.kind === 'plan') return (await isLocked(recovery, AbortSignal.timeout(planTimeoutMs))) ? 75 : 0;
   }
   log(`No decision after ${maxRuns} runs.`);
   return 1;

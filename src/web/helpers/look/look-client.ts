@@ -18,7 +18,7 @@ const pingMs = 5_000;
 const connectMs = 4_000;
 const retryMs = 1_000;
 
-type Waiting = {answer(answer: ReadResponse): void; fail(error: HpchaError): void};
+type Waiting = {answer(response: ReadResponse): void; fail(error: HpchaError): void};
 type RequestBody = ReadRequest extends infer Q ? (Q extends ReadRequest ? Omit<Q, 'id'> : never) : never;
 
 export type LookClient = Pick<HostConnection, 'reader' | 'follow'> & {
@@ -40,9 +40,9 @@ export function lookClient(host: HostName, address: string, socketPath: string):
 
 function readerOf(host: HostName, address: string, helper: HelperConnection): HostReader {
   const read = async ({argv, timeoutMs}: ReadCommand, signal: AbortSignal): Promise<Output> => {
-    const answer = await helper.ask({ask: 'look', argv: [...argv]}, timeoutMs, signal);
-    if (answer.kind !== 'output') throw unexpected(host);
-    return answer.output;
+    const response = await helper.ask({ask: 'look', argv: [...argv]}, timeoutMs, signal);
+    if (response.kind !== 'output') throw unexpected(host);
+    return response.output;
   };
   const readOne = (one: ReadCommand, signal: AbortSignal): Promise<ReadResult> =>
     read(one, signal).then(
@@ -55,21 +55,21 @@ function readerOf(host: HostName, address: string, helper: HelperConnection): Ho
     read,
     readAll: (commands, signal) => Promise.all(commands.map((one) => readOne(one, signal))),
     async query(sql, signal, options) {
-      const answer = await helper.ask({ask: 'query', sql}, options?.timeoutMs ?? queryMs, signal);
-      if (answer.kind !== 'rows') throw unexpected(host);
-      return answer.rows;
+      const response = await helper.ask({ask: 'query', sql}, options?.timeoutMs ?? queryMs, signal);
+      if (response.kind !== 'rows') throw unexpected(host);
+      return response.rows;
     },
     async redis(port, command, signal, options) {
-      const question: RequestBody = {ask: 'redis', port, command: [...command]};
-      const answer = await helper.ask(question, options?.timeoutMs ?? queryMs, signal);
-      if (answer.kind !== 'reply') throw unexpected(host);
-      return answer.reply;
+      const request: RequestBody = {ask: 'redis', port, command: [...command]};
+      const response = await helper.ask(request, options?.timeoutMs ?? queryMs, signal);
+      if (response.kind !== 'reply') throw unexpected(host);
+      return response.reply;
     },
     async ping(signal) {
       const startedAt = performance.now();
-      const answer = await helper.ask({ask: 'ping'}, pingMs, signal);
-      if (answer.kind !== 'pong') throw unexpected(host);
-      return {rttMs: performance.now() - startedAt, clockOffsetMs: answer.clockOffsetMs, user: answer.user};
+      const response = await helper.ask({ask: 'ping'}, pingMs, signal);
+      if (response.kind !== 'pong') throw unexpected(host);
+      return {rttMs: performance.now() - startedAt, clockOffsetMs: response.clockOffsetMs, user: response.user};
     },
   };
 }
@@ -110,11 +110,11 @@ class HelperConnection {
     );
   }
 
-  async ask(question: RequestBody, timeoutMs: number, signal: AbortSignal): Promise<ReadResponse> {
+  async ask(request: RequestBody, timeoutMs: number, signal: AbortSignal): Promise<ReadResponse> {
     const socket = await this.#connected();
     const {promise, resolve, reject} = Promise.withResolvers<ReadResponse>();
-    const id = this.#begin(socket, question, {
-      answer: (answer) => (answer.kind === 'error' ? reject(errorOf(answer.error)) : resolve(answer)),
+    const id = this.#begin(socket, request, {
+      answer: (response) => (response.kind === 'error' ? reject(errorOf(response.error)) : resolve(response)),
       fail: reject,
     });
     const giveUp = (error: HpchaError): void => {
@@ -135,7 +135,7 @@ class HelperConnection {
   }
 
   /** Resolves to the reason why the stream ended. */
-  async stream(question: RequestBody, sink: StreamSink, signal: AbortSignal): Promise<HpchaError> {
+  async stream(request: RequestBody, sink: StreamSink, signal: AbortSignal): Promise<HpchaError> {
     let socket: Socket;
     try {
       socket = await this.#connected();
@@ -143,13 +143,14 @@ class HelperConnection {
       return toHpchaError(thrown, this.#host);
     }
     const {promise, resolve} = Promise.withResolvers<HpchaError>();
-    const id = this.#begin(socket, question, {
+    const id = this.#begin(socket, request, {
       fail: resolve,
-      answer: (answer) => {
-        if (answer.kind === 'line') sink.onLine(answer.line);
-        if (answer.kind === 'open') sink.onState({kind: 'open'});
-        if (answer.kind === 'lost') sink.onState({kind: 'lost', error: errorOf(answer.error), retryMs: answer.retryMs});
-        if (answer.kind === 'error') resolve(errorOf(answer.error));
+      answer: (response) => {
+        if (response.kind === 'line') sink.onLine(response.line);
+        if (response.kind === 'open') sink.onState({kind: 'open'});
+        if (response.kind === 'lost')
+          sink.onState({kind: 'lost', error: errorOf(response.error), retryMs: response.retryMs});
+        if (response.kind === 'error') resolve(errorOf(response.error));
       },
     });
     const onAbort = (): void => {
@@ -163,11 +164,11 @@ class HelperConnection {
     return error;
   }
 
-  #begin(socket: Socket, question: RequestBody, waiting: Waiting): number {
+  #begin(socket: Socket, request: RequestBody, waiting: Waiting): number {
     const id = this.#nextId++;
     this.asked += 1;
     this.#waiting.set(id, waiting);
-    writeLine(socket, {...question, id});
+    writeLine(socket, {...request, id});
     return id;
   }
 
@@ -210,8 +211,8 @@ class HelperConnection {
   }
 
   /** Responses are trusted, because the helper is this same program running locally as root. */
-  #take(answer: ReadResponse): void {
-    this.#waiting.get(answer.id)?.answer(answer);
+  #take(response: ReadResponse): void {
+    this.#waiting.get(response.id)?.answer(response);
   }
 }
 

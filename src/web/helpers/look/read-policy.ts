@@ -60,9 +60,9 @@ function batchedUnitsCommand(
   argv: readonly [string, ...string[]],
   known: ReadonlySet<string>,
 ): ReadCommand | undefined {
-  const asked = unitsOf({name: '', argv, privileged: false, timeoutMs: 0});
-  const [first, ...more] = asked ?? [];
-  if (first === undefined || asked === undefined || !asked.every((unit) => known.has(unit))) return undefined;
+  const requested = unitsOf({name: '', argv, privileged: false, timeoutMs: 0});
+  const [first, ...more] = requested ?? [];
+  if (first === undefined || requested === undefined || !requested.every((unit) => known.has(unit))) return undefined;
   return unitShowCommand('units', [first, ...more]);
 }
 

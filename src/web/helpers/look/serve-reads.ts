@@ -60,30 +60,30 @@ class ReadSession {
   take(value: unknown): void {
     const read = readRequestSchema.safeParse(value);
     if (!read.success) throw new HpchaError({code: 'parse', where: 'look helper', what: 'invalid request'});
-    const question = read.data;
-    if (question.ask === 'stop') {
-      this.#running.get(question.id)?.abort();
-      this.#running.delete(question.id);
+    const request = read.data;
+    if (request.ask === 'stop') {
+      this.#running.get(request.id)?.abort();
+      this.#running.delete(request.id);
       return;
     }
-    if (this.#running.size >= maxConcurrent || this.#running.has(question.id)) {
+    if (this.#running.size >= maxConcurrent || this.#running.has(request.id)) {
       this.#fail(
-        question.id,
+        request.id,
         new HpchaError({code: 'refused', where: 'look helper', what: 'too many concurrent requests'}),
       );
       return;
     }
     const abort = new AbortController();
-    this.#running.set(question.id, abort);
-    if (question.ask === 'follow') this.#follow(question, abort.signal);
-    else void this.#answer(question, abort.signal);
+    this.#running.set(request.id, abort);
+    if (request.ask === 'follow') this.#follow(request, abort.signal);
+    else void this.#answer(request, abort.signal);
   }
 
-  async #answer(question: ReadRequest, signal: AbortSignal): Promise<void> {
-    const {id} = question;
+  async #answer(request: ReadRequest, signal: AbortSignal): Promise<void> {
+    const {id} = request;
     try {
-      const answer = await this.#ask(question, signal);
-      if (!signal.aborted) this.#send(answer);
+      const response = await this.#ask(request, signal);
+      if (!signal.aborted) this.#send(response);
     } catch (thrown) {
       if (!signal.aborted) this.#fail(id, thrown);
     } finally {
@@ -91,18 +91,18 @@ class ReadSession {
     }
   }
 
-  async #ask(question: ReadRequest, signal: AbortSignal): Promise<ReadResponse> {
+  async #ask(request: ReadRequest, signal: AbortSignal): Promise<ReadResponse> {
     const {reader} = this.#connection;
-    const {id} = question;
-    switch (question.ask) {
+    const {id} = request;
+    switch (request.ask) {
       case 'look':
-        return {id, kind: 'output', output: await reader.read(this.#policy.look(question.argv), signal)};
+        return {id, kind: 'output', output: await reader.read(this.#policy.look(request.argv), signal)};
       case 'query':
-        this.#policy.query(question.sql);
-        return {id, kind: 'rows', rows: await reader.query(question.sql, signal)};
+        this.#policy.query(request.sql);
+        return {id, kind: 'rows', rows: await reader.query(request.sql, signal)};
       case 'redis':
-        this.#policy.redis(question.port, question.command);
-        return {id, kind: 'reply', reply: await reader.redis(question.port, question.command, signal)};
+        this.#policy.redis(request.port, request.command);
+        return {id, kind: 'reply', reply: await reader.redis(request.port, request.command, signal)};
       case 'ping': {
         const {user, clockOffsetMs} = await reader.ping(signal);
         return {id, kind: 'pong', user, clockOffsetMs};
@@ -135,8 +135,8 @@ class ReadSession {
     this.#send({id, kind: 'error', error: failureOf(toHpchaError(thrown, 'look helper'))});
   }
 
-  #send(answer: ReadResponse): void {
-    writeLine(this.#stream, answer);
+  #send(response: ReadResponse): void {
+    writeLine(this.#stream, response);
   }
 }
 

@@ -56,7 +56,7 @@ class Peer {
   readonly #stream: Duplex;
   readonly #link: Link;
   readonly #admit: (token: string) => Promise<void>;
-  readonly #going = new Map<number, RunningRequest>();
+  readonly #running = new Map<number, RunningRequest>();
   isAdmitted = false;
 
   constructor(stream: Duplex, link: Link, admit: (token: string) => Promise<void>) {
@@ -66,8 +66,8 @@ class Peer {
   }
 
   close(): void {
-    for (const {abort} of this.#going.values()) abort.abort();
-    this.#going.clear();
+    for (const {abort} of this.#running.values()) abort.abort();
+    this.#running.clear();
   }
 
   /** Rejects, which closes the connection, on any frame that precedes a valid token. */
@@ -83,8 +83,8 @@ class Peer {
       case 'end':
         return this.#endInput(frame.id);
       case 'kill':
-        this.#going.get(frame.id)?.abort.abort();
-        this.#going.delete(frame.id);
+        this.#running.get(frame.id)?.abort.abort();
+        this.#running.delete(frame.id);
         return;
       default:
         throw new TypeError(`unexpected frame from a peer: ${frame.kind}`);
@@ -147,10 +147,10 @@ class Peer {
   }
 
   #begin(id: number): RunningRequest {
-    if (id === 0 || this.#going.has(id) || this.#going.size >= maxConcurrent)
+    if (id === 0 || this.#running.has(id) || this.#running.size >= maxConcurrent)
       throw new RangeError('too many concurrent requests');
     const going: RunningRequest = {abort: new AbortController(), early: [], ended: false};
-    this.#going.set(id, going);
+    this.#running.set(id, going);
     return going;
   }
 
@@ -164,20 +164,20 @@ class Peer {
   }
 
   #write({id, bytes}: PeerFrame): void {
-    const going = this.#going.get(id);
+    const going = this.#running.get(id);
     if (going?.stdin === undefined) going?.early.push(bytes);
     else going.stdin.write(bytes);
   }
 
   #endInput(id: number): void {
-    const going = this.#going.get(id);
+    const going = this.#running.get(id);
     if (going === undefined) return;
     going.ended = true;
     going.stdin?.end();
   }
 
   #end(id: number, kind: 'exit' | 'fail' | 'closed', body: object = {}): void {
-    if (!this.#going.delete(id)) return;
+    if (!this.#running.delete(id)) return;
     this.#send(id, kind, body);
   }
 

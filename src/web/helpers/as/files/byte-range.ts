@@ -17,12 +17,12 @@ export type RangeResponse =
  * Multiple ranges, units other than bytes and malformed ranges get the whole file, as RFC 9110 §14.2 allows. `If-Range`
  * must match the strong ETag. A date or a weak ETag also gets the whole file.
  */
-export function chooseRange(asked: RangeRequest, size: number, tag: string): RangeResponse {
-  if (asked.ifNoneMatch !== null && matchesAny(asked.ifNoneMatch, tag)) return {status: 304};
+export function chooseRange(requested: RangeRequest, size: number, tag: string): RangeResponse {
+  if (requested.ifNoneMatch !== null && matchesAny(requested.ifNoneMatch, tag)) return {status: 304};
   const whole = {status: 200, from: 0, length: size} as const;
-  if (asked.range === null || (asked.ifRange !== null && asked.ifRange.trim() !== tag)) return whole;
+  if (requested.range === null || (requested.ifRange !== null && requested.ifRange.trim() !== tag)) return whole;
   // The pattern has no adjacent whitespace groups, which would take quadratic time on a header full of spaces.
-  const parts = /^bytes\s*=\s*(?:(\d{1,15})\s*)?-\s*(\d{0,15})$/i.exec(asked.range.trim());
+  const parts = /^bytes\s*=\s*(?:(\d{1,15})\s*)?-\s*(\d{0,15})$/i.exec(requested.range.trim());
   const [, first = '', last = ''] = parts ?? [];
   if (parts === null || (first === '' && last === '')) return whole;
   if (first === '') {

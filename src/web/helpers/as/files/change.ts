@@ -74,8 +74,8 @@ export function checkWritable({folder, there}: Target, overwrite: boolean): void
 const maxAttempts = 1000;
 
 /** Finds an unused name such as `results (2).tar.gz`. Resolves to the path itself if it does not exist. */
-export async function freePath(location: Location, asked: string): Promise<{path: string}> {
-  const {folder, name, there} = await openTarget(location, parsePath(asked));
+export async function freePath(location: Location, requested: string): Promise<{path: string}> {
+  const {folder, name, there} = await openTarget(location, parsePath(requested));
   try {
     if (there === null) return {path: pathOf([...folder.names, name])};
     for (let number = 2; number < maxAttempts; number += 1) {
@@ -110,10 +110,10 @@ const maxDepth = 128;
  */
 export async function makeFolder(
   location: Location,
-  asked: {readonly path: string; readonly parents: boolean},
+  requested: {readonly path: string; readonly parents: boolean},
 ): Promise<{path: string}> {
-  const names = parsePath(asked.path);
-  if (!asked.parents) return {path: pathOf(await makeOne(location, names, false))};
+  const names = parsePath(requested.path);
+  if (!requested.parents) return {path: pathOf(await makeOne(location, names, false))};
   const root = rootHolding(names, location.roots) ?? names;
   // This rejects paths outside the roots and reports a missing root.
   await (await openFolder(location, root)).close();
@@ -150,11 +150,11 @@ async function makeOne(location: Location, names: PathNames, mayExist: boolean):
  */
 export async function moveEntry(
   location: Location,
-  asked: {readonly path: string; readonly to: string; readonly overwrite: boolean},
+  requested: {readonly path: string; readonly to: string; readonly overwrite: boolean},
 ): Promise<{path: string}> {
-  const from = await openParent(location, parsePath(asked.path));
+  const from = await openParent(location, parsePath(requested.path));
   try {
-    const to = await openDestination(location, from, asked.to);
+    const to = await openDestination(location, from, requested.to);
     try {
       const source = [...from.folder.names, from.name];
       const isItself = pathOf(source) === pathOf([...to.folder.names, to.name]);
@@ -163,7 +163,7 @@ export async function moveEntry(
       const target = [...to.folder.names, name];
       if (pathOf(source) === pathOf(target)) return {path: pathOf(target)};
       if (isBelow(target, source)) throw new WebRefusal('folder-into-itself');
-      const rename = asked.overwrite ? renameSync : renameNoReplace;
+      const rename = requested.overwrite ? renameSync : renameNoReplace;
       rename(from.folder.at(from.name), to.folder.at(name));
       return {path: pathOf(target)};
     } finally {
@@ -247,17 +247,17 @@ function copyPermissions(source: string, old: Stats): void {
 /** Deletes a file, a symlink or an empty directory. With `recursive` it also deletes a directory's contents. */
 export async function deleteEntry(
   location: Location,
-  asked: {readonly path: string; readonly recursive: boolean},
+  requested: {readonly path: string; readonly recursive: boolean},
   signal: AbortSignal,
 ): Promise<{deleted: number}> {
-  const {folder, name} = await openParent(location, parsePath(asked.path));
+  const {folder, name} = await openParent(location, parsePath(requested.path));
   try {
     const facts = await lstat(folder.at(name));
     if (!facts.isDirectory()) {
       await unlink(folder.at(name));
       return {deleted: 1};
     }
-    if (!asked.recursive) {
+    if (!requested.recursive) {
       await rmdir(folder.at(name));
       return {deleted: 1};
     }

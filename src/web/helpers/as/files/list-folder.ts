@@ -33,12 +33,12 @@ export type Listing = {
 export type ListRequest = ListOrder & {readonly path: string; readonly offset: number; readonly limit: number};
 
 /** Returns one page, directories first. Metadata is read only for that page, unless the sort order needs it. */
-export async function listFolder(location: Location, asked: ListRequest): Promise<Listing> {
-  const folder = await openFolder(location, parsePath(asked.path));
+export async function listFolder(location: Location, requested: ListRequest): Promise<Listing> {
+  const folder = await openFolder(location, parsePath(requested.path));
   try {
-    const {names, total, inFolder} = sortedNames(location, folder, asked);
+    const {names, total, inFolder} = sortedNames(location, folder, requested);
     const entries: Entry[] = [];
-    for (const name of names.slice(asked.offset, asked.offset + asked.limit)) {
+    for (const name of names.slice(requested.offset, requested.offset + requested.limit)) {
       const entry = await entryIn(location, folder, name);
       if (entry !== null) entries.push(entry);
     }

@@ -23,23 +23,23 @@ export type ReadResponse = {
 /** Returns the response metadata and the body, if any. The file is closed when the body is consumed or abandoned. */
 export async function readFile(
   location: Location,
-  asked: RangeRequest & {readonly path: string},
+  requested: RangeRequest & {readonly path: string},
 ): Promise<{readonly value: ReadResponse; readonly body: AsyncGenerator<Buffer> | null}> {
-  const names = parsePath(asked.path);
+  const names = parsePath(requested.path);
   const handle = await openFile(location, names);
   try {
     const facts = await handle.stat({bigint: true});
     if (!facts.isFile()) throw new WebRefusal('not-a-file');
     const size = Number(facts.size);
     const tag = entityTag(facts);
-    const answer = chooseRange(asked, size, tag);
+    const response = chooseRange(requested, size, tag);
     const modifiedAt = new Date(Number(facts.mtimeNs / 1_000_000n)).toISOString();
-    const value = {answer, name: names.at(-1) ?? '', size, tag, modifiedAt};
-    if (answer.status === 304 || answer.status === 416 || answer.length === 0) {
+    const value = {answer: response, name: names.at(-1) ?? '', size, tag, modifiedAt};
+    if (response.status === 304 || response.status === 416 || response.length === 0) {
       await handle.close();
       return {value, body: null};
     }
-    return {value, body: readChunks(handle, answer.from, answer.length)};
+    return {value, body: readChunks(handle, response.from, response.length)};
   } catch (thrown) {
     await handle.close();
     throw thrown;

@@ -33,21 +33,21 @@ const writeBytes = 512 * 1024;
  */
 export async function appendUpload(
   location: Location,
-  asked: {readonly id: string; readonly offset: number},
+  requested: {readonly id: string; readonly offset: number},
   body: AsyncIterable<Buffer>,
 ): Promise<{offset: number}> {
   const folder = await openUploads(location);
   try {
-    const info = await readInfo(folder, asked.id);
-    if (await isPlaced(folder, asked.id, info)) {
-      if (asked.offset === info.size) return {offset: info.size};
+    const info = await readInfo(folder, requested.id);
+    if (await isPlaced(folder, requested.id, info)) {
+      if (requested.offset === info.size) return {offset: info.size};
       throw new WebRefusal('upload-at-offset', {offset: info.size});
     }
-    const known = await readOffset(folder, asked.id);
-    if (asked.offset !== known) throw new WebRefusal('upload-at-offset', {offset: known});
-    const data = await openData(folder, asked.id);
+    const known = await readOffset(folder, requested.id);
+    if (requested.offset !== known) throw new WebRefusal('upload-at-offset', {offset: known});
+    const data = await openData(folder, requested.id);
     try {
-      return {offset: await receive({folder, id: asked.id, data, size: info.size, offset: known}, body)};
+      return {offset: await receive({folder, id: requested.id, data, size: info.size, offset: known}, body)};
     } finally {
       await data.close();
     }

@@ -48,15 +48,15 @@ export type UploadRequest = {
 /** Starts an upload. It fails early if the name is taken, the directory is missing or there is not enough space. */
 export async function beginUpload(
   location: Location,
-  asked: UploadRequest,
+  requested: UploadRequest,
   limits: {readonly maxBytes: number; readonly now: number},
 ): Promise<UploadState> {
-  if (asked.size > limits.maxBytes) throw new WebRefusal('upload-too-large', {limit: formatBytes(limits.maxBytes)});
-  const target = await openTarget(location, parsePath(asked.path));
+  if (requested.size > limits.maxBytes) throw new WebRefusal('upload-too-large', {limit: formatBytes(limits.maxBytes)});
+  const target = await openTarget(location, parsePath(requested.path));
   try {
-    checkWritable(target, asked.overwrite);
+    checkWritable(target, requested.overwrite);
     const room = await statfs(target.folder.here);
-    if (room.bavail * room.bsize < asked.size) throw new WebRefusal('storage-full');
+    if (room.bavail * room.bsize < requested.size) throw new WebRefusal('storage-full');
   } finally {
     await target.folder.close();
   }
@@ -65,11 +65,11 @@ export async function beginUpload(
     const unfinished = await sweepUploads(folder, limits.now);
     if (unfinished.length >= maxUploads) throw new WebRefusal('uploads-too-many', {limit: maxUploads});
     const createdAt = new Date(limits.now).toISOString();
-    const {path, size, overwrite, sha256, modified} = asked;
+    const {path, size, overwrite, sha256, modified} = requested;
     const info = {version: 1, path, size, overwrite, sha256, modified, createdAt, phase: 'receiving'} as const;
-    await createUpload(folder, asked.id, info);
+    await createUpload(folder, requested.id, info);
     const expiresAt = expiryOf(limits.now);
-    return {id: asked.id, path, size, offset: 0, createdAt, expiresAt, modified, placed: false, overwrite};
+    return {id: requested.id, path, size, offset: 0, createdAt, expiresAt, modified, placed: false, overwrite};
   } finally {
     await folder.close();
   }

@@ -141,11 +141,11 @@ async function walk(location: Location, names: PathNames, spelling: Spelling): P
   if (root === undefined) throw outside(location);
   let folder = await openMount(location);
   try {
-    for (const [at, asked] of names.entries()) {
+    for (const [at, requested] of names.entries()) {
       if (at < folder.names.length) continue;
       // Alternative spellings apply only below the root.
-      const isAlike = spelling === 'alike' && at >= root.length && spellingsOf(asked).length > 1;
-      const name = isAlike ? (findSpelled(folder, asked)?.name ?? asked) : asked;
+      const isAlike = spelling === 'alike' && at >= root.length && spellingsOf(requested).length > 1;
+      const name = isAlike ? (findSpelled(folder, requested)?.name ?? requested) : requested;
       const next = await enter(folder, name);
       if (next === null) {
         // The path down to the root must not contain symlinks.

@@ -74,8 +74,8 @@ class Publisher {
   readonly #troubled = new Set<string>();
   readonly #pendingAlerts = new Map<string, number>();
   #squeue: Promise<SeenQueue | undefined> | null = null;
-  #blind = 0;
-  #sinceRest = handoverRounds;
+  #failedReads = 0;
+  #roundsSinceYield = handoverRounds;
   isHolder = false;
 
   constructor(deps: EventPublisherDeps) {
@@ -84,17 +84,17 @@ class Publisher {
 
   async round(signal: AbortSignal): Promise<void> {
     const {store, holder, now} = this.#deps;
-    this.#sinceRest += 1;
-    if (this.#sinceRest <= pauseRounds) return;
+    this.#roundsSinceYield += 1;
+    if (this.#roundsSinceYield <= pauseRounds) return;
     try {
       this.isHolder = await store.hold(holder);
       if (!this.isHolder) {
         // By the time a pending squeue returns, the lease holder may have published newer states.
         this.#squeue = null;
-        this.#blind = 0;
+        this.#failedReads = 0;
         return;
       }
-      const seen = await this.#look(signal);
+      const seen = await this.#poll(signal);
       // This is read after polling, so that events published in the meantime are not repeated.
       const {known, isFirst} = await store.known();
       const events = [
@@ -104,7 +104,7 @@ class Publisher {
       ];
       if (events.length > 0 || isFirst) this.isHolder = await store.tell(holder, events);
       this.#trouble('store', null);
-      this.#makeWay();
+      this.#yieldLease();
     } catch (thrown) {
       this.isHolder = false;
       this.#trouble('store', toHpchaError(thrown, 'events'));
@@ -112,16 +112,17 @@ class Publisher {
   }
 
   /** Gives up the lease if this controller cannot see jobs, so that one that can is able to publish them. */
-  #makeWay(): void {
-    if (!this.#deps.othersHaveJobs || this.#blind < maxFailedReads || this.#sinceRest < handoverRounds) return;
+  #yieldLease(): void {
+    if (!this.#deps.othersHaveJobs || this.#failedReads < maxFailedReads || this.#roundsSinceYield < handoverRounds)
+      return;
     this.isHolder = false;
     this.#squeue = null;
-    this.#blind = 0;
-    this.#sinceRest = 0;
+    this.#failedReads = 0;
+    this.#roundsSinceYield = 0;
   }
 
-  async #look(signal: AbortSignal): Promise<{jobs?: SeenQueue; runs?: readonly SeenRun[]}> {
-    const [jobs, runs] = await Promise.all([this.#jobsByNow(signal), this.#guarded('runs', this.#deps.runs(signal))]);
+  async #poll(signal: AbortSignal): Promise<{jobs?: SeenQueue; runs?: readonly SeenRun[]}> {
+    const [jobs, runs] = await Promise.all([this.#jobsIfReady(signal), this.#guarded('runs', this.#deps.runs(signal))]);
     return {...(jobs === undefined ? {} : {jobs}), ...(runs === undefined ? {} : {runs})};
   }
 
@@ -129,30 +130,30 @@ class Publisher {
    * squeue may try a dead controller before the active one, which takes longer than the lease lasts. Its result is
    * therefore published in whichever round it arrives, and nothing else waits for it.
    */
-  async #jobsByNow(signal: AbortSignal): Promise<SeenQueue | undefined> {
+  async #jobsIfReady(signal: AbortSignal): Promise<SeenQueue | undefined> {
     if (this.#squeue === null) {
-      const asked = this.#deps.jobs(signal);
-      if (asked === null) {
-        this.#blind += 1;
+      const requested = this.#deps.jobs(signal);
+      if (requested === null) {
+        this.#failedReads += 1;
         return undefined;
       }
-      this.#squeue = this.#guarded('jobs', asked);
+      this.#squeue = this.#guarded('jobs', requested);
     }
     const enough = new AbortController();
     const late = pauseUnlessAborted(roundMs, AbortSignal.any([signal, enough.signal])).then(() => 'late' as const);
-    const answer = await Promise.race([this.#squeue, late]);
+    const response = await Promise.race([this.#squeue, late]);
     enough.abort();
-    if (answer === 'late') return undefined;
+    if (response === 'late') return undefined;
     this.#squeue = null;
-    this.#blind = answer === undefined ? this.#blind + 1 : 0;
-    return answer;
+    this.#failedReads = response === undefined ? this.#failedReads + 1 : 0;
+    return response;
   }
 
-  async #guarded<T>(what: 'jobs' | 'runs', asked: Promise<T>): Promise<T | undefined> {
+  async #guarded<T>(what: 'jobs' | 'runs', requested: Promise<T>): Promise<T | undefined> {
     try {
-      const answer = await asked;
+      const response = await requested;
       this.#trouble(what, null);
-      return answer;
+      return response;
     } catch (thrown) {
       this.#trouble(what, toHpchaError(thrown, what));
       return undefined;

@@ -3,7 +3,7 @@
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
 import type {SeenJob} from '../../../src/web/realtime/derive-events.ts';
-import {type EventPublisher, startEventPublisher} from '../../../src/web/realtime/event-keeper.ts';
+import {type EventPublisher, startEventPublisher} from '../../../src/web/realtime/event-publisher.ts';
 import {MemoryEventStore} from './memory-event-store.ts';
 
 const running: EventPublisher[] = [];

@@ -72,7 +72,7 @@ export class PeerClient {
   #get(path: string, headers: Record<string, string>, signal: AbortSignal) {
     const {promise, resolve, reject} = Promise.withResolvers<{body: string; signature: unknown; status: number}>();
     const late = AbortSignal.timeout(timeoutMs);
-    const asked = request({
+    const requested = request({
       host: this.peer.address,
       port: this.#deps.port,
       path,
@@ -89,8 +89,8 @@ export class PeerClient {
             )
           : this.#error('unreachable', t('its realtime service is unreachable: {why}', {why: error.message})),
       );
-    asked.on('error', fail);
-    asked.on('response', (response) => {
+    requested.on('error', fail);
+    requested.on('response', (response) => {
       const chunks: Buffer[] = [];
       let length = 0;
       response.on('data', (chunk: Buffer) => {
@@ -107,7 +107,7 @@ export class PeerClient {
         }),
       );
     });
-    asked.end();
+    requested.end();
     return promise;
   }
 

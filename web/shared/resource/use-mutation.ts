@@ -1,20 +1,20 @@
 // Tracks the progress and failure of a request that a button sends.
 
 import {useState} from 'react';
-import type {ApiRequest} from '../api/ask.ts';
-import {callApi} from '../api/ask.ts';
+import type {ApiRequest} from '../api/call-api.ts';
+import {callApi} from '../api/call-api.ts';
 import type {Failure} from '../api/failure.ts';
 
 export function useMutation() {
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState<Failure | null>(null);
-  const order = async <T>(question: ApiRequest<T>, done: (value: T) => void): Promise<void> => {
+  const order = async <T>(request: ApiRequest<T>, done: (value: T) => void): Promise<void> => {
     setBusy(true);
     setFailure(null);
-    const answer = await callApi(question);
+    const response = await callApi(request);
     setBusy(false);
-    if (answer.kind === 'ok') done(answer.value);
-    else setFailure(answer.failure);
+    if (response.kind === 'ok') done(response.value);
+    else setFailure(response.failure);
   };
   return {busy, failure, order};
 }

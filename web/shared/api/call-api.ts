@@ -39,15 +39,15 @@ function notifySessionEnd(end: SessionEnd): void {
  * Sends a request, and retries it once after renewing the session. Throws only if `signal` is aborted. If the renewal
  * gets no response, for example during a failover, the session is kept and that failure is returned.
  */
-export async function callApi<T>(question: ApiRequest<T>): Promise<ApiResult<T>> {
-  const first = await send(question);
-  if (first.kind === 'ok' || !isUnauthenticated(first.failure) || question.path.startsWith('/api/auth/log')) {
+export async function callApi<T>(request: ApiRequest<T>): Promise<ApiResult<T>> {
+  const first = await send(request);
+  if (first.kind === 'ok' || !isUnauthenticated(first.failure) || request.path.startsWith('/api/auth/log')) {
     return first;
   }
-  const renewed = await renewSession(question.asAnybody);
-  if (renewed.kind === 'renewed') return send(question);
+  const renewed = await renewSession(request.asAnybody);
+  if (renewed.kind === 'renewed') return send(request);
   if (renewed.kind === 'away') return {kind: 'failed', failure: renewed.failure};
-  if (question.asAnybody !== true) notifySessionEnd('over');
+  if (request.asAnybody !== true) notifySessionEnd('over');
   return first;
 }
 
@@ -86,14 +86,14 @@ function csrfHeaders(): Record<string, string> {
   return csrf === null ? {} : {'X-Hpcha-Csrf': csrf};
 }
 
-async function send<T>(question: ApiRequest<T>): Promise<ApiResult<T>> {
-  const seconds = question.seconds ?? 20;
+async function send<T>(request: ApiRequest<T>): Promise<ApiResult<T>> {
+  const seconds = request.seconds ?? 20;
   const deadline = AbortSignal.timeout(seconds * 1000);
-  const signal = question.signal === undefined ? deadline : AbortSignal.any([question.signal, deadline]);
+  const signal = request.signal === undefined ? deadline : AbortSignal.any([request.signal, deadline]);
   try {
-    return await read(question, await fetch(question.path, requestOf(question, signal)));
+    return await read(request, await fetch(request.path, requestOf(request, signal)));
   } catch (thrown) {
-    if (question.signal?.aborted === true) throw thrown;
+    if (request.signal?.aborted === true) throw thrown;
     return {kind: 'failed', failure: failureOf(thrown, deadline.aborted, seconds)};
   }
 }
