@@ -1,72 +1,235 @@
-# Perl, because perl-base is essential on Debian and Ubuntu and is there before any package is installed. One program a
-# connection, because sshd, a login shell and an interpreter started for every look cost a host more than most of the answers.
+# The probe agent: it runs the read commands of one connection concurrently, over one SSH channel. Starting an sshd
+# session and a login shell for every command would cost more than most commands do. It is written in Perl because
+# perl-base is an essential package on Debian and Ubuntu. This text follows builtins.pl. usage: OUTPUT-LIMIT-BYTES
 #
-# A program's `--version` is asked once and repeated while its file is the same one. `gluster` starts Python before each command, only to
-# learn whether there is geo-replication (cli_check_gsync_present), which takes nine tenths of its time: it is given none.
+# Requests on stdin (src/transport/agent-protocol.ts):
+#   ID SECONDS LENGTH...\n  followed by the arguments, which have these lengths: run a command with this timeout
+#   ID k\n                  kill that command
+# Frames on stdout:
+#   ID o LENGTH\n, ID e LENGTH\n  followed by that many bytes of stdout or stderr
+#   ID t 0\n                      the deadline has passed
+#   ID x EXITCODE\n               the command has exited; the client does not repeat a command before this
 #
-# Request: `ID SECONDS LENGTH…\n` and the words, one after another; `ID k\n` ends a look. Frames back: `ID o|e LENGTH\n` and the
-# bytes; `ID x EXITCODE\n`; `ID t 0\n` when the deadline has passed. Every command has a process group of its own with an empty
-# stdin; at its deadline the group gets TERM, a second later KILL. A command that cannot be killed (sudo's child, a process that
-# hangs in the kernel) is reported at its deadline and does not delay the others. When stdin closes (the console or the connection
-# is gone) or the program is told to end, it kills everything at once. Every look gets its `x` in the end: until then it is not asked again.
+# Each command has its own process group and an empty stdin. At its deadline the group gets TERM, and a second later
+# KILL. A command that cannot be killed (a child of sudo, or a process blocked in the kernel) does not delay the others.
+# When stdin closes or the agent is terminated, it kills all commands immediately.
 
-use strict; use Socket; use POSIX ();
-my $lim = shift; my (%k, %own, %same); my ($in, $said, $gone) = ('', '', 0); our @burst;
-$| = 1; $SIG{PIPE} = 'IGNORE'; $SIG{CHLD} = sub {}; $SIG{$_} = sub { $gone = 1 } for qw(TERM HUP INT);
-sub out { $said .= shift; flush() if length $said > 65536 }
-sub flush { while (length $said) { my $n = syswrite(STDOUT, $said); if (!defined $n) { next if $!{EINTR}; $gone = 1; $said = ''; return } substr($said, 0, $n) = '' } }
-sub frame { my ($i, $f, $b) = @_; out("$i $f " . length($b) . "\n$b") if length $b }
-sub spawn { my ($i, $t, $work, @v) = @_;
-  my ($or, $ow, $er, $ew);
-  (pipe($or, $ow) && pipe($er, $ew)) || do { out("$i x 126\n"); return };
-  my $p = fork();
-  if (defined $p && $p == 0) { setpgrp(0, 0); $SIG{$_} = 'DEFAULT' for qw(PIPE CHLD TERM HUP INT);
-    open(STDIN, '<', '/dev/null'); open(STDOUT, '>&', $ow); open(STDERR, '>&', $ew); close $ow; close $ew;
-    if ($work) { my $s = eval { $work->(@v) }; if (defined $s) { while (length $s) { my $n = syswrite(STDOUT, $s); last if !$n; substr($s, 0, $n) = '' } POSIX::_exit(0) } }
-    $ENV{PYTHON} = 'false' if $v[0] eq 'gluster';
-    no warnings; exec {$v[0]} @v; my $c = $!{ENOENT} ? 127 : 126; syswrite(STDERR, "$v[0]: $!\n"); POSIX::_exit($c) }
-  close $ow; close $ew;
-  if (!defined $p) { out("$i x 126\n"); return }
-  $k{$i} = {i => $i, p => $p, t => time + $t + 1, h => {o => $or, e => $er}, s => {o => 0, e => 0}} }
-sub file_of { my $w = shift; my ($f) = $w =~ m{/} ? $w : grep { -x } map { "$_/$w" } split /:/, $ENV{PATH}; my @s = $f ? stat $f : (); @s ? "@s[0,1,7,9,10]" : undef }
-sub versioned { my ($i, $t, @v) = @_; my $id = file_of($v[0]); my $known = $same{$v[0]};
-  if (defined $id && $known && $known->[0] eq $id) { frame($i, 'o', $known->[1]); out("$i x 0\n"); return }
-  spawn($i, $t, undef, @v); $k{$i}{keep} = [$v[0], $id, ''] if defined $id && $k{$i} }
-sub take { my ($i, $t, @v) = @_;
-  return versioned($i, $t, @v) if @v == 2 && $v[1] eq '--version';
-  my $how = $own{$v[0]} or return spawn($i, $t, undef, @v);
-  my @r = eval { $how->(@v) };
-  return spawn($i, $t, undef, @v) if !@r;
-  return spawn($i, $t, $r[0], @v) if ref $r[0];
-  my ($c, $o, $e) = @r;
-  frame($i, 'o', substr($o, 0, $lim + 1)); frame($i, 'e', defined $e ? substr($e, 0, $lim + 1) : ''); out("$i x $c\n") }
-sub requests { my @r;
-  while ($in =~ /^(\d+) (?:(k)|(\d+((?: \d+)+)))\n/) { my ($i, $kill, $end) = ($1, $2, $+[0]);
-    if ($kill) { substr($in, 0, $end) = ''; kill 'KILL', -$k{$i}{p} if $k{$i} && !defined $k{$i}{c}; next }
-    my ($t, @n) = split / /, $3; my $all = 0; $all += $_ for @n;
-    last if length($in) < $end + $all;
-    my $b = substr($in, $end, $all); substr($in, 0, $end + $all) = '';
-    push @r, [$i, $t, map { substr($b, 0, $_, '') } @n] }
-  @burst = ();
-  take(@$_) for (grep { !$own{$_->[2]} } @r), (grep { $own{$_->[2]} } @r) }
-# answers.pl
+use POSIX ();
+
+my $output_limit = shift;
+my %jobs;             # the running commands, by request id
+my %version_cache;    # the output of `PROGRAM --version`, by program
+my ($input, $output, $is_closing) = ('', '', 0);
+
+$SIG{PIPE} = 'IGNORE';
+$SIG{CHLD} = sub { };    # interrupts select()
+$SIG{$_} = sub { $is_closing = 1 } for qw(TERM HUP INT);
+
+sub flush_output {
+  while (length $output) {
+    my $written = syswrite(STDOUT, $output);
+    if (!defined $written) {
+      next if $!{EINTR};
+      ($output, $is_closing) = ('', 1);
+      return;
+    }
+    substr($output, 0, $written) = '';
+  }
+}
+
+sub send_frame {
+  my ($id, $kind, $number, $bytes) = @_;
+  $output .= "$id $kind $number\n" . ($bytes // '');
+  flush_output() if length $output > 65536;
+}
+
+sub send_data {
+  my ($id, $stream, $bytes) = @_;
+  send_frame($id, $stream, length $bytes, $bytes) if length $bytes;
+}
+
+# Runs in the forked child, and never returns.
+sub exec_command {
+  my ($stdout, $stderr, @argv) = @_;
+  setpgrp(0, 0);
+  $SIG{$_} = 'DEFAULT' for qw(PIPE CHLD TERM HUP INT);
+  open(STDIN, '<', '/dev/null');
+  open(STDOUT, '>&', $stdout);
+  open(STDERR, '>&', $stderr);
+  close $stdout;
+  close $stderr;
+  # gluster spends 90 % of its time starting Python, only to detect geo-replication (cli_check_gsync_present).
+  $ENV{PYTHON} = 'false' if $argv[0] eq 'gluster';
+  exec {$argv[0]} @argv;
+  my $exit_code = $!{ENOENT} ? 127 : 126;
+  syswrite(STDERR, "$argv[0]: $!\n");
+  POSIX::_exit($exit_code);
+}
+
+# Starts a command and returns its job. If it cannot be started, reports exit code 126 and returns nothing.
+sub start_job {
+  my ($id, $timeout, @argv) = @_;
+  my ($stdout_reader, $stdout_writer, $stderr_reader, $stderr_writer);
+  my $pid = pipe($stdout_reader, $stdout_writer) && pipe($stderr_reader, $stderr_writer) ? fork() : undef;
+  if (!defined $pid) {
+    send_frame($id, 'x', 126);
+    return;
+  }
+  exec_command($stdout_writer, $stderr_writer, @argv) if $pid == 0;
+  close $stdout_writer;
+  close $stderr_writer;
+  return $jobs{$id} = {
+    id => $id,
+    pid => $pid,
+    # time() counts whole seconds, so one is added to never cut a timeout short.
+    deadline => time + $timeout + 1,
+    pipes => {o => $stdout_reader, e => $stderr_reader},
+    bytes_read => {o => 0, e => 0},
+  };
+}
+
+# Identifies a program's file by device, inode, size and times. Returns undef if it is not installed.
+sub program_identity {
+  my ($program) = @_;
+  my ($path) = $program =~ m{/} ? $program : grep { -x } map { "$_/$program" } split /:/, $ENV{PATH};
+  my @stat = $path ? stat $path : ();
+  return @stat ? "@stat[0, 1, 7, 9, 10]" : undef;
+}
+
+# Runs `PROGRAM --version`, or repeats its earlier output if the program's file has not changed.
+sub run_version_command {
+  my ($id, $timeout, @argv) = @_;
+  my $identity = program_identity($argv[0]);
+  my $cached = $version_cache{$argv[0]};
+  if (defined $identity && $cached && $cached->{identity} eq $identity) {
+    send_data($id, 'o', $cached->{stdout});
+    send_frame($id, 'x', 0);
+    return;
+  }
+  my $job = start_job($id, $timeout, @argv);
+  $job->{version} = {program => $argv[0], identity => $identity, stdout => ''} if $job && defined $identity;
+}
+
+sub run_request {
+  my ($id, $timeout, $program, @args) = @_;
+  return run_version_command(@_) if @args == 1 && $args[0] eq '--version';
+  # A built-in that dies or returns nothing leaves the request to the real command.
+  my ($exit_code, $stdout, $stderr) = $builtin{$program} ? eval { $builtin{$program}->(@args) } : ();
+  return start_job(@_) if !defined $exit_code;
+  # One byte above the limit shows the client that the output was truncated.
+  send_data($id, 'o', substr($stdout, 0, $output_limit + 1));
+  send_data($id, 'e', substr($stderr // '', 0, $output_limit + 1));
+  send_frame($id, 'x', $exit_code);
+}
+
+sub kill_job {
+  my ($job) = @_;
+  kill 'KILL', -$job->{pid} if $job && !defined $job->{exit_code};
+}
+
+# Handles every complete request in the input buffer.
+sub handle_requests {
+  my @requests;
+  while ($input =~ /^(\d+) (k|\d+(?: \d+)+)\n/) {
+    my ($id, $fields, $header_length) = ($1, $2, $+[0]);
+    if ($fields eq 'k') {
+      substr($input, 0, $header_length) = '';
+      kill_job($jobs{$id});
+      next;
+    }
+    my ($timeout, @lengths) = split / /, $fields;
+    my $request_length = $header_length;
+    $request_length += $_ for @lengths;
+    last if length $input < $request_length;
+    substr($input, 0, $header_length) = '';
+    push @requests, [$id, $timeout, map { substr($input, 0, $_, '') } @lengths];
+  }
+  reset_builtin_caches();
+  # Start the external commands first, so that they run while the built-ins are computed.
+  run_request(@$_) for grep { !$builtin{$_->[2]} } @requests;
+  run_request(@$_) for grep { $builtin{$_->[2]} } @requests;
+}
+
+# Waits for input or output, and returns the readable file descriptors as a bit vector.
+sub wait_until_readable {
+  my $readable = '';
+  vec($readable, 0, 1) = 1;
+  for my $job (values %jobs) {
+    vec($readable, fileno $_, 1) = 1 for values %{$job->{pipes}};
+  }
+  # A job whose pipes are closed is about to exit, so poll for it quickly. Other jobs only need their deadlines checked.
+  my $is_any_exiting = grep { !%{$_->{pipes}} } values %jobs;
+  my $timeout = !%jobs ? undef : $is_any_exiting ? 0.01 : 0.5;
+  return select($readable, undef, undef, $timeout) > 0 ? $readable : '';
+}
+
+sub forward_output {
+  my ($job, $readable) = @_;
+  for my $stream (sort keys %{$job->{pipes}}) {
+    my $pipe = $job->{pipes}{$stream};
+    next if !vec($readable, fileno $pipe, 1);
+    my $count = sysread($pipe, my $bytes, 65536);
+    next if !defined $count && $!{EINTR};
+    if (!$count) {
+      close $pipe;
+      delete $job->{pipes}{$stream};
+      next;
+    }
+    # Output beyond the limit is read and dropped, so that the command does not block.
+    my $room = $output_limit + 1 - $job->{bytes_read}{$stream};
+    $job->{bytes_read}{$stream} += $count;
+    next if $room <= 0;
+    $job->{version}{stdout} .= $bytes if $job->{version} && $stream eq 'o';
+    send_data($job->{id}, $stream, substr($bytes, 0, $room));
+  }
+}
+
+# Reports and removes a job once it has exited and its pipes are closed. Returns whether it did.
+sub finish_if_done {
+  my ($job) = @_;
+  if (!defined $job->{exit_code} && waitpid($job->{pid}, POSIX::WNOHANG()) == $job->{pid}) {
+    my $signal = $? & 127;
+    $job->{exit_code} = $signal ? 128 + $signal : $? >> 8;
+  }
+  return 0 if !defined $job->{exit_code} || %{$job->{pipes}};
+  send_frame($job->{id}, 'x', $job->{exit_code});
+  $version_cache{$job->{version}{program}} = $job->{version} if $job->{version} && $job->{exit_code} == 0;
+  delete $jobs{$job->{id}};
+  return 1;
+}
+
+sub enforce_deadline {
+  my ($job) = @_;
+  my $now = time;
+  return if $now < $job->{deadline};
+  if (!$job->{has_timed_out}) {
+    $job->{has_timed_out} = 1;
+    send_frame($job->{id}, 't', 0);
+    kill 'TERM', -$job->{pid};
+    $job->{deadline} = $now + 1;
+    return;
+  }
+  kill 'KILL', -$job->{pid};
+  # Repeat the KILL only until the process is reaped. After that, its id may be given to another process.
+  $job->{deadline} = defined $job->{exit_code} ? 9e99 : $now + 5;
+}
+
 while (1) {
-  flush();
-  if ($gone) { kill 'KILL', -$_->{p} for grep { !defined $_->{c} } values %k; exit 1 }
-  my $rin = ''; vec($rin, 0, 1) = 1;
-  for my $k (values %k) { vec($rin, fileno $_, 1) = 1 for values %{$k->{h}} }
-  my $wait = %k ? (grep { !%{$_->{h}} } values %k) ? 0.01 : 0.5 : undef;
-  my $n = select(my $ro = $rin, undef, undef, $wait); $ro = '' if $n <= 0;
-  if (vec($ro, 0, 1)) { my $r = sysread(STDIN, $in, 65536, length $in); if (defined $r) { $gone = 1 if $r == 0 } requests() }
-  for my $k (values %k) {
-    for my $f (sort keys %{$k->{h}}) { next unless vec($ro, fileno $k->{h}{$f}, 1);
-      my $r = sysread($k->{h}{$f}, my $b, 65536); next if !defined $r && $!{EINTR};
-      if (!$r) { close $k->{h}{$f}; delete $k->{h}{$f}; next }
-      my $room = $lim + 1 - $k->{s}{$f}; $k->{s}{$f} += $r; next if $room <= 0; $k->{keep}[2] .= $b if $k->{keep} && $f eq 'o'; frame($k->{i}, $f, substr($b, 0, $room)) }
-    if (!defined $k->{c} && waitpid($k->{p}, 1) == $k->{p}) { $k->{c} = $? & 127 ? 128 + ($? & 127) : $? >> 8 }
-    if (defined $k->{c} && !%{$k->{h}}) { out("$k->{i} x $k->{c}\n"); $same{$k->{keep}[0]} = [@{$k->{keep}}[1, 2]] if $k->{keep} && $k->{c} == 0; delete $k{$k->{i}}; next }
-    my $now = time;
-    if ($now >= $k->{t}) {
-      if (!$k->{l}) { $k->{l} = 1; out("$k->{i} t 0\n"); kill 'TERM', -$k->{p}; $k->{t} = $now + 1 }
-      else { kill 'KILL', -$k->{p}; $k->{t} = defined $k->{c} ? 9e99 : $now + 5 } } } }
-
+  flush_output();
+  if ($is_closing) {
+    kill_job($_) for values %jobs;
+    exit 1;
+  }
+  my $readable = wait_until_readable();
+  if (vec($readable, 0, 1)) {
+    my $count = sysread(STDIN, $input, 65536, length $input);
+    $is_closing = 1 if defined $count && $count == 0;
+    handle_requests();
+  }
+  # Iterate over a copy, because finished jobs are deleted from the hash.
+  my @running = values %jobs;
+  for my $job (@running) {
+    forward_output($job, $readable);
+    enforce_deadline($job) if !finish_if_done($job);
+  }
+}

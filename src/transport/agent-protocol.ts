@@ -5,12 +5,7 @@ import type {Argv} from '../core/argv.ts';
 import {withEnvironment} from './command.ts';
 import {outputLimitBytes} from './link.ts';
 
-// Built-in versions of the most frequent read commands. They save starting a process for each.
-
-const builtinCommands = programText('agent/answers.pl');
-
-const script = programText('agent/loop.pl').replace('# answers.pl', () => builtinCommands);
-
+const script = `${programText('agent/builtins.pl')}\n${programText('agent/loop.pl')}`;
 const boot = programText('agent/boot.pl');
 
 export const agentProgram: Buffer = Buffer.from(script, 'utf8');

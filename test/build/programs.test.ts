@@ -22,6 +22,6 @@ it('the line that starts the agent', () => {
 });
 
 it('the agent, with its own answers', () => {
-  expect(String(agentProgram)).toContain('sub slurp');
+  expect(String(agentProgram)).toContain('sub read_file');
   expect(spawnSync('perl', ['-c'], {input: agentProgram}).status).toBe(0);
 });

@@ -48,8 +48,8 @@ function asking(change: (argv: Argv) => Argv = (argv) => argv, patch?: (program:
 }
 /** The kill of the last resort is taken out, as if the process hung in the kernel. */
 function withoutKill(program: string): string {
-  const kill = "kill 'KILL', -$k->{p};";
-  if (!program.includes(kill)) throw new Error('the program kills in other words now');
+  const kill = "kill 'KILL', -$job->{pid};";
+  if (!program.includes(kill)) throw new Error('the kill statement of the agent has changed');
   return program.replace(kill, ' '.repeat(kill.length));
 }
 

@@ -163,7 +163,6 @@ describe('answers of its own', () => {
       ['find', at('tree'), '-maxdepth', '2', '-type', 'f', '-printf', '%p\\n'],
       ['pgrep', '-l', '-x', 'no-such-process'],
       ['ps', '-C', 'no-such-process', '-o', 'stat=,comm=,args='],
-      ['ss', '-Htnp', 'state', 'established', '( dport = :24007 )'],
     ];
     for (const argv of own) expect(await ask(argv, alone), argv.join(' ')).toMatch(/^[012]\n/);
     expect(await ask(['env', 'true'], alone)).toBe('missing');
