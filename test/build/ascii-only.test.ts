@@ -1,9 +1,9 @@
-// A program keeps its meaning when it is written with ASCII characters alone.
+// Escaping the non-ASCII characters of a program does not change its meaning.
 
 import {expect, it} from 'vitest';
 import {asciiOnly} from '../../scripts/build/ascii-only.ts';
 
-it('means the same in strings, templates and regular expressions, and holds no other character', () => {
+it('keeps strings, templates and regular expressions equivalent, and leaves only ASCII', () => {
   const program = "// a – comment\n[/^[가-힣—]+$/.test('가—'), `${1}§`, '😀'.length, '\\u00e9']";
   const written = asciiOnly(program);
   expect(written).toMatch(/^[\x00-\x7f]*$/);

@@ -1,4 +1,4 @@
-// Modules of Node reach a bundle with their names, however they are imported and however it is built.
+// Node's built-in modules keep their exports in a bundle, for every kind of import and both bundle layouts.
 
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
@@ -17,7 +17,7 @@ async function printedBy(source: string, split: boolean): Promise<string> {
 }
 
 describe.each([true, false])('split: %s', (split) => {
-  it('are whole: functions, what hangs on them, classes, values, by every kind of import', async () => {
+  it('built-ins keep their functions, function properties, classes and values for every kind of import', async () => {
     const source = `import {join, sep} from 'node:path';
       import os from 'os';
       import * as fs from 'node:fs';
@@ -31,7 +31,7 @@ describe.each([true, false])('split: %s', (split) => {
     expect(await printedBy(source, split)).toBe('a/b / function function symbol\nsaid true function\n');
   });
 
-  it('are loaded when a function of theirs is first called', async () => {
+  it('a built-in is loaded when one of its functions is first called', async () => {
     const source = `import {gzipSync} from 'node:zlib';
       const isLoaded = () => process.moduleLoadList.includes('NativeModule zlib');
       console.log(isLoaded(), gzipSync('').length, isLoaded());`;

@@ -1,4 +1,4 @@
-// Every program that is sent to machines can be read by its interpreter.
+// Every program that is sent to a host passes its interpreter's syntax check.
 
 import {spawnSync} from 'node:child_process';
 import {globSync, readFileSync} from 'node:fs';
@@ -14,14 +14,14 @@ it.each(globSync('*/*.sh', {cwd: join(import.meta.dirname, '../../programs')}))(
   expect(spawnSync(shell, ['-n'], {input: programText(name), encoding: 'utf8'}).stderr).toBe('');
 });
 
-it('the line that starts the agent', () => {
+it('the agent’s boot line is one line and runs the program from stdin', () => {
   expect(programText('agent/boot.pl')).not.toContain('\n');
   expect(
     spawnSync('perl', ['-e', programText('agent/boot.pl'), '9'], {input: 'print 6*7', encoding: 'utf8'}).stdout,
   ).toBe('42');
 });
 
-it('the agent, with its own answers', () => {
+it('the agent compiles together with its built-ins', () => {
   expect(String(agentProgram)).toContain('sub read_file');
   expect(spawnSync('perl', ['-c'], {input: agentProgram}).status).toBe(0);
 });

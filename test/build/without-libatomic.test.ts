@@ -1,4 +1,4 @@
-// The runtime without libatomic: it needs only libraries that every Debian has, and still runs threads that share memory.
+// The patched Node executable needs only libraries that every Debian has, and still runs threads that share memory.
 
 import {execFileSync} from 'node:child_process';
 import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -21,13 +21,13 @@ describe.runIf(here)('the runtime without libatomic', () => {
 
   afterAll(() => rmSync(folder, {recursive: true, force: true}));
 
-  it('asks for no library that a bare Debian does not have', () => {
+  it('needs no library that a minimal Debian lacks', () => {
     const libraries = execFileSync('ldd', [program], {encoding: 'utf8'});
     expect(libraries).not.toMatch(/libatomic|not found/);
     expect(libraries).toContain('libstdc++.so.6');
   });
 
-  it('compiles in many threads at once, where it used that function', () => {
+  it('compiles code in concurrent threads, which uses the replaced function', () => {
     const script = `
       const {Worker, isMainThread, parentPort} = require('node:worker_threads');
       if (isMainThread) {
@@ -44,16 +44,16 @@ describe.runIf(here)('the runtime without libatomic', () => {
     expect(execFileSync(program, [file], {encoding: 'utf8'}).trim()).toBe(String(6 * ((2999 * 3000) / 2)));
   }, 60_000);
 
-  it('is changed once: what needs no libatomic stays as it is', () => {
+  it('is returned unchanged if it does not depend on libatomic', () => {
     const bytes = readFileSync(program);
     expect(withoutLibatomic(bytes)).toBe(bytes);
   });
 
-  it('is not changed where it is not what was expected', () => {
+  it('throws if the executable does not match the assumptions', () => {
     expect(() => withoutLibatomic(Buffer.alloc(4096))).toThrow(/not an x86-64 ELF/);
     const bytes = Buffer.from(readFileSync(process.execPath));
     const size8 = Buffer.from('bf08000000', 'hex');
-    // Another size in one of the calls: somebody must look at it.
+    // A call with any other size must fail the build.
     for (let at = bytes.indexOf(size8); at >= 0; at = bytes.indexOf(size8, at + 1)) bytes.writeUInt8(16, at + 1);
     expect(() => withoutLibatomic(bytes)).toThrow(/a size other than 8/);
   }, 60_000);

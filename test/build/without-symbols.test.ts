@@ -1,4 +1,4 @@
-// The runtime without its debugging data: smaller, and otherwise the same program.
+// The Node executable without debug data is smaller and otherwise the same.
 
 import {execFileSync} from 'node:child_process';
 import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -7,7 +7,7 @@ import {describe, expect, it} from 'vitest';
 import {withoutSymbols} from '../../scripts/build/without-symbols.ts';
 
 describe.runIf(process.platform === 'linux')('the runtime without symbols', () => {
-  it('is a fifth smaller, starts, and loses nothing when it is done again', () => {
+  it('is a fifth smaller, starts, and is unchanged by a second pass', () => {
     const folder = mkdtempSync('/dev/shm/hpcha-symbols-');
     try {
       const original = readFileSync(process.execPath);
@@ -24,7 +24,7 @@ describe.runIf(process.platform === 'linux')('the runtime without symbols', () =
     }
   }, 60_000);
 
-  it('leaves alone what is no ELF of 64 bits', () => {
+  it('is returned unchanged if it is not a 64-bit ELF file', () => {
     const bytes = Buffer.alloc(4096, 7);
     expect(withoutSymbols(bytes)).toBe(bytes);
   });

@@ -1,4 +1,4 @@
-// Whatever a host answers, probes and judges end with a value or `lost`: never with a fault of their own.
+// For any output of a host, probes and judges produce a value or `lost`. They never crash.
 
 import {readFileSync} from 'node:fs';
 import fc from 'fast-check';
@@ -49,7 +49,7 @@ const pieces = fc.constantFrom(
   ' '.repeat(64_000),
 );
 const noise = fc.array(pieces, {maxLength: 4}).map((list) => list.join(''));
-/** Something is put in, and a part or all of the rest left out. */
+/** Inserts random text, and drops part or all of the rest. */
 const damage = fc.record({which: fc.nat(), at: fc.nat(), skip: fc.constantFrom(0, 1, 20, 1e9), put: noise});
 const damaged = (text: string, {at, skip, put}: {at: number; skip: number; put: string}): string => {
   const cut = at % (text.length + 1);
@@ -77,7 +77,7 @@ describe.each(scenes)('%s, read for %s', (scene, service) => {
       ...Object.values(snapshot.hosts).flatMap((column) => Object.values<Reading<unknown>>(column)),
       ...Object.values(snapshot.shared),
     ];
-    // A damaged answer may lead to a question that the scene has no answer to.
+    // Damaged output may lead to a command that the recording does not contain.
     expect(
       readings.filter(
         (each) =>
@@ -87,7 +87,7 @@ describe.each(scenes)('%s, read for %s', (scene, service) => {
     return judge({snapshot, config, history: [snapshot]});
   };
 
-  it('bears damaged answers', async () => {
+  it('does not crash on damaged output', async () => {
     const cases = fc.sample(damage, {seed: 21, numRuns: 40}).map((how) => {
       let count = 0;
       return judgedWith((answer) =>
@@ -98,7 +98,7 @@ describe.each(scenes)('%s, read for %s', (scene, service) => {
       for (const finding of findings) expect(findingText(finding)).not.toBe('');
   });
 
-  it('is never ok by noise', async () => {
+  it('is never ok when the output is random noise', async () => {
     for (const put of fc.sample(noise, {seed: 21, numRuns: 5}))
       expect((await judgedWith(() => put.slice(0, 100))).level).not.toBe('ok');
   });

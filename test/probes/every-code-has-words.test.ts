@@ -1,4 +1,4 @@
-// Every finding that the judges of Redis, Slurm and the VIP can make has a sentence in both languages.
+// Every finding of the Redis, Slurm and VIP judges has a message in both languages.
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
@@ -29,7 +29,7 @@ function codesIn(folder: string): readonly string[] {
 }
 
 describe.each(cases)('$folder', ({folder, messages}) => {
-  it('says something in English and Korean for every code', () => {
+  it('has an English and a Korean message for every code', () => {
     const codes = codesIn(folder);
     expect(codes.length).toBeGreaterThan(10);
     expect(codes.filter((code) => messages[code] === undefined)).toEqual([]);

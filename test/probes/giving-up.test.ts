@@ -1,4 +1,4 @@
-// What is said where slurmctld ends by itself, and where the firewall's table is gone.
+// The findings for a slurmctld that exits with a fatal error, and for a missing firewall table.
 
 import {expect, it} from 'vitest';
 import {judge} from '../../src/monitor/judge.ts';

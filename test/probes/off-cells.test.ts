@@ -1,4 +1,4 @@
-// A service that a controller does not run says so there.
+// The cell of a service that is disabled on a controller shows that.
 
 import {expect, it} from 'vitest';
 import {services} from '../../src/core/service.ts';

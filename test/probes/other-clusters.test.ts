@@ -1,4 +1,4 @@
-// Files and answers as clusters have them that others built: each stands for a kind.
+// Typical files and command output of clusters that hpcha-tui did not deploy.
 
 import {execFileSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
@@ -144,7 +144,7 @@ describe('a name', () => {
     expect([canonicalName(config, name, 'hostname'), hostNamer(config, 'server1')(name)]).toEqual([meant, meant]);
   });
 
-  it('in full makes no foreigner of a healthy member, of Galera, Gluster, Redis or Slurm', async () => {
+  it('that is fully qualified does not make a healthy Galera, Gluster, Redis or Slurm member foreign', async () => {
     const scenes = [
       ['look/healthy', 'mariadb'],
       ['look/healthy', 'glusterfs'],
@@ -171,7 +171,7 @@ describe('a name', () => {
 });
 
 describe('lists', () => {
-  it('are not called well where a line was not understood', async () => {
+  it('are not ok if a line could not be parsed', async () => {
     const {snapshot, config} = await recordedCluster();
     Object.assign(seenValue(snapshot.shared.slurmCluster) ?? {}, {unreadLines: ['?']});
     expect(judge({snapshot, config, history: []}).findings.map(({code}) => code)).toContain('SlurmLineNotUnderstood');
@@ -186,7 +186,7 @@ describe('lists', () => {
     });
   });
 
-  it('keep the jobs around a line that is none, and call nobody gone meanwhile', () => {
+  it('keep the jobs around a malformed line, and report no job as finished', () => {
     const unread: string[] = [];
     const jobs = parseJobs('something that no squeue ever wrote\n12_[0-90:10%4]|       PENDING|u|a\n', (line) =>
       unread.push(line),
@@ -208,7 +208,7 @@ it.each<[string, string, object, number]>([
   ['two of three copies on one machine', 'abb', {}, 0],
   ['disperse 4 + 2', 'abcdef', {replicaCount: 1, disperse: {count: 6, redundancy: 2}}, 2],
   ['the same on three machines', 'abcabc', {replicaCount: 1, disperse: {count: 6, redundancy: 2}}, 1],
-])('a volume of %s bears its losses', (_name, hosts, more, losses) => {
+])('a volume of %s has the right fault tolerance', (_name, hosts, more, losses) => {
   const layout = {replicaCount: hosts.length, options: {}, ...more};
   const bricks = [...hosts].map((host) => ({host, online: true}) as GlusterBrickFacts);
   expect(brickSets(bricks, layout).map((set) => hostSlack(set, layout))).toEqual([losses]);

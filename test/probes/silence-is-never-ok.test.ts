@@ -1,4 +1,4 @@
-// The first law of the product, for Redis, Slurm and the VIP: what was not seen never reads ok, and no reading breaks a judge.
+// For Redis, Slurm and the VIP: what was not read is never ok, and no reading crashes a judge.
 
 import {describe, expect, it} from 'vitest';
 import type {Reading} from '../../src/core/reading.ts';
@@ -66,7 +66,7 @@ describe.each(scenes)('$service, $scene', ({service, scene, judge, config}) => {
     }
   });
 
-  it('has no say at all, rather than ok, when it was never asked or never deployed', async () => {
+  it('has the level none, not ok, when it was never queried or never deployed', async () => {
     const snapshot = await read;
     const none = Object.fromEntries(names.map((name) => [name, {kind: 'none' as const, why: 'not-deployed' as const}]));
     for (const column of [none, {}]) {
@@ -90,7 +90,7 @@ describe.each(scenes)('$service, $scene', ({service, scene, judge, config}) => {
   });
 });
 
-/** Takes texts apart at random places: keys of INFO vanish, words and numbers become others. Types of facts stay what they are. */
+/** Damages texts at random: INFO keys vanish, and words and numbers change. The types of the facts stay the same. */
 function damaged(value: unknown, roll: () => number): unknown {
   if (Array.isArray(value)) return value.map((each) => damaged(each, roll));
   if (typeof value === 'string')

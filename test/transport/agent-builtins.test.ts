@@ -1,4 +1,4 @@
-// What the program on a host answers by itself is what the command would have said, to the byte, or it starts the command.
+// Each built-in of the probe agent returns exactly what the real command would, or leaves the request to it.
 
 import {execFileSync, spawn} from 'node:child_process';
 import {chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync} from 'node:fs';
@@ -13,7 +13,7 @@ import {RootRights} from '../../src/transport/root-rights.ts';
 import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
-// Not below /tmp, which may be a filesystem of its own: there the command is started anyway.
+// /tmp may be a separate filesystem, on which the agent would start the real command anyway.
 mkdirSync('.cache', {recursive: true});
 const dir = mkdtempSync(join(process.cwd(), '.cache', 'agent-'));
 const at = (name: string): string => join(dir, name);
@@ -32,7 +32,7 @@ symlinkSync('../lines', at('tree/up'));
 utimesSync(at('empty'), 1_700_000_000, 1_700_000_000);
 chmodSync(at('conf'), 0o600);
 
-/** Looks as over ssh, with the program running here. */
+/** Reads as over SSH, but with the agent running locally. */
 function asking(path?: string, around: readonly string[] = []): Reads {
   const local = new LocalLink('server1', '127.0.0.1');
   const [perl] = execFileSync('which', ['perl'], {encoding: 'utf8'}).trim().split('\n');
@@ -56,7 +56,7 @@ function asking(path?: string, around: readonly string[] = []): Reads {
   return new Reads(link, new RootRights(link, 'none', new SudoPasswords(undefined)));
 }
 const looks = asking();
-/** Where no program can be started, only answers of its own are answers. */
+/** With an empty PATH no program can be started, so only built-ins succeed. */
 const alone = asking('/nonexistent');
 
 const look = (argv: Argv): ReadCommand => ({name: 'x', argv, privileged: true, timeoutMs: 5000, answers: [0, 1, 2]});
@@ -71,7 +71,7 @@ function said(result: ReadResult | undefined): string {
   return `${result.output.exitCode}\n${result.output.stdout}\n${result.output.stderr}`;
 }
 
-/** `env` has no answer of its own, so the command itself is started. */
+/** `env` has no built-in, so the real command runs. */
 const started = (argv: Argv): Promise<string> => ask(['env', ...argv]);
 
 const named = (all: readonly Argv[]): [string, Argv][] => all.map((argv) => [argv.join(' ').replaceAll(dir, ''), argv]);
@@ -79,7 +79,7 @@ const sorted = (text: string): string => text.split('\n').sort().join('\n');
 
 afterAll(() => rmSync(dir, {recursive: true}));
 
-describe('answers of its own', () => {
+describe('the built-ins of the agent', () => {
   const exact: readonly Argv[] = [
     ['cat', at('lines')],
     ['cat', at('link')],
@@ -128,7 +128,7 @@ describe('answers of its own', () => {
     expect(sorted(await ask(words))).toBe(sorted(await started(words)));
   });
 
-  it('the time is the time', async () => {
+  it('date returns the current time', async () => {
     const before = Date.now();
     const seconds = Number((await ask(['date', '+%s.%N'])).split('\n')[1]);
     expect(seconds * 1000).toBeGreaterThanOrEqual(before - 1);
@@ -139,7 +139,7 @@ describe('answers of its own', () => {
     const child = spawn('sleep', ['60'], {stdio: 'ignore'});
     try {
       const list = ['pgrep', '-l', '-x', 'sleep|no-such-process'] as const;
-      // On a busy machine it has its name a while before its arguments.
+      // On a busy host, the process has its name some time before it has its arguments.
       const table = () => ask(['ps', '-C', 'sleep', '-o', 'stat=,comm=,args=']);
       await expect.poll(table, {timeout: 30_000}).toMatch(/^[RSD] sleep sleep 60$/m);
       expect(await ask(list)).toContain(`${child.pid} sleep\n`);

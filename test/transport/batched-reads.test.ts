@@ -1,4 +1,4 @@
-// Looks of one moment share a channel, and still nobody waits for anybody.
+// Reads requested at the same time share a batch, and none waits for another.
 
 import {describe, expect, it} from 'vitest';
 import type {ReadCommand} from '../../src/core/argv.ts';
@@ -27,8 +27,8 @@ function gathered() {
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
-describe('gathered looks', () => {
-  it('two askers of one moment share a batch, and the same question is sent once', async () => {
+describe('batched reads', () => {
+  it('two concurrent callers share a batch, and a duplicate command is sent once', async () => {
     const {looks, batches} = gathered();
     const signal = new AbortController().signal;
     const first = looks.submit([look('a'), look('b', 500)], signal);
@@ -42,7 +42,7 @@ describe('gathered looks', () => {
     expect(await second[0]).toEqual(raw('both'));
   });
 
-  it('an answer does not wait for the others of its batch', async () => {
+  it('a result does not wait for the others in its batch', async () => {
     const {looks, batches} = gathered();
     const [hung, quick] = looks.submit([look('hung'), look('quick')], new AbortController().signal);
     await turn();
@@ -51,7 +51,7 @@ describe('gathered looks', () => {
     expect(await Promise.race([hung, turn().then(() => 'still waiting')])).toBe('still waiting');
   });
 
-  it('one who gives up stops waiting at once; the batch is stopped only when nobody waits any more', async () => {
+  it('an aborted caller stops waiting immediately, and the batch is cancelled only when no caller is left', async () => {
     const {looks, batches} = gathered();
     const [one, other] = [new AbortController(), new AbortController()];
     const [mine] = looks.submit([look('a')], one.signal);
@@ -65,7 +65,7 @@ describe('gathered looks', () => {
     expect(batches[0]?.signal.aborted).toBe(true);
   });
 
-  it('what is asked a turn later goes out by itself', async () => {
+  it('a command requested in a later turn gets its own batch', async () => {
     const {looks, batches} = gathered();
     looks.submit([look('a')], new AbortController().signal);
     await turn();
@@ -74,7 +74,7 @@ describe('gathered looks', () => {
     expect(batches).toHaveLength(2);
   });
 
-  it('one who was answered counts no more: the last one who gives up stops the batch', async () => {
+  it('a caller that has its result no longer counts, so the last abort cancels the batch', async () => {
     const {looks, batches} = gathered();
     const other = new AbortController();
     const [mine] = looks.submit([look('a')], new AbortController().signal);
@@ -87,7 +87,7 @@ describe('gathered looks', () => {
     expect(batches[0]?.signal.aborted).toBe(true);
   });
 
-  it('one who gives up before the batch is sent takes nobody else with it', async () => {
+  it('a caller that aborts before the batch is sent does not affect the others', async () => {
     const {looks, batches} = gathered();
     const gone = new AbortController();
     const [before] = looks.submit([look('a')], AbortSignal.abort());
@@ -103,7 +103,7 @@ describe('gathered looks', () => {
     expect(await mine).toMatchObject({error: {code: 'cancelled'}});
   });
 
-  it('a probe whose time is over reads a timeout, not a cancelled look', async () => {
+  it('a probe that times out gets a timeout error, not a cancellation', async () => {
     const {looks} = gathered();
     const [mine] = looks.submit([look('a')], AbortSignal.timeout(5));
     expect(await mine).toMatchObject({kind: 'error', error: {code: 'timeout'}});

@@ -1,4 +1,4 @@
-// Text from hosts: whatever it holds, nothing of it acts on a terminal.
+// Text from a host cannot control a terminal, whatever it contains.
 
 import {describe, expect, it} from 'vitest';
 import {cleanBytes, cleanText} from '../../src/transport/output.ts';
@@ -33,7 +33,7 @@ const table: readonly (readonly [name: string, hostile: string, clean: string])[
 ];
 
 describe('clean text', () => {
-  it.each(table)('takes out: %s', (_name, hostile, clean) => {
+  it.each(table)('removes %s', (_name, hostile, clean) => {
     expect(cleanText(hostile)).toBe(clean);
   });
 
@@ -41,7 +41,7 @@ describe('clean text', () => {
     expect(cleanBytes(Buffer.from([0x61, 0xff, 0xc3, 0x28, 0x62, 0xed, 0xa0, 0x80, 0x63]))).toBe('a(bc');
   });
 
-  it('leaves nothing that acts, whatever is thrown at it, and cleaning twice changes nothing', () => {
+  it('leaves no control sequence for any input, and is idempotent', () => {
     const pieces = [
       '\x1b',
       '[',

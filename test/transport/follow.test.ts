@@ -1,4 +1,4 @@
-// Following a look that does not end: every line once, begun again when it breaks, ended with the console, never faster than can be read.
+// Following a command: each line arrives once, the command restarts when it stops, and a flood is throttled.
 
 import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -44,14 +44,14 @@ function follow(script: string, ...words: readonly string[]) {
 
 const within = {timeout: 8000, interval: 20};
 
-describe('a followed look', () => {
+describe('a followed command', () => {
   it('gives its lines, clean, and says that it is open', async () => {
     const {lines, states} = follow('printf "one\\n\\033[31mtwo\\n"; sleep 60');
     await vi.waitFor(() => expect(lines).toEqual(['one', 'two']), within);
     expect(states).toEqual([{kind: 'open'}]);
   });
 
-  it('that ends is lost whatever its exit code, and is begun again', async () => {
+  it('that exits is lost whatever its exit code, and is restarted', async () => {
     const {lines, states} = follow('echo line; exit 0');
     await vi.waitFor(() => expect(lines.length).toBeGreaterThan(1), within);
     expect(states.slice(0, 3)).toMatchObject([{kind: 'open'}, {kind: 'lost', retryMs: 500}, {kind: 'open'}]);
@@ -64,7 +64,7 @@ describe('a followed look', () => {
     expect(String(lost?.kind === 'lost' ? lost.error.what : '')).toContain('no journal files were found');
   });
 
-  it('leaves nothing running when nobody follows any more, even if it never writes', async () => {
+  it('is killed when the caller stops following, even if it never writes', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'hpcha-follow-'));
     onTestFinished(() => rmSync(directory, {recursive: true, force: true}));
     const file = join(directory, 'pid');
@@ -76,7 +76,7 @@ describe('a followed look', () => {
     await vi.waitFor(async () => expect(await processStart(pid)).toBeNull(), within);
   });
 
-  it('a flood is taken piece by piece, so that the program lives meanwhile; no line is lost', async () => {
+  it('that floods is throttled without losing a line', async () => {
     const {lines, times} = follow('seq 100000; sleep 60');
     await vi.waitFor(() => expect(lines.length).toBe(100_000), {timeout: 15_000, interval: 50});
     expect(lines.every((line, index) => line === String(index + 1))).toBe(true);

@@ -1,4 +1,4 @@
-// A reader cannot change anything, whatever it is told to send.
+// A reader refuses every statement and command that could change something.
 
 import {describe, expect, it} from 'vitest';
 import {assertReadOnlyRedis} from '../../src/transport/redis-guard.ts';
@@ -13,7 +13,7 @@ describe('a reader of SQL', () => {
     'SELECT COUNT(*) FROM information_schema.tables WHERE update_time IS NULL',
     "SELECT 'it''s', \"a\\\"b\", `odd;name` FROM t",
     'WITH a AS (SELECT 1) SELECT * FROM a',
-  ])('asks %s', (sql) => {
+  ])('allows %s', (sql) => {
     expect(() => assertReadOnlySql(sql, 'server1')).not.toThrow();
   });
 
@@ -51,7 +51,7 @@ describe('a reader of Redis', () => {
     ['cluster', 'nodes'],
     ['SENTINEL', 'masters'],
     ['SENTINEL', 'ckquorum', 'm'],
-  ] as const)('asks %s %s', (...command) => {
+  ] as const)('allows %s %s', (...command) => {
     expect(() => assertReadOnlyRedis(command, 'server1')).not.toThrow();
   });
 

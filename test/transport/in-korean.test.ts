@@ -1,4 +1,4 @@
-// Why a machine cannot be reached or lets nobody in is said in Korean too: what somebody reads who is called at night.
+// Connection and login errors, the most common ones in an outage, are available in Korean.
 
 import {expect, it} from 'vitest';
 import {type HpchaError, isHpchaError} from '../../src/core/error.ts';

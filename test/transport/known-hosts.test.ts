@@ -1,4 +1,4 @@
-// known_hosts: which keys are believed, in every form of line that sshd(8) describes.
+// Which host keys are trusted, for every form of known_hosts line that sshd(8) describes.
 
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, readFileSync, statSync, writeFileSync} from 'node:fs';
@@ -48,7 +48,7 @@ describe('known_hosts lines', () => {
     ['a hashed name', hashed, 'server1', 22],
     ['a hashed address with a port', hashed, '10.0.0.2', 2222],
     ['DOS line ends, comments and empty lines', `# x\r\n\r\n  10.0.0.1 ssh-ed25519 ${blob}\r\n`, '10.0.0.1', 22],
-  ])('believe a key under %s', (_name, text, host, port) => {
+  ])('trust a key under %s', (_name, text, host, port) => {
     expect(judgeHostKey(known(text), [knownHostsName(host, port)], key).kind).toBe('known');
   });
 
@@ -63,7 +63,7 @@ describe('known_hosts lines', () => {
     ['another key of the type', `10.0.0.1 ssh-ed25519 ${otherKey.toString('base64')}`, 'changed'],
     ['only a key of another type', `10.0.0.1 ecdsa-sha2-nistp256 ${ecdsaKey.toString('base64')}`, 'other-types'],
     ['a revoked key', `@revoked * ssh-ed25519 ${blob}\n10.0.0.1 ssh-ed25519 ${blob}`, 'revoked'],
-  ])('do not believe: %s', (_name, text, verdict) => {
+  ])('do not trust: %s', (_name, text, verdict) => {
     expect(judgeHostKey(known(text), ['10.0.0.1'], key).kind).toBe(verdict);
   });
 
@@ -154,7 +154,7 @@ describe('the host key check', () => {
     expect(type.error).toMatchObject({code: 'host-key'});
   });
 
-  it('accept-new writes the key once, private, after a last line without a newline, and believes it from then on', async () => {
+  it('accept-new writes the key once, with private permissions, after an unterminated last line, and then trusts it', async () => {
     const fresh = await check(undefined, 'accept-new', 2222);
     expect(fresh.error).toBeUndefined();
     expect(readFileSync(fresh.path, 'utf8')).toBe(`[10.0.0.1]:2222 ssh-ed25519 ${blob}\n`);

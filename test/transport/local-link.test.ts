@@ -1,4 +1,4 @@
-// The controller that the console runs on: the same promises as over ssh, without ssh.
+// Running on the local controller gives the same guarantees as SSH.
 
 import {mkdtempSync} from 'node:fs';
 import {createServer} from 'node:net';
@@ -15,8 +15,8 @@ function entry(address: string, internal: boolean): NetworkInterfaceInfo {
   return {address, netmask: '255.255.255.0', family: 'IPv4', mac: '', internal, cidr: null};
 }
 
-describe('which controller is this machine', () => {
-  it("the one whose address is on one of its interfaces; loopback is nobody's", () => {
+describe('the local controller', () => {
+  it('is the one whose address is on a local interface, not counting loopback', () => {
     const interfaces = {lo: [entry('127.0.0.1', true)], eth0: [entry('10.0.0.1', false)]};
     expect(isLocalAddress('10.0.0.1', interfaces)).toBe(true);
     expect(isLocalAddress('10.0.0.2', interfaces)).toBe(false);
@@ -24,7 +24,7 @@ describe('which controller is this machine', () => {
   });
 });
 
-describe('a command here', () => {
+describe('a local command', () => {
   it('gives its exit code, both streams, and takes stdin', async () => {
     const output = await link.exec(
       {argv: ['sh', '-c', 'cat; echo e >&2; exit 3'], stdin: 'in', timeoutMs: 5000},
@@ -68,7 +68,7 @@ describe('a command here', () => {
   });
 });
 
-describe('a service here', () => {
+describe('a local service', () => {
   it('is reached by its socket; one that does not listen is missing', async () => {
     const path = join(mkdtempSync(join(tmpdir(), 'hpcha-socket-')), 's');
     const server = createServer((socket) => socket.end('hello'));

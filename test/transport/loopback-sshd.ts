@@ -1,4 +1,4 @@
-// A real ssh server in this process, for what a host may do to a client: hang, refuse, change its key, flood, vanish.
+// A real in-process SSH server that can hang, refuse, change its key, flood and disappear.
 
 import {spawn} from 'node:child_process';
 import {mkdtempSync, writeFileSync} from 'node:fs';
@@ -28,7 +28,7 @@ export type Sshd = {
   /** Passwords that clients have sent, right or wrong. */
   passwords(): number;
   readonly commands: string[];
-  /** Stops answering without closing anything, as a machine whose cable was pulled. */
+  /** Stops responding without closing any connection, like a host whose cable was pulled. */
   freeze(): void;
   /** Ends every connection that is open. */
   hangUp(): void;
@@ -38,7 +38,7 @@ export type Sshd = {
 export type SshdOptions = {
   readonly hostKeys: readonly Keys[];
   readonly authorized: readonly Keys[];
-  /** Asked for by sshd itself, or as PAM's question; left out: keys alone. */
+  /** A password that sshd requests directly or through PAM. Without it, only keys are accepted. */
   readonly password?: {readonly text: string; readonly by: 'password' | 'keyboard-interactive'};
   /** Instead of running the command by /bin/sh. */
   readonly onExec?: (command: string, channel: ServerChannel) => void;
@@ -121,7 +121,7 @@ export async function startSshd(options: SshdOptions): Promise<Sshd> {
   };
 }
 
-/** Accepts TCP and never says a word: a SIGSTOPped sshd. */
+/** Accepts TCP connections and sends nothing, like an sshd stopped by SIGSTOP. */
 export async function startSilent(): Promise<{readonly port: number; close(): Promise<void>}> {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {

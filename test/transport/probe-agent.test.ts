@@ -1,4 +1,4 @@
-// Several looks at once: each gets its own answer, none waits for another, and nothing is left running.
+// Concurrent reads through the probe agent: each gets its own result, none waits for another, and none is left running.
 
 import {existsSync, mkdtempSync, readFileSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -24,7 +24,7 @@ const look = (argv: Argv, more: Partial<ReadCommand> = {}): ReadCommand => ({
   ...more,
 });
 
-/** Looks as over ssh, with the remote program running here; `patch` changes the program's text, which must keep its length. */
+/** Reads as over SSH, but with the agent running locally. `patch` edits the agent's text and must keep its length. */
 function asking(change: (argv: Argv) => Argv = (argv) => argv, patch?: (program: string) => string): Reads {
   const local = new LocalLink('server1', '127.0.0.1');
   const link: Link = {
@@ -46,7 +46,7 @@ function asking(change: (argv: Argv) => Argv = (argv) => argv, patch?: (program:
   };
   return new Reads(link, new RootRights(link, 'none', new SudoPasswords(undefined)));
 }
-/** The kill of the last resort is taken out, as if the process hung in the kernel. */
+/** Removes the final KILL, to simulate a process that hangs in the kernel. */
 function withoutKill(program: string): string {
   const kill = "kill 'KILL', -$job->{pid};";
   if (!program.includes(kill)) throw new Error('the kill statement of the agent has changed');
@@ -77,8 +77,8 @@ function isRunning(pid: number): boolean {
   }
 }
 
-describe('looks at once', () => {
-  it('answer in the order in which they were asked, each with its own streams and exit code', async () => {
+describe('concurrent reads', () => {
+  it('return results in request order, each with its own streams and exit code', async () => {
     const results = await asking().all(
       [
         look(['sh', '-c', 'sleep 0.2; echo slow; echo words >&2']),
@@ -123,7 +123,7 @@ describe('looks at once', () => {
     await expect.poll(() => isRunning(pid), {timeout: 6000}).toBe(false);
   });
 
-  it('a look that cannot be ended is not started again until it ends', async () => {
+  it('a command that cannot be killed is not started again until it exits', async () => {
     const startsFile = join(dir, 'starts');
     const flag = join(dir, 'flag');
     const stubborn = look(
@@ -140,18 +140,18 @@ describe('looks at once', () => {
     await expect.poll(async () => short(await one(looks, stubborn)), {timeout: 6000}).toBe('0 ended\n');
   });
 
-  it('a look whose output is closed only after its kill is asked again then', async () => {
+  it('a command whose output closes only after its kill may then run again', async () => {
     const flag = join(dir, 'closed-late');
     const late = look(['sh', '-c', `[ -e ${flag} ] && exec echo again; touch ${flag}; setsid sleep 4 & wait`], {
       timeoutMs: 300,
     });
     const looks = asking();
-    // Beside one that answers, or the program would be given up as a whole.
+    // It runs next to a command that responds. Otherwise the whole agent would be replaced.
     expect((await looks.all([late, look(['true'])], never)).map(({kind}) => kind)).toEqual(['error', 'output']);
     await expect.poll(async () => short(await one(looks, late)), {timeout: 8000}).toBe('0 again\n');
   }, 15_000);
 
-  it('a look that was given up is not started again while others of its batch still work', async () => {
+  it('a command that timed out is not started again while others in its batch still run', async () => {
     const startsFile = join(dir, 'early-starts');
     const flag = join(dir, 'early-flag');
     const script = `echo x >> ${startsFile}; trap "" TERM; while [ ! -e ${flag} ]; do sleep 0.02; done`;
@@ -169,7 +169,7 @@ describe('looks at once', () => {
     await slow;
   });
 
-  it('a look that answered late may be asked again, although another one still hangs', async () => {
+  it('a command that finished late may run again, although another still hangs', async () => {
     const flag = join(dir, 'late-flag');
     const late = look(['sh', '-c', `trap "" TERM; while [ ! -e ${flag} ]; do sleep 0.02; done; echo late`], {
       timeoutMs: 300,
@@ -185,7 +185,7 @@ describe('looks at once', () => {
     writeFileSync(`${flag}.never`, '');
   });
 
-  it('cancelling ends them on the host too', async () => {
+  it('cancelling also kills the commands on the host', async () => {
     const pidFile = join(dir, 'cancelled');
     const controller = new AbortController();
     const work = asking().all([look(['sh', '-c', `echo $$ > ${pidFile}; sleep 60`])], controller.signal);
@@ -207,7 +207,7 @@ describe('looks at once', () => {
     expect(short(result)).toBe('0 abc');
   });
 
-  it('go one by one where there is no perl', async () => {
+  it('run on separate channels if perl is missing', async () => {
     const looks = asking((argv) => (argv.includes('perl') ? ['sh', '-c', 'exit 127'] : argv));
     expect((await looks.all([look(['echo', 'a']), look(['sleep', '9'], {timeoutMs: 300})], never)).map(short)).toEqual([
       '0 a\n',
@@ -216,7 +216,7 @@ describe('looks at once', () => {
     expect(short(await one(looks, look(['echo', 'b'])))).toBe('0 b\n');
   });
 
-  it('a login script that prints makes them fail, never answer wrongly', async () => {
+  it('fail, rather than return wrong output, if a login script prints', async () => {
     const looks = asking((argv) => ['sh', '-c', 'echo "Welcome to server1"; exec "$@"', 'sh', ...argv]);
     expect(short(await one(looks, look(['echo', 'a'])))).toMatch(/^unreachable .*login script/);
   });
@@ -229,7 +229,7 @@ async function one(looks: Reads, what: ReadCommand): Promise<ReadResult> {
 }
 
 describe('frames', () => {
-  it('are read whatever the pieces they arrive in', () => {
+  it('are parsed regardless of how they are chunked', () => {
     const stream = Buffer.from('0 o 5\nab\nc\n1 e 1\nx0 x 0\n1 t 0\n1 x 143\n');
     for (let size = 1; size <= stream.length; size += 1) {
       const reader = new FrameReader();
@@ -245,7 +245,7 @@ describe('frames', () => {
     }
   });
 
-  it('the words that start the program are one line, so that a csh as login shell takes it too', () => {
+  it('the agent’s command line is one line, so that csh accepts it as a login shell', () => {
     expect(agentArgv().join(' ')).not.toContain('\n');
   });
 });

@@ -1,4 +1,4 @@
-// Words that leave for a shell arrive as exactly those words.
+// Arguments that are quoted for a shell arrive unchanged.
 
 import {execFileSync} from 'node:child_process';
 import {describe, expect, it} from 'vitest';

@@ -1,4 +1,4 @@
-// Files of root: whole or not at all, private from the first byte, and their content never in an argv.
+// Files written as root are complete or unchanged, private from the first byte, and never passed in an argv.
 
 import {mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync} from 'node:fs';
 import {tmpdir, userInfo} from 'node:os';

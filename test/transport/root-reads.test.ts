@@ -1,4 +1,5 @@
-// Looks as root where sudo wants a password: one check for all of them, and one by one where the account may run nothing else.
+// Privileged reads when sudo requires a password: one password check for all, or one per command for a restricted
+// account.
 
 import {chmodSync, mkdtempSync, readFileSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -14,7 +15,7 @@ import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
 
-/** Behaves as sudo does for these flags, and writes down which were given. `only`: what the account may run. */
+/** A fake sudo that records its flags. `only` lists what the account may run. */
 const standIn = (log: string, only: string): string => `#!/bin/sh
 echo "$1 $*" | cut -c1-2 >> ${log}
 if [ "$1" = -n ]; then echo 'sudo: a password is required' >&2; exit 1; fi
@@ -55,14 +56,14 @@ const said = async (looks: Reads, round: number): Promise<readonly string[]> =>
     one.kind === 'output' ? one.output.stdout.trim() : `${one.error.what}`,
   );
 
-it('are answered by one program that runs as root', async () => {
+it('privileged reads go through one agent that runs as root', async () => {
   const {looks, checks} = host('*');
   for (const round of [1, 2, 3]) expect(await said(looks, round)).toEqual(asked(round).map(({argv}) => argv[1]));
   // The password was tried, and the program started.
   expect(checks()).toBe(2);
 });
 
-it('are sent one by one where only those are allowed', async () => {
+it('privileged reads are sent one by one if sudo allows only those commands', async () => {
   const {looks, checks} = host('echo');
   for (const round of [1, 2]) expect(await said(looks, round)).toEqual(asked(round).map(({argv}) => argv[1]));
   expect(checks()).toBe(2 + 2 * 12);

@@ -1,4 +1,4 @@
-// Becoming root: sudo without a password first, asked for once where it wants one, and the password only ever on stdin.
+// Becoming root: sudo is tried without a password, prompts once if it needs one, and gets it only on stdin.
 
 import {describe, expect, it} from 'vitest';
 import {Secret} from '../../src/core/secret.ts';
@@ -99,7 +99,7 @@ describe('becoming root', () => {
     ]);
   });
 
-  it('asks nobody where sudo wants no password, and sends a look as exactly its argv', async () => {
+  it('does not prompt if sudo needs no password, and sends a read command as exactly its argv', async () => {
     const {link, ran, requests} = host({free: () => true});
     const {passwords, count} = asks();
     await new RootRights(link, 'auto', passwords).run(look, never);
@@ -179,7 +179,7 @@ describe('becoming root', () => {
     expect(count()).toBe(1);
   });
 
-  it('a question that is declined is not asked again, and whoever waits for it can give up', async () => {
+  it('a declined prompt is not repeated, and a waiting caller can abort', async () => {
     let asked = 0;
     const answer = Promise.withResolvers<Secret>();
     const passwords = new SudoPasswords(() => {
@@ -212,7 +212,7 @@ describe('becoming root', () => {
     expect(ran).toEqual([]);
   });
 
-  it('without anybody to ask, says how to allow it; where the rules forbid it, says what was forbidden', async () => {
+  it('explains passwordless sudo if it cannot prompt, and names a command that sudoers denies', async () => {
     const rights = new RootRights(host({}).link, 'auto', new SudoPasswords(undefined));
     await expect(rights.run(look, never)).rejects.toMatchObject({
       code: 'auth',

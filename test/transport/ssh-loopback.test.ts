@@ -1,4 +1,4 @@
-// ssh against a real server in this process: what is believed, what is refused, and that nothing ever hangs.
+// SSH against a real in-process server: what is trusted, what is refused, and that nothing hangs.
 
 import {execFileSync, spawn} from 'node:child_process';
 import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -173,7 +173,7 @@ describe('logging in', () => {
     expect(server.offeredKeys()).toBe(0);
   });
 
-  it('says where no password would help', async () => {
+  it('reports that the server does not allow password login', async () => {
     const server = await sshd({authorized: []});
     const routes = new SshRoutes(surroundings);
     closing.push(() => routes.close());
@@ -183,7 +183,7 @@ describe('logging in', () => {
     expect(takesNoPassword(error)).toBe(true);
   });
 
-  it('sends no password to a host whose key is not believed', async () => {
+  it('sends no password to a host whose key is not trusted', async () => {
     const server = await sshd({authorized: [], password: {text: 'secret', by: 'password'}});
     const routes = new SshRoutes(surroundings);
     closing.push(() => routes.close());
@@ -223,15 +223,15 @@ describe('logging in', () => {
   });
 });
 
-describe('a host that does not answer', () => {
-  it('refused: says that the machine answers and sshd does not listen', async () => {
+describe('an unresponsive host', () => {
+  it('connection refused: reports that the host is up and sshd is not listening', async () => {
     const server = await sshd();
     await server.close();
     const error = await failure(link(server).exec(echo('x'), never));
     expect(error).toMatchObject({code: 'unreachable', what: expect.stringContaining('refused the connection')});
   });
 
-  it('hung sshd: given up after connect_timeout, with words of its own', async () => {
+  it('hung sshd: times out after connect_timeout, with a specific message', async () => {
     const silent = await startSilent();
     closing.push(() => silent.close());
     const startedAt = performance.now();
@@ -240,7 +240,7 @@ describe('a host that does not answer', () => {
     expect(performance.now() - startedAt).toBeLessThan(1500);
   });
 
-  it('hung sshd: a look waits 4 s at most, and the next one is answered at once', async () => {
+  it('hung sshd: a read waits 4 s at most, and the next one fails immediately', async () => {
     const silent = await startSilent();
     closing.push(() => silent.close());
     const one = link(silent);
@@ -254,7 +254,7 @@ describe('a host that does not answer', () => {
     expect(performance.now() - startedAt - first).toBeLessThan(100);
   });
 
-  it('a poller does not hammer it: attempts are spaced, and answered from memory in between', async () => {
+  it('polling does not hammer it: attempts are spaced, and the last error is returned in between', async () => {
     const server = await sshd({authorized: []});
     const one = link(server);
     await failure(one.exec(echo('x'), never));
@@ -270,7 +270,7 @@ describe('a host that does not answer', () => {
     expect(server.accepted()).toBe(1);
   });
 
-  it('comes back by itself after it was gone', async () => {
+  it('is reconnected automatically when it returns', async () => {
     const server = await sshd();
     const one = link(server);
     await one.exec(echo('x'), never);

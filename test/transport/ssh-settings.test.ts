@@ -1,4 +1,4 @@
-// How a host is logged into: YAML first, then ~/.ssh/config, then ssh's defaults.
+// The precedence of SSH settings: the configuration file, then ~/.ssh/config, then ssh's defaults.
 
 import {mkdirSync, mkdtempSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';

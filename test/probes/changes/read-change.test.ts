@@ -1,4 +1,4 @@
-// What a controller tells of its own accord, and which questions that wakes. Lines as real controllers wrote them.
+// Which probes run again after a controller reports a change. The lines come from real controllers.
 
 import {describe, expect, it} from 'vitest';
 import {tasksOf, wakeOfAddress, wakeOfJournal} from '../../../src/probes/change-events.ts';
@@ -7,8 +7,8 @@ const hosts = ['server1', 'server2', 'server3'];
 const line = (fields: Readonly<Record<string, unknown>>): string =>
   JSON.stringify({__REALTIME_TIMESTAMP: '1795425454971820', PRIORITY: '6', ...fields});
 
-describe('a change that a controller tells', () => {
-  it('a database that died wakes the questions to all databases and to that host, and no others', () => {
+describe('a change reported by a controller', () => {
+  it('a crashed database triggers the MariaDB probes everywhere and the host probe there, and no others', () => {
     const died = line({
       MESSAGE: 'mariadb.service: Main process exited, code=killed, status=9/KILL',
       UNIT: 'mariadb.service',
@@ -22,7 +22,7 @@ describe('a change that a controller tells', () => {
     ]);
   });
 
-  it('a suspected member and a moving VIP wake everything', () => {
+  it('a suspected member or a moving VIP triggers all probes', () => {
     const suspected = line({
       MESSAGE: "WSREP: (678555b5-90dd, 'tcp://0.0.0.0:4567') suspecting node: c1b5",
       _SYSTEMD_UNIT: 'mariadb.service',
@@ -35,7 +35,7 @@ describe('a change that a controller tells', () => {
     expect(wakeOfAddress(`Deleted ${address}`, '10.77.3.100')).toEqual({kind: 'everything'});
   });
 
-  it('an address that is not the VIP wakes the host that has it; one that only begins like the VIP too', () => {
+  it('a change of another address triggers only its host, even if it starts like the VIP', () => {
     const other = '2: host0    inet 10.77.3.1001/24 scope global host0';
     expect(tasksOf(wakeOfAddress(other, '10.77.3.100'), 'server1', hosts)).toEqual([
       'host@server1',
@@ -43,12 +43,12 @@ describe('a change that a controller tells', () => {
     ]);
   });
 
-  it('what cannot be read is a change that nobody understands: everything is asked', () => {
+  it('an unparsable line triggers all probes', () => {
     expect(wakeOfJournal('{"MESSAGE":"cut')).toEqual({kind: 'everything'});
     expect(wakeOfJournal('[1,2]')).toEqual({kind: 'everything'});
   });
 
-  it('a message of bytes that are no text still tells its unit', () => {
+  it('a binary message is still attributed to its unit', () => {
     const bytes = line({MESSAGE: [255, 254], UNIT: 'redis-sentinel.service'});
     expect(tasksOf(wakeOfJournal(bytes), 'server1', hosts)).toContain('redis@server3');
   });

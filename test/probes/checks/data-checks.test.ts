@@ -1,4 +1,4 @@
-// Checks of hosts, Gluster and Galera: what they take for proof, and that silence proves nothing.
+// The host, Gluster and Galera checks: when they hold, and that a failed command proves nothing.
 
 import {describe, expect, it} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
@@ -8,7 +8,7 @@ import type {CheckContext, HostInspector, SqlRow} from '../../../src/transport/h
 
 type Said = {readonly exitCode?: number; readonly stdout?: string; readonly stderr?: string};
 
-/** A host that answers commands by the first pattern that matches the command line; what it does not know fails. */
+/** A fake host that returns the output of the first pattern matching the command line. Other commands fail. */
 function hostWith(
   commands: readonly (readonly [RegExp, Said | Error])[],
   rows: readonly SqlRow[] | Error = new HpchaError({code: 'missing', where: 'server1', what: 'no socket'}),
@@ -67,8 +67,8 @@ const status = (over: Readonly<Record<string, string>> = {}): readonly SqlRow[] 
     ...over,
   }).map(([Variable_name, Value]) => ({Variable_name, Value}));
 
-describe('a check that cannot be asked', () => {
-  it('is unknown with the reason, whatever it was about', async () => {
+describe('a check whose command fails', () => {
+  it('is unknown, with the reason', async () => {
     const silent = hostWith([]);
     for (const [name, args] of [
       ['unit-active', {unit: 'x'}],
@@ -88,14 +88,14 @@ describe('a check that cannot be asked', () => {
 });
 
 describe('checks of a host', () => {
-  it('packages-installed: a package that is only half there is not installed', async () => {
+  it('packages-installed: does not hold for a half-installed package', async () => {
     const dpkg = hostWith([[/^dpkg-query/, {exitCode: 1, stdout: 'chrony installed\nnftables half-configured\n'}]]);
     const answer = await ask('packages-installed', dpkg, {names: ['chrony', 'nftables', 'redis-server']});
     expect(answer).toEqual({holds: 'no', saw: 'not installed: nftables, redis-server'});
     expect(await holds(ask('packages-installed', dpkg, {names: ['chrony']}))).toBe('yes');
   });
 
-  it('unit-active: on its way is not there', async () => {
+  it('unit-active: does not hold for an activating unit', async () => {
     const activating = hostWith([[/^systemctl show/, {stdout: 'activating\n'}]]);
     expect(await ask('unit-active', activating, {unit: 'mariadb.service'})).toEqual({
       holds: 'no',
@@ -104,7 +104,7 @@ describe('checks of a host', () => {
     expect(await holds(ask('unit-inactive', activating, {unit: 'mariadb.service'}))).toBe('no');
   });
 
-  it('mounted: another filesystem at the same place is not the volume', async () => {
+  it('mounted: does not hold for another filesystem type at the path', async () => {
     const ext4 = hostWith([[/^cat/, {stdout: '/dev/sda1 /mnt/glusterfs ext4 rw 0 0\n'}]]);
     const fuse = hostWith([[/^cat/, {stdout: 'localhost:/v /mnt/glusterfs fuse.glusterfs rw 0 0\n'}]]);
     const args = {path: '/mnt/glusterfs', fstype: 'fuse.glusterfs'};
@@ -113,7 +113,7 @@ describe('checks of a host', () => {
     expect(await holds(ask('not-mounted', fuse, args))).toBe('no');
   });
 
-  it('file-fresh: an old mark is no proof, a missing one neither', async () => {
+  it('file-fresh: does not hold for an old or missing file', async () => {
     const aged = (seconds: string) => hostWith([[/hpcha-age/, {stdout: `${seconds}\n`}]]);
     const args = {path: '/run/hpcha/checks/gluster-write', seconds: 60};
     expect(await holds(ask('file-fresh', aged('12'), args))).toBe('yes');
@@ -131,7 +131,7 @@ describe('checks of Gluster', () => {
       )
       .join('')}</peerStatus></cliOutput>`;
 
-  it('gluster-peers-connected: all of them, and none that is away', async () => {
+  it('gluster-peers-connected: holds only if every peer is connected', async () => {
     const asked = (...connected: readonly number[]) =>
       holds(ask('gluster-peers-connected', hostWith([[/pool list/, {stdout: pool(...connected)}]]), {count: 2}));
     expect(await asked(1, 1)).toBe('yes');
@@ -140,7 +140,7 @@ describe('checks of Gluster', () => {
     expect(await asked(1, 1, 0)).toBe('no');
   });
 
-  it('gluster-bricks-online: somebody else’s lock is not an answer', async () => {
+  it('gluster-bricks-online: is unknown while another client holds the lock', async () => {
     const busy =
       '<cliOutput><opRet>-1</opRet><opErrno>30800</opErrno><opErrstr>Another transaction is in progress for v. Please try again after some time.</opErrstr></cliOutput>';
     const answer = await ask('gluster-bricks-online', hostWith([[/volume status/, {stdout: busy}]]), {
@@ -150,7 +150,7 @@ describe('checks of Gluster', () => {
     expect(answer.holds).toBe('unknown');
   });
 
-  it('gluster-brick-spare: nothing is left to heal, or the brick that leaves is dead; a brick without a count proves nothing', async () => {
+  it('gluster-brick-spare: holds if no heal is pending or the leaving brick is down, and is unknown without a count', async () => {
     const heal = (pending: string) =>
       `<cliOutput><healInfo><bricks><brick><name>a:/b</name><status>Connected</status><numberOfEntriesInHealPending>${pending}</numberOfEntriesInHealPending><numberOfEntriesInSplitBrain>0</numberOfEntriesInSplitBrain></brick></bricks></healInfo><opRet>0</opRet></cliOutput>`;
     const asked = (exitCode: number, pending: string) =>
@@ -176,7 +176,7 @@ describe('checks of Gluster', () => {
     expect(await asked('used\n')).toBe('unknown');
   });
 
-  it('gluster-brick-known: only a directory that is there and empty is refused, with every way out', async () => {
+  it('gluster-brick-known: refuses only an existing empty directory, and lists the remedies', async () => {
     const asked = (stdout: string) =>
       ask('gluster-brick-known', hostWith([[/hpcha-brick/, {stdout}]]), {path: '/data/brick'});
     for (const found of ['used', 'absent', 'idle']) expect(await holds(asked(`${found}\n`))).toBe('yes');
@@ -186,7 +186,7 @@ describe('checks of Gluster', () => {
     expect(String(saw)).toMatch(/Mount its disk.*replace-brick --host server1.*stop glusterd on server1/);
   });
 
-  it('gluster-brick-disk: a disk that is not mounted is not an empty one', async () => {
+  it('gluster-brick-disk: does not hold if the brick disk is not mounted', async () => {
     const on = (mount: string) => hostWith([[/hpcha-brick-disk/, {stdout: `${mount}\n`}]]);
     const asked = (own: string, server2: string, server3: string) =>
       ask(
@@ -205,7 +205,7 @@ describe('checks of Gluster', () => {
     expect(await holds(asked('', '/data', '/data'))).toBe('unknown');
   });
 
-  it('gluster-brick-unused: any content at all is use', async () => {
+  it('gluster-brick-unused: does not hold if the directory has any content', async () => {
     const args = {path: '/data/brick', volume: 'v'};
     expect(await holds(ask('gluster-brick-unused', hostWith([[/^find/, {stdout: ''}]]), args))).toBe('yes');
     expect(
@@ -241,7 +241,7 @@ describe('checks of a serving database node', () => {
     ).toBe('no');
   });
 
-  it('galera-same-cluster: two Primary components of different histories are not one', async () => {
+  it('galera-same-cluster: does not hold for two Primary components with different state UUIDs', async () => {
     const other = hostWith([], status({wsrep_cluster_state_uuid: '0f0f0f0f-e707-11f1-a5f2-8f10a0a773d5'}));
     expect(await holds(ask('galera-same-cluster', hostWith([], status()), {as: 'server2'}, {server2: other}))).toBe(
       'no',
@@ -252,7 +252,7 @@ describe('checks of a serving database node', () => {
     expect(await holds(ask('galera-same-cluster', empty, {as: 'server2'}, {server2: empty}))).toBe('no');
   });
 
-  it('galera-new-history: another one than the old, and one at all', async () => {
+  it('galera-new-history: holds only for a valid state UUID other than the old one', async () => {
     const old = 'd612cea9-e707-11f1-a5f2-8f10a0a773d5';
     const other = hostWith([], status({wsrep_cluster_state_uuid: '0f0f0f0f-e707-11f1-a5f2-8f10a0a773d5'}));
     expect(await holds(ask('galera-new-history', other, {old}))).toBe('yes');
@@ -264,7 +264,7 @@ describe('checks of a serving database node', () => {
     );
   });
 
-  it('galera-same-cluster: nor are two that were bootstrapped from one history and list nobody in common', async () => {
+  it('galera-same-cluster: does not hold for two components with one state UUID and no common member', async () => {
     const [here, there] = ['10.0.0.101:0', '10.0.0.102:0'].map((members) =>
       hostWith([], status({wsrep_incoming_addresses: members})),
     );
@@ -273,7 +273,7 @@ describe('checks of a serving database node', () => {
   });
 });
 
-describe('checks of a database node at rest', () => {
+describe('checks of a stopped database node', () => {
   const grastate = (uuid: string, seqno: number, safe: number) =>
     ['version: 2.1', `uuid:    ${uuid}`, `seqno:   ${seqno}`, `safe_to_bootstrap: ${safe}`]
       .map((line) => `/var/lib/mysql/grastate.dat:${line}\n`)
@@ -298,7 +298,7 @@ describe('checks of a database node at rest', () => {
     expect(await holds(ask('galera-at-rest', hostWith([[/^pgrep/, {exitCode: 3}]])))).toBe('unknown');
   });
 
-  it('galera-fresh: what a package makes is fresh; a database or a history is not', async () => {
+  it('galera-fresh: holds for a new installation, but not with a user database or a state UUID', async () => {
     const fresh = files('d 4096 /var/lib/mysql/mysql\nf 12 /var/lib/mysql/ibdata1\n', '', 1);
     expect(await holds(ask('galera-fresh', fresh))).toBe('yes');
     expect(await holds(ask('galera-fresh', files('d 4096 /var/lib/mysql/shop\n', '', 1)))).toBe('no');
@@ -308,13 +308,13 @@ describe('checks of a database node at rest', () => {
     expect(await holds(ask('galera-fresh', files('f 0 /var/lib/mysql/grastate.dat\n', '', 1)))).toBe('no');
   });
 
-  it('galera-no-foreign-data: databases without a record of a cluster are somebody’s own', async () => {
+  it('galera-no-foreign-data: does not hold for databases without grastate.dat', async () => {
     expect(await holds(ask('galera-no-foreign-data', files('d 4096 /var/lib/mysql/shop\n', '', 1)))).toBe('no');
     const member = files('d 4096 /var/lib/mysql/shop\nf 113 /var/lib/mysql/grastate.dat\n', grastate(zero, -1, 0));
     expect(await holds(ask('galera-no-foreign-data', member))).toBe('yes');
   });
 
-  it('galera-safe-to-bootstrap: flag, history and position, all three', async () => {
+  it('galera-safe-to-bootstrap: requires the flag, a state UUID and a seqno', async () => {
     const asked = (...state: Parameters<typeof grastate>) =>
       holds(ask('galera-safe-to-bootstrap', files('f 113 /var/lib/mysql/grastate.dat\n', grastate(...state))));
     expect(await asked(uuid, 87, 1)).toBe('yes');

@@ -1,4 +1,4 @@
-// The check of the site through nginx: what it takes for an answer, and that silence proves nothing.
+// The checks of the site through nginx: which responses count, and that no response proves nothing.
 
 import {describe, expect, it} from 'vitest';
 import type {Check} from '../../../src/core/operation.ts';
@@ -12,7 +12,7 @@ function word(service: string, status = 'ok'): string {
   return JSON.stringify({service, status, version: '1', node: 'server2', checks: {database: 'ok'}});
 }
 
-/** What curl prints for one address: the body, then its own line. */
+/** What curl prints for one URL: the body, then the write-out line. */
 function answer(url: string, http: string, body = '', exit = 0): string {
   return `${body}\nhpcha ${url} ${http} 0.012 ${exit}\n`;
 }
@@ -46,13 +46,13 @@ function ask(stdout: string) {
 }
 
 describe('web-site-answers', () => {
-  it('asks each service below its own path, through TLS', async () => {
+  it('requests each service under its own path, through TLS', async () => {
     const {argv, result} = await ask(answer(urls[0], '200', word('auth')) + answer(urls[1], '200', word('dashboard')));
     expect(argv.endsWith(urls.join(' '))).toBe(true);
     expect(result).toEqual({holds: 'yes', saw: '2 services respond at 10.0.0.100'});
   });
 
-  it('holds with a service that limps, and names it', async () => {
+  it('holds with a degraded service, and names it', async () => {
     const {result} = await ask(
       answer(urls[0], '200', word('auth', 'degraded')) + answer(urls[1], '200', word('dashboard')),
     );
@@ -70,7 +70,7 @@ describe('web-site-answers', () => {
     expect(String(result.saw)).toContain(says);
   });
 
-  it('does not hold where curl said nothing at all', async () => {
+  it('does not hold if curl prints nothing', async () => {
     expect((await ask('')).result).toEqual({holds: 'no', saw: 'auth: no response; dashboard: no response'});
   });
 });
@@ -78,13 +78,13 @@ describe('web-site-answers', () => {
 describe('web-password-pending', () => {
   const args = {program: '/usr/local/lib/hpcha/hpcha-tui', user: 'kim'};
 
-  it('asks the program itself, by name alone', async () => {
+  it('runs the program with only the user name', async () => {
     const {argv, result} = await asked('web-password-pending', args, {stdout: 'kim has to change the password\n'});
     expect(argv).toBe('/usr/local/lib/hpcha/hpcha-tui administrator pending kim');
     expect(result).toEqual({holds: 'yes', saw: 'kim has to change the password'});
   });
 
-  it('does not hold where there is none, and is not known where the program failed', async () => {
+  it('does not hold without a pending password, and is unknown if the program fails', async () => {
     const none = await asked('web-password-pending', args, {stdout: 'kim has no one-time password\n', exitCode: 1});
     expect(none.result.holds).toBe('no');
     const failed = await asked('web-password-pending', args, {stdout: '', exitCode: 69});

@@ -1,4 +1,4 @@
-// What the product promises about looking: in parallel, each question under its own timeout, silence is `lost`.
+// Collecting readings: probes run concurrently, each with its own timeout, and no response means `lost`.
 
 import {describe, expect, it} from 'vitest';
 import type {ReadCommand} from '../../../src/core/argv.ts';
@@ -19,7 +19,7 @@ const blocks = 'Id=x\nLoadState=not-found\nActiveState=inactive\nSubState=dead\n
 
 type Fake = Partial<Pick<HostReader, 'ping' | 'read' | 'readAll' | 'query'>>;
 
-/** A bare host: nothing is installed. `over` replaces single faces of one host. */
+/** A host with nothing installed. `over` replaces individual reader methods of one host. */
 function fakeTransport(over: Readonly<Record<string, Fake>>, asked: ReadCommand[] = []): Pick<Transport, 'connection'> {
   return {connection: (host) => withReader(host, bareReader(host, asked, over[host] ?? {}))};
 }
@@ -51,7 +51,7 @@ function output(stdout: string): Output {
   return {exitCode: 0, stdout, stderr: '', tookMs: 1, truncated: false};
 }
 
-/** A look needs a reader; the other faces of a connection are out of its reach. */
+/** A probe needs only the reader, and has no access to the rest of the connection. */
 function withReader(host: string, reader: HostReader): HostConnection {
   const refuse = (): never => {
     throw new Error(`${host}: a look needs no more than a reader`);
@@ -79,7 +79,7 @@ const deps = (transport: Pick<Transport, 'connection'>, timeoutMs = 200) => ({
 const signal = (): AbortSignal => new AbortController().signal;
 
 describe('collecting', () => {
-  it('a hung question is lost after its own timeout and delays no other', async () => {
+  it('a hung probe is lost after its own timeout and delays no other', async () => {
     const transport = fakeTransport({server2: {query: () => never, readAll: () => never}});
     const started = performance.now();
     const {hosts} = await collect(['reach', 'mariadb'], deps(transport), signal());
@@ -89,7 +89,7 @@ describe('collecting', () => {
     expect(hosts.mariadb['server1']).toEqual({kind: 'none', why: 'not-deployed'});
   });
 
-  it('a host that cannot be reached loses everything at once, with one error', async () => {
+  it('all probes of an unreachable host fail immediately with the same error', async () => {
     const gone = new HpchaError({code: 'unreachable', where: 'server3', what: 'no route to host'});
     const transport = fakeTransport({
       server3: {ping: () => Promise.reject(gone), read: () => never, readAll: () => never, query: () => never},
@@ -105,7 +105,7 @@ describe('collecting', () => {
     }
   });
 
-  it('once a host is lost, the others have only a moment left', async () => {
+  it('once a host is unreachable, the timeouts of the others are shortened', async () => {
     const gone = new HpchaError({code: 'unreachable', where: 'server3', what: 'no route to host'});
     const slow: Fake = {readAll: () => never, query: () => never};
     const transport = fakeTransport({
@@ -118,7 +118,7 @@ describe('collecting', () => {
     expect(hosts.mariadb['server1']).toMatchObject({kind: 'lost', error: {code: 'timeout'}});
   });
 
-  it('peers are asked whether a silent controller still answers their pings, and silence for all ends the waiting', async () => {
+  it('peers ping an unresponsive controller, and the wait stops if none gets a reply', async () => {
     const asked: ReadCommand[] = [];
     const silent: Fake = {ping: () => never, read: () => never, readAll: () => never, query: () => never};
     const hearing: Fake = {
@@ -136,7 +136,7 @@ describe('collecting', () => {
     expect(performance.now() - started).toBeLessThan(2000);
   });
 
-  it('a cluster question moves on to the next controller when one fails', async () => {
+  it('a cluster-wide probe tries the next controller when one fails', async () => {
     const volumes = '<cliOutput><opRet>0</opRet><volInfo><volumes><count>0</count></volumes></volInfo></cliOutput>';
     const failing: Fake = {
       readAll: () => Promise.reject(new HpchaError({code: 'command', where: 'server1', what: 'no glusterd'})),
@@ -152,7 +152,7 @@ describe('collecting', () => {
     expect(shared.glusterVolume).toMatchObject({kind: 'seen', value: {askedOf: 'server2', volume: null, volumes: []}});
   });
 
-  it('a busy pool is asked again before it counts as silent', async () => {
+  it('a locked Gluster pool is retried before the reading fails', async () => {
     const busy =
       '<cliOutput><opRet>-1</opRet><opErrstr>Another transaction is in progress for data_volume.</opErrstr></cliOutput>';
     const volumes = '<cliOutput><opRet>0</opRet><volInfo><volumes><count>0</count></volumes></volInfo></cliOutput>';
@@ -168,20 +168,20 @@ describe('collecting', () => {
     expect(times).toBe(2);
   });
 
-  it('what is switched off is none, and is not asked', async () => {
+  it('a disabled service is not probed and reads as none', async () => {
     const partial = configOf(3, {}, [{}, {}, {mariadb: false, glusterfs: false}]);
     const {hosts} = await collect(['glusterfs'], {...deps(fakeTransport({})), config: partial}, signal());
     expect(hosts.glusterfs['server3']).toEqual({kind: 'none', why: 'not-enabled'});
   });
 
-  it('a lost reading keeps its last value for showing', async () => {
+  it('a lost reading keeps its last value for display', async () => {
     const first = await collect(['reach'], deps(fakeTransport({})), signal());
     const silent = fakeTransport({server1: {ping: () => never}});
     const {hosts} = await collect(['reach'], {...deps(silent, 50), previous: first}, signal());
     expect(hosts.reach['server1']).toMatchObject({kind: 'lost', last: {value: {user: 'root'}}});
   });
 
-  it('an abort ends it, and nothing that was not seen counts as seen', async () => {
+  it('an abort stops the collection, and unread probes do not count as read', async () => {
     const controller = new AbortController();
     const pending = collect(
       ['reach', 'host'],

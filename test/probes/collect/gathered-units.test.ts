@@ -1,4 +1,4 @@
-// The service manager is asked once for what several probes want at the same moment, and each gets its own units.
+// Concurrent unit queries become one systemctl command, and each caller gets its own units.
 
 import {describe, expect, it} from 'vitest';
 import type {ReadCommand} from '../../../src/core/argv.ts';
@@ -40,8 +40,8 @@ function show(look: ReadCommand): string {
   return units.map((unit) => `Id=${unit}\nLoadState=loaded\nActiveState=${states[unit] ?? 'x'}\n`).join('\n');
 }
 
-describe('gathered units', () => {
-  it('become one command, and every look is answered with its own units in its own order', async () => {
+describe('concurrent unit queries', () => {
+  it('become one command, and each gets its own units in its own order', async () => {
     const asked: string[] = [];
     const reader = gatherUnits(readerThat(show, asked), signal);
     const [first, second] = await Promise.all([reader.readAll([one, other], signal), reader.readAll([two], signal)]);
@@ -64,7 +64,7 @@ describe('gathered units', () => {
     expect(first.map((result) => result.command.name)).toEqual(['one', 'other']);
   });
 
-  it('an answer with another number of units is no answer to anybody', async () => {
+  it('all fail if the output has the wrong number of units', async () => {
     const reader = gatherUnits(
       readerThat(() => 'Id=a.service\nActiveState=active\n', []),
       signal,

@@ -1,4 +1,4 @@
-// The closed catalogue as a restricted account gets it: exact words, nothing that matches more.
+// The command catalogue for a restricted account: exact command lines, without wildcards.
 
 import {describe, expect, it} from 'vitest';
 import {patterns, sudoersFor} from '../../../src/probes/catalogue.ts';
@@ -7,7 +7,7 @@ import {configOf} from '../support/readings.ts';
 const config = configOf();
 
 describe('the catalogue', () => {
-  it('means the same words by one name', () => {
+  it('uses each name for exactly one argv', () => {
     const words = new Map<string, string>();
     for (const {name, argv} of patterns(config)) {
       expect(words.get(name) ?? argv.join(' ')).toBe(argv.join(' '));
@@ -16,7 +16,7 @@ describe('the catalogue', () => {
     expect(words.size).toBeGreaterThan(40);
   });
 
-  it('gives every look a time of its own, and no look a shell', () => {
+  it('gives every command a timeout, and none a shell', () => {
     for (const look of patterns(config)) {
       expect(look.timeoutMs).toBeGreaterThan(0);
       expect(look.timeoutMs).toBeLessThanOrEqual(10_000);
@@ -24,7 +24,7 @@ describe('the catalogue', () => {
     }
   });
 
-  it('becomes a sudoers file of exact words: what has a meaning for sudo is escaped', () => {
+  it('becomes a sudoers file of exact command lines, with special characters escaped', () => {
     const text = sudoersFor(config, 'watcher');
     expect(text).toContain('watcher ALL=(root) NOPASSWD: /usr/sbin/gluster --xml pool list\n');
     expect(text).not.toContain('systemctl show');

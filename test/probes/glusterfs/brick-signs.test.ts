@@ -1,4 +1,4 @@
-// Bricks that say themselves that nothing is pending: believed only where nothing at all speaks against it.
+// Heal counts are inferred from the bricks only if nothing contradicts them.
 
 import {describe, expect, it} from 'vitest';
 import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts/services.ts';
@@ -33,8 +33,8 @@ function words(over: Readonly<Record<string, Partial<GlusterFacts>>> = {}, at = 
 const ask = (own: Readonly<Record<string, Reading<GlusterFacts>>>) =>
   inferHealCounts([info], own, 'server1', {config, now: () => now, before: null});
 
-describe('bricks that say that nothing is pending', () => {
-  it('are believed when all run, all indexes are empty and the mount reaches them all', () => {
+describe('inferred heal counts', () => {
+  it('are used when all bricks run, all indexes are empty and the mount is connected to all', () => {
     const quiet = ask(words());
     expect(quiet?.since).toBe(now);
     expect([...(quiet?.counts.keys() ?? [])]).toEqual(hosts.map((host) => `${host}:${path}`));
@@ -52,11 +52,11 @@ describe('bricks that say that nothing is pending', () => {
     ['a mount that does not say', {server1: {brickLinks: null}}],
     ['a mount of another shape', {server1: {brickLinks: [true, true]}}],
   ];
-  it.each(doubts)('are not believed with %s', (_why, over) => {
+  it.each(doubts)('are not used with %s', (_why, over) => {
     expect(ask(words(over))).toBeNull();
   });
 
-  it('are not believed when one was lost, or when the word is old', () => {
+  it('are not used when a reading is lost or old', () => {
     const {server3: _gone, ...two} = words();
     expect(ask(two)).toBeNull();
     const lost: Reading<GlusterFacts> = {kind: 'lost', error: {code: 'unreachable', what: 'gone'}, at: now};
@@ -65,7 +65,7 @@ describe('bricks that say that nothing is pending', () => {
   });
 });
 
-describe('writes under way', () => {
+describe('writes in progress', () => {
   const written = words({server2: {brickIndex: {path, pending: 'writes'}}});
   const since = (nothingPendingAt?: number) => {
     const before: GlusterVolumeFacts = {
@@ -77,7 +77,7 @@ describe('writes under way', () => {
     return inferHealCounts([info], written, 'server1', {config, now: () => now, before})?.since;
   };
 
-  it('are no doubt while it was certain a moment ago that nothing was pending, and certainty does not renew itself', () => {
+  it('are accepted only shortly after nothing was pending, and do not extend that time', () => {
     expect(since(now - 29_000)).toBe(now - 29_000);
     expect(since(now - 31_000)).toBeUndefined();
     expect(since()).toBeUndefined();
@@ -88,14 +88,14 @@ describe('writes under way', () => {
 describe('the index of a brick', () => {
   const index = `${path}/.glusterfs/indices`;
   const parts = `d ${index}/xattrop\nd ${index}/entry-changes\nd ${index}/dirty\n`;
-  it('is empty only if it shows its parts and no entry', () => {
+  it('is empty only if its directories are listed and it has no entry', () => {
     expect(brickIndex(parts, path)).toEqual({path, pending: 'empty'});
     expect(brickIndex(`d ${index}/xattrop\nd ${index}/dirty\n`, path)).toEqual({path, pending: 'empty'});
     expect(brickIndex(`d ${index}/entry-changes\n`, path)).toBeNull();
     expect(brickIndex('', path)).toBeNull();
   });
 
-  it('tells what others missed from what is being written', () => {
+  it('distinguishes missed writes from writes in progress', () => {
     const gfid = '07c21f8e-b6de-41b1-b52b-db518345bb73';
     expect(brickIndex(`${parts}e ${index}/dirty/${gfid}\n`, path)).toEqual({path, pending: 'writes'});
     expect(brickIndex(`d ${index}/xattrop\ne ${index}/xattrop/${gfid}\n`, path)).toEqual({path, pending: 'entries'});

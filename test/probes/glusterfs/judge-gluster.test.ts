@@ -1,4 +1,4 @@
-// What the product promises about GlusterFS. Judged from every vantage point, `-` is never 0.
+// The GlusterFS judge. It uses every controller's view, and never reads `-` as 0.
 
 import {describe, expect, it} from 'vitest';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
@@ -33,7 +33,7 @@ function withGluster(host: string, over: Partial<ReturnType<typeof gluster>>, ba
   return withHost(base, 'glusterfs', {[host]: seen(gluster(config, host, over))});
 }
 
-/** Not reachable, out of the Primary component, and both other glusterds have lost it too. */
+/** The host is unreachable, outside the Primary component, and disconnected from both other glusterds. */
 function server3Dead(): Snapshot {
   const two = seen(galera(config, galeraStatus(config, ['server1', 'server2'])));
   const seenApart = (host: string) =>
@@ -43,19 +43,19 @@ function server3Dead(): Snapshot {
 }
 
 describe('GlusterFS', () => {
-  it('counts on no brick of a controller that is lost, although the volume was last seen whole', () => {
+  it('does not count the brick of an unreachable controller, although the last volume reading was healthy', () => {
     const gone = withHost(healthy(config), 'reach', {server3: lost()});
     expect(verdict(gone).gluster.tolerance).toBe(0);
   });
 
-  it('names the brick of a controller whose loss the peers confirm, before the volume says so itself', () => {
+  it('reports the brick of a controller that is confirmed down before the volume reading does', () => {
     const {gluster: service, codes} = verdict(server3Dead());
     expect(codes).toContain('warning ControllerLost server3');
     expect(codes).toContain('warning GlusterBrickDown server3');
     expect(service).toMatchObject({level: 'warning', tolerance: 0, line: {en: '2 of 3 bricks, heal 0'}});
   });
 
-  it('three bricks, three mounts, nothing to heal: ok, and one may die', () => {
+  it('three bricks, three mounts and no pending heal are ok and tolerate one failure', () => {
     const {gluster: service, codes} = verdict(healthy(config));
     expect(codes).toEqual([]);
     expect(service).toMatchObject({level: 'ok', tolerance: 1, line: {en: '3 of 3 bricks, heal 0'}});
@@ -91,14 +91,14 @@ describe('GlusterFS', () => {
     expect(codes).toContain('critical GlusterQuorumLost cluster');
   });
 
-  it('a connected brick that does not tell its heal count makes the state unknown, never "0 to heal"', () => {
+  it('a connected brick without a heal count makes the state unknown, never zero', () => {
     const bricks = [brick('server1'), brick('server2', {healPending: null}), brick('server3')];
     const {gluster: service, codes} = verdict(withVolume(healthy(config), seen(volume(config, {bricks}))));
     expect(codes).toContain('unknown GlusterHealUnknown cluster');
     expect(service).toMatchObject({level: 'unknown', tolerance: null, line: {en: '3 of 3 bricks, heal unknown'}});
   });
 
-  it('pending heals take the tolerance at once, and warn when seen twice', () => {
+  it('pending heals remove the tolerance immediately, and warn in the second sample', () => {
     const pending = withVolume(
       healthy(config),
       seen(volume(config, {bricks: [brick('server1', {healPending: 12}), brick('server2'), brick('server3')]})),
@@ -115,7 +115,7 @@ describe('GlusterFS', () => {
     );
   });
 
-  it('members that see each other differently are suspected once and critical twice', () => {
+  it('an asymmetric peer connection is a warning in one sample and critical in two', () => {
     const torn = withGluster('server1', {peers: [peer('server2', false), peer('server3')]});
     expect(verdict(torn).codes).toContain('warning GlusterPeerAsymmetry server2');
     expect(verdict(torn, [torn]).codes).toContain('critical GlusterPeerAsymmetry server2');
@@ -132,7 +132,7 @@ describe('GlusterFS', () => {
     expect(verdict(withGluster('server1', {peers})).codes).toContain('critical GlusterPeerRejected server1');
   });
 
-  it('a stopped glusterd is a warning there, and accuses nobody of asymmetry', () => {
+  it('a stopped glusterd is a warning on its host, and is not reported as asymmetry', () => {
     const stopped = {unit: unit('glusterd.service', 'inactive'), peers: []};
     const others = (host: string) =>
       seen(gluster(config, host, {peers: [peer(host === 'server1' ? 'server2' : 'server1'), peer('server3', false)]}));
@@ -162,13 +162,13 @@ describe('GlusterFS', () => {
     );
   });
 
-  it('a volume that nobody tells about is unknown', () => {
+  it('a volume that cannot be read is unknown', () => {
     const {gluster: service, codes} = verdict(withVolume(healthy(config), lost('no answer within 3.5 s')));
     expect(codes).toContain('unknown GlusterVolumeUnseen cluster');
     expect(service).toMatchObject({level: 'unknown', tolerance: 1});
   });
 
-  it('a volume that does not answer because a controller just died is judged by the mounts that do', () => {
+  it('a volume that does not respond just after a controller failure is judged by its mounts', () => {
     const {gluster: service, codes, judgement} = verdict(withVolume(server3Dead(), lost()));
     expect(codes).toContain('warning GlusterVolumeBusy cluster');
     expect(codes).toContain('warning GlusterBrickDown server3');
@@ -186,7 +186,7 @@ describe('GlusterFS', () => {
     ).toEqual(['cluster.quorum-type', 'cluster.server-quorum-type']);
   });
 
-  it('five controllers with bricks on three: one may die, the others only mount', () => {
+  it('five controllers with bricks on three tolerate one failure, and the other two only mount', () => {
     const five = configOf(5);
     const base = healthy(five);
     const noBrick = (host: string) => seen(gluster(five, host, {brickProcesses: [], selfHealProcess: false}));
@@ -197,7 +197,7 @@ describe('GlusterFS', () => {
     expect(service.controllers['server5']).toMatchObject({level: 'ok', word: {en: 'mounted'}});
   });
 
-  it('packages alone are no deployment', () => {
+  it('installed packages alone do not count as deployed', () => {
     const bare = Object.fromEntries(
       ['server1', 'server2', 'server3'].map((host) => [
         host,
@@ -226,18 +226,18 @@ describe('GlusterFS', () => {
   });
 });
 
-describe('a vantage at the edge of the pool', () => {
+describe('an observer that is partitioned from the pool', () => {
   const untold = (host: string) =>
     brick(host, {online: false, untold: true, pid: null, healPending: null, splitBrain: null});
   const view = volume(config, {bricks: [brick('server1'), untold('server2'), untold('server3')]});
 
-  it('bricks it does not tell of are taken from their own controllers', () => {
+  it('takes the bricks that it does not list from their own controllers', () => {
     const {codes, gluster: service} = verdict(withVolume(healthy(config), seen(view)));
     expect(codes).toEqual([]);
     expect(service).toMatchObject({tolerance: 1, line: {en: '3 of 3 bricks, heal 0'}});
   });
 
-  it('bricks of controllers that nobody sees are unknown, and no quorum is declared lost', () => {
+  it('leaves the bricks of unread controllers unknown, and does not report lost quorum', () => {
     const dark = ['server2', 'server3'].reduce(unreachable, withVolume(healthy(config), seen(view)));
     const alone = withHost(dark, 'glusterfs', {
       server1: seen(gluster(config, 'server1', {peers: [peer('server2'), peer('server3')]})),

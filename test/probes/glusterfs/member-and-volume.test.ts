@@ -1,4 +1,4 @@
-// What may be wrong with one controller's share of GlusterFS, or with the volume as a whole (L06, L15, L17).
+// Faults of one controller's part of GlusterFS, and of the volume as a whole (L06, L15, L17).
 
 import {describe, expect, it} from 'vitest';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
@@ -22,7 +22,7 @@ const with2 = (over: Partial<GlusterFacts>) =>
 describe('the mount', () => {
   const local = {path: '/mnt/glusterfs', source: '/dev/sda1', fstype: 'ext4', options: 'rw'};
 
-  it('of another file system in its place is critical: what is written there no other controller sees', () => {
+  it('of another filesystem type is critical, because other controllers do not see its data', () => {
     const {codes, params, gluster: service} = with2({mount: local});
     expect(codes).toEqual(['critical GlusterMountForeign server2']);
     expect(params('GlusterMountForeign')).toEqual({path: '/mnt/glusterfs', fstype: 'ext4'});
@@ -30,14 +30,14 @@ describe('the mount', () => {
     expect(service.controllers['server1']?.level).toBe('ok');
   });
 
-  it('of another file system is critical even if it answers and is in fstab', () => {
+  it('of another filesystem type is critical even if it responds and is in fstab', () => {
     const nfs = {...local, source: 'nas:/vol', fstype: 'nfs4'};
     expect(with2({mount: nfs, mountInFstab: true, mountAnswers: true}).codes).toEqual([
       'critical GlusterMountForeign server2',
     ]);
   });
 
-  it('without a line in fstab is told, for it will not come back by itself', () => {
+  it('without an fstab entry is reported, because it will not survive a reboot', () => {
     const {codes, params, judgement} = with2({mountInFstab: false});
     expect(codes).toEqual(['info GlusterMountNotInFstab server2']);
     expect(params('GlusterMountNotInFstab')).toEqual({path: '/mnt/glusterfs'});
@@ -46,14 +46,14 @@ describe('the mount', () => {
 });
 
 describe('the self-heal daemon', () => {
-  it('is missed where a brick runs: copies there are not repaired', () => {
+  it('is reported missing where a brick runs', () => {
     const {codes, params, gluster: service} = with2({selfHealProcess: false});
     expect(codes).toEqual(['warning GlusterSelfHealDown server2']);
     expect(params('GlusterSelfHealDown')).toEqual({volume: 'data_volume'});
     expect(service).toMatchObject({level: 'warning', controllers: {server2: {level: 'warning'}}});
   });
 
-  it('is not missed where no brick runs, nor in a volume without copies', () => {
+  it('is not required where no brick runs, or in a volume without replicas', () => {
     expect(with2({selfHealProcess: false, brickProcesses: []}).codes).toEqual([]);
     const alone = configOf(1, {storage: {gluster: {replica_count: 1}}});
     const facts = seen(gluster(alone, 'server1', {selfHealProcess: false}));
@@ -90,7 +90,7 @@ it('a volume that is stopped is critical, and tolerates nothing', () => {
   expect(service).toMatchObject({level: 'critical', tolerance: 0, line: {en: 'volume data_volume stopped'}});
 });
 
-describe('the shape of the volume', () => {
+describe('the layout of the volume', () => {
   const shaped = (given: ClusterConfig, replicaCount: number, arbiterCount: number, bricks: number) => {
     const hosts = ['server1', 'server2', 'server3'].slice(0, bricks);
     const over = {replicaCount, arbiterCount, bricks: hosts.map((host) => brick(host))};
@@ -98,20 +98,20 @@ describe('the shape of the volume', () => {
     return {codes: codes.filter((code) => code.includes('Shape')), params: params('GlusterShapeDiffers')};
   };
 
-  it('with fewer copies than configured is a warning', () => {
+  it('with fewer replicas than configured is a warning', () => {
     const {codes, params} = shaped(config, 2, 0, 2);
     expect(codes).toEqual(['warning GlusterShapeDiffers cluster']);
     expect(params).toEqual({volume: 'data_volume', replica: '2', wanted: '3'});
     expect(shaped(config, 3, 0, 3).codes).toEqual([]);
   });
 
-  it('counts the arbiter as gluster does: two copies and an arbiter are replica 3', () => {
+  it('counts the arbiter as Gluster does: two replicas and an arbiter are replica 3', () => {
     const arbiter = configOf(3, {storage: {gluster: {replica_count: 2, arbiter: true}}});
     expect(shaped(arbiter, 3, 1, 3).codes).toEqual([]);
     expect(shaped(arbiter, 2, 0, 2).params).toMatchObject({replica: '2', wanted: '3 arbiter 1'});
   });
 
-  it('with an arbiter in place of a third copy is a warning', () => {
+  it('with an arbiter in place of a third replica is a warning', () => {
     const {codes, params} = shaped(config, 3, 1, 3);
     expect(codes).toEqual(['warning GlusterShapeDiffers cluster']);
     expect(params).toMatchObject({replica: '3 arbiter 1', wanted: '3'});

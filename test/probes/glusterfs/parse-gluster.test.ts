@@ -1,4 +1,4 @@
-// What gluster's command line says at its worst: errors, `-`, missing rows, other names for hosts.
+// Difficult output of the gluster command: errors, `-`, missing rows and other host names.
 
 import {describe, expect, it} from 'vitest';
 import {parseCliOutput} from '../../../src/probes/glusterfs/cli-xml.ts';
@@ -26,7 +26,7 @@ const cli = (inner: string): string =>
   `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n<cliOutput><opRet>0</opRet><opErrno>0</opErrno><opErrstr/>${inner}</cliOutput>`;
 
 describe('gluster’s XML', () => {
-  it('an error of gluster is an error, and a held lock is one to wait for', () => {
+  it('a gluster error throws, with the code `locked` if the lock is held', () => {
     const failed = (why: string) =>
       `<cliOutput><opRet>-1</opRet><opErrno>30800</opErrno><opErrstr>${why}</opErrstr></cliOutput>`;
     expect(() => parseCliOutput(failed('Volume gv0 does not exist'), 'server1', 'x')).toThrow(/does not exist/);
@@ -44,7 +44,7 @@ describe('gluster’s XML', () => {
     expect(locking).toBe('locked');
   });
 
-  it('words instead of XML are an error with those words', () => {
+  it('plain text instead of XML throws with that text', () => {
     expect(() =>
       parseCliOutput('Connection failed. Please check if gluster daemon is operational.\n', 'server1', 'pool'),
     ).toThrow(/Connection failed/);
@@ -52,7 +52,7 @@ describe('gluster’s XML', () => {
     expect(catchCode(() => parseCliOutput('<other/>', 'server1', 'pool'))).toBe('parse');
   });
 
-  it('a pool without its own entry is no answer', () => {
+  it('a pool list without localhost throws', () => {
     const pool = cli(
       '<peerStatus><peer><uuid>u2</uuid><hostname>server2</hostname><connected>0</connected><stateStr>Peer Rejected</stateStr></peer></peerStatus>',
     );
@@ -96,13 +96,13 @@ describe('gluster’s XML', () => {
         {host: 'server2', path: '/b', online: false, pid: null, healPending: null},
       ],
     });
-    // One copy of each file: gluster knows no heal for it, and there is nothing that could be pending.
+    // A volume without replicas has no heal information, and nothing can be pending.
     const single = joinVolume({...volume, type: 'Distribute'}, status, null, hostNamer(configOf(), 'server1'));
     expect(single.bricks[0]).toMatchObject({healPending: 0, splitBrain: 0});
   });
 });
 
-describe('the cheap signs of the pool', () => {
+describe('inferring the peers without glusterd', () => {
   const config = configOf();
   const peerFile = (host: string, state = '3') =>
     [`/var/lib/glusterd/peers/u-${host}`, [`uuid=u-${host}`, `state=${state}`, `hostname1=${host}`]] as const;
@@ -110,7 +110,7 @@ describe('the cheap signs of the pool', () => {
     `${unread}      0   10.0.0.101:49151 ${address}:24007 users:(("glusterd",pid=3740,fd=8))`;
   const both = new Map([peerFile('server2'), peerFile('server3')]);
 
-  it('say "well" only if every peer is befriended and glusterd itself holds an idle connection to it', () => {
+  it('succeeds only if every peer is befriended and glusterd has an idle connection to it', () => {
     const links = `${link('10.0.0.102')}\n${link('10.0.0.103')}`;
     expect(inferConnectedPeers(both, links, config)).toEqual([
       {uuid: 'u-server2', hostname: 'server2', connected: true, state: 'Peer in Cluster'},
@@ -129,13 +129,13 @@ describe('the cheap signs of the pool', () => {
     ['data that pile up unread', both, `${link('10.0.0.102')}\n${link('10.0.0.103', 512)}`],
     ['a rejected peer', new Map([peerFile('server2', '6')]), link('10.0.0.102')],
     ['a peer that the configuration does not know', new Map([peerFile('elsewhere')]), link('10.0.0.102')],
-  ])('%s is a doubt, and then the daemon has the word', (_name, files, links) => {
+  ])('gives no result for %s, so that glusterd is queried', (_name, files, links) => {
     expect(inferConnectedPeers(files, links, config)).toBeNull();
   });
 });
 
 describe('one controller’s Gluster', () => {
-  it('the last mount on a path is the one that is seen, blanks and all', () => {
+  it('uses the last mount on a path, also with spaces in it', () => {
     const mounts = [
       '/dev/sda1 /mnt/glusterfs ext4 rw 0 0',
       'localhost:/data\\040x /mnt/glusterfs fuse.glusterfs rw,relatime 0 0',
@@ -151,7 +151,7 @@ describe('one controller’s Gluster', () => {
     expect(inFstab(['localhost:/x\t/mnt/glusterfs\tglusterfs defaults 0 0'], '/mnt/glusterfs')).toBe(true);
   });
 
-  it('bricks and the self-heal daemon are told from mounts by their arguments, and a stopped one serves nothing', () => {
+  it('distinguishes bricks and the self-heal daemon from mounts by their arguments, and ignores stopped ones', () => {
     const ps = (state: string) =>
       [
         'SLsl glusterd        /usr/sbin/glusterd -p /var/run/glusterd.pid --log-level INFO',
@@ -169,7 +169,7 @@ describe('one controller’s Gluster', () => {
     expect(parseGlusterProcesses('')).toEqual({brickProcesses: [], selfHealProcess: false, daemonStuck: false});
   });
 
-  it('the write check’s age is by the host’s own clock; no mark is not "just now"', () => {
+  it('takes the write check’s age from the host’s clock, and gives none without a marker file', () => {
     expect(writeCheckAge('1000 /m\n1012 /now\n', '/m', '/now')).toBe(12);
     expect(writeCheckAge('1012 /now\n', '/m', '/now')).toBeNull();
     expect(glusterdInfo(['UUID=abc', 'operating-version=100000'])).toEqual({uuid: 'abc', version: '100000'});

@@ -1,4 +1,4 @@
-// What the product promises about the hosts themselves.
+// The judge of the hosts themselves.
 
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
@@ -25,7 +25,7 @@ function findings(over: Partial<HostFacts>, given = config): readonly string[] {
 }
 
 describe('hosts', () => {
-  it('a filling disk warns, a full one is critical, and the data directory has the last word', () => {
+  it('a filling disk is a warning, a full one is critical, and the data directory has its own limit', () => {
     expect(findings({disks: [disk('/', 79)]})).toEqual([]);
     expect(findings({disks: [disk('/', 80)]})).toEqual(['warning DiskFilling server2']);
     expect(findings({disks: [disk('/', 50), disk('/data', 91)]})).toEqual(['critical DiskFull server2']);
@@ -51,12 +51,12 @@ describe('hosts', () => {
     expect(all.level).toBe('ok');
   });
 
-  it('a clock without a source warns, but not in the lab, whose clock is its host’s', () => {
+  it('an unsynchronised clock is a warning, except in a lab', () => {
     expect(findings({timeSynchronised: false})).toEqual(['warning TimeNotSynchronised server2']);
     expect(findings({timeSynchronised: false}, configOf(3, {lab: true}))).toEqual([]);
   });
 
-  it('a failed unit of ours warns, somebody else’s is only told', () => {
+  it('a failed managed unit is a warning, and any other is info', () => {
     const units = [unit('mariadb.service')];
     expect(findings({units, failedUnits: ['mariadb.service']})).toEqual(['warning UnitFailed server2']);
     expect(findings({units, failedUnits: ['apt-daily.service']})).toEqual(['info UnitFailed server2']);
@@ -65,7 +65,7 @@ describe('hosts', () => {
     ]);
   });
 
-  it('restarts that are due, drill residue, little memory and a wrong name are told', () => {
+  it('pending restarts, drill leftovers, low memory and a wrong host name are reported', () => {
     expect(findings({pendingRestarts: ['mariadb']})).toEqual(['warning RestartPending server2']);
     expect(findings({leftovers: ['table inet hpcha_drill']})).toEqual(['warning DrillResidue server2']);
     expect(findings({memory: {totalBytes: 100, availableBytes: 1}})).toEqual(['critical MemoryLow server2']);
@@ -73,7 +73,7 @@ describe('hosts', () => {
     expect(findings({hostname: 'server2.example.org'})).toEqual([]);
   });
 
-  it('somebody at work on the cluster is told once, with whom to ask, and is no fault', () => {
+  it('a held cluster lock is reported once, as info with a remedy', () => {
     const held = ['server1', 'server3'].reduce(
       (snapshot, host) => withHost(snapshot, 'host', {[host]: seen(hostFacts(host, {locked: true}))}),
       healthy(config),
@@ -86,7 +86,7 @@ describe('hosts', () => {
   });
 });
 
-describe('copies of the databases', () => {
+describe('database backups', () => {
   const at = Date.parse('2026-12-18T12:00:00Z');
   const told = (copies: Readonly<Record<string, readonly string[]>>, given = config) => {
     const snapshot = Object.entries(copies).reduce(
@@ -96,20 +96,20 @@ describe('copies of the databases', () => {
     return backupFindings({snapshot, config: given, history: []});
   };
 
-  it('are old when nobody has one of the last two nights, and one that has is enough', () => {
+  it('are old if no controller has one from the last two nights', () => {
     const [old] = told({server1: ['20261216T023000Z', '20261215T023000Z'], server2: ['20261214T023000Z']});
     expect(old).toMatchObject({code: 'BackupsOld', level: 'warning', params: {hours: 57}, remedy: 'backup'});
     expect(told({server1: ['20261214T023000Z'], server2: ['20261217T023000Z']})).toEqual([]);
   });
 
-  it('are not missed where there never were any, or none are made by themselves', () => {
+  it('are not reported if there never were any, or nightly backups are disabled', () => {
     expect(told({server1: [], server2: []})).toEqual([]);
     const byHand = {...config, backup: {...config.backup, at: false as const}};
     expect(told({server1: ['20261001T023000Z']}, byHand)).toEqual([]);
   });
 });
 
-describe('what chrony says, as recorded', () => {
+describe('recorded chrony output', () => {
   const text = readFileSync(new URL('../../fixtures/look/healthy.json', import.meta.url), 'utf8');
   const synchronised = async (chronyc: HostTranscript['looks'][string], active: string) => {
     const transcript: Transcript = JSON.parse(
@@ -126,7 +126,7 @@ describe('what chrony says, as recorded', () => {
   };
   const silent = {exitCode: 1, stdout: '506 Cannot talk to daemon\n', stderr: ''};
 
-  it('a stopped daemon synchronises nothing; one that runs and does not talk to us is not accused', async () => {
+  it('a stopped daemon means unsynchronised, and one that refuses the query means unknown', async () => {
     expect(await synchronised(silent, 'inactive')).toBe(false);
     expect(await synchronised(silent, 'failed')).toBe(false);
     expect(await synchronised(silent, 'active')).toBeNull();

@@ -1,4 +1,4 @@
-// What only shows across services: a controller that does not let us in, the VIP where the services are not.
+// Findings across services: a controller that rejects the login, and a VIP on a controller whose services are down.
 
 import {describe, expect, it} from 'vitest';
 import type {ErrorCode} from '../../../src/core/error.ts';
@@ -24,7 +24,7 @@ import {
 const config = configOf();
 const all: readonly HostName[] = ['server1', 'server2', 'server3'];
 
-describe('a controller that does not let us in', () => {
+describe('a controller that rejects the login', () => {
   const refused = (code: ErrorCode, snapshot: Snapshot): Snapshot =>
     withHost(unreachable(snapshot, 'server3'), 'reach', {
       server3: {kind: 'lost', error: {code, what: 'no key was accepted'}, at},
@@ -41,7 +41,7 @@ describe('a controller that does not let us in', () => {
     return withHost(torn, 'glusterfs', {server1: left('server1'), server2: left('server2')});
   };
 
-  it.each(['auth', 'host-key'] as const)('(%s) is unknown: that says nothing about its health', (code) => {
+  it.each(['auth', 'host-key'] as const)('(%s) is unknown, because its health cannot be read', (code) => {
     const {codes, judgement, params} = verdict(alone(refused(code, members())));
     expect(codes).toContain('unknown ControllerRefusesUs server3');
     expect(codes.join()).not.toContain('ControllerUnreachable');
@@ -51,7 +51,7 @@ describe('a controller that does not let us in', () => {
   });
 
   it.each(['auth', 'host-key'] as const)(
-    '(%s) has answered: it is not gone, even if every peer has lost it',
+    '(%s) has responded, so it is not down even if every peer has lost it',
     (code) => {
       const {codes, judgement} = verdict(refused(code, abandoned()));
       expect(codes).toContain('unknown ControllerRefusesUs server3');
@@ -61,7 +61,7 @@ describe('a controller that does not let us in', () => {
     },
   );
 
-  it('is another matter than one that does not answer, which the peers may declare gone', () => {
+  it('differs from an unresponsive one, which the peers may confirm to be down', () => {
     expect(verdict(refused('unreachable', abandoned())).codes).toContain('warning ControllerLost server3');
     expect(verdict(alone(refused('unreachable', members()))).codes).toContain('unknown ControllerUnreachable server3');
   });
@@ -107,7 +107,7 @@ describe('the VIP', () => {
     expect(faultOf(held(state('2', 'Donor/Desynced'))).found).toEqual([]);
   });
 
-  it('is no worse there than elsewhere while nobody is Primary', () => {
+  it('raises no finding while no node is Primary', () => {
     const dark = Object.fromEntries(all.map((host) => [host, {facts: {status: nonPrimary(config, host)}}]));
     expect(faultOf(held(members(dark))).found).toEqual([]);
   });
@@ -120,7 +120,7 @@ describe('the VIP', () => {
       'ext4 mounted instead of Gluster',
     ],
     [{writeCheckAgeSeconds: 70}, 'Gluster write check fails'],
-  ])('on a controller whose mount is of no use is critical: %j', (over, fault) => {
+  ])('on a controller with an unusable mount is critical: %j', (over, fault) => {
     const {found, faults} = faultOf(
       held(withHost(members(), 'glusterfs', {server1: seen(gluster(config, 'server1', over))})),
     );
@@ -147,12 +147,12 @@ describe('the VIP', () => {
       held(withHost(members(), 'web', {server1: seen(first), server2: seen(others), server3: seen(others)}));
     const [serving, stopped, mute] = [web('active', 200), web('failed', null), web('active', null)];
 
-    it('that does not answer at the address, and does elsewhere, is critical', () => {
+    it('that does not respond on the VIP holder but does elsewhere is critical', () => {
       expect(faultOf(proxies(stopped, serving))).toMatchObject({found: critical, faults: 'nginx does not respond'});
       expect(faultOf(proxies(mute, serving)).found).toEqual(critical);
     });
 
-    it('that is not meant to run, or was never installed, at the address and answers elsewhere is critical', () => {
+    it('that is disabled or not installed on the VIP holder but responds elsewhere is critical', () => {
       for (const why of ['not-enabled', 'not-deployed'] as const) {
         const absent = withHost(proxies(serving, serving), 'web', {server1: {kind: 'none', why}});
         expect(faultOf(absent)).toMatchObject({found: critical, faults: 'nginx does not respond'});
@@ -161,7 +161,7 @@ describe('the VIP', () => {
       expect(faultOf(unasked).found).toEqual([]);
     });
 
-    it('that answers at the address, nowhere, or was not seen gives no reason to move', () => {
+    it('that responds on the VIP holder, responds nowhere or was not read is no reason to move the VIP', () => {
       expect(faultOf(proxies(serving, stopped)).found).toEqual([]);
       expect(faultOf(proxies(stopped, mute)).found).toEqual([]);
       const unseen = withHost(proxies(serving, serving), 'web', {server1: lost()});

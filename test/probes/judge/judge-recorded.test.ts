@@ -1,10 +1,10 @@
-// What the product says of GlusterFS and Galera in scenes recorded on real controllers.
+// The GlusterFS and Galera verdicts for scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
 import {heard} from '../support/recorded-look.ts';
 
 describe('a recorded cluster', () => {
-  it('all well is ok, and one controller may die', async () => {
+  it('a healthy cluster is ok and tolerates one failure', async () => {
     const {judgement, codes} = await heard('healthy');
     expect(codes).toEqual([]);
     expect(judgement).toMatchObject({level: 'ok', tolerance: 1});
@@ -28,7 +28,7 @@ describe('a recorded cluster', () => {
     expect(judgement.services.mariadb).toMatchObject({line: {en: '1 of 3 Synced, Primary'}, tolerance: 0});
   });
 
-  it('a full stop in order is seen as such, with the last one out marked by its own file', async () => {
+  it('a clean shutdown is recognised, and grastate.dat identifies the last node to leave', async () => {
     const {judgement, codes} = await heard('galera-all-stopped');
     expect(codes).toContain('critical GaleraAllDown cluster');
     expect(judgement.findings.find(({code}) => code === 'GaleraAllDown')?.remedy).toBe('start');
@@ -52,7 +52,7 @@ describe('a recorded cluster', () => {
     expect(judgement.services.mariadb.controllers['server3']?.word.en).toBe('non-Primary');
   });
 
-  it('a killed brick is named, its heal count is unknown and not 0, what waits for it is told', async () => {
+  it('a killed brick is named, its heal count is unknown, and the pending heals are reported', async () => {
     const {judgement, codes} = await heard('gluster-brick-killed');
     expect(codes).toEqual(['warning GlusterBrickDown server2', 'warning NoTolerance cluster']);
     const {glusterfs} = judgement.services;
@@ -61,7 +61,7 @@ describe('a recorded cluster', () => {
     expect(glusterfs.tolerance).toBe(0);
   });
 
-  it('a stopped glusterd takes its brick and its mount with it, and accuses no peer', async () => {
+  it('a stopped glusterd takes down its brick and mount, and no peer is blamed', async () => {
     const {codes} = await heard('gluster-glusterd-stopped');
     expect(codes).toEqual([
       'warning GlusterBrickDown server3',
@@ -71,7 +71,7 @@ describe('a recorded cluster', () => {
     ]);
   });
 
-  it('a glusterd that is there and answers nothing is unknown, never well', async () => {
+  it('a running but unresponsive glusterd is unknown, never ok', async () => {
     const {judgement, codes} = await heard('gluster-daemon-hung');
     expect(codes).toContain('unknown ReadingLost server3');
     expect(judgement.services.glusterfs.controllers['server3']).toMatchObject({reading: 'lost', level: 'unknown'});
@@ -86,7 +86,7 @@ describe('a recorded cluster', () => {
     expect(judgement.services.mariadb.level).toBe('ok');
   });
 
-  it('a controller without power is judged lost by its peers’ word, not unknown', async () => {
+  it('a powered-off controller is down, not unknown, once its peers confirm it', async () => {
     const {judgement, codes} = await heard('controller-lost');
     expect(judgement).toMatchObject({level: 'warning', tolerance: 0, controllers: {server3: {confirmedLost: true}}});
     expect(codes).toEqual(expect.arrayContaining(['warning ControllerLost server3', 'warning GaleraNodeLost server3']));

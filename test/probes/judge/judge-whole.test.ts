@@ -1,4 +1,4 @@
-// The roll-up over everything: silence is never ok, unreachable is not down, tolerance never promises too much.
+// The overall verdict: unread is never ok, unreachable is not down, and the tolerance is never overstated.
 
 import {describe, expect, it} from 'vitest';
 import {witnessOf} from '../../../src/cluster/presence.ts';
@@ -67,7 +67,7 @@ describe('the verdict on everything', () => {
     }
   });
 
-  it('a lost reading of a reached host makes its cell unknown, and says which', () => {
+  it('a failed probe on a reachable host makes its cell unknown, and names the service', () => {
     for (const probe of ['host', 'glusterfs', 'mariadb'] as const) {
       const {services, findings, level} = judge({
         snapshot: withHost(healthy(config), probe, {server2: lost('hung')}),
@@ -87,11 +87,11 @@ describe('the verdict on everything', () => {
     expect(judged.findings.filter((each) => each.code === 'ControllerUnreachable')).toHaveLength(3);
   });
 
-  it('nothing asked at all is unknown, not the ok of an empty list', () => {
+  it('a snapshot without any reading is unknown, not ok', () => {
     expect(judge({snapshot: emptySnapshot('test', at), config, history: []}).level).toBe('unknown');
   });
 
-  it('bare controllers are judged by themselves: services have no say', () => {
+  it('controllers without services are judged by the host probe alone', () => {
     const none: Reading<never> = {kind: 'none', why: 'not-deployed'};
     const bare = ['server1', 'server2', 'server3'].reduce<Snapshot>(
       (snapshot, host) => withHost(withHost(snapshot, 'glusterfs', {[host]: none}), 'mariadb', {[host]: none}),
@@ -143,16 +143,16 @@ function rank(level: string): number {
   return ['critical', 'unknown', 'warning', 'ok', 'info'].indexOf(level);
 }
 
-describe('the word of the peers', () => {
+describe('the peers as witnesses', () => {
   const dead = unreachable(healthy(config), 'server3');
   const two = galera(config, galeraStatus(config, ['server1', 'server2']));
   const galeraLost = withHost(dead, 'mariadb', {server1: seen(two), server2: seen(two)});
 
-  it('Gluster alone still connected and Galera gone: not enough to call it lost', () => {
+  it('a host that left Galera but is still connected to Gluster is not confirmed down', () => {
     expect(witnessOf({snapshot: galeraLost, config}, 'server3').presence).toBe('alive');
   });
 
-  it('two services have lost it: gone, also while Gluster has not noticed', () => {
+  it('a host that two services have lost is down, even before Gluster notices', () => {
     const down = [{role: 'backup', host: 'server3', up: false}];
     const slurm = seen({
       slurmctld: unit('slurmctld.service'),
@@ -172,14 +172,14 @@ describe('the word of the peers', () => {
     expect(witnessOf({snapshot, config}, 'server3').presence).toBe('lost');
   });
 
-  it('a ping that peers get no answer to is a witness too; one that is answered proves life', () => {
+  it('a failed ping from the peers counts as a witness, and a reply proves that the host is up', () => {
     const hears = (answered: boolean) =>
       withHost(galeraLost, 'reach', {server1: seen({user: 'root', root: true, rttMs: 1, hears: {server3: answered}})});
     expect(witnessOf({snapshot: hears(false), config}, 'server3').presence).toBe('lost');
     expect(witnessOf({snapshot: hears(true), config}, 'server3').presence).toBe('alive');
   });
 
-  it('a service that nobody who answered has is not looked for on a lost controller', () => {
+  it('a service that no responding controller has is not expected on an unreachable one', () => {
     const none: Reading<never> = {kind: 'none', why: 'not-deployed'};
     const bare = withHost(dead, 'redis', {server1: none, server2: none, server3: lost()});
     expect(judge({snapshot: bare, config, history: []}).services.redis).toMatchObject({
@@ -190,7 +190,7 @@ describe('the word of the peers', () => {
     expect(judge({snapshot: silent, config, history: []}).services.redis.level).toBe('unknown');
   });
 
-  it('one reinstalled controller does not call a service absent that two dark ones may have', () => {
+  it('one reinstalled controller does not make a service absent that two unreachable ones may have', () => {
     const none: Reading<never> = {kind: 'none', why: 'not-deployed'};
     const hears = {user: 'root', root: true, rttMs: 1, hears: {server2: false, server3: false}};
     const {shared} = emptySnapshot('test', at);
@@ -203,7 +203,7 @@ describe('the word of the peers', () => {
     expect(judged.services.glusterfs.level).toBe('unknown');
   });
 
-  it('what a peer said before we failed to reach it proves no life', () => {
+  it('a peer’s report from before the host became unreachable does not prove that it is up', () => {
     const before = withHost(dead, 'mariadb', {
       server1: seen(galera(config, galeraStatus(config, ['server1', 'server2', 'server3'])), at - 5000),
       server2: lost(),
@@ -212,7 +212,7 @@ describe('the word of the peers', () => {
     expect(witnessOf({snapshot: quiet, config}, 'server3').presence).toBe('unwitnessed');
   });
 
-  it('does not age by our own retries: one that works with it outweighs one that misses a service there', () => {
+  it('our own retries do not age a report, and a peer that still works with the host outweighs one that does not', () => {
     const retries = [at + 1000, at + 4500, at + 8000].map((when) => lost('no route', when));
     const reach = retries.reduce((before, now) => withLast(now, before));
     const member = galera(config, galeraStatus(config, ['server1', 'server2', 'server3']));
@@ -223,7 +223,8 @@ describe('the word of the peers', () => {
       return withHost(there, 'reach', {server1: seen(gone, at + 8000), server3: reach});
     };
     expect(witnessOf({snapshot: said(at + 3000), config}, 'server3').presence).toBe('alive');
-    // From before the outage it proves no life, and no death either before that peer is asked again.
+    // A report from before the outage proves neither that the host is up nor, until the peer is read again, that it is
+    // down.
     expect(witnessOf({snapshot: said(at - 5000), config}, 'server3').presence).toBe('unwitnessed');
   });
 });

@@ -1,4 +1,4 @@
-// What `status` tells to do about a controller that somebody has taken out: bring it back, not start what was stopped on purpose.
+// For a controller in maintenance, the remedy is to finish the maintenance, not to start what was stopped on purpose.
 
 import {expect, it} from 'vitest';
 import {judge} from '../../../src/monitor/judge.ts';
@@ -22,7 +22,7 @@ function remedies(maintenance: typeof flag | null): readonly (string | undefined
   return there.filter(({code}) => code === 'GaleraNodeDown' || code === 'VipMaintenance').map(({remedy}) => remedy);
 }
 
-it('is the end of the maintenance where there is one, and a start elsewhere', () => {
+it('the remedy is `maintenance off` on a controller in maintenance, and `start` elsewhere', () => {
   expect(remedies(flag)).toEqual(['maintenance off server3', 'maintenance off server3']);
   expect(remedies(null)).toEqual(['start']);
 });

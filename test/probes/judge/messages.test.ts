@@ -1,16 +1,16 @@
-// Every code has its sentence in both languages, and the compiler holds findings to it.
+// Every finding code has a message in both languages, and the compiler checks findings against it.
 
 import {expect, it} from 'vitest';
 import {objection} from '../../../src/actions/compose.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import {catalogue, findingText} from '../../../src/text/findings.ts';
 
-it.each(Object.entries(catalogue))('%s says something in English and Korean', (_code, {en, ko}) => {
+it.each(Object.entries(catalogue))('%s has an English and a Korean message', (_code, {en, ko}) => {
   expect(en).toMatch(/[a-z]/);
   expect(ko).toMatch(/[가-힣]/);
 });
 
-it('the compiler refuses what would be shown with a hole, or as its code', () => {
+it('the compiler rejects a finding with a missing parameter or an unknown code', () => {
   const rest = {level: 'warning', where: 'server1'} as const;
   const refused: readonly Finding[] = [
     // @ts-expect-error: {state} has no value.

@@ -1,4 +1,4 @@
-// X5: the controller in control of Slurm cannot write its state, so a standby is about to take over.
+// X5: the active slurmctld cannot write its state, so a standby is about to take over.
 
 import {describe, expect, it} from 'vitest';
 import type {GlusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
@@ -41,7 +41,7 @@ function slurm({index, age = 4, order = hosts}: Beat, over: Partial<SlurmFacts> 
   };
 }
 
-/** Slurm everywhere, and the mount of one host in trouble. */
+/** Slurm runs everywhere, and one host has a faulty mount. */
 function scene(beat: Beat, host: string, trouble: Partial<GlusterFacts>, over: Partial<SlurmFacts> = {}): Snapshot {
   const readings = Object.fromEntries(
     hosts.map((each): [string, Reading<SlurmFacts>] => [each, seen(slurm(beat, each === host ? over : {}))]),
@@ -57,8 +57,8 @@ const imminent = (snapshot: Snapshot) => {
   return judged.findings.filter(({code}) => code === 'SlurmTakeoverImminent');
 };
 
-describe('a takeover of Slurm', () => {
-  it('is imminent when the mount of the one in control hangs: a warning there, with age and limit of the heartbeat', () => {
+describe('a Slurm failover', () => {
+  it('is imminent when the active controller’s mount hangs, with the heartbeat’s age and limit in the warning', () => {
     const snapshot = scene({index: 0, age: 14.4}, 'server1', hung);
     expect(imminent(snapshot)).toMatchObject([
       {level: 'warning', where: 'server1', service: 'slurm', params: {age: 14, limit: 25}},
@@ -66,7 +66,7 @@ describe('a takeover of Slurm', () => {
     expect(judge({snapshot, config, history: []}).level).toBe('critical');
   });
 
-  it('is not when the mount of a standby hangs', () => {
+  it('is not imminent when the mount of a standby hangs', () => {
     expect(imminent(scene({index: 0}, 'server2', hung))).toEqual([]);
     expect(imminent(scene({index: 0}, 'server1', {}))).toEqual([]);
   });
@@ -77,13 +77,13 @@ describe('a takeover of Slurm', () => {
     expect(imminent(scene({index: 0, order}, 'server1', hung))).toEqual([]);
   });
 
-  it('is imminent too when its mount is cut off from the quorum of bricks: it answers, and refuses every write', () => {
+  it('is imminent when the active controller’s mount has lost the brick quorum and refuses writes', () => {
     expect(imminent(scene({index: 0}, 'server1', {brickLinks: [true, false, false]}))).toHaveLength(1);
     expect(imminent(scene({index: 0}, 'server1', {brickLinks: [true, true, false]}))).toEqual([]);
     expect(imminent(scene({index: 0}, 'server1', {brickLinks: null}))).toEqual([]);
   });
 
-  it('is not for want of links that no quorum asks for', () => {
+  it('is not imminent if the missing brick connections are not needed for quorum', () => {
     const options = {'cluster.quorum-type': 'none'};
     const free = withVolume(
       scene({index: 0}, 'server1', {brickLinks: [true, false, false]}),
@@ -92,7 +92,7 @@ describe('a takeover of Slurm', () => {
     expect(imminent(free)).toEqual([]);
   });
 
-  it('is over when the heartbeat is older than the limit, or the one in control is seen to be stopped', () => {
+  it('is no longer imminent once the heartbeat has expired or the active slurmctld is stopped', () => {
     expect(imminent(scene({index: 0, age: 26}, 'server1', hung))).toEqual([]);
     const stopped = {slurmctld: unit('slurmctld.service', 'inactive')};
     expect(imminent(scene({index: 0}, 'server1', hung, stopped))).toEqual([]);

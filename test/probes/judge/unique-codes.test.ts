@@ -1,4 +1,4 @@
-// Two parts of the product never say different things under one code.
+// Each finding code is defined only once.
 
 import {readdirSync} from 'node:fs';
 import {expect, it} from 'vitest';

@@ -1,4 +1,4 @@
-// The judges' words and lines exist in both languages with the same holes, and only what programs call themselves is alike.
+// The judges' labels and summary lines exist in both languages with the same placeholders.
 
 import {describe, expect, it} from 'vitest';
 import {joined, verbatim, word, wordTexts} from '../../../src/text/cells.ts';
@@ -7,8 +7,8 @@ import {heard} from '../support/recorded-look.ts';
 const holes = (text: string): readonly string[] =>
   [...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '').sort();
 
-describe('the words of cells and services', () => {
-  it.each(Object.entries(wordTexts))('say the same in Korean: %s', (_id, {en, ko}) => {
+describe('the labels of cells and services', () => {
+  it.each(Object.entries(wordTexts))('have the same placeholders in Korean: %s', (_id, {en, ko}) => {
     expect(holes(ko)).toEqual(holes(en));
     expect(ko === '').toBe(en === '');
   });
@@ -21,7 +21,7 @@ describe('the words of cells and services', () => {
     expect(verbatim('Synced')).toEqual({en: 'Synced', ko: 'Synced'});
   });
 
-  it('reach the faces in the language that was chosen', async () => {
+  it('are shown in the chosen language', async () => {
     const {judgement} = await heard('galera-one-stopped');
     const {mariadb} = judgement.services;
     expect(mariadb.line).toEqual({en: '2 of 3 Synced, Primary', ko: '2/3 Synced, Primary'});

@@ -1,4 +1,4 @@
-// What keepalived's daemon says of itself on one controller, and what is made of it.
+// The findings for each state that keepalived reports on one controller.
 
 import {describe, expect, it} from 'vitest';
 import type {KeepalivedFacts} from '../../../src/core/facts/services.ts';
@@ -41,7 +41,7 @@ describe('a daemon', () => {
     });
   });
 
-  it('whose state nobody knows is unknown, never ok: it may not take the address over', () => {
+  it('in an unknown state is unknown, never ok, because it may not take over the VIP', () => {
     const silent = changed('server3', {vrrpState: null, lastTransitionAt: null, transitions10min: null});
     const part = judgeKeepalived({snapshot: silent, config, history: []});
     expect(saidBy(part)).toMatchObject({
@@ -52,7 +52,7 @@ describe('a daemon', () => {
     expect(part.verdict.controllers['server3']?.level).toBe('unknown');
   });
 
-  it('whose state nobody knows is told where the kernel holds the address: that says enough', () => {
+  it('in an unknown state is only info on the controller that holds the VIP', () => {
     const silent = changed('server1', {vrrpState: null, lastTransitionAt: null, transitions10min: null});
     expect(say(silent)).toMatchObject({level: 'ok', tolerance: 2, found: ['info KeepalivedStateUnknown server1']});
   });

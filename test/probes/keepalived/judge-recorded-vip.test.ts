@@ -1,4 +1,4 @@
-// What the product says of the VIP in scenes recorded on real controllers.
+// The VIP verdicts for scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
 import type {KeepalivedFacts} from '../../../src/core/facts/services.ts';
@@ -25,11 +25,11 @@ describe('the VIP, as recorded', () => {
     expect(await say('vip-neighbour')).toMatchObject({level: 'ok', found: []});
   });
 
-  it('believed to be on another controller is a stale neighbour', async () => {
+  it('with an ARP entry for another controller is a stale neighbour', async () => {
     expect((await say('vip-stale-neighbour')).found).toEqual(['warning VipStaleNeighbour server3']);
   });
 
-  it('answered for by a machine that is no controller is critical', async () => {
+  it('with an ARP entry for a host that is not a controller is critical', async () => {
     expect((await say('vip-foreign-mac')).found).toEqual(['critical VipForeignMac server3']);
   });
 
@@ -47,7 +47,7 @@ describe('the VIP, as recorded', () => {
     });
   });
 
-  it('left behind by a killed daemon is an orphan and a duplicate at once, without a second look', async () => {
+  it('left behind by a killed daemon is orphaned and duplicate in the first sample', async () => {
     const said = await say('vip-orphan-now');
     expect(said).toMatchObject({level: 'critical', tolerance: 0, words: {server1: 'orphaned VIP'}});
     expect(said.found).toEqual(
@@ -62,7 +62,7 @@ describe('the VIP, as recorded', () => {
     });
   });
 
-  it('that nobody holds and nobody could take is absent: critical at the first look', async () => {
+  it('that no controller holds or can take is critical in the first sample', async () => {
     const said = await say('vip-absent');
     expect(said).toMatchObject({level: 'critical', tolerance: 0});
     expect(said.found).toContain('critical VipAbsent cluster');
@@ -113,7 +113,7 @@ describe('made from the healthy scene', () => {
     expect(judged(later(moving, 1000), [moving]).found).toContain('critical VipDuplicate cluster');
   });
 
-  it('an owner last seen before another took over is none: it lost its power, or tells otherwise when it is asked again', () => {
+  it('an owner last read before another took over does not count as an owner', () => {
     const taken = withHost(healthy, 'server2', {
       vipOn: 'eth0',
       vrrpState: 'MASTER',
@@ -135,7 +135,7 @@ describe('made from the healthy scene', () => {
     expect(judged(both).found).toContain('critical VipDuplicate cluster');
   });
 
-  it('no owner for longer than a takeover may take is critical', () => {
+  it('no owner for longer than a failover takes is critical', () => {
     const nobody = withHost(healthy, 'server1', {
       vipOn: null,
       vrrpState: 'BACKUP',
@@ -145,20 +145,20 @@ describe('made from the healthy scene', () => {
     expect(judged(later(nobody, 3000), [nobody]).found).toEqual(['critical VipAbsent cluster']);
   });
 
-  it('no owner among those that answer is unknown while one cannot be asked: it may hold the VIP', () => {
+  it('no owner among the responding controllers is unknown while another is unreachable', () => {
     const said = judged(withLost(healthy, 'server1'));
     expect(said).toMatchObject({level: 'unknown'});
     expect(said.found).toContain('unknown VipOwnerUnseen cluster');
   });
 
-  it('an address on a machine that is not MASTER, and a MASTER without the address, are critical', () => {
+  it('a VIP on a controller that is not MASTER, and a MASTER without the VIP, are critical', () => {
     expect(judged(withHost(healthy, 'server1', {vrrpState: 'BACKUP'})).found).toContain('critical VipOrphaned server1');
     expect(judged(withHost(healthy, 'server2', {vrrpState: 'MASTER'})).found).toContain(
       'critical VipMasterWithoutAddress server2',
     );
   });
 
-  it('a wrong neighbour is critical after a minute', () => {
+  it('a wrong ARP entry is critical after a minute', () => {
     const mac = healthy.hosts.keepalived['server2'];
     const wrong = withHost(healthy, 'server3', {neighbourMac: mac?.kind === 'seen' ? mac.value.mac : null});
     expect(judged(later(wrong, 61_000), [later(wrong, 30_000), wrong]).found).toEqual([

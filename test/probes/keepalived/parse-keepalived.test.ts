@@ -1,4 +1,4 @@
-// What the kernel and keepalived's scripts say becomes facts or an error.
+// Parsing the output of ip and the files of keepalived's scripts gives facts or an error.
 
 import {describe, expect, it} from 'vitest';
 import {
@@ -40,18 +40,18 @@ describe('ip -j addr', () => {
     expect(parseAddresses(links([{family: 'inet', local: '10.0.0.10'}]), wanted, 'h').vipOn).toBeNull();
   });
 
-  it.each(['', 'Object "addr" is unknown', '{}'])('refuses %j: no JSON is no absence of the VIP', (text) => {
+  it.each(['', 'Object "addr" is unknown', '{}'])('throws for %j instead of reporting the VIP as absent', (text) => {
     expect(() => parseAddresses(text, wanted, 'h')).toThrow(/did not print the expected JSON/);
   });
 });
 
 describe('ip -j neigh', () => {
-  it('reads the MAC that is believed, and its state', () => {
+  it('reads the MAC address and state of the ARP entry', () => {
     const text = '[{"dst":"10.0.0.100","dev":"eth0","lladdr":"02:AA:00:00:00:02","state":["STALE"]}]';
     expect(parseNeighbour(text, wanted.vip, 'h')).toEqual({neighbourMac: '02:aa:00:00:00:02', neighbourState: 'STALE'});
   });
 
-  it('reads FAILED as a belief in nobody, and an empty list as no entry', () => {
+  it('reads FAILED as an entry without a MAC address, and an empty list as no entry', () => {
     const failed = '[{"dst":"10.0.0.100","dev":"eth0","state":["FAILED"]}]';
     expect(parseNeighbour(failed, wanted.vip, 'h')).toEqual({neighbourMac: null, neighbourState: 'FAILED'});
     for (const text of ['[]', '[  ]', '']) {
@@ -79,7 +79,7 @@ describe('the files that the scripts keep', () => {
     });
   });
 
-  it('takes files that are not there for nothing written', () => {
+  it('treats missing files as empty', () => {
     expect(parseVrrpStateFiles('', missing, 'h')).toEqual({last: null, maintenance: null, checks: {}});
     expect(parseVrrpStateFiles('/run/hpcha/vrrp.maint:0', missing, 'h').maintenance).toBeNull();
   });
@@ -92,7 +92,7 @@ describe('the files that the scripts keep', () => {
     });
   });
 
-  it('takes anything but a missing file for no answer', () => {
+  it('throws for any error other than a missing file', () => {
     expect(() => parseVrrpStateFiles('', 'grep: /run/hpcha/check/galera: Permission denied\n', 'h')).toThrow(
       /Permission denied/,
     );

@@ -1,4 +1,4 @@
-// keepalived.conf as other people write it: what is read, what is found in it (L07–L09), and that no password is read.
+// Parsing keepalived.conf files of other authors, their findings (L07–L09), and that no password is read.
 
 import {describe, expect, it} from 'vitest';
 import type {VipHost, VipView} from '../../../src/cluster/keepalived.ts';
@@ -106,7 +106,7 @@ describe('keepalived.conf', () => {
   });
 
   it.each(['', instance('', 'A', '10.9.9.9'), `~SEQ(n, 2) include $n\n${instance('')}`])(
-    'tells nothing where it is not known: %j',
+    'gives no result if the instance cannot be determined: %j',
     async (conf) => {
       expect(await read(conf)).toBeNull();
     },
@@ -129,7 +129,7 @@ describe('the posture of keepalived', () => {
     expect(await judged(confs)).toEqual(found);
   });
 
-  it('names a check that only sees processes, and none that asks a service', async () => {
+  it('reports a check that only tests for a process, but not one that queries a service', async () => {
     const script = 'systemctl is-active --quiet mariadb || exit 1\n';
     expect(await judged([ours], {'/etc/keepalived/chk.sh': script})).toEqual(['VipCheckShallow@server1']);
     expect(await judged([ours], {'/etc/keepalived/chk.sh': `${script}mariadb -ps3cret -e 'SELECT 1'\n`})).toEqual([]);

@@ -1,4 +1,4 @@
-// Whom the header names as the holder of the VIP while it moves.
+// Which controller the header shows as the VIP holder during a failover.
 
 import {describe, expect, it} from 'vitest';
 import {vipOwners} from '../../../src/cluster/keepalived.ts';
@@ -7,7 +7,7 @@ import {labConfig} from '../../support/lab-config.ts';
 
 const config = labConfig();
 
-/** server1 holds the VIP as recorded; server2 too, since `tookOver` milliseconds before it was asked at `askedAt`. */
+/** server1 holds the VIP as recorded. server2 holds it too, since `tookOver` ms before it was read at `askedAt`. */
 async function twoClaims(server1At: number, server2: {readonly askedAt: number; readonly tookOver: number}) {
   const snapshot = await snapshotOf('keepalived', transcriptOf('keepalived', 'vip-healthy'), config);
   const claim = snapshot.hosts.keepalived['server1'];

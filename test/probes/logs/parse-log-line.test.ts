@@ -29,7 +29,7 @@ describe('a line of the journal', () => {
     expect(kernel?.line.unit).toBe('kernel');
   });
 
-  it('of bytes that are no text, of too much text, or with control characters can still be shown', () => {
+  it('can be shown if it is binary, too long or contains control characters', () => {
     const text = (message: unknown): string | undefined => parseLogLine(told({MESSAGE: message}), 'server1')?.line.text;
     expect(text([104, 105, 27, 91, 50, 74])).toBe('hi [2J');
     expect(text('a\u001b[2Jb')).toBe('a [2Jb');
@@ -37,12 +37,12 @@ describe('a line of the journal', () => {
     expect(text(null)).toContain('message too long');
   });
 
-  it('that was cut is none', () => {
+  it('that is truncated is ignored', () => {
     expect(parseLogLine('{"MESSAGE":"cut', 'server1')).toBeNull();
     expect(parseLogLine('{"MESSAGE":"without a moment"}', 'server1')).toBeNull();
   });
 
-  it('that is told again after a lost connection is taken once; another one of the same moment is taken too', () => {
+  it('that is resent after a reconnect is taken once, and another with the same time is kept', () => {
     const isNew = newLines();
     const seen = [
       {micros: 10, cursor: 'a'},

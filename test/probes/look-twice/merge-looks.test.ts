@@ -1,4 +1,4 @@
-// The second, quick look adds what it saw, and takes away nothing that it had no time for.
+// The second, quick collection adds its readings, and removes none that it had no time for.
 
 import {describe, expect, it} from 'vitest';
 import type {ReachFacts} from '../../../src/core/facts/host.ts';
@@ -11,8 +11,8 @@ const config = configOf();
 const none: Reading<never> = {kind: 'none', why: 'not-deployed'};
 const ranOut: Reading<never> = {kind: 'lost', error: {code: 'timeout', what: 'no answer within 1.0 s'}, at};
 
-describe('merging two looks', () => {
-  it('what the second look saw replaces the first, also a failure that is one', () => {
+describe('merging two collections', () => {
+  it('a second reading replaces the first, also if it is a real failure', () => {
     const first = healthy(config);
     const two = seen(galera(config, galeraStatus(config, ['server1', 'server2'])), at + 1000);
     const second = withHost(emptySnapshot('test', at + 1000), 'mariadb', {
@@ -27,7 +27,7 @@ describe('merging two looks', () => {
     expect(merged.at).toBe(at + 1000);
   });
 
-  it('what only ran out of its short time keeps its first reading, "not installed" included', () => {
+  it('a probe that only hit the short timeout keeps its first reading, including "not installed"', () => {
     const first = withHost(healthy(config), 'redis', {server1: none});
     const second = withHost(withHost(emptySnapshot('test', at), 'mariadb', {server1: ranOut}), 'redis', {
       server1: ranOut,
@@ -37,7 +37,7 @@ describe('merging two looks', () => {
     expect(merged.hosts.redis['server1']).toBe(none);
   });
 
-  it('what peers heard in the first look still stands', () => {
+  it('the peers’ ping results from the first collection are kept', () => {
     const facts: ReachFacts = {user: 'root', root: true, rttMs: 1};
     const first = withHost(healthy(config), 'reach', {server1: seen({...facts, hears: {server3: false}})});
     const second = withHost(emptySnapshot('test', at), 'reach', {server1: seen(facts, at + 1000)});

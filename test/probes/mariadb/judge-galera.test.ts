@@ -1,4 +1,4 @@
-// What the product promises about Galera. A wrong "ok" or a wrong "all down" costs data.
+// The Galera judge. A wrong "ok" or a wrong "all down" can cost data.
 
 import {describe, expect, it} from 'vitest';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
@@ -40,7 +40,7 @@ function withGalera(over: Readonly<Record<string, ReturnType<typeof galera>>>, b
 }
 
 describe('Galera', () => {
-  it('three Synced members of one view are ok and may lose one', () => {
+  it('three Synced members of one view are ok and tolerate one failure', () => {
     const {mariadb, codes} = verdict(healthy(config));
     expect(codes).toEqual([]);
     expect(mariadb).toMatchObject({level: 'ok', line: {en: '3 of 3 Synced, Primary'}, tolerance: 1});
@@ -89,7 +89,7 @@ describe('Galera', () => {
     expect(Object.values(mariadb.controllers).map((cell) => cell.level)).toEqual(['critical', 'critical', 'critical']);
   });
 
-  it('two histories are a split brain at the first sight', () => {
+  it('two state UUIDs are a split brain in the first sample', () => {
     const alone = galeraStatus(config, ['server1'], {wsrep_cluster_state_uuid: uuidB, wsrep_local_state_uuid: uuidB});
     const pair = galeraStatus(config, ['server2', 'server3']);
     const {codes, judgement} = verdict(
@@ -101,7 +101,7 @@ describe('Galera', () => {
     );
   });
 
-  it('two Primary views of one history are a suspicion once and a split brain twice', () => {
+  it('two Primary views with one state UUID are a warning in one sample and a split brain in two', () => {
     const alone = galeraStatus(config, ['server1'], {wsrep_cluster_conf_id: '7'});
     const pair = galeraStatus(config, ['server2', 'server3'], {wsrep_cluster_conf_id: '9'});
     const torn = withGalera({
@@ -125,7 +125,7 @@ describe('Galera', () => {
     expect(verdict(skewed, [skewed]).codes.join()).not.toContain('SplitBrain');
   });
 
-  it('all down is said only if every server was seen to be down', () => {
+  it('all down is reported only if every server was read and is down', () => {
     const down = withGalera(Object.fromEntries(all.map((host) => [host, galera(config, null)])));
     expect(verdict(down).codes).toContain('critical GaleraAllDown cluster');
     const silent = verdict(unreachable(down, 'server3'));
@@ -168,7 +168,7 @@ describe('Galera', () => {
     expect(judgement.controllers['server3']?.confirmedLost).toBe(true);
   });
 
-  it('somebody else in the cluster is critical, by address and by number', () => {
+  it('a foreign member is critical, whether detected by address or by cluster size', () => {
     const four = galeraStatus(config, [...all, '10.0.0.250'], {wsrep_cluster_size: '4'});
     const joined = withGalera(Object.fromEntries(all.map((host) => [host, galera(config, four)])));
     expect(verdict(joined).codes).toContain('critical GaleraForeignNode cluster');
@@ -216,7 +216,7 @@ describe('Galera', () => {
     expect(verdict(now, [paused('0', at + 2800)]).codes).toEqual([]);
   });
 
-  it('an address that names nobody would start a second cluster: critical; one that lacks somebody: warning', () => {
+  it('an empty cluster address is critical, and an incomplete one is a warning', () => {
     const status = galeraStatus(config, all);
     const empty = withGalera({server1: galera(config, status, {configuredAddress: 'gcomm://'})});
     expect(verdict(empty).codes).toEqual(['critical GaleraAddressEmpty server1']);
@@ -236,7 +236,7 @@ describe('Galera', () => {
     expect(verdict(left, [left]).codes).toEqual(['critical GaleraStaleBootstrap server1']);
   });
 
-  it('an arbitrator counts in the size and has no address; without it the pair says so', () => {
+  it('an arbitrator counts in the size without an address, and a missing one is reported', () => {
     const pair = configOf(3, {}, [{}, {}, {mariadb: false}]);
     const with2 = (incoming: string, size: string) => {
       const status = galeraStatus(pair, ['server1', 'server2'], {
@@ -265,7 +265,7 @@ describe('Galera', () => {
     expect(without.mariadb.tolerance).toBe(0);
   });
 
-  it('a server that was only installed has no say; beside a deployed cluster it is a warning', () => {
+  it('a server that is only installed does not count, but is a warning next to a deployed cluster', () => {
     const plain = galera(config, null, {
       configuredAddress: null,
       configuredName: null,

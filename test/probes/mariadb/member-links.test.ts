@@ -1,11 +1,11 @@
-// Members that hear each other late, or lag behind each other: suspected once, said twice, worse the longer it lasts.
+// Delayed and lagging members: info in one sample, a warning in two, and critical if it lasts.
 
 import {describe, expect, it} from 'vitest';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {members, verdict} from '../support/galera-members.ts';
 import {uuidA, uuidB} from '../support/readings.ts';
 
-/** The same state in looks `gapMs` apart, the oldest first at 0: the newest and those before it. */
+/** Snapshots of the same state `gapMs` apart, starting at 0. Returns the newest and its history. */
 function seenFor(totalMs: number, gapMs: number, look: (at: number) => Snapshot) {
   const times = Array.from({length: Math.floor(totalMs / gapMs)}, (_, index) => totalMs - (index + 1) * gapMs);
   return verdict(look(totalMs), times.map(look));
@@ -33,7 +33,7 @@ describe('group communication', () => {
   });
 });
 
-describe('a peer that is heard late', () => {
+describe('a delayed peer', () => {
   const late = (...peers: readonly string[]) =>
     ({server1: {status: {wsrep_evs_delayed: peers.map((id) => `${id}:tcp://10.0.0.103:4567:2`).join(',')}}}) as const;
 
@@ -56,7 +56,7 @@ describe('a peer that is heard late', () => {
   });
 });
 
-describe('positions of members', () => {
+describe('the seqnos of members', () => {
   const apart = (by: number) => members({server3: {status: {wsrep_last_committed: String(100 + by)}}});
 
   it('that are more than 1000 transactions apart in two samples are a warning', () => {
@@ -68,13 +68,13 @@ describe('positions of members', () => {
     expect(judgement.level).toBe('warning');
   });
 
-  it('are only suspected after one look: members are not asked at the same instant', () => {
+  it('are only info in one sample, because members are not read at the same instant', () => {
     expect(verdict(apart(5_000)).codes).toEqual(['info GaleraLag cluster']);
     expect(verdict(apart(5_000)).judgement.level).toBe('ok');
     expect(verdict(apart(5_000), [members()]).codes).toEqual(['info GaleraLag cluster']);
   });
 
-  it('are not compared between two histories', () => {
+  it('are not compared between different state UUIDs', () => {
     const status = {wsrep_cluster_state_uuid: uuidB, wsrep_local_state_uuid: uuidB, wsrep_last_committed: '90000'};
     const split = members({server3: {status}});
     expect(verdict(split, [split]).codes.join()).not.toContain('GaleraLag');

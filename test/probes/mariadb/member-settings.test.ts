@@ -1,4 +1,4 @@
-// Settings of Galera members that make a failure worse, or stop service by themselves.
+// Galera settings that make a failure worse, or that stop the service on their own.
 
 import {describe, expect, it} from 'vitest';
 import {judge} from '../../../src/monitor/judge.ts';
@@ -23,7 +23,7 @@ describe('provider options', () => {
     ['PT10S', 11],
     ['PT1M', 61],
     ['PT1M30S', 91],
-  ])('that notice a loss only after %s are told, with the standstill that follows', (period, seconds) => {
+  ])('that detect a failure only after %s are reported, with the resulting write stall', (period, seconds) => {
     const {codes, params, judgement} = verdict(options(`evs.suspect_timeout = ${period}; evs.version = 1`));
     expect(codes).toEqual(['info GaleraSlowDetection server2']);
     expect(params('GaleraSlowDetection')).toEqual({suspect: period, seconds});
@@ -79,7 +79,7 @@ describe('an even number of servers', () => {
     return codesOf(judge({snapshot: healthy(config), config, history: []})).filter((code) => code.includes('Galera'));
   };
 
-  it('without an arbitrator is told, an odd one is not', () => {
+  it('without an arbitrator is reported, but an odd number is not', () => {
     expect(codesWith(4)).toEqual(['info GaleraEvenSize cluster']);
     expect(codesWith(3)).toEqual([]);
     expect(codesWith(5)).toEqual([]);

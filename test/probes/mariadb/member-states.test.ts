@@ -1,4 +1,4 @@
-// What one Galera member tells of itself, and what is made of it: states, histories, connections.
+// The findings for one Galera member's own status: states, state UUIDs and connections.
 
 import {describe, expect, it} from 'vitest';
 import {all, config, members, verdict} from '../support/galera-members.ts';
@@ -36,7 +36,7 @@ describe('a member that does not serve', () => {
   });
 });
 
-describe('a member with a history of its own', () => {
+describe('a member with a different state UUID', () => {
   const own = {wsrep_local_state_uuid: uuidB};
 
   it('is critical while it calls itself Synced', () => {
@@ -46,7 +46,7 @@ describe('a member with a history of its own', () => {
     expect(mariadb.controllers['server1']?.level).toBe('critical');
   });
 
-  it('is a warning while it joins and receives the one of the cluster', () => {
+  it('is a warning while it is a joiner', () => {
     const status = {...own, wsrep_local_state: '1', wsrep_local_state_comment: 'Joining'};
     const {codes, judgement} = verdict(members({server1: {status}}));
     expect(codes).toEqual(['warning GaleraJoining server1', 'warning GaleraOwnHistory server1']);
@@ -54,7 +54,7 @@ describe('a member with a history of its own', () => {
   });
 });
 
-it('members that were evicted are critical where somebody lists them', () => {
+it('evicted members are critical on the node that lists them', () => {
   const {codes, params, mariadb} = verdict(members({server2: {status: {wsrep_evs_evict_list: uuidB}}}));
   expect(codes).toEqual(['critical GaleraEvicted server2']);
   expect(params('GaleraEvicted')).toEqual({list: uuidB});
@@ -82,7 +82,7 @@ describe('connections', () => {
 describe('a member that is desynchronised', () => {
   const donor = {wsrep_local_state: '2', wsrep_local_state_comment: 'Donor/Desynced', wsrep_desync_count: '1'};
 
-  it('by hand is a donor to nobody: said as soon as two samples show it, and a warning all the while', () => {
+  it('manually is a warning throughout, and is reported as desynced in the second sample', () => {
     const left = members({server2: {status: donor, variables: {wsrep_desync: 'ON'}}});
     expect(verdict(left).codes).toEqual(['warning GaleraDonor server2', 'info GaleraDesynced server2']);
     const {codes, params, mariadb} = verdict(left, [left]);
@@ -91,13 +91,13 @@ describe('a member that is desynchronised', () => {
     expect(mariadb).toMatchObject({level: 'warning', controllers: {server2: {level: 'warning'}}});
   });
 
-  it('by a backup that ended is left so, where every member speaks and none receives anything', () => {
+  it('by a finished backup is reported if all members respond and none is a joiner', () => {
     const left = members({server2: {status: donor}});
     expect(verdict(left, [left]).codes).toEqual(['warning GaleraDesynced server2']);
     expect(verdict(left, [members()]).codes).toContain('info GaleraDesynced server2');
   });
 
-  it('is the donor that it says it is while a transfer runs, or somebody may be receiving one', () => {
+  it('counts as a donor while a transfer runs or a joiner may exist', () => {
     const transfer = members({server2: {status: donor, facts: {process: 'sst'}}});
     expect(verdict(transfer, [transfer]).codes).toEqual(['warning GaleraDonor server2']);
     const joining = members({
@@ -114,7 +114,7 @@ describe('a member that is desynchronised', () => {
   });
 });
 
-describe('a server whose SQL is silent', () => {
+describe('a server that does not respond to SQL', () => {
   const silent = galera(config, null, {
     process: 'running',
     unit: unit('mariadb.service'),
@@ -125,7 +125,7 @@ describe('a server whose SQL is silent', () => {
     return withHost(members(), 'mariadb', {server1: member, server2: member, server3: seen(facts)});
   };
 
-  it('is unknown while the group has it: nobody may call that ok, or down', () => {
+  it('is unknown while it is still a member', () => {
     const {codes, mariadb, judgement, params} = verdict(with3(silent, all));
     expect(codes).toEqual(['unknown GaleraSqlSilent server3']);
     expect(params('GaleraSqlSilent')).toEqual({error: 'no answer in 2 s'});
@@ -144,7 +144,7 @@ describe('a server whose SQL is silent', () => {
     expect(verdict(with3(starting, ['server1', 'server2'])).codes).toContain('warning GaleraJoining server3');
   });
 
-  it('is a member that nobody can explain once it was seen twice without a process', () => {
+  it('is an unknown member after two samples without a process', () => {
     const stopped = with3(galera(config, null), all);
     expect(verdict(stopped).codes).toEqual(['warning GaleraNodeDown server3']);
     expect(verdict(stopped, [members()]).codes).toEqual(['warning GaleraNodeDown server3']);

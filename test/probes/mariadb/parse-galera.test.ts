@@ -44,7 +44,7 @@ describe('grastate.dat', () => {
     expect(parseGrastate(lines)).toBe('malformed');
   });
 
-  it('absent is absent', () => {
+  it('is null if the file is missing', () => {
     expect(parseGrastate(null)).toBeNull();
   });
 });
@@ -87,7 +87,7 @@ describe('option files', () => {
 describe('the data directory', () => {
   const output = (stdout: string, stderr = '') => ({exitCode: 1, stdout, stderr, tookMs: 1, truncated: false});
 
-  it('tells databases of its own from the system, and decodes their names', () => {
+  it('separates user databases from system ones, and decodes their names', () => {
     const listing = parseDatadir(
       output(
         'd 4096 /var/lib/mysql\nd 1 /var/lib/mysql/mysql\nd 1 /var/lib/mysql/my@002ddb\nd 1 /var/lib/mysql/#rocksdb\nf 0 /var/lib/mysql/gvwstate.dat\nf 9 /var/lib/mysql/ibdata1\nf 0 /run/mariadb-wsrep-new-cluster\n',
@@ -98,7 +98,7 @@ describe('the data directory', () => {
     expect(gvwstateOf(listing.files)).toBe('empty');
   });
 
-  it('absent is an answer; unreadable is none', () => {
+  it('may be missing, but throws if it is unreadable', () => {
     const absent = output('', 'find: ‘/var/lib/mysql’: No such file or directory\n');
     expect(parseDatadir(absent, 'server1').present).toBe(false);
     const denied = output('d 4096 /var/lib/mysql\n', 'find: ‘/var/lib/mysql’: Permission denied\n');

@@ -1,4 +1,4 @@
-// What is offered when every database server is down must be what works: after a crash an ordinary start is refused.
+// The remedy for a fully stopped database must work. After a crash, a normal start is refused.
 
 import {describe, expect, it} from 'vitest';
 import {decideGalera} from '../../../src/actions/mariadb/deploy-decide.ts';

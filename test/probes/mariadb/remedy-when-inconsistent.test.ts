@@ -1,4 +1,4 @@
-// A server that the others voted out is offered its way back, and only where nothing can be lost by it.
+// A node that was voted out gets a remedy only if no data can be lost by it.
 
 import {describe, expect, it} from 'vitest';
 import {remedyCommand} from '../../../src/core/finding.ts';
@@ -11,7 +11,7 @@ type Fields = Readonly<Record<string, string>>;
 
 const zero = '00000000-0000-0000-0000-000000000000';
 
-/** As Galera speaks after the vote: out of the group, with neither history nor position. */
+/** The status after the vote: outside the group, with neither state UUID nor seqno. */
 const votedOut: Fields = {
   ...nonPrimary(config, 'server3'),
   wsrep_cluster_status: 'Disconnected',
@@ -40,7 +40,7 @@ function minority(snapshot: Snapshot) {
 }
 
 describe('a server that was voted out', () => {
-  it('is offered the operation that restarts its database in order, in words that can be typed', () => {
+  it('is offered a valid command that restarts its database cleanly', () => {
     expect(minority(beside(votedOut))).toEqual([['server3', 'maintenance on server3']]);
     expect(remedyCommand('maintenance on server3')).toBe('hpcha-tui maintenance on server3');
   });
@@ -54,7 +54,7 @@ describe('a server that was voted out', () => {
     expect(findingText(finding, 'ko')).toContain('Primary 컴포넌트 밖에 있어(Disconnected, Inconsistent)');
   });
 
-  it('is offered it too while it still names the history and a position of the cluster', () => {
+  it('is also offered it while it still has the cluster’s state UUID and a seqno', () => {
     for (const wsrep_last_committed of ['100', '99', '18446744073709551615']) {
       const status = {...votedOut, wsrep_local_state_uuid: String(galeraStatus(config, all)['wsrep_local_state_uuid'])};
       expect(minority(beside({...status, wsrep_last_committed}))).toEqual([['server3', 'maintenance on server3']]);
@@ -79,7 +79,7 @@ describe('a server that was voted out', () => {
     ]);
   });
 
-  it('is offered nothing while the others are two histories, or none of them is Primary', () => {
+  it('is offered nothing while the others have two state UUIDs, or none is Primary', () => {
     const split = {wsrep_cluster_state_uuid: uuidB, wsrep_local_state_uuid: uuidB};
     for (const snapshot of [beside(votedOut, {}, split), beside(votedOut, {wsrep_cluster_status: 'non-Primary'})]) {
       const {findings} = verdict(snapshot).judgement;
@@ -89,7 +89,7 @@ describe('a server that was voted out', () => {
   });
 });
 
-it('a server that was only cut off is offered no restart: it comes back by itself', () => {
+it('a partitioned server is offered no restart, because it rejoins automatically', () => {
   expect(minority(beside(nonPrimary(config, 'server3')))).toEqual([['server3', undefined]]);
   expect(minority(beside({...votedOut, wsrep_local_state_comment: 'Initialized'}))).toEqual([['server3', undefined]]);
 });

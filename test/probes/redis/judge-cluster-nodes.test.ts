@@ -1,4 +1,4 @@
-// What is said of slots and nodes of a Redis cluster that fail, are suspected, or should be forgotten (L10).
+// The findings for slots and nodes of a Redis Cluster that have failed, are suspected or are stale (L10).
 
 import {describe, expect, it} from 'vitest';
 import type {RedisClusterNodeFacts} from '../../../src/core/facts/services.ts';
@@ -10,7 +10,7 @@ type Edit = (node: RedisClusterNodeFacts) => readonly RedisClusterNodeFacts[];
 const everywhere = (edit: Edit, lines: Readonly<Record<string, string>> = {}): Snapshot =>
   hosts.reduce((scene, host) => withCluster(scene, host, lines, edit), cluster);
 
-/** The replica that runs on server2, marked so by whoever is not that node itself. */
+/** The replica on server2, as flagged by every other node. */
 const marking =
   (...flags: readonly string[]): Edit =>
   (node) =>
@@ -58,13 +58,13 @@ describe('a node', () => {
     }
   });
 
-  it('that one suspects and another knows to have failed is told once', () => {
+  it('that one node suspects and another marks as failed is reported once', () => {
     const both = withCluster(withCluster(cluster, 'server1', {}, marking('fail?')), 'server3', {}, marking('fail'));
     const said = found(judgeClustered(both)).filter((each) => each.includes('RedisClusterNode'));
     expect(said).toEqual(['warning RedisClusterNodeFailed server2']);
   });
 
-  it('is not suspected on the word of one that is itself cut off', () => {
+  it('is not suspected if only a partitioned node flags it', () => {
     const cut = withCluster(cluster, 'server3', {cluster_state: 'fail'}, marking('fail?'));
     const said = found(judgeClustered(cut));
     expect(said).toContain('critical RedisClusterStateFail server3');
@@ -78,7 +78,7 @@ describe('a node', () => {
       node.flags.includes('myself') ? [node, {...node, ...gone, flags, linkState: 'disconnected'}] : [node];
 
   it.each([[['master', 'noaddr']], [['handshake']], [['master', 'fail', 'noaddr']]])(
-    'that is gone and still listed as %o is a leftover, whoever has not forgotten it',
+    'that is still listed as %o by any node is a leftover',
     (flags) => {
       for (const by of hosts) {
         const part = judgeClustered(withCluster(cluster, by, {}, leaving(...flags)));
@@ -89,7 +89,7 @@ describe('a node', () => {
     },
   );
 
-  it('that shakes hands with all is told once', () => {
+  it('that is in handshake with all nodes is reported once', () => {
     expect(found(judgeClustered(everywhere(leaving('handshake'))))).toEqual(['warning RedisClusterLeftover cluster']);
   });
 });

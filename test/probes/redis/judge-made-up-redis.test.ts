@@ -1,4 +1,4 @@
-// Scenes that cannot be recorded at will, made from recorded ones by changing what one host said.
+// Scenes that cannot be recorded on demand, made by changing one host's output in a recorded scene.
 
 import {describe, expect, it} from 'vitest';
 import type {RedisFacts} from '../../../src/core/facts/services.ts';
@@ -92,11 +92,11 @@ describe('an instance', () => {
     ['used_memory', '440000000', 'warning RedisMemoryHigh server1'],
     ['used_memory', '530000000', 'critical RedisMemoryHigh server1'],
     ['loading', '1', 'warning RedisLoading server1'],
-  ])('with %s:%s is found out', (key, value, found) => {
+  ])('with %s:%s is reported', (key, value, found) => {
     expect(say(change(healthy, 'server1', (facts) => info(facts, 6379, {[key]: value}))).found).toContain(found);
   });
 
-  it('that evicts keys is found out by two samples', () => {
+  it('that evicts keys is detected between two samples', () => {
     const after = change(later(healthy, 2000), 'server1', (facts) => info(facts, 6379, {evicted_keys: '12'}));
     expect(say(after, [healthy]).found).toContain('warning RedisEvicting server1');
     expect(say(after).found).toEqual([]);
@@ -193,8 +193,8 @@ describe('a cluster', () => {
   });
 });
 
-describe('how Redis was set up by somebody else', () => {
-  it('is a warning where keys may be thrown away (L12)', () => {
+describe('a Redis that hpcha-tui did not set up', () => {
+  it('is a warning if keys may be evicted (L12)', () => {
     const evicting = change(healthy, 'server1', (facts) => ({
       ...facts,
       instances: facts.instances.map((each) => ({

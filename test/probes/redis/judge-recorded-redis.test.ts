@@ -1,4 +1,4 @@
-// What the product says of Redis in scenes recorded on real controllers, in both modes.
+// The Redis verdicts for scenes recorded on real controllers, in both modes.
 
 import {describe, expect, it} from 'vitest';
 import {judgeRedis} from '../../../src/probes/redis/judge.ts';
@@ -40,7 +40,7 @@ describe('Redis with sentinels, as recorded', () => {
     expect(said.found).toEqual(['warning RedisNodeDown server3']);
   });
 
-  it('is critical between the death of a master and the word of all sentinels for the next', async () => {
+  it('is critical between the failure of a master and the sentinels’ agreement on the next', async () => {
     const said = await say('sentinel-master-just-stopped');
     expect(said).toMatchObject({level: 'critical', tolerance: 0});
     expect(said.found).toEqual(
@@ -61,17 +61,17 @@ describe('Redis with sentinels, as recorded', () => {
     expect(said.found).toContain('critical RedisNoQuorum server3');
   });
 
-  it('is critical when the master refuses writes for want of replicas', async () => {
+  it('is critical when the master refuses writes for lack of replicas', async () => {
     expect((await say('sentinel-writes-refused')).found).toContain('critical RedisWritesRefused server3');
   });
 
-  it('says of a hung replica what its peers confirm, and does not wait for it', async () => {
+  it('reports a hung replica as its peers confirm, without waiting for it', async () => {
     const said = await say('sentinel-replica-hung');
     expect(said).toMatchObject({level: 'warning', tolerance: 0, words: {server1: 'no response'}});
     expect(said.found).toEqual(['warning RedisNotAnswering server1']);
   });
 
-  it('does not believe in a death that no peer has noticed yet: unknown right after the power went', async () => {
+  it('is unknown right after a power failure that no peer has noticed yet', async () => {
     const said = await say('sentinel-master-poweroff-now');
     expect(said).toMatchObject({level: 'unknown', tolerance: 0, words: {server2: 'unreachable'}});
   });
@@ -100,7 +100,7 @@ describe('Redis as a cluster, as recorded', () => {
     });
   });
 
-  it('survives one controller and says that the next loss would be the end', async () => {
+  it('survives one controller failure, with no tolerance left', async () => {
     const said = await sayCluster('cluster-after-poweroff');
     expect(said).toMatchObject({
       level: 'warning',

@@ -1,4 +1,4 @@
-// What is said of replicas that do not do their part, and of a master with nobody to fall back on.
+// The findings for faulty replicas, and for a master without a usable replica.
 
 import {describe, expect, it} from 'vitest';
 import {
@@ -26,14 +26,14 @@ describe('a replica', () => {
     ]);
   });
 
-  it('that has heard nothing of its master for more than ten seconds is a warning, though its link says up', () => {
+  it('without I/O from its master for more than ten seconds is a warning, although its link is up', () => {
     expect(found(judged({master_last_io_seconds_ago: '10'}))).toEqual([]);
     const part = judged({master_last_io_seconds_ago: '11'});
     expect(found(part)).toEqual(['warning RedisReplicaSilent server3']);
     expect(part.verdict.level).toBe('warning');
   });
 
-  it('that does not say when it last heard of its master is not taken for one that did', () => {
+  it('that does not report its last I/O with the master is not assumed healthy', () => {
     expect(found(judgeSentinels(withoutInfo(sentinels, 'server3', 'master_last_io_seconds_ago')))).toEqual([
       'warning RedisReplicaSilent server3',
     ]);
@@ -66,7 +66,7 @@ describe('a master', () => {
 
   const hidden = unseen(unseen(sentinels, 'server2'), 'server3');
 
-  it('whose replicas only we cannot see has them: by its own word it feeds them', () => {
+  it('that lists unreadable replicas as online still counts as having them', () => {
     const part = judgeSentinels(hidden);
     expect(found(part).join()).not.toContain('RedisNoReplica');
     expect(part.verdict).toMatchObject({level: expect.not.stringMatching('ok'), tolerance: 0});
@@ -92,7 +92,7 @@ describe('a master', () => {
     expect(found(judgeSentinels(withInfo(hidden, 'server1', lines)))).toContain('critical RedisNoReplica server1');
   });
 
-  it('that goes on taking writes when it is cut off is a warning with what mends it (L12)', () => {
+  it('that keeps accepting writes when partitioned is a warning with a remedy (L12)', () => {
     const part = judgeSentinels(withSettings(sentinels, 'server1', {'min-replicas-to-write': '0'}));
     expect(found(part)).toEqual(['warning RedisUnboundedLoss server1']);
     expect(part.findings[0]?.remedy).toBe('start');

@@ -1,4 +1,4 @@
-// What is said of sentinels that are away or doubtful, and of the master that they suspect.
+// The findings for stopped or unreliable sentinels, and for the master that they suspect.
 
 import {describe, expect, it} from 'vitest';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
@@ -26,7 +26,7 @@ describe('a sentinel', () => {
     expect(part.verdict).toMatchObject({level: 'warning', tolerance: 0});
   });
 
-  it('that runs and says nothing of the master is unknown with the reason, never ok', () => {
+  it('that runs but does not report a master is unknown with the reason, never ok', () => {
     const part = judgeSentinels(withSentinel(sentinels, 'server2', {...silent, error: 'no answer within 2.5 s'}));
     expect(found(part)).toEqual(['unknown RedisSentinelNotAnswering server2']);
     expect(part.findings[0]?.params).toEqual({error: 'no answer within 2.5 s'});
@@ -60,7 +60,7 @@ describe('the quorum of the sentinels', () => {
   const demanding = (quorum: string): Snapshot =>
     hosts.reduce((scene, host) => withMasterLines(scene, host, {quorum}), sentinels);
 
-  it('takes tolerance where it asks for more than a majority: two can never agree for three', () => {
+  it('reduces the tolerance if it is configured above a majority', () => {
     expect(judgeSentinels(demanding('2')).verdict.tolerance).toBe(1);
     expect(judgeSentinels(demanding('3')).verdict.tolerance).toBe(0);
   });
@@ -69,14 +69,14 @@ describe('the quorum of the sentinels', () => {
   const without = (...names: readonly string[]): Snapshot =>
     names.reduce((scene, host) => withSentinel(scene, host, down), sentinels);
 
-  it('is gone with the last of them: stopping it does not make matters better', () => {
+  it('is still reported as lost when the last sentinel stops', () => {
     const part = judgeSentinels(without(...hosts));
     expect(found(part)).toContain('critical RedisSentinelsTooFew cluster');
     expect(part.findings.find(({where}) => where === 'cluster')?.params).toEqual({running: 0, all: 3});
     expect(part.verdict.level).toBe('critical');
   });
 
-  it('is the word of those that answer, and nobody denies it while one may run unseen', () => {
+  it('is taken from the responding sentinels, and is not reported lost while an unread one may run', () => {
     expect(found(judgeSentinels(without('server1', 'server2'))).join()).not.toContain('TooFew');
     expect(found(judgeSentinels(unseen(without('server1', 'server2'), 'server3'))).join()).not.toContain('TooFew');
   });
@@ -107,7 +107,7 @@ describe('a master that sentinels find down', () => {
     );
   });
 
-  it('and that we cannot see is not lost on the word of one while another still hears it', () => {
+  it('and that we cannot read is not lost if only one sentinel flags it', () => {
     const part = judgeSentinels(flagged(hidden, 'master,s_down', 'server3'));
     expect(found(part)).toContain('warning RedisMasterSuspected cluster');
     expect(found(part).join()).not.toContain('RedisMasterLost');
@@ -121,19 +121,19 @@ describe('a master that sentinels find down', () => {
   });
 });
 
-describe('a master that runs and does not answer us', () => {
-  it('is unknown, not a cluster without a master, while the sentinels hear it', () => {
+describe('a master that runs but does not respond to us', () => {
+  it('is unknown, not missing, while the sentinels reach it', () => {
     const part = judgeSentinels(mute(sentinels, 'server1'));
     expect(found(part)).toEqual(['unknown RedisNotAnswering server1']);
     expect(part.verdict).toMatchObject({level: 'unknown', tolerance: 0});
   });
 
-  it('is none when all other sentinels find it down', () => {
+  it('counts as missing when all other sentinels find it down', () => {
     const hung = flagged(mute(sentinels, 'server1'), 'master,s_down', 'server2', 'server3');
     expect(found(judgeSentinels(hung))).toContain('critical RedisNoMaster cluster');
   });
 
-  it('is none when its unit does not run, whatever the sentinels still say', () => {
+  it('counts as missing when its unit is stopped, whatever the sentinels report', () => {
     expect(found(judgeSentinels(stopped(sentinels, 'server1')))).toContain('critical RedisNoMaster cluster');
   });
 

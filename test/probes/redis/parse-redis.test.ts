@@ -1,4 +1,4 @@
-// What Redis writes on the wire, edge cases included, becomes facts or an error, never an empty answer.
+// Parsing Redis replies, including edge cases, gives facts or an error, never an empty result.
 
 import {describe, expect, it} from 'vitest';
 import {parseClusterNodes, parseInfo, parsePairs, parseSentinelPeers} from '../../../src/probes/redis/parse.ts';
@@ -41,12 +41,12 @@ describe('peers of a sentinel', () => {
     ]);
   });
 
-  it('counts no ping for an answer where the peer never said who it is: a master that died is written down anew as a replica', () => {
+  it('ignores the ping time of a peer without a run id, such as a failed master registered as a replica', () => {
     const reply = [['ip', '10.0.0.2', 'port', '6379', 'runid', '', 'flags', 'slave', 'last-ok-ping-reply', '1440']];
     expect(parseSentinelPeers(reply, 'h')).toMatchObject([{flags: ['slave'], lastOkPingMs: null}]);
   });
 
-  it('takes an empty list for no peers, and anything else for no answer', () => {
+  it('accepts an empty list, and throws for anything that is not a list of peers', () => {
     expect(parseSentinelPeers([], 'h')).toEqual([]);
     expect(() => parseSentinelPeers('OK', 'h')).toThrow(/expected a list of peers/);
     expect(() => parseSentinelPeers([['ip', '10.0.0.2']], 'h')).toThrow(/has no address or no flags/);
@@ -98,7 +98,7 @@ describe('CLUSTER NODES', () => {
     ]);
   });
 
-  it('never takes silence for a cluster without nodes', () => {
+  it('throws for empty output instead of returning no nodes', () => {
     expect(() => parseClusterNodes('', 'h')).toThrow(/CLUSTER NODES is empty/);
     expect(() => parseClusterNodes('ERR cluster support disabled', 'h')).toThrow(/malformed CLUSTER NODES line/);
   });

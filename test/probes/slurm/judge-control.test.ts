@@ -1,4 +1,4 @@
-// What is said where nobody can tell who is in control of Slurm, or what there is to take over (L06, L18).
+// The findings when the active slurmctld, or the state that a standby would take over, is unknown (L06, L18).
 
 import {describe, expect, it} from 'vitest';
 import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
@@ -49,7 +49,7 @@ it('a state that returns EIO on every controller is critical', () => {
   expect(found(part)).toContain('critical SlurmStateDirUnreadable server1');
 });
 
-describe('who is in control', () => {
+describe('the active controller', () => {
   const unread: Edit = () => ({heartbeat: null, heartbeatError: 'no answer within 3.5 s'});
 
   it('is unknown while slurmctld runs and no heartbeat can be read anywhere', () => {
@@ -59,7 +59,7 @@ describe('who is in control', () => {
     expect(part.verdict).toMatchObject({level: expect.not.stringMatching('ok'), tolerance: 0});
   });
 
-  it('is unknown too where nobody has written a heartbeat', () => {
+  it('is unknown if no heartbeat has been written', () => {
     const part = judged(everywhere(() => ({heartbeat: null, heartbeatError: null})));
     expect(found(part)).toEqual(['unknown SlurmControlUnknown cluster']);
     expect(part.verdict.level).toBe('unknown');
@@ -76,7 +76,7 @@ describe('who is in control', () => {
     expect(found(judged(alone, one)).join()).not.toContain('SlurmControlUnknown');
   });
 
-  it('is nobody of ours when the heartbeat names an index that slurm.conf does not have, or one that we do not: critical', () => {
+  it('is critical if the heartbeat’s index is not in slurm.conf or not one of our controllers', () => {
     const beat =
       (index: number): Edit =>
       ({heartbeat}) => ({heartbeat: heartbeat && {...heartbeat, index}});
@@ -155,7 +155,7 @@ describe('compute nodes', () => {
 });
 
 describe('without anybody left', () => {
-  it('control is not unknown but nobody’s, when every slurmctld was seen to be stopped', () => {
+  it('no controller is active, rather than unknown, when every slurmctld is known to be stopped', () => {
     const down = everywhere(() => ({slurmctld: unit('slurmctld.service', 'inactive'), heartbeat: null}));
     const said = found(judged(down));
     expect(said).toContain('critical SlurmNoController cluster');

@@ -1,4 +1,4 @@
-// What the product says of Slurm in scenes recorded on real controllers.
+// The Slurm verdicts for scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
 import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
@@ -11,7 +11,7 @@ import {labConfig} from '../../support/lab-config.ts';
 const config = labConfig();
 const say = async (...names: [string, ...string[]]) => sceneOf('slurm', judgeSlurm, names, config);
 
-describe('who is in control, as recorded', () => {
+describe('the active controller, as recorded', () => {
   it('is the writer of the heartbeat; the others are standbys that may be counted on', async () => {
     expect(await say('healthy')).toEqual({
       level: 'ok',
@@ -22,7 +22,7 @@ describe('who is in control, as recorded', () => {
     });
   });
 
-  it('is nobody while a takeover is under way, which is critical and explains that nothing answers', async () => {
+  it('is none during a failover, which is critical and explains the failed queries', async () => {
     const said = await say('primary-just-stopped');
     expect(said).toMatchObject({level: 'critical', tolerance: 0, words: {server1: 'down', server2: 'up'}});
     expect(said.found).toEqual(['critical SlurmTakeoverUnderWay cluster', 'warning SlurmctldDown server1']);
@@ -38,13 +38,13 @@ describe('who is in control, as recorded', () => {
     expect(await say('primary-back')).toMatchObject({level: 'ok', tolerance: 2, words: {server1: 'active'}});
   });
 
-  it('is nobody when all were stopped, not merely down here and there', async () => {
+  it('is none when all slurmctlds were stopped, which is reported for the cluster', async () => {
     const said = await say('all-stopped');
     expect(said).toMatchObject({level: 'critical', tolerance: 0});
     expect(said.found).toContain('critical SlurmNoController cluster');
   });
 
-  it('passes on by itself after a power failure: critical, then a warning', async () => {
+  it('fails over automatically after a power failure: critical first, then a warning', async () => {
     const now = await say('primary-poweroff-now');
     expect(now.level).toBe('critical');
     expect(now.found).toContain('warning SlurmctldLost server1');
@@ -52,7 +52,7 @@ describe('who is in control, as recorded', () => {
     expect(then).toMatchObject({level: 'warning', tolerance: 1, words: {server1: 'host down', server2: 'active'}});
   });
 
-  it('is disputed, and then two at once, when a controller that was relieved goes on writing heartbeats', async () => {
+  it('is disputed, and then dual, when a replaced controller keeps writing heartbeats', async () => {
     const names = [1, 2, 3, 4, 5].map((sample) => `dual-control-${sample}`);
     const [first = '', ...rest] = names;
     expect((await say(first)).found).toContain('warning SlurmctldNotAnswering server2');
@@ -65,8 +65,10 @@ describe('who is in control, as recorded', () => {
   });
 });
 
-/** As it was once after a recovery of the databases: slurmctld had registered while they took no write, and never does it again. */
-it('an old entry of slurmdbd is a warning, however long it stays, and says what ends it', async () => {
+/**
+ * This happened after a database recovery: slurmctld registered while writes were refused, and never registers again.
+ */
+it('a stale registration in slurmdbd stays a warning, and names the remedy', async () => {
   const healthy = await snapshotOf('slurm', transcriptOf('slurm', 'healthy'), config);
   const {slurmCluster} = healthy.shared;
   if (slurmCluster.kind !== 'seen') throw new Error('nothing was recorded');
@@ -79,7 +81,7 @@ it('an old entry of slurmdbd is a warning, however long it stays, and says what 
   expect(findings.map((found) => findingText(found)).join()).toContain('restart slurmctld on server1');
 });
 
-describe('what a takeover would need, as recorded', () => {
+describe('what a failover needs, as recorded', () => {
   it('is missing where Gluster is not mounted: critical, and no standby to count on', async () => {
     const said = await say('not-mounted');
     expect(said).toMatchObject({level: 'critical', tolerance: 1});
@@ -114,13 +116,13 @@ describe('compute nodes, as recorded', () => {
     expect(said.found).toEqual(['critical SlurmNodesDown cluster']);
   });
 
-  it('drained by hand are somebody’s intention', async () => {
+  it('drained by an operator are not a fault', async () => {
     expect(await say('node-drained')).toMatchObject({level: 'ok', found: ['info SlurmNodesDrained cluster']});
   });
 });
 
 describe('10,000 nodes and 100,000 jobs, as recorded', () => {
-  it('cost a few lines: counts, one group of nodes, no question for each', async () => {
+  it('are read as a few summary lines, without a command per node', async () => {
     const snapshot = await snapshotOf('slurm', transcriptOf('slurm', 'ten-thousand-nodes'), config);
     const reading = snapshot.shared.slurmCluster;
     expect(reading.kind === 'seen' && reading.value).toMatchObject({
@@ -186,7 +188,7 @@ describe('made from the healthy scene', () => {
     expect(judged(aged(11)).found).toContain('critical SlurmNobodyInControl cluster');
   });
 
-  it('nobody who could be pinged is unknown, except the one that proves itself by its heartbeat', () => {
+  it('without ping results every slurmctld is unknown, except the one with a fresh heartbeat', () => {
     const unasked = ['server1', 'server2', 'server3'].reduce(
       (snapshot, host) => withHost(snapshot, host, (facts) => ({...facts, ping: null, problems: ['slurm-ping: hung']})),
       healthy,
@@ -220,7 +222,7 @@ describe('made from the healthy scene', () => {
     expect(judged(withCluster(healthy, {dbdQueue})).found).toContain(`${level} SlurmAccountingQueue cluster`);
   });
 
-  it('a summary that could not be read is unknown while somebody is in control', () => {
+  it('an unreadable summary is unknown while a controller is active', () => {
     const error = {code: 'timeout' as const, what: 'sinfo did not answer'};
     const lost = {
       ...healthy,
@@ -229,10 +231,10 @@ describe('made from the healthy scene', () => {
     expect(judged(lost)).toMatchObject({level: 'unknown', found: ['unknown SlurmClusterUnread cluster']});
   });
 
-  it('a controller without Slurm on purpose has no say', async () => {
+  it('a controller with Slurm disabled does not affect the verdict', async () => {
     const two = labConfig({off: {server3: ['slurm']}});
     const all = transcriptOf('slurm', 'healthy');
-    // Whoever was asked for the summary then: now it is one of the two.
+    // The summary's observer must be one of the two remaining controllers.
     const everything = Object.assign({}, ...Object.values(all.hosts).map((host) => host.looks));
     const hosts = Object.entries(all.hosts).map(([host, said]) => [
       host,
@@ -245,8 +247,8 @@ describe('made from the healthy scene', () => {
   });
 });
 
-describe('a takeover that would take minutes', () => {
-  it('is said before anything fails (L19)', async () => {
+describe('a failover that would take minutes', () => {
+  it('is reported before anything fails (L19)', async () => {
     const snapshot = await snapshotOf('slurm', transcriptOf('slurm', 'healthy'), config);
     const reading = snapshot.hosts.slurm['server1'];
     if (reading?.kind !== 'seen' || reading.value.conf === null) throw new Error('server1 was not seen');

@@ -1,4 +1,4 @@
-// What Slurm's tools and files say becomes facts or an error, never an empty answer.
+// Parsing Slurm's output and files gives facts or an error, never an empty result.
 
 import {describe, expect, it} from 'vitest';
 import {parseSlurmConf} from '../../../src/probes/slurm/conf.ts';
@@ -31,7 +31,7 @@ describe('scontrol ping', () => {
     expect(parsePing(text, 'h').every((ping) => !ping.up)).toBe(true);
   });
 
-  it('never takes silence for no controllers', () => {
+  it('throws for empty output instead of returning no controllers', () => {
     expect(() => parsePing('', 'h')).toThrow(/listed no controller/);
     expect(() => parsePing('scontrol: error: Unable to establish configuration source', 'h')).toThrow();
   });
@@ -166,7 +166,7 @@ describe('sinfo grouped by state and reason', () => {
     expect(read.badNodes.every((each) => each.node.length <= 201)).toBe(true);
   });
 
-  it('takes no line for no nodes, and a strange line for no answer', () => {
+  it('accepts empty output as no nodes, and throws for a malformed line', () => {
     expect(parseNodes('', 'h').nodesTotal).toBe(0);
     expect(() => parseNodes('slurm_load_partitions: Unable to contact slurm controller', 'h')).toThrow(
       /cannot parse this line/,

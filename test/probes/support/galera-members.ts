@@ -1,4 +1,4 @@
-// Three servers of one cluster, changed one by one, and what is found then: for the tests of Galera's judges.
+// Test support for the Galera judges: three servers of one cluster that can be changed individually.
 
 import type {ClusterConfig} from '../../../src/config/schema.ts';
 import type {GaleraFacts} from '../../../src/core/facts/services.ts';
@@ -13,7 +13,7 @@ export const all: readonly HostName[] = ['server1', 'server2', 'server3'];
 type Fields = Readonly<Record<string, string>>;
 type Change = {readonly status?: Fields; readonly variables?: Fields; readonly facts?: Partial<GaleraFacts>};
 
-/** All three are Synced members, but for what is changed; looked at `later` milliseconds after the first look. */
+/** Three Synced members with the given changes, read `later` milliseconds after the first snapshot. */
 export function members(changes: Readonly<Record<HostName, Change>> = {}, later = 0): Snapshot {
   const readings = all.map((host) => {
     const {status = {}, variables = {}, facts = {}} = changes[host] ?? {};

@@ -1,4 +1,4 @@
-// Readings of a healthy cluster, and ways to break them one by one: what the judges are tested on.
+// Test support for the judges: readings of a healthy cluster, and ways to break them individually.
 
 import {expect} from 'vitest';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
@@ -184,7 +184,7 @@ export function hostFacts(host: HostName, over: Partial<HostFacts> = {}): HostFa
   };
 }
 
-/** Hosts, Gluster and Galera healthy everywhere; Redis, Slurm and keepalived not asked. */
+/** Hosts, Gluster and Galera are healthy everywhere. Redis, Slurm and keepalived are not queried. */
 export function healthy(config: ClusterConfig = configOf()): Snapshot {
   const controllers = config.nodes.controllers;
   const each = <T>(make: (host: HostName) => T): Readonly<Record<HostName, Reading<T>>> =>
@@ -225,7 +225,7 @@ export function unreachable(snapshot: Snapshot, host: HostName): Snapshot {
   return {...snapshot, hosts: {...snapshot.hosts, ...hosts}};
 }
 
-/** `level code where` of each finding. Whatever is found must also read well: no hole left open, in either language. */
+/** Returns `level code where` for each finding, and asserts that no placeholder is left unfilled in either language. */
 export function codesOf(judgement: Judgement): readonly string[] {
   for (const finding of judgement.findings) {
     for (const language of languages) expect(findingText(finding, language)).not.toMatch(/[{}]|undefined|NaN/);

@@ -1,4 +1,4 @@
-// Scenes of a real cluster as several probes heard them at once, read by the real probes and judged as a whole.
+// Recorded scenes of a real cluster, read by the real probes and judged as a whole.
 
 import {readFileSync} from 'node:fs';
 import type {ClusterConfig} from '../../../src/config/schema.ts';

@@ -1,4 +1,4 @@
-// The two recorded healthy scenes of Redis, and ways to change what one host said in them.
+// The two recorded healthy Redis scenes, and ways to change one host's output in them.
 
 import type {
   RedisClusterNodeFacts,
@@ -37,7 +37,7 @@ export function changeInstances(
   return change(snapshot, host, (facts) => ({...facts, instances: facts.instances.map(edit)}));
 }
 
-/** Lines of INFO as that host's instances say them. */
+/** Changes lines of INFO on that host's instances. */
 export function withInfo(snapshot: Snapshot, host: string, lines: Lines): Snapshot {
   return changeInstances(snapshot, host, (each) => ({...each, info: {...each.info, ...lines}}));
 }
@@ -53,7 +53,7 @@ export function withSettings(snapshot: Snapshot, host: string, lines: Lines): Sn
   return changeInstances(snapshot, host, (each) => ({...each, config: {...each.config, ...lines}}));
 }
 
-/** It runs and tells us nothing, as with a password that is not ours. */
+/** The instance runs but returns nothing, as with a wrong password. */
 export function mute(snapshot: Snapshot, host: string): Snapshot {
   const error = 'NOAUTH Authentication required.';
   return changeInstances(snapshot, host, (each) => ({...each, info: null, config: null, error}));
@@ -66,7 +66,7 @@ export function stopped(snapshot: Snapshot, host: string): Snapshot {
   }));
 }
 
-/** The whole controller does not answer us, and no peer says anything of it. */
+/** The whole controller is unreachable, and no peer reports on it. */
 export function unseen(snapshot: Snapshot, host: string): Snapshot {
   return withHost(withHost(snapshot, 'redis', {[host]: lost()}), 'reach', {[host]: lost()});
 }
@@ -77,7 +77,7 @@ export function withSentinel(snapshot: Snapshot, host: string, over: Partial<Sen
   );
 }
 
-/** Lines of SENTINEL MASTER as that host's sentinel says them. */
+/** Changes fields of SENTINEL MASTER on that host's sentinel. */
 export function withMasterLines(snapshot: Snapshot, host: string, lines: Lines): Snapshot {
   return change(snapshot, host, (facts) =>
     facts.sentinel?.master == null
@@ -86,7 +86,7 @@ export function withMasterLines(snapshot: Snapshot, host: string, lines: Lines):
   );
 }
 
-/** CLUSTER INFO and CLUSTER NODES as that host's instances say them. */
+/** Changes CLUSTER INFO and CLUSTER NODES on that host's instances. */
 export function withCluster(
   snapshot: Snapshot,
   host: string,

@@ -1,11 +1,11 @@
-// What lies on a host before the phases: what is there must never read as "nothing there".
+// Parsing the survey of a host. Existing data must never be read as absent.
 
 import {describe, expect, it} from 'vitest';
 import * as survey from '../../../src/probes/survey/parse.ts';
 
 const output = (stdout: string, stderr = '', exitCode = 0) => ({exitCode, stdout, stderr, tookMs: 1, truncated: false});
 
-/** What apt-cache of Debian 12 says, and what it says with a repository of Grafana's. */
+/** The output of apt-cache on Debian 12, without and with Grafana's repository. */
 const nginxLines = `nginx:
   Installed: (none)
   Candidate: 1.22.1-9+deb12u11
@@ -21,7 +21,7 @@ const grafanaLines = `grafana:
         500 https://apt.grafana.com stable/main amd64 Packages
 `;
 
-describe('whether Grafana can be had', () => {
+describe('the availability of Grafana', () => {
   it.each([
     ['not-offered', nginxLines, '', 'Failed to get unit file state'],
     ['not-offered', `grafana:\n  Installed: (none)\n  Candidate: (none)\n${nginxLines}`, '', ''],
@@ -29,9 +29,9 @@ describe('whether Grafana can be had', () => {
     ['unread', '', '', ''],
     ['foreign', grafanaLines + nginxLines, '', 'enabled\n'],
     ['ours', grafanaLines + nginxLines, '/etc/x.conf:[Service]\n', 'enabled\n'],
-    // Ours is ours, whatever became of its repository.
+    // A Grafana that we deployed stays ours, even if its repository is gone.
     ['ours', nginxLines, '/etc/x.conf:[Service]\n', 'enabled\n'],
-  ] as const)('is said as %s', (standing, policy, dropIn, enabled) => {
+  ] as const)('is reported as %s', (standing, policy, dropIn, enabled) => {
     expect(survey.parseGrafanaStatus(policy, dropIn, enabled)).toBe(standing);
   });
 });
@@ -76,7 +76,7 @@ describe('a survey', () => {
     expect(survey.parsePeerFiles(grep)).toEqual(['server2']);
   });
 
-  it('tells an absent, an empty, a used brick and one that belongs to a volume apart', () => {
+  it('distinguishes an absent, an empty and a used brick path, and one that belongs to a volume', () => {
     const brick = (text: string, mark: string | null = null) =>
       survey.classifyBrickPath(output(text), mark === null ? null : output(mark), '/b', 'server1');
     expect(

@@ -1,4 +1,4 @@
-// The survey as a whole: the machine's own files are really read, what only a cluster has is answered as on a bare machine.
+// The whole survey. The local host's files are really read, and cluster commands respond as on a fresh host.
 
 import {spawnSync} from 'node:child_process';
 import {hostname} from 'node:os';
@@ -37,7 +37,7 @@ const reader: HostReader = {
   ping: notAsked,
 };
 
-it('reads what the machine calls itself, also of compute nodes: slurmd finds itself by that name', async () => {
+it('reads the host name, also on compute nodes, because slurmd identifies itself by it', async () => {
   const config = configOf();
   const [node] = config.nodes.compute_nodes;
   if (node === undefined) throw new Error('no compute node');

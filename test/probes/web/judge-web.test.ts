@@ -1,4 +1,4 @@
-// What the picture of the web services promises: certificates that end are named in time, one controller's fault is no outage.
+// The web judge: expiring certificates are reported in time, and a fault on one controller is not an outage.
 
 import {describe, expect, test} from 'vitest';
 import type {KeepalivedFacts, WebFacts, WebServiceFacts} from '../../../src/core/facts/services.ts';
@@ -52,7 +52,7 @@ function certificate(left: number): Reading<WebFacts> {
 const codes = (part: ReturnType<typeof judged>) =>
   part.findings.map(({code, level, where}) => `${code} ${level} ${where}`);
 
-/** A controller as keepalived sees it: it has the address, would take it, or can not. */
+/** A controller's keepalived state: it holds the VIP, could take it, or cannot. */
 function vrrp(state: 'MASTER' | 'BACKUP' | 'FAULT'): Reading<KeepalivedFacts> {
   return seen({
     unit: unit('keepalived.service', 'active'),
@@ -62,7 +62,7 @@ function vrrp(state: 'MASTER' | 'BACKUP' | 'FAULT'): Reading<KeepalivedFacts> {
   });
 }
 
-describe('how many controllers may still die', () => {
+describe('the fault tolerance of the portal', () => {
   const states = ['MASTER', 'BACKUP', 'BACKUP'] as const;
   const left = (
     readings: readonly Reading<WebFacts>[],
@@ -85,7 +85,7 @@ describe('how many controllers may still die', () => {
     seen(web({services: {...web().services, ...over} as WebFacts['services']}));
   const silent = service({http: null, status: null, error: 'refused'});
 
-  test('all but one, while each has all services and a door that the address may go to', () => {
+  test('is all but one while each controller has all services and an nginx that the VIP can move to', () => {
     expect(left([])).toBe(2);
   });
 
@@ -102,33 +102,33 @@ describe('how many controllers may still die', () => {
     expect(left([], ['MASTER', 'FAULT', 'FAULT'])).toBe(0);
   });
 
-  test('what was not seen is not promised, and where nothing was seen nothing is', () => {
+  test('does not count unread controllers, and is unknown if none was read', () => {
     expect(left([lost('no answer')])).toBe(1);
     expect(left([lost('no answer'), lost('no answer'), lost('no answer')])).toBeNull();
   });
 
-  test('nothing is promised where keepalived was not asked, as by `health`: not even that there is none', () => {
+  test('is unknown, not zero, if keepalived was not queried, as in `health`', () => {
     expect(judged([]).verdict.tolerance).toBeNull();
   });
 
-  test('never below none', () => {
+  test('is never negative', () => {
     const all = without({jobs: silent});
     expect(left([all, all, all])).toBe(0);
   });
 
-  test('without keepalived the doors are the controllers themselves', () => {
+  test('counts each controller’s own nginx if keepalived is disabled', () => {
     const none = configOf(3, {}, [{keepalived: false}, {keepalived: false}, {keepalived: false}]);
     expect(left([], ['FAULT', 'FAULT', 'FAULT'], none)).toBe(2);
   });
 
-  test('none beyond those before a controller that may have the address and has no web services', () => {
+  test('counts only the controllers that precede one that can take the VIP but has no web services', () => {
     const last = configOf(3, {}, [{}, {}, {web: false}]);
     expect(left([], states, last)).toBe(1);
     const middle = configOf(3, {}, [{}, {web: false}, {}]);
     expect(left([], states, middle)).toBe(0);
-    // It has the address now: nobody reaches the others by it.
+    // It holds the VIP now, so users cannot reach the others.
     expect(left([], ['BACKUP', 'MASTER', 'BACKUP'], middle)).toBe(0);
-    // The address cannot go there: the others follow each other.
+    // The VIP cannot move there, so the others succeed each other.
     expect(left([], ['MASTER', 'FAULT', 'BACKUP'], middle)).toBe(1);
   });
 
@@ -165,7 +165,7 @@ describe('the certificate', () => {
     expect(codes(judged([seen(web({certificate: short}))]))).toEqual(found);
   });
 
-  test('that cannot be read is said, not passed over', () => {
+  test('that cannot be read is reported', () => {
     expect(codes(judged([seen(web({certificate: null}))]))).toEqual(['WebCertificateMissing warning server1']);
   });
 
@@ -194,7 +194,7 @@ describe('a service', () => {
     [{http: null, error: 'no answer within 3 s', status: null}, 'WebServiceSilent'],
     [{http: 503, status: 'failed', failing: ['database']}, 'WebServiceFailed'],
     [{status: 'degraded', failing: ['redis']}, 'WebServiceDegraded'],
-    // A body that nobody can read is not the word of a healthy service.
+    // An unparsable body does not count as a healthy service.
     [{status: null}, 'WebServiceDegraded'],
   ] as const)('that fails on one controller is a warning: %j', (over, code) => {
     const part = judged([broken(over)]);
@@ -212,7 +212,7 @@ describe('a service', () => {
   });
 });
 
-test('a controller that was not heard is never ok, and not counted as serving', () => {
+test('an unread controller is never ok, and is not counted as serving', () => {
   const part = judged([lost('no answer')]);
   expect(part.verdict.level).toBe('unknown');
   expect(part.verdict.line.en).toBe('4 of 4 services respond on 2 of 3 controllers');
@@ -230,7 +230,7 @@ test('nginx that answers nowhere is critical: no browser gets through to any ser
   const part = judged([down, down, down]);
   expect(codes(part)).toContain('WebServiceNowhere critical cluster');
   expect(part.findings.find(({where}) => where === 'cluster')?.params).toEqual({name: 'nginx'});
-  // A controller that nobody can tell anything of may still let them through.
+  // A controller of unknown state may still be serving.
   expect(codes(judged([down, down, lost('no answer')]))).toContain('WebServiceNowhere warning cluster');
 });
 
@@ -264,7 +264,7 @@ describe('a controller that cannot be reached', () => {
     expect(part.verdict).toMatchObject({level: 'warning', controllers: {server3: {level: 'warning'}}});
   });
 
-  test('leaves hope for a service that works nowhere else, unless it is confirmed to be gone', () => {
+  test('keeps a service that works nowhere else at warning level, unless it is confirmed down', () => {
     const failing = web({services: {auth: service({http: 503, status: 'failed'}), jobs: service()}});
     expect(codes(away(['server1', 'server2'], failing))).toContain('WebServiceNowhere critical cluster');
     expect(codes(away(['server1', 'server2', 'server3'], failing))).toContain('WebServiceNowhere warning cluster');
@@ -277,7 +277,7 @@ describe('a controller that cannot be reached', () => {
   });
 });
 
-test('a controller without web services has no say', () => {
+test('a controller without web services does not affect the verdict', () => {
   const part = judgeWeb({
     config: configOf(3, {}, [{web: false}, {web: false}, {web: false}]),
     history: [],
