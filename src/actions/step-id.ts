@@ -5,6 +5,7 @@ import {createHash} from 'node:crypto';
 import {basename} from 'node:path';
 import type {Check, Operation, RedisWord, UnitOperation} from '../core/operation.ts';
 import type {Plan} from '../core/plan.ts';
+import {hasUniqueStepIds} from '../core/plan-packing.ts';
 import {maskContent} from '../core/secret.ts';
 
 const maxNameLength = 72;
@@ -26,9 +27,7 @@ export function stepName(operation: Operation, after: readonly Check[]): string 
  * log identifies steps by ID, so each repetition gets a number: `NAME~2`, `NAME~3`. No name contains `~` otherwise.
  */
 export function withUniqueStepIds(plan: Plan): Plan {
-  const ids = new Set<string>();
-  for (const {id} of plan.steps) ids.add(id);
-  if (ids.size === plan.steps.length) return plan;
+  if (hasUniqueStepIds(plan)) return plan;
   const occurrences = new Map<string, number>();
   const steps = plan.steps.map((step) => {
     const occurrence = (occurrences.get(step.id) ?? 0) + 1;

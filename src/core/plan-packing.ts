@@ -73,6 +73,19 @@ export function stepForHost(model: Step, on: HostName): Step {
   return {...model, on, id: idForHost(model, on)};
 }
 
+/** For a large plan this compares the indexes of its packed form, which is much faster than comparing every ID. */
+export function hasUniqueStepIds(plan: Plan): boolean {
+  const {packed} = packPlan(plan);
+  if (packed === undefined) return new Set(plan.steps.map(({id}) => id)).size === plan.steps.length;
+  const {models, hosts, order} = packed;
+  const idsWithoutHost = models.map((model) => idForHost(model, ''));
+  const indexById = new Map(idsWithoutHost.map((id, index) => [id, index]));
+  const idIndexOfModel = idsWithoutHost.map((id) => indexById.get(id) ?? 0);
+  return (
+    new Set(order.map(([model, host]) => (idIndexOfModel[model] ?? 0) * hosts.length + host)).size === order.length
+  );
+}
+
 function idForHost(model: Step, on: HostName): string {
   return model.id.replace(`/${model.on}/`, `/${on}/`);
 }

@@ -69,6 +69,13 @@ describe('a packed plan', () => {
     expect(packPlan(other).packed?.models.length).toBe(packPlan(plan).packed?.models.length);
   });
 
+  it('numbers a repeated ID, even if the two steps differ, and is otherwise left as it is', () => {
+    const repeated = plan.steps.find(({on}) => on === 'n100') ?? expect.fail('no step on n100');
+    const numbered = withUniqueStepIds({...plan, steps: [...plan.steps, {...repeated, timeoutMs: 1}]});
+    expect(idsOf(numbered)).toEqual([...idsOf(plan), `${repeated.id}~2`]);
+    expect(withUniqueStepIds(plan)).toBe(plan);
+  });
+
   it('keeps its hash when every title names its host', () => {
     const steps = plan.steps.map((each) => ({...each, title: `on ${each.on}`}));
     expect(planHash({...plan, steps})).toBe(planHash(plan));
