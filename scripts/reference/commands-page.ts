@@ -6,6 +6,7 @@ import {
   commandSections,
   globalOptions,
   type HelpEntry,
+  isGroup,
   withSubcommands,
 } from '../../src/cli/help/command-page.ts';
 import {exitCodeHelp} from '../../src/text/help/layout.ts';
@@ -43,8 +44,7 @@ export function commandsPage(): string {
 function commandBlocks(command: Command): readonly string[] {
   const help = commandPage(command, 'en');
   const heading = [`### ${help.name}`, prose(help.description)];
-  // Such a command only groups its subcommands, which follow it on the page.
-  if (help.usage.includes('<command>')) return heading;
+  if (isGroup(command)) return heading;
   return [
     ...heading,
     `Usage: ${code(help.usage)}`,

@@ -1,4 +1,4 @@
-// The `web.apps` section, and the file format of an app or a job template (docs/apps.md).
+// The `web.apps` section, and the file format of an app or a job template (docs/configure/apps.md).
 
 import {parseDocument} from 'yaml';
 import * as z from 'zod';

@@ -1,11 +1,11 @@
-// What the flags that every command knows promise where they mean nothing or too much: an error, never silence.
+// Global options that cannot apply to a command are an error, and are never silently ignored.
 
 import type {Command} from 'commander';
 import {describe, expect, it} from 'vitest';
 import {buildProgram, runProgram} from '../../src/cli/program.ts';
 import {fakeIo} from './fake-io.ts';
 
-/** Every command that asks before it changes something, with a word for each argument that it takes. */
+/** Every command that has --yes, with a dummy value for each argument. */
 function changing(command: Command, words: readonly string[]): readonly (readonly string[])[] {
   const own = command.options.some(({long}) => long === '--yes')
     ? [[...words, ...command.registeredArguments.map(() => 'given')]]
@@ -28,7 +28,7 @@ describe('--watch', () => {
     },
   );
 
-  it('lets looks be looks: what is missing then is the configuration', async () => {
+  it('allows read-only commands, which then fail only for the missing configuration', async () => {
     expect(all.length).toBeGreaterThan(20);
     for (const words of [['health'], ['logs'], ['stop', '--dry-run'], ['can-stop', 'server1']]) {
       expect(await runProgram(['--watch', ...words], fakeIo())).toBe(78);

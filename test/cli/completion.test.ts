@@ -1,4 +1,4 @@
-// Tab in the shell: what stands on the line is completed, with the names of the cluster, and is never run.
+// Shell completion offers commands, options and the cluster's hosts, and never executes the line.
 
 import {execFileSync} from 'node:child_process';
 import {existsSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
@@ -24,7 +24,7 @@ async function after(words: readonly string[], file = 'cluster.yaml'): Promise<r
   return io.out().split('\n').slice(0, -1);
 }
 
-describe('what can follow', () => {
+describe('the completion candidates', () => {
   it.each([
     [['sto'], ['stop']],
     [['stop', '--ser'], ['--service']],
@@ -64,18 +64,18 @@ describe('what can follow', () => {
     expect(await after(words)).toEqual(expected);
   });
 
-  it('has no names where the file cannot be read, and says nothing', async () => {
+  it('offers no host names and prints no error if the file cannot be read', async () => {
     writeFileSync(join(folder, 'broken.yaml'), 'nodes: [');
     expect(await after(['can-stop', 's'], 'broken.yaml')).toEqual([]);
   });
 });
 
 describe('the script for bash', () => {
-  it('hands the words on, completes the last one, and runs nothing that stands on the line', async () => {
+  it('passes the arguments on, completes the last one, and executes no part of the line', async () => {
     const io = fakeIo();
     expect(await runProgram(['completion', 'bash'], io)).toBe(0);
     const harm = join(folder, 'harm');
-    // The program itself is played: it says which words it was asked with.
+    // A stand-in for the program, which prints the arguments that it received.
     const played = `hpcha-tui() { printf '%s\\n' "$@"; }`;
     const line = `COMP_WORDS=(hpcha-tui can-stop '$(touch ${harm})' ''); COMP_CWORD=3; _hpcha_tui; printf '%s\\n' "\${COMPREPLY[@]}"`;
     const said = execFileSync('bash', ['-c', `${io.out()}\n${played}\n${line}`], {encoding: 'utf8'});

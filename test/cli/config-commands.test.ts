@@ -1,4 +1,4 @@
-// What the commands about the file promise: exit codes, private files, one place where flags may stand, no overwriting.
+// The `config` commands: exit codes, file permissions, the position of options, and no overwriting.
 
 import {chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -78,7 +78,7 @@ describe('config check', () => {
     expect(result.err).toContain(`chmod 600 ${file}`);
   });
 
-  it('names each fault of the reference README’s sample in one go', async () => {
+  it('reports all errors of the legacy README’s sample at once', async () => {
     writeFileSync(file, referenceSample, {mode: 0o600});
     const result = await run('config', 'check', '--config', file);
     expect(result.code).toBe(78);
@@ -93,20 +93,20 @@ describe('config check', () => {
     }
   });
 
-  it('takes flags before and after its own words', async () => {
+  it('accepts options before and after the command', async () => {
     await run('config', 'init', file);
     expect((await run('--config', file, 'config', 'check', '--json')).code).toBe(0);
     const parsed: unknown = JSON.parse((await run('--json', 'config', 'check', '--config', file)).out);
     expect(parsed).toMatchObject({schema: 1, valid: true});
   });
 
-  it('answers in JSON about errors too', async () => {
+  it('reports errors as JSON with --json', async () => {
     const parsed: unknown = JSON.parse((await run('config', 'check', '--json', '--config', file)).out);
     expect(parsed).toMatchObject({schema: 1, exitCode: 78, error: {code: 'config', where: file}});
   });
 });
 
-describe('words that are wrong', () => {
+describe('an invalid command line', () => {
   it.each([
     [['stauts'], 'unknown command'],
     [['--nonsense'], 'unknown option'],

@@ -1,4 +1,4 @@
-// The commands about the file with one of the replaced scripts: a short report, an import that harms nothing, values for scripts.
+// The `config` commands with a legacy file: a short report, a harmless import, and values for scripts.
 
 import {mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -25,7 +25,7 @@ async function run(...argv: string[]): Promise<{code: number; out: string; err: 
 }
 
 describe('config check of an old file', () => {
-  it('is a report of at most 30 lines that ends well', async () => {
+  it('prints at most 30 lines and exits with 0', async () => {
     const {code, out, err, lines} = await run('config', 'check');
     expect({code, err}).toEqual({code: 0, err: ''});
     expect(lines).toBeLessThanOrEqual(30);
@@ -36,7 +36,7 @@ describe('config check of an old file', () => {
     expect(out).toContain('lab-seven: 3 controllers, 3 compute nodes');
   });
 
-  it('is in Korean where that is asked for', async () => {
+  it('is in Korean with --lang ko', async () => {
     const {out} = await run('config', 'check', '--lang', 'ko');
     expect(out).toContain('무시됨');
     expect(out).not.toMatch(/^ {4}line \d/m);
@@ -48,7 +48,7 @@ describe('config check of an old file', () => {
     expect(out).toContain('nodes.controllers[].hardware.disk_gb');
   });
 
-  it('has the fate of every key in its JSON', async () => {
+  it('lists the outcome of every key in its JSON', async () => {
     const parsed: unknown = JSON.parse((await run('config', 'check', '--json')).out);
     expect(parsed).toMatchObject({
       schema: 1,
@@ -58,7 +58,7 @@ describe('config check of an old file', () => {
   });
 });
 
-describe('the same message for many machines', () => {
+describe('the same message for many hosts', () => {
   const many = Array.from(
     {length: 25},
     (_, index) => `    - {hostname: n${index}, ip_address: 172.20.5.${index + 1}, cpus: none, memory: 1}`,
@@ -85,8 +85,8 @@ network: {vip: 172.20.4.100}
   });
 });
 
-describe('the same decision for many machines', () => {
-  it('is one, whatever the machines are called', async () => {
+describe('the same decision for many hosts', () => {
+  it('is grouped regardless of the host names', async () => {
     const names = ['alpha', 'beta', 'gamma', 'delta'];
     const nodes = names.map((name, index) => `    - {hostname: ${name}, ip_address: 172.20.6.${index + 1}}\n`);
     writeFileSync(old, oldSample.replace('  compute_nodes:\n', `  compute_nodes:\n${nodes.join('')}`));
@@ -98,7 +98,7 @@ describe('the same decision for many machines', () => {
 });
 
 describe('other commands with an old file', () => {
-  it('say in one line that decisions wait', async () => {
+  it('print one warning about the open decisions', async () => {
     const {code, err} = await run('drill', 'list');
     expect(code).toBe(0);
     expect(err.split('\n').length).toBeLessThanOrEqual(3);
@@ -106,7 +106,7 @@ describe('other commands with an old file', () => {
 });
 
 describe('config import', () => {
-  it('writes a private file beside the old one, which stays as it is', async () => {
+  it('writes a private file next to the original, which is unchanged', async () => {
     const {code, out} = await run('config', 'import', old);
     expect(code).toBe(0);
     const written = join(directory, 'my_multihead_cluster.new.yaml');
@@ -116,7 +116,7 @@ describe('config import', () => {
     expect(await run('config', 'check', '--config', written)).toMatchObject({code: 0, err: '', lines: 1});
   });
 
-  it('overwrites only when told, and never the old file', async () => {
+  it('overwrites only with --force, and never the original', async () => {
     const output = join(directory, 'new.yaml');
     writeFileSync(output, 'mine', {mode: 0o644});
     expect((await run('config', 'import', old, '--output', output)).code).toBe(77);
@@ -149,7 +149,7 @@ describe('config get', () => {
     }
   });
 
-  it('prints a password only when asked to', async () => {
+  it('prints a password only with --reveal', async () => {
     for (const key of [
       'redis.password',
       'database.mariadb.root_password',
@@ -165,7 +165,7 @@ describe('config get', () => {
     expect((await run('config', 'get', 'network', '--json')).out).not.toContain('vrrp-old');
   });
 
-  it('tells a key without a value from one that does not exist', async () => {
+  it('distinguishes an unset key from an unknown one', async () => {
     expect(await run('config', 'get', 'slurm.prefix')).toMatchObject({code: 1, out: ''});
     expect(await run('config', 'get', 'network.vip_prefx')).toMatchObject({
       code: 64,

@@ -1,10 +1,10 @@
-// A CliIo that remembers what was written, for tests of commands without a process of their own.
+// A CliIo that records its output, so that commands can be tested without a child process.
 
 import type {CliIo} from '../../src/cli/io.ts';
 
 export type FakeIo = CliIo & {readonly out: () => string; readonly err: () => string};
 
-/** No terminal; questions are answered from `answers` in order, and one too many rejects. */
+/** Has no terminal. Prompts are answered from `answers` in order, and an unexpected prompt rejects. */
 export function fakeIo(given: Partial<CliIo> & {readonly answers?: readonly string[]} = {}): FakeIo {
   const out: string[] = [];
   const err: string[] = [];

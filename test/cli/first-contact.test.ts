@@ -1,4 +1,4 @@
-// First contact against a real ssh server in this process: who is asked, what is shown, and where the password goes.
+// The first login, against a real SSH server in this process: the prompts, the output, and where the password goes.
 
 import {existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -21,7 +21,7 @@ type Site = {
   run(io: FakeIo, ...flags: readonly string[]): Promise<number>;
 };
 
-/** One controller that takes a password and no key, and an administrator without one. */
+/** One controller that accepts only a password, and an operator who has no SSH key. */
 async function site({isKnown}: {readonly isKnown: boolean} = {isKnown: true}): Promise<Site> {
   const server = await startSshd({hostKeys: [hostKeys], authorized: [], password: {text: password, by: 'password'}});
   closing.push(server);
@@ -56,7 +56,7 @@ const terminal = (answers: readonly string[]): FakeIo & {readonly questions: rea
   const out: string[] = [];
   const io = fakeIo({
     signal: leaving.signal,
-    // What setup itself would do on this machine is none of these tests' business.
+    // These tests do not cover the plan of the setup itself.
     stdout: (text) => {
       out.push(text);
       if (text.includes('dry run, nothing was changed')) leaving.abort();
@@ -73,7 +73,7 @@ const terminal = (answers: readonly string[]): FakeIo & {readonly questions: rea
   return {...io, questions, out: () => out.join('')};
 };
 
-describe('setup on a machine that takes no key yet', () => {
+describe('setup on a host that accepts no key yet', () => {
   it('asks for the password until it is right, and shows what it would do', {timeout: 60_000}, async () => {
     const {server, dir, run} = await site();
     const io = terminal(['wrong', password]);
@@ -84,7 +84,7 @@ describe('setup on a machine that takes no key yet', () => {
     expect(io.err()).toContain(`No SSH key was found. ${dir}/id will be created`);
     expect(io.out()).toMatch(/install the SSH key \S+ on server1 — safe/);
     expect(io.out()).toContain('~ server1    add the key to authorized_keys');
-    // Only looked: no key was made, and the password went to sshd alone.
+    // A dry run creates no key, and sends the password only to sshd.
     expect(existsSync(join(dir, 'id'))).toBe(false);
     expect(server.commands.filter((command) => command.includes('printf'))).toEqual([]);
     const written = readdirSync(dir).map((name) => readFileSync(join(dir, name), 'utf8'));

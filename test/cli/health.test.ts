@@ -47,7 +47,7 @@ it('queries no host and exits with 0 if the web services are disabled', async ()
   expect((await health({output: 'table', lang: 'ko'})).said).toMatch(/웹 서비스를 사용하는 컨트롤러가 없습니다/);
 });
 
-it('calls nothing ok that is not there', async () => {
+it('does not report disabled web services as ok', async () => {
   const {code, said} = await health({output: 'json'});
   expect(code).toBe(0);
   expect(JSON.parse(said)).toMatchObject({

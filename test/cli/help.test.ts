@@ -1,4 +1,5 @@
-// The help is complete in both languages, its examples are accepted by the real parser, and wrong input lists what is valid.
+// The help is complete in both languages, its examples are accepted by the real parser, and wrong input lists what is
+// valid.
 
 import type {Command} from 'commander';
 import {describe, expect, it} from 'vitest';

@@ -1,4 +1,4 @@
-// What a Korean reader is told by commands that read the configuration or the records of runs: Korean, with names and places as they are.
+// Messages about the configuration and the audit log are in Korean, with names and paths unchanged.
 
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -31,7 +31,7 @@ describe('the configuration', () => {
       .split('\n');
   };
 
-  it('names each error at its line, with what to do, also in a folder whose name has a space', async () => {
+  it('reports each error with its line and fix in Korean, even if the path has a space', async () => {
     const text = example
       .replace('cpus: 16', 'cpus: many')
       .replace('vip_prefix: 24', 'vip_prefx: 24')

@@ -1,4 +1,4 @@
-// Who lets nobody in, found without waiting for machines that are off.
+// Hosts that reject our login are found without waiting for hosts that are down.
 
 import {describe, expect, it} from 'vitest';
 import {findLoginRefusals, stillRefusing} from '../../src/cli/login-refusals.ts';
@@ -8,8 +8,8 @@ const refuse = (host: string, code: ErrorCode, where = host): Promise<never> =>
   Promise.reject(new HpchaError({code, where, what: code}));
 const silent = new Promise<never>(() => undefined);
 
-describe('machines that refuse our keys', () => {
-  it('are told from those that are off, and from a jump host that refuses us', async () => {
+describe('hosts that reject our keys', () => {
+  it('are distinguished from hosts that are down and from a jump host that rejects us', async () => {
     const answers: Readonly<Record<string, () => Promise<unknown>>> = {
       in: async () => 'kim',
       key: () => refuse('key', 'auth'),
@@ -21,19 +21,19 @@ describe('machines that refuse our keys', () => {
     expect(found.map(({where}) => where)).toEqual(['key', 'stranger']);
   });
 
-  it('are not waited for behind one that says nothing, once another lets us in', async () => {
+  it('are reported without waiting for an unresponsive host once another login has succeeded', async () => {
     const ping = (host: string): Promise<unknown> =>
       host === 'silent' ? silent : host === 'key' ? refuse(host, 'auth') : Promise.resolve();
     expect((await findLoginRefusals(['silent', 'key', 'in'], ping)).map(({where}) => where)).toEqual(['key']);
   });
 
-  it('a fault of our own is thrown', async () => {
+  it('an internal error is rethrown', async () => {
     await expect(findLoginRefusals(['a'], () => refuse('a', 'bug'))).rejects.toMatchObject({code: 'bug'});
   });
 });
 
-describe('a machine that has refused us', () => {
-  it('is asked again until it answers', async () => {
+describe('a host that has rejected us', () => {
+  it('is probed again until it responds', async () => {
     let asked = 0;
     const late = async (): Promise<void> => {
       asked += 1;

@@ -1,4 +1,4 @@
-// Whether more can come of a run that an action is about: its Runner's process says it, not only its journal.
+// Whether a run is still active is decided by its Runner's process, not only by its run log.
 
 import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
@@ -30,12 +30,12 @@ async function runOf(id: string, pidStart: string) {
   return namedRun({run: id}, state);
 }
 
-it('goes on while its Runner lives, and is over when that is gone without a word', async () => {
+it('is active while its Runner lives, and over if the Runner exits without a result', async () => {
   const alive = await runOf('abc123', (await processStart(process.pid)) ?? '');
   expect(alive).toMatchObject({run: {locked: ['a'], finished: null}, runIsOver: false});
   expect(await runOf('abc124', '0')).toMatchObject({run: {locked: ['a'], finished: null}, runIsOver: true});
 });
 
-it('is nothing where no such run was started here', async () => {
+it('is not found if no such run was started on this host', async () => {
   expect(await namedRun({run: 'fff000'}, state)).toEqual({});
 });

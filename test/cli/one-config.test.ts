@@ -1,4 +1,4 @@
-// What every command but the console promises of a second --config: an error, never the first of the two in silence.
+// Except for the console, a second --config is an error and is never silently ignored.
 
 import {describe, expect, it} from 'vitest';
 import {runProgram} from '../../src/cli/program.ts';

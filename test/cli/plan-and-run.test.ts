@@ -1,4 +1,4 @@
-// What a command that changes something promises around its run: one answer at the end, no question without the plan, no false 0.
+// A changing command prints one result, never prompts without showing the plan, and exits with 0 only on success.
 
 import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
@@ -33,7 +33,7 @@ function invocation(json: boolean, yes: boolean): Invocation {
   return {request, options: {...options, config: []}, flags: {dryRun: false, yes, overrides: []}, rolling: false};
 }
 
-/** Answers in order, the last one for ever. */
+/** Returns the results in order, and then repeats the last one. */
 function sessionOf(io: FakeIo, ...answers: readonly PlanResult[]): Session {
   const left = [...answers];
   const answer = (): PlanResult => (left.length > 1 ? left.shift() : left[0]) ?? evidence;
@@ -53,7 +53,7 @@ function sessionOf(io: FakeIo, ...answers: readonly PlanResult[]): Session {
 }
 
 describe('evidence that an action asks for', () => {
-  it.each([true, false])('never ends in 0 while nothing was decided, json %s', async (json) => {
+  it.each([true, false])('never gives exit code 0 without a final plan, json %s', async (json) => {
     const io = fakeIo();
     let runs = 0;
     const run = async () => {
@@ -66,7 +66,7 @@ describe('evidence that an action asks for', () => {
     else expect(io.err()).toContain('no plan could be made after collecting evidence 4 times');
   });
 
-  it('is followed by the plan that it was for, whose exit code counts', async () => {
+  it('is followed by the final plan, which decides the exit code', async () => {
     const session = sessionOf(fakeIo(), evidence, evidence, {kind: 'plan', plan});
     expect(await planInSession(session, invocation(true, true), async (_, {kind}) => (kind === 'plan' ? 1 : 0))).toBe(
       1,
@@ -74,8 +74,8 @@ describe('evidence that an action asks for', () => {
   });
 });
 
-describe('a question', () => {
-  it.each([true, false])('is asked about a plan that is shown, json %s', async (json) => {
+describe('the confirmation prompt', () => {
+  it.each([true, false])('is preceded by the plan, json %s', async (json) => {
     const io = fakeIo({stdinIsTty: true, answers: ['power failure', 'no']});
     const asked = planInSession(sessionOf(io, {kind: 'plan', plan}), invocation(json, false), runPlan);
     await expect(asked).rejects.toThrow('the name you entered does not match test; nothing was changed');

@@ -1,4 +1,4 @@
-// What a refusal says as text: every reason, and once each how it may be overridden.
+// A refusal lists every reason, and shows each possible override once.
 
 import {describe, expect, it} from 'vitest';
 import {pastObjections} from '../../src/actions/past-runs.ts';
@@ -40,7 +40,7 @@ describe('a refusal as text', () => {
     expect(text).not.toMatch(/to override:|강제 진행:/);
   });
 
-  it('tells it in a line of its own where the sentence does not, once for findings of one code and place', () => {
+  it('prints the override on its own line if the message lacks it, once per code and location', () => {
     const unseen = (where: string, why: string): Finding => {
       return {code: 'ControllerUnseen', level: 'critical', where, service: 'host', params: {why}, overridable: true};
     };

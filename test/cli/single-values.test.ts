@@ -1,4 +1,4 @@
-// What a flag that takes one value promises when it is given twice: an error that names it, never one of the two in silence.
+// Repeating a single-value option is an error that names the option.
 
 import type {Command} from 'commander';
 import {describe, expect, it} from 'vitest';
@@ -13,7 +13,7 @@ async function run(...argv: readonly string[]): Promise<{code: number; out: stri
 
 type Flag = {readonly words: readonly string[]; readonly flag: string; readonly value: string; readonly many: boolean};
 
-/** Every flag with a value of every command, with the words that lead there. */
+/** Every option that takes a value, with the path of its command. */
 function flagsOf(command: Command, words: readonly string[]): readonly Flag[] {
   const own = command.options
     .filter(({required, optional}) => required || optional)
@@ -31,7 +31,7 @@ const all = flagsOf(
 const single = all.filter(({many}) => !many);
 
 describe('a flag that takes one value', () => {
-  it('is known of every command', () => {
+  it('is found in every command', () => {
     expect(single.length).toBeGreaterThan(40);
     expect([...new Set(all.filter(({many}) => many).map(({flag}) => flag))].sort()).toEqual([
       ...['--cluster', '--config', '--override', '--skip-phase', '--skip-test'],
@@ -64,7 +64,7 @@ describe('a flag that takes one value', () => {
     expect(JSON.parse(json.out)).toMatchObject({error: {code: 'usage', what: expect.stringMatching(/^--timeout /)}});
   });
 
-  it('is read as before when it is given once, and flags that gather may repeat', async () => {
+  it('is accepted once, and repeatable options may be repeated', async () => {
     expect((await run('start', '--phase', '9')).err).toContain('the phase must be a number from 0 to 7');
     expect((await run('--lang', 'fr', 'status')).err).toContain('Allowed choices are en, ko');
     const gathered = await run(

@@ -1,4 +1,4 @@
-// What every command promises about words that it does not take: an error, never a plan for something else.
+// An unexpected argument is an error, and never leads to a plan for something else.
 
 import type {Command} from 'commander';
 import {describe, expect, it} from 'vitest';
@@ -7,7 +7,7 @@ import {buildProgram, runProgram} from '../../src/cli/program.ts';
 import {buildSummary} from '../state/builders/state.ts';
 import {fakeIo} from './fake-io.ts';
 
-/** Every command that runs something, with the words that lead there and a word for each argument that it takes. */
+/** Every runnable command, with a dummy value for each argument. */
 function commandsOf(command: Command, words: readonly string[]): readonly (readonly string[])[] {
   if (command.commands.length > 0) return command.commands.flatMap((each) => commandsOf(each, [...words, each.name()]));
   const taken = command.registeredArguments;
@@ -21,8 +21,8 @@ const all = commandsOf(
   [],
 );
 
-describe('a word that a command does not take', () => {
-  it('is looked for in all commands', () => {
+describe('an unexpected argument', () => {
+  it('is tested for every command', () => {
     expect(all.length).toBeGreaterThan(30);
     expect(all).toContainEqual(['stop']);
     expect(all).toContainEqual(['runs', 'show', 'given']);

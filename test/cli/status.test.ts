@@ -1,4 +1,4 @@
-// `status`: the verdict first, its JSON contract, its exit code, and colour only where it belongs.
+// `status`: its text, its JSON contract, its exit code and its use of colour.
 
 import {mkdir, mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
@@ -24,7 +24,7 @@ const oneDown = withHost(healthy(config), 'mariadb', {
 });
 
 describe('status as text', () => {
-  it('says the verdict and the tolerance in its first line, then a row a service', () => {
+  it('prints the status and the fault tolerance first, then one row per service', () => {
     const lines = statusText(judged(healthy(config)), {language: 'en', paint: plain, all: false}).split('\n');
     expect(lines[0]).toBe('test  ✔ ok · fault tolerance: 1 controller');
     expect(lines[1]).toMatch(/^VIP 10\.0\.0\.100 .* · .* UTC$/);
@@ -33,7 +33,7 @@ describe('status as text', () => {
     );
   });
 
-  it('says that nobody holds the address only where everybody was seen, and nothing of it where that was not asked', () => {
+  it('reports no VIP owner only if every controller was queried, and omits the VIP if it was not checked', () => {
     const vipLine = (shown: ReturnType<typeof judged>, only?: 'slurm' | 'keepalived'): string =>
       statusText(shown, {language: 'en', paint: plain, all: false, ...(only === undefined ? {} : {only})}).split(
         '\n',
@@ -59,14 +59,14 @@ describe('status as text', () => {
     );
   });
 
-  it('speaks Korean, with its columns still under each other', () => {
+  it('keeps its columns aligned in Korean', () => {
     const text = statusText(judged(oneDown), {language: 'ko', paint: plain, all: true});
     expect(text).toContain('▲ 경고');
     expect(text).toContain('server3의 MariaDB가 실행 중이 아닙니다');
     expect(text).toMatch(/mariadb.*중지됨.*2\/3 Synced, Primary/);
   });
 
-  it('shows a lost controller as a question mark, never as an empty cell', () => {
+  it('shows an unreachable controller as a question mark, never as an empty cell', () => {
     const text = statusText(judged(unreachable(healthy(config), 'server3')), {
       language: 'en',
       paint: plain,
@@ -130,7 +130,7 @@ describe('status as JSON, schema 1', () => {
     });
   });
 
-  it('gives every finding its sentence and its proof', () => {
+  it('gives every finding its message and its evidence', () => {
     const json: {findings: {what: string; evidence: string}[]} = JSON.parse(statusJson(judged(oneDown)));
     expect(json.findings[0]?.what).toBe('MariaDB on server3 is not running (inactive)');
     expect(json.findings[0]?.evidence).toContain('process none');
@@ -169,13 +169,13 @@ describe('the command', () => {
     return {code, out: out.join('')};
   };
 
-  it('ends with the verdict as its exit code: nobody to be reached is unknown, 3', async () => {
+  it('exits with 3 (unknown) if no controller is reachable', async () => {
     const {code, out} = await run({json: true});
     expect(code).toBe(3);
     expect(JSON.parse(out)).toMatchObject({verdict: 'unknown', tolerance: {cluster: null}});
   });
 
-  it('knows its services and says so', async () => {
+  it('lists the valid services for an unknown one', async () => {
     await expect(run({service: 'galera'})).rejects.toMatchObject({
       code: 'usage',
       hint: expect.stringContaining('mariadb'),
@@ -183,7 +183,7 @@ describe('the command', () => {
     expect((await run({service: 'mariadb'})).out).not.toContain('glusterfs');
   });
 
-  it('tells what the last drill left standing, beside a verdict that is about now', async () => {
+  it('reports the open findings of the last drill without changing the current status', async () => {
     const home = await mkdtemp(join(tmpdir(), 'status-'));
     const directory = join(home, 'hpcha', 'drills', 'last', 'test');
     await mkdir(directory, {recursive: true});

@@ -1,4 +1,4 @@
-// What sudo is answered: a known password once, and a person for everything after it.
+// A sudo prompt is answered with a known password once, and by the operator after that.
 
 import {expect, it} from 'vitest';
 import {sudoAnswer} from '../../src/cli/sudo-answer.ts';
@@ -13,12 +13,12 @@ async function accepted(right: string, answers: readonly string[], known?: Secre
   return (await passwords.of('kim', 'server1', async (tried) => tried.reveal() === right)).reveal();
 }
 
-it('is the password of the login, else of the file, without a question', async () => {
+it('is the login password, or else the one in the file, without a prompt', async () => {
   expect(await accepted('of the file', [])).toBe('of the file');
   expect(await accepted('just typed', [], new Secret('just typed'))).toBe('just typed');
 });
 
-it('is typed where it is another', async () => {
+it('is prompted for if the known password is rejected', async () => {
   expect(await accepted('other', ['wrong', 'other'])).toBe('other');
   expect(
     await new SudoPasswords(sudoAnswer(fakeIo({answers: ['x']}), 'en', {})).of('kim', 'a', async () => true),

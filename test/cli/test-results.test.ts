@@ -1,4 +1,4 @@
-// What `test` says at its end: a line a test, and never more than was tried.
+// `test` prints one line per test, and never claims more than was tested.
 
 import {expect, it} from 'vitest';
 import {resultsOf, testsText} from '../../src/cli/test.ts';
@@ -8,7 +8,7 @@ import {foldRunEvent, noProgress, type RunEvent, type RunProgress, type StepResu
 const note = (code: string, test: string): Finding =>
   asFinding({code, level: 'info', where: 'cluster', params: {test}});
 
-/** A run that has ended, told by its events: one step a test. */
+/** The events of a finished run with one step per test. */
 function ended(results: Readonly<Record<string, StepResult>>, notes: readonly Finding[]): RunProgress {
   const steps = Object.keys(results).map((test) => {
     const operation = {kind: 'verify', act: {via: 'exec', argv: ['true']}} as const;
@@ -40,7 +40,7 @@ const progress = ended({redis: 'unchanged', web: 'unchanged', slurm: 'unknown'},
   note('TestNotEnabled', 'backup'),
 ]);
 
-it('names what of a passed test was not tried', () => {
+it('names the parts of a passed test that were not tested', () => {
   expect(resultsOf(progress)).toEqual([
     {test: 'redis', result: 'passed', steps: 1, note: null},
     {test: 'web', result: 'passed', steps: 1, note: 'TestWebPartly'},
@@ -49,7 +49,7 @@ it('names what of a passed test was not tried', () => {
   ]);
 });
 
-it('says it in the language of whoever reads', () => {
+it('prints its notes in the selected language', () => {
   expect(testsText(progress, 'en')).toMatch(/✔ web {9}passed\n {2}The web test signs in as a temporary user/);
   expect(testsText(progress, 'ko')).toMatch(/✔ web {9}passed\n {2}web 테스트는 .*테스트하지 않습니다/);
   expect(testsText(progress, 'en')).toMatch(/- backup {6}not run\n {2}The backup test was skipped/);

@@ -1,4 +1,4 @@
-// The same file as people save, copy and type it is the same configuration, in today's format and in the old one.
+// Encoding, line endings and copied whitespace do not change a configuration, in the current or the legacy format.
 
 import {chmodSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -38,7 +38,7 @@ const saved: Readonly<Record<string, (text: string) => Buffer>> = {
   'with a byte-order mark': (text) => Buffer.from(`\ufeff${text}`),
   'in UTF-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
   'in UTF-16, the other order': (text) => swapped(Buffer.from(`\ufeff${text}`, 'utf16le')),
-  // An odd number of letters makes no odd number of bytes.
+  // An odd number of characters still gives an even number of bytes.
   'in UTF-16 without a mark': (text) => Buffer.from(text.replace('…', '.'), 'utf16le'),
   'with a comment in CP949': (text) =>
     Buffer.concat([Buffer.from('# '), korean, Buffer.from('\n'), Buffer.from(text.replaceAll(/[^\0-\x7f]/g, '.'))]),
@@ -69,8 +69,8 @@ describe.each([
   });
 });
 
-describe('the text that YAML is given', () => {
-  it('has the lines of the file, and no blank at their ends', () => {
+describe('the normalised YAML text', () => {
+  it('keeps the lines of the file, without trailing spaces', () => {
     const pieces = fc.constantFrom(
       'a: b',
       ' ',
@@ -101,19 +101,19 @@ describe('the text that YAML is given', () => {
   });
 });
 
-describe('letters that are ambiguous', () => {
+describe('characters in an unknown encoding', () => {
   const named = (name: Buffer) => {
     const [before = '', after = ''] = today.replaceAll(/[^\0-\x7f]/g, '.').split('my-cluster');
     return Buffer.concat([Buffer.from(before), name, Buffer.from(after)]);
   };
 
-  it('in a value are read as Korean Windows text where they can be, and that is said', async () => {
+  it('are read as CP949 if possible, with a warning', async () => {
     const {config, messages} = await read(named(korean));
     expect(config.cluster.name).toBe('클러스터');
     expect(messages).toMatchObject([{level: 'warning', what: expect.stringContaining('CP949')}]);
   });
 
-  it('are refused with the cause where they are neither', async () => {
+  it('are rejected if they are neither UTF-8 nor CP949', async () => {
     await expect(read(named(Buffer.from('ca\xe9\xff', 'latin1')))).rejects.toMatchObject({
       code: 'config',
       what: expect.stringContaining('neither UTF-8 nor CP949'),
@@ -141,7 +141,7 @@ describe('the VIP', () => {
 });
 
 describe('a cluster with a Korean name', () => {
-  it('shows it as it is, and has a name for Slurm in Latin letters', () => {
+  it('keeps its name, and gets a romanised name for Slurm', () => {
     const {config, messages} = reviewConfig('c.yaml', today.replace('my-cluster', '한국 연구소 1'), {});
     expect(messages).toEqual([]);
     expect(config).toMatchObject({cluster: {name: '한국 연구소 1'}, slurm: {cluster_name: 'hanguk_yeonguso_1'}});
@@ -151,12 +151,12 @@ describe('a cluster with a Korean name', () => {
     expect(translate(t('set up {cluster}', {cluster: '한국 연구소'}), 'ko')).toBe('한국 연구소 구성');
   });
 
-  it('is the same whether Hangul was typed whole or in parts', () => {
+  it('has the same name in composed and decomposed Hangul', () => {
     const parts = reviewConfig('c.yaml', today.replace('my-cluster', '한국'.normalize('NFD')), {});
     expect(parts.config?.cluster.name).toBe('한국');
   });
 
-  it('has the name for Slurm that is written', () => {
+  it('uses slurm.cluster_name if it is set', () => {
     const text = today.replace('my-cluster', '한국').replace('slurm:\n', 'slurm:\n  cluster_name: korea\n');
     expect(reviewConfig('c.yaml', text, {}).config?.slurm.cluster_name).toBe('korea');
   });

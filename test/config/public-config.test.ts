@@ -1,4 +1,4 @@
-// The configuration that lies on controllers: the same for probes and plans, and without a single secret.
+// The configuration that is stored on controllers gives the same probes and plans, and contains no secrets.
 
 import {describe, expect, it} from 'vitest';
 import {publicConfigText, readPublicConfig, secretValues} from '../../src/config/public-config.ts';
@@ -23,13 +23,13 @@ const config = resolveConfig(
 );
 
 describe('the configuration on a controller', () => {
-  it('holds no secret, neither its value nor a mark in its place', () => {
+  it('contains neither the value of a secret nor a placeholder for it', () => {
     const text = publicConfigText(config);
     expect(text).not.toMatch(/hidden|•/);
     expect(secretValues(readPublicConfig(text)).size).toBe(0);
   });
 
-  it('reads back as the configuration that the probes and actions know, secrets apart', () => {
+  it('reads back as the same configuration, apart from the secrets', () => {
     const read = readPublicConfig(publicConfigText(config));
     expect(JSON.parse(publicConfigText(read))).toEqual(JSON.parse(publicConfigText(config)));
     expect(read.nodes.controllers.map(({hostname, priority}) => [hostname, priority])).toEqual([

@@ -1,4 +1,4 @@
-// The reference README's sample configuration, exactly as printed there, faults included.
+// The sample configuration from the README of the legacy scripts, including its mistakes.
 
 export const referenceSample = `cluster:
   name: my-cluster
@@ -57,7 +57,7 @@ storage:
     brick_path: /data/gluster/data_volume/brick
 `;
 
-/** The README's other block: the environment section as it shows it. */
+/** The environment section from the same README. */
 export const referenceEnvironment = `environment:
   DB_SLURM_PASSWORD: "your_secure_password"
   DB_AUTH_PASSWORD: "your_secure_password"

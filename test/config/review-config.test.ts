@@ -1,4 +1,4 @@
-// What the configuration's checker promises: every fault is named with its line, its key and its fix.
+// Configuration errors are reported with their line and key.
 
 import {describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
@@ -7,7 +7,7 @@ import {secretValues} from '../../src/config/public-config.ts';
 import {referenceEnvironment, referenceSample} from './reference-sample.ts';
 
 const template = templateText('config/my_multihead_cluster.yaml');
-/** As `config init` writes it: with secrets of its own. */
+/** With its own secrets, as `config init` writes it. */
 const example = template.replaceAll('change-me', 'p-own');
 
 function errorsOf(text: string, env: Record<string, string> = {}) {
@@ -25,7 +25,7 @@ describe('the example that `config init` writes', () => {
     expect(config?.nodes.controllers.map((controller) => controller.priority)).toEqual([100, 90, 80]);
   });
 
-  it('is warned of while anybody can know its secrets, by the keys that hold them', () => {
+  it('gets a warning that names the keys whose secrets are still public', () => {
     const {messages} = reviewConfig('c.yaml', template, {
       DB_ROOT_PASSWORD: 'mine',
       REDIS_PASSWORD: 'your_redis_password',
@@ -56,7 +56,7 @@ describe('a controller without web services beside others that have them', () =>
   const off = (more: string) =>
     example.replace('ip_address: 192.168.1.103\n', `ip_address: 192.168.1.103\n      services: {web: false${more}}\n`);
 
-  it('is warned of where it may hold the address: no browser would reach the others there', () => {
+  it('gets a warning if it can hold the VIP', () => {
     const [warning, ...rest] = reviewConfig('c.yaml', off(''), {}).messages;
     expect(rest).toEqual([]);
     expect(warning).toMatchObject({
@@ -65,12 +65,12 @@ describe('a controller without web services beside others that have them', () =>
     });
   });
 
-  it('is named where the file has it, whatever its priority', () => {
+  it('is reported at its position in the file, whatever its priority', () => {
     const [warning] = reviewConfig('c.yaml', off('').replace('priority: 80', 'priority: 120'), {}).messages;
     expect(warning?.key).toBe('nodes.controllers[2].services.web');
   });
 
-  it('is nothing to speak of where it may not, nor where nobody has them', () => {
+  it('gets no warning if it cannot hold the VIP, or if no controller has web services', () => {
     expect(reviewConfig('c.yaml', off(', keepalived: false'), {}).messages).toEqual([]);
     const none = example
       .replace('web: true', 'web: false')
@@ -80,7 +80,7 @@ describe('a controller without web services beside others that have them', () =>
 });
 
 describe('the reference README', () => {
-  it('has its sample named for what it is: undefined variables and three replicas on two controllers', () => {
+  it('has a sample that is rejected for undefined variables and three replicas on two controllers', () => {
     const errors = errorsOf(referenceSample);
     for (const name of ['DB_ROOT_PASSWORD', 'REDIS_PASSWORD', 'SESSION_SECRET', 'JWT_SECRET']) {
       expect(
@@ -122,7 +122,7 @@ describe('variables', () => {
       .replace('DB_SLURM_PASSWORD: "p-own"', () => `DB_SLURM_PASSWORD: ${line}`);
     const {config, messages} = reviewConfig('c.yaml', text, env);
     expect(messages.filter(({level}) => level === 'error')).toEqual([]);
-    // One is referred to, the other is taken from the section by its name.
+    // One variable is referenced explicitly, and the other is used as a default.
     return [config?.database.password?.reveal(), config?.slurm.db_password?.reveal()];
   };
 
@@ -143,13 +143,13 @@ describe('variables', () => {
     expect(valuesOf(line, {VAULT_PASSWORD: 'from-the-vault'})).toEqual([value, value]);
   });
 
-  it('are taken from the real environment as they stand there, unless they are empty', () => {
+  it('are taken verbatim from the shell, unless they are empty', () => {
     expect(valuesOf('"mine"', {DB_ROOT_PASSWORD: 'a$$b', DB_SLURM_PASSWORD: 'a$$b'})).toEqual(['a$$b', 'a$$b']);
     expect(valuesOf('"mine"', {DB_ROOT_PASSWORD: '', DB_SLURM_PASSWORD: ''})).toEqual(['mine', 'mine']);
   });
 
   it.each(['$REDIS_PASSWORD', '${REDIS-PASSWORD}', '"${REDIS_PASSWORD:?not set}"', '"${A:-${B}}"', '"x${REDIS"'])(
-    'are not what %s is: it is said, and not shown',
+    'such as %s are reported as malformed without being shown',
     (value) => {
       const errors = errorsOf(example.replace('password: ${REDIS_PASSWORD}', `password: ${value}`));
       expect(errors).toMatchObject([{key: 'redis.password', what: 'invalid variable reference'}]);
@@ -161,7 +161,7 @@ describe('variables', () => {
     },
   );
 
-  it('of the section that nothing in the real environment defines are named once, where they stand', () => {
+  it('that are undefined in the environment section are reported once, at their own line', () => {
     const errors = errorsOf(example.replace(written, 'DB_ROOT_PASSWORD: ${REDIS_PASSWORD}'));
     expect(errors).toMatchObject([
       {
@@ -187,7 +187,7 @@ describe('faults', () => {
     expect(message?.what?.toString()).toBe('expected a number, got "many"');
   });
 
-  it('never prints what stands where a password stands', () => {
+  it('never prints the value of a password key', () => {
     const errors = errorsOf(example.replace('password: ${REDIS_PASSWORD}', 'password: [hunter2]'));
     expect(errors.length).toBeGreaterThan(0);
     expect(JSON.stringify(errors)).not.toContain('hunter2');
@@ -219,7 +219,7 @@ describe('faults', () => {
     );
   });
 
-  it('refuses a VIP that a machine has', () => {
+  it('refuses a VIP that is the address of a host', () => {
     expect(
       find(example.replace('vip: 192.168.1.100', 'vip: 192.168.1.201'), 'network.vip')?.what?.toString(),
     ).toContain('address of node001');
@@ -233,7 +233,7 @@ describe('faults', () => {
     expect(find(example.replace(from, to), key)).toBeDefined();
   });
 
-  it('takes a path with a slash at its end for the same path, which the table of mounts has without, and refuses /', () => {
+  it('removes trailing and repeated slashes from a path, and rejects /', () => {
     const mounted = (path: string) => example.replace('mount_point: /mnt/glusterfs', `mount_point: ${path}`);
     const {config} = reviewConfig('c.yaml', mounted('/mnt//shared/'), {});
     expect(config?.storage.gluster.mount_point).toBe('/mnt/shared');
@@ -243,7 +243,7 @@ describe('faults', () => {
       );
   });
 
-  it('refuses a mount point that would cover the brick, or lie in it', () => {
+  it('refuses a mount point that overlaps the brick path', () => {
     const mounted = (path: string) => find(example.replace('mount_point: /mnt/glusterfs', `mount_point: ${path}`), key);
     const key = 'storage.gluster.mount_point';
     for (const path of [
@@ -256,14 +256,14 @@ describe('faults', () => {
     expect(mounted('/data/gluster/data')).toBeUndefined();
   });
 
-  it('accepts replica 2 with an arbiter, and without one only when it is asked for in words', () => {
+  it('accepts replica 2 with an arbiter, and without one only with accept_replica_2', () => {
     expect(errorsOf(example.replace('replica_count: 3', 'replica_count: 2\n    arbiter: true'))).toEqual([]);
     const accepted = example.replace('replica_count: 3', 'replica_count: 2\n    accept_replica_2: true');
     expect(errorsOf(accepted)).toEqual([]);
     expect(reviewConfig('c.yaml', accepted, {}).messages.map((message) => message.level)).toEqual(['warning']);
   });
 
-  it('warns of Slurm without a compute node, which no slurmctld starts with', () => {
+  it('warns about Slurm without a compute node', () => {
     const text = example.replace(/ {2}compute_nodes:[\s\S]*?\nnetwork:/, '  compute_nodes: []\nnetwork:');
     const message = reviewConfig('c.yaml', text, {}).messages.find(({key}) => key === 'nodes.compute_nodes');
     expect(message).toMatchObject({level: 'warning', what: expect.stringContaining('without a compute node')});

@@ -1,4 +1,4 @@
-// Values as people choose them: taken as they are meant, or refused with the key and the reason.
+// Values are either accepted with their intended meaning, or rejected with the key and the reason.
 
 import {describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
@@ -106,7 +106,7 @@ describe('is taken', () => {
     expect(messages.filter(({level}) => level === 'error')).toEqual([]);
     if (config === undefined) throw new Error('it was not taken');
     expect(read(config)).toEqual(value);
-    // The web services read it again from what phase 6 writes.
+    // The web services read it back from the file that phase 6 writes.
     expect(read(readPublicConfig(publicConfigText(config)))).toEqual(value);
   });
 });

@@ -1,11 +1,11 @@
-// What people write for times, GRES and time servers becomes what Slurm and chrony read, or nothing.
+// Times, GRES and time servers are converted to the formats of Slurm and chrony, or rejected.
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {slurmGres, slurmTime, timeServers} from '../../src/config/spellings.ts';
 
 describe('a time limit of Slurm', () => {
-  it('that is one already stays as it is', () => {
+  it('in the format of slurm.conf is unchanged', () => {
     for (const time of ['60', '60:00', '1:00:00', '7-', '7-12', '7-00:00:00', 'INFINITE', 'unlimited', '-1'])
       expect(slurmTime(time)).toBe(time);
   });
@@ -25,13 +25,13 @@ describe('a time limit of Slurm', () => {
   });
 
   it.each(['none', '', ' ', 'h', '0h', '24 parsecs', '7 days later', '1:2:3:4', '1.5h', '5 months', 'x 24h'])(
-    '%j is none',
+    '%j is rejected',
     (written) => {
       expect(slurmTime(written)).toBeUndefined();
     },
   );
 
-  it('is always one that slurmctld takes, and the same when it is read again', () => {
+  it('is always valid for slurmctld, and unchanged by a second conversion', () => {
     const pieces = fc.array(fc.constantFrom('1', '24', 'h', 'd', 'days', '-', ':', ' ', 'min', 'INFINITE', ','), {
       maxLength: 6,
     });
@@ -47,7 +47,7 @@ describe('a time limit of Slurm', () => {
   });
 });
 
-it('GRES stand without the blanks that slurm.conf would end them at', () => {
+it('GRES lose their spaces, which would end the value in slurm.conf', () => {
   expect(slurmGres('gpu: 4')).toBe('gpu:4');
   expect(slurmGres('gpu:a100:4, nic:1')).toBe('gpu:a100:4,nic:1');
   expect(slurmGres('bandwidth:lustre:no_consume:4G')).toBe('bandwidth:lustre:no_consume:4G');
@@ -66,7 +66,7 @@ describe('time servers', () => {
   });
 
   it.each(['', ' ', 'a,', 'pool', 'iburst', 'a.example.org maxpoll 4', 'a b', 'a#b', "o'clock"])(
-    '%j are none',
+    '%j are rejected',
     (written) => {
       expect(timeServers(written)).toBeUndefined();
     },

@@ -1,4 +1,4 @@
-// Passwords that mean something to YAML arrive as they stand there or are refused; no message ever shows one.
+// A password with YAML's special characters is either read exactly or rejected, and is never shown in a message.
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
@@ -54,12 +54,12 @@ describe('a password without quotation marks', () => {
     expect(said).not.toContain('Secret9');
   });
 
-  it('of any letters is the one that was written, or refused without being shown', () => {
+  it('is either read exactly or rejected without being shown, whatever its characters', () => {
     const letters = fc.stringMatching(/^[!-~]{1,3}[ -~]{0,4}[!-~]{9}$/);
     fc.assert(
       fc.property(letters, (written) => {
         const {password, said} = withPassword(written);
-        // Dollar signs are variables, ` #` begins a comment, and quotation marks belong to YAML.
+        // Skip text that is meant to be interpreted: variables, comments and quoted strings.
         fc.pre(!/\$| #|^["']/.test(written));
         if (password === undefined) expect(said).not.toContain(written.slice(-9));
         else expect(password).toBe(written);
@@ -79,7 +79,7 @@ describe('a password without quotation marks', () => {
   });
 });
 
-describe('anchors and aliases that are meant', () => {
+describe('intentional anchors and aliases', () => {
   it('still work, merge keys too', () => {
     const text = example
       .replace('- hostname: server1', '- &first\n      hostname: server1')
@@ -89,7 +89,7 @@ describe('anchors and aliases that are meant', () => {
     expect(config?.nodes.controllers.map(({hostname}) => hostname)).toEqual(['server1', 'server2', 'server3']);
   });
 
-  it('that multiply without end are an error', () => {
+  it('are an error if they expand excessively', () => {
     const levels = Array.from(
       {length: 9},
       (_, level) =>
@@ -123,7 +123,7 @@ describe('variables', () => {
     )?.hint;
   };
 
-  it('that are missing are never said to be those of another program', () => {
+  it('that are missing never get another program’s variable as a suggestion', () => {
     expect(hintFor('REDIS_PASSWORD')?.toString()).toMatch(
       /^define REDIS_PASSWORD under environment: \(currently defined/,
     );
@@ -131,7 +131,7 @@ describe('variables', () => {
   });
 
   it.each(['REDIS_PASWORD', 'REDIS_PASS', 'REDIS_SECRET', 'RDIS_PASSWORD'])(
-    'named %s are near the right one',
+    'misspelled as %s get the right suggestion',
     (name) => {
       const {messages} = reviewConfig(
         'c.yaml',
@@ -142,7 +142,7 @@ describe('variables', () => {
     },
   );
 
-  it.each(['""', "''", '', '${NOT_SET:-}'])('that are empty (%s) are an error where they stand', (value) => {
+  it.each(['""', "''", '', '${NOT_SET:-}'])('that are empty (%s) are an error at their definition', (value) => {
     const text = example.replace('REDIS_PASSWORD: "p-own"', () => `REDIS_PASSWORD: ${value}`);
     expect(reviewConfig('c.yaml', text, {}).messages).toMatchObject([
       {level: 'error', key: 'environment.REDIS_PASSWORD', what: 'the variable REDIS_PASSWORD is empty'},

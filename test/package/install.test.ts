@@ -1,5 +1,5 @@
-// Each package as its users get it: installed into an empty folder, with npm's scripts off, started, and removed again.
-// Needs `node scripts/build.ts` and `node scripts/package.ts npm deb` before.
+// Installs each package into an empty directory with npm scripts disabled, runs it and removes it. Run `node
+// scripts/build.ts` and `node scripts/package.ts npm deb` first.
 
 import {execFileSync, spawnSync} from 'node:child_process';
 import {existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync} from 'node:fs';
@@ -11,11 +11,11 @@ import {version} from '../../src/version.ts';
 
 const projectRoot = path.resolve(import.meta.dirname, '../..');
 const packages = path.join(projectRoot, 'dist/package');
-/** As in a shell of somebody who has no checkout. */
+/** Runs a program as a user without a checkout would. */
 const ownPath = (process.env['PATH'] ?? '').split(':').filter((folder) => !folder.includes('node_modules'));
 const debian = process.getuid?.() === 0 && spawnSync('dpkg', ['--version']).status === 0;
 
-/** Without what `npm test` says of this checkout. */
+/** Removes the variables that `npm test` sets for this checkout. */
 const npmEnvironment = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^npm_(package|lifecycle|config_local_prefix)/.test(name)),
 );
@@ -33,7 +33,7 @@ function emptyFolder(name: string): string {
 }
 
 function run(program: string, args: readonly string[], cwd: string, searched: readonly string[] = ownPath): string {
-  // npm keeps the settings of this machine: its registry, and the cache that has the runtime already.
+  // npm keeps this host's settings: its registry, and the cache that already has the runtime.
   const env = {...(program === 'npm' ? npmEnvironment : {HOME: folder}), PATH: searched.join(':'), LANG: 'C.UTF-8'};
   return execFileSync(program, [...args], {cwd, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe']});
 }
@@ -44,7 +44,7 @@ function install(into: string, what: string, ...flags: readonly string[]): strin
   return path.join(into, 'node_modules/.bin/hpcha-tui');
 }
 
-/** What somebody does first. Without a terminal a replay says in lines what happened. */
+/** A new user's first commands. Without a terminal, `replay` prints its events as text. */
 function expectWorks(program: string, example: string, searched: readonly string[] = ownPath): void {
   const cwd = emptyFolder(`first-steps-${readdirSync(folder).length}`);
   const say = (...args: readonly string[]): string => run(program, args, cwd, searched);
@@ -63,7 +63,7 @@ function theOnly(ending: string): string {
 }
 
 describe('the npm package', () => {
-  it('holds what runs and nothing else', () => {
+  it('contains only the files needed to run', () => {
     const files = run('tar', ['-tf', theOnly('.tgz')], folder)
       .trim()
       .split('\n');
@@ -98,7 +98,7 @@ describe('the npm package', () => {
 });
 
 describe('a git URL', () => {
-  it('of the branch on which it is built works with scripts off, and with a Node of the machine', () => {
+  it('of the release branch installs with scripts disabled and runs with the host’s Node', () => {
     const repository = path.join(folder, 'clone.git');
     run('git', ['clone', '--quiet', '--bare', '--depth=1', `file://${projectRoot}`, repository], folder);
     const commit = commitNpmPackage(theOnly('.tgz'), 'release', repository);
@@ -117,7 +117,7 @@ describe.runIf(debian)('the package for Debian', () => {
     mkdirSync(path.join(root, 'var/lib/dpkg/info'), {recursive: true});
     mkdirSync(path.join(root, 'var/lib/dpkg/updates'));
     writeFileSync(path.join(root, 'var/lib/dpkg/status'), '');
-    // In a root of its own, without the libraries that every Debian has.
+    // Installs into an empty root directory, ignoring the library dependencies that every Debian system has.
     const dpkg = (...args: readonly string[]): string =>
       run('dpkg', [`--root=${root}`, '--force-depends', ...args], root);
     dpkg('--install', theOnly('.deb'));

@@ -57,10 +57,15 @@ export function commandName(command: Command): string {
 /** The command with its required options and its arguments. */
 export function usageLine(command: Command): string {
   const required = command.options.filter((option) => isRequired(command, option)).map(({flags}) => flags);
-  const needsSubcommand = command.parent !== null && commandHelp[commandPath(command)]?.examples === undefined;
-  const subcommand = command.commands.length === 0 ? [] : [needsSubcommand ? '<command>' : '[command]'];
+
+  const subcommand = command.commands.length === 0 ? [] : [isGroup(command) ? '<command>' : '[command]'];
   const operands = command.registeredArguments.map(argumentTerm);
   return [commandName(command), ...subcommand, ...operands, ...required, '[options]'].join(' ');
+}
+
+/** Whether the command only groups subcommands and does nothing itself, like `node`. It has no examples of its own. */
+export function isGroup(command: Command): boolean {
+  return command.commands.length > 0 && commandHelp[commandPath(command)]?.examples === undefined;
 }
 
 export function globalOptions(command: Command, language: Language): readonly HelpEntry[] {

@@ -4,7 +4,7 @@ import type {Command} from 'commander';
 import type {Language} from '../../core/message.ts';
 import {exitCodeHelp, helpText} from '../../text/help/layout.ts';
 import {commandPath, publicSubcommands} from '../parser.ts';
-import {commandPage, commandSections, globalOptions, type HelpEntry} from './command-page.ts';
+import {commandPage, commandSections, globalOptions, type HelpEntry, isGroup} from './command-page.ts';
 
 const pageWidth = 80;
 /** Descriptions start in this column. It leaves room for the longest command name and the longest option. */
@@ -30,7 +30,7 @@ export function terminalHelp(command: Command, language: Language): string {
     section(helpText(language, isProgram ? 'consoleOptions' : 'options'), entryLines(page.options)),
     section(helpText(language, 'globalOptions'), entryLines(globalOptions(command, language))),
     section(helpText(language, 'examples'), indented(page.examples)),
-    section(helpText(language, 'exitCodes'), indented(exitCodes)),
+    section(helpText(language, 'exitCodes'), isGroup(command) ? [] : indented(exitCodes)),
     command.commands.length === 0 ? [] : wrap(helpText(language, 'more', {command: helpCommand}), pageWidth),
   ];
   return `${blocks

@@ -1,4 +1,4 @@
-// What is typed after `:`: the words and flags of the command line, the console's own short words, and what Tab makes of them.
+// The console's `:` line: the commands of the command line, the console's own commands, and Tab completion.
 
 import {describe, expect, it} from 'vitest';
 import {readLine, splitWords} from '../../../src/cli/console/command-line.ts';
@@ -23,7 +23,7 @@ describe('a command after :', () => {
     ['runs attach 7f3a', {kind: 'run', runId: '7f3a'}],
     ['sites', {kind: 'page', page: 'sites'}],
     ['operate', {kind: 'mode', mode: 'operate'}],
-  ])('%s leads where it says', (line, meaning) => {
+  ])('%s opens the expected page or mode', (line, meaning) => {
     expect(read(line)).toEqual(meaning);
   });
 
@@ -53,13 +53,13 @@ describe('a command after :', () => {
     ['mariadbb', /did you mean mariadb/],
     ['service', /one of glusterfs/],
     ["stop --reason 'open", /is not closed/],
-  ])('says what is wrong with %s, in the words of the command line', (line, pattern) => {
+  ])('rejects %s with the message of the command line', (line, pattern) => {
     const meaning = read(line);
     expect(meaning).toMatchObject({kind: 'wrong'});
     expect(String(meaning.kind === 'wrong' && meaning.what)).toMatch(pattern);
   });
 
-  it('asks for what an action wants to know where the line does not say it, as the menu does', () => {
+  it('prompts for missing fields, as the menu does', () => {
     expect(read('drill')).toEqual({kind: 'page', page: 'drill'});
     expect(read('failover-vip --help')).toEqual({kind: 'begin', action: 'failover-vip'});
     expect(read('runs')).toEqual({kind: 'page', page: 'runs'});
@@ -69,30 +69,30 @@ describe('a command after :', () => {
     });
   });
 
-  it('takes the word of a command for the first field of its action', () => {
+  it('uses a positional argument as the first field of the action', () => {
     const meaning = read('drill run D04');
     expect(meaning).toMatchObject({kind: 'plan', request: {action: 'drill', input: {drill: 'D04'}}});
     expect(read('drill run nosuch')).toMatchObject({kind: 'wrong'});
   });
 
-  it('names the command line for commands that only print', () => {
+  it('refers to the shell for commands that only print', () => {
     expect(read('config check')).toEqual({kind: 'elsewhere', command: 'config check'});
   });
 });
 
 describe('Tab after :', () => {
-  it('finishes a word that can be one thing only, with a space for the next', () => {
+  it('completes a unique match and appends a space', () => {
     expect(complete('maria')).toEqual({text: 'mariadb ', candidates: []});
     expect(complete('runs at')).toEqual({text: 'runs attach ', candidates: []});
   });
 
-  it('goes as far as all that fit agree, and shows them', () => {
+  it('completes the common prefix of several matches and lists them', () => {
     const {text, candidates} = complete('st');
     expect(text).toBe('sta'.slice(0, text.length));
     expect(candidates).toEqual(expect.arrayContaining(['start', 'status', 'stop']));
   });
 
-  it('knows the flags of a command, and what they may be', () => {
+  it('completes the options of a command and their values', () => {
     expect(complete('start --').candidates).toEqual(expect.arrayContaining(['--phase', '--start-phase']));
     expect(complete('start --').candidates).not.toContain('--yes');
     expect(complete('stop --service red').text).toBe('stop --service redis ');
@@ -100,7 +100,7 @@ describe('Tab after :', () => {
     expect(complete('controller server').candidates).toEqual(['server1', 'server2', 'server3']);
   });
 
-  it('leaves alone what it does not know', () => {
+  it('leaves an unknown word unchanged', () => {
     expect(complete('nosuch')).toEqual({text: 'nosuch', candidates: []});
     expect(complete('start --phase 2 xyz')).toEqual({text: 'start --phase 2 xyz', candidates: []});
   });

@@ -1,4 +1,4 @@
-// What a console remembers on its machine: bounded, readable by its owner alone, and whole even if a console died writing.
+// The console's stored state is bounded in size, private to its owner, and survives a crash during a write.
 
 import {appendFileSync, mkdtempSync, readFileSync, rmSync, statSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -28,14 +28,14 @@ const alert: Alert = {
 const open = () => openMemory('my cluster/1', {XDG_STATE_HOME: folder});
 
 describe('the memory of a console', () => {
-  it('gives back command lines newest first, each once, from a file that only its owner can read', async () => {
+  it('returns the command history newest first, without duplicates, from a private file', async () => {
     const memory = await open();
     await Promise.all(['runs', 'mariadb', 'runs'].map((line) => memory.keepLine(line)));
     expect((await open()).history).toEqual(['runs', 'mariadb']);
     expect(statSync(path.join(folder, 'hpcha', 'command-history')).mode & 0o777).toBe(0o600);
   });
 
-  it('keeps an alert open until it is acknowledged, and then by whom and why', async () => {
+  it('keeps an alert open until it is acknowledged, and then stores who did and why', async () => {
     const memory = await open();
     await memory.keepAlert({kind: 'raised', alert});
     expect((await open()).alerts).toEqual([alert]);
@@ -44,7 +44,7 @@ describe('the memory of a console', () => {
     expect((await open()).alerts).toEqual([{...alert, acknowledged: by}]);
   });
 
-  it('reads on behind a line that was cut off', async () => {
+  it('skips a truncated line and reads the rest', async () => {
     const memory = await open();
     await memory.keepAlert({kind: 'raised', alert});
     appendFileSync(path.join(folder, 'hpcha', 'alerts', 'my%20cluster%2F1.jsonl'), '{"kind":"raised","al\n');
@@ -52,7 +52,7 @@ describe('the memory of a console', () => {
     expect((await open()).alerts.map(({subject}) => subject)).toEqual(['redis', 'mariadb']);
   });
 
-  it('opens also where nothing can be kept, and says so when something should be', async () => {
+  it('opens without a writable state directory, and reports each failed write', async () => {
     const memory = await openMemory('my-cluster', {});
     expect(memory.history).toEqual([]);
     await expect(memory.keepLine('runs')).rejects.toThrow(/neither XDG_STATE_HOME nor HOME/);

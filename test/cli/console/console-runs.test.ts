@@ -1,4 +1,4 @@
-// Runs as one cluster's console sees them: all clusters keep theirs on the same machine, and only its own are its business.
+// The runs of all clusters are stored on the same host, but a console may act only on those of its own cluster.
 
 import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
@@ -26,7 +26,7 @@ afterEach(async () => {
   await rm(env.XDG_STATE_HOME, {recursive: true, force: true});
 });
 
-/** A run that goes on, of that cluster. */
+/** A running run of the given cluster. */
 async function makeRun(runId: string, cluster: string): Promise<void> {
   const state = stateDirectory(env);
   const directory = await makeRunDirectory(state, runId);
@@ -39,7 +39,7 @@ async function makeRun(runId: string, cluster: string): Promise<void> {
   await writeFile(join(directory, 'journal.jsonl'), `${JSON.stringify(started)}\n`);
 }
 
-/** The first thing that is heard of the run. */
+/** The first event or error after attaching to the run. */
 function firstWord(runId: string, cluster: string): Promise<RunEvent | HpchaError> {
   return new Promise((resolve) => {
     const stop = attachRun(runId, {cluster, env}, heard, heard);
@@ -51,14 +51,14 @@ function firstWord(runId: string, cluster: string): Promise<RunEvent | HpchaErro
 }
 
 describe('the runs of a cluster', () => {
-  it('are followed and asked to stop by its own console', async () => {
+  it('can be followed and cancelled from its own console', async () => {
     await makeRun('7f3a', 'north');
     expect(await firstWord('7f3a', 'north')).toMatchObject({type: 'run-started', cluster: 'north'});
     await cancelRun('7f3a', {cluster: 'north', env});
     expect(await cancelRequestedBy(stateDirectory(env), '7f3a')).not.toBeNull();
   });
 
-  it('are neither shown nor asked to stop by the console of another one', async () => {
+  it('cannot be shown or cancelled from the console of another cluster', async () => {
     await makeRun('7f3a', 'north');
     const what = 'run 7f3a belongs to the cluster north';
     expect(await listRuns({cluster: 'south', env})).toEqual([]);

@@ -1,4 +1,4 @@
-// The conversation behind a reading: as sent and as answered, bounded, failures too, and replaced as a whole.
+// The commands and output behind a reading are logged verbatim, including failures, and are bounded in size.
 
 import {describe, expect, it} from 'vitest';
 import type {ReadCommand} from '../../../src/core/argv.ts';
@@ -27,7 +27,7 @@ function readerOf(answer: string): HostReader {
 }
 
 describe('the log of exchanges', () => {
-  it('keeps commands as a shell would take them, answers as they came, and how long they took', async () => {
+  it('records commands in shell syntax, their verbatim output and their duration', async () => {
     const log = new ExchangeLog(() => 1000);
     const talk = log.begin('glusterfs', 'server1', readerOf('Peer in Cluster\n'));
     await talk.reader.readAll([look], signal);
@@ -60,7 +60,7 @@ describe('the log of exchanges', () => {
     expect(kept[0]?.cut).toBeGreaterThan(91_000);
   });
 
-  it('replaces a conversation as a whole, and keeps the last one while nothing was asked', async () => {
+  it('replaces all exchanges of a probe together, and keeps them until it runs again', async () => {
     const log = new ExchangeLog(() => 1);
     const first = log.begin('host', 'server1', readerOf('one'));
     await first.reader.read(look, signal);
@@ -73,7 +73,7 @@ describe('the log of exchanges', () => {
     expect(log.recall('host', 'server1').map(({answer}) => answer.split('\n')[0])).toEqual(['three']);
   });
 
-  it('names the controller that a probe of the whole cluster turned to', async () => {
+  it('names the controller that a cluster-wide probe queried', async () => {
     const log = new ExchangeLog(() => 1);
     const faces = {connection: () => connectionOf(readerOf('volume'))};
     const talk = log.beginShared('glusterVolume', faces);
@@ -83,7 +83,7 @@ describe('the log of exchanges', () => {
   });
 });
 
-/** Only its reader may be touched. */
+/** Only the connection's reader may be used. */
 function connectionOf(reader: HostReader): HostConnection {
   const refuse = (): never => {
     throw new Error('only the reader may be used here');

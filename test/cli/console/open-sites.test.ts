@@ -1,4 +1,4 @@
-// Several clusters in one console: one is shown, all are heard, and a mode entered in one is entered in that one alone.
+// Several clusters in one console: one is shown, all are monitored, and each has its own mode.
 
 import {describe, expect, it} from 'vitest';
 import type {OpenSite} from '../../../src/cli/console/open-site.ts';
@@ -34,7 +34,7 @@ describe('several clusters', () => {
     return {seoul, busan, effects, front: siteFront(seoul, [busan])};
   };
 
-  it('tells the one that is shown how all of them are, worst news first', () => {
+  it('reports the status of all clusters to the one shown, worst first', () => {
     const {seoul, busan, front} = open();
     busan.store.dispatch({
       type: 'judged',
@@ -61,7 +61,7 @@ describe('several clusters', () => {
     expect(topLayer(front.store.current()).kind).toBe('sites');
   });
 
-  it('enters operate mode in one alone', () => {
+  it('enters operate mode in only one cluster', () => {
     const {front, seoul, busan} = open();
     front.store.dispatch(press('operate'));
     front.store.dispatch(press('yes'));
@@ -71,7 +71,7 @@ describe('several clusters', () => {
     expect(front.store.current().mode.kind).toBe('watch');
   });
 
-  it('tells nobody of moments that move while nobody looks at the list', () => {
+  it('ignores changed timestamps while the list is closed', () => {
     const {front, seoul} = open();
     front.reportSites();
     const {sites} = seoul.store.current();

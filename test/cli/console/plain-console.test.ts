@@ -10,7 +10,7 @@ import type {ConsoleDeps} from '../../../src/state/console-deps.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../../state/builders/judgement.ts';
 import {buildActionPlan, buildSummary} from '../../state/builders/state.ts';
 
-/** `others`: names of further clusters, all of them well. */
+/** `others` names additional clusters, which are all healthy. */
 type Opening = {readonly danger?: 'safe' | 'destructive'; readonly others?: readonly string[]};
 
 function openPlain(mode: 'watch-only' | 'operate', {danger = 'safe', others = []}: Opening = {}) {
@@ -81,8 +81,8 @@ function openPlain(mode: 'watch-only' | 'operate', {danger = 'safe', others = []
   };
 }
 
-describe('the console in lines', () => {
-  it('says how the cluster is, and then only what changes', async () => {
+describe('the plain console', () => {
+  it('prints the status once, and then only changes', async () => {
     const plain = openPlain('watch-only');
     await plain.expectOutput(/Changes are printed as lines/);
     plain.judged(buildJudgement({}));
@@ -101,7 +101,7 @@ describe('the console in lines', () => {
     expect(await plain.ended).toBe(0);
   });
 
-  it('does not tell what is wrong in one cluster as over when another one is looked at', async () => {
+  it('does not report a problem as resolved after switching to another cluster', async () => {
     const plain = openPlain('watch-only', {others: ['north']});
     await plain.expectOutput(/Changes/);
     plain.judged(buildJudgement({findings: [buildFinding('SplitBrainTest', {level: 'critical'})]}));

@@ -1,4 +1,4 @@
-// The probes as tasks of the poller: who is asked, and what a controller that does not answer costs.
+// Probes as tasks of the poller: which hosts are queried, and what happens when a controller is unresponsive.
 
 import {describe, expect, it} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
@@ -12,7 +12,7 @@ const config = labConfig();
 const [first] = config.nodes.controllers;
 const host = first?.hostname ?? 'server1';
 
-/** A reader of which every question hangs until it is given up, and whose ping answers as told. */
+/** A reader whose queries hang until they are aborted, and whose ping gives the specified result. */
 function readerOf(name: string, ping: () => Promise<{rttMs: number; clockOffsetMs: number; user: string}>) {
   const asked: string[] = [];
   const hang =
@@ -54,7 +54,7 @@ const gone = (): Promise<never> =>
   Promise.reject(new HpchaError({code: 'unreachable', where: host, what: 'no route to host'}));
 
 describe('polling a cluster', () => {
-  it('asks every probe of every controller on which it is enabled, and each cluster-wide one once', () => {
+  it('runs each probe on every controller where it is enabled, and cluster-wide probes once', () => {
     const {tasks} = tasksWith(readerOf(host, gone).reader);
     const keys = tasks.map((task) => task.key);
     expect(keys).toContain(`mariadb@${host}`);
@@ -63,7 +63,7 @@ describe('polling a cluster', () => {
     expect(keys.some((key) => key.startsWith('survey'))).toBe(false);
   });
 
-  it('says from the beginning what is not enabled', () => {
+  it('marks disabled services from the start', () => {
     const changed = labConfig({off: {[host]: ['redis']}});
     const snapshot = initialSnapshot({config: changed, now: () => 1000});
     expect(readingOf(snapshot, 'redis', host)).toEqual({kind: 'none', why: 'not-enabled'});
@@ -73,7 +73,7 @@ describe('polling a cluster', () => {
     expect(keys).not.toContain(`redis@${host}`);
   });
 
-  it('gives up all questions to a controller the moment its reach is lost, and asks none until it is back', async () => {
+  it('aborts all probes of a controller once it is unreachable, and pauses them until it is back', async () => {
     const {reader, asked} = readerOf(host, gone);
     const {of} = tasksWith(reader);
     const empty = initialSnapshot({config, now: () => 1000});
@@ -93,7 +93,7 @@ describe('polling a cluster', () => {
     expect(asked).toHaveLength(questions);
   });
 
-  it('keeps the last answer in a reading that got lost', async () => {
+  it('keeps the last value in a failed reading', async () => {
     let alive = true;
     const answers = {rttMs: 1, clockOffsetMs: 0, user: 'root'};
     const {reader} = readerOf(host, () => (alive ? Promise.resolve(answers) : gone()));

@@ -1,4 +1,4 @@
-// What the console chooses to show from the terminal's environment.
+// The console chooses its language, glyphs and theme from the environment.
 
 import {describe, expect, it} from 'vitest';
 import {chooseScreen} from '../../../src/cli/console/terminal.ts';

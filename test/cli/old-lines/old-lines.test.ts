@@ -1,4 +1,4 @@
-// Old habits: every command line of the replaced scripts is carried out, or answered in one sentence with the line to type.
+// Every command line of the legacy scripts is either translated, or rejected with what to do instead.
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
@@ -14,20 +14,20 @@ const words = (line: string): readonly string[] => line.split(' ');
 const program = buildProgram(fakeIo(), () => undefined);
 const lines = rows.flatMap(({row, lines}) => lines.map((line) => ({row, ...line})));
 
-describe('a command line of the replaced scripts', () => {
+describe('a command line of the legacy scripts', () => {
   it('stands in a row of its own', () => {
     expect(new Set(rows.map(({row}) => row)).size).toBe(67);
   });
 
   it.each(lines.flatMap((line) => ('today' in line ? [line] : [])))(
-    '$old is carried out as $today',
+    '$old is translated to $today',
     async ({old, today}) => {
       expect(translateLine(program, words(old)).argv).toEqual(words(today));
     },
   );
 
   it.each(lines.flatMap((line) => ('answer' in line ? [line] : [])))(
-    '$old is answered with the line to type',
+    '$old is rejected with what to do instead',
     async ({old, answer, exitCode}) => {
       const io = fakeIo();
       expect(await runProgram(words(old), io)).toBe(exitCode);
@@ -43,7 +43,7 @@ describe('a command line of the replaced scripts', () => {
 describe('what an old line becomes', () => {
   const today = [...new Set(lines.flatMap((line) => ('today' in line ? [line.today] : [])))];
 
-  // Without a file all of them end there: 78. A word that is not understood would be 64.
+  // Without a configuration, an accepted line exits with 78. A rejected one would exit with 64.
   it.each(today.filter((line) => !line.startsWith('config ')))('%s is understood', async (line) => {
     const io = fakeIo();
     expect([
@@ -56,7 +56,7 @@ describe('what an old line becomes', () => {
   });
 });
 
-describe('the exit codes of the replaced scripts', () => {
+describe('the exit codes of the legacy scripts', () => {
   it.each([
     ['status_multihead.sh', 0],
     ['status_multihead.sh --no-such-flag', 0],
@@ -70,7 +70,7 @@ describe('the exit codes of the replaced scripts', () => {
 });
 
 describe('a flag without an effect', () => {
-  it('is accepted, and said once on stderr', async () => {
+  it('is accepted with one note on stderr', async () => {
     const io = fakeIo();
     await runProgram(['start', '--force', '--lang', 'ko'], io);
     expect(io.err()).toMatch(/^참고: --force는 효과가 없습니다/);
@@ -78,7 +78,7 @@ describe('a flag without an effect', () => {
   });
 });
 
-describe('the table of old words', () => {
+describe('the table of legacy options', () => {
   const sentences = ({means}: {readonly means: Meaning}): readonly Text[] => {
     if ('explanation' in means) return [means.explanation, means.instead];
     return 'accepted' in means && means.accepted !== null ? [means.accepted] : [];
@@ -86,7 +86,7 @@ describe('the table of old words', () => {
   const command = /^(sudo |redis-cli |until |hpcha-tui [\w.; -]+$)/;
 
   it.each([...new Set([...oldWords, ...oldScripts].flatMap(sentences))].filter((text) => !command.test(String(text))))(
-    'says in Korean: %s',
+    'has a Korean translation: %s',
     (text) => {
       expect(translate(text, 'ko')).toMatch(/[가-힣]/);
     },
@@ -103,8 +103,8 @@ describe('the table of old words', () => {
   });
 });
 
-describe("today's own words", () => {
-  it('are never read as old ones: what stands behind a flag is its value', () => {
+describe('current arguments', () => {
+  it('are never translated when they are the value of an option', () => {
     const old = oldWords.map(({word}) => word);
     const value = fc.oneof(fc.constantFrom(...old, 'a.yaml', 'database', 'storage', 'mysql'), fc.string());
     fc.assert(
@@ -116,7 +116,7 @@ describe("today's own words", () => {
     );
   });
 
-  it('stay as they are when they are read once more', () => {
+  it('are unchanged by a second translation', () => {
     for (const line of lines) {
       if (!('today' in line)) continue;
       const once = translateLine(program, words(line.old)).argv;

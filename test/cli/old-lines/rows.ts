@@ -1,11 +1,11 @@
-// Every command line that the replaced scripts taught, a row each, with what becomes of it.
+// Every documented command line of the legacy scripts, with its expected outcome.
 
-/** What is expected of one line; without `hpcha-tui` in front. */
+/** The expected outcome of one line, without the leading `hpcha-tui`. */
 export type OldLine = {
   readonly old: string;
 } & (
   | /** The line of today that is carried out; `same`: today's spelling already. */ {readonly today: string}
-  /** Answered, not carried out: the line to type stands in the answer. */
+  /** The line is rejected, and the hint contains this text. */
   | {readonly answer: string; readonly exitCode: 64 | 77 | 1}
 );
 
@@ -308,12 +308,12 @@ export const rows: readonly Row[] = [
       {old: 'generate_config.py', today: 'config init'},
     ],
   },
-  // Programs of the system: hpcha-tui neither replaces nor hides them.
+  // System programs, which hpcha-tui neither replaces nor shadows.
   {row: 'sinfo, squeue, systemctl and the like', lines: []},
   {row: 'mysql -u root -p', lines: [answered('mysql -u root -psecret', 'sudo mysql')]},
   {row: 'galera_new_cluster', lines: [{old: 'galera_new_cluster', today: 'bootstrap-galera'}]},
   // The phases write these logs under the same names.
   {row: 'cat /var/log/multihead_cluster/phase2_mariadb.log', lines: []},
-  // Answered by the services themselves (test/web).
+  // The web services handle these themselves (test/web).
   {row: 'curl -k https://VIP/api/auth/health', lines: []},
 ];

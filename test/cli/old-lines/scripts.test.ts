@@ -1,4 +1,4 @@
-// The scripts in compat/: under their old names they call hpcha-tui, wherever they and it lie.
+// The wrappers in compat/ call hpcha-tui under their legacy names, wherever they are installed.
 
 import {execFile} from 'node:child_process';
 import {chmod, cp, mkdir, mkdtemp, readdir, rm, writeFile} from 'node:fs/promises';
@@ -20,7 +20,7 @@ const scripts = [
 ];
 
 let folder = '';
-/** Stands in for the program: a line an argument. */
+/** A stand-in for the program, which prints one argument per line. */
 const standIn = '#!/bin/sh\nprintf "%s\\n" "$@"\nexit 7\n';
 
 beforeAll(async () => {
@@ -53,7 +53,7 @@ it.each(scripts)('%s hands its words on as they are, and the exit code back', as
   expect(await call(script, ['--reason', 'two  words', ''])).toBe(`7: ${basename(script)}\n--reason\ntwo  words\n\n`);
 });
 
-it('take the file beside them, unless another is named or lies where they are called', async () => {
+it('use the file next to them, unless another is given or is in the working directory', async () => {
   const file = join(folder, 'site/my_multihead_cluster.yaml');
   await writeFile(file, '');
   try {
@@ -68,7 +68,7 @@ it('take the file beside them, unless another is named or lies where they are ca
   }
 });
 
-it('say so where the program is nowhere', async () => {
+it('report an error if hpcha-tui cannot be found', async () => {
   expect(await call('cluster/stop_multihead.sh', [], join(folder, 'elsewhere'))).toMatch(
     /^127: error: hpcha-tui was not found/,
   );

@@ -1,4 +1,4 @@
-// The JSON that other programs read from the replaced scripts: the same names, the same words.
+// The JSON output of the legacy scripts keeps its field names and values.
 
 import {describe, expect, it} from 'vitest';
 import {compactHealth, oldHealthJson} from '../../../src/cli/old-lines/health-shapes.ts';
@@ -23,7 +23,7 @@ describe('status --format json', () => {
   const shown = (snapshot: ReturnType<typeof healthy>, here?: string): unknown =>
     JSON.parse(oldStatusJson({judgement: judge({snapshot, config, history: []}), snapshot}, config, here));
 
-  it('describes the machine it runs on, or the first', () => {
+  it('describes the local controller, or else the first', () => {
     const snapshot = withHost(healthy(config), 'web', {server2: seen(web())});
     expect(shown(snapshot, 'server2')).toEqual({
       hostname: 'server2',
@@ -46,7 +46,7 @@ describe('status --format json', () => {
     expect(shown(snapshot)).toMatchObject({hostname: 'server1', services: {nginx: 'stopped'}});
   });
 
-  it('calls nothing running or stopped on a machine that does not answer', () => {
+  it('reports neither running nor stopped for an unreachable host', () => {
     const {services, uptime} = shown(unreachable(healthy(config), 'server1'), 'server1') as Record<string, object>;
     expect(uptime).toBe('');
     expect(services).toMatchObject({glusterd: 'unknown', mariadb: 'unknown'});
@@ -72,7 +72,7 @@ describe('health --format', () => {
     server3: lost('no route to host'),
   });
 
-  it('json lists a check a service and controller', () => {
+  it('json lists one check per service and controller', () => {
     const {timestamp, checks} = JSON.parse(oldHealthJson(snapshot, config, auth));
     expect(timestamp).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);
     const about = {service: 'auth_service', type: 'backend', port: 5000};

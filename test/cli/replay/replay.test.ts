@@ -1,4 +1,4 @@
-// Recordings: what was recorded is what is played, damage is named by its line, and nothing secret is kept.
+// A recording replays what was recorded, reports corruption by line, and contains no secrets.
 
 import {appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -55,13 +55,13 @@ describe('a recording', () => {
     expect(recording.events.map(({at}) => at - began)).toEqual([0, 1000, 2000, 3000]);
   });
 
-  it('is for its owner alone', async () => {
+  it('is readable only by its owner', async () => {
     const path = await record([judged()]);
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect(statSync(join(path, '..')).mode & 0o777).toBe(0o700);
   });
 
-  it('keeps of what somebody typed or pasted no more than its length', async () => {
+  it('stores only the length of typed or pasted text', async () => {
     const path = await record([
       judged(),
       {type: 'pasted', text: 'hunter2-the-password', at: began},
@@ -97,7 +97,7 @@ describe('a recording', () => {
     await expect(readRecording(damagedPath)).rejects.toMatchObject({code: 'bad-data', where: `${damagedPath}:3`});
   });
 
-  it('is told from any other file and from none', async () => {
+  it('is distinguished from another kind of file and from a missing file', async () => {
     const other = join(scratch(), 'other');
     writeFileSync(other, gzipSync('{"some":"thing"}\n'));
     await expect(readRecording(other)).rejects.toMatchObject({code: 'bad-data', where: `${other}:1`});
@@ -107,7 +107,7 @@ describe('a recording', () => {
 });
 
 describe('playing', () => {
-  it('shows at every moment what was seen then, forwards and backwards', async () => {
+  it('shows the recorded state at every moment, seeking forwards and backwards', async () => {
     const events = Array.from({length: 300}, (_, index) =>
       judged({at: began + index * 1000, level: index >= 150 && index < 200 ? 'critical' : 'ok'}),
     );
@@ -119,7 +119,7 @@ describe('playing', () => {
     }
   });
 
-  it('knows where something happened', async () => {
+  it('marks the moments at which something happened', async () => {
     const player = new ReplayPlayer(await readRecording(await record([judged(), judged({at: began + 1000}), fault])));
     expect(player.marks().length).toBeGreaterThan(0);
     expect(player.neighbour(began, 1)).toBe(began + 2000);

@@ -1,4 +1,4 @@
-// Whatever stands behind the keys of an old file, the answer is a configuration or messages, never a fault of the program.
+// Whatever values a legacy file has, the result is a configuration or error messages, never a crash.
 
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
@@ -20,7 +20,7 @@ const value = fc.constantFrom<unknown>(null, '', 0, -1, true, 'x', '${X}', '${',
   [{}],
 ]);
 
-it('a file with other values in some places is judged, and named by its own keys', () => {
+it('a legacy file with arbitrary values is accepted, or rejected under its own key names', () => {
   const changes = fc.array(fc.tuple(fc.nat(count - 1), value), {minLength: 1, maxLength: 4});
   fc.assert(
     fc.property(changes, (each) => {

@@ -1,4 +1,4 @@
-// Every key that the replaced scripts' files have, row by row: what becomes of it, and what stands in today's format then.
+// Every key of the legacy format: what becomes of it, and its value in the current format.
 
 import {describe, expect, it} from 'vitest';
 import {patternName} from '../../../src/config/legacy/key-pattern.ts';
@@ -291,7 +291,7 @@ function expanded(keys: string): readonly string[] {
   return names.split(',').flatMap((name) => expanded(keys.replace(whole, name)));
 }
 
-/** A file with that key and nothing else but what makes it an old one. */
+/** A minimal legacy file with that key. */
 function fileWith(key: string, value: unknown): Record<string | number, unknown> {
   const root: Record<string | number, unknown> = {};
   const path = keyPathOf(key);

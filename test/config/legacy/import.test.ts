@@ -1,4 +1,4 @@
-// What `config import` writes is the same cluster: the same configuration, and on bare machines the same plan.
+// The output of `config import` has the same configuration as its input, and gives the same plan for new hosts.
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
@@ -24,7 +24,7 @@ function configOf(text: string) {
 describe('an imported file', () => {
   const text = imported(oldSample);
 
-  it('is one of today, of which nothing is to be said', () => {
+  it('is in the current format and has no warnings', () => {
     const {messages, translation} = reviewConfig('new.yaml', text, {});
     expect(translation).toBeUndefined();
     expect(messages).toEqual([]);
@@ -38,7 +38,7 @@ describe('an imported file', () => {
     expect(revealed(now)).toContainEqual(['redis.password', 'redis$word']);
   });
 
-  it('gives the same plan for bare machines', () => {
+  it('gives the same plan for new hosts', () => {
     const hash = (config: ReturnType<typeof configOf>): string => {
       const snapshot = bareSnapshot(config);
       return planHash(planOf(planPhases({snapshot, config, input: {from: 0, to: 7}, overrides: []})));
@@ -46,7 +46,7 @@ describe('an imported file', () => {
     expect(hash(configOf(text))).toBe(hash(configOf(oldSample)));
   });
 
-  it('names what it has decided, and leaves the password for the first login behind', () => {
+  it('lists its decisions, and omits the SSH password', () => {
     expect(text).toMatch(/Review these decisions of the translation[\s\S]*max_nodes[\s\S]*\ncluster:/);
     expect(text).not.toContain('first-login');
     expect(text).not.toContain('vrrp-old');

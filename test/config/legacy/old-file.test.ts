@@ -1,4 +1,4 @@
-// An old file as a whole: the cluster that it describes, the decisions that are asked for, and the lines that messages name.
+// A whole legacy file: the cluster that it describes, the decisions that it needs, and the lines that messages name.
 
 import {describe, expect, it} from 'vitest';
 import {expandNodes} from '../../../src/config/legacy/partition-nodes.ts';
@@ -44,7 +44,7 @@ describe('an old file', () => {
     expect(config?.database.password?.reveal()).toBe('root-word');
   });
 
-  it('has a dollar sign in a password as it stands there', () => {
+  it('keeps a literal dollar sign in a password', () => {
     expect(review().config?.redis.password?.reveal()).toBe('redis$word');
     const plain = review(replaced('"root-word"', '"$word$$"'));
     expect(plain.config?.database.password?.reveal()).toBe('$word$$');
@@ -79,20 +79,20 @@ describe('an old file', () => {
     if (config !== undefined) expect(key).toBe('database.password');
   });
 
-  it('switches off what it leaves out, and a service everywhere that its section switches off', () => {
+  it('disables a service that a controller omits, and everywhere if its section is disabled', () => {
     const without = review((text) => text.replaceAll(', web: true, keepalived', ', keepalived'));
     expect(without.config?.nodes.controllers.map(({services}) => services.web)).toEqual([false, false, false]);
     const off = review(replaced('redis:\n', 'web_services: {enabled: off}\nredis:\n'));
     expect(off.config?.nodes.controllers.map(({services}) => services.web)).toEqual([false, false, false]);
   });
 
-  it('gives a machine a login of its own only where it differs', () => {
+  it('gives a host its own SSH settings only if they differ', () => {
     const {config} = review((text) => text.replace('ssh_user: clusteradm', 'ssh_user: root'));
     expect(config?.ssh.user).toBe('clusteradm');
     expect(config?.nodes.controllers.map(({ssh}) => ssh.user)).toEqual(['root', 'clusteradm', 'clusteradm']);
   });
 
-  it('has partitions with the nodes that were meant where their pattern names none', () => {
+  it('gives a partition its intended nodes if its pattern matches none', () => {
     const {config, about} = review();
     expect(config?.slurm.partitions).toMatchObject([
       {name: 'normal', nodes: ['cn01', 'cn02'], default: true},
@@ -102,7 +102,7 @@ describe('an old file', () => {
     expect(review(replaced('node[001-004]', 'cn[01-02]')).about('slurm_config.partitions[0].nodes')).toEqual([]);
   });
 
-  it('lets a controller run jobs that stands among the nodes too', () => {
+  it('lets a controller run jobs if it is also listed as a node', () => {
     const {config, errors} = review(
       replaced(/hostname: vis01\n(.*)172.20.4.31/, 'hostname: head-c\n      ip_address: 172.20.4.13'),
     );
@@ -119,13 +119,13 @@ describe('an old file', () => {
     expect(messages.map(({what}) => what).map(String)).toContain('cpus is not set, so Slurm uses only 1 CPU of cn01');
   });
 
-  it('says that a key is unknown, with the one that was meant, and goes on', () => {
+  it('warns about an unknown key with a suggestion, and continues', () => {
     const {about, errors} = review(replaced('replica_count: auto', 'replica_cuont: 3'));
     expect(errors).toEqual([]);
     expect(about('shared_storage.glusterfs.replica_cuont')).toMatchObject([{hint: 'did you mean "replica_count"?'}]);
   });
 
-  it('says where today’s name for the same thing stands beside the old one, which loses', () => {
+  it('warns if a key has both its legacy and its current name, and uses the current one', () => {
     const {config, about} = review(
       replaced('shared_storage:', 'storage: {gluster: {volume_name: mine}}\nshared_storage:'),
     );
@@ -135,14 +135,14 @@ describe('an old file', () => {
     ]);
   });
 
-  it('has the partitions of today’s section where it has both, and mixes none', () => {
+  it('uses only the current partitions section if both exist', () => {
     const own = 'slurm:\n  partitions: [{name: mine, default: true}]\nslurm_config:';
     const {config, about} = review(replaced('slurm_config:', own));
     expect(config?.slurm.partitions).toEqual([{name: 'mine', nodes: 'ALL', default: true, max_time: 'INFINITE'}]);
     expect(about('slurm_config.partitions')).toHaveLength(1);
   });
 
-  it('of two controllers asks for a word about two copies, and of one for none', () => {
+  it('needs explicit consent for two replicas with two controllers, but none with one controller', () => {
     const without =
       (...names: readonly string[]) =>
       (text: string) =>
@@ -159,7 +159,7 @@ describe('an old file', () => {
     expect(one.config).toMatchObject({redis: {mode: 'sentinel'}, storage: {gluster: {replica_count: 1}}});
   });
 
-  it('has a password for the first login, which stands in no configuration', () => {
+  it('provides the SSH password without putting it into the configuration', () => {
     const {sshPassword, config, translation} = review();
     expect(sshPasswordOf({...(sshPassword === undefined ? {} : {sshPassword})})?.reveal()).toBe('first-login');
     expect(JSON.stringify([config, translation?.source.value])).not.toContain('first-login');
@@ -168,14 +168,14 @@ describe('an old file', () => {
     expect(review(replaced('ssh_password: "first-login"', 'ssh_password: ""')).sshPassword).toBeUndefined();
   });
 
-  it('loses against the real environment, and says where that makes a difference', () => {
+  it('is overridden by shell variables, with a warning if the values differ', () => {
     const {config, about} = review(undefined, {REDIS_PASSWORD: 'real', DB_AUTH_PASSWORD: 'auth-word'});
     expect(config?.redis.password?.reveal()).toBe('real');
     expect(about('environment.REDIS_PASSWORD')).toMatchObject([{level: 'warning'}]);
     expect(about('environment.DB_AUTH_PASSWORD')).toEqual([]);
   });
 
-  it('is one sentence where it is a template that nobody filled in', () => {
+  it('gives a single error if it is an unfilled template', () => {
     const {errors} = review((text) => text.replaceAll('172.20.4', '{{ NETWORK }}'));
     expect(errors).toMatchObject([
       {what: 'this file is a template: its {{ NAME }} placeholders have not been filled in'},
@@ -183,7 +183,7 @@ describe('an old file', () => {
   });
 });
 
-describe('old keys in a file of today', () => {
+describe('legacy keys in a current file', () => {
   const today = `cluster: {name: mine}
 nodes:
   controllers:
@@ -197,7 +197,7 @@ redis: {password: 'pa$$word'}
 slurm: {db_password: c}
 `;
 
-  it('are understood, and change no default of today', () => {
+  it('are translated without changing any current default', () => {
     const {config, messages} = reviewConfig('c.yaml', today, {});
     expect(messages).toEqual([]);
     expect(config?.nodes.controllers[1]?.services.web).toBe(true);
@@ -206,7 +206,7 @@ slurm: {db_password: c}
     expect(config?.nodes.controllers[0]?.ssh.user).toBe('adm');
   });
 
-  it('do not make an unknown key a matter of taste', () => {
+  it('do not turn an unknown key into a mere warning', () => {
     const {messages} = reviewConfig('c.yaml', today.replace('vip:', 'vpi: 1, vip:'), {});
     expect(messages).toMatchObject([{level: 'error', what: 'unknown key "vpi"'}]);
   });

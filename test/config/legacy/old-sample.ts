@@ -1,4 +1,4 @@
-// A cluster as the replaced scripts described it, with the slips that such files have: two owners of the VIP, nodes of an example.
+// A legacy configuration with the typical mistakes: two VIP owners, and node names copied from an example.
 
 const services = '{glusterfs: true, mariadb: true, redis: true, slurm: true, web: true, keepalived: true}';
 

@@ -1,4 +1,5 @@
-// How long a refusal on evidence with holes is doubted: a busy controller is waited for, a dead one is not.
+// How long planning retries a refusal that is based on missing readings: it waits for a busy controller, not a dead
+// one.
 
 import {describe, expect, it} from 'vitest';
 import type {ErrorCode} from '../../src/core/error.ts';
@@ -23,22 +24,22 @@ function withReach(reach: Snapshot['hosts']['reach']): Snapshot {
 }
 
 describe('patienceFor', () => {
-  it('gives services half a minute where every login works', () => {
+  it('waits 30 s for services if every login works', () => {
     expect(patienceFor(withReach({a: reached(), b: reached()}))).toBe(30_000);
   });
 
-  it('waits as long for a silent controller that a peer hears, also where another peer does not', () => {
+  it('waits as long for an unresponsive controller that at least one peer can reach', () => {
     const silent = lost('timeout');
     expect(patienceFor(withReach({a: reached({c: false}), b: reached({c: true}), c: silent}))).toBe(30_000);
   });
 
-  it('does not wait for one that no peer hears, nor for a login that was refused', () => {
+  it('does not wait for a controller that no peer can reach, or for a rejected login', () => {
     expect(patienceFor(withReach({a: reached({c: false}), b: reached({c: false}), c: lost('timeout')}))).toBe(0);
     for (const code of ['auth', 'host-key', 'unreachable'] as const)
       expect(patienceFor(withReach({a: reached({c: true}), c: lost(code)}))).toBe(0);
   });
 
-  it('gives a cluster of which nobody answers in time a moment, not half a minute', () => {
+  it('waits only briefly if every controller times out', () => {
     expect(patienceFor(withReach({a: lost('timeout'), b: lost('timeout')}))).toBe(10_000);
   });
 });
