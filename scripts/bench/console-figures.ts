@@ -110,7 +110,7 @@ async function logFlood(given: Given): Promise<void> {
     await ui.see(isGreen, 120_000);
     await pause(5000);
     ui.press('L');
-    await ui.see(/3 of 3 controllers heard/, 15_000);
+    await ui.see(/3 of 3 controllers connected/, 15_000);
     const line =
       '$|=1;for(1..7000){print "a line of the flood, number $_ with some words\\n";select undef,undef,undef,0.0025}';
     const flood = Promise.all(
@@ -134,7 +134,7 @@ async function logFlood(given: Given): Promise<void> {
     ui.press(' ');
     figure(
       'log at about 1,000 lines a second: key to paint',
-      await ui.see((screen) => screen !== before && /held/.test(screen), 5000, key),
+      await ui.see((screen) => screen !== before && /paused/.test(screen), 5000, key),
       'ms',
     );
     await flood;
@@ -151,7 +151,12 @@ async function changes(given: Given): Promise<void> {
     const off = performance.now();
     const victim = ['server3', 'server2'].find((host) => host !== owner(ui.screen())) ?? 'server3';
     void lab.poweroff(victim);
-    figure('controller without power on the screen', await ui.see(/2 of 3 answer/, 20_000, off), 'ms', 'at most 6000');
+    figure(
+      'controller without power on the screen',
+      await ui.see(/2 of 3 reachable/, 20_000, off),
+      'ms',
+      'at most 6000',
+    );
     await lab.poweron(victim);
     await ui.see(isGreen, 240_000);
   });

@@ -1,5 +1,5 @@
 // An esbuild plugin that patches Ink for frames made of whole rows, which all our screens are
-// (docs/decisions/0006-screens-made-of-rows.md). It halves the CPU time per key press, and shortens the console's start.
+// (docs/decisions/0006-screens-made-of-rows.md). It halves the CPU time per key press, and saves memory.
 //
 // The patches depend on private files of Ink and Yoga. The build fails if any of them no longer applies.
 

@@ -91,7 +91,7 @@ function hashMatches(field: string, name: string): boolean {
 /**
  * Returns the entries for the first of these names that has any. So an entry for the address outranks the host name.
  */
-export function keysOf(known: readonly KnownKey[], names: readonly string[]): readonly KnownKey[] {
+export function keysForHost(known: readonly KnownKey[], names: readonly string[]): readonly KnownKey[] {
   for (const name of names) {
     const found = known.filter((one) => !one.revoked && namesMatch(one.names, name));
     if (found.length > 0) return found;
@@ -107,7 +107,7 @@ export function judgeHostKey(known: readonly KnownKey[], names: readonly string[
     (one) => one.revoked && one.key.equals(offered) && names.some((name) => namesMatch(one.names, name)),
   );
   if (revoked !== undefined) return {kind: 'revoked', by: revoked};
-  const candidates = keysOf(known, names);
+  const candidates = keysForHost(known, names);
   if (candidates.length === 0) return {kind: 'unknown'};
   const same = candidates.find((one) => one.key.equals(offered));
   if (same !== undefined) return {kind: 'known', by: same};
@@ -132,7 +132,7 @@ export type HostKeyAlgorithm = (typeof defaultAlgorithms)[number];
  * a host known by its ed25519 key could be refused because another type was negotiated.
  */
 export function preferredAlgorithms(known: readonly KnownKey[], names: readonly string[]): HostKeyAlgorithm[] {
-  const types = new Set(keysOf(known, names).map((one) => one.type));
+  const types = new Set(keysForHost(known, names).map((one) => one.type));
   const isKnown = (algorithm: HostKeyAlgorithm): boolean =>
     types.has(algorithm.startsWith('rsa-sha2-') ? 'ssh-rsa' : algorithm);
   return [...defaultAlgorithms.filter(isKnown), ...defaultAlgorithms.filter((one) => !isKnown(one))];

@@ -11,7 +11,7 @@ import {messageOf} from './errors.ts';
 import {findIdentities, offeredKeys} from './identities.ts';
 import {keyType} from './known-hosts.ts';
 import {localSshEnvironment} from './open-transport.ts';
-import {identitiesOf} from './ssh-connect.ts';
+import {identitySettings} from './ssh-connect.ts';
 import type {SshNode} from './ssh-routes.ts';
 import {SshRoutes} from './ssh-routes.ts';
 
@@ -30,7 +30,7 @@ export type OwnKey = {
 export async function ownKey(node: SshNode): Promise<OwnKey> {
   const environment = localSshEnvironment();
   const settings = new SshRoutes(environment).settings(node);
-  const identities = await findIdentities(identitiesOf(settings));
+  const identities = await findIdentities(identitySettings(settings));
   const [first] = await offeredKeys(identities);
   const comment = `${userInfo().username}@${hostname()}`;
   if (first !== undefined) return {publicKey: `${keyType(first) ?? ''} ${first.toString('base64')} ${comment}`};

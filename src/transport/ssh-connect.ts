@@ -47,14 +47,14 @@ export async function connectSsh(
       files: settings.knownHosts,
       mode: settings.hostKey,
     }),
-    password === undefined ? findIdentities(identitiesOf(settings)) : passwordIdentity(settings.user, password),
+    password === undefined ? findIdentities(identitySettings(settings)) : passwordIdentity(settings.user, password),
   ]);
   const attempt = new ConnectAttempt(newClient(), settings, check, identities, progress);
   const socket = via === undefined ? undefined : await via(signal);
   return attempt.run(socket, signal);
 }
 
-export function identitiesOf(settings: SshSettings): IdentitySettings {
+export function identitySettings(settings: SshSettings): IdentitySettings {
   const {user, identityFiles: files, identitiesOnly: only, agent} = settings;
   return {user, files, only, agent};
 }

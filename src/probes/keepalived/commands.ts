@@ -7,15 +7,14 @@ import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 import {daemonSettings, keepalivedConfPath} from './conf.ts';
 
+export const keepalivedUnit = 'keepalived.service';
+
 // The scripts installed by phase 5 keep these files. We read them because signalling the daemon for its state would not
 // be a read-only operation.
 // - vrrp-events.log has one line per transition: `EPOCH INSTANCE STATE [PRIORITY]`.
 // - vrrp.state has the last such line.
 // - vrrp.maint is 0 or 1, and keepalived tracks it. vrrp.maint.json records who set it, why and when.
 // - check/NAME has the last result of a health check: `ok`, or `fail` and the reason.
-
-export const keepalivedUnit = 'keepalived.service';
-
 export const vrrpEventsPath = '/var/log/hpcha/vrrp-events.log';
 export const vrrpStatePath = '/run/hpcha/vrrp.state';
 export const vrrpMaintenancePath = '/run/hpcha/vrrp.maint';

@@ -46,7 +46,7 @@ function decodeDatabase(name: string): string {
  * The saved view lets a Primary component re-form automatically. An empty file breaks the join
  * (docs/services.md#galera-facts).
  */
-export function gvwstateOf(files: ReadonlyMap<string, number>): GaleraFacts['gvwstate'] {
+export function savedViewState(files: ReadonlyMap<string, number>): GaleraFacts['gvwstate'] {
   const size = files.get('gvwstate.dat');
   if (size === undefined) return 'none';
   return size === 0 ? 'empty' : 'present';

@@ -67,7 +67,7 @@ export function parseServerAge(result: ReadResult | undefined): Pick<GaleraRecov
 }
 
 /** A listing that failed for another reason than a missing path is not an empty listing. */
-export function parseRecoveryMarks(result: ReadResult | undefined): Pick<GaleraRecoveryFacts, 'automatic'> {
+export function parseRecoveryMarkers(result: ReadResult | undefined): Pick<GaleraRecoveryFacts, 'automatic'> {
   if (result?.kind !== 'output') return {};
   const {stdout, stderr} = result.output;
   if (stderr.split('\n').some((line) => line !== '' && !line.includes('No such file or directory'))) return {};

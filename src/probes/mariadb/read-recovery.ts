@@ -7,7 +7,7 @@ import type {HostReader, ReadResult} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {requiredOutput, resultsByName} from '../read-kit.ts';
 import * as catalogue from './commands.ts';
-import {parseGaleraRecords, parseRecoveryMarks, parseServerAge} from './parse-recovery.ts';
+import {parseGaleraRecords, parseRecoveryMarkers, parseServerAge} from './parse-recovery.ts';
 
 export const galeraRecoveryProbe: PerHostProbeDefinition<'galeraRecovery'> = {
   per: 'host',
@@ -26,7 +26,7 @@ export const galeraRecoveryProbe: PerHostProbeDefinition<'galeraRecovery'> = {
     return {
       ...parseGaleraRecords(texts[0] ?? '', texts[1] ?? ''),
       ...parseServerAge(records.get(age.name)),
-      ...parseRecoveryMarks(records.get(marks.name)),
+      ...parseRecoveryMarkers(records.get(marks.name)),
       answers,
     };
   },

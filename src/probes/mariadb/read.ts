@@ -19,7 +19,7 @@ import * as catalogue from './commands.ts';
 import {datadir} from './commands.ts';
 import {galeraSettings, mariadbInclude, parseGaleraConfig} from './conf.ts';
 import type {DatadirListing} from './parse-datadir.ts';
-import {gvwstateOf, parseDatadir, parseGrastate} from './parse-datadir.ts';
+import {parseDatadir, parseGrastate, savedViewState} from './parse-datadir.ts';
 
 export {galeraSettings, mariadbInclude} from './conf.ts'; // FORWARD
 
@@ -163,7 +163,7 @@ function fileFacts(
   const joined = grastate === 'malformed' || (grastate !== null && grastate.uuid !== zeroUuid);
   return {
     grastate,
-    gvwstate: gvwstateOf(listing.files),
+    gvwstate: savedViewState(listing.files),
     configuredAddress: settings.on === false ? null : settings.address,
     configuredName: settings.name,
     ...(settings.datadir === undefined || settings.datadir === datadir ? {} : {otherDatadir: settings.datadir}),

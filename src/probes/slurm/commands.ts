@@ -129,7 +129,7 @@ export function slurmHeartbeatCommand(stateSaveLocation: string): ReadCommand {
 }
 
 /** slurmctld writes this file once and never replaces it, so unlike the heartbeat it is never missing for a moment. */
-export function slurmStateMarkCommand(stateSaveLocation: string): ReadCommand {
+export function slurmClusterNameFileCommand(stateSaveLocation: string): ReadCommand {
   return defineCommand('slurm-state-mark', ['ls', `${stateSaveLocation}/clustername`], {
     answers: [0, 2],
     timeoutMs: 2000,
@@ -235,7 +235,7 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmVersionCommand(slurm),
     slurmMountsCommand,
     slurmHeartbeatCommand(`${config.storage.gluster.mount_point}/slurm/state`),
-    slurmStateMarkCommand(`${config.storage.gluster.mount_point}/slurm/state`),
+    slurmClusterNameFileCommand(`${config.storage.gluster.mount_point}/slurm/state`),
     slurmClockCommand,
     slurmLeaseCommand,
     slurmctldFilesCommand,

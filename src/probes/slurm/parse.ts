@@ -49,7 +49,7 @@ export function parseHeartbeat(text: string, now: number, where: string): NonNul
 }
 
 /** Returns the filesystem type of a path from the longest mount point above it. The last mount on a point wins. */
-export function fstypeOf(mounts: string, path: string): string | null {
+export function filesystemTypeAt(mounts: string, path: string): string | null {
   let best: {readonly point: string; readonly fstype: string} | null = null;
   for (const line of mounts.split('\n')) {
     const [, rawPoint, fstype] = line.split(' ');

@@ -40,7 +40,7 @@ const storeSchema = z.object({
   usesReserve: z.boolean(),
 });
 
-/** `text`: the output of `slurmLeaseCommand`. A status that cannot be parsed throws; it is never taken for an absent one. */
+/** Parses the output of `slurmLeaseCommand`. An unparsable status throws; it never counts as an absent one. */
 export function parseLeaseStatus(text: string, where: string): SlurmLeaseFacts {
   const files = linesByFile(text);
   const unreadable = (path: string, cause?: unknown): HpchaError =>

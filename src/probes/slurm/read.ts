@@ -22,6 +22,7 @@ import {
   mungeKeyDigestCommand,
   olderSlurmConfPath,
   slurmClockCommand,
+  slurmClusterNameFileCommand,
   slurmConfCommand,
   slurmConfDigestCommand,
   slurmConfPath,
@@ -34,13 +35,19 @@ import {
   slurmOwnPingCommand,
   slurmPingCommand,
   slurmPingTimeoutExitCode,
-  slurmStateMarkCommand,
   slurmUnits,
   slurmUnitsCommand,
   slurmVersionCommand,
 } from './commands.ts';
 import {expandedSlurmConf, parseSlurmConf} from './conf.ts';
-import {fstypeOf, parseDigest, parseHeartbeat, parsePing, parseUnitDependencies, parseVersion} from './parse.ts';
+import {
+  filesystemTypeAt,
+  parseDigest,
+  parseHeartbeat,
+  parsePing,
+  parseUnitDependencies,
+  parseVersion,
+} from './parse.ts';
 import {parseLeaseStatus} from './read-lease.ts';
 
 export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
@@ -75,7 +82,7 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     const conf = written === null ? null : withCanonicalHosts(written, nameOf);
     const state = conf?.stateSaveLocation ?? null;
     const fstype = results.optional(commands.mounts, (output) =>
-      state === null ? null : fstypeOf(output.stdout, state),
+      state === null ? null : filesystemTypeAt(output.stdout, state),
     );
     const waits = results.optional(commands.files, (output) => parseUnitDependencies(output.stdout));
     const isLeased = state === leasePaths.liveState;
@@ -298,7 +305,7 @@ async function readHeartbeat(
   const hasState =
     isMissing &&
     fstype === 'fuse.glusterfs' &&
-    (await optionalOutput(reader, slurmStateMarkCommand(state), signal)) !== '';
+    (await optionalOutput(reader, slurmClusterNameFileCommand(state), signal)) !== '';
   return {heartbeat, heartbeatError, ...(hasState && {hasState})};
 }
 

@@ -1,4 +1,4 @@
-// The Korean for the phrases of the probes, and the checks that steps wait for.
+// The Korean translations of the phrases in src/probes: probe errors and the results of checks.
 
 import {definePhrases} from '../../core/message.ts';
 
@@ -22,7 +22,6 @@ export const probesPhrases = definePhrases(() => ({
   'no response to SSH or to pings from the other controllers': 'SSH와 다른 컨트롤러의 ping에 모두 응답 없음',
   'no response; the timeout was shortened because a controller is unreachable':
     '응답 없음(접속할 수 없는 컨트롤러가 있어 제한 시간을 줄임)',
-  'the question was given up': '질문을 포기함',
   'the probe was cancelled': '조회가 취소됨',
   '{count} packages are installed': '패키지 {count}개 설치됨',
   'the output of {command} exceeds the size limit': '{command}의 출력이 크기 제한을 넘음',

@@ -1,4 +1,4 @@
-// The Korean for the phrases of src/transport: ssh, sudo, SQL and Redis connections.
+// The Korean translations of the phrases in src/transport: SSH, sudo, MariaDB and Redis connections.
 
 import {definePhrases} from '../../core/message.ts';
 

@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {option} from '../../../src/cluster/galera-figures.ts';
 import {addressMembers} from '../../../src/cluster/mariadb.ts';
 import {parseGaleraConfig} from '../../../src/probes/mariadb/conf.ts';
-import {gvwstateOf, parseDatadir, parseGrastate} from '../../../src/probes/mariadb/parse-datadir.ts';
+import {parseDatadir, parseGrastate, savedViewState} from '../../../src/probes/mariadb/parse-datadir.ts';
 import {uuidA} from '../support/readings.ts';
 
 const text = (seqno: string, safe = 'safe_to_bootstrap: 0') => [
@@ -95,7 +95,7 @@ describe('the data directory', () => {
       'server1',
     );
     expect(listing).toMatchObject({present: true, databases: ['my-db'], bootstrapFlag: true});
-    expect(gvwstateOf(listing.files)).toBe('empty');
+    expect(savedViewState(listing.files)).toBe('empty');
   });
 
   it('may be missing, but throws if it is unreadable', () => {

@@ -2,7 +2,13 @@
 
 import {describe, expect, it} from 'vitest';
 import {parseSlurmConf} from '../../../src/probes/slurm/conf.ts';
-import {fstypeOf, parseDigest, parseHeartbeat, parsePing, parseVersion} from '../../../src/probes/slurm/parse.ts';
+import {
+  filesystemTypeAt,
+  parseDigest,
+  parseHeartbeat,
+  parsePing,
+  parseVersion,
+} from '../../../src/probes/slurm/parse.ts';
 import {parseControlHost, parseLoad, parseNodes, parsePartitions} from '../../../src/probes/slurm/parse-cluster.ts';
 
 describe('scontrol ping', () => {
@@ -104,18 +110,18 @@ describe('the mount table', () => {
   ].join('\n');
 
   it('finds the file system by the longest mount point', () => {
-    expect(fstypeOf(mounts, '/mnt/glusterfs/slurm/state')).toBe('fuse.glusterfs');
-    expect(fstypeOf(mounts, '/mnt/glusterfs2/state')).toBe('tmpfs');
-    expect(fstypeOf(mounts, '/var/spool/slurmctld')).toBe('overlay');
-    expect(fstypeOf(mounts, '/mnt/with space/x')).toBe('tmpfs');
+    expect(filesystemTypeAt(mounts, '/mnt/glusterfs/slurm/state')).toBe('fuse.glusterfs');
+    expect(filesystemTypeAt(mounts, '/mnt/glusterfs2/state')).toBe('tmpfs');
+    expect(filesystemTypeAt(mounts, '/var/spool/slurmctld')).toBe('overlay');
+    expect(filesystemTypeAt(mounts, '/mnt/with space/x')).toBe('tmpfs');
   });
 
   it('takes the later of two mounts on one point, which hides the other', () => {
-    expect(fstypeOf(`${mounts}\nnone /mnt/glusterfs tmpfs rw 0 0`, '/mnt/glusterfs/slurm')).toBe('tmpfs');
+    expect(filesystemTypeAt(`${mounts}\nnone /mnt/glusterfs tmpfs rw 0 0`, '/mnt/glusterfs/slurm')).toBe('tmpfs');
   });
 
   it('knows nothing from an empty table', () => {
-    expect(fstypeOf('', '/mnt')).toBeNull();
+    expect(filesystemTypeAt('', '/mnt')).toBeNull();
   });
 });
 
