@@ -1,7 +1,7 @@
 // The cluster's CA: its properties, and that certificates signed with it pass `openssl verify` and a TLS handshake.
 
 import {execFileSync, spawnSync} from 'node:child_process';
-import {createPrivateKey, X509Certificate} from 'node:crypto';
+import {createPrivateKey, generateKeyPairSync, X509Certificate} from 'node:crypto';
 import {once} from 'node:events';
 import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -14,7 +14,7 @@ const now = Date.UTC(2026, 0, 15);
 const day = 24 * 3600 * 1000;
 
 /** Existing clusters keep the CA that an earlier version created. */
-const oldAuthority = readFileSync(join(import.meta.dirname, 'fixtures/ca-0.1.0.pem'), 'utf8');
+const oldAuthority = readFileSync(join(import.meta.dirname, 'fixtures/ca-0.1.0.crt'), 'utf8');
 
 function certificateIn(pem: string): X509Certificate {
   return new X509Certificate(pem.slice(pem.indexOf('-----BEGIN CERTIFICATE')));
@@ -72,6 +72,15 @@ describe.skipIf(spawnSync('openssl', ['version']).status !== 0)('with openssl', 
     };
   }
 
+  /** The repository stores no private key, so the old certificate is signed again with a new one. It keeps its name and extensions. */
+  function withNewKey(certificate: string): string {
+    const directory = mkdtempSync(join(tmpdir(), 'hpcha-ca-'));
+    onTestFinished(() => rmSync(directory, {recursive: true}));
+    const key = generateKeyPairSync('ec', {namedCurve: 'P-256'}).privateKey.export({format: 'pem', type: 'pkcs8'});
+    writeFileSync(join(directory, 'key'), key);
+    return key + execFileSync('openssl', ['x509', '-signkey', 'key'], {cwd: directory, input: certificate});
+  }
+
   test('a new CA has the same algorithms, name encoding and extensions as a CA of version 0.1.0', async () => {
     const properties = (pem: string): string =>
       execFileSync(
@@ -86,7 +95,7 @@ describe.skipIf(spawnSync('openssl', ['version']).status !== 0)('with openssl', 
 
   test.each([
     ['a new CA', () => makeAuthority(Date.now())],
-    ['a CA of version 0.1.0', async () => oldAuthority],
+    ['a CA of version 0.1.0', async () => withNewKey(oldAuthority)],
   ])('a certificate signed by %s passes openssl verify and a mutual TLS handshake', async (_name, create) => {
     const authority = await create();
     const {key, cert, verified} = issue(authority);
