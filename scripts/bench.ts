@@ -1,4 +1,4 @@
-// `npm run bench` measures the table in docs/limits.md#speed, and exits with 1 if a target is missed. With `--name LAB`
+// `npm run bench` measures the table in docs/development/measurements.md#speed, and exits with 1 if a target is missed. With `--name LAB`
 // of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load, and `--web` the
 // web services under load.
 

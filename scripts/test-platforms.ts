@@ -1,5 +1,5 @@
 // `npm run test:platforms [RELEASE...] [--keep]`: deploys a cluster on each Debian release and tests its recovery. It
-// updates the release's row in docs/platforms.md and the readings that test/platforms replays. A failed lab stays up.
+// updates the release's row in docs/development/measurements.md and the readings that test/platforms replays. A failed lab stays up.
 
 import assert from 'node:assert/strict';
 import {readFileSync, writeFileSync} from 'node:fs';
@@ -7,12 +7,12 @@ import {join, resolve} from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {surveyOf} from '../src/actions/platform.ts';
 import {loadConfig} from '../src/config/load.ts';
-import {shownVersion} from '../src/core/capabilities.ts';
 import {type DrillReport, worstRto} from '../src/core/drill/report.ts';
+import {displayVersion} from '../src/core/package-version.ts';
 import {type Lab, openLab} from '../src/lab/handle.ts';
 import {collect} from '../src/monitor/collect.ts';
 import {statusProbes} from '../src/probes/services.ts';
-import {redactor} from '../src/runner/record/journal.ts';
+import {createRedactor} from '../src/runner/record/redact.ts';
 import {openTransport} from '../src/transport/open-transport.ts';
 import {cli, statusOf, untilCalm, untilGreen} from '../test/lab/support/cli.ts';
 import {Recorder} from '../test/support/transcript.ts';
@@ -94,7 +94,7 @@ async function record(release: string, file: string): Promise<string> {
       },
       withoutSsh,
     );
-    writeFileSync(join(root, `test/platforms/${release}.json.gz`), gzipSync(redactor(secrets)(kept)));
+    writeFileSync(join(root, `test/platforms/${release}.json.gz`), gzipSync(createRedactor(secrets)(kept)));
     const programs = {
       slurmctld: 'Slurm',
       'mariadb-server': 'MariaDB',
@@ -105,7 +105,7 @@ async function record(release: string, file: string): Promise<string> {
     };
     return Object.entries(programs)
       .flatMap(([name, title]) =>
-        survey.packages[name] === undefined ? [] : `${title} ${shownVersion(survey.packages[name])}`,
+        survey.packages[name] === undefined ? [] : `${title} ${displayVersion(survey.packages[name])}`,
       )
       .join(', ');
   } finally {
@@ -210,7 +210,7 @@ for (const platform of chosen) {
   process.stdout.write(`${platform.release}: ${platform.says}\n`);
   try {
     const row = `| ${(await testPlatform(platform)).join(' | ')} |`;
-    const page = join(root, 'docs/platforms.md');
+    const page = join(root, 'docs/development/measurements.md');
     writeFileSync(page, readFileSync(page, 'utf8').replace(new RegExp(`^\\| ${platform.release} \\|.*`, 'm'), row));
   } catch (thrown) {
     failed += 1;

@@ -41,7 +41,7 @@ const react = ['ink', 'react'];
 
 const rooms: Readonly<Record<string, Room>> = {
   // Of text only the type of the findings' messages, by which the compiler checks their holes.
-  core: {rooms: [], types: ['text'], packages: ['zod'], noNode: io, banned: [clock, timers]},
+  core: {rooms: [], types: ['text'], packages: ['zod', 'p-map'], noNode: io, banned: [clock, timers]},
   text: {rooms: ['core'], packages: [], noNode: ['*'], banned: [clock, timers, asynchronous]},
   config: {
     rooms: ['core', 'text'],
@@ -93,7 +93,7 @@ const rooms: Readonly<Record<string, Room>> = {
   runner: {
     rooms: ['bundle', 'core', 'text', 'transport'],
     types: ['config'],
-    packages: ['execa', 'diff', 'zod', 'env-paths'],
+    packages: ['execa', 'diff', 'zod', 'env-paths', '@peculiar/x509', 'reflect-metadata'],
   },
   // The services that run slurmctld under the lease, on the controllers.
   supervisor: {rooms: ['core'], packages: ['execa']},
@@ -156,6 +156,8 @@ const rooms: Readonly<Record<string, Room>> = {
       '@fastify/swagger',
       '@fastify/multipart',
       'jose',
+      'fast-json-patch',
+      'lru-cache',
       '@tus/server',
       'prom-client',
       'openid-client',
@@ -173,7 +175,7 @@ const rooms: Readonly<Record<string, Room>> = {
 
 /** What every room may use: pure functions of the configuration, and the texts of templates and programs. */
 const pureConfig = new Set([
-  'config/order.ts',
+  'config/hosts.ts',
   'config/public-config.ts',
   'config/slurm-options.ts',
   'config/spellings.ts',
@@ -245,7 +247,7 @@ function complaint(room: string, rule: Room, one: Import): string | undefined {
     (one.dynamic || one.file === 'cli/console.ts' || one.file.startsWith('cli/console/'))
   )
     return undefined;
-  // The web services are loaded only by the commands that serve (docs/architecture.md#web-services).
+  // The web services are loaded only by the commands that serve (docs/development/web-services.md).
   if (room === 'cli' && target.room === 'web' && (one.dynamic || one.typeOnly)) return undefined;
   return says;
 }
@@ -265,6 +267,8 @@ const browserPackages = [
   '@mantine/notifications',
   '@tabler/icons-react',
   'recharts',
+  'fast-json-patch',
+  'zod/mini',
   'tus-js-client',
   '@novnc/novnc',
   '@novnc/novnc/lib/rfb',
@@ -355,7 +359,11 @@ describe('the layout', () => {
 
   it.each([
     // The others read Korean: units of time, and the sound before a particle.
-    ['what is said in Korean', /[가-힣]/, ['text/', 'config/spellings.ts', 'core/slurm-job.ts', 'core/message.ts']],
+    [
+      'what is said in Korean',
+      /[가-힣]/,
+      ['text/', 'config/spellings.ts', 'core/slurm-units.ts', 'core/korean-particles.ts'],
+    ],
     // A keepalived that reloads runs, and is no target for the address.
     ['whether a unit runs', /\.active [=!]== 'active'/, ['core/service.ts', 'actions/keepalived/candidates.ts']],
     ['a majority', /Math\.floor\([^;]* \/ 2\) \+ 1/, ['core/service.ts']],
@@ -369,7 +377,7 @@ describe('the layout', () => {
       [
         'transport/peer-protocol.ts',
         'web/helpers/as/wire.ts',
-        'transport/host-keys.ts',
+        'transport/known-hosts.ts',
         'supervisor/state/job-state.ts',
       ],
     ],

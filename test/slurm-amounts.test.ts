@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {memoryWord, timeWord} from '../src/core/slurm-job.ts';
+import {toSlurmMemory, toSlurmTime} from '../src/core/slurm-units.ts';
 
 const few = {seed: 18, numRuns: 200};
 
@@ -18,15 +18,15 @@ describe('memory', () => {
     ['much', 'much'],
     ['4X', '4X'],
     ['', ''],
-  ])('%s is %s', (typed, word) => expect(memoryWord(typed)).toBe(word));
+  ])('%s is %s', (typed, word) => expect(toSlurmMemory(typed)).toBe(word));
 
   it('is the same when it is read again, as the service and its helper do', () => {
     const typed = fc.tuple(fc.nat(999_999), fc.constantFrom('', 'k', 'MB', 'g', 'TiB', ' GB'));
     fc.assert(
       fc.property(typed, ([amount, unit]) => {
-        const once = memoryWord(`${amount}${unit}`);
+        const once = toSlurmMemory(`${amount}${unit}`);
         expect(once).toMatch(/^\d+[KMGT]?$/);
-        expect(memoryWord(once)).toBe(once);
+        expect(toSlurmMemory(once)).toBe(once);
       }),
       few,
     );
@@ -52,7 +52,7 @@ describe('time', () => {
     ['0h', '0h'],
     ['', ''],
     ['soon', 'soon'],
-  ])('%s is %s', (typed, word) => expect(timeWord(typed)).toBe(word));
+  ])('%s is %s', (typed, word) => expect(toSlurmTime(typed)).toBe(word));
 
   it('keeps its length, whatever its parts', () => {
     const part = fc.nat(99);
@@ -60,7 +60,7 @@ describe('time', () => {
       fc.property(part, part, part, part, (d, h, m, s) => {
         const total = d * 86_400 + h * 3600 + m * 60 + s;
         fc.pre(total > 0);
-        const word = timeWord(`${d}d${h}h${m}m${s}s`);
+        const word = toSlurmTime(`${d}d${h}h${m}m${s}s`);
         const [, days = '0', hours = 0, minutes = 0, seconds = 0] = /^(?:(\d+)-)?(\d+):(\d\d):(\d\d)$/.exec(word) ?? [];
         expect(Number(days) * 86_400 + Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)).toBe(total);
       }),

@@ -1,4 +1,4 @@
-# session.py FOLDER: runs the app of one session as its user, and is the only way to it (docs/apps.md#who-gets-in).
+# session.py FOLDER: runs the app of one session as its user, and is the only way to it (docs/configure/apps.md#session-security).
 # Python 3.6 and its own library: nodes have nothing else in common.
 import ctypes
 import fcntl

@@ -1,5 +1,5 @@
 # Runs galera_recovery, as every start of the server does, and records the state UUID and seqno
-# (docs/services.md#galera-facts). The recovery writes to the data directory, so it must never run while a server does.
+# (docs/development/services.md#galera-facts). The recovery writes to the data directory, so it must never run while a server does.
 set -u
 mkdir -p -m 0755 /run/hpcha/galera
 if pgrep -x 'mariadbd|mysqld' >/dev/null; then echo "cannot recover the seqno while MariaDB is running on this host" >&2; exit 1; fi

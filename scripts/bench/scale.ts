@@ -5,28 +5,28 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {execa} from 'execa';
 import {stringify} from 'yaml';
+import {exitsZero} from '../../src/actions/command-operations.ts';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
-import {succeeds} from '../../src/actions/step.ts';
 import {reviewConfig} from '../../src/config/load.ts';
-import {eachOfRange} from '../../src/config/resolve.ts';
+import {expandNodeRange} from '../../src/config/resolve.ts';
 import type {Plan} from '../../src/core/plan.ts';
-import {planHash} from '../../src/core/plan.ts';
+import {planHash} from '../../src/core/plan-hash.ts';
 import {judge} from '../../src/monitor/judge.ts';
-import {namedRun} from '../../src/operate/plan-action.ts';
+import {loadReferencedRun} from '../../src/operate/named-run.ts';
 import {systemClock} from '../../src/runner/clock.ts';
 import type {ExecuteDeps} from '../../src/runner/execute-plan.ts';
 import {executePlan} from '../../src/runner/execute-plan.ts';
 import {openJournal} from '../../src/runner/record/journal.ts';
 import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
 import {readActiveJobs} from '../../src/web/jobs/active-jobs.ts';
-import {type ListedWith, listJobs} from '../../src/web/jobs/ask-jobs.ts';
-import {makeMark} from '../../src/web/jobs/run-slurm.ts';
+import {makeMark} from '../../src/web/jobs/marked-rows.ts';
+import {type ListDeps, listJobs} from '../../src/web/jobs/query-jobs.ts';
 import {bareSnapshot, configOf, planOf} from '../../test/actions/support/cluster.ts';
 
 type Work = () => unknown;
 
 function siteOf(nodes: number, controllers: number) {
-  const compute_nodes = eachOfRange({
+  const compute_nodes = expandNodeRange({
     hostname: `node[00001-${String(nodes).padStart(5, '0')}]`,
     ip_address: '10.1.0.1',
     cpus: 64,
@@ -61,7 +61,7 @@ async function run(plan: Plan): Promise<void> {
     plan,
     pid: process.pid,
   });
-  const look = {operation: {kind: 'exec', argv: ['true'], unless: succeeds(['true'])}, after: []} as const;
+  const look = {operation: {kind: 'exec', argv: ['true'], unless: exitsZero(['true'])}, after: []} as const;
   const host = {inspector: {inspect: async () => ({exitCode: 0})}};
   const deps = {
     emit: journal.emit,
@@ -76,7 +76,7 @@ async function run(plan: Plan): Promise<void> {
     new AbortController().signal,
   );
   journal.close();
-  const {run: read} = await namedRun({run: 'abcd'}, state);
+  const {run: read} = await loadReferencedRun({run: 'abcd'}, state);
   await rm(state, {recursive: true});
   if (read?.counts.unchanged !== plan.steps.length) throw new Error(JSON.stringify(read?.counts));
 }
@@ -111,7 +111,7 @@ const stages: Readonly<Record<string, (nodes: number, controllers: number, jobs:
     const filter = {phase: 'waiting', user: null, partition: null, name: null, days: 1, offset: 0, limit: 50} as const;
     const active = async () => ({jobs: readActiveJobs(text, mark), isCut: false});
     // Pending jobs are not looked up in accounting.
-    return () => listJobs(filter, {active} as unknown as ListedWith);
+    return () => listJobs(filter, {active} as unknown as ListDeps);
   },
 };
 

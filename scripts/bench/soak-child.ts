@@ -8,7 +8,7 @@ import {startFlightRecorder} from '../../src/cli/console/flight-recorder.ts';
 import {runConsole} from '../../src/cli/console/run-console.ts';
 import {chooseScreen} from '../../src/cli/console/terminal.ts';
 import {readRecording} from '../../src/cli/read-recording.ts';
-import {replayDeps} from '../../src/cli/replay.ts';
+import {replayDeps} from '../../src/cli/replay/replay-session.ts';
 import {loadConfig} from '../../src/config/load.ts';
 import type {Reading} from '../../src/core/reading.ts';
 import {emptySnapshot, type PerHostProbe, type Snapshot} from '../../src/core/snapshot.ts';

@@ -4,7 +4,7 @@ import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';
 import {execa} from 'execa';
 import type {Lab} from '../../src/lab/handle.ts';
-import {machineNamespace} from '../../src/lab/naming.ts';
+import {hostNamespace} from '../../src/lab/naming.ts';
 import {projectRoot} from '../build/bundle.ts';
 import type {Figure} from './console-figures.ts';
 import type {LoadJob, LoadResult} from './web-load/load-job.ts';
@@ -110,8 +110,8 @@ async function whileJobsRun<T>(lab: Lab, work: () => Promise<T>): Promise<T> {
 }
 
 async function addRoutes(index: number, gateway: string): Promise<{readonly close: () => Promise<void>}> {
-  const here = machineNamespace(index, clientHost);
-  const there = machineNamespace(index, host);
+  const here = hostNamespace(index, clientHost);
+  const there = hostNamespace(index, host);
   // A local route makes every address of that network usable as a source address without configuring it.
   await execa('ip', ['-n', here, 'route', 'replace', 'local', userNetwork, 'dev', 'lo']);
   await execa('ip', ['-n', there, 'route', 'replace', userNetwork, 'via', gateway]);
@@ -125,7 +125,7 @@ async function addRoutes(index: number, gateway: string): Promise<{readonly clos
 
 function startGenerator(node: string, index: number, job: LoadJob) {
   const program = `${projectRoot}/scripts/bench/web-load/generator.ts`;
-  const argv = ['netns', 'exec', machineNamespace(index, clientHost), 'nice', '-n', generatorNice, node, program];
+  const argv = ['netns', 'exec', hostNamespace(index, clientHost), 'nice', '-n', generatorNice, node, program];
   const child = spawn('ip', argv, {stdio: ['pipe', 'pipe', 'inherit']});
   const lines = createInterface({input: child.stdout})[Symbol.asyncIterator]();
   const next = async (): Promise<string> => {

@@ -2,7 +2,8 @@
 
 import {setTimeout as hold} from 'node:timers/promises';
 import type {Fault} from '../../src/actions/drills/faults.ts';
-import {fillDisk, freezeUnit, killSlurmctld, killUnit, partition, stopUnit} from '../../src/actions/drills/faults.ts';
+import {fillDisk, freezeUnit, killUnit, partition, stopUnit} from '../../src/actions/drills/faults.ts';
+import {killSlurmctld} from '../../src/actions/drills/service-faults.ts';
 import type {Lab} from '../../src/lab/handle.ts';
 
 export type SceneContext = {

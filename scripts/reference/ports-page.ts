@@ -1,7 +1,7 @@
 // docs/reference/ports.md. The ports, and who may connect to them, are read from the firewall rules that `setup`
 // writes. This file adds only what the rules do not say: the service behind a port, and where it runs.
 
-import {firewallSteps} from '../../src/actions/host/deploy-network.ts';
+import {firewallSteps} from '../../src/actions/host/deploy-firewall.ts';
 import {siteFirewallCommands} from '../../src/actions/host/deploy-site-firewall.ts';
 import {templateText} from '../../src/assets.ts';
 import {reviewConfig} from '../../src/config/load.ts';

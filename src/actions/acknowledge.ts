@@ -2,8 +2,8 @@
 
 import type {ActionInput} from '../core/action-form.ts';
 import {asFinding, type FindingCode, type FindingParams} from '../core/finding.ts';
+import {endedUnsuccessfully, isAcknowledgedOrUndone} from '../core/past-operation.ts';
 import type {PlanResult} from '../core/plan.ts';
-import {endedBadly, isSettled} from '../core/run-event.ts';
 import {phraseOf, t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 
@@ -18,10 +18,13 @@ export function planAcknowledge({input, past = []}: ActionContext<ActionInput>):
   const matches = past.filter(({runId}) => prefix !== '' && runId.startsWith(prefix));
   const [run] = matches;
   if (run === undefined || matches.length > 1) {
-    const open = past.filter((each) => endedBadly(each) && !isSettled(each, past)).map(({runId}) => runId);
+    const open = past
+      .filter((each) => endedUnsuccessfully(each) && !isAcknowledgedOrUndone(each, past))
+      .map(({runId}) => runId);
     return refused('AcknowledgeUnknown', {run: prefix, open: open.join(', ') || t('none')});
   }
-  if (!endedBadly(run) || isSettled(run, past)) return refused('AcknowledgeNothing', {run: run.runId});
+  if (!endedUnsuccessfully(run) || isAcknowledgedOrUndone(run, past))
+    return refused('AcknowledgeNothing', {run: run.runId});
   return {
     kind: 'plan',
     plan: {

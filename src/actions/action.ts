@@ -1,14 +1,10 @@
 // An action is a pure function from a snapshot, the configuration and an input to a plan or a refusal.
 
 import type {ClusterConfig} from '../config/schema.ts';
+import type {PastOperation} from '../core/past-operation.ts';
 import type {PlanResult} from '../core/plan.ts';
-import type {PastOperation, RunProgress} from '../core/run-event.ts';
+import type {RunProgress} from '../core/run-progress.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
-
-export {unasked} from './common-findings.ts'; // FORWARD
-export type {Drain, DrainKind, Make} from './drain.ts'; // FORWARD
-export {knownHosts, textOf, wrongInput} from './input-validation.ts'; // FORWARD
-export type {Phase, PhasePart} from './phase.ts'; // FORWARD
 
 export type ActionContext<Input> = {
   readonly snapshot: Snapshot;

@@ -1,5 +1,5 @@
 // Plans `align-primary`, which moves the VIP and the active slurmctld to the same controller
-// (docs/services.md#slurm-takeover).
+// (docs/development/services.md#slurm-takeover).
 
 import {joinTexts} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';

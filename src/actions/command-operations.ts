@@ -8,7 +8,10 @@ import type {StepSpec} from './step.ts';
 import {check} from './step.ts';
 
 /** The `unless` of a command that must run every time. */
-export const never = {argv: ['false'], expect: {kind: 'exit', codes: [0]}} as const satisfies ExecOperation['unless'];
+export const neverSkip = {
+  argv: ['false'],
+  expect: {kind: 'exit', codes: [0]},
+} as const satisfies ExecOperation['unless'];
 
 /** The command line that runs `programs/NAME.sh` with the given arguments. */
 export function shellProgram(name: string, ...args: readonly string[]): Argv {
@@ -16,31 +19,31 @@ export function shellProgram(name: string, ...args: readonly string[]): Argv {
 }
 
 /** The `unless` of a command that is skipped if `argv` exits with 0. */
-export function succeeds(argv: Argv): ExecOperation['unless'] {
+export function exitsZero(argv: Argv): ExecOperation['unless'] {
   return {argv, expect: {kind: 'exit', codes: [0]}};
 }
 
 /** Runs `programs/NAME.sh VERB ARGS`, unless `programs/NAME.sh check ARGS` exits with 0. */
-export function converge(name: string, verb: string, ...args: readonly string[]): ExecOperation {
+export function idempotentProgram(name: string, verb: string, ...args: readonly string[]): ExecOperation {
   return {
     kind: 'exec',
     argv: shellProgram(name, verb, ...args),
-    unless: succeeds(shellProgram(name, 'check', ...args)),
+    unless: exitsZero(shellProgram(name, 'check', ...args)),
   };
 }
 
 /** The operation of a step that only waits for its `after` checks. */
-export const waitOnly: Operation = act(['true']);
+export const waitOnly: Operation = verifyCommand(['true']);
 
 /** A command that runs every time and does not count as a change. The last lines of its output are shown. */
-export function act(argv: Argv): Operation {
+export function verifyCommand(argv: Argv): Operation {
   return {kind: 'verify', act: {via: 'exec', argv}};
 }
 
 /** A command that runs every time and counts as a change. Use it when no check can detect that the change was made. */
-export function everyTime(argv: Argv): Pick<StepSpec, 'operation' | 'after'> {
+export function runAlways(argv: Argv): Pick<StepSpec, 'operation' | 'after'> {
   return {
-    operation: {kind: 'exec', argv, unless: never, tells: true},
+    operation: {kind: 'exec', argv, unless: neverSkip, tells: true},
     after: [check('command-succeeds', {argv: ['true']})],
   };
 }

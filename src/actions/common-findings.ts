@@ -5,7 +5,7 @@ import type {Reading} from '../core/reading.ts';
 import type {ServiceId} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 
-export function objection<Code extends FindingCode>(
+export function criticalFinding<Code extends FindingCode>(
   code: Code,
   params: FindingParams<Code>,
   where: Finding['where'] = 'cluster',
@@ -13,14 +13,14 @@ export function objection<Code extends FindingCode>(
   return asFinding({code, level: 'critical', where, params});
 }
 
-/** A note for plans that have never been run to completion on real services (docs/limits.md#not-covered). */
+/** A note for plans that have never been run to completion on real services (docs/limitations.md). */
 export const notTriedYet: Finding = {code: 'NotTriedYet', level: 'warning', where: 'cluster', params: {}};
 
 /**
  * A finding for each controller on which the service could not be read. While there is one, a refusal must not claim
  * that no controller has or does something.
  */
-export function unasked(snapshot: Snapshot, service: ServiceId): readonly Finding[] {
+export function unreadControllerFindings(snapshot: Snapshot, service: ServiceId): readonly Finding[] {
   return Object.entries<Reading<unknown>>(snapshot.hosts[service]).flatMap(([where, reading]): readonly Finding[] =>
     reading.kind === 'lost'
       ? [{code: 'ReadingLost', level: 'unknown', where, service, params: {service, error: reading.error.what}}]

@@ -8,7 +8,7 @@ import type {HostName} from '../core/service.ts';
 import {managedServices} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
-import type {DrainKind, Make} from './drain.ts';
+import type {DrainKind, MakeFinding} from './drain.ts';
 import {operatedServices} from './services.ts';
 
 /**
@@ -26,7 +26,8 @@ export function drainEffects(
     const names = config.nodes.controllers.map(({hostname}) => hostname).join(', ');
     return [{code: 'PartUnknownHost', level: 'critical', where: host, params: {names}}];
   }
-  const make: Make = (service, code, level, ...[params = {}]) => asFinding({code, level, where: host, service, params});
+  const make: MakeFinding = (service, code, level, ...[params = {}]) =>
+    asFinding({code, level, where: host, service, params});
   // MariaDB is listed first. A controller that runs the arbitrator counts as a member of it.
   const affectedServices = [...new Set(['mariadb', ...managedServices] as const)].filter(
     (id) => controller.services[id] || (id === 'mariadb' && isArbitrator(controller, config)),

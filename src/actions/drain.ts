@@ -1,12 +1,13 @@
 // The interface through which each service describes how a controller leaves it for maintenance, and how it returns.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Finding, FindingArgs, FindingCode, FindingLevel} from '../core/finding.ts';
+import type {Finding, FindingArgs, FindingCode} from '../core/finding.ts';
+import type {FindingLevel} from '../core/level.ts';
 import type {Stage, Step} from '../core/plan.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 
-export type Make = <Code extends FindingCode>(
+export type MakeFinding = <Code extends FindingCode>(
   service: ServiceId,
   code: Code,
   level: FindingLevel,
@@ -22,9 +23,15 @@ export type DrainKind = 'abrupt' | 'orderly';
 /** How one controller leaves a service temporarily, and rejoins it. */
 export type Drain = {
   /** What would happen to the service without that controller. */
-  effects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make, drain: DrainKind): readonly Finding[];
-  readonly out?: DrainProcedure;
-  readonly back?: DrainProcedure;
+  effects(
+    snapshot: Snapshot,
+    config: ClusterConfig,
+    host: HostName,
+    make: MakeFinding,
+    drain: DrainKind,
+  ): readonly Finding[];
+  readonly leave?: DrainProcedure;
+  readonly rejoin?: DrainProcedure;
 };
 
 type DrainProcedure = {

@@ -1,21 +1,19 @@
 // Plans one drill from the catalogue, or explains why it cannot run on this cluster now.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import type {DrillSpec, Predictions} from '../core/drill/drill.ts';
-import {asFinding, type Finding, type Statement} from '../core/finding.ts';
+import {asFinding, type Finding, type FindingStatement} from '../core/finding.ts';
 import {concat, type Text} from '../core/message.ts';
 import type {PlanResult, Step} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
 import {type ProbeId, polledProbes, readingOf} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
-import {chooseObserver, streamsOf, whyWebUnwatched} from './drills/canaries.ts';
+import {canaryStreams, chooseObserver, whyWebUnwatched} from './drills/canaries.ts';
 import {downtimeTargets, drillById} from './drills/catalogue.ts';
 import type {DrillContext, DrillDefinition} from './drills/definition.ts';
-import {roleNames, rolesOf} from './drills/roles.ts';
+import {currentRoles, roleNames} from './drills/roles.ts';
 import {step} from './step.ts';
-
-export {streamsOf} from './drills/canaries.ts'; // FORWARD
 
 export type DrillInput = {
   readonly drill: string;
@@ -48,7 +46,7 @@ export function planDrill(context: ActionContext<DrillInput>): PlanResult {
     ...(typeof targetOrRefusal === 'string' ? [] : [targetOrRefusal]),
   ];
   if (typeof targetOrRefusal !== 'string' || blockers.length > 0) return {kind: 'refusal', findings: blockers};
-  const roles = rolesOf(snapshot, config);
+  const roles = currentRoles(snapshot, config);
   const spec = buildSpec(definition, {config, snapshot, roles, target: targetOrRefusal});
   return {
     kind: 'plan',
@@ -99,7 +97,7 @@ function buildSpec(definition: DrillDefinition, context: DrillContext): DrillSpe
     target,
     vantage: observer,
     ...injected,
-    streams: streamsOf(config, target, observer, webUnwatched === null).filter(
+    streams: canaryStreams(config, target, observer, webUnwatched === null).filter(
       ({way}) => definition.without?.includes(way.kind) !== true,
     ),
     ...(webUnwatched === null ? {} : {unwatched: {web: webUnwatched}}),
@@ -142,7 +140,7 @@ function chooseTarget(
   definition: DrillDefinition,
   {snapshot, config, input}: ActionContext<DrillInput>,
 ): HostName | Finding {
-  const roles = rolesOf(snapshot, config);
+  const roles = currentRoles(snapshot, config);
   const given = input.target;
   const hosts = config.nodes.controllers.map(({hostname}) => hostname);
   const base = {level: 'critical', params: {drill: definition.id}} as const;
@@ -155,7 +153,7 @@ function chooseTarget(
   if (given !== undefined && !hosts.includes(given)) return wrong(t('it is not a controller of this cluster'));
   if (definition.target === 'bystander') {
     if (given !== undefined) return given === roles.vipOwner ? wrong(t('it holds the VIP')) : given;
-    const candidates = controllersOf(config, 'mariadb').filter(({hostname}) => hostname !== roles.vipOwner);
+    const candidates = controllersWith(config, 'mariadb').filter(({hostname}) => hostname !== roles.vipOwner);
     return candidates.at(-1)?.hostname ?? wrong(t('there is no other controller'));
   }
   const roleHolder = roles[definition.target];
@@ -186,7 +184,7 @@ function drillBlockers(definition: DrillDefinition, {config, snapshot}: ActionCo
   return found;
 }
 
-function refusal(finding: Statement & Omit<Finding, 'level' | keyof Statement>): PlanResult {
+function refusal(finding: FindingStatement & Omit<Finding, 'level' | keyof FindingStatement>): PlanResult {
   return {kind: 'refusal', findings: [asFinding({...finding, level: 'critical'})]};
 }
 

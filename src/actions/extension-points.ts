@@ -33,10 +33,10 @@
 //
 // test/actions/stage-order.test.ts lists every stage of the resulting plans.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ManagedService} from '../core/service.ts';
-import {inOrder, type Part} from './compose.ts';
+import {inSequence, type PlanFragment} from './plan-fragment.ts';
 
 /** A position directly before the first of `stages` that the plan contains. A plan omits stages that have no steps. */
 type Anchor = {readonly service: ManagedService; readonly stages: readonly string[]};
@@ -74,22 +74,26 @@ export type ExtensionPoint = keyof typeof extensionPoints;
  * the plan lacks the point's stage: running those stages at any other time could damage the cluster.
  */
 export function extendSetup(
-  setup: Part,
+  setup: PlanFragment,
   config: ClusterConfig,
-  extensions: Readonly<Partial<Record<ExtensionPoint, Part>>>,
-): Part {
+  extensions: Readonly<Partial<Record<ExtensionPoint, PlanFragment>>>,
+): PlanFragment {
   let extended = setup;
   for (const [point, anchors] of Object.entries<readonly Anchor[]>(extensionPoints)) {
     const added = extensions[point as ExtensionPoint];
     if (added === undefined || added.stages.length === 0) continue;
-    const anchor = anchors.find(({service}) => controllersOf(config, service).length > 0);
-    extended = anchor === undefined ? inOrder(extended, added) : insertBeforeStage(extended, anchor.stages, added);
+    const anchor = anchors.find(({service}) => controllersWith(config, service).length > 0);
+    extended = anchor === undefined ? inSequence(extended, added) : insertBeforeStage(extended, anchor.stages, added);
   }
   return extended;
 }
 
 /** Inserts `added` before the stage with that ID, or the earliest of several. Throws if there is none. */
-export function insertBeforeStage(whole: Part, stageIds: string | readonly string[], added: Part): Part {
+export function insertBeforeStage(
+  whole: PlanFragment,
+  stageIds: string | readonly string[],
+  added: PlanFragment,
+): PlanFragment {
   const wanted = [stageIds].flat();
   const index = whole.stages.findIndex(({id}) => wanted.includes(id));
   if (index < 0) {

@@ -32,7 +32,7 @@ export type RootFile = {
   readonly marks: readonly string[];
 };
 
-export function directory(stage: string, on: HostName, path: string, mode: string, owner = 'root'): Step {
+export function directoryStep(stage: string, on: HostName, path: string, mode: string, owner = 'root'): Step {
   return step({
     stage,
     on,

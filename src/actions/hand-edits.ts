@@ -2,23 +2,16 @@
 
 import {isAccountingOption, isSlurmOption} from '../config/slurm-options.ts';
 import {slurmTime} from '../config/spellings.ts';
-import type {SurveyFacts} from '../core/facts/host.ts';
+import {unquoted, withoutComment} from '../core/config-syntax.ts';
+import type {SurveyFacts} from '../core/facts/survey.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Plan} from '../core/plan.ts';
-import {fewOf} from '../core/quantity.ts';
-import {unquoted, withoutComment} from '../core/quoting.ts';
+import {abbreviateList} from '../core/quantity.ts';
 import {maskContent} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import type {SlurmLine} from '../core/slurm-conf.ts';
-import {
-  expandHosts,
-  sameKey,
-  slurmEntities,
-  slurmGlobals,
-  slurmLineText,
-  slurmSetting,
-  slurmValue,
-} from '../core/slurm-conf.ts';
+import {sameKey, slurmEntities, slurmGlobals, slurmLineText, slurmSetting, slurmValue} from '../core/slurm-conf.ts';
+import {expandHostlist} from '../core/slurm-hostlist.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {nginxSiteFile, serverSettingsFile} from '../core/written-files.ts';
 import {surveyOf} from './platform.ts';
@@ -67,8 +60,8 @@ export function handEditFindings(edits: readonly HandEdit[]): readonly Finding[]
     overridable: true,
     params: {
       path,
-      hosts: fewOf([...new Set(own.flatMap(({hosts}) => hosts))], 5),
-      list: fewOf(
+      hosts: abbreviateList([...new Set(own.flatMap(({hosts}) => hosts))], 5),
+      list: abbreviateList(
         own.map(({text}) => text),
         20,
       ),
@@ -167,7 +160,7 @@ function nginxLines({text, isCompared}: Edited, wanted: string): readonly Settin
 
 /** Normalizes a value, so that two values that mean the same to Slurm are equal. */
 export function slurmMeaning(key: string, value: string): string {
-  if (sameKey(key, 'Nodes')) return expandHosts(value).toSorted().join();
+  if (sameKey(key, 'Nodes')) return expandHostlist(value).toSorted().join();
   if (sameKey(key, 'MaxTime')) return slurmTime(value) ?? value;
   return sameKey(key, 'Default') && value === '' ? 'no' : value.toLowerCase();
 }

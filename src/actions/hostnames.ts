@@ -1,6 +1,6 @@
 // Lists of host names for planning.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 
@@ -9,8 +9,8 @@ export function hostnames(machines: readonly {readonly hostname: HostName}[]): r
 }
 
 /** The controllers that run the service, except `host`. */
-export function others(config: ClusterConfig, service: ManagedService, host: HostName): readonly HostName[] {
-  return controllersOf(config, service)
+export function otherControllers(config: ClusterConfig, service: ManagedService, host: HostName): readonly HostName[] {
+  return controllersWith(config, service)
     .map(({hostname}) => hostname)
     .filter((each) => each !== host);
 }

@@ -1,30 +1,30 @@
 // Helpers that validate the input of an action and throw usage errors.
 
-import {hostOf, hostsOf} from '../config/order.ts';
+import {allHosts, hostNamed} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
-import {expandHosts, foldHosts} from '../core/slurm-conf.ts';
+import {compressHostlist, expandHostlist} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
 
-export function wrongInput(action: string, what: Text, hint?: Text): HpchaError {
+export function inputError(action: string, what: Text, hint?: Text): HpchaError {
   return new HpchaError({code: 'usage', where: action, what, ...(hint === undefined ? {} : {hint})});
 }
 
-export function textOf(action: string, field: string, value: unknown): string {
+export function requiredText(action: string, field: string, value: unknown): string {
   if (typeof value === 'string' && value.trim() !== '') return value.trim();
-  throw wrongInput(action, t('--{flag} is required', {flag: field}));
+  throw inputError(action, t('--{flag} is required', {flag: field}));
 }
 
 /** Expands a host list such as `node[01-08],gpu1`. Throws a usage error if a host is not in the configuration. */
 export function knownHosts(config: ClusterConfig, list: string, action: string): readonly HostName[] {
-  const names = expandHosts(list);
-  const unknown = names.length === 0 ? list : names.find((name) => hostOf(config, name) === undefined);
+  const names = expandHostlist(list);
+  const unknown = names.length === 0 ? list : names.find((name) => hostNamed(config, name) === undefined);
   if (unknown === undefined) return names;
-  throw wrongInput(
+  throw inputError(
     action,
     t('the configuration has no host "{host}"', {host: unknown}),
-    t('one of: {names}', {names: foldHosts(hostsOf(config).map(({hostname}) => hostname))}),
+    t('one of: {names}', {names: compressHostlist(allHosts(config).map(({hostname}) => hostname))}),
   );
 }

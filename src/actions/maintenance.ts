@@ -5,7 +5,7 @@ import {servingNodes} from '../cluster/redis-cluster.ts';
 import type {ControllerConfig} from '../config/schema.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
-import {seenValue} from '../core/reading.ts';
+import {readingValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {isRunning, managedServices} from '../core/service.ts';
 import {type ProbeId, planningProbes, readingOf} from '../core/snapshot.ts';
@@ -14,18 +14,18 @@ import type {ActionContext} from './action.ts';
 import type {Drain} from './drain.ts';
 import {drainEffects} from './drain-effects.ts';
 import {predictedWinner, vipView} from './keepalived/candidates.ts';
-import {moveStages, moveSteps} from './keepalived/failover-vip.ts';
-import {clearFlag, setFlag} from './keepalived/leave.ts';
+import {clearMaintenanceFlagStep, setMaintenanceFlagStep} from './keepalived/maintenance-flag.ts';
+import {vipMoveStages, vipMoveSteps} from './keepalived/move-steps.ts';
+import {onControllers, swapsAwayFrom, swapsToSpread} from './redis/cluster-swaps.ts';
 import {spreadStage} from './redis/leave.ts';
-import {masterOf, promotable, redisNodes} from './redis/masters.ts';
-import {apart, awayFrom, onControllers, swapStage, swapStep} from './redis/switch-cluster.ts';
-import {sentinelSwitchStages, sentinelSwitchSteps} from './redis/switch-redis.ts';
+import {agreedMaster, promotableReplicas, redisNodes} from './redis/masters.ts';
+import {swapStage, swapStep} from './redis/switch-cluster.ts';
+import {sentinelSwitchStages, sentinelSwitchSteps} from './redis/switch-sentinel-steps.ts';
 import {operatedServices} from './services.ts';
 import {slurmControl} from './slurm/control.ts';
-import {leaveNode, leaveNodeStage, returnNode} from './slurm/leave.ts';
-import {nextStandby, takeoverStages, takeoverSteps} from './slurm/takeover-slurm.ts';
-
-export {drainEffects} from './drain-effects.ts'; // FORWARD
+import {leaveNode, leaveNodeStage, returnNode} from './slurm/leave-node.ts';
+import {nextStandby} from './slurm/takeover-slurm.ts';
+import {takeoverStages, takeoverSteps} from './slurm/takeover-steps.ts';
 
 /**
  * Each service has its own group, so one that cannot rejoin (because another controller is dead) does not keep the
@@ -33,7 +33,7 @@ export {drainEffects} from './drain-effects.ts'; // FORWARD
  * brick meanwhile.
  */
 export const returnStages: readonly Stage[] = [
-  ...managedServices.flatMap((id) => operatedServices[id].drain?.back?.stages ?? []),
+  ...managedServices.flatMap((id) => operatedServices[id].drain?.rejoin?.stages ?? []),
   {id: 'return-vip', title: t('allow the controller to take the VIP again'), mode: 'rolling', group: 'vip'},
   {id: 'return-heal', title: t('wait for the volume to heal'), mode: 'rolling', group: 'gluster'},
 ];
@@ -65,7 +65,7 @@ function planEnterMaintenance(context: ActionContext<MaintenanceInput>, controll
     ...redisSwitchoverSteps(context),
   ];
   const procedures = drainsOf(controller)
-    .flatMap(({out}) => out ?? [])
+    .flatMap(({leave: out}) => out ?? [])
     .toReversed();
   const steps = [
     ...leaveNode(controller.hostname, config),
@@ -78,7 +78,7 @@ function planEnterMaintenance(context: ActionContext<MaintenanceInput>, controll
       title: t('put {host} into maintenance for {hours} h', {host: input.host, hours: input.hours}),
       stages: [
         leaveNodeStage,
-        ...moveStages,
+        ...vipMoveStages,
         flagStage,
         ...takeoverStages,
         ...sentinelSwitchStages,
@@ -107,8 +107,8 @@ function planLeaveMaintenance(context: ActionContext<MaintenanceInput>, controll
       findings: [{code: 'PartNotSeen', level: 'critical', where: input.host, service: 'host', params}],
     };
   }
-  const procedures = drainsOf(controller).flatMap(({back}) => back ?? []);
-  const flag = controller.services.keepalived ? [clearFlag('return-vip', input.host)] : [];
+  const procedures = drainsOf(controller).flatMap(({rejoin: back}) => back ?? []);
+  const flag = controller.services.keepalived ? [clearMaintenanceFlagStep('return-vip', input.host)] : [];
   return {
     kind: 'plan',
     plan: buildPlan(context, {
@@ -158,7 +158,7 @@ function vipSwitchoverSteps(
     view.candidates.filter(({host, blockers}) => host !== input.host && blockers.length === 0),
   );
   if (from !== undefined && to !== undefined) {
-    return moveSteps({
+    return vipMoveSteps({
       view,
       from,
       to,
@@ -168,7 +168,9 @@ function vipSwitchoverSteps(
       reason: 'maintenance',
     });
   }
-  return [setFlag({stage: flagStage.id, on: input.host, reason: 'maintenance', seconds: input.hours * 3600})];
+  return [
+    setMaintenanceFlagStep({stage: flagStage.id, on: input.host, reason: 'maintenance', seconds: input.hours * 3600}),
+  ];
 }
 
 function slurmSwitchoverSteps({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Step[] {
@@ -180,13 +182,13 @@ function slurmSwitchoverSteps({snapshot, config, input}: ActionContext<Maintenan
 
 function redisSwitchoverSteps({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Step[] {
   if (config.redis.mode === 'cluster')
-    return awayFrom(onControllers(servingNodes({snapshot, config})), input.host).map((swap) =>
+    return swapsAwayFrom(onControllers(servingNodes({snapshot, config})), input.host).map((swap) =>
       swapStep(swap, swapStage.id),
     );
   const nodes = redisNodes(snapshot, config);
-  const {master} = masterOf(nodes);
+  const {master} = agreedMaster(nodes);
   if (master?.host !== input.host) return [];
-  const [to] = promotable(nodes, master, config);
+  const [to] = promotableReplicas(nodes, master, config);
   if (to === undefined) return [];
   return sentinelSwitchSteps(
     master,
@@ -206,16 +208,16 @@ function redisRebalanceSteps(
 ): readonly Step[] {
   if (!services.redis || config.redis.mode !== 'cluster') return [];
   const located = onControllers(servingNodes({snapshot, config}));
-  return apart(located, ({host}) => host === input.host).map((swap) => swapStep(swap, spreadStage.id));
+  return swapsToSpread(located, ({host}) => host === input.host).map((swap) => swapStep(swap, spreadStage.id));
 }
 
 /**
- * Without the lease, the first SlurmctldHost becomes active again when it starts (docs/services.md#slurm-takeover). The
+ * Without the lease, the first SlurmctldHost becomes active again when it starts (docs/development/services.md#slurm-takeover). The
  * plan announces this second short interruption.
  */
 function slurmFailbackNotes({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Finding[] {
   const control = slurmControl(snapshot, config);
-  const stopped = !isRunning(seenValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld);
+  const stopped = !isRunning(readingValue(readingOf(snapshot, 'slurm', input.host))?.slurmctld);
   if (control.isLeased || control.order[0] !== input.host || !stopped) return [];
   return [{code: 'PartMovesSlurm', level: 'info', where: input.host, service: 'slurm', params: {to: input.host}}];
 }

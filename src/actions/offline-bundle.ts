@@ -3,7 +3,7 @@
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {debianArch} from '../core/distribution.ts';
-import type {SurveyFacts} from '../core/facts/host.ts';
+import type {SurveyFacts} from '../core/facts/survey.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Snapshot} from '../core/snapshot.ts';

@@ -4,15 +4,13 @@
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ActionInput} from '../core/action-form.ts';
 import {applyOverrides, asFinding, type Finding, type FindingCode, type FindingParams} from '../core/finding.ts';
+import {endedUnsuccessfully, isAcknowledgedOrUndone, type PastOperation} from '../core/past-operation.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
-import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
 import {phraseOf} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import type {OperationClass} from './operation-classes.ts';
 import {labCooldownSeconds, neverBlockedInLab, operationClasses} from './operation-classes.ts';
-
-export {operationClasses} from './operation-classes.ts'; // FORWARD
 
 export type PastRunQuery = {
   readonly action: string;
@@ -24,7 +22,7 @@ export type PastRunQuery = {
 };
 
 /** Both kinds of blocker can be overridden. The override and its reason are then recorded in the audit log. */
-export function pastObjections(query: PastRunQuery): readonly Finding[] {
+export function pastRunBlockers(query: PastRunQuery): readonly Finding[] {
   const blockingClasses = operationClasses.filter(({closes}) => closes(query.action, query.input));
   const findings = blockingClasses.flatMap((each) => [
     ...unacknowledgedFailure(query, each),
@@ -37,7 +35,7 @@ export function pastObjections(query: PastRunQuery): readonly Finding[] {
 function unacknowledgedFailure({past, config}: PastRunQuery, {members}: OperationClass): readonly Finding[] {
   if (config.lab && members.every((member) => neverBlockedInLab.includes(member))) return [];
   const latest = latestOf(past.filter(({action, touched, safe}) => members.includes(action) && touched && !safe));
-  if (latest === undefined || !endedBadly(latest) || isSettled(latest, past)) return [];
+  if (latest === undefined || !endedUnsuccessfully(latest) || isAcknowledgedOrUndone(latest, past)) return [];
   const {runId: run, title, operator, result, stop} = latest;
   return [blocker('OperationUnresolved', {run, title, operator, result: phraseOf(result), why: stop ?? '-'})];
 }
@@ -68,7 +66,7 @@ export function withPastRunBlockers(action: string, plan: PlanFunction): PlanFun
     const {snapshot, config, input, overrides, past = []} = context;
     const result = plan(context);
     const {blockers, accepted} = applyOverrides(
-      pastObjections({action, input, config, past, now: snapshot.at}),
+      pastRunBlockers({action, input, config, past, now: snapshot.at}),
       overrides,
     );
     if (blockers.length > 0) return withMoreBlockers(result, blockers);

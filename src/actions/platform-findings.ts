@@ -2,9 +2,9 @@
 // enough packages.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import {tooOld} from '../core/capabilities.ts';
-import {type Distribution, distributionOf, supportedTitles} from '../core/distribution.ts';
-import type {SurveyFacts} from '../core/facts/host.ts';
+import {unsupportedVersions} from '../core/capabilities.ts';
+import {type Distribution, distributionForHost, supportedTitles} from '../core/distribution.ts';
+import type {SurveyFacts} from '../core/facts/survey.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Text} from '../core/message.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
@@ -25,7 +25,7 @@ export function platformRefusals(
     const host = controller.hostname;
     const survey = surveyOf(snapshot, host);
     if (survey === undefined) return [unreachableController(snapshot, host)];
-    const distribution = distributionOf(survey);
+    const distribution = distributionForHost(survey);
     if (distribution === undefined) return [unsupportedDistribution(host, survey)];
     return wanted
       .filter((service) => service !== 'host' && controller.services[service])
@@ -64,7 +64,7 @@ function unsupportedDistribution(host: HostName, survey: SurveyFacts): Finding {
 }
 
 function outdatedPackages(host: HostName, distribution: Distribution, service: ServiceId): readonly Finding[] {
-  return tooOld(distribution.versions)
+  return unsupportedVersions(distribution.versions)
     .map(({service, version}) => ({service, reason: t(versionRequirements[service], {version})}))
     .filter((lack) => lack.service === service)
     .map(({reason}) => {

@@ -1,20 +1,18 @@
 // What planning needs to know about each host's platform, and which hosts a plan can include.
 
-import {isController} from '../config/order.ts';
+import {isController} from '../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
-import {type Capability, can} from '../core/capabilities.ts';
-import {type Distribution, distributionOf} from '../core/distribution.ts';
-import type {SurveyFacts} from '../core/facts/host.ts';
-import {memoized} from '../core/many.ts';
-import {seenValue} from '../core/reading.ts';
+import {type Capability, hasCapability} from '../core/capabilities.ts';
+import {type Distribution, distributionForHost} from '../core/distribution.ts';
+import type {SurveyFacts} from '../core/facts/survey.ts';
+import {memoizeByObject} from '../core/memoize.ts';
+import {readingValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
-export {siteText, unreadableFiles} from './site-files.ts'; // FORWARD
-
 /** The survey of a host, or undefined if it could not be probed. */
 export function surveyOf(snapshot: Snapshot, host: HostName): SurveyFacts | undefined {
-  return seenValue(readingOf(snapshot, 'survey', host));
+  return readingValue(readingOf(snapshot, 'survey', host));
 }
 
 /** The distribution of a host, or undefined if the host could not be probed or runs an unsupported one. */
@@ -23,16 +21,16 @@ export function distributionOn(snapshot: Snapshot, host: HostName): Distribution
   return survey === undefined ? undefined : cachedDistribution(survey).row;
 }
 
-const cachedDistribution = memoized((survey: SurveyFacts) => ({row: distributionOf(survey)}));
+const cachedDistribution = memoizeByObject((survey: SurveyFacts) => ({row: distributionForHost(survey)}));
 
 /**
  * Whether all of these hosts have, or will install, a version with that capability. Hosts with an unknown distribution
  * are ignored.
  */
-export function allCan(snapshot: Snapshot, hosts: readonly HostName[], capability: Capability): boolean {
+export function allHostsSupport(snapshot: Snapshot, hosts: readonly HostName[], capability: Capability): boolean {
   return hosts.every((host) => {
     const versions = distributionOn(snapshot, host)?.versions;
-    return versions === undefined || can(versions, capability);
+    return versions === undefined || hasCapability(versions, capability);
   });
 }
 

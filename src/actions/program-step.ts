@@ -1,14 +1,14 @@
 // Installs the hpcha-tui executable on a controller. Several phases need it, and the first one to run replaces the
 // file.
 
-import {hasSlurmLease, leaseVoters, observersOf} from '../config/order.ts';
+import {hasSlurmLease, leaseVoters, observersOf} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Step} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import {check, step} from './step.ts';
 import {timeouts} from './timeouts.ts';
-import {program} from './web/paths.ts';
+import {executablePath} from './web/paths.ts';
 
 /**
  * In whichever phase it runs, the step marks every long-running service on that host that uses the executable for a
@@ -26,8 +26,8 @@ export function programStep(stage: string, on: HostName, config: ClusterConfig):
     stage,
     on,
     title: t('install the hpcha-tui executable'),
-    operation: {kind: 'program', path: program, marks},
-    after: [check('path-exists', {path: program})],
+    operation: {kind: 'program', path: executablePath, marks},
+    after: [check('path-exists', {path: executablePath})],
     timeoutMs: timeouts.executableUpload,
   });
 }

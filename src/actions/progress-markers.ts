@@ -8,22 +8,22 @@ import type {Finding} from '../core/finding.ts';
 import type {Operation} from '../core/operation.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
-import {underWayFolder} from '../core/written-files.ts';
+import {inProgressDirectory} from '../core/written-files.ts';
 import {t} from '../text/phrases.ts';
-import {succeeds} from './command-operations.ts';
-import {objection} from './common-findings.ts';
-import type {Part} from './compose.ts';
-import {part} from './compose.ts';
+import {exitsZero} from './command-operations.ts';
+import {criticalFinding} from './common-findings.ts';
+import type {PlanFragment} from './plan-fragment.ts';
+import {stageFragment} from './plan-fragment.ts';
 import {surveyOf} from './platform.ts';
 
 /** Runs the command unless the host has this marker, and creates the marker when the command has succeeded. */
-export function once(marker: string, argv: Argv = ['true']): Operation {
-  const path = `${underWayFolder}/${marker}`;
+export function runOnce(marker: string, argv: Argv = ['true']): Operation {
+  const path = `${inProgressDirectory}/${marker}`;
   const runAndMark = 'mark=$1; shift; "$@" && mkdir -p "${mark%/*}" && : >"$mark" && sync -f "$mark"';
   return {
     kind: 'exec',
     argv: script('hpcha-once', runAndMark, path, ...argv),
-    unless: succeeds(['test', '-e', path]),
+    unless: exitsZero(['test', '-e', path]),
     tells: true,
   };
 }
@@ -32,13 +32,13 @@ export function progressMarkers(snapshot: Snapshot, host: HostName): readonly st
   return surveyOf(snapshot, host)?.underWay ?? [];
 }
 
-export function removeProgressMarkers(hosts: readonly HostName[]): Part {
+export function removeProgressMarkers(hosts: readonly HostName[]): PlanFragment {
   const operation: Operation = {
     kind: 'exec',
-    argv: ['rm', '-r', underWayFolder],
-    unless: succeeds(['test', '!', '-e', underWayFolder]),
+    argv: ['rm', '-r', inProgressDirectory],
+    unless: exitsZero(['test', '!', '-e', inProgressDirectory]),
   };
-  return part(
+  return stageFragment(
     'finished',
     t('remove the progress markers'),
     hosts.map((on) => ({on, title: t('remove the progress markers'), operation})),
@@ -55,5 +55,5 @@ export function unfinishedWorkBlockers(snapshot: Snapshot, config: ClusterConfig
     .find((each) => /^(upgrade|restore)(\+|$)/.test(each) && each !== own);
   return marker === undefined
     ? []
-    : [objection('WorkUnfinished', {command: marker.replaceAll('+', ' --').replace('_', ' ')})];
+    : [criticalFinding('WorkUnfinished', {command: marker.replaceAll('+', ' --').replace('_', ' ')})];
 }

@@ -5,9 +5,9 @@ import {basename} from 'node:path';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ManagedFile} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
-import {editableFiles, writtenFolder} from '../core/written-files.ts';
+import {editableFiles, lastWrittenDirectory} from '../core/written-files.ts';
 import {t} from '../text/phrases.ts';
-import {succeeds} from './command-operations.ts';
+import {exitsZero} from './command-operations.ts';
 import {step} from './step.ts';
 
 export function filesWrittenBy({operation}: Step): readonly ManagedFile[] {
@@ -26,7 +26,7 @@ export function withReferenceCopies(steps: readonly Step[], config: ClusterConfi
 }
 
 function copyStep({stage, on}: Step, path: string): Step {
-  const copy = `${writtenFolder}/${basename(path)}`;
+  const copy = `${lastWrittenDirectory}/${basename(path)}`;
   return step({
     stage,
     on,
@@ -34,7 +34,7 @@ function copyStep({stage, on}: Step, path: string): Step {
     operation: {
       kind: 'exec',
       argv: ['install', '-D', '-m', '0600', path, copy],
-      unless: succeeds(['cmp', '-s', path, copy]),
+      unless: exitsZero(['cmp', '-s', path, copy]),
     },
   });
 }

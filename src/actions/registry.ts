@@ -15,19 +15,21 @@ import {planClusterBackup} from './archive/backup.ts';
 import {planRestoreFromSnapshot, refersToSnapshot} from './archive/restore.ts';
 import {planClusterRestore} from './archive/restore-cluster.ts';
 import {drillNeeds, planDrill} from './drill.ts';
-import {planHeal, planSettleEntry} from './glusterfs/heal-gluster.ts';
+import {planHeal} from './glusterfs/heal-gluster.ts';
 import {planReplaceBrick} from './glusterfs/replace-brick.ts';
+import {planSettleEntry} from './glusterfs/settle-entry.ts';
 import {glusterNeeds} from './glusterfs/volume.ts';
 import {firstContactNeeds, planFirstContact, readFirstContact} from './host/first-contact.ts';
-import {textOf, wrongInput} from './input-validation.ts';
+import {inputError, requiredText} from './input-validation.ts';
 import {failoverNeeds, planFailover} from './keepalived/failover-vip.ts';
 import {planRepairVip, repairVipNeeds} from './keepalived/repair-vip.ts';
 import {maintenanceNeeds, planMaintenance} from './maintenance.ts';
 import {planAutomaticRecovery} from './mariadb/auto-recover.ts';
-import {backupNeeds, planRestore, restoreNeeds} from './mariadb/backup.ts';
+import {backupNeeds} from './mariadb/backup.ts';
 import {bootstrapNeeds, planBootstrap} from './mariadb/bootstrap-galera.ts';
-import {planResolve, resolveNeeds} from './mariadb/resolve-split-brain.ts';
+import {planResolveSplitBrain, resolveNeeds} from './mariadb/resolve-split-brain.ts';
 import {planRestartGalera, restartGaleraNeeds} from './mariadb/restart-galera.ts';
+import {planRestore, restoreNeeds} from './mariadb/restore.ts';
 import {readMembershipInput} from './members/change.ts';
 import {planMembershipChange} from './members/plan.ts';
 import {withPastRunBlockers} from './past-runs.ts';
@@ -44,17 +46,12 @@ import {
 } from './read-input.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
 import {planSetup, setupNeeds} from './setup.ts';
+import {slurmCommandNeeds} from './slurm/command-plan.ts';
+import {planJob, readJobInput} from './slurm/jobs.ts';
 import {planAcknowledgeLostJobs} from './slurm/lease/acknowledge-lost-jobs.ts';
 import {planRestoreState} from './slurm/lease/restore-state.ts';
-import {
-  planJob,
-  planNodes,
-  planReservation,
-  readJob,
-  readNodes,
-  readReservation,
-  slurmWorkNeeds,
-} from './slurm/slurm-work.ts';
+import {planNodes, readNodeInput} from './slurm/nodes.ts';
+import {planReservation, readReservationInput} from './slurm/reservations.ts';
 import {planTakeover, takeoverNeeds} from './slurm/takeover-slurm.ts';
 import {withUniqueStepIds} from './step-id.ts';
 import {planStop} from './stop.ts';
@@ -114,13 +111,21 @@ const planners: Readonly<
   'align-primary': planner(alignNeeds, readTarget, planAlign),
   maintenance: planner(maintenanceNeeds, readMaintenance, planMaintenance),
   'restart-galera': planner(restartGaleraNeeds, () => ({}), planRestartGalera),
-  'resolve-split-brain': planner(resolveNeeds, ({keep}) => (typeof keep === 'string' ? {keep} : {}), planResolve),
+  'resolve-split-brain': planner(
+    resolveNeeds,
+    ({keep}) => (typeof keep === 'string' ? {keep} : {}),
+    planResolveSplitBrain,
+  ),
   'heal-gluster': planner(glusterNeeds, () => ({}), planHeal),
   'settle-gluster-entry': planner(glusterNeeds, readEntry, planSettleEntry),
-  'replace-brick': planner(glusterNeeds, ({host}) => ({host: textOf('replace-brick', 'host', host)}), planReplaceBrick),
-  'slurm-node': planner(slurmWorkNeeds, readNodes, planNodes),
-  'slurm-job': planner(slurmWorkNeeds, readJob, planJob),
-  'slurm-reservation': planner(slurmWorkNeeds, readReservation, planReservation),
+  'replace-brick': planner(
+    glusterNeeds,
+    ({host}) => ({host: requiredText('replace-brick', 'host', host)}),
+    planReplaceBrick,
+  ),
+  'slurm-node': planner(slurmCommandNeeds, readNodeInput, planNodes),
+  'slurm-job': planner(slurmCommandNeeds, readJobInput, planJob),
+  'slurm-reservation': planner(slurmCommandNeeds, readReservationInput, planReservation),
   'test-alerts': {needs: ['reach'], plan: planTestAlerts},
   silence: {needs: ['reach'], plan: planSilence},
   'repair-vip': planner(repairVipNeeds, () => ({}), planRepairVip),
@@ -146,7 +151,7 @@ export function plannerOf(id: string): Planner {
   const found = Object.entries(planners).find(([name]) => name === id)?.[1];
   if (found !== undefined)
     return {needs: found.needs, plan: withPastRunBlockers(id, (context) => withUniqueIds(found.plan(context)))};
-  throw wrongInput(
+  throw inputError(
     id,
     t('unknown action {action}', {action: id}),
     t('one of: {names}', {names: Object.keys(planners).join(', ')}),

@@ -6,8 +6,6 @@ import {templateText} from '../assets.ts';
 import {quote} from '../core/quoting.ts';
 import type {Content, SecretForm, SecretRef} from '../core/secret.ts';
 
-export {authPassword, databasePassword, monitorPassword, redisPassword, slurmDatabasePassword} from './secret-refs.ts'; // FORWARD
-
 // These private-use characters delimit a secret reference during rendering. A value that contains one is rejected.
 const markerStart = '\uE000';
 const markerEnd = '\uE001';
@@ -43,7 +41,10 @@ function failOnSecret(name: string, part: SecretRef): never {
 }
 
 /** A template tag that builds `Content`. Strings and numbers are concatenated, and secret references are kept. */
-export function text(strings: TemplateStringsArray, ...values: readonly (string | number | SecretRef)[]): Content {
+export function textWithSecrets(
+  strings: TemplateStringsArray,
+  ...values: readonly (string | number | SecretRef)[]
+): Content {
   const joined = strings
     .map((string, index) => {
       const value = values[index];

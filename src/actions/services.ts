@@ -6,16 +6,21 @@ import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import type {Drain} from './drain.ts';
 import {glusterfsPhase} from './glusterfs/deploy.ts';
-import {glusterDrain, stopGluster} from './glusterfs/leave.ts';
+import {glusterDrain} from './glusterfs/leave.ts';
+import {stopGluster} from './glusterfs/stop.ts';
 import {keepalivedPhase} from './keepalived/deploy.ts';
-import {addressEffects, stopKeepalived} from './keepalived/leave.ts';
+import {vipEffects} from './keepalived/effects.ts';
+import {stopKeepalived} from './keepalived/stop.ts';
 import {mariadbPhase} from './mariadb/deploy.ts';
-import {mariadbDrain, stopMariadb} from './mariadb/leave.ts';
+import {mariadbDrain} from './mariadb/leave.ts';
+import {stopMariadb} from './mariadb/stop.ts';
 import type {Phase} from './phase.ts';
 import {redisPhase} from './redis/deploy.ts';
-import {redisDrain, stopRedis} from './redis/leave.ts';
+import {redisDrain} from './redis/leave.ts';
+import {stopRedis} from './redis/stop.ts';
 import {slurmPhase} from './slurm/deploy.ts';
-import {slurmDrain, stopSlurm} from './slurm/leave.ts';
+import {slurmDrain} from './slurm/leave.ts';
+import {stopSlurm} from './slurm/stop.ts';
 import type {StopInput, StopPart} from './stop-part.ts';
 import {glusterScenario} from './test/glusterfs.ts';
 import {keepalivedScenario} from './test/keepalived.ts';
@@ -30,7 +35,7 @@ import {stopWeb} from './web/leave.ts';
 export type OperatedService = {
   readonly deploy: Phase;
   /**
-   * The lowest number stops first (docs/services.md#start-and-stop-order). The VIP goes first, so that it never points
+   * The lowest number stops first (docs/development/services.md#start-and-stop-order). The VIP goes first, so that it never points
    * to a service that is stopping. After that, each service stops before the services that it writes to.
    */
   readonly stopOrder: number;
@@ -67,7 +72,7 @@ export const operatedServices: Readonly<Record<ManagedService, OperatedService>>
     stopOrder: 1,
     stop: stopKeepalived,
     mayLose: t('No stored data. No controller holds the VIP until the next start.'),
-    drain: {effects: addressEffects},
+    drain: {effects: vipEffects},
     test: keepalivedScenario,
   },
   web: {

@@ -1,7 +1,7 @@
 // Plans `setup` and `start`. It combines a range of phases into one plan, or refuses with the blockers of all of them.
 
 import {isBuiltByOthers} from '../cluster/ownership.ts';
-import {isController} from '../config/order.ts';
+import {isController} from '../config/hosts.ts';
 import {applyOverrides, type Finding, isOverridden, sortFindings} from '../core/finding.ts';
 import type {Text} from '../core/message.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';

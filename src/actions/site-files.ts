@@ -7,7 +7,7 @@ import type {Snapshot} from '../core/snapshot.ts';
  * The content of a file that the configuration refers to. `unreadableFiles` has already refused the plan if it is
  * missing.
  */
-export function siteText(snapshot: Snapshot, path: string): string {
+export function siteFileText(snapshot: Snapshot, path: string): string {
   return snapshot.siteFiles?.[path]?.text ?? '';
 }
 

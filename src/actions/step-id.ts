@@ -3,7 +3,8 @@
 
 import {createHash} from 'node:crypto';
 import {basename} from 'node:path';
-import type {Check, Operation, RedisWord, UnitOperation} from '../core/operation.ts';
+import type {Check} from '../core/check.ts';
+import type {Operation, RedisArgument, UnitOperation} from '../core/operation.ts';
 import type {Plan} from '../core/plan.ts';
 import {hasUniqueStepIds} from '../core/plan-packing.ts';
 import {maskContent} from '../core/secret.ts';
@@ -88,7 +89,7 @@ function unitVerbs({state, enabled, masked}: UnitOperation): readonly string[] {
   ];
 }
 
-function redisArgument(argument: RedisWord): string {
+function redisArgument(argument: RedisArgument): string {
   if (typeof argument === 'string') return argument;
   return 'nodeIdOf' in argument ? argument.nodeIdOf : '';
 }

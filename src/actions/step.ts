@@ -1,16 +1,13 @@
 // Builds steps and checks, with defaults for what most of them share.
 
+import type {Check} from '../core/check.ts';
 import {type Text, translate} from '../core/message.ts';
-import type {Check, Operation} from '../core/operation.ts';
+import type {Operation} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
-import {isSame} from '../core/plan-equality.ts';
+import {isDeepEqual} from '../core/plan-equality.ts';
 import type {HostName} from '../core/service.ts';
 import {stepName} from './step-id.ts';
 import {timeouts} from './timeouts.ts';
-
-export {converge, never, shellProgram, succeeds} from './command-operations.ts'; // FORWARD
-export {writeStep} from './file-steps.ts'; // FORWARD
-export {packageStep} from './package-step.ts'; // FORWARD
 
 const noChecks: readonly Check[] = [];
 
@@ -54,7 +51,7 @@ const lastByTitle = new Map<string, SharedParts>();
 function reuseEqualParts({title, operation, after = noChecks}: StepSpec): SharedParts {
   const english = translate(title, 'en');
   const last = lastByTitle.get(english);
-  if (last !== undefined && isSame(last.operation, operation) && isSame(last.after, after)) return last;
+  if (last !== undefined && isDeepEqual(last.operation, operation) && isDeepEqual(last.after, after)) return last;
   if (lastByTitle.size > 1000) lastByTitle.clear();
   const parts = {title, operation, after, name: stepName(operation, after)};
   lastByTitle.set(english, parts);

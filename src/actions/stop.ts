@@ -1,6 +1,6 @@
 // Plans `stop` for all services or for one, in an order that loses no data. `start` starts them again.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import {type Finding, sortFindings} from '../core/finding.ts';
 import type {Text} from '../core/message.ts';
 import type {Plan, PlanResult, Step} from '../core/plan.ts';
@@ -68,7 +68,8 @@ function unreachableControllers({snapshot, config, overrides, input}: ActionCont
   readonly leftOut: readonly HostName[];
 } {
   const {service} = input;
-  const hosts = service === undefined || service === 'host' ? config.nodes.controllers : controllersOf(config, service);
+  const hosts =
+    service === undefined || service === 'host' ? config.nodes.controllers : controllersWith(config, service);
   const unreachable = hosts
     .map(({hostname}) => hostname)
     .filter((host) => readingOf(snapshot, 'reach', host).kind !== 'seen');

@@ -1,6 +1,6 @@
 // Plans `test`: end-to-end scenarios across the controllers, which remove their test data afterwards.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
@@ -69,7 +69,7 @@ function buildPlan(
       ...(webUser === undefined ? {} : {webUser}),
       ...(skip.length === 0 ? {} : {skip: skip.join(' ')}),
       owner: interrupted ?? '',
-      hosts: controllersOf(config, 'keepalived')
+      hosts: controllersWith(config, 'keepalived')
         .map(({hostname}) => hostname)
         .join(' '),
     },

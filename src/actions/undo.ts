@@ -4,7 +4,7 @@
 import type {ActionInput} from '../core/action-form.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../core/finding.ts';
 import type {Plan, PlanResult, Stage, Step} from '../core/plan.ts';
-import type {RunProgress} from '../core/run-event.ts';
+import type {RunProgress} from '../core/run-progress.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 

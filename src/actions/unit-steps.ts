@@ -1,13 +1,10 @@
 // Builds steps that stop a systemd unit, stop and mask it, or unmask and start it.
 
-import type {Check} from '../core/operation.ts';
+import type {Check} from '../core/check.ts';
 import type {Stage, Step} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import {check, step} from './step.ts';
-
-export {others} from './hostnames.ts'; // FORWARD
-export type {StopInput, StopPart} from './stop-part.ts'; // FORWARD
 
 export type UnitStops = {
   readonly stage: Stage;
@@ -18,7 +15,7 @@ export type UnitStops = {
 };
 
 /** A unit that is not installed counts as stopped. The units stay enabled, so they start at the next boot. */
-export function unitStops({stage, unit, hosts, before, timeoutMs}: UnitStops): readonly Step[] {
+export function stopUnitSteps({stage, unit, hosts, before, timeoutMs}: UnitStops): readonly Step[] {
   return hosts.map((on) =>
     step({
       stage: stage.id,
@@ -35,7 +32,7 @@ export function unitStops({stage, unit, hosts, before, timeoutMs}: UnitStops): r
 /**
  * The mask lasts until the next boot, so neither `Restart=` nor another administrator can start the unit by accident.
  */
-export function down(
+export function stopAndMaskUnitStep(
   stage: string,
   on: HostName,
   unit: string,
@@ -52,7 +49,13 @@ export function down(
   });
 }
 
-export function back(stage: string, on: HostName, unit: string, after: readonly Check[], timeoutMs = 120_000): Step {
+export function unmaskAndStartUnitStep(
+  stage: string,
+  on: HostName,
+  unit: string,
+  after: readonly Check[],
+  timeoutMs = 120_000,
+): Step {
   return step({
     stage,
     on,

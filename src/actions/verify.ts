@@ -7,7 +7,7 @@ import {word} from '../text/cells.ts';
 import {t} from '../text/phrases.ts';
 import type {Phase, PhasePart} from './phase.ts';
 import {plannedComputeNodes} from './platform.ts';
-import {lacksGpus} from './slurm/deploy-site.ts';
+import {lacksGpus} from './slurm/deploy-gpus.ts';
 import {redisTestSteps} from './verify/redis-test.ts';
 import {
   cleanStage,
@@ -17,8 +17,6 @@ import {
   vipTestSteps,
   volumeTestSteps,
 } from './verify/service-tests.ts';
-
-export {keyInRange, keySlot} from './verify/redis-key-slot.ts'; // FORWARD
 
 const stages: readonly Stage[] = [
   {id: proveStage, title: t('Verify: test the volume, MariaDB, Redis, Slurm and the VIP'), mode: 'parallel'},

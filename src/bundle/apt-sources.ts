@@ -63,7 +63,7 @@ function words(text: string): readonly string[] {
  * Finds the Debian archive and security mirrors in a host's apt entries. A host that has none, such as Ubuntu, gets
  * deb.debian.org. A private security mirror is used only if the entries list it.
  */
-export function mirrorsOf(entries: readonly AptEntry[]): Mirrors {
+export function findMirrors(entries: readonly AptEntry[]): Mirrors {
   const usable = entries.filter((entry) => /^https?:/.test(entry.uri) && entry.components.includes('main'));
   const strip = (uri: string): string => uri.replace(/\/+$/, '');
   const security = usable.find(
@@ -86,7 +86,7 @@ export async function hostMirrors(etc = '/etc/apt'): Promise<Mirrors> {
     parts.sort().map(async (name) => ({name, text: await readFile(join(etc, 'sources.list.d', name), 'utf8')})),
   );
   const list = await readFile(join(etc, 'sources.list'), 'utf8').catch(fallbackIfMissing(''));
-  return mirrorsOf([
+  return findMirrors([
     ...parseOneLine(list),
     ...texts.flatMap(({name, text}) =>
       name.endsWith('.sources') ? parseDeb822(text) : name.endsWith('.list') ? parseOneLine(text) : [],

@@ -1,12 +1,12 @@
 // The manifest of a bundle, bundle.json, which is stored with the packages and their apt index
-// (docs/formats.md#bundles).
+// (docs/development/formats.md#bundles).
 
 import {existsSync} from 'node:fs';
 import {readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import * as z from 'zod';
 import {HpchaError, toHpchaError} from '../core/error.ts';
-import type {SurveyFacts} from '../core/facts/host.ts';
+import type {SurveyFacts} from '../core/facts/survey.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 

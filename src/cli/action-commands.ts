@@ -4,7 +4,7 @@
 import type {Command} from 'commander';
 import {nearestWord} from '../config/nearest.ts';
 import type {ActionField, ActionForm, ActionInput, ActionValue} from '../core/action-form.ts';
-import {flagOf} from '../core/action-form.ts';
+import {flagForField} from '../core/action-form.ts';
 import {HpchaError} from '../core/error.ts';
 import {asPhrase, concat, joinTexts, type Text} from '../core/message.ts';
 import {forms} from '../text/action-forms.ts';
@@ -59,7 +59,7 @@ export function addActionCommands(program: Command, bind: Bind): void {
 }
 
 function optionSyntax(field: ActionField): string {
-  return field.kind === 'flag' ? flagOf(field) : `${flagOf(field)} <${valuePlaceholder(field)}>`;
+  return field.kind === 'flag' ? flagForField(field) : `${flagForField(field)} <${valuePlaceholder(field)}>`;
 }
 
 function valuePlaceholder(field: ActionField): string {
@@ -72,7 +72,7 @@ export function inputOf(form: ActionForm, options: CommandOptions): ActionInput 
   const isGiven = ({name}: ActionField): boolean => options[name] !== undefined && options[name] !== false;
   const missing = form.fields
     .filter((field) => field.required && !isGiven(field))
-    .map((field) => t('{flag} is required: {title}', {flag: flagOf(field), title: asPhrase(field.title)}));
+    .map((field) => t('{flag} is required: {title}', {flag: flagForField(field), title: asPhrase(field.title)}));
   if (missing.length > 0) throw usage(form, joinTexts(missing, '; '));
   return Object.fromEntries(
     form.fields.filter(isGiven).map((field) => [field.name, parseFieldValue(form, field, options[field.name])]),
@@ -84,12 +84,15 @@ function parseFieldValue(form: ActionForm, field: ActionField, value: unknown): 
   const text = String(value);
   if (field.kind === 'number') {
     if (Number.isFinite(Number(text)) && text.trim() !== '') return Number(text);
-    throw usage(form, t('{flag} {value}: expected a number', {flag: flagOf(field), value: text}));
+    throw usage(form, t('{flag} {value}: expected a number', {flag: flagForField(field), value: text}));
   }
   const {choices} = field;
   if (choices === undefined || choices.includes(text)) return text;
   const near = nearestWord(text, choices);
-  const what = t('{given}: expected one of {names}', {given: `${flagOf(field)} ${text}`, names: choices.join(', ')});
+  const what = t('{given}: expected one of {names}', {
+    given: `${flagForField(field)} ${text}`,
+    names: choices.join(', '),
+  });
   throw usage(form, near === undefined ? what : concat`${what}; ${t('did you mean {word}?', {word: near})}`);
 }
 

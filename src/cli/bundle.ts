@@ -10,7 +10,7 @@ import {manifestName} from '../bundle/manifest.ts';
 import {
   type Distribution,
   debianArch,
-  distributionNamed,
+  findDistribution,
   isPackageName,
   packageGroups,
   supportedTitles,
@@ -18,8 +18,8 @@ import {
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {byteProgress, formatBytes} from '../core/quantity.ts';
-import {appPackages} from '../core/web/services.ts';
-import {digestOf} from '../runner/send-file.ts';
+import {appPackages} from '../core/web/apps.ts';
+import {fileDigest} from '../runner/send-file.ts';
 import {bundleText} from '../text/commands.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
@@ -61,7 +61,7 @@ export async function runBundle(io: CliIo, options: CommandOptions): Promise<num
       what: t('missing required option: {flags}', {flags: '--release'}),
       hint: t('valid values: {names}', {names: supportedTitles.join(', ')}),
     });
-  const distribution = distributionNamed(release);
+  const distribution = findDistribution(release);
   if (distribution === undefined || !supportedTitles.includes(distribution.title))
     throw new HpchaError({
       code: 'usage',
@@ -93,7 +93,7 @@ export async function runBundle(io: CliIo, options: CommandOptions): Promise<num
   await copyFile(program.path, join(directory, 'hpcha-tui'));
   const packages = Object.values(manifest.packages);
   const own = await Promise.all(
-    ['hpcha-tui', manifestName].map(async (file) => ({file, sha256: await digestOf(join(directory, file))})),
+    ['hpcha-tui', manifestName].map(async (file) => ({file, sha256: await fileDigest(join(directory, file))})),
   );
   await writeFile(
     join(directory, 'SHA256SUMS'),

@@ -1,6 +1,7 @@
 // `can-stop HOST`: shows what would fail over or stop if that controller went down now.
 
-import {drainEffects, maintenanceNeeds} from '../actions/maintenance.ts';
+import {drainEffects} from '../actions/drain-effects.ts';
+import {maintenanceNeeds} from '../actions/maintenance.ts';
 import {collect} from '../monitor/collect.ts';
 import {verdictText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';

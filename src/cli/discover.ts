@@ -12,9 +12,9 @@ import {HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
 import {type Language, mapText, type Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
 import {slurmEntities, slurmValue} from '../core/slurm-conf.ts';
-import {type Discovery, describeCluster, machineWith} from '../discover/describe.ts';
+import {type Discovery, describeCluster, firstHostWith} from '../discover/describe.ts';
 import {explore, type Member} from '../discover/explore.ts';
-import {addressOf, type Machine, readMachine} from '../discover/machine.ts';
+import {addressOf, type DiscoveredHost, readDiscoveredHost} from '../discover/machine.ts';
 import {discoverText} from '../text/commands.ts';
 import type {HostReader} from '../transport/host.ts';
 import {openTransport} from '../transport/open-transport.ts';
@@ -46,9 +46,9 @@ export async function runDiscover(io: CliIo, target: string, options: DiscoverOp
   const {language} = options;
   const {host, ssh} = parseTarget(target, io, options);
   const withReader = readerFactory(io, ssh, options);
-  const read = (location: Location): Promise<Machine> => {
+  const read = (location: Location): Promise<DiscoveredHost> => {
     io.stderr(`${discoverText(language, 'reading', {host: location.hostname})}\n`);
-    return withReader(location, (reader) => readMachine(reader, io.signal));
+    return withReader(location, (reader) => readDiscoveredHost(reader, io.signal));
   };
   const entry = {hostname: host, address: host};
   const first = await read(entry);
@@ -67,7 +67,7 @@ export async function runDiscover(io: CliIo, target: string, options: DiscoverOp
   );
   const database = await databasePassword(io, members, withReader, language);
   const randomSecret = (): string => randomBytes(18).toString('base64url');
-  const found = (name: keyof Machine['passwords']): string =>
+  const found = (name: keyof DiscoveredHost['passwords']): string =>
     members.map(({machine}) => machine?.passwords[name]).find(Boolean) ?? randomSecret();
   const tree = describeCluster({
     members,
@@ -174,7 +174,7 @@ function readerFactory(io: CliIo, ssh: Partial<SshConfig>, {acceptNew, language}
 }
 
 async function computeNodes(reader: HostReader, members: readonly Member[], signal: AbortSignal) {
-  const inventory = machineWith(members, 'slurm')?.inventory;
+  const inventory = firstHostWith(members, 'slurm')?.inventory;
   const addresses = new Map<string, string>();
   const unresolved: string[] = [];
   for (const [name, settings] of slurmEntities(inventory?.slurm.conf ?? '', 'NodeName')) {
@@ -239,8 +239,8 @@ async function chooseVipAndVolume(
     if (chosen === undefined) throw new HpchaError({code: 'usage', where: 'discover', what, hint: `--${flag} …`});
     return chosen;
   };
-  const addresses = machineWith(members, 'keepalived')?.inventory.vrrp.flatMap((each) => each.addresses) ?? [];
-  const volumes = machineWith(members, 'glusterfs')?.volumes.map(({name}) => name) ?? [];
+  const addresses = firstHostWith(members, 'keepalived')?.inventory.vrrp.flatMap((each) => each.addresses) ?? [];
+  const volumes = firstHostWith(members, 'glusterfs')?.volumes.map(({name}) => name) ?? [];
   return {
     vip: await choose('vip', addresses),
     volume: volumes.length === 0 ? undefined : await choose('volume', volumes),

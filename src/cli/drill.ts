@@ -1,7 +1,7 @@
 // `drill list` and `drill run`.
 
 import {drillIds, drills} from '../actions/drills/catalogue.ts';
-import type {DrillContext} from '../actions/drills/faults.ts';
+import type {DrillContext} from '../actions/drills/definition.ts';
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -9,7 +9,7 @@ import type {Predictions} from '../core/drill/drill.ts';
 import type {DrillReport} from '../core/drill/report.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
-import type {RunProgress} from '../core/run-event.ts';
+import type {RunProgress} from '../core/run-progress.ts';
 import {emptySnapshot} from '../core/snapshot.ts';
 import {readReport} from '../runner/drill/drill-store.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';

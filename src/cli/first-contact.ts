@@ -1,22 +1,22 @@
 // The first login to hosts that accept none of our SSH keys: asks for the password once, installs the key, and uses
 // only the key from then on.
 
-import {hostnames} from '../actions/compose.ts';
+import {hostnames} from '../actions/hostnames.ts';
+import {allHosts} from '../config/hosts.ts';
 import {sshPasswordOf} from '../config/legacy/ssh-password.ts';
-import {hostsOf} from '../config/order.ts';
+import {maxConcurrentHosts} from '../core/concurrency.ts';
 import {HpchaError} from '../core/error.ts';
-import {hostsAtOnce} from '../core/many.ts';
 import type {Language} from '../core/message.ts';
 import {translate} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
-import {narrowed} from '../operate/plan-action.ts';
+import {withSelectedNodes} from '../operate/plan-action.ts';
 import {loginText} from '../text/commands.ts';
 import {t} from '../text/phrases.ts';
-import {isFirstSight} from '../transport/host-keys.ts';
-import type {OwnKey} from '../transport/identities.ts';
-import {ownKey} from '../transport/identities.ts';
-import {takesNoPassword} from '../transport/ssh-connect.ts';
+import {isUnknownHostKey} from '../transport/host-keys.ts';
+import type {OwnKey} from '../transport/own-key.ts';
+import {ownKey} from '../transport/own-key.ts';
+import {isPasswordLoginDisabled} from '../transport/ssh-errors.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import {findLoginRefusals, stillRefusing} from './login-refusals.ts';
@@ -70,10 +70,10 @@ class FirstContact {
    */
   async runOrFindNewHosts(session: Session, known: SessionPresets = {}): Promise<number | NewHosts> {
     const failures: HpchaError[] = [];
-    const hosts = hostnames(hostsOf(narrowed(session.loaded.config, this.#invocation.request)));
-    for (let at = 0; at < hosts.length; at += hostsAtOnce)
-      failures.push(...(await findLoginRefusals(hosts.slice(at, at + hostsAtOnce), loginProbe(session))));
-    const untrusted = failures.filter(isFirstSight);
+    const hosts = hostnames(allHosts(withSelectedNodes(session.loaded.config, this.#invocation.request)));
+    for (let at = 0; at < hosts.length; at += maxConcurrentHosts)
+      failures.push(...(await findLoginRefusals(hosts.slice(at, at + maxConcurrentHosts), loginProbe(session))));
+    const untrusted = failures.filter(isUnknownHostKey);
     const refusing = failures.filter((error) => error.code === 'auth');
     const canLogIn = !this.#options.watch && (this.#io.stdinIsTty || this.#canRunUnattended(session));
     if (canLogIn && (refusing.length > 0 || (untrusted.length > 0 && this.#io.stdinIsTty)))
@@ -138,7 +138,7 @@ class FirstContact {
     }
     for (
       let round = 1;
-      round <= maxPasswordPrompts && this.#io.stdinIsTty && !rejections.some(takesNoPassword);
+      round <= maxPasswordPrompts && this.#io.stdinIsTty && !rejections.some(isPasswordLoginDisabled);
       round += 1
     ) {
       for (const {where, what} of rejections) this.#io.stderr(`${where}: ${translate(what, this.#language)}\n`);
@@ -165,7 +165,8 @@ class FirstContact {
     if (node === undefined)
       throw new HpchaError({code: 'bug', where: hosts.join(', '), what: t('not a host of this cluster')});
     const key = await ownKey(node);
-    if (key.made !== undefined) this.#io.stderr(`${loginText(this.#language, 'newKey', {path: key.made.path})}\n`);
+    if (key.generated !== undefined)
+      this.#io.stderr(`${loginText(this.#language, 'newKey', {path: key.generated.path})}\n`);
     return key;
   }
 
@@ -173,7 +174,7 @@ class FirstContact {
    * Installs the key with an ordinary plan that is shown, confirmed and logged. A newly generated key is saved only
    * after confirmation.
    */
-  async #install(session: Session, hosts: readonly HostName[], {publicKey, made}: OwnKey): Promise<number> {
+  async #install(session: Session, hosts: readonly HostName[], {publicKey, generated: made}: OwnKey): Promise<number> {
     const {options, flags} = this.#invocation;
     const request = {action: 'first-contact', input: {key: publicKey, hosts: hosts.join(' ')}, overrides: []};
     const invocation: Invocation = {

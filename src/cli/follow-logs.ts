@@ -1,10 +1,11 @@
 // Follows the systemd journals of all controllers. Lines are delivered in batches, so a burst causes at most four
 // events per second.
 
-import type {LogLine} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/log-line.ts';
 import type {Text} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
-import {logCommand, parseLogLine} from '../probes/streams.ts';
+import {parseLogLine} from '../probes/parse-log-line.ts';
+import {logCommand} from '../probes/streams.ts';
 import type {Stop} from '../state/console-deps.ts';
 import type {LogSpan} from '../state/logs.ts';
 import type {StreamState, Transport} from '../transport/host.ts';
@@ -32,7 +33,7 @@ export function followLogs(
     listener.onLines(lines);
   };
   for (const host of hosts) {
-    const isNew = newLines();
+    const isNew = createDuplicateFilter();
     const sink = {
       onLine(text: string) {
         const read = parseLogLine(text, host);
@@ -53,7 +54,7 @@ export function followLogs(
 }
 
 /** Filters duplicates: a restarted stream repeats its last lines. */
-export function newLines(): (read: {readonly micros: number; readonly cursor: string}) => boolean {
+export function createDuplicateFilter(): (read: {readonly micros: number; readonly cursor: string}) => boolean {
   let latest = 0;
   let cursors = new Set<string>();
   return ({micros, cursor}) => {

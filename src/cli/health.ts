@@ -4,15 +4,15 @@
 import stringWidth from 'string-width';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
-import type {WebFacts, WebServiceFacts} from '../core/facts/services.ts';
-import {exitCodeOf, type Level, rollUp} from '../core/finding.ts';
+import type {WebFacts, WebServiceFacts} from '../core/facts/web.ts';
+import {exitCodeForLevel, type Level, worstLevel} from '../core/level.ts';
 import type {Language} from '../core/message.ts';
 import {isRunning} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {type WebService, webServices} from '../core/web/services.ts';
 import {readTwice} from '../monitor/read-twice.ts';
-import {probesOf} from '../probes/services.ts';
+import {probesForService} from '../probes/services.ts';
 import {healthText, levelText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
@@ -45,7 +45,11 @@ export async function runHealth(deps: StatusDeps, options: HealthOptions): Promi
   const {config, transport, now} = deps;
   if (!config.nodes.controllers.some(({services}) => services.web)) return notEnabled(deps, options);
   const timeout = options.timeout === undefined ? {} : {timeoutMs: options.timeout * 1000};
-  const {judgement, snapshot} = await readTwice(probesOf('web'), {config, transport, now, ...timeout}, deps.signal);
+  const {judgement, snapshot} = await readTwice(
+    probesForService('web'),
+    {config, transport, now, ...timeout},
+    deps.signal,
+  );
   if (deps.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'health', what: 'cancelled'});
   const rows = healthRows(config, snapshot, selected);
   const level = overallLevel(judgement, selected);
@@ -56,7 +60,7 @@ export async function runHealth(deps: StatusDeps, options: HealthOptions): Promi
     compact: () => `${compactHealth(snapshot, config, selected)}\n`,
   };
   deps.stdout(texts[options.output]());
-  return exitCodeOf(level);
+  return exitCodeForLevel(level);
 }
 
 /** Disabled web services are not a problem, but they are not reported as ok either. */
@@ -128,7 +132,7 @@ function overallLevel(judgement: Judgement, selected: readonly WebService[]): Le
     return service === 'web' && (typeof name !== 'string' || names.has(name));
   });
   const unreachable = Object.values(verdict.controllers).filter(({reading}) => reading === 'lost');
-  return rollUp([...own.map(({level}) => level), ...unreachable.map(({level}) => level)]);
+  return worstLevel([...own.map(({level}) => level), ...unreachable.map(({level}) => level)]);
 }
 
 function healthTable(

@@ -4,7 +4,7 @@ import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Incident} from '../core/incident.ts';
-import {incidentJson, incidentMarkdown, reportLines, summaryLine} from '../incidents/story.ts';
+import {incidentJson, incidentMarkdown, reportLines, summaryLine} from '../incidents/report.ts';
 import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
 import {t} from '../text/phrases.ts';

@@ -1,10 +1,12 @@
 // `journal` and `journal verify`: shows the audit log, merged from all its replicas, and checks it for tampering.
 
-import {operationClasses} from '../actions/past-runs.ts';
+import {operationClasses} from '../actions/operation-classes.ts';
 import {concat, type Text, translate} from '../core/message.ts';
-import {endedBadly, isSettled, type PastOperation} from '../core/run-event.ts';
-import {type AuditLine, type AuditProblem, mergeAudit, verifyAudit} from '../runner/audit/chain.ts';
-import {asPast, readAudit} from '../runner/audit/copies.ts';
+import {endedUnsuccessfully, isAcknowledgedOrUndone, type PastOperation} from '../core/past-operation.ts';
+import type {AuditLine} from '../runner/audit/chain.ts';
+import {toPastOperation} from '../runner/audit/past-operations.ts';
+import {readAudit} from '../runner/audit/replicas.ts';
+import {type AuditProblem, mergeAudit, verifyAudit} from '../runner/audit/verify.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import {phraseOf, t} from '../text/phrases.ts';
 import {recognized} from '../text/stored.ts';
@@ -32,7 +34,7 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
       io.stdout(
         `${tableLines({head: head.map(translated), rows: lines.slice(-shownEntries).map((line) => auditRow(line, translated))}).join('\n')}\n`,
       );
-      for (const {runId, action} of blockingRuns(lines.map(asPast)))
+      for (const {runId, action} of blockingRuns(lines.map(toPastOperation)))
         io.stdout(
           `${translated(t('run {run} did not finish successfully and has not been acknowledged: {command}', {run: runId, command: `hpcha-tui acknowledge --run ${runId} (${action})`}))}\n`,
         );
@@ -45,7 +47,7 @@ export async function runJournal(io: CliIo, options: CommandOptions): Promise<nu
 function blockingRuns(past: readonly PastOperation[]): readonly PastOperation[] {
   return operationClasses.flatMap(({members}) => {
     const newest = past.findLast(({action, touched, safe}) => members.includes(action) && touched && !safe);
-    return newest === undefined || !endedBadly(newest) || isSettled(newest, past) ? [] : [newest];
+    return newest === undefined || !endedUnsuccessfully(newest) || isAcknowledgedOrUndone(newest, past) ? [] : [newest];
   });
 }
 

@@ -1,8 +1,8 @@
 // Finds the hosts that are reachable but reject our SSH login.
 
 import {setTimeout as delay} from 'node:timers/promises';
+import {mapConcurrently} from '../core/concurrency.ts';
 import {type HpchaError, isHpchaError} from '../core/error.ts';
-import {fewAtATime} from '../core/many.ts';
 import type {HostName} from '../core/service.ts';
 
 /** Resolves if the login succeeds. */
@@ -41,7 +41,7 @@ export async function findLoginRefusals(hosts: readonly HostName[], ping: Ping):
 
 /** Checks again hosts that rejected us before. Throws if one of them does not respond at all. */
 export async function stillRefusing(hosts: readonly HostName[], ping: Ping): Promise<readonly HpchaError[]> {
-  const errors = await fewAtATime(hosts, async (host) => {
+  const errors = await mapConcurrently(hosts, async (host) => {
     let error = await loginError(host, ping);
     for (let round = 1; round < maxProbes && error !== null && !isRefusal(error); round += 1)
       error = await loginError(host, ping);

@@ -3,14 +3,17 @@
 import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
-import type {LogLine} from '../core/facts/host.ts';
-import {priorityNames} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/log-line.ts';
+import {priorityNames} from '../core/facts/log-line.ts';
 import type {Language, Text} from '../core/message.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {HostName} from '../core/service.ts';
-import {logCommand, logSpans, parseLogLine} from '../probes/streams.ts';
-import type {LogFilter, LogSpan} from '../state/logs.ts';
-import {matcherOf, logSpans as spanNames} from '../state/logs.ts';
+import {parseLogLine} from '../probes/parse-log-line.ts';
+import {logCommand, logSpans} from '../probes/streams.ts';
+import type {LogFilter} from '../state/log-filter.ts';
+import {matcherOf} from '../state/log-filter.ts';
+import type {LogSpan} from '../state/logs.ts';
+import {logSpans as spanNames} from '../state/logs.ts';
 import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
 import {openTransport} from '../transport/open-transport.ts';
@@ -21,8 +24,6 @@ import type {CommandOptions} from './options.ts';
 import {oneConfig} from './options.ts';
 import {describeError} from './print-error.ts';
 import {sudoAnswer} from './sudo-answer.ts';
-
-export {newLines} from './follow-logs.ts'; // FORWARD
 
 /**
  * Prints each log entry as a line of text or JSON. If a controller cannot be queried, the others are still printed and

@@ -3,7 +3,7 @@
 
 import type {Argument, Command} from 'commander';
 import type {ActionField} from '../core/action-form.ts';
-import {flagOf} from '../core/action-form.ts';
+import {flagForField} from '../core/action-form.ts';
 import {services} from '../core/service.ts';
 import {formOf} from '../text/action-forms.ts';
 import {publicSubcommands} from './parser.ts';
@@ -78,7 +78,7 @@ function optionValues(
   if (flag.endsWith('phase')) return phaseNumbers;
   if (flag === '--service') return services.filter((service) => service !== 'host');
   if (flag === '--target') return names.controllers;
-  const field = formOf(command.name())?.fields.find((one) => flagOf(one) === flag);
+  const field = formOf(command.name())?.fields.find((one) => flagForField(one) === flag);
   return field === undefined ? [] : fieldValues(field, names);
 }
 

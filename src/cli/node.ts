@@ -1,15 +1,15 @@
 // `node add`, `node replace` and `node remove`: change the hosts of the cluster and of the configuration file together.
 
-import {knownHosts, textOf, wrongInput} from '../actions/action.ts';
-import {addHostToText, replaceHostInText, textWithout} from '../config/edit.ts';
+import {inputError, knownHosts, requiredText} from '../actions/input-validation.ts';
+import {addHostToText, removeHostsFromText, replaceHostInText} from '../config/edit.ts';
 import {findConfig} from '../config/find-config.ts';
+import {controllerNamed, hostNamed} from '../config/hosts.ts';
 import {loadConfig} from '../config/load.ts';
-import {controllerNamed, hostOf} from '../config/order.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import {concat} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
-import {expandHosts} from '../core/slurm-conf.ts';
+import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
 import {editableConfig} from './edit-config.ts';
 import {runWithFirstContact} from './first-contact.ts';
@@ -49,9 +49,9 @@ export async function runNode(
       cause,
     });
   });
-  const has = (host: HostName): boolean => hostOf(next.config, host) !== undefined;
-  if (!expandHosts(input.comes).every(has) || expandHosts(input.goes).some(has))
-    throw wrongInput(
+  const has = (host: HostName): boolean => hostNamed(next.config, host) !== undefined;
+  if (!expandHostlist(input.comes).every(has) || expandHostlist(input.goes).some(has))
+    throw inputError(
       'node',
       t(
         'cannot edit the entry of {hosts} automatically: the configuration file has no separate, literal entry for it',
@@ -69,13 +69,13 @@ export async function runNode(
 }
 
 function add(config: ClusterConfig, hostname: string, options: CommandOptions): Change {
-  const [first = '', ...more] = expandHosts(hostname);
-  if (hostOf(config, first) !== undefined) return {comes: requireKnownHosts(config, hostname), goes: ''};
+  const [first = '', ...more] = expandHostlist(hostname);
+  if (hostNamed(config, first) !== undefined) return {comes: requireKnownHosts(config, hostname), goes: ''};
   requireAddOptions(config, hostname, options);
-  const ip_address = textOf('node', 'address', options['address']);
-  const like = requireKnownHosts(config, textOf('node', 'like', options['like']));
+  const ip_address = requiredText('node', 'address', options['address']);
+  const like = requireKnownHosts(config, requiredText('node', 'like', options['like']));
   if (more.length > 0 && controllerNamed(config, like) !== undefined)
-    throw wrongInput('node', t('controllers can only be added or removed one at a time'));
+    throw inputError('node', t('controllers can only be added or removed one at a time'));
   return {comes: hostname, goes: '', edit: (text) => addHostToText(text, config, {hostname, ip_address}, like)};
 }
 
@@ -84,7 +84,7 @@ function requireAddOptions({nodes}: ClusterConfig, hostname: string, options: Co
   const missing = ['address', 'like'].filter((name) => options[name] === undefined).map((name) => `--${name}`);
   if (missing.length === 0) return;
   const model = (nodes.compute_nodes[0] ?? nodes.controllers[0])?.hostname ?? 'HOST';
-  throw wrongInput(
+  throw inputError(
     'node add',
     t('missing required option: {flags}', {flags: missing.join(', ')}),
     t('for example: {command}', {command: `hpcha-tui node add '${hostname}' --address IP --like ${model}`}),
@@ -94,13 +94,13 @@ function requireAddOptions({nodes}: ClusterConfig, hostname: string, options: Co
 function replace(config: ClusterConfig, old: string, options: CommandOptions): Change {
   const hostname = String(options['with'] ?? old);
   if (hostname === old && options['address'] !== undefined)
-    throw wrongInput('node', t('a replacement with a new IP address also needs a new host name'), '--with NAME');
+    throw inputError('node', t('a replacement with a new IP address also needs a new host name'), '--with NAME');
   if (hostname === old) return {comes: requireKnownHosts(config, old), goes: ''};
-  if (hostOf(config, old) === undefined && controllerNamed(config, hostname) !== undefined)
+  if (hostNamed(config, old) === undefined && controllerNamed(config, hostname) !== undefined)
     return {comes: hostname, goes: old};
   const controller = controllerNamed(config, requireKnownHosts(config, old));
   if (controller === undefined)
-    throw wrongInput(
+    throw inputError(
       'node',
       t('{host} is not a controller', {host: old}),
       `hpcha-tui node add ${hostname} --like ${old} --address …; hpcha-tui node remove ${old}`,
@@ -113,13 +113,13 @@ function remove(config: ClusterConfig, hosts: string): Change {
   return {
     comes: '',
     goes: requireKnownHosts(config, hosts),
-    edit: (text) => textWithout(text, config, expandHosts(hosts)),
+    edit: (text) => removeHostsFromText(text, config, expandHostlist(hosts)),
   };
 }
 
 function requireKnownHosts(config: ClusterConfig, hosts: string): string {
   const names = knownHosts(config, hosts, 'node');
   if (names.length > 1 && names.some((name) => controllerNamed(config, name) !== undefined))
-    throw wrongInput('node', t('controllers can only be added or removed one at a time'));
+    throw inputError('node', t('controllers can only be added or removed one at a time'));
   return hosts;
 }

@@ -2,9 +2,9 @@
 
 import type {Command} from 'commander';
 import {Option} from 'commander';
-import type {ThemeName} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
+import type {ThemeName} from '../core/theme-name.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 

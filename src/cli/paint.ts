@@ -1,6 +1,6 @@
 // Colours for text output. They are used only on a terminal, and a glyph or a word always carries the same information.
 
-import type {CellLevel, FindingLevel} from '../core/finding.ts';
+import type {CellLevel, FindingLevel} from '../core/level.ts';
 
 export type Paint = {
   level(level: FindingLevel | CellLevel, text: string): string;

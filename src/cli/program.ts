@@ -3,9 +3,9 @@
 
 import {type Command, CommanderError, InvalidArgumentError, Option} from 'commander';
 import {clusterFiles} from '../config/find-config.ts';
-import {themeNames} from '../core/command.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
+import {themeNames} from '../core/theme-name.ts';
 import {t} from '../text/phrases/command-line.ts';
 import {version} from '../version.ts';
 import {addActionCommands} from './action-commands.ts';

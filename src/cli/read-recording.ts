@@ -11,9 +11,12 @@ import {isText} from '../core/message.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import type {ConsoleSummary} from '../state/console-deps.ts';
-import type {ConsoleEvent} from '../state/console-state.ts';
-import type {Delta, RecordedJudgement, RecordingHead} from '../state/recording.ts';
-import {decodeValue, recordingSchema, withDelta} from '../state/recording.ts';
+import type {ConsoleEvent} from '../state/console-event.ts';
+import type {Delta} from '../state/delta.ts';
+import {withDelta} from '../state/delta.ts';
+import {decodeValue} from '../state/json-codec.ts';
+import type {RecordedJudgement, RecordingHead} from '../state/recording.ts';
+import {recordingSchema} from '../state/recording.ts';
 import type {RecordedEvent, Recording} from '../state/replay-player.ts';
 import {t} from '../text/phrases.ts';
 

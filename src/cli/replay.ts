@@ -14,9 +14,6 @@ import {judgeRecording, rejudgedText} from './replay/rejudge.ts';
 import {replayDeps} from './replay/replay-session.ts';
 import {summariseRecording} from './replay/summary.ts';
 
-export {judgeRecording, verdictsOf} from './replay/rejudge.ts'; // FORWARD
-export {replayDeps} from './replay/replay-session.ts'; // FORWARD
-
 /** Without a terminal, prints the events as text instead of playing them. Resolves to the exit code. */
 export async function runReplay(io: CliIo, options: CommandOptions, path: string): Promise<number> {
   const recording = await readRecording(path);

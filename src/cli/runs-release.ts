@@ -4,10 +4,11 @@ import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {HpchaError} from '../core/error.ts';
 import {joinTexts, translate} from '../core/message.ts';
-import {recordOrphan, releaseOrphan} from '../runner/lock/cluster-lock.ts';
-import type {Holder} from '../runner/lock/see-locks.ts';
-import {holders, holderText, seeLocks} from '../runner/lock/see-locks.ts';
-import {readMeta, runState, stateDirectory} from '../runner/record/run-directory.ts';
+import type {LockHolder} from '../runner/lock/read-locks.ts';
+import {holderText, lockHolders, readLocks} from '../runner/lock/read-locks.ts';
+import {recordOrphan, releaseOrphan} from '../runner/lock/release-orphan.ts';
+import {stateDirectory} from '../runner/record/run-directory.ts';
+import {readMeta, runState} from '../runner/record/run-meta.ts';
 import {runText} from '../text/commands.ts';
 import {t} from '../text/phrases.ts';
 import {openTransport} from '../transport/open-transport.ts';
@@ -26,7 +27,7 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
   const transport = openTransport(config, {secrets, signal: io.signal, askPassword});
   try {
     const connections = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
-    const locks = await seeLocks(
+    const locks = await readLocks(
       connections.map(({inspector}) => inspector),
       io.signal,
     );
@@ -34,7 +35,7 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
       if (seen.kind === 'lost')
         io.stderr(`${runText(language, 'lock.unseen', {host, why: translate(seen.error.what, language)})}\n`);
     }
-    const found = holders(locks);
+    const found = lockHolders(locks);
     if (found.length === 0) {
       io.stdout(`${runText(language, 'lock.none')}\n`);
       return 0;
@@ -51,7 +52,7 @@ export async function runRunsRelease(io: CliIo, options: CommandOptions, given: 
   }
 }
 
-function selectHolder(found: readonly Holder[], given: string | undefined): Holder {
+function selectHolder(found: readonly LockHolder[], given: string | undefined): LockHolder {
   const matching = given === undefined ? found : found.filter(({lock}) => lock.record?.opId.startsWith(given) ?? false);
   const [only, ...others] = matching;
   if (only !== undefined && others.length === 0) return only;
@@ -64,7 +65,7 @@ function selectHolder(found: readonly Holder[], given: string | undefined): Hold
 }
 
 /** On the host that started the run, the process itself can be checked, which is more reliable than a heartbeat. */
-async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
+async function refuseRunning(io: CliIo, holder: LockHolder): Promise<void> {
   const id = holder.lock.record?.opId;
   const meta = id === undefined ? null : await readMeta(stateDirectory(io.env), id);
   if (meta === null || (await runState(meta)) !== 'running') return;
@@ -76,7 +77,7 @@ async function refuseRunning(io: CliIo, holder: Holder): Promise<void> {
   });
 }
 
-async function confirm(io: CliIo, options: CommandOptions, holder: Holder): Promise<void> {
+async function confirm(io: CliIo, options: CommandOptions, holder: LockHolder): Promise<void> {
   const language = languageOf(options, io.env);
   io.stderr(
     `${runText(language, holder.orphaned ? 'lock.orphaned' : 'lock.held', {holder: translate(holderText(holder), language)})}\n`,

@@ -4,20 +4,15 @@ import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {translate} from '../core/message.ts';
 import type {Plan} from '../core/plan.ts';
-import type {RunProgress} from '../core/run-event.ts';
-import {foldRunEvent, noProgress, runJson} from '../core/run-event.ts';
+import type {RunProgress} from '../core/run-progress.ts';
+import {foldRunEvent, noProgress, runJson} from '../core/run-progress.ts';
+import {actorText, currentActor} from '../runner/actor.ts';
 import {systemClock} from '../runner/clock.ts';
-import {followJournal} from '../runner/record/journal.ts';
-import type {RunMeta} from '../runner/record/run-directory.ts';
-import {
-  damagedRuns,
-  findRun,
-  listMetas,
-  requestCancel,
-  runState,
-  stateDirectory,
-} from '../runner/record/run-directory.ts';
-import {actorText, currentActor} from '../runner/run-request.ts';
+import {requestCancel} from '../runner/record/cancel-request.ts';
+import {followJournal} from '../runner/record/follow-journal.ts';
+import {stateDirectory} from '../runner/record/run-directory.ts';
+import type {RunMeta} from '../runner/record/run-meta.ts';
+import {damagedRuns, findRun, listMetas, runState} from '../runner/record/run-meta.ts';
 import {runText} from '../text/commands.ts';
 import {phraseOf, t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';

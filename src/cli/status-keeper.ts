@@ -11,19 +11,21 @@ import {findConfig} from '../config/find-config.ts';
 import {loadConfig} from '../config/load.ts';
 import {publicConfigText} from '../config/public-config.ts';
 import type {ControllerConfig} from '../config/schema.ts';
-import {withHistory} from '../core/drill/report.ts';
+import {withEarlierDrillFindings} from '../core/drill/last-drill.ts';
 import type {Reading} from '../core/reading.ts';
-import {seenValue} from '../core/reading.ts';
+import {readingValue} from '../core/reading.ts';
 import {readingOf} from '../core/snapshot.ts';
 import {judge} from '../monitor/judge.ts';
-import {initialSnapshot, pollTasks, watchChanges} from '../monitor/poll-tasks.ts';
+import {initialSnapshot, pollTasks} from '../monitor/poll-tasks.ts';
 import type {Poller} from '../monitor/poller.ts';
 import {startPoller} from '../monitor/poller.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
+import {watchChanges} from '../monitor/watch-changes.ts';
+import {attemptRead} from '../probes/attempt.ts';
 import {hostUnitsCommand, managedUnits} from '../probes/host/commands.ts';
-import {attempt} from '../probes/probe.ts';
-import {parseUnitShow, withUnitNames} from '../probes/units.ts';
-import {readEarlierDrills} from '../runner/drill/drill-store.ts';
+import {withUnitNames} from '../probes/unit-batching.ts';
+import {parseUnitShow} from '../probes/units.ts';
+import {readEarlierDrills} from '../runner/drill/last-drills.ts';
 import {ownCommand} from '../runner/spawn-runner.ts';
 import type {CliIo} from './io.ts';
 import type {KeeperRequest} from './kept-status.ts';
@@ -90,7 +92,7 @@ export async function runKeeper(
     ]);
     if (publicConfigText(loaded.config) !== configured) throw new Error('the configuration has changed');
     if (result === null) return '';
-    const judgement = withHistory(result.judgement, earlierDrills);
+    const judgement = withEarlierDrillFindings(result.judgement, earlierDrills);
     if (judgement.level !== 'ok') return '';
     return `${statusOutput({...result, judgement}, {...deps, ...request}, {...settings, lang: languageOf(options, request.env)}, result.ageMs)}\0`;
   };
@@ -131,7 +133,7 @@ function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unk
    */
   const runsSameProcesses = async ({hostname}: ControllerConfig): Promise<boolean> => {
     const reader = withUnitNames(transport.connection(hostname).reader, config);
-    const units = await attempt(
+    const units = await attemptRead(
       async (signal) => [
         ...parseUnitShow((await reader.read(hostUnitsCommand(), signal)).stdout, managedUnits, hostname).values(),
       ],
@@ -140,7 +142,7 @@ function watchCluster({config, transport, now}: StatusDeps, failed: (thrown: unk
     return (
       latest !== null &&
       units.kind === 'seen' &&
-      isDeepStrictEqual(units.value, seenValue(readingOf(latest.snapshot, 'host', hostname))?.units)
+      isDeepStrictEqual(units.value, readingValue(readingOf(latest.snapshot, 'host', hostname))?.units)
     );
   };
   return {

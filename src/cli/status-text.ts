@@ -2,15 +2,16 @@
 // remedies, worst first.
 
 import stringWidth from 'string-width';
-import type {CellLevel, Finding, FindingLevel} from '../core/finding.ts';
+import type {Finding} from '../core/finding.ts';
 import {remedyCommand} from '../core/finding.ts';
+import type {CellLevel, FindingLevel} from '../core/level.ts';
 import type {Language} from '../core/message.ts';
 import {formatDateTime} from '../core/quantity.ts';
 import type {ServiceId} from '../core/service.ts';
 import {services as allServices} from '../core/service.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
-import {vipLocationOf} from '../core/verdict.ts';
-import {consequencesOf, headlines, storyLine} from '../incidents/story.ts';
+import {locateVip} from '../core/vip-location.ts';
+import {consequencesOf, headlines, incidentSummary} from '../incidents/summary.ts';
 import {levelText, runText, verdictText} from '../text/commands.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
@@ -67,7 +68,7 @@ function headLines(judgement: Judgement, {language, paint, only}: StatusTextOpti
 
 /** As in the console's header, "no owner" is reported only if every controller was queried. */
 function vipText(judgement: Judgement, language: Language): string {
-  const location = vipLocationOf(judgement);
+  const location = locateVip(judgement);
   const vip = judgement.vip.address;
   return typeof location === 'string'
     ? uiText(language, `header.vip-${location}`, {vip})
@@ -135,7 +136,7 @@ function findingLines(judgement: Judgement, options: StatusTextOptions): readonl
     const rest = [...new Set(effects.filter((each) => !shown.includes(each)).map(({code}) => code))];
     const count = incidentText(options.language, 'consequences', {count: effects.length});
     return [
-      ...findingBlock(head, options, shown.length > 0 ? undefined : storyLine(head, judgement, voice)),
+      ...findingBlock(head, options, shown.length > 0 ? undefined : incidentSummary(head, judgement, voice)),
       ...shown.flatMap((each) => findingBlock(each, options).map((line) => `    ${line}`)),
       ...(rest.length === 0 ? [] : [options.paint.dim(`    ${count} (--all): ${rest.join(' ')}`)]),
     ];

@@ -1,9 +1,9 @@
 // `status`: probes the cluster once and evaluates the result. The exit code is the overall status.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import {withHistory} from '../core/drill/report.ts';
+import {withEarlierDrillFindings} from '../core/drill/last-drill.ts';
 import {HpchaError} from '../core/error.ts';
-import {exitCodeOf} from '../core/finding.ts';
+import {exitCodeForLevel} from '../core/level.ts';
 import {type Language, translate} from '../core/message.ts';
 import {formatAge} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
@@ -12,8 +12,8 @@ import {IncidentTracker} from '../incidents/tracker.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
 import {readTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
-import {probesOf, statusProbes} from '../probes/services.ts';
-import {readEarlierDrills} from '../runner/drill/drill-store.ts';
+import {probesForService, statusProbes} from '../probes/services.ts';
+import {readEarlierDrills} from '../runner/drill/last-drills.ts';
 import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
 import {isLocalAddress} from '../transport/local-link.ts';
@@ -47,12 +47,12 @@ export type StatusOptions = {
 export async function runStatus(deps: StatusDeps, options: StatusOptions): Promise<0 | 1 | 2 | 3> {
   const named = options.service === undefined ? undefined : serviceNamed(options.service);
   const only = options.oldJson === true ? undefined : named;
-  const probes = only === undefined ? statusProbes : probesOf(only);
+  const probes = only === undefined ? statusProbes : probesForService(only);
   const [result, earlierDrills] = await Promise.all([
     readTwice(probes, collectDeps(deps, options), deps.signal),
     readEarlierDrills(deps.config.cluster.name, deps.env),
   ]);
-  const judgement = withHistory(
+  const judgement = withEarlierDrillFindings(
     new IncidentTracker(deps.config).follow(result.judgement, result.snapshot),
     earlierDrills.filter(({service}) => only === undefined || service === only),
   );
@@ -60,7 +60,7 @@ export async function runStatus(deps: StatusDeps, options: StatusOptions): Promi
   // cluster.
   if (deps.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'status', what: 'cancelled'});
   deps.stdout(statusOutput({...result, judgement}, deps, options));
-  return exitCodeOf(judgement.level);
+  return exitCodeForLevel(judgement.level);
 }
 
 /** `ageMs` is the age of the oldest reading, and is given only for a cached result. */

@@ -5,7 +5,7 @@ import type {LoadedConfig} from '../config/load.ts';
 import type {Language} from '../core/message.ts';
 import {translate} from '../core/message.ts';
 import {Secret} from '../core/secret.ts';
-import type {AskPassword} from '../transport/root-rights.ts';
+import type {AskPassword} from '../transport/sudo-passwords.ts';
 import type {CliIo} from './io.ts';
 
 /**

@@ -6,7 +6,7 @@ import * as z from 'zod';
 import {type TestName, testNames, testOfStage} from '../actions/test/scenario.ts';
 import {HpchaError} from '../core/error.ts';
 import {type Language, type Text, translate} from '../core/message.ts';
-import type {RunProgress} from '../core/run-event.ts';
+import type {RunProgress} from '../core/run-progress.ts';
 import {findingText} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';

@@ -1,7 +1,7 @@
 // Parses wsrep_provider_options, the single string in which Galera reports its settings.
 
 /** The value of one option in `a = 1; b = 2; …`. */
-export function option(options: string, name: string): string | undefined {
+export function providerOption(options: string, name: string): string | undefined {
   for (const pair of options.split(';')) {
     const [key, value] = pair.split('=').map((word) => word.trim());
     if (key === name) return value;

@@ -1,6 +1,6 @@
 // Determines whether a controller's mount of the Gluster volume accepts writes.
 
-import type {GlusterFacts} from '../core/facts/services.ts';
+import type {GlusterFacts} from '../core/facts/gluster.ts';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 

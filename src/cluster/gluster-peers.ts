@@ -1,17 +1,17 @@
-// The trusted storage pool as each glusterd reports it (docs/services.md#gluster-thresholds).
+// The trusted storage pool as each glusterd reports it (docs/development/services.md#gluster-thresholds).
 
 import type {ControllerConfig} from '../config/schema.ts';
-import type {GlusterFacts, GlusterPeerFacts} from '../core/facts/services.ts';
+import type {GlusterFacts, GlusterPeerFacts} from '../core/facts/gluster.ts';
 import {type HostName, isRunning} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
-export type Sight = 'connected' | 'disconnected' | 'absent';
+export type PeerLinkState = 'connected' | 'disconnected' | 'absent';
 
 export type PeerMatrix = {
   /** The controllers that were read and whose glusterd is running. */
-  readonly voices: readonly HostName[];
+  readonly reporters: readonly HostName[];
   /** The state of `to` as `from` reports it, or undefined if `from` was not read. */
-  see(from: HostName, to: HostName): Sight | undefined;
+  see(from: HostName, to: HostName): PeerLinkState | undefined;
 };
 
 export function peerMatrix(snapshot: Snapshot, members: readonly ControllerConfig[]): PeerMatrix {
@@ -21,12 +21,12 @@ export function peerMatrix(snapshot: Snapshot, members: readonly ControllerConfi
     if (reading.kind === 'seen' && isRunning(reading.value.unit)) views.set(hostname, reading.value);
   }
   return {
-    voices: [...views.keys()],
+    reporters: [...views.keys()],
     see: (from, to) => {
       const view = views.get(from);
       const target = members.find((member) => member.hostname === to);
       if (view === undefined || target === undefined) return undefined;
-      const entry = entryOf(view.peers, target, views.get(to)?.uuid ?? null);
+      const entry = findPeerEntry(view.peers, target, views.get(to)?.uuid ?? null);
       if (entry === undefined) return 'absent';
       return entry.connected ? 'connected' : 'disconnected';
     },
@@ -36,8 +36,8 @@ export function peerMatrix(snapshot: Snapshot, members: readonly ControllerConfi
 export type Pair = readonly [HostName, HostName];
 
 /** Each unordered pair of these hosts, once. */
-export function pairsOf(voices: readonly HostName[]): readonly Pair[] {
-  return voices.flatMap((a, index) => voices.slice(index + 1).map((b): Pair => [a, b]));
+export function pairsOf(reporters: readonly HostName[]): readonly Pair[] {
+  return reporters.flatMap((a, index) => reporters.slice(index + 1).map((b): Pair => [a, b]));
 }
 
 export function isAsymmetric(matrix: PeerMatrix, [a, b]: Pair): boolean {
@@ -47,12 +47,12 @@ export function isAsymmetric(matrix: PeerMatrix, [a, b]: Pair): boolean {
 }
 
 /** Both daemons are running and each reports the other as disconnected. */
-export function areApart(matrix: PeerMatrix, [a, b]: Pair): boolean {
+export function areDisconnected(matrix: PeerMatrix, [a, b]: Pair): boolean {
   return matrix.see(a, b) === 'disconnected' && matrix.see(b, a) === 'disconnected';
 }
 
 /** Finds a controller in a peer list by UUID if that is known, or else by name or address. */
-export function entryOf(
+export function findPeerEntry(
   peers: readonly GlusterPeerFacts[],
   target: {readonly hostname: HostName; readonly ip_address: string},
   uuid: string | null,

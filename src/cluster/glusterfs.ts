@@ -1,6 +1,6 @@
-// Quorum and fault tolerance of Gluster's replica sets and of the pool (docs/services.md#gluster-quorum).
+// Quorum and fault tolerance of Gluster's replica sets and of the pool (docs/development/services.md#gluster-quorum).
 
-import type {GlusterBrickFacts, GlusterVolumeFacts} from '../core/facts/services.ts';
+import type {GlusterBrickFacts, GlusterVolumeFacts} from '../core/facts/gluster.ts';
 import {type HostName, majorityOf} from '../core/service.ts';
 
 /** Groups the bricks as Gluster does: each `replica` consecutive bricks, in the order of creation, form a set. */
@@ -18,7 +18,7 @@ export function replicaSets(
  * How many more bricks of a set can fail before writes stop; negative if quorum is lost. With quorum `auto`, a majority
  * must be online, or exactly half including the first brick. Without quorum, one brick is enough.
  */
-export function setSlack(set: readonly GlusterBrickFacts[], quorum: string | undefined): number {
+export function replicaSetTolerance(set: readonly GlusterBrickFacts[], quorum: string | undefined): number {
   const online = set.filter((brick) => brick.online).length;
   if (quorum === 'none' || set.length === 1) return online - 1;
   const half = set.length / 2;
@@ -28,7 +28,7 @@ export function setSlack(set: readonly GlusterBrickFacts[], quorum: string | und
 }
 
 /** How many pool members can fail before glusterd stops its bricks (server quorum needs more than 50 %). */
-export function poolSlack(connected: number, members: number): number {
+export function serverQuorumTolerance(connected: number, members: number): number {
   return connected - majorityOf(members);
 }
 
@@ -47,11 +47,13 @@ export function hasQuorum(set: readonly GlusterBrickFacts[], {disperse, options}
   const online = set.filter((brick) => brick.online).length;
   if (disperse !== undefined) return online >= disperse.count - disperse.redundancy;
   const quorum = options['cluster.quorum-type'] ?? (set.length === 2 ? 'none' : 'auto');
-  return quorum === 'fixed' ? online >= (Number(options['cluster.quorum-count']) || 1) : setSlack(set, quorum) >= 0;
+  return quorum === 'fixed'
+    ? online >= (Number(options['cluster.quorum-count']) || 1)
+    : replicaSetTolerance(set, quorum) >= 0;
 }
 
 /** How many hosts can fail in the worst case before the set stops. Hosts with the most bricks are counted first. */
-export function hostSlack(set: readonly GlusterBrickFacts[], layout: Layout): number {
+export function hostTolerance(set: readonly GlusterBrickFacts[], layout: Layout): number {
   const hosts = [
     ...Map.groupBy(
       set.filter(({online}) => online),
@@ -84,12 +86,10 @@ export function volumeWithout(
     // Without quorum, one of two replicas accepts writes, but the next fault causes a split-brain. So require a
     // majority.
     const byMajority = {...layout, options: {'cluster.quorum-type': 'fixed', 'cluster.quorum-count': String(quorum)}};
-    const spare = Math.min(...[layout, byMajority].map((rule) => (hasQuorum(set, rule) ? hostSlack(set, rule) : -1)));
+    const spare = Math.min(
+      ...[layout, byMajority].map((rule) => (hasQuorum(set, rule) ? hostTolerance(set, rule) : -1)),
+    );
     return {left: set.filter(({online}) => online).length, count: set.length, quorum, spare};
   });
   return sets.toSorted((a, b) => a.spare - b.spare)[0];
 }
-
-export {mountFault} from './gluster-mount.ts'; // FORWARD
-export type {Pair, PeerMatrix} from './gluster-peers.ts'; // FORWARD
-export {areApart, entryOf, isAsymmetric, pairsOf, peerMatrix} from './gluster-peers.ts'; // FORWARD

@@ -1,11 +1,11 @@
 // The state of the VIP across all controllers: its owners, the standbys, and the controllers that could not be read.
 
-import {controllersOf} from '../config/order.ts';
-import type {KeepalivedFacts} from '../core/facts/services.ts';
+import {controllersWith} from '../config/hosts.ts';
+import type {KeepalivedFacts} from '../core/facts/keepalived.ts';
 import type {Reading} from '../core/reading.ts';
 import {type HostName, isRunning} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
-import {witnessOf} from './presence.ts';
+import {presenceFromPeers} from './presence.ts';
 import type {Observed} from './service-hosts.ts';
 
 /**
@@ -14,7 +14,7 @@ import type {Observed} from './service-hosts.ts';
  * too, because an owner that has just lost power was last observed with the VIP.
  */
 export function vipOwners({snapshot, config}: Observed): readonly HostName[] {
-  const holders = controllersOf(config, 'keepalived').flatMap(({hostname: host}) => {
+  const holders = controllersWith(config, 'keepalived').flatMap(({hostname: host}) => {
     const reading = readingOf(snapshot, 'keepalived', host);
     if (reading.kind !== 'seen' || reading.value.vipOn === null) return [];
     const {lastTransitionAt, now} = reading.value;
@@ -43,12 +43,12 @@ export type VipView = {
   readonly backups: readonly VipHost[];
   /** Controllers that could not be read and are not confirmed down. Any of them may hold the VIP. */
   readonly unseen: readonly VipHost[];
-  /** The longest normal failover: three advertisements plus two seconds (docs/services.md#vip-ownership). */
+  /** The longest normal failover: three advertisements plus two seconds (docs/development/services.md#vip-ownership). */
   readonly takeoverMs: number;
 };
 
 export function vipView(input: Observed): VipView {
-  const hosts = controllersOf(input.config, 'keepalived').map((controller): VipHost => {
+  const hosts = controllersWith(input.config, 'keepalived').map((controller): VipHost => {
     const reading = readingOf(input.snapshot, 'keepalived', controller.hostname);
     const facts = reading.kind === 'seen' ? reading.value : null;
     return {
@@ -64,7 +64,9 @@ export function vipView(input: Observed): VipView {
     hosts,
     owners: hosts.filter(({host}) => owners.includes(host)),
     backups: hosts.filter(isBackup),
-    unseen: hosts.filter((host) => host.reading.kind === 'lost' && witnessOf(input, host.host).presence !== 'lost'),
+    unseen: hosts.filter(
+      (host) => host.reading.kind === 'lost' && presenceFromPeers(input, host.host).presence !== 'lost',
+    ),
     takeoverMs: 3 * input.config.network.advert_interval * 1000 + 2000,
   };
 }

@@ -1,8 +1,8 @@
 // The Galera cluster as its members report it: which respond, which are Primary, and their state UUIDs and views.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {GaleraFacts} from '../core/facts/services.ts';
+import type {GaleraFacts} from '../core/facts/galera.ts';
 import type {Reading} from '../core/reading.ts';
 import {type HostName, majorityOf} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
@@ -16,7 +16,7 @@ export function incomingHosts(status: Readonly<Record<string, string>>): readonl
 }
 
 /** Counts entries without an address: arbitrators, and members that have not announced theirs yet. */
-export function namelessMembers(status: Readonly<Record<string, string>>): number {
+export function countMembersWithoutAddress(status: Readonly<Record<string, string>>): number {
   const text = status['wsrep_incoming_addresses'];
   if (text === undefined) return 0;
   return text.split(',').filter((entry) => entry.trim() === '' || entry.trim() === 'AUTO').length;
@@ -38,7 +38,7 @@ export type Member = {
 };
 
 /** A member whose server responded to the query for Galera's status. */
-export type Speaker = {
+export type RespondingMember = {
   readonly host: HostName;
   readonly facts: GaleraFacts;
   readonly status: Status;
@@ -50,10 +50,10 @@ export type GaleraView = {
   readonly members: readonly Member[];
   /** The size of the complete cluster, including the arbitrator. */
   readonly wanted: number;
-  readonly speakers: readonly Speaker[];
-  readonly primaries: readonly Speaker[];
+  readonly responding: readonly RespondingMember[];
+  readonly primaries: readonly RespondingMember[];
   /** The distinct state UUIDs of the Primary members. */
-  readonly histories: readonly string[];
+  readonly stateUuids: readonly string[];
   /** The distinct combinations of state UUID, view ID and member list among the Primary members. */
   readonly views: readonly PrimaryView[];
 };
@@ -69,14 +69,14 @@ export type PrimaryView = {
 };
 
 export function galeraView(snapshot: Snapshot, config: ClusterConfig): GaleraView {
-  const members = controllersOf(config, 'mariadb').map(
+  const members = controllersWith(config, 'mariadb').map(
     (controller): Member => ({
       host: controller.hostname,
       controller,
       reading: readingOf(snapshot, 'mariadb', controller.hostname),
     }),
   );
-  const speakers = members.flatMap(({host, reading}): readonly Speaker[] =>
+  const speakers = members.flatMap(({host, reading}): readonly RespondingMember[] =>
     reading.kind === 'seen' && reading.value.status !== null && isGalera(reading.value)
       ? [{host, facts: reading.value, status: reading.value.status, at: reading.at}]
       : [],
@@ -86,9 +86,9 @@ export function galeraView(snapshot: Snapshot, config: ClusterConfig): GaleraVie
   return {
     members,
     wanted: members.length + (arbitratorOf(config) === undefined ? 0 : 1),
-    speakers,
+    responding: speakers,
     primaries,
-    histories: [...new Set(uuids)].filter((uuid) => uuid !== '' && uuid !== zeroUuid),
+    stateUuids: [...new Set(uuids)].filter((uuid) => uuid !== '' && uuid !== zeroUuid),
     views: viewsOf(primaries),
   };
 }
@@ -100,7 +100,7 @@ export function isGalera(facts: GaleraFacts): boolean {
 }
 
 /** conf_id stays text: 2^64-1 means non-Primary and does not fit a number. */
-function viewsOf(primaries: readonly Speaker[]): readonly PrimaryView[] {
+function viewsOf(primaries: readonly RespondingMember[]): readonly PrimaryView[] {
   const views = new Map<string, PrimaryView>();
   for (const {host, status} of primaries) {
     const uuid = status['wsrep_cluster_state_uuid'] ?? '';
@@ -109,7 +109,7 @@ function viewsOf(primaries: readonly Speaker[]): readonly PrimaryView[] {
     const known = views.get(key);
     const hosts = [...(known?.hosts ?? []), host];
     const size = Number(status['wsrep_cluster_size'] ?? 0) || 0;
-    views.set(key, {key, uuid, size, incoming, nameless: namelessMembers(status), hosts});
+    views.set(key, {key, uuid, size, incoming, nameless: countMembersWithoutAddress(status), hosts});
   }
   return [...views.values()];
 }
@@ -119,20 +119,20 @@ export function mainView(view: GaleraView): PrimaryView | undefined {
   return [...view.views].sort((a, b) => b.hosts.length - a.hosts.length || b.size - a.size)[0];
 }
 
-export function lists(view: PrimaryView, controller: ControllerConfig): boolean {
+export function viewIncludes(view: PrimaryView, controller: ControllerConfig): boolean {
   return view.incoming.includes(controller.ip_address) || view.incoming.includes(controller.hostname);
 }
 
 /** The controller that runs the arbitrator, or undefined if none is needed or no controller is free for it. */
 export function arbitratorOf(config: ClusterConfig): ControllerConfig | undefined {
-  const servers = controllersOf(config, 'mariadb').length;
+  const servers = controllersWith(config, 'mariadb').length;
   if (!config.database.arbitrator || servers === 0 || servers % 2 !== 0) return undefined;
   return config.nodes.controllers.find((each) => !each.services.mariadb);
 }
 
 /** `wsrep_cluster_size` of the complete cluster: the arbitrator counts. */
 export function galeraSize(config: ClusterConfig): number {
-  return controllersOf(config, 'mariadb').length + (arbitratorOf(config) === undefined ? 0 : 1);
+  return controllersWith(config, 'mariadb').length + (arbitratorOf(config) === undefined ? 0 : 1);
 }
 
 /** Whether the server reports a Primary component. False if it reported no status. */
@@ -143,7 +143,7 @@ export function inPrimary(status: Status | null | undefined): boolean {
 /**
  * Whether the server accepts queries: Primary, and Synced (4) or Donor (2). A Joined (3) server is still catching up.
  */
-export function serves(status: Status): boolean {
+export function acceptsQueries(status: Status): boolean {
   return inPrimary(status) && ['2', '4'].includes(status['wsrep_local_state'] ?? '');
 }
 
@@ -151,7 +151,7 @@ export function serves(status: Status): boolean {
  * How many members of a Primary component can fail simultaneously (1 of 3, 0 of 2). One serving member must remain,
  * because an arbitrator has no data. Negative if no member is serving.
  */
-export function galeraSlack(size: number, serving: number): number {
+export function componentTolerance(size: number, serving: number): number {
   return Math.min(size - majorityOf(size), serving - 1);
 }
 

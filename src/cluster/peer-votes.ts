@@ -1,11 +1,11 @@
 // Evidence about an unreachable controller from the other controllers: ping, Galera, Slurm and Gluster.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import type {Text} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
-import {arbitratorOf, incomingHosts, inPrimary, namelessMembers} from './mariadb.ts';
+import {arbitratorOf, countMembersWithoutAddress, incomingHosts, inPrimary} from './mariadb.ts';
 import type {Observed} from './service-hosts.ts';
 
 export type Vote = {
@@ -35,7 +35,7 @@ export function pingVotes(given: Observed, host: HostName): readonly Vote[] {
 
 /** Galera's group communication detects a failure within seconds. Only Primary members vote. */
 export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
-  const members = controllersOf(given.config, 'mariadb');
+  const members = controllersWith(given.config, 'mariadb');
   const arbitrator = arbitratorOf(given.config);
   const subject = [...members, arbitrator].find((member) => member?.hostname === host);
   if (subject === undefined) return [];
@@ -43,7 +43,7 @@ export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
     const reading = readingOf(given.snapshot, 'mariadb', peer.hostname);
     if (reading.kind !== 'seen' || reading.value.status === null || !inPrimary(reading.value.status)) return [];
     // An arbitrator announces no address, so only its absence can be detected.
-    if (subject === arbitrator && namelessMembers(reading.value.status) > 0) return [];
+    if (subject === arbitrator && countMembersWithoutAddress(reading.value.status) > 0) return [];
     const incoming = incomingHosts(reading.value.status);
     const isMember = incoming.includes(subject.ip_address) || incoming.includes(subject.hostname);
     // A member that has not announced its address yet (`AUTO`) may be this one, so its absence proves nothing.
@@ -63,7 +63,7 @@ export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
 
 /** `UP` proves that the host is up. `DOWN` concerns only slurmctld, but it supports our own failed connection. */
 export function slurmVotes(given: Observed, host: HostName): readonly Vote[] {
-  return controllersOf(given.config, 'slurm').flatMap((peer): readonly Vote[] => {
+  return controllersWith(given.config, 'slurm').flatMap((peer): readonly Vote[] => {
     const reading = readingOf(given.snapshot, 'slurm', peer.hostname);
     if (reading.kind !== 'seen') return [];
     const entry = reading.value.ping?.find((each) => each.host === host);
@@ -83,7 +83,7 @@ export function slurmVotes(given: Observed, host: HostName): readonly Vote[] {
 
 /** Gluster's `disconnected` is reliable, but `connected` may lag behind a failure by tens of seconds. */
 export function glusterVotes(given: Observed, host: HostName): readonly Vote[] {
-  const members = controllersOf(given.config, 'glusterfs');
+  const members = controllersWith(given.config, 'glusterfs');
   const subject = members.find((member) => member.hostname === host);
   if (subject === undefined) return [];
   return members.flatMap((peer): readonly Vote[] => {

@@ -18,7 +18,7 @@ export type Presence =
   /** Unreachable, and the peers give no clear evidence. */
   | 'unwitnessed';
 
-export type Witnessed = {readonly presence: Presence; readonly votes: readonly Vote[]};
+export type PeerEvidence = {readonly presence: Presence; readonly votes: readonly Vote[]};
 
 /**
  * A peer's `there` vote that precedes our first failed connection by more than this describes the time before the
@@ -31,7 +31,7 @@ const maxVoteLeadMs = 1_500;
  * controller is up, whatever the others report: unreachable is not down. Gluster's `connected` lags a power loss by
  * tens of seconds, so it counts only if fewer than two services report the controller as down.
  */
-export function witnessOf(given: Observed, host: HostName): Witnessed {
+export function presenceFromPeers(given: Observed, host: HostName): PeerEvidence {
   const reach = readingOf(given.snapshot, 'reach', host);
   if (reach.kind !== 'lost') return {presence: 'reached', votes: []};
   const all = [
@@ -56,5 +56,3 @@ function presenceOf(votes: readonly Vote[], outageFrom: Instant): Presence {
   if (upVotes.some((vote) => vote.at >= outageFrom)) return 'alive';
   return upVotes.length === 0 && servicesReportingDown.size > 0 ? 'lost' : 'unwitnessed';
 }
-
-export {galeraVotes} from './peer-votes.ts'; // FORWARD

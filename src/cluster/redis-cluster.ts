@@ -1,6 +1,6 @@
 // A Redis cluster as each of its nodes reports it, the one report that is judged, and the fault tolerance.
 
-import type {RedisClusterNodeFacts, RedisInstanceFacts} from '../core/facts/services.ts';
+import type {RedisClusterNodeFacts, RedisInstanceFacts} from '../core/facts/redis.ts';
 import {type HostName, majorityOf} from '../core/service.ts';
 import {hostAt, numberIn, type RedisHost, redisHosts} from './redis.ts';
 import type {Observed} from './service-hosts.ts';
@@ -12,7 +12,7 @@ export type ClusterNode = RedisClusterNodeFacts & {
   readonly alive: boolean;
 };
 
-export type ClusterOpinion = {
+export type ClusterNodeReport = {
   readonly from: RedisHost;
   readonly port: number;
   readonly ok: boolean;
@@ -22,9 +22,9 @@ export type ClusterOpinion = {
 
 export type ClusterView = {
   readonly hosts: readonly RedisHost[];
-  readonly opinions: readonly ClusterOpinion[];
+  readonly reports: readonly ClusterNodeReport[];
   /** The report with the latest epoch, preferring nodes with cluster_state ok. Null if no node responded. */
-  readonly reference: ClusterOpinion | null;
+  readonly reference: ClusterNodeReport | null;
   /** As the reference lists them. */
   readonly nodes: readonly ClusterNode[];
   readonly masters: readonly ClusterNode[];
@@ -32,13 +32,13 @@ export type ClusterView = {
 };
 
 export function clusterView(hosts: readonly RedisHost[]): ClusterView {
-  const opinions = hosts.flatMap((host) =>
+  const reports = hosts.flatMap((host) =>
     (host.facts?.instances ?? []).flatMap((instance) => opinionOf(hosts, host, instance)),
   );
-  const reference = [...opinions].sort((a, b) => Number(b.ok) - Number(a.ok) || epochOf(b) - epochOf(a))[0] ?? null;
+  const reference = [...reports].sort((a, b) => Number(b.ok) - Number(a.ok) || epochOf(b) - epochOf(a))[0] ?? null;
   const nodes = reference?.nodes ?? [];
   const replicas = nodes.filter(({flags}) => flags.includes('slave'));
-  return {hosts, opinions, reference, nodes, masters: mastersOf(nodes), replicas};
+  return {hosts, reports: reports, reference, nodes, masters: mastersOf(nodes), replicas};
 }
 
 /** Returns undefined if no node that was read reports cluster_state ok, because the slot owners are then uncertain. */
@@ -51,7 +51,7 @@ function opinionOf(
   hosts: readonly RedisHost[],
   from: RedisHost,
   instance: RedisInstanceFacts,
-): readonly ClusterOpinion[] {
+): readonly ClusterNodeReport[] {
   const {clusterInfo: info, clusterNodes, port} = instance;
   if (info === null || clusterNodes === null) return [];
   const nodes = clusterNodes.map((node): ClusterNode => {
@@ -69,7 +69,7 @@ function isAlive(node: RedisClusterNodeFacts): boolean {
   return !isFlagged && (node.flags.includes('myself') || node.linkState === 'connected');
 }
 
-function epochOf(opinion: ClusterOpinion): number {
+function epochOf(opinion: ClusterNodeReport): number {
   return numberIn(opinion.info, 'cluster_current_epoch') ?? 0;
 }
 
@@ -83,7 +83,7 @@ export function replicasOf<Node extends ClusterNode>(nodes: readonly Node[], mas
 }
 
 /** The slot owners as one node reports them, in a form that can be compared as text. */
-export function slotTable(opinion: ClusterOpinion): string {
+export function slotTable(opinion: ClusterNodeReport): string {
   return opinion.nodes
     .filter((node) => node.slots > 0)
     .map((node) => `${node.slotRanges} ${node.id}`)
@@ -100,7 +100,7 @@ export type Loss = {
   readonly alone: readonly ClusterNode[];
 };
 
-/** What remains if these locations fail in addition to those that are already down (docs/services.md#redis-cluster). */
+/** What remains if these locations fail in addition to those that are already down (docs/development/services.md#redis-cluster). */
 export function lossOf(nodes: readonly ClusterNode[], failed: readonly string[]): Loss {
   const isUp = (node: ClusterNode): boolean => node.alive && !failed.includes(locationOf(node));
   const masters = mastersOf(nodes);

@@ -1,11 +1,11 @@
 // Redis in sentinel mode: the master according to the sentinels and the instances, and the votes for a failover.
 
-import type {SentinelFacts, SentinelPeerFacts} from '../core/facts/services.ts';
+import type {SentinelFacts, SentinelPeerFacts} from '../core/facts/redis.ts';
 import {isRunning, majorityOf} from '../core/service.ts';
 import type {RedisHost} from './redis.ts';
 import {dataInstance, hostAt, isAddressOf, numberIn, roleOf, sentinelOf} from './redis.ts';
 
-export type SentinelOpinion = {
+export type SentinelReport = {
   readonly from: RedisHost;
   readonly sentinel: SentinelFacts;
   /** The address of the master according to this sentinel. */
@@ -15,7 +15,7 @@ export type SentinelOpinion = {
 
 export type SentinelView = {
   readonly hosts: readonly RedisHost[];
-  readonly opinions: readonly SentinelOpinion[];
+  readonly reports: readonly SentinelReport[];
   /** The distinct masters that the sentinels report: one if they agree. */
   readonly named: readonly string[];
   /** The instances that report the master role. */
@@ -27,14 +27,21 @@ export type SentinelView = {
 };
 
 export function sentinelView(hosts: readonly RedisHost[]): SentinelView {
-  const opinions = hosts.flatMap(opinionOf);
-  const named = [...new Set(opinions.map((opinion) => opinion.address))];
+  const reports = hosts.flatMap(opinionOf);
+  const named = [...new Set(reports.map((opinion) => opinion.address))];
   const claimants = hosts.filter((host) => roleOf(host) === 'master');
   const master = agreedMaster(hosts, named, claimants);
-  return {hosts, opinions, named, claimants, master, goodReplicas: promotableReplicas(hosts, opinions, master)};
+  return {
+    hosts,
+    reports: reports,
+    named,
+    claimants,
+    master,
+    goodReplicas: promotableReplicas(hosts, reports, master),
+  };
 }
 
-function opinionOf(from: RedisHost): readonly SentinelOpinion[] {
+function opinionOf(from: RedisHost): readonly SentinelReport[] {
   const sentinel = sentinelOf(from);
   const address = sentinel?.master?.['ip'];
   if (sentinel === null || sentinel.master === null || address === undefined) return [];
@@ -54,7 +61,7 @@ function agreedMaster(
 
 function promotableReplicas(
   hosts: readonly RedisHost[],
-  opinions: readonly SentinelOpinion[],
+  reports: readonly SentinelReport[],
   master: RedisHost | null,
 ): readonly RedisHost[] {
   if (master === null) return [];
@@ -65,7 +72,7 @@ function promotableReplicas(
       info?.['master_link_status'] === 'up' &&
       isAddressOf(master, info['master_host']) &&
       numberIn(info, 'slave_priority') !== 0 &&
-      peerWord(opinions, host, 'data') !== 'down'
+      sentinelsReportOn(reports, host, 'data') !== 'down'
     );
   });
 }
@@ -78,12 +85,12 @@ export function isDownFlagged(flags: readonly string[]): boolean {
  * What the other controllers' sentinels report about this host's Redis instance (`data`), or about its instance and its
  * sentinel (`anything`). One positive report is enough for `up`.
  */
-export function peerWord(
-  opinions: readonly SentinelOpinion[],
+export function sentinelsReportOn(
+  reports: readonly SentinelReport[],
   host: RedisHost,
   of: 'data' | 'anything',
 ): 'up' | 'down' | 'nothing' {
-  const downFlags = opinions
+  const downFlags = reports
     .filter((opinion) => opinion.from.host !== host.host)
     .flatMap((opinion) => [
       ...entriesOf(host, opinion.sentinel.replicas).map((peer) => isDownFlagged(peer.flags)),
@@ -100,12 +107,12 @@ function entriesOf(host: RedisHost, peers: readonly SentinelPeerFacts[] | null):
 
 /** Counts the sentinels that are running, know the master and are not in TILT mode. */
 export function usableSentinels(view: SentinelView): number {
-  return view.opinions.filter((opinion) => isRunning(opinion.sentinel.unit) && opinion.sentinel.tilt !== true).length;
+  return view.reports.filter((opinion) => isRunning(opinion.sentinel.unit) && opinion.sentinel.tilt !== true).length;
 }
 
 /** The largest number of sentinels that any of them knows. Majorities are counted over these, including failed ones. */
 export function knownSentinels(view: SentinelView): number {
-  const counts = view.opinions.map((opinion) => (numberIn(opinion.sentinel.master, 'num-other-sentinels') ?? 0) + 1);
+  const counts = view.reports.map((opinion) => (numberIn(opinion.sentinel.master, 'num-other-sentinels') ?? 0) + 1);
   return Math.max(view.hosts.length, ...counts);
 }
 
@@ -114,7 +121,7 @@ export function knownSentinels(view: SentinelView): number {
  * Redis's sentinel.c).
  */
 export function neededSentinels(view: SentinelView): number {
-  const quorums = view.opinions.map((opinion) => numberIn(opinion.sentinel.master, 'quorum') ?? 0);
+  const quorums = view.reports.map((opinion) => numberIn(opinion.sentinel.master, 'quorum') ?? 0);
   return Math.max(majorityOf(knownSentinels(view)), ...quorums);
 }
 

@@ -1,18 +1,18 @@
 // Evidence about an unreachable controller from Redis replication, the cluster bus and the sentinels.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import type {ControllerConfig} from '../config/schema.ts';
-import type {RedisInstanceFacts, SentinelFacts} from '../core/facts/services.ts';
+import type {RedisInstanceFacts, SentinelFacts} from '../core/facts/redis.ts';
 import type {HostName} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {Vote} from './peer-votes.ts';
 import type {Observed} from './service-hosts.ts';
 
-/** A replica acknowledges once a second, so this much delay means a failure (docs/services.md#redis-thresholds). */
+/** A replica acknowledges once a second, so this much delay means a failure (docs/development/services.md#redis-thresholds). */
 const unresponsiveSeconds = 3;
 
 export function redisVotes(given: Observed, host: HostName): readonly Vote[] {
-  const members = controllersOf(given.config, 'redis');
+  const members = controllersWith(given.config, 'redis');
   const subject = members.find((member) => member.hostname === host);
   if (subject === undefined) return [];
   return members.flatMap((peer): readonly Vote[] => {

@@ -1,6 +1,6 @@
 // The Redis controllers with their readings, and accessors for the output of INFO.
 
-import type {RedisInstanceFacts, SentinelFacts} from '../core/facts/services.ts';
+import type {RedisInstanceFacts, SentinelFacts} from '../core/facts/redis.ts';
 import {type HostName, isRunning} from '../core/service.ts';
 import {type Observed, type ServiceHost, serviceHosts} from './service-hosts.ts';
 
@@ -75,14 +75,3 @@ export function versionIn(info: Info | null | undefined): string | null {
   const valkey = info?.['valkey_version'];
   return valkey === undefined ? (info?.['redis_version'] ?? null) : `Valkey ${valkey}`;
 }
-
-export type {SentinelView} from './redis-sentinel.ts'; // FORWARD
-export {
-  isDownFlagged,
-  knownSentinels,
-  namedHost,
-  neededSentinels,
-  peerWord,
-  sentinelView,
-  usableSentinels,
-} from './redis-sentinel.ts'; // FORWARD

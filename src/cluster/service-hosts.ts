@@ -1,6 +1,6 @@
 // The controllers of one service with their readings, so that every rule about the service uses the same list.
 
-import {controllersOf} from '../config/order.ts';
+import {controllersWith} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Instant, Reading} from '../core/reading.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
@@ -23,7 +23,7 @@ export function serviceHosts<S extends ManagedService>(
   service: S,
   {snapshot, config}: Observed,
 ): readonly ServiceHost<S>[] {
-  return controllersOf(config, service).map((controller) => {
+  return controllersWith(config, service).map((controller) => {
     const reading = readingOf(snapshot, service, controller.hostname);
     const seen = reading.kind === 'seen' ? reading : null;
     return {

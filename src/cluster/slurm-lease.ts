@@ -1,6 +1,6 @@
 // The Slurm lease as the controllers report it: the voters, the holder, and the saved generations of the state.
 
-import {leaseVoters} from '../config/order.ts';
+import {leaseVoters} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {GenerationSummary, LostJobsReport, StoreStatus} from '../core/facts/slurm-lease.ts';
 import {type HostName, majorityOf} from '../core/service.ts';

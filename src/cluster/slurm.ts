@@ -1,8 +1,8 @@
 // Slurm as the controllers report it: the failover order, the heartbeat, and the active slurmctld.
 
-import type {SlurmFacts} from '../core/facts/services.ts';
+import type {SlurmFacts} from '../core/facts/slurm.ts';
 import {type HostName, isRunning} from '../core/service.ts';
-import {witnessOf} from './presence.ts';
+import {presenceFromPeers} from './presence.ts';
 import {type Observed, type ServiceHost, serviceHosts} from './service-hosts.ts';
 import {type LeaseView, leaseView} from './slurm-lease.ts';
 
@@ -48,7 +48,7 @@ export function slurmView(given: Observed): SlurmView {
     order,
     isConfigured: conf != null,
     timeout,
-    // Slurm's heartbeat.c: min(SlurmctldTimeout / 4, 30) in whole seconds (docs/services.md#slurm-control).
+    // Slurm's heartbeat.c: min(SlurmctldTimeout / 4, 30) in whole seconds (docs/development/services.md#slurm-control).
     beat: Math.max(1, Math.min(Math.floor(timeout / 4), 30)),
     running,
     heartbeat,
@@ -71,7 +71,7 @@ function activeByLease(given: Observed, hosts: readonly SlurmHost[], {holder}: L
 
 /** It could not be read, and its peers do not confirm that it is down. */
 export function mayBeAlive(given: Observed, host: SlurmHost): boolean {
-  return host.reading.kind === 'lost' && witnessOf(given, host.host).presence !== 'lost';
+  return host.reading.kind === 'lost' && presenceFromPeers(given, host.host).presence !== 'lost';
 }
 
 /** Its supervisor runs and would take the lease if it were free. */
@@ -93,13 +93,13 @@ function activeByHeartbeat(
   if (order.length < 2) return running[0] ?? null;
   if (heartbeat === null || heartbeat.ageSeconds > timeout) return null;
   const writer = hostNamed(hosts, order[heartbeat.index]);
-  return writer === undefined || isGone(given, writer) ? null : writer;
+  return writer === undefined || isSlurmctldDown(given, writer) ? null : writer;
 }
 
 /** Its slurmctld is stopped, or the peers confirm that the whole controller is down. */
-export function isGone(given: Observed, host: SlurmHost): boolean {
+export function isSlurmctldDown(given: Observed, host: SlurmHost): boolean {
   if (host.facts !== null) return !isRunning(host.facts.slurmctld);
-  return host.reading.kind === 'lost' && witnessOf(given, host.host).presence === 'lost';
+  return host.reading.kind === 'lost' && presenceFromPeers(given, host.host).presence === 'lost';
 }
 
 /** slurm.conf may write a short name, a full one or an address. */
@@ -125,7 +125,7 @@ export function hasStandbys(view: SlurmView): boolean {
  * The writers of heartbeats younger than SlurmctldTimeout, newest first. There are two briefly during a failover, or
  * permanently if two daemons are active.
  */
-export function writersOf({hosts, order, timeout}: SlurmView): readonly HostName[] {
+export function recentHeartbeatWriters({hosts, order, timeout}: SlurmView): readonly HostName[] {
   const fresh = hosts
     .flatMap(({facts}) => (facts?.heartbeat == null ? [] : [facts.heartbeat]))
     .filter(({ageSeconds}) => ageSeconds <= timeout)

@@ -3,7 +3,7 @@
 import {parseDocument} from 'yaml';
 import * as z from 'zod';
 import {roles} from '../core/web/accounts.ts';
-import {builtInApps, fieldTypes} from '../core/web/services.ts';
+import {builtInApps, fieldTypes} from '../core/web/apps.ts';
 import {unixText} from './file-text.ts';
 
 const shortText = z.string().min(1).max(120);

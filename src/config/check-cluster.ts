@@ -1,6 +1,6 @@
 // Runs the checks that involve more than one key, after the schema has accepted the file.
 
-import {expandHosts} from '../core/slurm-conf.ts';
+import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {checkHosts} from './check-hosts.ts';
 import {checkPlaceholders, checkSecrets} from './check-secrets.ts';
 import {checkDataServices} from './check-services.ts';
@@ -39,7 +39,7 @@ function hostLocations(source: YamlSource): Locations {
   const finder = (section: 'controllers' | 'compute_nodes') => {
     const indexOfName = new Map(
       names(section)
-        .flatMap((written, index) => expandHosts(String(written)).map((name) => [name, index] as const))
+        .flatMap((written, index) => expandHostlist(String(written)).map((name) => [name, index] as const))
         .reverse(),
     );
     return (name: string): KeyPath => ['nodes', section, indexOfName.get(name) ?? 0];

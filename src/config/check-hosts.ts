@@ -2,8 +2,8 @@
 // controllers.
 
 import {allOf, t} from '../text/phrases.ts';
+import {controllersWith, isController} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
-import {controllersOf, isController} from './order.ts';
 import {defaultPriority} from './resolve.ts';
 import type {ClusterConfig} from './schema.ts';
 
@@ -104,7 +104,7 @@ function checkVip(config: ClusterConfig, locations: Locations, report: Report): 
       t('enable keepalived on that controller, or choose another vip_owner'),
     );
   }
-  const candidates = controllersOf(config, 'keepalived');
+  const candidates = controllersWith(config, 'keepalived');
   const {vip, vip_prefix: prefix} = config.network;
   if (candidates.length > 0 && !candidates.some((controller) => sameNetwork(controller.ip_address, vip, prefix))) {
     const networks = [

@@ -2,8 +2,8 @@
 
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
+import {controllersWith} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
-import {controllersOf} from './order.ts';
 import {secretValues} from './public-config.ts';
 import type {ClusterConfig} from './schema.ts';
 
@@ -11,8 +11,8 @@ export function checkSecrets(config: ClusterConfig, report: Report): void {
   const reportIf = (missing: boolean, path: KeyPath, what: Text, hint: Text): void => {
     if (missing) report('error', path, what, hint);
   };
-  const database = controllersOf(config, 'mariadb').length > 0;
-  const slurmDb = controllersOf(config, 'slurm').length > 0 && config.slurm.accounting;
+  const database = controllersWith(config, 'mariadb').length > 0;
+  const slurmDb = controllersWith(config, 'slurm').length > 0 && config.slurm.accounting;
   reportIf(
     database && config.database.password === undefined,
     ['database', 'password'],
@@ -30,7 +30,7 @@ export function checkSecrets(config: ClusterConfig, report: Report): void {
     t('define {name} under environment:', {name: 'DB_SLURM_PASSWORD'}),
   );
   reportIf(
-    controllersOf(config, 'redis').length > 0 && config.redis.password === undefined,
+    controllersWith(config, 'redis').length > 0 && config.redis.password === undefined,
     ['redis', 'password'],
     t('Redis requires a password'),
     t('set {key}: {variable} and define {name} under environment:', {

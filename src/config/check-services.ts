@@ -1,11 +1,11 @@
 // Checks GlusterFS, MariaDB and Redis: the configured controllers must be able to provide their replicas and quorums.
 
 import type {Text} from '../core/message.ts';
-import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel} from '../core/quoting.ts';
 import {majorityOf} from '../core/service.ts';
+import {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel} from '../core/unusable-values.ts';
 import {t} from '../text/phrases.ts';
+import {controllersWith} from './hosts.ts';
 import type {Report} from './message.ts';
-import {controllersOf} from './order.ts';
 import type {ClusterConfig} from './schema.ts';
 
 export function checkDataServices(config: ClusterConfig, report: Report): void {
@@ -15,7 +15,7 @@ export function checkDataServices(config: ClusterConfig, report: Report): void {
 }
 
 function checkGluster(config: ClusterConfig, report: Report): void {
-  const members = controllersOf(config, 'glusterfs').length;
+  const members = controllersWith(config, 'glusterfs').length;
   if (members === 0) return;
   checkPaths(config, report);
   const {replica_count: replicas, arbiter, accept_replica_2: accepted} = config.storage.gluster;
@@ -78,7 +78,7 @@ function checkPaths({storage}: ClusterConfig, report: Report): void {
 }
 
 function checkDatabase(config: ClusterConfig, report: Report): void {
-  const members = controllersOf(config, 'mariadb').length;
+  const members = controllersWith(config, 'mariadb').length;
   const withoutDatabase = config.nodes.controllers.length - members;
   if (members > 0 && isReservedDatabaseUser(config.database.user)) {
     report(
@@ -111,7 +111,7 @@ function checkRedisPassword({redis}: ClusterConfig, report: Report): void {
 }
 
 function checkRedis(config: ClusterConfig, report: Report): void {
-  const members = controllersOf(config, 'redis').length;
+  const members = controllersWith(config, 'redis').length;
   if (members === 0) return;
   checkRedisPassword(config, report);
   const {mode, sentinel} = config.redis;

@@ -5,9 +5,9 @@ import {basename} from 'node:path';
 import type {Text} from '../core/message.ts';
 import {sameKey} from '../core/slurm-conf.ts';
 import {t} from '../text/phrases.ts';
+import {allHosts, observersOf} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
 import {keyName} from './message.ts';
-import {hostsOf, observersOf} from './order.ts';
 import type {ClusterConfig} from './schema.ts';
 
 export function checkSite(config: ClusterConfig, report: Report): void {
@@ -49,7 +49,7 @@ export function checkSite(config: ClusterConfig, report: Report): void {
   if (backup.repository !== undefined) requireKey(['backup', 'password'], backup.password, 'backup.repository');
   if (`${backup.repository}/`.startsWith(`${config.storage.gluster.mount_point}/`))
     report('error', ['backup', 'repository'], t('the repository must not be on the Gluster volume that it backs up'));
-  const known = new Set(hostsOf(config).map(({hostname}) => hostname));
+  const known = new Set(allHosts(config).map(({hostname}) => hostname));
   for (const [index, rule] of files.entries())
     for (const name of typeof rule.nodes === 'string' ? [] : rule.nodes)
       if (!known.has(name))

@@ -1,17 +1,17 @@
 // Checks Slurm: the services that it depends on, and the nodes of its partitions.
 
 import {concat} from '../core/message.ts';
-import {fewOf} from '../core/quantity.ts';
-import {isUnusableInSlurm} from '../core/quoting.ts';
-import {expandHosts} from '../core/slurm-conf.ts';
+import {abbreviateList} from '../core/quantity.ts';
+import {expandHostlist} from '../core/slurm-hostlist.ts';
+import {isUnusableInSlurm} from '../core/unusable-values.ts';
 import {t} from '../text/phrases.ts';
+import {controllersWith} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
 import {nearestWord} from './nearest.ts';
-import {controllersOf} from './order.ts';
 import type {ClusterConfig} from './schema.ts';
 
 export function checkSlurm(config: ClusterConfig, locations: Locations, report: Report): void {
-  const members = controllersOf(config, 'slurm');
+  const members = controllersWith(config, 'slurm');
   if (members.length === 0) return;
   for (const controller of members.filter((candidate) => !candidate.services.glusterfs)) {
     report(
@@ -75,10 +75,10 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
     if (partition.nodes === 'ALL') return;
     const known = new Set(nodes);
     partition.nodes.forEach((range, position) => {
-      const name = expandHosts(range).find((each) => !known.has(each));
+      const name = expandHostlist(range).find((each) => !known.has(each));
       if (name === undefined) return;
       const near = nearestWord(name, nodes);
-      const list = t('compute nodes: {names}', {names: fewOf(nodes, 20) || '-'});
+      const list = t('compute nodes: {names}', {names: abbreviateList(nodes, 20) || '-'});
       report(
         'error',
         ['slurm', 'partitions', index, 'nodes', position],

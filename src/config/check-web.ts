@@ -1,15 +1,15 @@
 // Checks the web services: the services that they depend on, and the keys that each TLS mode requires.
 
 import {t} from '../text/phrases.ts';
+import {controllersWith} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
-import {controllersOf} from './order.ts';
 import type {ClusterConfig} from './schema.ts';
 
 export function checkWeb(config: ClusterConfig, locations: Locations, report: Report): void {
-  const members = controllersOf(config, 'web');
+  const members = controllersWith(config, 'web');
   if (members.length === 0) return;
   for (const service of ['mariadb', 'redis'] as const) {
-    if (controllersOf(config, service).length > 0) continue;
+    if (controllersWith(config, service).length > 0) continue;
     report(
       'error',
       ['nodes', 'controllers'],

@@ -3,8 +3,8 @@
 import type {Document, YAMLMap} from 'yaml';
 import {isMap, isSeq, parseDocument} from 'yaml';
 import type {HostName} from '../core/service.ts';
-import {expandHosts} from '../core/slurm-conf.ts';
-import {controllerNamed, hostOf, rangesWithout, withoutHosts} from './order.ts';
+import {expandHostlist} from '../core/slurm-hostlist.ts';
+import {controllerNamed, hostNamed, rangesWithout, withoutHosts} from './hosts.ts';
 import type {ClusterConfig} from './schema.ts';
 
 type Host = {readonly hostname: HostName; readonly ip_address: string};
@@ -50,7 +50,7 @@ export function replaceHostInText(text: string, old: HostName, {hostname, ip_add
 /**
  * Removes hosts. The remaining ones keep their priorities and addresses, even if those were implied by their positions.
  */
-export function textWithout(text: string, config: ClusterConfig, hosts: readonly HostName[]): string {
+export function removeHostsFromText(text: string, config: ClusterConfig, hosts: readonly HostName[]): string {
   const document = parseDocument(text);
   const removed = new Set(hosts);
   for (const list of ['controllers', 'compute_nodes'] as const) {
@@ -66,7 +66,7 @@ export function textWithout(text: string, config: ClusterConfig, hosts: readonly
           : document.createNode({
               ...entry.toJS(document),
               hostname,
-              ip_address: hostOf(config, expandHosts(hostname)[0] ?? '')?.ip_address,
+              ip_address: hostNamed(config, expandHostlist(hostname)[0] ?? '')?.ip_address,
             }),
       );
     });
@@ -83,5 +83,5 @@ function entries(document: Document, list: string): readonly YAMLMap[] {
 }
 
 function namesIn(entry: YAMLMap): readonly HostName[] {
-  return expandHosts(String(entry.get('hostname')));
+  return expandHostlist(String(entry.get('hostname')));
 }

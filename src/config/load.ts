@@ -30,8 +30,6 @@ import {undefinedVariableMessages, unreadableVariableMessages} from './variable-
 import type {YamlSource} from './yaml-source.ts';
 import {messageAt, parseYaml} from './yaml-source.ts';
 
-export {readSiteFiles} from './site-files.ts'; // FORWARD
-
 export type LoadedConfig = {
   readonly path: string;
   readonly config: ClusterConfig;

@@ -1,27 +1,28 @@
 // The configuration without its secrets, as the web services and their helpers read it on a controller.
 
 import {HpchaError} from '../core/error.ts';
-import {addressAfter, memoized} from '../core/many.ts';
-import {isSame} from '../core/plan.ts';
+import {addressAfter} from '../core/ipv4.ts';
+import {memoizeByObject} from '../core/memoize.ts';
+import {isDeepEqual} from '../core/plan-equality.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
-import {foldHosts} from '../core/slurm-conf.ts';
+import {compressHostlist} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
 import {resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
 
-/** Phase 6 writes this world-readable file on every controller (docs/architecture.md#web-services). */
+/** Phase 6 writes this world-readable file on every controller (docs/development/web-services.md). */
 export const publicConfigPath = '/etc/hpcha/web/cluster.json';
 
 /** Folds the nodes of a large cluster into ranges, because a managed file is limited to 1 MiB. */
-const asRanges = memoized((nodes: ClusterConfig['nodes']['compute_nodes']): readonly object[] => {
+const asRanges = memoizeByObject((nodes: ClusterConfig['nodes']['compute_nodes']): readonly object[] => {
   if (nodes.length <= 1000) return nodes;
   const runs: {first: (typeof nodes)[number]; names: string[]}[] = [];
   for (const node of nodes) {
     const run = runs.at(-1);
     const follows =
       run !== undefined &&
-      !foldHosts([...run.names.slice(-1), node.hostname]).includes(',') &&
-      isSame(node, {
+      !compressHostlist([...run.names.slice(-1), node.hostname]).includes(',') &&
+      isDeepEqual(node, {
         ...run.first,
         hostname: node.hostname,
         ip_address: addressAfter(run.first.ip_address, run.names.length),
@@ -29,7 +30,7 @@ const asRanges = memoized((nodes: ClusterConfig['nodes']['compute_nodes']): read
     if (follows) run.names.push(node.hostname);
     else runs.push({first: node, names: [node.hostname]});
   }
-  return runs.map(({first, names}) => ({...first, hostname: foldHosts(names)}));
+  return runs.map(({first, names}) => ({...first, hostname: compressHostlist(names)}));
 });
 
 /** JSON with the structure of the YAML file, without any secret. Ends with a newline. */

@@ -1,12 +1,12 @@
 // Fills in the computed defaults: priorities, the SSH settings of each host, and passwords from variables.
 
 import type * as z from 'zod';
-import {addressAfter} from '../core/many.ts';
+import {addressAfter} from '../core/ipv4.ts';
 import {Secret} from '../core/secret.ts';
 import {managedServices} from '../core/service.ts';
-import {expandHosts} from '../core/slurm-conf.ts';
+import {expandHostlist} from '../core/slurm-hostlist.ts';
+import {isSameHost} from './hosts.ts';
 import {servicesSchema} from './nodes-schema.ts';
-import {isSameMachine} from './order.ts';
 import type {ClusterConfig, clusterSchema, SshConfig} from './schema.ts';
 import {firstFilled} from './substitute.ts';
 
@@ -53,9 +53,9 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
       controllers,
       ...(nodes.witness && {witness: {hostname: nodes.witness.hostname, ip_address: nodes.witness.ip_address}}),
       // A node that is also a controller uses the controller's SSH settings.
-      compute_nodes: nodes.compute_nodes.flatMap(eachOfRange).map((node) => ({
+      compute_nodes: nodes.compute_nodes.flatMap(expandNodeRange).map((node) => ({
         ...node,
-        ssh: controllers.find((each) => isSameMachine(each, node))?.ssh ?? mergeSsh(rest.ssh, node.ssh),
+        ssh: controllers.find((each) => isSameHost(each, node))?.ssh ?? mergeSsh(rest.ssh, node.ssh),
       })),
     },
   };
@@ -66,7 +66,7 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
  * the arbitrator. A configuration that was resolved before already lists it.
  */
 function withWitness({controllers, witness}: Parsed['nodes']): Parsed['nodes']['controllers'] {
-  if (witness === undefined || controllers.some((each) => isSameMachine(each, witness) && each.priority === 1))
+  if (witness === undefined || controllers.some((each) => isSameHost(each, witness) && each.priority === 1))
     return controllers;
   // The witness runs only a brick and Redis with its sentinel, and each only if the other controllers have it.
   const services = servicesSchema.parse(
@@ -111,10 +111,10 @@ function mergeSsh(
   return {...base, ...given};
 }
 
-export function eachOfRange<T extends {readonly hostname: string; readonly ip_address: string}>(
+export function expandNodeRange<T extends {readonly hostname: string; readonly ip_address: string}>(
   entry: T,
 ): readonly T[] {
-  return expandHosts(entry.hostname).map((hostname, index) => ({
+  return expandHostlist(entry.hostname).map((hostname, index) => ({
     ...entry,
     hostname,
     ip_address: addressAfter(entry.ip_address, index),

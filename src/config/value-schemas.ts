@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import {Secret} from '../core/secret.ts';
-import {expandHosts} from '../core/slurm-conf.ts';
+import {expandHostlist} from '../core/slurm-hostlist.ts';
 
 export const hostname = z
   .string()
@@ -85,7 +85,7 @@ export function ownSettings(isAllowed: (key: string, value: string) => boolean) 
 export const hostRange = z
   .string()
   .superRefine((text, context) => {
-    const names = /^[^,[]*\[\d+(-\d+)?(,\d+(-\d+)?)*\][^,]*$/.test(text) ? expandHosts(text) : [text];
+    const names = /^[^,[]*\[\d+(-\d+)?(,\d+(-\d+)?)*\][^,]*$/.test(text) ? expandHostlist(text) : [text];
     const message =
       names.length === 0 || names.length > 50_000
         ? 'an ascending range of at most 50,000 names'

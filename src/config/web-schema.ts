@@ -5,9 +5,6 @@ import {roles} from '../core/web/accounts.ts';
 import {appsSchema} from './app-schema.ts';
 import {ipv4, localPath, secret} from './value-schemas.ts';
 
-export type {App, AppField} from './app-schema.ts'; // FORWARD
-export {appNameSchema, appSchema, appsSchema, parseApp} from './app-schema.ts'; // FORWARD
-
 const absolutePath = z.string().regex(/^\/[A-Za-z0-9_./-]*$/, 'an absolute path of letters, digits, _ . - and /');
 /** The name is written into the configurations of nginx and OpenSSL, so it must not need quoting. */
 const domainName = z

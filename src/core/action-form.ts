@@ -60,11 +60,11 @@ export type ActionForm = {
 };
 
 /** The command-line flag of a field, such as `--to` or `--dry-node`. */
-export function flagOf(field: Pick<ActionField, 'name'>): string {
+export function flagForField(field: Pick<ActionField, 'name'>): string {
   return `--${field.name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
-export function isAsked(
+export function isFieldShown(
   {inMode}: {readonly inMode?: string | null},
   input: Readonly<Record<string, unknown>>,
 ): boolean {

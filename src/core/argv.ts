@@ -1,19 +1,17 @@
 // Commands as argument lists, and how to quote them for a POSIX shell.
 
-export type {Exchange, ReadCommand} from './read-command.ts'; // FORWARD
-
 /** A program and its arguments. It is never a shell command line. */
 export type Argv = readonly [string, ...string[]];
 
 /** Quotes one argument so that a POSIX shell passes it on unchanged. */
-export function quoteWord(argument: string): string {
+export function quoteArgument(argument: string): string {
   if (argument !== '' && /^[A-Za-z0-9_@%+=:,./-]+$/.test(argument)) return argument;
   return `'${argument.replaceAll("'", `'\\''`)}'`;
 }
 
 /** Builds a command line that a POSIX shell splits back into exactly this argv. SSH can carry only a command line. */
 export function quoteArgv(argv: Argv): string {
-  return argv.map(quoteWord).join(' ');
+  return argv.map(quoteArgument).join(' ');
 }
 
 /** Runs a fixed POSIX shell script with arguments. `name` becomes its `$0`, which identifies it in logs and in `ps`. */

@@ -2,10 +2,7 @@
 // never for a distribution, so a new release works as soon as its package versions are known.
 
 import type {SurveyFacts} from './facts/survey.ts';
-import {isAtLeast, shownVersion} from './package-version.ts';
-
-export {shownVersion} from './package-version.ts'; // FORWARD
-export {goneSlurmKeys, mayReplicate, slurmSeries, slurmSuccessors} from './upgrade-compatibility.ts'; // FORWARD
+import {displayVersion, isAtLeast} from './package-version.ts';
 
 /**
  * The programs whose version matters, with the packages that contain them. Compute nodes have different packages than
@@ -82,7 +79,7 @@ function isBuiltWithoutLto(packageVersion: string): boolean {
 }
 
 /** Returns false if the program's version is not given. */
-export function can(versions: Partial<Versions>, capability: Capability): boolean {
+export function hasCapability(versions: Partial<Versions>, capability: Capability): boolean {
   const {program, from, alsoIn}: CapabilityRule = capabilities[capability];
   const version = versions[program];
   return version !== undefined && (isAtLeast(version, from) || alsoIn?.(version) === true);
@@ -113,10 +110,10 @@ const minimumVersions = {mariadb: '10.5', redis: '6.0', slurm: '20.11'} as const
 const programsWithMinimum = ['mariadb', 'redis', 'slurm'] as const;
 
 /** The services whose versions are too old to deploy. Setup refuses them before it changes anything. */
-export function tooOld(
+export function unsupportedVersions(
   versions: Versions,
 ): readonly {readonly service: keyof typeof minimumVersions; readonly version: string}[] {
   return programsWithMinimum
     .filter((service) => !isAtLeast(versions[service], minimumVersions[service]))
-    .map((service) => ({service, version: shownVersion(versions[service])}));
+    .map((service) => ({service, version: displayVersion(versions[service])}));
 }

@@ -1,8 +1,5 @@
 // The commands that the console's keys can trigger, and the scopes in which a key can be bound.
 
-export type {ThemeName} from './theme-name.ts'; // FORWARD
-export {themeNames} from './theme-name.ts'; // FORWARD
-
 /** The key table (src/keys) binds keys to these commands, and the reducer implements them. */
 export const commandIds = [
   'up',

@@ -1,6 +1,6 @@
 // The supported distributions, with their package names, their unit names and the versions in their archives.
 
-import {type Program, tooOld, type Versions, versionsOnHost} from './capabilities.ts';
+import {type Program, unsupportedVersions, type Versions, versionsOnHost} from './capabilities.ts';
 import type {SurveyFacts} from './facts/survey.ts';
 import {isAtLeast} from './package-version.ts';
 
@@ -227,7 +227,7 @@ const splitPackages: Readonly<Record<string, {readonly program: Program; readonl
 
 /** The distributions whose versions support every service. The refusal of an unsupported system lists them. */
 export const supportedTitles: readonly string[] = distributions
-  .filter(({versions}) => tooOld(versions).length === 0)
+  .filter(({versions}) => unsupportedVersions(versions).length === 0)
   .map((distribution) => distribution.title)
   .sort();
 
@@ -236,7 +236,7 @@ export const supportedTitles: readonly string[] = distributions
  * release is described by its package lists. Returns undefined for other systems, and for an unlisted release without
  * package lists.
  */
-export function distributionOf(survey: SurveyFacts): Distribution | undefined {
+export function distributionForHost(survey: SurveyFacts): Distribution | undefined {
   const {os, offered} = survey;
   const id = `${os.id}-${os.version}`;
   const hasPackageLists = ['debian', 'ubuntu'].includes(os.id) && offered?.['keepalived'] !== undefined;
@@ -260,7 +260,7 @@ export function distributionOf(survey: SurveyFacts): Distribution | undefined {
 }
 
 /** Accepts `jammy`, `22.04`, `ubuntu-22.04` or `Ubuntu 22.04`. */
-export function distributionNamed(name: string): Distribution | undefined {
+export function findDistribution(name: string): Distribution | undefined {
   const wanted = name.trim().toLowerCase().replace(' ', '-');
   return distributions.find(({id, codename}) => [id, codename, id.split('-')[1]].includes(wanted));
 }

@@ -8,9 +8,6 @@ import type {Placeholders} from './message-catalogue.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
 
-export type {CellLevel, FindingLevel, Level} from './level.ts'; // FORWARD
-export {compareLevels, exitCodeOf, levels, rollUp} from './level.ts'; // FORWARD
-
 /** The command and its output, so that the operator can verify a finding. */
 export type Evidence = {
   /** The command line or query as it was sent. */
@@ -49,11 +46,11 @@ export type CodeWith<Given> = {
 }[FindingCode];
 
 /** A code together with the parameters that its message needs. */
-export type Statement<Given = never> = {
+export type FindingStatement<Given = never> = {
   [Code in FindingCode]: {readonly code: Code; readonly params: FindingParams<Code, Given>};
 }[FindingCode];
 
-export type Finding = Statement & FindingContext;
+export type Finding = FindingStatement & FindingContext;
 
 type FindingContext = {
   readonly level: FindingLevel;
@@ -86,7 +83,7 @@ export function sortFindings(findings: readonly Finding[]): readonly Finding[] {
 }
 
 /** Identifies a finding across snapshots by its code, its host and the object that it concerns. */
-export function keyOf({code, where, params}: Pick<Finding, 'code' | 'where' | 'params'>): string {
+export function findingKey({code, where, params}: Pick<Finding, 'code' | 'where' | 'params'>): string {
   const subject =
     params['service'] ?? params['name'] ?? params['path'] ?? (code.startsWith('Unit') ? params['unit'] : undefined);
   return subject === undefined ? `${code}@${where}` : `${code}@${where}:${subject}`;

@@ -20,7 +20,7 @@ export type CauseKind = (typeof causeKinds)[number];
  * A failover of one role. `withinMs` is an upper bound, measured from the last observation of the old holder to the
  * first observation of the new one.
  */
-export type RoleMove = {
+export type RoleFailover = {
   readonly service: ServiceId;
   readonly from: HostName;
   readonly to: HostName;
@@ -43,7 +43,7 @@ export type Incident = {
   readonly course: readonly {readonly at: Instant; readonly stage: IncidentStage}[];
   /** The keys of all findings that it has caused so far. */
   readonly consequences: readonly string[];
-  readonly moves: readonly RoleMove[];
+  readonly moves: readonly RoleFailover[];
   /** The periods in which a service was unavailable. */
   readonly outages: readonly {readonly service: ServiceId; readonly from: Instant; readonly until: Instant | null}[];
 };
@@ -52,17 +52,17 @@ export function currentStage({course}: Incident): IncidentStage {
   return course.at(-1)?.stage ?? 'holds';
 }
 
-export function endOf(incident: Incident): Instant | null {
+export function incidentEndTime(incident: Incident): Instant | null {
   return currentStage(incident) === 'over' ? (incident.course.at(-1)?.at ?? null) : null;
 }
 
 /** An operator caused the incident on purpose. It is shown and stored, but raises no alert. */
-export function isOrdered({kind}: Pick<Incident, 'kind'>): boolean {
+export function isPlannedIncident({kind}: Pick<Incident, 'kind'>): boolean {
   return kind === 'ordered' || kind === 'maintenance';
 }
 
 export function isAlarming(incident: Incident): boolean {
-  return incident.confirmed && !isOrdered(incident) && currentStage(incident) !== 'over';
+  return incident.confirmed && !isPlannedIncident(incident) && currentStage(incident) !== 'over';
 }
 
 /** The incidents to alert on now. Each is reported once, and again whenever it reaches a new worst level. */
@@ -75,7 +75,7 @@ export function alarmsBetween(before: readonly Incident[], after: readonly Incid
 export const retainedIncidents = 200;
 
 /** Merges the confirmed incidents among the updates into `known`, newest first. */
-export function withIncidents(known: readonly Incident[], updates: readonly Incident[]): readonly Incident[] {
+export function mergeIncidents(known: readonly Incident[], updates: readonly Incident[]): readonly Incident[] {
   const fresh = updates.filter((each) => each.confirmed && !known.includes(each));
   if (fresh.length === 0) return known;
   const byId = new Map([...known, ...fresh].map((each) => [each.id, each]));

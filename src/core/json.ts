@@ -41,9 +41,9 @@ export function jsonOrUndefined(text: string, parse: (json: string) => unknown =
 
 /** Adds the Korean members to one object. Use it in a custom replacer. */
 export function withKorean(value: unknown): unknown {
-  if (!isRecord(value) || !Object.values(value).some(holdsPhrase)) return value;
+  if (!isRecord(value) || !Object.values(value).some(containsPhrase)) return value;
   const tagged = Object.entries(value)
-    .filter(([, member]) => holdsPhrase(member))
+    .filter(([, member]) => containsPhrase(member))
     .map(([name, member]) => [name + koreanSuffix, koreanTexts(member)]);
   return {...value, ...Object.fromEntries(tagged)};
 }
@@ -74,8 +74,8 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
 }
 
 /** Whether the value is a phrase or an array that contains one. */
-export function holdsPhrase(value: unknown): boolean {
-  return Array.isArray(value) ? value.some(holdsPhrase) : value instanceof Phrase;
+export function containsPhrase(value: unknown): boolean {
+  return Array.isArray(value) ? value.some(containsPhrase) : value instanceof Phrase;
 }
 
 /** Arrays keep their shape, with null for each element that is not a phrase. */

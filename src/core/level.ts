@@ -24,7 +24,7 @@ const weight: Readonly<Record<FindingLevel | 'none', number>> = {
 };
 
 /** The worst of the given levels: critical > unknown > warning > ok. An empty input gives ok. */
-export function rollUp(given: Iterable<FindingLevel | 'none'>): Level {
+export function worstLevel(given: Iterable<FindingLevel | 'none'>): Level {
   let worst: Level = 'ok';
   for (const level of given) {
     if (level !== 'info' && level !== 'none' && weight[level] > weight[worst]) worst = level;
@@ -38,6 +38,6 @@ export function compareLevels(a: FindingLevel, b: FindingLevel): number {
 }
 
 /** The exit code of a status check. */
-export function exitCodeOf(level: Level): 0 | 1 | 2 | 3 {
+export function exitCodeForLevel(level: Level): 0 | 1 | 2 | 3 {
   return ({ok: 0, warning: 1, critical: 2, unknown: 3} as const)[level];
 }

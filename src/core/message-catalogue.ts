@@ -1,7 +1,7 @@
 // Builders for message catalogues. The compiler checks that the English and Korean templates have the same
 // placeholders, and that every call supplies a value for each.
 
-import {fill, type Language, type Messages, type Params, Phrase} from './message.ts';
+import {fillPlaceholders, type Language, type Messages, type Params, Phrase} from './message.ts';
 
 export type Placeholders<S> = S extends `${string}{${infer Hole}}${infer Rest}` ? Hole | Placeholders<Rest> : never;
 type IfSamePlaceholders<En, Ko, Then> = [Placeholders<En>, Placeholders<Ko>] extends [
@@ -33,7 +33,7 @@ export function defineTexts<const Table extends Messages>(
     ...[params]: ParamsOf<Table[Id]['en']>
   ): string => {
     const messages: Messages = table;
-    return fill(messages[id] ?? {en: id, ko: id}, language, params);
+    return fillPlaceholders(messages[id] ?? {en: id, ko: id}, language, params);
   };
 }
 
@@ -51,7 +51,7 @@ export function definePhrases<const Table extends Readonly<Record<string, string
 const maxCachedIds = 5_000;
 
 /** Returns the functions that create phrases from a catalogue, and `phrases()`, which builds the catalogue once. */
-export function phraseMaker<Table extends Readonly<Record<string, string>>>(catalogue: () => Table) {
+export function createPhraseMaker<Table extends Readonly<Record<string, string>>>(catalogue: () => Table) {
   let built: Table | undefined;
   const phrases = (): Table => {
     built ??= catalogue();
@@ -67,8 +67,8 @@ export function phraseMaker<Table extends Readonly<Record<string, string>>>(cata
   const phraseOf = (id: string, params: Params = noParams): Phrase => {
     const before = recentPhrases.get(id) ?? [];
     for (const each of before) if (areParamsEqual(each.params, params)) return each.phrase;
-    const inKorean = (): string => fill({en: id, ko: koreanTemplate(id)}, 'ko', params);
-    const phrase = new Phrase(fill({en: id, ko: id}, 'en', params), inKorean);
+    const inKorean = (): string => fillPlaceholders({en: id, ko: koreanTemplate(id)}, 'ko', params);
+    const phrase = new Phrase(fillPlaceholders({en: id, ko: id}, 'en', params), inKorean);
     if (recentPhrases.size > maxCachedIds) recentPhrases.clear();
     recentPhrases.set(id, [{params, phrase}, ...before.slice(0, 15)]);
     return phrase;

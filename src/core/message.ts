@@ -2,9 +2,6 @@
 
 import {withParticles} from './korean-particles.ts';
 
-export type {ParamsOf} from './message-catalogue.ts'; // FORWARD
-export {defineMessages, definePhrases, defineTexts, phraseMaker} from './message-catalogue.ts'; // FORWARD
-
 export const languages = ['en', 'ko'] as const;
 export type Language = (typeof languages)[number];
 
@@ -87,7 +84,7 @@ export function firstLine(text: Text): Text {
  * Fills the placeholders of a message. A placeholder without a value stays visible as `{name}`, so that the mistake is
  * noticed.
  */
-export function fill(message: Message, language: Language, params: Params = {}): string {
+export function fillPlaceholders(message: Message, language: Language, params: Params = {}): string {
   const filled = message[language].replace(/\{(\w+)\}/g, (placeholder, name: string) => {
     const value = params[name] ?? placeholder;
     return typeof value === 'number' ? String(value) : translate(value, language);

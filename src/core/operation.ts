@@ -5,9 +5,6 @@ import type {Argv} from './argv.ts';
 import type {DrillSpec} from './drill/drill.ts';
 import type {Content} from './secret.ts';
 
-export type {Check, CheckResult} from './check.ts'; // FORWARD
-export {Permit} from './permit.ts'; // FORWARD
-
 /**
  * The name of a restart marker. Before an operation with markers changes anything, it creates the durable file
  * `/var/lib/hpcha/pending/NAME` on the host. A `restart` operation acts only while its marker exists, and removes it
@@ -155,7 +152,7 @@ export type RedisOperation = {
   readonly port: number;
   /** The commands are skipped if the text of this command's reply matches the regular expression. */
   readonly look: {readonly command: readonly string[]; readonly matches: string};
-  readonly commands: readonly (readonly RedisWord[])[];
+  readonly commands: readonly (readonly RedisArgument[])[];
 };
 
 /**
@@ -163,7 +160,7 @@ export type RedisOperation = {
  * ID is read from this instance's CLUSTER NODES when the command is sent. Nodes flagged fail, noaddr or handshake are
  * ignored.
  */
-export type RedisWord = string | {readonly secret: string} | {readonly nodeIdOf: string};
+export type RedisArgument = string | {readonly secret: string} | {readonly nodeIdOf: string};
 
 /** The result of the `unless` command that makes an `exec` unnecessary. */
 export type Expectation =
@@ -236,7 +233,7 @@ export type UploadOperation = {
   readonly optional: boolean;
 };
 
-/** Runs a whole drill, from the preflight check to the report (docs/services.md#drill-engine). */
+/** Runs a whole drill, from the preflight check to the report (docs/development/services.md#drill-engine). */
 export type DrillOperation = {readonly kind: 'drill'; readonly spec: DrillSpec};
 
 export type Operation =

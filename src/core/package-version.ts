@@ -25,6 +25,6 @@ export function isAtLeast(packageVersion: string, minimumVersions: string): bool
 }
 
 /** `1:2.2.4-0.2build1` → `2.2.4`. Text that is not a version is returned unchanged. */
-export function shownVersion(packageVersion: string): string {
+export function displayVersion(packageVersion: string): string {
   return upstreamVersionText(packageVersion) ?? packageVersion;
 }

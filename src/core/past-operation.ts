@@ -24,11 +24,11 @@ export type PastOperation = {
 };
 
 /** Whether an operation that was not safe ended unsuccessfully after it changed, or may have changed, something. */
-export function endedBadly({result, touched, safe}: PastOperation): boolean {
+export function endedUnsuccessfully({result, touched, safe}: PastOperation): boolean {
   return result !== 'done' && touched && !safe;
 }
 
 /** Whether a later operation has acknowledged or undone this one. */
-export function isSettled({runId}: PastOperation, past: readonly PastOperation[]): boolean {
+export function isAcknowledgedOrUndone({runId}: PastOperation, past: readonly PastOperation[]): boolean {
   return past.some(({settles, result}) => settles === runId && result === 'done');
 }

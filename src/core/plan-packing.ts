@@ -1,10 +1,10 @@
 // The compact form in which a large plan is hashed, sent and logged: a step that many hosts share is stored once, as a
-// model (docs/formats.md).
+// model (docs/development/formats.md).
 
-import {memoized} from './many.ts';
+import {memoizeByObject} from './memoize.ts';
 import type {Operation} from './operation.ts';
 import type {Plan, Step} from './plan.ts';
-import {isSame} from './plan-equality.ts';
+import {isDeepEqual} from './plan-equality.ts';
 import type {HostName} from './service.ts';
 
 /** The threshold corresponds to about 150 hosts. */
@@ -21,7 +21,7 @@ export type Packed = {
 };
 export type PackedPlan = Plan & {readonly packed?: Packed};
 
-export const packPlan = memoized((plan: Plan): PackedPlan => {
+export const packPlan = memoizeByObject((plan: Plan): PackedPlan => {
   if (!isLarge(plan)) return plan;
   const models: Step[] = [];
   const hosts = new Map<HostName, number>();
@@ -91,7 +91,7 @@ function idForHost(model: Step, on: HostName): string {
 }
 
 function matchesModel(model: Step, step: Step): boolean {
-  return isSame(model, step, placement) && step.id === idForHost(model, step.on);
+  return isDeepEqual(model, step, placement) && step.id === idForHost(model, step.on);
 }
 
 const placement = ['id', 'on'];

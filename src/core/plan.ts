@@ -1,13 +1,10 @@
 // A plan is data. The dry run prints it, the confirmation shows it, the run log records it, and the Runner executes it.
 
+import type {Check} from './check.ts';
 import type {Finding} from './finding.ts';
 import type {Text} from './message.ts';
-import type {Check, Operation} from './operation.ts';
+import type {Operation} from './operation.ts';
 import type {HostName} from './service.ts';
-
-export {isSame} from './plan-equality.ts'; // FORWARD
-export {planHash} from './plan-hash.ts'; // FORWARD
-export {isLarge, operationJson, packPlan, unpackPlan} from './plan-packing.ts'; // FORWARD
 
 export type Danger = 'safe' | 'disruptive' | 'destructive';
 

@@ -86,7 +86,7 @@ export function byteProgress(done: number, total: number): string {
 }
 
 /** The first items and the number of the others: `a, b (+3)`. */
-export function fewOf(items: readonly string[], maxItems: number): string {
+export function abbreviateList(items: readonly string[], maxItems: number): string {
   return items.slice(0, maxItems).join(', ') + (items.length > maxItems ? ` (+${items.length - maxItems})` : '');
 }
 

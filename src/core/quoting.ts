@@ -1,9 +1,6 @@
 // Quotes a value for each kind of configuration file, so that the file's parser reads back exactly that value. A value
 // that needs no quotes is written unchanged, which keeps previously deployed files byte for byte the same.
 
-export {unquoted, withoutComment} from './config-syntax.ts'; // FORWARD
-export {isReservedDatabaseUser, isUnusableInRedis, isUnusableInSentinel, isUnusableInSlurm} from './unusable-values.ts'; // FORWARD
-
 type Value = string | number;
 
 /**

@@ -20,7 +20,7 @@ export type ReadCommand = {
 };
 
 /** One command and its output, kept so that the operator can verify a verdict. */
-export type Exchange = {
+export type CommandExchange = {
   /** The command line, SQL query or Redis command as it was sent. */
   readonly command: string;
   /** The raw output without terminal escape sequences, or the error message if the command failed. */

@@ -29,7 +29,7 @@ export const notAsked: Reading<never> = {kind: 'none', why: 'not-asked'};
  * The value of a successful reading. The last value of a failed (`lost`) reading is only for display, never for
  * decisions.
  */
-export function seenValue<T>(reading: Reading<T> | undefined): T | undefined {
+export function readingValue<T>(reading: Reading<T> | undefined): T | undefined {
   return reading?.kind === 'seen' ? reading.value : undefined;
 }
 
@@ -37,7 +37,7 @@ export function seenValue<T>(reading: Reading<T> | undefined): T | undefined {
  * Adds two things to a failed reading: the last good value, which a screen shows dimmed with its age, and the time when
  * the failures began, so that a retry does not look like a new outage.
  */
-export function withLast<T>(now: Reading<T>, before: Reading<T> | undefined): Reading<T> {
+export function withLastGoodValue<T>(now: Reading<T>, before: Reading<T> | undefined): Reading<T> {
   if (now.kind !== 'lost' || before === undefined || before.kind === 'none') return now;
   if (before.kind === 'seen') return {...now, last: {value: before.value, at: before.at}};
   const {last, since = before.at} = before;

@@ -9,11 +9,6 @@ import type {Plan} from './plan.ts';
 import type {Instant} from './reading.ts';
 import type {HostName} from './service.ts';
 
-export type {PastOperation} from './past-operation.ts'; // FORWARD
-export {endedBadly, isSettled} from './past-operation.ts'; // FORWARD
-export type {RunProgress} from './run-progress.ts'; // FORWARD
-export {countsLine, foldRunEvent, noProgress, runJson, stageOf, stepOf, withEntry} from './run-progress.ts'; // FORWARD
-
 /**
  * `unknown` means that the change may have been applied but could not be verified. `skipped` means that the step never
  * started.

@@ -1,8 +1,9 @@
 // Derives the progress of a run from its events. Following a run live and reading its log later give the same result.
 
-import {memoized} from './memoize.ts';
+import {memoizeByObject} from './memoize.ts';
 import type {Text} from './message.ts';
-import {isLarge, operationJson, type Plan, type Stage, type Step} from './plan.ts';
+import type {Plan, Stage, Step} from './plan.ts';
+import {isLarge, operationJson} from './plan-packing.ts';
 import type {Instant} from './reading.ts';
 import type {RunCounts, RunEvent, RunEventOf, RunResult, RunStop, StepResult} from './run-event.ts';
 
@@ -89,9 +90,9 @@ export function countsLine(counts: RunCounts): string {
   return [`${counts.changed} changed, ${counts.unchanged} unchanged, ${counts.failed} failed`, ...rest].join(', ');
 }
 
-const stepsById = memoized(({steps}: Plan) => new Map(steps.map((step) => [step.id, step])));
+const stepsById = memoizeByObject(({steps}: Plan) => new Map(steps.map((step) => [step.id, step])));
 
-export function stepOf(plan: Plan, id: string): Step | undefined {
+export function findStep(plan: Plan, id: string): Step | undefined {
   return stepsById(plan).get(id);
 }
 
@@ -99,7 +100,7 @@ export function stepOf(plan: Plan, id: string): Step | undefined {
  * Sets one step's entry. For a large plan the record is updated in place, because copying it for every event would take
  * hours.
  */
-export function withEntry<T>(
+export function withStepEntry<T>(
   plan: Plan | null | undefined,
   steps: Readonly<Record<string, T>>,
   id: string,
@@ -110,12 +111,12 @@ export function withEntry<T>(
   return next;
 }
 
-export function stageOf(plan: Plan, id: string): Stage | undefined {
+export function findStage(plan: Plan, id: string): Stage | undefined {
   return plan.stages.find((stage) => stage.id === id);
 }
 
 function withStep(now: RunProgress, id: string, change: Partial<StepProgress>): RunProgress {
-  return {...now, steps: withEntry(now.started?.plan, now.steps, id, {...(now.steps[id] ?? waiting), ...change})};
+  return {...now, steps: withStepEntry(now.started?.plan, now.steps, id, {...(now.steps[id] ?? waiting), ...change})};
 }
 
 function finishStep(now: RunProgress, event: RunEventOf<'step-finished'>): RunProgress {

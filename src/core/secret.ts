@@ -3,8 +3,6 @@
 import {createHash} from 'node:crypto';
 import {tokenKey, tokenSeed} from './token-key.ts';
 
-export {tokenKey} from './token-key.ts'; // FORWARD
-
 const inspectSymbol = Symbol.for('nodejs.util.inspect.custom');
 
 /**

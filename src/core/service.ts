@@ -31,7 +31,7 @@ export type ManagedService = Exclude<ServiceId, 'host'>;
 export const serviceTable: Readonly<Record<ServiceId, Service>> = table;
 export const services = Object.keys(table) as readonly ServiceId[];
 export const managedServices = services.filter((id) => id !== 'host');
-export const countingServices = services.filter((id) => serviceTable[id].countsForTolerance);
+export const essentialServices = services.filter((id) => serviceTable[id].countsForTolerance);
 
 /** Builds a record with one value per service. */
 export function mapServices<T>(of: (id: ServiceId) => T): Readonly<Record<ServiceId, T>> {

@@ -1,9 +1,7 @@
 // Parses and writes the syntax of slurm.conf: settings, nodes and partitions (Slurm, src/common/parse_config.c).
 
 import {unquoted, withoutComment} from './config-syntax.ts';
-import {expandHosts} from './slurm-hostlist.ts';
-
-export {expandHosts, foldHosts} from './slurm-hostlist.ts'; // FORWARD
+import {expandHostlist} from './slurm-hostlist.ts';
 
 /** The settings on one line. Keys keep their spelling, although Slurm ignores their case. */
 export type SlurmLine = readonly (readonly [key: string, value: string])[];
@@ -63,8 +61,8 @@ export function slurmEntities(
       defaults.push(...settings);
       continue;
     }
-    const lists = settings.map(([name, value]) => (/^Node(Addr|Hostname)$/i.test(name) ? expandHosts(value) : []));
-    for (const [index, name] of expandHosts(names).entries())
+    const lists = settings.map(([name, value]) => (/^Node(Addr|Hostname)$/i.test(name) ? expandHostlist(value) : []));
+    for (const [index, name] of expandHostlist(names).entries())
       found.set(name, [
         ...defaults,
         ...settings.map(([each, value], at) => [each, lists[at]?.[index] ?? value] as const),

@@ -4,7 +4,7 @@
 const maxHosts = 65_536;
 
 /** `n[01-02],gpu1` → n01, n02, gpu1. */
-export function expandHosts(list: string): readonly string[] {
+export function expandHostlist(list: string): readonly string[] {
   return (list.match(/(?:\[[\d,-]*\]|[^,])+/g) ?? [])
     .flatMap((item) =>
       item.split(/\[([\d,-]*)\]/).reduce<readonly string[]>(
@@ -25,7 +25,7 @@ function expandRange(range: string): readonly string[] {
 }
 
 /** n01, n02, gpu1 → `n[01-02],gpu1`. The order is preserved. */
-export function foldHosts(names: readonly string[]): string {
+export function compressHostlist(names: readonly string[]): string {
   const runs: {stem: string; first: string; last: string}[] = [];
   for (const name of names) {
     const [, stem = name, digits = ''] = /^(.*\D)(\d{1,9})$/.exec(name) ?? [];

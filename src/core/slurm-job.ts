@@ -1,10 +1,6 @@
 // Parses every form of job ID that squeue, sacct and scontrol print. The sources are Slurm's job_array.html and
 // heterogeneous_jobs.html, and its parser unfmt_job_id_string (20.11 to 26.05).
 
-export {memoryWord, timeWord} from './slurm-units.ts'; // FORWARD
-export type {Usage} from './slurm-usage.ts'; // FORWARD
-export {usageOf} from './slurm-usage.ts'; // FORWARD
-
 export type TaskRange = {readonly first: number; readonly last: number; readonly step: number};
 
 export type SlurmJobPart =
@@ -97,7 +93,7 @@ export function tasksToQuery(id: SlurmJobId): string {
  * The ID in a form that scancel and `scontrol hold` accept in every version, that is, without an array's limit or step.
  * Returns null if squeue truncated the list. The caller must then query Slurm for the pending tasks.
  */
-export function jobToOrder({job, part, step}: SlurmJobId): string | null {
+export function jobToControl({job, part, step}: SlurmJobId): string | null {
   const suffix = step === null ? '' : `.${step}`;
   switch (part.kind) {
     case 'whole':

@@ -4,7 +4,7 @@
 const memoryUnits = ['K', 'M', 'G', 'T'] as const;
 
 /** `4GB` → `4G`, `1.5g` → `1536M`. Text that is not a memory size is returned unchanged, for validation to reject. */
-export function memoryWord(text: string): string {
+export function toSlurmMemory(text: string): string {
   const [, amount = '', letter = 'M'] = /^(\d{1,9}(?:\.\d{1,3})?) ?(?:([kmgt])(?:i?b)?)?$/i.exec(text.trim()) ?? [];
   if (amount === '') return text;
   const unit = memoryUnits.find((one) => one === letter.toUpperCase()) ?? 'M';
@@ -23,7 +23,7 @@ const durationPattern =
  * `1h` → `1:00:00`, `2d12h` → `2-12:00:00`, `90 min` → `1:30:00`. Slurm's own formats (`30`, `1:00:00`, `2-0`) and
  * invalid text are returned unchanged. So is a duration of zero, which Slurm would treat as unlimited.
  */
-export function timeWord(text: string): string {
+export function toSlurmTime(text: string): string {
   const [whole, d = 0, h = 0, m = 0, s = 0] = durationPattern.exec(text.replaceAll(/\s/g, '')) ?? [];
   if (whole === undefined) return text;
   const total = Math.ceil(

@@ -3,7 +3,7 @@
 export type Usage = {readonly user: string; readonly jobs: number; readonly cpus: number; readonly gpus: number};
 
 /** Sums squeue's `tres-alloc` of the running jobs per user. The user with the most CPUs comes first. */
-export function usageOf(jobs: readonly {readonly user: string; readonly tres: string}[]): readonly Usage[] {
+export function usageByUser(jobs: readonly {readonly user: string; readonly tres: string}[]): readonly Usage[] {
   return [...Map.groupBy(jobs, ({user}) => user)]
     .map(([user, own]) => {
       const sum = (pattern: RegExp): number =>

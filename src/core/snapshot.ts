@@ -11,7 +11,7 @@ import type {SlurmClusterFacts, SlurmFacts} from './facts/slurm.ts';
 import type {SurveyFacts} from './facts/survey.ts';
 import type {WebFacts} from './facts/web.ts';
 import {type Instant, notAsked, type Reading} from './reading.ts';
-import {countingServices, type HostName, managedServices, services, serviceTable} from './service.ts';
+import {essentialServices, type HostName, managedServices, services, serviceTable} from './service.ts';
 
 /** The probes that run on each controller. `reach` and `survey` also run on compute nodes. */
 export type PerHostFacts = {
@@ -44,7 +44,7 @@ export const polledProbes = ['reach', 'host', ...managedServices] as const;
 export const hostProbes = [...polledProbes, 'survey', 'galeraRecovery', 'inventory'] as const;
 export const clusterProbes = services.flatMap((id) => serviceTable[id].clusterProbe ?? []);
 /** The probes for a plan that affects every service. */
-export const planningProbes: readonly ProbeId[] = ['reach', 'host', ...countingServices];
+export const planningProbes: readonly ProbeId[] = ['reach', 'host', ...essentialServices];
 
 export type Snapshot = {
   readonly cluster: string;

@@ -14,7 +14,7 @@ export function splitMotions(text: string): readonly string[] {
 }
 
 /** The number of trailing characters that may be an incomplete sequence. */
-export function begunLength(text: string): number {
+export function incompleteSequenceLength(text: string): number {
   return incompleteSequence.exec(text)?.[0].length ?? 0;
 }
 

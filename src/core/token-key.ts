@@ -8,7 +8,7 @@ const pkcs8Header = Buffer.from('302e020100300506032b657004220420', 'hex');
 
 /**
  * The 32 bytes of the private key in base64url. `secret` is web.jwt_secret, and `cluster` is the cluster's name
- * (docs/architecture.md#tokens).
+ * (docs/development/web-services.md#tokens).
  */
 export function tokenSeed(secret: string, cluster: string): string {
   return Buffer.from(hkdfSync('sha256', secret, cluster, 'hpcha access token', 32)).toString('base64url');

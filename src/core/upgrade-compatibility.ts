@@ -1,13 +1,13 @@
 // Which MariaDB and Slurm versions are compatible with each other during an upgrade.
 
-import {isAtLeast, shownVersion} from './package-version.ts';
+import {displayVersion, isAtLeast} from './package-version.ts';
 
 /**
  * The long-term series in order. Only adjacent series may share a Galera cluster (MariaDB's upgrade guides for Galera).
  */
 const mariadbSeries = ['10.4', '10.5', '10.6', '10.11', '11.4', '11.8', '12.3'];
 
-export function mayReplicate(one: string, other: string): boolean {
+export function canShareGaleraCluster(one: string, other: string): boolean {
   const rank = (version: string): number => mariadbSeries.findLastIndex((series) => isAtLeast(version, series));
   return Math.abs(rank(one) - rank(other)) <= 1;
 }
@@ -24,7 +24,7 @@ const removedSlurmSettings: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Those of the given keys and values that this version no longer accepts, each with the release that removed it. */
-export function goneSlurmKeys(settings: readonly string[], version: string): readonly string[] {
+export function removedSlurmKeys(settings: readonly string[], version: string): readonly string[] {
   const used = new Set(settings.map((setting) => setting.toLowerCase()));
   return Object.entries(removedSlurmSettings).flatMap(([since, removed]) =>
     removed
@@ -50,7 +50,7 @@ const slurmReleases = [
 ];
 
 export function slurmSeries(version: string): string {
-  return shownVersion(version).split('.').slice(0, 2).join('.');
+  return displayVersion(version).split('.').slice(0, 2).join('.');
 }
 
 /**

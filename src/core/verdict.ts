@@ -8,9 +8,6 @@ import type {Message} from './message.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
 
-export type {VipLocation} from './vip-location.ts'; // FORWARD
-export {vipLocationOf} from './vip-location.ts'; // FORWARD
-
 /** The kind of a reading, without its value. */
 export type ReadingKind = 'none' | 'seen' | 'lost';
 

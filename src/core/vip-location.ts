@@ -9,7 +9,7 @@ import type {Judgement} from './verdict.ts';
  */
 export type VipLocation = readonly [HostName, ...HostName[]] | 'nowhere' | 'unknown' | 'unused';
 
-export function vipLocationOf({vip, services}: Judgement): VipLocation {
+export function locateVip({vip, services}: Judgement): VipLocation {
   const [first, ...others] = vip.owners;
   if (first !== undefined) return [first, ...others];
   const {level, controllers} = services.keepalived;

@@ -3,24 +3,24 @@
 
 export const serverSettingsFile = '/etc/mysql/mariadb.conf.d/70-hpcha.cnf';
 export const nginxSiteFile = '/etc/nginx/conf.d/hpcha-site.conf';
-export const writtenFolder = '/var/lib/hpcha/written';
+export const lastWrittenDirectory = '/var/lib/hpcha/written';
 
-export function slurmFolder(prefix: string | undefined): string {
+export function slurmConfigDirectory(prefix: string | undefined): string {
   return prefix === undefined ? '/etc/slurm' : `${prefix}/etc`;
 }
 
 export function editableFiles(slurmPrefix: string | undefined): readonly string[] {
   return [
-    ...['slurm', 'cgroup', 'gres', 'slurmdbd'].map((name) => `${slurmFolder(slurmPrefix)}/${name}.conf`),
+    ...['slurm', 'cgroup', 'gres', 'slurmdbd'].map((name) => `${slurmConfigDirectory(slurmPrefix)}/${name}.conf`),
     serverSettingsFile,
     nginxSiteFile,
   ];
 }
 
 /** Holds one marker file for each completed part of an upgrade or restore that takes several runs. */
-export const underWayFolder = '/var/lib/hpcha/under-way';
+export const inProgressDirectory = '/var/lib/hpcha/under-way';
 
 /** The deployed path of a file from `slurm.include`. The prefix keeps it from overwriting one of Slurm's own files. */
 export function includedPath({slurm}: {readonly slurm: {readonly prefix?: string | undefined}}, local: string): string {
-  return `${slurmFolder(slurm.prefix)}/site-${local.replace(/.*\//s, '').replaceAll(/[^\p{L}\p{N}._-]/gu, '_')}`;
+  return `${slurmConfigDirectory(slurm.prefix)}/site-${local.replace(/.*\//s, '').replaceAll(/[^\p{L}\p{N}._-]/gu, '_')}`;
 }

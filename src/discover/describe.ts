@@ -2,9 +2,8 @@
 
 import type {SshConfig} from '../config/schema.ts';
 import {isAccountingOption, isSlurmOption, presetSlurmSettings} from '../config/slurm-options.ts';
-import {type InventoryFacts, redisDirective} from '../core/facts/host.ts';
+import {type InventoryFacts, redisDirective} from '../core/facts/inventory.ts';
 import {
-  expandHosts,
   type SlurmLine,
   sameKey,
   slurmEntities,
@@ -13,10 +12,11 @@ import {
   slurmLineText,
   slurmValue,
 } from '../core/slurm-conf.ts';
+import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {unitNames} from '../probes/inventory.ts';
 import {parseSlurmConf} from '../probes/slurm/conf.ts';
 import type {Member} from './explore.ts';
-import type {Machine, MemberService} from './machine.ts';
+import type {DiscoveredHost, MemberService} from './machine.ts';
 
 export type Discovery = {
   readonly members: readonly Member[];
@@ -33,15 +33,15 @@ export type Discovery = {
 };
 
 /** The first host that could be read and runs that service. */
-export function machineWith(members: readonly Member[], service: MemberService): Machine | undefined {
+export function firstHostWith(members: readonly Member[], service: MemberService): DiscoveredHost | undefined {
   return members.find(({machine}) => machine?.services[service])?.machine;
 }
 
 export function describeCluster(found: Discovery): object {
   const {members} = found;
-  const slurm = machineWith(members, 'slurm');
+  const slurm = firstHostWith(members, 'slurm');
   const conf = slurm?.inventory.slurm.conf ?? '';
-  const galera = machineWith(members, 'mariadb');
+  const galera = firstHostWith(members, 'mariadb');
   const name = [parseSlurmConf(conf).clusterName, galera?.galeraName].find((each) =>
     /^[A-Za-z][\w-]*$/.test(each ?? ''),
   );
@@ -69,8 +69,8 @@ export function describeCluster(found: Discovery): object {
       cluster_name: galera.galeraName ?? 'my_wsrep_cluster',
       arbitrator: members.some(({machine}) => unitNames.garb.some((unit) => machine?.inventory.units[unit])),
     },
-    redis: redisOf(machineWith(members, 'redis')?.inventory),
-    storage: storageOf(machineWith(members, 'glusterfs'), found.volume),
+    redis: redisOf(firstHostWith(members, 'redis')?.inventory),
+    storage: storageOf(firstHostWith(members, 'glusterfs'), found.volume),
     slurm: slurm && slurmOf(slurm.inventory.slurm, found.nodeAddresses),
     accounts: slurm?.accounts['slurm'] && {slurm: slurm.accounts['slurm']},
     units: unitsOf(members),
@@ -106,7 +106,7 @@ function redisOf(inventory: InventoryFacts | undefined): object | undefined {
   };
 }
 
-function storageOf(machine: Machine | undefined, name: string | undefined): object | undefined {
+function storageOf(machine: DiscoveredHost | undefined, name: string | undefined): object | undefined {
   const volume = machine?.volumes.find((each) => each.name === name);
   if (volume === undefined) return undefined;
   return {
@@ -152,7 +152,7 @@ function slurmOf({conf, prefix, accountingConf}: InventoryFacts['slurm'], nodes:
     .map(slurmLineText);
   const partitions = [...slurmEntities(conf, 'PartitionName')].map(([name, own]) => {
     const list = slurmValue(own, 'Nodes') ?? '';
-    const hosts = expandHosts(list);
+    const hosts = expandHostlist(list);
     const areAllKnownNodes = hosts.length > 0 && hosts.every((host) => nodes.has(host));
     return {
       name,
@@ -181,7 +181,7 @@ function slurmOf({conf, prefix, accountingConf}: InventoryFacts['slurm'], nodes:
 function unitsOf(members: readonly Member[]): object | undefined {
   const inventories = members.flatMap(({machine}) => machine?.inventory ?? []);
   const present = inventories.flatMap(({units}) => Object.keys(units));
-  const {redis, sentinel} = machineWith(members, 'redis')?.inventory ?? {};
+  const {redis, sentinel} = firstHostWith(members, 'redis')?.inventory ?? {};
   const others = Object.entries({
     ...Object.fromEntries(
       Object.entries(unitNames).map(([defaultName, names]) => [

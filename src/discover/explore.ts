@@ -6,16 +6,16 @@ import type {HostName} from '../core/service.ts';
 import {isAddress} from '../probes/host-names.ts';
 import {parseSlurmConf} from '../probes/slurm/conf.ts';
 import {t} from '../text/phrases.ts';
-import type {Machine, MemberService, Mention} from './machine.ts';
+import type {DiscoveredHost, MemberService, Mention} from './machine.ts';
 
 export type Member = {
   readonly hostname: HostName;
   readonly address: string;
   /** Other addresses under which the services list this host. */
   readonly aliases: readonly string[];
-  readonly services: Machine['services'];
+  readonly services: DiscoveredHost['services'];
   /** Absent if the host could not be read. It is then described from its peers' configuration. */
-  readonly machine?: Machine;
+  readonly machine?: DiscoveredHost;
   readonly unreached?: Text;
 };
 
@@ -24,8 +24,8 @@ const maxMembers = 64;
 
 /** Returns the members in Slurm's failover order. `visit` rejects with an HpchaError if a host cannot be read. */
 export async function explore(
-  first: Machine,
-  visit: (mention: Mention) => Promise<Machine>,
+  first: DiscoveredHost,
+  visit: (mention: Mention) => Promise<DiscoveredHost>,
 ): Promise<readonly Member[]> {
   const machines = [first];
   const failures = new Map<string, Text>();
@@ -35,7 +35,7 @@ export async function explore(
       .flatMap((each) => each.mentions)
       .filter(({address}) => !address.startsWith('127.') && !floating.includes(address));
   };
-  const machineAt = (address: string): Machine | undefined =>
+  const machineAt = (address: string): DiscoveredHost | undefined =>
     machines.find(({addresses}) => addresses.includes(address));
   const tried = new Set<string>();
   for (;;) {
@@ -66,13 +66,13 @@ export async function explore(
   return [...new Set(order)].map((hostname) => memberOf(hostname, byName.get(hostname) ?? [], machines, failures));
 }
 
-function floatingAddresses(machines: readonly Machine[]): readonly string[] {
+function floatingAddresses(machines: readonly DiscoveredHost[]): readonly string[] {
   return machines.flatMap(({inventory}) =>
     inventory.vrrp.flatMap(({addresses}) => addresses.map((each) => each.split('/')[0] ?? '')),
   );
 }
 
-function nameOf(address: string, mentions: readonly Mention[], {inventory}: Machine): HostName {
+function nameOf(address: string, mentions: readonly Mention[], {inventory}: DiscoveredHost): HostName {
   const name =
     mentions.find((each) => each.address === address && !isAddress(each.name))?.name ??
     inventory.hosts.find(([each]) => each === address)?.[1];
@@ -82,7 +82,7 @@ function nameOf(address: string, mentions: readonly Mention[], {inventory}: Mach
 function memberOf(
   hostname: HostName,
   mentions: readonly Mention[],
-  machines: readonly Machine[],
+  machines: readonly DiscoveredHost[],
   failures: ReadonlyMap<string, Text>,
 ): Member {
   const machine = machines.find((each) => each.hostname === hostname);

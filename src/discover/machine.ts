@@ -1,18 +1,19 @@
 // Reads a host's services and the peers that they list. It reads files, so it works while a service is down.
 
 import {posix} from 'node:path';
-import type {ReadCommand} from '../core/argv.ts';
-import {type AccountNumbers, type InventoryFacts, redisDirective} from '../core/facts/host.ts';
-import {unquoted, withoutComment} from '../core/quoting.ts';
+import {unquoted, withoutComment} from '../core/config-syntax.ts';
+import {type InventoryFacts, redisDirective} from '../core/facts/inventory.ts';
+import type {AccountIds} from '../core/facts/survey.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import type {HostName} from '../core/service.ts';
 import {slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
 import {glusterVolumeFilesCommand} from '../probes/glusterfs/commands.ts';
 import {parseVolumeFiles, type VolumeInfo} from '../probes/glusterfs/parse.ts';
 import {isAddress, parseResolved, resolveCommand} from '../probes/host-names.ts';
-import {fieldsByLine, readInventory, readRedisConf, readWhole, settingsCommand} from '../probes/inventory.ts';
+import {fieldsByLine, readCompleteOutput, readInventory, readRedisConf, settingsCommand} from '../probes/inventory.ts';
 import {galeraOptionsCommand} from '../probes/mariadb/commands.ts';
-import {galeraSettings, mariadbInclude} from '../probes/mariadb/read.ts';
-import {wholeText, withIncludes} from '../probes/option-files.ts';
+import {galeraSettings, mariadbInclude} from '../probes/mariadb/conf.ts';
+import {completeStdout, withIncludes} from '../probes/option-files.ts';
 import {linesByFile} from '../probes/read-kit.ts';
 import {slurmConfPath} from '../probes/slurm/commands.ts';
 import {parseSlurmConf} from '../probes/slurm/conf.ts';
@@ -26,7 +27,7 @@ export type MemberService = 'glusterfs' | 'mariadb' | 'redis' | 'slurm' | 'web' 
 /** A peer that a service lists. `name` may be an address. `address` is what it resolves to on the listing host. */
 export type Mention = {readonly service: MemberService; readonly name: string; readonly address: string};
 
-export type Machine = {
+export type DiscoveredHost = {
   readonly hostname: HostName;
   readonly addresses: readonly string[];
   readonly services: Readonly<Record<MemberService, boolean>>;
@@ -36,13 +37,13 @@ export type Machine = {
   readonly volumes: readonly VolumeInfo[];
   /** Maps each volume to its current mount point, or to the one in fstab. */
   readonly mounts: ReadonlyMap<string, string>;
-  readonly accounts: Readonly<Record<string, AccountNumbers>>;
+  readonly accounts: Readonly<Record<string, AccountIds>>;
   readonly passwords: Readonly<Record<'redis' | 'accounting' | 'databaseRoot', string | undefined>>;
 };
 
 /** Rejects with the connection's error, or with `parse` if the SSH account may not read a service's files. */
-export async function readMachine(reader: HostReader, signal: AbortSignal): Promise<Machine> {
-  const read = (command: ReadCommand): Promise<string> => readWhole(reader, command, signal);
+export async function readDiscoveredHost(reader: HostReader, signal: AbortSignal): Promise<DiscoveredHost> {
+  const read = (command: ReadCommand): Promise<string> => readCompleteOutput(reader, command, signal);
   const lines = async (...paths: string[]): Promise<string> =>
     [...linesByFile(await read(settingsCommand(paths))).values()].flat().join('\n');
   const hostname = (await lines('/proc/sys/kernel/hostname')).split('.')[0] ?? '';
@@ -160,7 +161,7 @@ export async function addressOf(
   if (isAddress(name)) return name;
   const listed = hosts.find(([address = '', ...names]) => names.includes(name) && !/^127\.|:/.test(address))?.[0];
   if (listed !== undefined || !/^\w[\w.-]*$/.test(name)) return listed;
-  return parseResolved(wholeText((await reader.readAll([resolveCommand(name)], signal))[0]) ?? '')[0];
+  return parseResolved(completeStdout((await reader.readAll([resolveCommand(name)], signal))[0]) ?? '')[0];
 }
 
 /** The volume's file has dashes in place of slashes. The brick files have the real paths. */

@@ -3,7 +3,7 @@
 import type {Observed} from '../cluster/service-hosts.ts';
 import type {Finding, FindingCode} from '../core/finding.ts';
 import type {CauseKind} from '../core/incident.ts';
-import {seenValue} from '../core/reading.ts';
+import {readingValue} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {Scope} from './consequences.ts';
@@ -72,21 +72,21 @@ function allUnreachable({snapshot, config}: Observed): readonly Cause[] {
 /** Controllers that have just booted: one unit is starting, and several others are still inactive. */
 function booting(findings: readonly Finding[], {snapshot, config}: Observed): readonly Finding[] {
   return config.nodes.controllers.flatMap(({hostname: where}): readonly Finding[] => {
-    const facts = seenValue(readingOf(snapshot, 'host', where));
+    const facts = readingValue(readingOf(snapshot, 'host', where));
     const starting = facts?.units.some(({active}) => active === 'activating') === true && facts.orders === undefined;
     const down = findings.filter((each) => each.where === where && each.params['state'] === 'inactive');
-    return starting && down.length > 1 && facts.uptimeSeconds < bootRecoverySeconds ? [returning(where)] : [];
+    return starting && down.length > 1 && facts.uptimeSeconds < bootRecoverySeconds ? [controllerReturning(where)] : [];
   });
 }
 
-export function returning(where: HostName): Finding {
+export function controllerReturning(where: HostName): Finding {
   return {code: 'ControllerReturning', level: 'warning', where, service: 'host', params: {}};
 }
 
 function plannedOperations({snapshot, config}: Observed): readonly Cause[] {
   const orders = config.nodes.controllers.flatMap(({hostname: host}) => {
     const reading = readingOf(snapshot, 'host', host);
-    const facts = reading.kind === 'lost' ? reading.last?.value : seenValue(reading);
+    const facts = reading.kind === 'lost' ? reading.last?.value : readingValue(reading);
     return (facts?.orders ?? []).map((order) => ({...order, host}));
   });
   const action = (orders.find((order) => order.action !== 'stop') ?? orders[0])?.action;

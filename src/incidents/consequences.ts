@@ -1,7 +1,7 @@
 // Lists which findings indicate the failure of each service, and which findings are only consequences of it.
 
 import type {Finding, FindingCode} from '../core/finding.ts';
-import {serviceNamedIn} from '../core/order.ts';
+import {serviceNamedIn} from '../core/planned-change.ts';
 import {type HostName, mapServices, type ServiceId, services} from '../core/service.ts';
 
 type Consequences = {
@@ -165,13 +165,13 @@ export const consequences = mapServices(
 );
 
 /** Faults that several rules detect: the most specific code, and the other codes that describe the same fault. */
-export const sidesOf: Readonly<Partial<Record<FindingCode, readonly FindingCode[]>>> = {
+export const symptomsByCause: Readonly<Partial<Record<FindingCode, readonly FindingCode[]>>> = {
   VipDuplicate: ['VipOrphaned', 'VipStaleNeighbour', 'NoTolerance'],
   DiskDatadirFull: ['DiskFull'],
 };
 
-export function isSideOf(cause: Finding, {code, where}: Finding): boolean {
-  return sidesOf[cause.code]?.includes(code) === true && [where, 'cluster'].includes(cause.where);
+export function isSymptomOf(cause: Finding, {code, where}: Finding): boolean {
+  return symptomsByCause[cause.code]?.includes(code) === true && [where, 'cluster'].includes(cause.where);
 }
 
 function lasting(seconds: number, codes: readonly FindingCode[]): readonly (readonly [FindingCode, number])[] {
@@ -180,10 +180,10 @@ function lasting(seconds: number, codes: readonly FindingCode[]): readonly (read
 
 /**
  * The findings that appear during an automatic failover, and for how many seconds each is at most a warning. The times
- * are about twice what the drills measure (docs/limits.md). A finding that lasts longer gets its own severity back and
+ * are about twice what the drills measure (docs/development/measurements.md). A finding that lasts longer gets its own severity back and
  * is reported separately.
  */
-export const passingSeconds: ReadonlyMap<FindingCode, number> = new Map([
+export const failoverGraceSeconds: ReadonlyMap<FindingCode, number> = new Map([
   ...lasting(5, ['VipAbsent', 'VipOwnerUnseen', 'GaleraSqlSilent']),
   ...lasting(12, [
     'GaleraViewsDiffer',
@@ -258,7 +258,7 @@ export function followsFrom({service, host}: Scope, {code, where, params}: Findi
 /** Whether the finding is a transient effect of the failover that this failure triggers. */
 export function isDisturbedBy({service}: Scope, finding: Finding): boolean {
   return (
-    passingSeconds.has(finding.code) &&
+    failoverGraceSeconds.has(finding.code) &&
     [service, ...consequences[service].disturbs].some((each) => each === finding.service)
   );
 }

@@ -1,16 +1,8 @@
 // Adjusts severities over time: a failover within its normal duration is a warning, and `unknown` is kept for
 // states that the other controllers cannot explain.
 
-import {
-  type CellLevel,
-  compareLevels,
-  type Finding,
-  type FindingCode,
-  type FindingLevel,
-  type Level,
-  rollUp,
-  sortFindings,
-} from '../core/finding.ts';
+import {type Finding, type FindingCode, sortFindings} from '../core/finding.ts';
+import {type CellLevel, compareLevels, type FindingLevel, type Level, worstLevel} from '../core/level.ts';
 import {type HostName, majorityOf, mapServices, type ServiceId} from '../core/service.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
 
@@ -32,7 +24,7 @@ function majorityReports({services: all}: Judgement, service: ServiceId): boolea
   );
 }
 
-export function majorityAnswers({controllers}: Judgement): boolean {
+export function isMajorityReachable({controllers}: Judgement): boolean {
   const all = Object.values(controllers);
   return all.filter(({reach}) => reach === 'seen').length >= majorityOf(all.length);
 }
@@ -44,7 +36,7 @@ export function majorityAnswers({controllers}: Judgement): boolean {
 export function levelOverTime(finding: Finding, raw: Judgement, isPassing: boolean): FindingLevel {
   const {code, level, service = 'host', params} = finding;
   if (level === 'critical') return isPassing ? 'warning' : level;
-  if (level !== 'unknown' || !majorityAnswers(raw)) return level;
+  if (level !== 'unknown' || !isMajorityReachable(raw)) return level;
   const isNoResponse =
     noResponseCodes.includes(code) ||
     (code === 'ReadingLost' && ['timeout', 'unreachable'].includes(String(params['reason'])));
@@ -56,7 +48,7 @@ export function levelOverTime(finding: Finding, raw: Judgement, isPassing: boole
 /** Replaces the findings of a judgement and updates every level that depends on them. Unread cells are unchanged. */
 export function withFindings(raw: Judgement, findings: readonly Finding[]): Judgement {
   const services = mapServices((id) => serviceWith(raw, id, findings));
-  const level = rollUp([...Object.values(services), ...findings].map((each) => each.level));
+  const level = worstLevel([...Object.values(services), ...findings].map((each) => each.level));
   const readNothing = raw.level === 'unknown' && level === 'ok';
   return {...raw, level: readNothing ? 'unknown' : level, services, findings: sortFindings(findings)};
 }
@@ -65,7 +57,7 @@ function serviceWith(raw: Judgement, id: ServiceId, findings: readonly Finding[]
   const verdict = raw.services[id];
   if (verdict.level === 'none' || verdict.level === 'ok') return verdict;
   const worst = (all: readonly Finding[], ...locations: readonly string[]): Level =>
-    rollUp(
+    worstLevel(
       all.flatMap((each) =>
         each.service === id && (locations.length === 0 || locations.includes(each.where)) ? [each.level] : [],
       ),
@@ -91,12 +83,14 @@ function serviceWith(raw: Judgement, id: ServiceId, findings: readonly Finding[]
           },
     ];
   });
-  const levels = cells.map(([, cell]) => (cell.reading === 'lost' && majorityAnswers(raw) ? 'warning' : cell.level));
+  const levels = cells.map(([, cell]) =>
+    cell.reading === 'lost' && isMajorityReachable(raw) ? 'warning' : cell.level,
+  );
   // The service is unknown because too few controllers responded to show whether it is deployed at all.
-  const isUnfounded = verdict.level === 'unknown' && !majorityAnswers(raw);
+  const isUnfounded = verdict.level === 'unknown' && !isMajorityReachable(raw);
   return {
     ...verdict,
     controllers: Object.fromEntries(cells),
-    level: isUnfounded ? 'unknown' : lowered(verdict.level, rollUp([...levels, worst(findings)])),
+    level: isUnfounded ? 'unknown' : lowered(verdict.level, worstLevel([...levels, worst(findings)])),
   };
 }

@@ -1,17 +1,17 @@
 // The full report of an incident, as text, as Markdown for a ticket, and as JSON.
 
 import type {Incident} from '../core/incident.ts';
-import {currentStage, endOf, isOrdered} from '../core/incident.ts';
+import {currentStage, incidentEndTime, isPlannedIncident} from '../core/incident.ts';
 import type {Language} from '../core/message.ts';
 import {formatClock, formatDateTime, formatDuration} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
-import type {Voice} from './story.ts';
-import {moveText} from './story.ts';
+import type {ReportLocale} from './summary.ts';
+import {moveText} from './summary.ts';
 
-function gapLines({moves, outages}: Incident, {language, zoneOffsetMinutes}: Voice): readonly string[] {
+function gapLines({moves, outages}: Incident, {language, zoneOffsetMinutes}: ReportLocale): readonly string[] {
   const out = outages.map(({service, from, until}) =>
     incidentText(language, until === null ? 'outage.open' : 'outage', {
       service,
@@ -22,7 +22,7 @@ function gapLines({moves, outages}: Incident, {language, zoneOffsetMinutes}: Voi
   return [...moves.map((move) => moveText(move, language)), ...out, incidentText(language, 'no-gap')];
 }
 
-/** The possible data loss, according to docs/services.md#loss-windows. */
+/** The possible data loss, according to docs/development/services.md#loss-windows. */
 function lossLines(incident: Incident, language: Language): readonly string[] {
   const {kind, witnessed, worst, moves} = incident;
   if (!witnessed || kind === 'blind') return [incidentText(language, 'lost.unknown')];
@@ -32,7 +32,7 @@ function lossLines(incident: Incident, language: Language): readonly string[] {
   const lines = [...roles, ...(worst === 'critical' ? (['critical'] as const) : [])].map((id) =>
     incidentText(language, `lost.${id}`),
   );
-  return lines.length === 0 || isOrdered(incident) ? [incidentText(language, 'lost.none')] : lines;
+  return lines.length === 0 || isPlannedIncident(incident) ? [incidentText(language, 'lost.none')] : lines;
 }
 
 function preventionLines({kind, cause}: Incident, language: Language): readonly string[] {
@@ -42,16 +42,18 @@ function preventionLines({kind, cause}: Incident, language: Language): readonly 
 }
 
 /** The start time, the severity and the duration. */
-export function summaryLine(incident: Incident, {language, zoneOffsetMinutes}: Voice): string {
-  const end = endOf(incident);
+export function summaryLine(incident: Incident, {language, zoneOffsetMinutes}: ReportLocale): string {
+  const end = incidentEndTime(incident);
   const when = formatDateTime(incident.since + zoneOffsetMinutes * 60_000);
-  const level = isOrdered(incident) ? incidentText(language, 'ordered') : uiText(language, `level.${incident.worst}`);
+  const level = isPlannedIncident(incident)
+    ? incidentText(language, 'ordered')
+    : uiText(language, `level.${incident.worst}`);
   return `${when}  ${level}  ${end === null ? incidentText(language, 'open') : formatDuration(end - incident.since)}`;
 }
 
 export function reportSections(
   incident: Incident,
-  voice: Voice,
+  voice: ReportLocale,
 ): readonly {readonly title: string; readonly lines: readonly string[]}[] {
   const {language, zoneOffsetMinutes} = voice;
   const sections = [
@@ -80,7 +82,7 @@ export function reportSections(
   );
 }
 
-export function reportLines(incident: Incident, voice: Voice): readonly string[] {
+export function reportLines(incident: Incident, voice: ReportLocale): readonly string[] {
   const sections = reportSections(incident, voice).flatMap(({title, lines}) => [
     title,
     ...lines.map((line) => `  ${line}`),
@@ -89,7 +91,7 @@ export function reportLines(incident: Incident, voice: Voice): readonly string[]
 }
 
 /** Markdown characters are escaped, because the messages contain untrusted text from the controllers. */
-export function incidentMarkdown(incident: Incident, voice: Voice): readonly string[] {
+export function incidentMarkdown(incident: Incident, voice: ReportLocale): readonly string[] {
   const item = (line: string): string => `- ${line.replaceAll(/[\\`*_[\]<>&]/g, '\\$&').replaceAll('\n', ' ')}`;
   const sections = reportSections(incident, voice).flatMap(({title, lines}) => [
     `### ${title}`,
@@ -104,9 +106,9 @@ export function incidentJson(incident: Incident): object {
   const iso = (at: Instant | null): string | null => (at === null ? null : new Date(at).toISOString());
   const {id, kind, cause, witnessed, level, worst, consequences} = incident;
   return {
-    ...{id, kind, ordered: isOrdered(incident), witnessed, level, worst, stage: currentStage(incident)},
+    ...{id, kind, ordered: isPlannedIncident(incident), witnessed, level, worst, stage: currentStage(incident)},
     since: iso(incident.since),
-    until: iso(endOf(incident)),
+    until: iso(incidentEndTime(incident)),
     cause: {code: cause.code, where: cause.where, what: findingText(cause, 'en')},
     course: incident.course.map(({at, stage}) => ({at: iso(at), stage})),
     moves: incident.moves.map(({withinMs, ...move}) => ({...move, within_ms: Math.round(withinMs)})),

@@ -5,8 +5,8 @@ import {redisHosts} from '../cluster/redis.ts';
 import {sentinelView} from '../cluster/redis-sentinel.ts';
 import type {Observed} from '../cluster/service-hosts.ts';
 import {slurmView} from '../cluster/slurm.ts';
-import {controllerNamed} from '../config/order.ts';
-import {type Instant, type Reading, seenValue} from '../core/reading.ts';
+import {controllerNamed} from '../config/hosts.ts';
+import {type Instant, type Reading, readingValue} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 
@@ -32,7 +32,7 @@ export function lastSeen({snapshot, config}: Observed, host: HostName): Instant 
     return reading?.kind === 'seen' ? [reading.at] : reading?.kind === 'lost' ? (reading.last?.at ?? []) : [];
   });
   const pinged = Object.values(snapshot.hosts.redis).flatMap((reading) => {
-    const ago = seenValue(reading)?.sentinel?.sentinels?.find(
+    const ago = readingValue(reading)?.sentinel?.sentinels?.find(
       ({ip}) => controllerNamed(config, ip)?.hostname === host,
     )?.lastOkPingMs;
     return reading.kind === 'seen' && typeof ago === 'number' ? [reading.at - reading.tookMs - ago] : [];

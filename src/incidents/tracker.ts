@@ -3,27 +3,35 @@
 
 import type {Observed} from '../cluster/service-hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import {type Finding, keyOf, rollUp} from '../core/finding.ts';
+import {type Finding, findingKey} from '../core/finding.ts';
 import {
   type CauseKind,
   causeKinds,
   currentStage,
-  endOf,
   type Incident,
   type IncidentStage,
+  incidentEndTime,
   isAlarming,
-  type RoleMove,
+  type RoleFailover,
 } from '../core/incident.ts';
+import {worstLevel} from '../core/level.ts';
 import type {Instant} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {type Cause, causesOf, returning} from './causes.ts';
-import {consequences, followsFrom, isDisturbedBy, isSideOf, passingSeconds, sidesOf} from './consequences.ts';
-import {courseWith, outagesAfter, wayBackStage} from './course.ts';
+import {type Cause, causesOf, controllerReturning} from './causes.ts';
+import {isConfirmedEachTime, isUnconfirmed} from './confirmation.ts';
+import {
+  consequences,
+  failoverGraceSeconds,
+  followsFrom,
+  isDisturbedBy,
+  isSymptomOf,
+  symptomsByCause,
+} from './consequences.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
-import {isSuspicion, needsAllSides} from './suspicions.ts';
+import {outagesAfter, stageOfRecovery, timelineWith} from './timeline.ts';
 
 /** A finding that reappears within this time is treated as continuous. */
 const flickerMs = 5000;
@@ -57,7 +65,7 @@ type Tracked = Omit<Cause, 'finding'> & {
   /** When the cause last appeared, recurred or spread to another service. */
   readonly changedAt: Instant;
 };
-type Moved = Omit<RoleMove, 'withinMs'> & {readonly at: Instant};
+type Moved = Omit<RoleFailover, 'withinMs'> & {readonly at: Instant};
 
 export class IncidentTracker {
   readonly #config: ClusterConfig;
@@ -100,7 +108,9 @@ export class IncidentTracker {
   /** The unconfirmed findings, and a `NoTolerance` that appeared with them, since it comes from the same readings. */
   #suspected(findings: readonly Finding[], snapshot: Snapshot): readonly Finding[] {
     const since = (finding: Finding): Instant => this.#sighting(finding).since;
-    const open = findings.filter((each) => this.#sighting(each).witnessed && isSuspicion(each, since(each), snapshot));
+    const open = findings.filter(
+      (each) => this.#sighting(each).witnessed && isUnconfirmed(each, since(each), snapshot),
+    );
     return [
       ...open,
       ...findings.filter((each) => each.code === 'NoTolerance' && open.some((other) => since(other) === since(each))),
@@ -111,10 +121,10 @@ export class IncidentTracker {
     const at = this.#at;
     for (const [key, {lastAt}] of this.#sightings) {
       const wasAway = lastAt !== this.#last?.at;
-      if (wasAway && (at - lastAt > flickerMs || needsAllSides(key))) this.#sightings.delete(key);
+      if (wasAway && (at - lastAt > flickerMs || isConfirmedEachTime(key))) this.#sightings.delete(key);
     }
     for (const finding of findings)
-      if (finding.level !== 'info') this.#sightings.set(keyOf(finding), {...this.#sighting(finding), lastAt: at});
+      if (finding.level !== 'info') this.#sightings.set(findingKey(finding), {...this.#sighting(finding), lastAt: at});
     const holders = holdersOf(observed);
     const moved = services.flatMap((service): readonly Moved[] => {
       const [from, to] = [this.#holders[service], holders[service]];
@@ -127,23 +137,26 @@ export class IncidentTracker {
   }
 
   #sighting(finding: Finding): Sighting {
-    return this.#sightings.get(keyOf(finding)) ?? {since: this.#at, lastAt: this.#at, witnessed: this.#last !== null};
+    return (
+      this.#sightings.get(findingKey(finding)) ?? {since: this.#at, lastAt: this.#at, witnessed: this.#last !== null}
+    );
   }
 
   #isPassing(finding: Finding): boolean {
     const {since, witnessed} = this.#sighting(finding);
-    return witnessed && this.#at - since < (passingSeconds.get(finding.code) ?? 0) * 1000;
+    return witnessed && this.#at - since < (failoverGraceSeconds.get(finding.code) ?? 0) * 1000;
   }
 
   /** Removes from `remaining` every finding that belongs to an incident. */
   #explainFindings(remaining: Set<Finding>, raw: Judgement, observed: Observed): readonly Explained[] {
     const unexplained = [...remaining]
       .filter((each) => this.#sighting(each).witnessed)
-      .map((finding): Cause => ({key: keyOf(finding), kind: 'finding', finding, scopes: []}));
+      .map((finding): Cause => ({key: findingKey(finding), kind: 'finding', finding, scopes: []}));
     const causes = [...causesOf([...remaining], observed), ...unexplained];
-    const known = this.#tracked.filter(({incident}) => this.#at - (endOf(incident) ?? this.#at) < reopenMs);
+    const known = this.#tracked.filter(({incident}) => this.#at - (incidentEndTime(incident) ?? this.#at) < reopenMs);
     const rank = ({key, kind, scopes}: Omit<Cause, 'finding'>): number =>
-      causeKinds.indexOf(kind) - (scopes[0]?.host === 'cluster' || (key.split('@')[0] ?? '') in sidesOf ? 0.5 : 0);
+      causeKinds.indexOf(kind) -
+      (scopes[0]?.host === 'cluster' || (key.split('@')[0] ?? '') in symptomsByCause ? 0.5 : 0);
     const keys = new Set([...known, ...causes].sort((a, b) => rank(a) - rank(b)).map(({key}) => key));
     return [...keys].flatMap((key) => {
       const cause = causes.find(
@@ -206,7 +219,7 @@ export class IncidentTracker {
     const holds = lastPresentAt === this.#at;
     if (kind === 'blind' && holds) return true;
     if (kind === 'finding')
-      return holds && isSideOf(incident.cause, finding) && Math.abs(since - incident.since) < leadMs;
+      return holds && isSymptomOf(incident.cause, finding) && Math.abs(since - incident.since) < leadMs;
     if (kind === 'ordered' && finding.code === 'RestartPending' && since >= incident.since)
       return this.#at - lastPresentAt < failoverMs;
     if (kind === 'path')
@@ -224,7 +237,7 @@ export class IncidentTracker {
         each.kind === 'service' &&
         each.incident.id !== incident.id &&
         isAlarming(each.incident) &&
-        keyOf(each.incident.cause) === keyOf(finding),
+        findingKey(each.incident.cause) === findingKey(finding),
     );
     // Neither a planned operation nor a boot explains a failed unit.
     const isCrash = finding.params['state'] === 'failed' && kind !== 'service';
@@ -267,15 +280,15 @@ export class IncidentTracker {
     const stage = isOver
       ? 'over'
       : found === undefined || found.code === 'ControllerReturning'
-        ? wayBackStage(kind, effects, before)
+        ? stageOfRecovery(kind, effects, before)
         : 'holds';
-    const head = found ?? (kind === 'controller' ? returning(old.cause.where) : recovering(old));
+    const head = found ?? (kind === 'controller' ? controllerReturning(old.cause.where) : recovering(old));
     const marked = isOver ? [] : [{...head, heads: old.id}, ...effects.map((each) => ({...each, follows: old.id}))];
     const findings = marked.map((each) => ({
       ...each,
       level: levelOverTime(each, raw, this.#isPassing(each) || isStillStarting(old, stage, each)),
     }));
-    const level = rollUp(findings.map((each) => each.level));
+    const level = worstLevel(findings.map((each) => each.level));
     const delayMs =
       level === 'critical'
         ? Math.min(confirmMs.service, confirmMs[kind])
@@ -297,9 +310,9 @@ export class IncidentTracker {
           (!old.witnessed || at - tracked.changedAt >= delayMs) &&
           !(kind === 'finding' && this.#isPassing(head))),
       level,
-      worst: rollUp([old.worst, level]),
-      course: courseWith(old, stage, at),
-      consequences: [...new Set([...old.consequences, ...effects.map(keyOf)])],
+      worst: worstLevel([old.worst, level]),
+      course: timelineWith(old, stage, at),
+      consequences: [...new Set([...old.consequences, ...effects.map(findingKey)])],
       moves: [
         ...old.moves,
         ...moves.map(({at: then, ...move}) => ({...move, withinMs: Math.max(100, then - old.since)})),
@@ -335,7 +348,7 @@ function recovering({kind, cause}: Incident): Finding {
   const {where, service = 'host'} = cause;
   return kind === 'service'
     ? {code: 'ServiceReturning', level: 'warning', where, service, params: {service}}
-    : returning(where);
+    : controllerReturning(where);
 }
 
 /** While the VIP's owner is unconfirmed, reports the new claimant if there is one, or else the previous owner. */

@@ -2,7 +2,7 @@
 
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
-import {labText} from '../text/help.ts';
+import {labText} from '../text/help/lab.ts';
 import {SCENARIO_NAMES} from './chaos/scenarios.ts';
 import {LIKES, type Like} from './foreign-cluster.ts';
 import {DEFAULT_RELEASE, RELEASES, type Release} from './packages.ts';

@@ -5,7 +5,7 @@ import {mkdir, open, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import {hierarchies, hostCgroups, makeCgroups} from './cgroups.ts';
-import {inMachine, isOn, type LabContext, machineOf, pathsOfHost, withoutProcesses} from './context.ts';
+import {hostOf, inHost, isOn, type LabContext, pathsOfHost, withoutProcesses} from './context.ts';
 import {checkDisk, makeDisk} from './disk.ts';
 import {findLeader, identifyProcess, isRunning} from './host-process.ts';
 import {makeIdentity} from './identity.ts';
@@ -30,13 +30,13 @@ const BANNER_MS = 5000;
  * also waits up to a minute for systemd to finish booting.
  */
 export async function powerOn(context: LabContext, name: string, {awaitsUnits = true} = {}): Promise<void> {
-  const host = machineOf(context, name);
+  const host = hostOf(context, name);
   if (await isOn(host)) return;
   const paths = pathsOfHost(context, host);
   await releaseResources(context, name);
   const mounted = hierarchies(await currentMounts());
   const groups = hostCgroups(mounted, `${context.store.get().index}-${context.store.get().name}`, name);
-  await context.store.changeMachine(name, (old) => ({...withoutProcesses(old), power: 'on', groups}));
+  await context.store.changeHost(name, (old) => ({...withoutProcesses(old), power: 'on', groups}));
   const isFirstBoot = await prepareDisk(context, host, paths);
   const {index, traits = []} = context.store.get();
   await plugIn(index, host, paths, {up: host.link === 'up', address: !traits.includes('networkd')});
@@ -44,7 +44,7 @@ export async function powerOn(context: LabContext, name: string, {awaitsUnits = 
   await launch(context, name, paths, groups);
   if (awaitsUnits && host.link === 'up') await awaitUnits(context, name);
   // The first boot writes the machine ID and firewall rules, which must survive a power failure.
-  if (isFirstBoot) await syncDisk(machineOf(context, name), paths);
+  if (isFirstBoot) await syncDisk(hostOf(context, name), paths);
 }
 
 /** Returns whether the disk is new. */
@@ -99,26 +99,26 @@ async function launch(
   const pid = await spawned;
   const nspawn = await identifyProcess(pid);
   if (nspawn === undefined) throw await bootFailure(name, locations);
-  await context.store.changeMachine(name, (old) => ({...old, nspawn}));
+  await context.store.changeHost(name, (old) => ({...old, nspawn}));
   await awaitBoot(context, name, locations, pid);
 }
 
 async function awaitBoot(context: LabContext, name: string, paths: HostPaths, nspawn: number): Promise<void> {
   const alive = async (): Promise<void> => {
-    if (!(await isRunning(machineOf(context, name).nspawn))) throw await bootFailure(name, paths);
+    if (!(await isRunning(hostOf(context, name).nspawn))) throw await bootFailure(name, paths);
   };
   const wait = {where: name, timeoutMs: BOOT_MS, signal: context.signal, hint: `see the console log: ${paths.console}`};
   const hasLeader = async (): Promise<boolean> => {
     await alive();
     const leader = await findLeader(nspawn);
-    if (leader !== undefined) await context.store.changeMachine(name, (old) => ({...old, leader}));
+    if (leader !== undefined) await context.store.changeHost(name, (old) => ({...old, leader}));
     return leader !== undefined;
   };
   await waitUntil(hasLeader, {...wait, what: 'PID 1 to start'});
-  if (machineOf(context, name).link === 'cut') return;
+  if (hostOf(context, name).link === 'cut') return;
   const sshResponds = async (): Promise<boolean> => {
     await alive();
-    return sshBanner(machineOf(context, name).address, BANNER_MS);
+    return sshBanner(hostOf(context, name).address, BANNER_MS);
   };
   await waitUntil(sshResponds, {...wait, what: 'sshd to respond', everyMs: 50});
 }
@@ -132,9 +132,9 @@ async function awaitBoot(context: LabContext, name: string, paths: HostPaths, ns
  * running with our output pipe open.
  */
 async function awaitUnits(context: LabContext, name: string): Promise<void> {
-  const leader = machineOf(context, name).leader;
+  const leader = hostOf(context, name).leader;
   if (leader === undefined) return;
-  await attempt(inMachine(leader.pid, ['timeout', '60', 'systemctl', 'is-system-running', '--wait']), {
+  await attempt(inHost(leader.pid, ['timeout', '60', 'systemctl', 'is-system-running', '--wait']), {
     timeoutMs: BOOT_MS,
     signal: context.signal,
   });
@@ -149,5 +149,3 @@ async function bootFailure(name: string, paths: HostPaths): Promise<HpchaError> 
     hint: `read ${paths.console}`,
   });
 }
-
-export {sshBanner} from './ssh-banner.ts'; // FORWARD

@@ -51,5 +51,3 @@ function listen(): {readonly signal: AbortSignal; readonly stop: () => void} {
   };
   return {signal: controller.signal, stop};
 }
-
-export type {LabCall} from './subcommands.ts'; // FORWARD

@@ -14,7 +14,7 @@ export type LabContext = {
 };
 
 /** Throws a `usage` error that lists the existing hosts if `name` is unknown. */
-export function machineOf(context: LabContext, name: string): HostState {
+export function hostOf(context: LabContext, name: string): HostState {
   const host = context.store.get().machines.find((one) => one.name === name);
   if (host !== undefined) return host;
   const names = context.store.get().machines.map((one) => one.name);
@@ -43,7 +43,7 @@ export function withoutProcesses(host: HostState): HostState {
 }
 
 /** Wraps `argv` to run inside a host through nsenter, which also works while its link is cut. */
-export function inMachine(leader: number, argv: readonly string[]): readonly string[] {
+export function inHost(leader: number, argv: readonly string[]): readonly string[] {
   return ['nsenter', '--target', String(leader), '--all', '--', ...argv];
 }
 
@@ -62,5 +62,3 @@ export async function labContext(root: LabRoot, name: string, signal?: AbortSign
   }
   return {paths, store: stateStore(paths.state, state), signal};
 }
-
-export {progressTo} from './progress.ts'; // FORWARD

@@ -2,7 +2,7 @@
 
 import {readFile} from 'node:fs/promises';
 import {programText} from '../assets.ts';
-import {quoteWord} from '../core/argv.ts';
+import {quoteArgument} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {passwordsIn} from './config-file.ts';
 import type {Lab} from './handle.ts';
@@ -27,7 +27,7 @@ export async function buildForeignCluster(lab: Lab, like: Like, progress: Progre
       ...{DB_PASSWORD: passwords['DB_ROOT_PASSWORD'] ?? '', REDIS_PASSWORD: passwords['REDIS_PASSWORD'] ?? ''},
     };
     const input = [
-      ...Object.entries(given).map(([name, value]) => `${name}=${quoteWord(value)}`),
+      ...Object.entries(given).map(([name, value]) => `${name}=${quoteArgument(value)}`),
       programText('lab/foreign-cluster.sh'),
     ].join('\n');
     progress(`${host.name}: ${like}: ${part}`);

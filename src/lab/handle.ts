@@ -1,7 +1,7 @@
 // The API that tests, drills and commands use to control a lab: power, links, ssh and saves.
 
 import {powerOn} from './boot.ts';
-import {isOn, type LabContext, labContext, machineOf, pathsOfHost} from './context.ts';
+import {hostOf, isOn, type LabContext, labContext, pathsOfHost} from './context.ts';
 import {withLock} from './file-lock.ts';
 import {portState, setPort} from './network.ts';
 import {type LabPaths, labRoot} from './paths.ts';
@@ -74,7 +74,7 @@ export async function openLab(name: string, options: OpenOptions = {}): Promise<
     save: (tag, orderly = false) => locked((context) => saveLab(context, tag, orderly, progress)),
     restore: (tag) => locked((context) => restoreLab(context, tag, progress)),
     ssh: async (hostName, command, ssh = {}) => {
-      const {address} = machineOf(await labContext(root, name), hostName);
+      const {address} = hostOf(await labContext(root, name), hostName);
       const [, ...args] = sshArgv(paths, ssh.user ?? 'root', address);
       return attempt(['ssh', '-o', cheapExchange, ...args, command], {
         timeoutMs: ssh.timeoutMs ?? 60_000,
@@ -102,8 +102,8 @@ export function sshArgv(paths: LabPaths, user: string, address: string): readonl
 }
 
 export async function setLink(context: LabContext, hostName: string, link: 'up' | 'cut'): Promise<void> {
-  const host = machineOf(context, hostName);
-  await context.store.changeMachine(hostName, (old) => ({...old, link}));
+  const host = hostOf(context, hostName);
+  await context.store.changeHost(hostName, (old) => ({...old, link}));
   if (await isOn(host))
     await setPort(context.store.get().index, pathsOfHost(context, host), link === 'up' ? 'up' : 'down');
 }

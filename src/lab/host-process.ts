@@ -99,6 +99,3 @@ export async function findNsenterProcesses(leader: number): Promise<readonly Pro
   }
   return found;
 }
-
-export type {Outcome} from './run-program.ts'; // FORWARD
-export {attempt, lastLines, run, searchPath} from './run-program.ts'; // FORWARD

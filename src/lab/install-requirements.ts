@@ -1,9 +1,9 @@
 // Installs the lab's requirements on the local machine without starting any service.
 
 import {chmod, readFile, rm, writeFile} from 'node:fs/promises';
-import {assertNothingMissing, assertRootOnLinux, type MissingRequirement, missingRequirements} from './host-check.ts';
 import {fileExists} from './missing.ts';
 import type {Progress} from './progress.ts';
+import {assertNothingMissing, assertRootOnLinux, type MissingRequirement, missingRequirements} from './requirements.ts';
 import {run} from './run-program.ts';
 
 const POLICY = '/usr/sbin/policy-rc.d';

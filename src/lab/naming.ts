@@ -48,7 +48,7 @@ export function switchNamespace(index: number): string {
   return `hl${index}-switch`;
 }
 
-export function machineNamespace(index: number, host: string): string {
+export function hostNamespace(index: number, host: string): string {
   return `hl${index}-${host}`;
 }
 
@@ -85,13 +85,13 @@ export type HostPaths = {
 export function hostPaths(paths: LabPaths, index: number, host: string): HostPaths {
   const dir = join(paths.machines, host);
   return {
-    netns: machineNamespace(index, host),
+    netns: hostNamespace(index, host),
     port: host,
     image: join(dir, 'disk.img'),
     identity: join(dir, 'identity'),
     disk: join(dir, 'disk'),
     root: join(dir, 'root'),
     console: join(dir, 'console.log'),
-    unit: machineNamespace(index, host),
+    unit: hostNamespace(index, host),
   };
 }

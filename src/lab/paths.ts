@@ -72,7 +72,3 @@ export function labPaths(root: LabRoot, name: string): LabPaths {
     saves: join(dir, 'saves'),
   };
 }
-
-export {withLock} from './file-lock.ts'; // FORWARD
-
-export {fileExists} from './missing.ts'; // FORWARD

@@ -3,7 +3,7 @@
 import {rm} from 'node:fs/promises';
 import {HpchaError} from '../core/error.ts';
 import {removeCgroups} from './cgroups.ts';
-import {type LabContext, machineOf, pathsOfHost, withoutProcesses} from './context.ts';
+import {hostOf, type LabContext, pathsOfHost, withoutProcesses} from './context.ts';
 import {diskReleased} from './disk.ts';
 import {findByArgument, findLeader, findNsenterProcesses, isRunning, signalProcess} from './host-process.ts';
 import {portState, setPort, unplug} from './network.ts';
@@ -40,8 +40,8 @@ export async function haltAll(context: LabContext, names: readonly string[]): Pr
  */
 async function disconnect(context: LabContext, names: readonly string[]): Promise<readonly HostState[]> {
   const {index} = context.store.get();
-  const hosts = [...new Set(names)].map((name) => machineOf(context, name));
-  for (const {name} of hosts) await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
+  const hosts = [...new Set(names)].map((name) => hostOf(context, name));
+  for (const {name} of hosts) await context.store.changeHost(name, (old) => ({...old, power: 'off'}));
   await Promise.all(
     hosts.map(async (host) => {
       const paths = pathsOfHost(context, host);
@@ -59,8 +59,8 @@ async function kill(context: LabContext, hosts: readonly HostState[]): Promise<v
 
 /** Asks systemd to power off, and halts the host after the timeout. Returns whether it shut down in time. */
 export async function shutDown(context: LabContext, name: string, timeoutMs: number): Promise<boolean> {
-  const host = machineOf(context, name);
-  await context.store.changeMachine(name, (old) => ({...old, power: 'off'}));
+  const host = hostOf(context, name);
+  await context.store.changeHost(name, (old) => ({...old, power: 'off'}));
   let orderly = true;
   if (await signalProcess(host.leader, SIGNAL_POWEROFF)) {
     try {
@@ -97,7 +97,7 @@ async function hasStopped(host: HostState): Promise<boolean> {
 
 /** Removes a host's processes, cgroups, mounts, loop device, port and namespace. This is idempotent. */
 export async function releaseResources(context: LabContext, name: string): Promise<void> {
-  const host = machineOf(context, name);
+  const host = hostOf(context, name);
   const paths = pathsOfHost(context, host);
   const launchers = [
     ...(await findByArgument(`--directory=${paths.root}`)),
@@ -118,5 +118,5 @@ export async function releaseResources(context: LabContext, name: string): Promi
       rm(`/run/systemd/nspawn/${kind}/${paths.unit}`, {recursive: true, force: true}),
     ),
   );
-  await context.store.changeMachine(name, (old) => ({...withoutProcesses(old), groups: []}));
+  await context.store.changeHost(name, (old) => ({...withoutProcesses(old), groups: []}));
 }

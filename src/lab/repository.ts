@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {programText} from '../assets.ts';
 import {debianSources} from '../bundle/apt-sources.ts';
 import {collectPackages} from '../bundle/collect.ts';
-import {debianArch, distributionNamed} from '../core/distribution.ts';
+import {debianArch, findDistribution} from '../core/distribution.ts';
 import {type BuildContext, DEBOOTSTRAP_MS, sweepPartial} from './base.ts';
 import {type Kind, sharedName} from './base-recipe.ts';
 import {fileExists} from './missing.ts';
@@ -31,7 +31,7 @@ export async function ensureRepo(context: BuildContext, base: string): Promise<s
   const partial = await mkdtemp(join(root.repo, 'partial-'));
   const {packages} = await collectPackages({
     folder: partial,
-    system: distributionNamed(kind.release)?.id ?? kind.release,
+    system: findDistribution(kind.release)?.id ?? kind.release,
     architecture: debianArch(process.arch),
     sources: debianSources(context.mirrors, kind.release),
     groups: STACK_PACKAGES,

@@ -40,7 +40,7 @@ export async function savedTags(context: LabContext): Promise<readonly string[]>
  * same tag is replaced only when the new one is complete.
  *
  * By default all hosts stop simultaneously without losing unsynced data. A healthy cluster then recovers automatically,
- * because Galera finds its Primary component in gvwstate.dat (docs/services.md#galera-facts). With `orderly` they shut
+ * because Galera finds its Primary component in gvwstate.dat (docs/development/services.md#galera-facts). With `orderly` they shut
  * down instead, and the controllers need about a minute to recover Galera after each restore.
  */
 export async function saveLab(context: LabContext, tag: string, orderly: boolean, progress: Progress): Promise<void> {
@@ -108,7 +108,7 @@ export async function restoreLab(context: LabContext, tag: string, progress: Pro
   await haltAll(context, names);
   for (const host of context.store.get().machines) await restoreDisk(context, host.name, source);
   progress(`restored the disks of ${tag}`);
-  await Promise.all(names.map((name) => context.store.changeMachine(name, (old) => ({...old, link: 'up'}))));
+  await Promise.all(names.map((name) => context.store.changeHost(name, (old) => ({...old, link: 'up'}))));
   await startAll(context, names);
   progress(`${names.join(', ')}: running`);
 }

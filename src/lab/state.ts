@@ -110,7 +110,7 @@ export async function readAllStates(root: LabRoot): Promise<readonly LabState[]>
 export type StateStore = {
   readonly get: () => LabState;
   readonly change: (how: (state: LabState) => LabState) => Promise<void>;
-  readonly changeMachine: (name: string, how: (host: HostState) => HostState) => Promise<void>;
+  readonly changeHost: (name: string, how: (host: HostState) => HostState) => Promise<void>;
 };
 
 export function stateStore(file: string, initial: LabState): StateStore {
@@ -129,7 +129,7 @@ export function stateStore(file: string, initial: LabState): StateStore {
   return {
     get: () => current,
     change,
-    changeMachine: (name, how) =>
+    changeHost: (name, how) =>
       change((state) => ({
         ...state,
         machines: state.machines.map((host) => (host.name === name ? how(host) : host)),

@@ -5,14 +5,14 @@ import type {Command, ParsedCall} from './arguments.ts';
 import {bringUp} from './bring-up.ts';
 import {chaos} from './chaos/command.ts';
 import {legacyConfig} from './config-file.ts';
-import {labContext, machineOf} from './context.ts';
+import {hostOf, labContext} from './context.ts';
 import {buildForeignCluster} from './foreign-cluster.ts';
 import {type HostStatus, labStatus, openLab, sshArgv} from './handle.ts';
-import {assertRootOnLinux} from './host-check.ts';
 import {prepareLocalMachine} from './install-requirements.ts';
 import {vipAddress} from './naming.ts';
 import {labPaths, labRoot} from './paths.ts';
 import {type Progress, progressTo} from './progress.ts';
+import {assertRootOnLinux} from './requirements.ts';
 import {readAllStates} from './state.ts';
 import {takeDown} from './take-down.ts';
 
@@ -108,7 +108,7 @@ async function config(call: LabCall): Promise<number> {
 async function ssh(call: LabCall): Promise<number> {
   const context = await labContext(labRoot(process.env), call.name);
   const [hostName = '', ...command] = call.words;
-  const [file = 'ssh', ...args] = [...sshArgv(context.paths, 'root', machineOf(context, hostName).address), ...command];
+  const [file = 'ssh', ...args] = [...sshArgv(context.paths, 'root', hostOf(context, hostName).address), ...command];
   const child = spawn(file, args, {stdio: 'inherit', ...(call.signal === undefined ? {} : {signal: call.signal})});
   return new Promise((resolve, reject) => {
     child.once('error', reject);

@@ -2,13 +2,13 @@
 
 import {type LabContext, labContext} from './context.ts';
 import {withLock} from './file-lock.ts';
-import {assertRootOnLinux} from './host-check.ts';
 import {restoreLimits} from './kernel-limits.ts';
 import {removeTree} from './mounts.ts';
 import {anySwitch, removeSwitch} from './network.ts';
 import {GLOBAL_LOCK, type LabRoot} from './paths.ts';
 import {releaseResources, shutDown} from './power-off.ts';
 import type {Progress} from './progress.ts';
+import {assertRootOnLinux} from './requirements.ts';
 
 const SHUTDOWN_MS = 30_000;
 

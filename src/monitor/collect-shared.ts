@@ -1,12 +1,13 @@
-// Runs a cluster-wide probe on one controller, and on the next one if that fails (docs/services.md#principles).
+// Runs a cluster-wide probe on one controller, and on the next one if that fails (docs/development/services.md#principles).
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Instant, Reading} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import type {PerClusterFacts, PerClusterProbe, Snapshot} from '../core/snapshot.ts';
-import {attempt, type ClusterProbeContext, lostReading} from '../probes/probe.ts';
-import type {ReachGate} from '../probes/reach.ts';
+import {attemptRead, lostReading} from '../probes/attempt.ts';
+import type {ClusterProbeContext} from '../probes/probe.ts';
+import type {ReachGate} from '../probes/reach-gate.ts';
 import {perClusterProbes} from '../probes/services.ts';
 import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
@@ -48,7 +49,7 @@ export async function collectShared<P extends PerClusterProbe>(
     const timeoutMs = Math.min(total * shareOfOneObserver, deadline - deps.now());
     if (timeoutMs <= 0) break;
     const reading = await readFrom(id, host, timeoutMs, deps);
-    if (reading.kind === 'seen' && (definition.isWhole?.(reading.value) ?? true)) return reading;
+    if (reading.kind === 'seen' && (definition.isRepresentative?.(reading.value) ?? true)) return reading;
     if (reading.kind === 'seen') partial ??= reading;
     // A failure takes precedence over "not installed": the result is `none` only if no controller failed.
     if (last?.kind !== 'lost' || reading.kind === 'lost') last = reading;
@@ -76,7 +77,7 @@ function readFrom<P extends PerClusterProbe>(
   const {config, ownReports, now, previous} = deps;
   const known: Reading<PerClusterFacts[P]> = previous.shared[id];
   const before = known.kind === 'seen' ? known.value : null;
-  return attempt<PerClusterFacts[P]>(
+  return attemptRead<PerClusterFacts[P]>(
     async (signal) =>
       perClusterProbes[id].read(deps.transport.connection(host).reader, {config, ownReports, now, before}, signal),
     {where: host, timeoutMs, now: deps.now, signal: deps.gate.signalFor(host, 'shared')},

@@ -1,9 +1,9 @@
 // Collects a snapshot: runs the requested probes on all hosts concurrently, each with its own timeout.
 
-import {isController} from '../config/order.ts';
+import {isController} from '../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
-import {fewAtATime, hostsAtOnce} from '../core/many.ts';
-import {type Instant, notAsked, type Reading, withLast} from '../core/reading.ts';
+import {mapConcurrently, maxConcurrentHosts} from '../core/concurrency.ts';
+import {type Instant, notAsked, type Reading, withLastGoodValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {
   clusterProbes,
@@ -16,10 +16,12 @@ import {
   type ProbeId,
   type Snapshot,
 } from '../core/snapshot.ts';
-import {attempt, type OwnReports} from '../probes/probe.ts';
-import {PeerPings, ReachGate, withPings} from '../probes/reach.ts';
-import {asksOn, perHostProbes} from '../probes/services.ts';
-import {gatherUnits, withUnitNames} from '../probes/units.ts';
+import {attemptRead} from '../probes/attempt.ts';
+import {PeerPings, withPings} from '../probes/peer-pings.ts';
+import type {OwnReports} from '../probes/probe.ts';
+import {ReachGate} from '../probes/reach-gate.ts';
+import {perHostProbes, runsOnController} from '../probes/services.ts';
+import {gatherUnits, withUnitNames} from '../probes/unit-batching.ts';
 import type {HostReader, Transport} from '../transport/host.ts';
 import {collectShared} from './collect-shared.ts';
 
@@ -61,11 +63,12 @@ export async function collect(probes: readonly ProbeId[], deps: CollectDeps, sig
     .filter((node) => !isController(deps.config, node))
     .map((host): Target => ({kind: 'compute', host}));
   const controllers = deps.config.nodes.controllers.map((host): Target => ({kind: 'controller', host}));
-  if (computeNodes.length <= hostsAtOnce) return collectFrom([...controllers, ...computeNodes], probes, deps, signal);
+  if (computeNodes.length <= maxConcurrentHosts)
+    return collectFrom([...controllers, ...computeNodes], probes, deps, signal);
   // Each node gets its own timeout. The controllers come last, because plans need their readings to be fresh.
   const own = probes.filter((id) => id === 'reach' || isOfAllHosts(id));
   let done = 0;
-  const seen = await fewAtATime(computeNodes, async (node) => {
+  const seen = await mapConcurrently(computeNodes, async (node) => {
     const {hosts} = await collectFrom([node], own, deps, AbortSignal.any([signal]));
     done += 1;
     deps.progress?.(done, computeNodes.length);
@@ -118,12 +121,12 @@ class Collection {
       signal,
     );
     const options = {
-      reachIsAsked: wanted.has('reach'),
-      patienceMs: slowHostTimeoutMs,
+      hasReachProbe: wanted.has('reach'),
+      slowHostTimeoutMs,
       lateAfterMs,
       afterLossUntilMs: deps.afterLossUntilMs,
       onLate: (reached: readonly HostName[], unresponsive: readonly HostName[]) => {
-        if (deps.askPeers !== false) this.#pings.ask(reached, unresponsive);
+        if (deps.askPeers !== false) this.#pings.start(reached, unresponsive);
       },
     };
     this.#gate = new ReachGate(hosts, options, signal);
@@ -144,7 +147,7 @@ class Collection {
     return {
       cluster: this.#deps.config.cluster.name,
       at: this.#deps.now(),
-      hosts: {...hosts, reach: withPings(hosts.reach, await this.#pings.heard())},
+      hosts: {...hosts, reach: withPings(hosts.reach, await this.#pings.results())},
       shared,
     };
   }
@@ -157,7 +160,7 @@ class Collection {
       hosts.map(async (target) => {
         const reading = await this.#readHost(id, target);
         const before: Reading<PerHostFacts[P]> | undefined = this.#deps.previous?.hosts[id][target.host.hostname];
-        return [target.host.hostname, withLast(reading, before)] as const;
+        return [target.host.hostname, withLastGoodValue(reading, before)] as const;
       }),
     );
     return Object.fromEntries(readings);
@@ -171,9 +174,10 @@ class Collection {
   async #readHost<P extends PerHostProbe>(id: P, target: Target): Promise<Reading<PerHostFacts[P]>> {
     const host = target.host.hostname;
     const {config, now} = this.#deps;
-    if (target.kind === 'controller' && !asksOn(id, target.host, config)) return {kind: 'none', why: 'not-enabled'};
+    if (target.kind === 'controller' && !runsOnController(id, target.host, config))
+      return {kind: 'none', why: 'not-enabled'};
     const definition = perHostProbes[id];
-    const reading = await attempt<PerHostFacts[P]>(
+    const reading = await attemptRead<PerHostFacts[P]>(
       async (signal) => {
         return definition.read(
           this.#reader(host),
@@ -212,7 +216,7 @@ class Collection {
       limit: (timeoutMs) => this.#limit(timeoutMs),
       signal: this.#signal,
     });
-    return withLast(reading, before?.shared[id]);
+    return withLastGoodValue(reading, before?.shared[id]);
   }
 
   /**

@@ -1,23 +1,24 @@
 // Findings that need the readings of several services: down, unreachable or partitioned controllers, and the VIP on an
-// unhealthy controller (docs/services.md#cross-service-rules).
+// unhealthy controller (docs/development/services.md#cross-service-rules).
 
 import {mountFault} from '../cluster/gluster-mount.ts';
 import {peerMatrix} from '../cluster/gluster-peers.ts';
 import {brickSets, hasQuorum} from '../cluster/glusterfs.ts';
 import {vipOwners} from '../cluster/keepalived.ts';
-import {galeraView, serves} from '../cluster/mariadb.ts';
-import {witnessOf} from '../cluster/presence.ts';
+import {acceptsQueries, galeraView} from '../cluster/mariadb.ts';
+import {presenceFromPeers} from '../cluster/presence.ts';
 import {redisVotes} from '../cluster/redis-votes.ts';
 import {slurmView} from '../cluster/slurm.ts';
-import {controllersOf} from '../config/order.ts';
-import type {GlusterFacts} from '../core/facts/services.ts';
+import {controllersWith} from '../config/hosts.ts';
+import type {GlusterFacts} from '../core/facts/gluster.ts';
 import {asFinding, type CodeWith, type Finding} from '../core/finding.ts';
 import {joinTexts, type Text} from '../core/message.ts';
-import {seenValue} from '../core/reading.ts';
-import {countingServices, type HostName, isRunning, type ServiceId} from '../core/service.ts';
+import {readingValue} from '../core/reading.ts';
+import {essentialServices, type HostName, isRunning, type ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {ServiceVerdict} from '../core/verdict.ts';
-import {clusterTolerance, type JudgeInput} from '../probes/judge-kit.ts';
+import type {JudgeInput} from '../probes/judge-types.ts';
+import {clusterTolerance} from '../probes/tolerance.ts';
 import {t} from '../text/phrases.ts';
 
 type Services = Readonly<Record<ServiceId, ServiceVerdict>>;
@@ -36,7 +37,7 @@ export function judgeCrossService(input: JudgeInput, services: Services): readon
 function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
   const reading = readingOf(input.snapshot, 'reach', host);
   if (reading.kind !== 'lost') return [];
-  const {presence, votes} = witnessOf(input, host);
+  const {presence, votes} = presenceFromPeers(input, host);
   const raw = votes.map((vote) => `${vote.by} ${vote.service}: ${vote.says} (${vote.saw})`).join('\n');
   const params = {error: reading.error.what, peers: [...new Set(votes.map((vote) => vote.by))].join(', ')};
   const evidence = {command: `ssh ${host}`, raw: `${reading.error.what}\n${raw}`.trim(), at: reading.at};
@@ -56,23 +57,23 @@ function isRedisCutOff(input: JudgeInput, host: HostName): boolean {
   const votes = redisVotes(input, host).filter(({by}) => by !== host);
   // The peers still report an instance that has just started as down.
   const answers =
-    Number(seenValue(readingOf(input.snapshot, 'redis', host))?.instances[0]?.info?.['uptime_in_seconds']) > 30;
+    Number(readingValue(readingOf(input.snapshot, 'redis', host))?.instances[0]?.info?.['uptime_in_seconds']) > 30;
   return answers && votes.length > 0 && votes.every(({says}) => says === 'gone');
 }
 
 /** X3: the controller is reachable from here but in the minority of two quorum services, so it is isolated. */
 function partitionFindings(input: JudgeInput): readonly Finding[] {
   const view = galeraView(input.snapshot, input.config);
-  const members = controllersOf(input.config, 'glusterfs');
+  const members = controllersWith(input.config, 'glusterfs');
   const matrix = peerMatrix(input.snapshot, members);
   const galeraMinority = new Set(
     view.primaries.length === 0
       ? []
-      : view.speakers.filter((speaker) => !view.primaries.includes(speaker)).map((speaker) => speaker.host),
+      : view.responding.filter((speaker) => !view.primaries.includes(speaker)).map((speaker) => speaker.host),
   );
-  return matrix.voices
+  return matrix.reporters
     .filter(
-      (host) => galeraMinority.has(host) && isRunning(seenValue(readingOf(input.snapshot, 'mariadb', host))?.unit),
+      (host) => galeraMinority.has(host) && isRunning(readingValue(readingOf(input.snapshot, 'mariadb', host))?.unit),
     )
     .filter((host) => {
       const others = members.filter((member) => member.hostname !== host);
@@ -121,12 +122,14 @@ function galeraFault(input: JudgeInput, host: HostName): readonly Text[] {
   if (member === undefined || member.reading.kind !== 'seen' || view.primaries.length === 0) return [];
   const primary = view.primaries.find((each) => each.host === host);
   if (primary === undefined) return [t('Galera not Primary')];
-  return serves(primary.status) ? [] : [`Galera ${primary.status['wsrep_local_state_comment'] ?? 'state unknown'}`];
+  return acceptsQueries(primary.status)
+    ? []
+    : [`Galera ${primary.status['wsrep_local_state_comment'] ?? 'state unknown'}`];
 }
 
 function mountFaults(input: JudgeInput, host: HostName): readonly Text[] {
-  const facts = seenValue(readingOf(input.snapshot, 'glusterfs', host));
-  const volume = seenValue(input.snapshot.shared.glusterVolume)?.volume;
+  const facts = readingValue(readingOf(input.snapshot, 'glusterfs', host));
+  const volume = readingValue(input.snapshot.shared.glusterVolume)?.volume;
   if (facts === undefined || volume === null || volume === undefined) return [];
   const fault = mountFault(facts);
   switch (fault?.kind) {
@@ -151,10 +154,10 @@ function proxyFault(input: JudgeInput, host: HostName): readonly Text[] {
   const answers = (each: HostName): boolean | undefined => {
     const reading = readingOf(input.snapshot, 'web', each);
     if (reading.kind === 'none') return reading.why === 'not-asked' ? undefined : false;
-    const proxy = seenValue(reading)?.proxy;
+    const proxy = readingValue(reading)?.proxy;
     return proxy === undefined ? undefined : isRunning(proxy.unit) && proxy.http === 200;
   };
-  const elsewhere = controllersOf(input.config, 'web').some(({hostname}) => answers(hostname) === true);
+  const elsewhere = controllersWith(input.config, 'web').some(({hostname}) => answers(hostname) === true);
   return answers(host) === false && elsewhere ? [t('nginx does not respond')] : [];
 }
 
@@ -163,7 +166,7 @@ function takeoverFindings(input: JudgeInput): readonly Finding[] {
   const {inControl, heartbeat, timeout} = slurmView(input);
   if (inControl === null || heartbeat === null) return [];
   const {host} = inControl;
-  const facts = seenValue(readingOf(input.snapshot, 'glusterfs', host));
+  const facts = readingValue(readingOf(input.snapshot, 'glusterfs', host));
   if (facts === undefined || facts.mount === null) return [];
   if (facts.mountAnswers !== false && !lacksQuorum(input, facts)) return [];
   const params = {age: Math.round(heartbeat.ageSeconds), limit: timeout};
@@ -172,15 +175,15 @@ function takeoverFindings(input: JudgeInput): readonly Finding[] {
 
 /** The mount's own brick connections lack quorum for a replica set, so it responds but refuses every write. */
 function lacksQuorum({snapshot}: JudgeInput, {brickLinks}: GlusterFacts): boolean {
-  const volume = seenValue(snapshot.shared.glusterVolume)?.volume;
+  const volume = readingValue(snapshot.shared.glusterVolume)?.volume;
   if (volume === undefined || volume === null || brickLinks?.length !== volume.bricks.length) return false;
   const linked = volume.bricks.map((brick, index) => ({...brick, online: brickLinks[index] === true}));
   return brickSets(linked, volume).some((set) => !hasQuorum(set, volume));
 }
 
-/** A fault tolerance of 0 is a warning even if every service is healthy (docs/services.md#failure-tolerance). */
+/** A fault tolerance of 0 is a warning even if every service is healthy (docs/development/services.md#fault-tolerance). */
 function toleranceFindings(services: Services): readonly Finding[] {
   if (clusterTolerance(services) !== 0) return [];
-  const names = countingServices.filter((id) => services[id].level !== 'none' && services[id].tolerance === 0);
+  const names = essentialServices.filter((id) => services[id].level !== 'none' && services[id].tolerance === 0);
   return [{code: 'NoTolerance', level: 'warning', where: 'cluster', params: {services: names.join(', ')}}];
 }

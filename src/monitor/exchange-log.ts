@@ -1,7 +1,8 @@
 // Keeps the commands, raw responses and durations behind the latest reading of each probe, for the evidence pages.
 
-import {type Exchange, quoteArgv, type ReadCommand} from '../core/argv.ts';
+import {quoteArgv} from '../core/argv.ts';
 import {toHpchaError} from '../core/error.ts';
+import type {CommandExchange, ReadCommand} from '../core/read-command.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
@@ -15,20 +16,20 @@ type Draft = {readonly reader: HostReader; keep(): void};
 
 /** Holds one list of exchanges per reading. A newer list replaces it when its probe has finished. */
 export class ExchangeLog {
-  readonly #kept = new Map<string, readonly Exchange[]>();
+  readonly #kept = new Map<string, readonly CommandExchange[]>();
   readonly #now: () => Instant;
 
   constructor(now: () => Instant = Date.now) {
     this.#now = now;
   }
 
-  recall(probe: ProbeId, host: HostName | 'cluster'): readonly Exchange[] {
+  recall(probe: ProbeId, host: HostName | 'cluster'): readonly CommandExchange[] {
     return this.#kept.get(`${probe}@${host}`) ?? [];
   }
 
   /** Wraps a reader so that it records its exchanges. `keep` stores them in place of the previous ones. */
   begin(probe: ProbeId, host: HostName | 'cluster', reader: HostReader): Draft {
-    const written: Exchange[] = [];
+    const written: CommandExchange[] = [];
     return {
       reader: recordingReader(reader, written, this.#now),
       keep: () => {
@@ -46,7 +47,7 @@ export class ExchangeLog {
     readonly transport: Pick<Transport, 'connection'>;
     keep(): void;
   } {
-    const drafts: Exchange[] = [];
+    const drafts: CommandExchange[] = [];
     const connection = (host: HostName): HostConnection => {
       const real = transport.connection(host);
       const reader = recordingReader(real.reader, drafts, this.#now, `${host}: `);
@@ -73,8 +74,14 @@ export class ExchangeLog {
   }
 }
 
-function recordingReader(reader: HostReader, written: Exchange[], now: () => Instant, prefix = ''): HostReader {
-  const write = (command: string, kind: Exchange['kind'], answer: string, at: Instant, tookMs?: number): void => {
+function recordingReader(reader: HostReader, written: CommandExchange[], now: () => Instant, prefix = ''): HostReader {
+  const write = (
+    command: string,
+    kind: CommandExchange['kind'],
+    answer: string,
+    at: Instant,
+    tookMs?: number,
+  ): void => {
     if (written.length >= exchangeLimit * 2) return;
     const head = answer.slice(0, responseLimit);
     const took = tookMs ?? now() - at;
@@ -133,7 +140,7 @@ function outputText({stdout, stderr, exitCode}: Output): string {
 }
 
 function resultText(result: ReadResult): {
-  readonly kind: Exchange['kind'];
+  readonly kind: CommandExchange['kind'];
   readonly text: string;
   readonly tookMs?: number;
 } {

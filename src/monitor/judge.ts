@@ -2,16 +2,19 @@
 
 import {vipOwners} from '../cluster/keepalived.ts';
 import {isBuiltByOthers} from '../cluster/ownership.ts';
-import {witnessOf} from '../cluster/presence.ts';
-import {type Finding, type Level, rollUp, sortFindings} from '../core/finding.ts';
+import {presenceFromPeers} from '../cluster/presence.ts';
+import {type Finding, sortFindings} from '../core/finding.ts';
+import {type Level, worstLevel} from '../core/level.ts';
 import {type HostName, mapServices, type ServiceId} from '../core/service.ts';
 import {type PerHostProbe, readingOf} from '../core/snapshot.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../core/verdict.ts';
-import {clusterTolerance, type JudgeInput, type JudgePart, noneCell} from '../probes/judge-kit.ts';
+import {noneCell} from '../probes/cells.ts';
+import type {JudgeInput, ServiceJudgement} from '../probes/judge-types.ts';
 import {watchedServices} from '../probes/services.ts';
+import {clusterTolerance} from '../probes/tolerance.ts';
 import {word} from '../text/cells.ts';
 import {judgeCrossService} from './cross-service.ts';
-import {withMaintenanceRemedy, withoutSetup} from './remedies.ts';
+import {withAdoptionRemedy, withMaintenanceRemedy} from './remedies.ts';
 
 /**
  * The overall level is the worst of all services and findings (critical > unknown > warning > ok). A service that is
@@ -25,7 +28,7 @@ export function judge(input: JudgeInput): Judgement {
   const cross = judgeCrossService(input, services);
   const all = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
   const findings = sortFindings(
-    withMaintenanceRemedy(input.snapshot, isBuiltByOthers(input.snapshot) ? all.map(withoutSetup) : all),
+    withMaintenanceRemedy(input.snapshot, isBuiltByOthers(input.snapshot) ? all.map(withAdoptionRemedy) : all),
   );
   return {
     cluster: input.config.cluster.name,
@@ -45,7 +48,7 @@ export function judge(input: JudgeInput): Judgement {
  * only if the responding controllers outnumber the others: one reinstalled controller must not speak for two
  * unreachable ones that have all the data.
  */
-function unlessNotDeployed(input: JudgeInput, id: PerHostProbe & ServiceId, part: JudgePart): JudgePart {
+function unlessNotDeployed(input: JudgeInput, id: PerHostProbe & ServiceId, part: ServiceJudgement): ServiceJudgement {
   const readings = input.config.nodes.controllers.map((each) => ({
     reading: readingOf(input.snapshot, id, each.hostname),
     reach: readingOf(input.snapshot, 'reach', each.hostname),
@@ -56,7 +59,8 @@ function unlessNotDeployed(input: JudgeInput, id: PerHostProbe & ServiceId, part
     ({reading, reach}) => reading.kind === 'none' || (reading.kind === 'lost' && reach.kind === 'lost'),
   );
   if (absent === 0 || !isAbsentOrUnreachable) return part;
-  if (absent <= unread) return {...part, verdict: {...part.verdict, level: rollUp([part.verdict.level, 'unknown'])}};
+  if (absent <= unread)
+    return {...part, verdict: {...part.verdict, level: worstLevel([part.verdict.level, 'unknown'])}};
   const cells = Object.entries(part.verdict.controllers).map(([host, cell]): [HostName, Cell] => [
     host,
     cell.reading === 'lost' ? {...cell, level: 'none', word: word('not-seen')} : cell,
@@ -75,7 +79,7 @@ function overallLevel(
   findings: readonly Finding[],
 ): Level {
   const given = [...Object.values(services).map((each) => each.level), ...findings.map((each) => each.level)];
-  const level = rollUp(given);
+  const level = worstLevel(given);
   return level === 'ok' && !hasAnyReading(input) ? 'unknown' : level;
 }
 
@@ -91,7 +95,7 @@ function controllersOfJudgement(input: JudgeInput): Judgement['controllers'] {
     {
       address: controller.ip_address,
       reach: readingOf(input.snapshot, 'reach', controller.hostname).kind,
-      confirmedLost: witnessOf(input, controller.hostname).presence === 'lost',
+      confirmedLost: presenceFromPeers(input, controller.hostname).presence === 'lost',
     },
   ]);
   return Object.fromEntries(entries);
@@ -112,5 +116,3 @@ function withOffCells({config}: JudgeInput, id: ServiceId, verdict: ServiceVerdi
         },
       };
 }
-
-export {rejudge} from './rejudge.ts'; // FORWARD

@@ -1,7 +1,7 @@
 // Turns the probes into tasks for the poller: one per probe and controller, and one per cluster-wide probe.
 
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import {type Instant, type Reading, withLast} from '../core/reading.ts';
+import {type Instant, type Reading, withLastGoodValue} from '../core/reading.ts';
 import {
   clusterProbes,
   emptySnapshot,
@@ -14,9 +14,9 @@ import {
   type Snapshot,
   withHostReading,
 } from '../core/snapshot.ts';
-import {attempt} from '../probes/probe.ts';
-import {asksOn, perClusterProbes, perHostProbes} from '../probes/services.ts';
-import {withUnitNames} from '../probes/units.ts';
+import {attemptRead} from '../probes/attempt.ts';
+import {perClusterProbes, perHostProbes, runsOnController} from '../probes/services.ts';
+import {withUnitNames} from '../probes/unit-batching.ts';
 import type {HostReader, Transport} from '../transport/host.ts';
 import {collect} from './collect.ts';
 import type {ExchangeLog} from './exchange-log.ts';
@@ -42,7 +42,9 @@ export function pollTasks(deps: PollTaskDeps): readonly PollTask[] {
 export function hostPollTasks(controllers: readonly ControllerConfig[], deps: PollTaskDeps): readonly PollTask[] {
   const gates = new HostGates();
   return controllers.flatMap((controller) =>
-    polledProbes.filter((id) => asksOn(id, controller, deps.config)).map((id) => hostTask(id, controller, gates, deps)),
+    polledProbes
+      .filter((id) => runsOnController(id, controller, deps.config))
+      .map((id) => hostTask(id, controller, gates, deps)),
   );
 }
 
@@ -51,7 +53,7 @@ export function initialSnapshot({config, now}: Pick<PollTaskDeps, 'config' | 'no
   let snapshot = emptySnapshot(config.cluster.name, now());
   for (const controller of config.nodes.controllers) {
     for (const id of polledProbes) {
-      if (asksOn(id, controller, config)) continue;
+      if (runsOnController(id, controller, config)) continue;
       snapshot = withHostReading(snapshot, id, controller.hostname, {kind: 'none', why: 'not-enabled'});
     }
   }
@@ -78,7 +80,7 @@ function hostTask<P extends PerHostProbe>(
       const recording = known === undefined ? exchanges?.begin(id, host, reader()) : undefined;
       const reading: Reading<PerHostFacts[P]> =
         known === undefined
-          ? await attempt<PerHostFacts[P]>(
+          ? await attemptRead<PerHostFacts[P]>(
               async (signal) =>
                 definition.read(withUnitNames(recording?.reader ?? reader(), config), {config, controller}, signal),
               {
@@ -93,7 +95,7 @@ function hostTask<P extends PerHostProbe>(
       if (id === 'reach') gates.settle(host, reading);
       return {
         answered: reading.kind !== 'lost',
-        fold: (latest) => withHostReading(latest, id, host, withLast(reading, readingOf(latest, id, host))),
+        fold: (latest) => withHostReading(latest, id, host, withLastGoodValue(reading, readingOf(latest, id, host))),
       };
     },
   };
@@ -113,10 +115,11 @@ function clusterTask<P extends PerClusterProbe>(id: P, {config, transport, now, 
       const reading: Reading<PerClusterFacts[P]> = collected.shared[id];
       return {
         answered: reading.kind !== 'lost',
-        fold: (latest) => ({...latest, shared: {...latest.shared, [id]: withLast(reading, latest.shared[id])}}),
+        fold: (latest) => ({
+          ...latest,
+          shared: {...latest.shared, [id]: withLastGoodValue(reading, latest.shared[id])},
+        }),
       };
     },
   };
 }
-
-export {watchChanges} from './watch-changes.ts'; // FORWARD

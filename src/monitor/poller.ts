@@ -3,7 +3,7 @@
 
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {questionsBetween} from '../incidents/suspicions.ts';
+import {confirmationTasks} from '../incidents/confirmation.ts';
 import {startCadence} from './cadence.ts';
 import {keepHistory, priorHistory} from './snapshot-history.ts';
 
@@ -55,7 +55,7 @@ export type Poller = {
   isSettled(): boolean;
 };
 
-/** A first failure is retried this soon, to confirm or discard it (docs/services.md#second-sample). */
+/** A first failure is retried this soon, to confirm or discard it (docs/development/services.md#second-sample). */
 const confirmMs = 400;
 
 /** After a poke, a task is repeated after each of these delays, because peers notice a change a little later. */
@@ -94,7 +94,7 @@ export function startPoller(options: PollerOptions): Poller {
   const cadence = startCadence(() => {
     try {
       const judgement = options.judge(snapshot, priorHistory(snapshot, history));
-      const confirmingTasks = questionsBetween(judged, judgement);
+      const confirmingTasks = confirmationTasks(judged, judgement);
       judged = judgement;
       for (const [task, state] of states) if (confirmingTasks.includes(task.key)) void poll(task, state);
       options.listener(judgement, snapshot);

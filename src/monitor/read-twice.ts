@@ -1,12 +1,12 @@
 // Reads the cluster once, and quickly repeats the probes that showed a problem, because one bad sample is only a
-// suspicion (docs/services.md#second-sample).
+// suspicion (docs/development/services.md#second-sample).
 
 import type {FindingCode} from '../core/finding.ts';
 import type {ServiceId} from '../core/service.ts';
-import {countingServices} from '../core/service.ts';
+import {essentialServices} from '../core/service.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {probesOf} from '../probes/services.ts';
+import {probesForService} from '../probes/services.ts';
 import {type CollectDeps, collect} from './collect.ts';
 import {judge} from './judge.ts';
 import {mergeReadings} from './merge-readings.ts';
@@ -26,7 +26,7 @@ const secondReadAfterLossMs = 1_000;
 const afterLossUntilMs = 4_200;
 
 /** The probes that provide the peers' evidence about an unreachable controller. */
-const peerEvidenceProbes: readonly ProbeId[] = ['reach', ...countingServices];
+const peerEvidenceProbes: readonly ProbeId[] = ['reach', ...essentialServices];
 
 export type JudgedSnapshot = {readonly judgement: Judgement; readonly snapshot: Snapshot};
 
@@ -84,11 +84,9 @@ function probesToRepeat(probes: readonly ProbeId[], judged: Judgement): readonly
       finding.service === undefined || finding.level === 'ok' ? [] : [finding.service],
     ),
   );
-  const wanted = new Set<ProbeId>([...affectedServices].flatMap((service) => probesOf(service)));
+  const wanted = new Set<ProbeId>([...affectedServices].flatMap((service) => probesForService(service)));
   // The peers must be probed again, because their first readings may be from before they noticed the failure.
   const isAnyUnreachable = Object.values(judged.controllers).some((controller) => controller.reach === 'lost');
   if (isAnyUnreachable) for (const id of peerEvidenceProbes) wanted.add(id);
   return probes.filter((id) => wanted.has(id));
 }
-
-export {mergeReadings} from './merge-readings.ts'; // FORWARD

@@ -1,7 +1,7 @@
 // Replaces the remedy of a finding where `start` is wrong: in maintenance, and on a cluster that is not adopted yet.
 
 import type {Finding} from '../core/finding.ts';
-import {seenValue} from '../core/reading.ts';
+import {readingValue} from '../core/reading.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
 /** `start` would start services that an operator has stopped on purpose, so the remedy is `maintenance off`. */
@@ -9,7 +9,7 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
   return findings.map((finding) => {
     const {where, remedy, code} = finding;
     if (where === 'cluster' || (remedy !== 'start' && code !== 'VipMaintenance')) return finding;
-    const flag = seenValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
+    const flag = readingValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
     return flag === null ? finding : {...finding, remedy: `maintenance off ${where}`};
   });
 }
@@ -18,7 +18,7 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
  * `start` and `setup` refuse a cluster that another tool set up. `adopt` fixes its settings, and `bootstrap-galera`
  * recovers its database.
  */
-export function withoutSetup(finding: Finding): Finding {
+export function withAdoptionRemedy(finding: Finding): Finding {
   const {remedy, ...rest} = finding;
   if (finding.code === 'RedisMasterWithoutReplica') return {...rest, remedy: 'adopt'};
   if (!/^(start|setup)/.test(remedy ?? '')) return finding;

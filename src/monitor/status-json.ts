@@ -7,7 +7,7 @@ import {asPhrase, type Language, type Message} from '../core/message.ts';
 import {managedServices} from '../core/service.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
 import {incidentJson} from '../incidents/report.ts';
-import {storyLine} from '../incidents/story.ts';
+import {incidentSummary} from '../incidents/summary.ts';
 import {findingText} from '../text/findings.ts';
 
 /** The texts are always English, because programs read this output. */
@@ -79,6 +79,6 @@ function serviceJson(verdict: ServiceVerdict): object {
 /** The incident summary in both languages. It omits the time of day, because the reader's time zone is unknown. */
 function storyOf(head: Finding, judgement: Judgement): Message {
   const timeless = {...judgement, incidents: (judgement.incidents ?? []).map((each) => ({...each, witnessed: false}))};
-  const line = (language: Language): string => storyLine(head, timeless, {language, zoneOffsetMinutes: 0});
+  const line = (language: Language): string => incidentSummary(head, timeless, {language, zoneOffsetMinutes: 0});
   return {en: line('en'), ko: line('ko')};
 }

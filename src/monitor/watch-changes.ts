@@ -1,17 +1,11 @@
 // Follows each controller's address and unit events, and triggers the probes that an event affects.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {ReadCommand} from '../core/argv.ts';
 import type {Text} from '../core/message.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import type {HostName} from '../core/service.ts';
-import {
-  addressChangesCommand,
-  tasksOf,
-  unitChangesCommand,
-  type Wake,
-  wakeOfAddress,
-  wakeOfJournal,
-} from '../probes/streams.ts';
+import {taskKeysToWake, type Wake, wakeOfAddress, wakeOfJournal} from '../probes/change-events.ts';
+import {addressChangesCommand, unitChangesCommand} from '../probes/streams.ts';
 import type {Transport} from '../transport/host.ts';
 
 export type ChangeWatch = {
@@ -54,7 +48,7 @@ export function watchChanges(deps: ChangeWatchDeps): ChangeWatch {
   };
   const follow = (host: HostName, streams: HostStreams, command: ReadCommand, wakeOf: (line: string) => Wake): void => {
     const sink = {
-      onLine: (line: string) => wake(tasksOf(wakeOf(line), host, hosts)),
+      onLine: (line: string) => wake(taskKeysToWake(wakeOf(line), host, hosts)),
       onState: (state: {readonly kind: 'open' | 'lost'; readonly error?: Error}): void => {
         if (state.kind === 'open') streams.open.add(command.name);
         else streams.open.delete(command.name);

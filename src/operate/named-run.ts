@@ -8,7 +8,7 @@ import {followJournal} from '../runner/record/follow-journal.ts';
 import {readMeta, runState} from '../runner/record/run-meta.ts';
 
 /** The result is empty if the input names no run, or if that run's log is not on this host. */
-export async function namedRun(
+export async function loadReferencedRun(
   input: ActionInput,
   state: string,
 ): Promise<Pick<ActionContext<ActionInput>, 'run' | 'runIsOver'>> {

@@ -1,22 +1,21 @@
 // Probes the cluster and plans an action. The command line, the console and the Runner, which plans again under the
 // lock, all use this code.
 
-import {type ActionContext, knownHosts} from '../actions/action.ts';
+import type {ActionContext} from '../actions/action.ts';
+import {knownHosts} from '../actions/input-validation.ts';
 import {plannerOf} from '../actions/registry.ts';
 import {withBundle} from '../bundle/manifest.ts';
-import {readSiteFiles} from '../config/load.ts';
 import type {ClusterConfig} from '../config/schema.ts';
+import {readSiteFiles} from '../config/site-files.ts';
 import type {ActionInput, ActionRequest} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {type CollectDeps, collect} from '../monitor/collect.ts';
 import {pastOperations} from '../runner/audit/past-operations.ts';
-import {pauseUnlessAborted} from '../transport/errors.ts';
+import {pauseUnlessAborted} from '../transport/deadlines.ts';
 import type {Transport} from '../transport/host.ts';
-import {namedRun} from './named-run.ts';
-
-export {namedRun} from './named-run.ts'; // FORWARD
+import {loadReferencedRun} from './named-run.ts';
 
 /**
  * How long to keep probing before a refusal that rests on failed probes is accepted. A host that is up will respond
@@ -30,7 +29,7 @@ const retryTimeMs = {up: 30_000, unknown: 10_000, down: 0} as const;
  * A controller that timed out but responds to its peers' pings is busy, not down. If no controller was reached, there
  * are no pings to go by, and a congested network looks the same as an outage.
  */
-export function patienceFor(snapshot: Snapshot): number {
+export function probeRetryTimeMs(snapshot: Snapshot): number {
   const reach = Object.entries(snapshot.hosts.reach);
   const peerPings = (host: HostName): readonly boolean[] =>
     reach.flatMap(([, reading]) => (reading.kind === 'seen' ? (reading.value.hears?.[host] ?? []) : []));
@@ -47,7 +46,7 @@ export function patienceFor(snapshot: Snapshot): number {
 export type {ActionRequest} from '../core/action-form.ts';
 
 /** The plan or refusal, and the snapshot that it is based on. */
-export type Asked = {readonly answer: PlanResult; readonly snapshot: Snapshot};
+export type PlannedAction = {readonly answer: PlanResult; readonly snapshot: Snapshot};
 
 export type PlanActionDeps = {
   readonly config: ClusterConfig;
@@ -67,30 +66,30 @@ const retryPauseMs = 1_500;
 const auditReadTimeoutMs = 5_000;
 
 /** Probes the cluster and returns the action's plan or refusal. */
-export async function askAction(
+export async function probeAndPlan(
   request: ActionRequest,
   deps: PlanActionDeps,
   signal: AbortSignal,
 ): Promise<PlanResult> {
-  return (await askWithEvidence(request, deps, signal)).answer;
+  return (await probeAndPlanWithSnapshot(request, deps, signal)).answer;
 }
 
 /**
  * Also returns the snapshot. If the action refuses while some probes have failed, the cluster is probed again, because
  * one slow probe on a busy host should not block an operation.
  */
-export async function askWithEvidence(
+export async function probeAndPlanWithSnapshot(
   request: ActionRequest,
   deps: PlanActionDeps,
   signal: AbortSignal,
-): Promise<Asked> {
+): Promise<PlannedAction> {
   const startedAt = performance.now();
   const {transport, state, config} = deps;
   const controllers = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
   // The audit log is read concurrently with the probes, and takes no longer than they do when a controller is down.
   const auditSignal = AbortSignal.any([signal, AbortSignal.timeout(auditReadTimeoutMs)]);
   const pastOperationsRead = pastOperations(state, config.cluster.name, controllers, auditSignal);
-  const run = await namedRun(request.input, state);
+  const run = await loadReferencedRun(request.input, state);
   for (let reads = 1; ; reads += 1) {
     const snapshot = {
       ...(await withBundle(await collectSnapshot(request, deps, signal), config.packages?.offline)),
@@ -99,7 +98,7 @@ export async function askWithEvidence(
     const past = await pastOperationsRead;
     const answer = runPlanner(request, snapshot, config, {past, ...run});
     if (answer.kind !== 'refusal' || !hasFailedReadings(snapshot) || signal.aborted) return {answer, snapshot};
-    if (reads > 1 && performance.now() - startedAt > patienceFor(snapshot)) return {answer, snapshot};
+    if (reads > 1 && performance.now() - startedAt > probeRetryTimeMs(snapshot)) return {answer, snapshot};
     await pauseUnlessAborted(retryPauseMs, signal);
   }
 }
@@ -111,13 +110,13 @@ function collectSnapshot(
 ): Promise<Snapshot> {
   return collect(
     plannerOf(request.action).needs,
-    {config: narrowed(config, request), transport, now: () => Date.now(), progress},
+    {config: withSelectedNodes(config, request), transport, now: () => Date.now(), progress},
     signal,
   );
 }
 
 /** With `setup --nodes`, the other compute nodes are not probed and so appear in no plan. */
-export function narrowed(config: ClusterConfig, {action, input}: ActionRequest): ClusterConfig {
+export function withSelectedNodes(config: ClusterConfig, {action, input}: ActionRequest): ClusterConfig {
   if (action !== 'phases' || input['nodes'] === undefined) return config;
   const wanted = new Set(knownHosts(config, String(input['nodes']), 'setup'));
   return {

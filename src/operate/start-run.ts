@@ -1,7 +1,9 @@
 // Starts a Runner process for a confirmed plan. The console and all commands start their runs here.
 
 import type {LoadedConfig} from '../config/load.ts';
-import {type Plan, packPlan, planHash} from '../core/plan.ts';
+import type {Plan} from '../core/plan.ts';
+import {planHash} from '../core/plan-hash.ts';
+import {packPlan} from '../core/plan-packing.ts';
 import type {Actor} from '../core/run-event.ts';
 import type {Secret, SecretValues} from '../core/secret.ts';
 import {currentActor} from '../runner/actor.ts';
@@ -11,9 +13,6 @@ import {spawnRunner} from '../runner/spawn-runner.ts';
 import type {PasswordLogin} from '../transport/open-transport.ts';
 import type {ActionRequest} from './plan-action.ts';
 import {packSecrets, type RunnerInput} from './runner-input.ts';
-
-export type {RunnerInput} from './runner-input.ts'; // FORWARD
-export {unpackSecrets} from './runner-input.ts'; // FORWARD
 
 export type RunStart = {
   readonly loaded: Pick<LoadedConfig, 'config' | 'secrets'>;

@@ -13,7 +13,7 @@ export type AttemptOptions = {
 };
 
 /** Never rejects, and returns within the timeout even if `read` ignores its signal. */
-export async function attempt<T>(
+export async function attemptRead<T>(
   read: (signal: AbortSignal) => Promise<T | 'not-deployed'>,
   options: AttemptOptions,
 ): Promise<Reading<T>> {

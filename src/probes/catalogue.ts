@@ -1,7 +1,8 @@
 // The closed catalogue of every command that a probe may run on a host, and the sudoers file that allows them.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {Argv, ReadCommand} from '../core/argv.ts';
+import type {Argv} from '../core/argv.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {services} from '../core/service.ts';
 import {defineCommand} from './read-kit.ts';
 import {watchedServices} from './services.ts';
@@ -13,7 +14,7 @@ import {surveyCommands} from './survey/commands.ts';
  * merged; see unit-batching.ts.) Every argument comes from the configuration, so a restricted account can be allowed
  * these exact command lines, without wildcards.
  */
-export function patterns(config: ClusterConfig): readonly ReadCommand[] {
+export function allReadCommands(config: ClusterConfig): readonly ReadCommand[] {
   return [
     ...services.flatMap((id) => watchedServices[id].commands(config)),
     ...surveyCommands(config),
@@ -37,7 +38,7 @@ const programDirectories = ['/usr/sbin', '/usr/bin'];
  * matches full paths, so each program is listed in every directory where Debian or Ubuntu may install it.
  */
 export function sudoersFor(config: ClusterConfig, user: string): string {
-  const lines = patterns(config)
+  const lines = allReadCommands(config)
     .filter((command) => command.privileged)
     .flatMap((command) => [
       `# ${command.name}`,

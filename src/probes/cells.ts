@@ -1,7 +1,7 @@
 // Builds the cells of the status table. A cell shows one service on one controller.
 
 import type {Presence} from '../cluster/presence.ts';
-import {witnessOf} from '../cluster/presence.ts';
+import {presenceFromPeers} from '../cluster/presence.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Message} from '../core/message.ts';
 import type {Instant, Reading} from '../core/reading.ts';
@@ -38,7 +38,7 @@ export type LostCell = {
  * service's judge raises that to critical when no redundancy is left. In every other case the cell is unknown.
  */
 export function lostCell(input: JudgeInput, service: ServiceId, host: HostName, reading: LostReading): LostCell {
-  const {presence} = witnessOf(input, host);
+  const {presence} = presenceFromPeers(input, host);
   const at: Instant | null = reading.last?.at ?? null;
   if (presence === 'lost') return {cell: failedReadingCell('warning', word('lost'), at), presence, findings: []};
   if (presence !== 'reached')

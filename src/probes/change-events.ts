@@ -65,7 +65,7 @@ export function wakeOfAddress(line: string, vip: string): Wake {
 }
 
 /** Returns the keys of the poll tasks to run after a change on `host`. Undefined means all tasks. */
-export function tasksOf(wake: Wake, host: HostName, hosts: readonly HostName[]): readonly string[] | undefined {
+export function taskKeysToWake(wake: Wake, host: HostName, hosts: readonly HostName[]): readonly string[] | undefined {
   if (wake.kind === 'everything') return undefined;
   return [
     ...wake.here.map((probe) => `${probe}@${host}`),

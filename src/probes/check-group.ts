@@ -1,10 +1,10 @@
 // Building blocks for the checks that plan steps wait for: result constructors and argument accessors.
 
+import type {Check, CheckResult} from '../core/check.ts';
 import type {Text} from '../core/message.ts';
-import type {Check, CheckResult} from '../core/operation.ts';
-import type {AskCheck} from '../transport/host.ts';
+import type {RunCheck} from '../transport/host.ts';
 
-export type CheckGroup = Readonly<Record<string, AskCheck>>;
+export type CheckGroup = Readonly<Record<string, RunCheck>>;
 
 export function yes(saw: Text): CheckResult {
   return {holds: 'yes', saw};

@@ -3,7 +3,7 @@
 import {toHpchaError} from '../core/error.ts';
 import {concat} from '../core/message.ts';
 import {services} from '../core/service.ts';
-import type {AskCheck, CheckRegistry} from '../transport/host.ts';
+import type {CheckRegistry, RunCheck} from '../transport/host.ts';
 import type {CheckGroup} from './check-group.ts';
 import {unknown} from './check-group.ts';
 import {watchedServices} from './services.ts';
@@ -17,7 +17,7 @@ export const checks: CheckRegistry = new Map(
 );
 
 /** Turns an error into `unknown` with its reason. A check that could not run neither proves nor disproves anything. */
-function unknownOnError(check: AskCheck): AskCheck {
+function unknownOnError(check: RunCheck): RunCheck {
   return async (context, args, signal) => {
     try {
       return await check(context, args, signal);

@@ -1,8 +1,8 @@
 // Maps host names found in service configurations to controllers, by resolving them on the host that uses them.
 
-import {controllerNamed} from '../config/order.ts';
+import {controllerNamed} from '../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {ReadCommand} from '../core/argv.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import type {HostReader} from '../transport/host.ts';
 import {defineCommand} from './read-kit.ts';
 

@@ -1,16 +1,17 @@
 // Reads the existing setup of a host that hpcha-tui did not deploy. Only `discover` and `adopt` use it. Requires root.
 
 import {posix} from 'node:path';
-import type {Argv, ReadCommand} from '../core/argv.ts';
+import type {Argv} from '../core/argv.ts';
+import {unquoted} from '../core/config-syntax.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
-import {type InventoryFacts, type RedisFile, takeoverFolder} from '../core/facts/host.ts';
-import {unquoted} from '../core/quoting.ts';
+import {adoptionDirectory, type InventoryFacts, type RedisFile} from '../core/facts/inventory.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import type {HostReader} from '../transport/host.ts';
 import {keepalivedConfCommand} from './keepalived/commands.ts';
 import {keepalivedInclude, vrrpInstances} from './keepalived/conf.ts';
-import {type IncludeOf, inReadingOrder, wholeText, withIncludes} from './option-files.ts';
+import {completeStdout, type IncludeOf, inReadingOrder, withIncludes} from './option-files.ts';
 import type {PerHostProbeDefinition} from './probe.ts';
 import {defineCommand} from './read-kit.ts';
 import {slurmConfPath} from './slurm/commands.ts';
@@ -28,7 +29,7 @@ export const unitNames = {
 
 const inspectedPaths = [
   ...['/etc/systemd/system', '/etc/nginx/conf.d', '/etc/profile.d/slurm.sh', '/etc/hpcha-firewall.nft'],
-  ...['/etc/mysql/mariadb.conf.d', '/etc/systemd/system/slurmctld.service.d', takeoverFolder],
+  ...['/etc/mysql/mariadb.conf.d', '/etc/systemd/system/slurmctld.service.d', adoptionDirectory],
 ];
 
 function rootCommand(name: string, argv: Argv): ReadCommand {
@@ -41,8 +42,12 @@ export function settingsCommand(targets: readonly string[]): ReadCommand {
 }
 
 /** Rejects if the output is truncated or access was denied. A partial inventory would hide what adoption overwrites. */
-export async function readWhole(reader: HostReader, command: ReadCommand, signal: AbortSignal): Promise<string> {
-  return requireComplete(reader, wholeText({kind: 'output', command, output: await reader.read(command, signal)}));
+export async function readCompleteOutput(
+  reader: HostReader,
+  command: ReadCommand,
+  signal: AbortSignal,
+): Promise<string> {
+  return requireComplete(reader, completeStdout({kind: 'output', command, output: await reader.read(command, signal)}));
 }
 
 function requireComplete<T>(reader: HostReader, read: T | null): T {
@@ -70,7 +75,7 @@ export async function readInventory(
   signal: AbortSignal,
 ): Promise<InventoryFacts> {
   const runAsRoot = (name: string, ...argv: Argv): Promise<string> =>
-    readWhole(reader, rootCommand(name, argv), signal);
+    readCompleteOutput(reader, rootCommand(name, argv), signal);
   const names = [...Object.values(unitNames).flat(), 'slurmctld', 'slurmd', 'glusterd', 'keepalived', 'redis*.service'];
   const units = parseUnitCommands(
     await runAsRoot('units', 'systemctl', 'show', '--property=Id,ActiveState,UnitFileState,ExecStart', ...names),
@@ -78,7 +83,7 @@ export async function readInventory(
   const sockets = fieldsByLine(await runAsRoot('sockets', 'ss', '-Htan', '--cgroup'));
   const keepalived = await withIncludes(
     reader,
-    await readWhole(reader, keepalivedConfCommand(), signal),
+    await readCompleteOutput(reader, keepalivedConfCommand(), signal),
     {includeOf: keepalivedInclude, read: keepalivedConfCommand},
     signal,
   );
@@ -150,7 +155,7 @@ async function readSlurm(
   const prefix = /^(?!\/usr\/sbin)(.+)\/sbin\/slurm\w+$/.exec(daemon)?.[1];
   const path = slurmConfPath({prefix});
   const read = async (file: string): Promise<string> => {
-    const first = await readWhole(reader, settingsCommand([file]), signal);
+    const first = await readCompleteOutput(reader, settingsCommand([file]), signal);
     return requireComplete(reader, await expandedSlurmConf(reader, file, first, settingsCommand, signal)).replaceAll(
       /(Pass\s*=).*/gi,
       '$1',
@@ -177,7 +182,7 @@ export async function readRedisConf(
   };
   const files = await withIncludes(
     reader,
-    await readWhole(reader, settingsCommand([path]), signal),
+    await readCompleteOutput(reader, settingsCommand([path]), signal),
     {includeOf, read: settingsCommand},
     signal,
   );

@@ -10,11 +10,11 @@ export type JudgeInput = {
   readonly config: ClusterConfig;
   /**
    * A few earlier snapshots, newest first. They are used to compute rates and to confirm a first bad sample
-   * (docs/services.md#second-sample).
+   * (docs/development/services.md#second-sample).
    */
   readonly history: readonly Snapshot[];
 };
 
-export type JudgePart = {readonly verdict: ServiceVerdict; readonly findings: readonly Finding[]};
+export type ServiceJudgement = {readonly verdict: ServiceVerdict; readonly findings: readonly Finding[]};
 
-export type JudgeService = (input: JudgeInput) => JudgePart;
+export type JudgeService = (input: JudgeInput) => ServiceJudgement;

@@ -1,8 +1,8 @@
 // Fetches configuration files with everything that they include, and orders their lines as their program reads them.
 
 import {posix} from 'node:path';
-import type {ReadCommand} from '../core/argv.ts';
 import {matchesGlob} from '../core/glob.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import type {HostReader, ReadResult} from '../transport/host.ts';
 import {linesByFile} from './read-kit.ts';
 
@@ -77,7 +77,7 @@ export async function withIncludes(
       missingPaths.map((path) => read(grepTargets(path))),
       signal,
     )) {
-      const text = wholeText(result);
+      const text = completeStdout(result);
       if (text === null) return null;
       for (const [file, lines] of linesByFile(text)) files.set(file, lines);
     }
@@ -86,7 +86,7 @@ export async function withIncludes(
 }
 
 /** Returns a command's stdout, or null if it failed, was truncated or was denied by sudo. */
-export function wholeText(result: ReadResult | undefined): string | null {
+export function completeStdout(result: ReadResult | undefined): string | null {
   return result?.kind !== 'output' || result.output.truncated || /^sudo:|Permission denied/m.test(result.output.stderr)
     ? null
     : result.output.stdout;

@@ -1,7 +1,7 @@
 // Parses a line of `journalctl -o json`.
 
 import * as z from 'zod';
-import type {LogLine} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/log-line.ts';
 import {jsonOrUndefined} from '../core/json.ts';
 import type {HostName} from '../core/service.ts';
 

@@ -1,5 +1,5 @@
 // Has the reachable controllers ping an unreachable one, to find out whether it is down or only cut off from us
-// (docs/services.md#peers-as-witnesses).
+// (docs/development/services.md#evidence-from-peers).
 
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ReachFacts} from '../core/facts/host.ts';
@@ -33,7 +33,7 @@ export class PeerPings {
   }
 
   /** Starts the pings. An observer that cannot run ping, or whose connection fails, contributes no result. */
-  ask(reached: readonly HostName[], unresponsive: readonly HostName[]): void {
+  start(reached: readonly HostName[], unresponsive: readonly HostName[]): void {
     for (const to of unresponsive) {
       const address = this.#config.nodes.controllers.find((each) => each.hostname === to)?.ip_address;
       if (address === undefined) continue;
@@ -43,7 +43,7 @@ export class PeerPings {
   }
 
   /** Returns the ping results by observer and target, once all pings have finished or been cancelled. */
-  async heard(): Promise<ReadonlyMap<HostName, ReadonlyMap<HostName, boolean>>> {
+  async results(): Promise<ReadonlyMap<HostName, ReadonlyMap<HostName, boolean>>> {
     await Promise.all(this.#pending);
     return this.#results;
   }

@@ -1,13 +1,11 @@
 // Defines probes. A probe reads one controller or the whole cluster under its own timeout; judges evaluate the result.
 
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
-import type {GlusterFacts} from '../core/facts/services.ts';
+import type {GlusterFacts} from '../core/facts/gluster.ts';
 import type {Instant, Reading} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import type {PerClusterFacts, PerClusterProbe, PerHostFacts, PerHostProbe, Snapshot} from '../core/snapshot.ts';
 import type {HostReader} from '../transport/host.ts';
-
-export {attempt, lostReading} from './attempt.ts'; // FORWARD
 
 type ProbeTiming = {
   /** The console's polling interval in milliseconds. 0 means on demand only. */
@@ -65,7 +63,7 @@ export type PerClusterProbeDefinition<P extends PerClusterProbe> = ProbeTiming &
    * Returns false for a result from an observer that may be partitioned from the cluster. The next observer is then
    * tried, and this result is kept only if there is no better one.
    */
-  isWhole?(value: PerClusterFacts[P]): boolean;
+  isRepresentative?(value: PerClusterFacts[P]): boolean;
   read(
     reader: HostReader,
     context: ClusterProbeContext<P>,

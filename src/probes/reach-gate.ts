@@ -16,9 +16,9 @@ type Gate = {
 
 export type GateOptions = {
   /** Without a reach probe, every host counts as reachable until its own probes fail. */
-  readonly reachIsAsked: boolean;
+  readonly hasReachProbe: boolean;
   /** The time allowed for the other hosts once the first was reached. A slow network delays all hosts alike. */
-  readonly patienceMs: number;
+  readonly slowHostTimeoutMs: number;
   /**
    * Once a host is unreachable, all remaining probes are cancelled this long after the start of the collection. If
    * undefined, they run until their own timeouts.
@@ -45,7 +45,7 @@ export class ReachGate {
   constructor(hosts: readonly HostName[], options: GateOptions, signal: AbortSignal) {
     this.#signal = signal;
     this.#options = options;
-    this.#gates = new Map(hosts.map((host) => [host, newGate(options.reachIsAsked)]));
+    this.#gates = new Map(hosts.map((host) => [host, newGate(options.hasReachProbe)]));
     if (signal.aborted) this.#abortAll();
     else signal.addEventListener('abort', this.#abortAll, {once: true});
   }
@@ -97,14 +97,14 @@ export class ReachGate {
   #startGracePeriod(): void {
     if (this.#isGracePeriodStarted) return;
     this.#isGracePeriodStarted = true;
-    const seconds = (this.#options.patienceMs / 1000).toFixed(1);
+    const seconds = (this.#options.slowHostTimeoutMs / 1000).toFixed(1);
     const what = t('no response within {seconds} s after the first controller responded', {seconds});
     const giveUp = (): void => {
       for (const [host, gate] of this.#gates) {
         if (gate.state === 'pending') gate.reach.abort(new HpchaError({code: 'timeout', where: host, what}));
       }
     };
-    this.#timers.push(setTimeout(giveUp, this.#options.patienceMs));
+    this.#timers.push(setTimeout(giveUp, this.#options.slowHostTimeoutMs));
     this.#timers.push(setTimeout(() => this.#reportLateHosts(), this.#options.lateAfterMs));
   }
 
@@ -144,11 +144,11 @@ export class ReachGate {
   }
 }
 
-function newGate(reachIsAsked: boolean): Gate {
+function newGate(hasReachProbe: boolean): Gate {
   return {
     reach: new AbortController(),
     otherProbes: new AbortController(),
-    state: reachIsAsked ? 'pending' : 'reached',
+    state: hasReachProbe ? 'pending' : 'reached',
   };
 }
 

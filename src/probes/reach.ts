@@ -2,10 +2,6 @@
 
 import type {PerHostProbeDefinition} from './probe.ts';
 
-export {PeerPings, withPings} from './peer-pings.ts'; // FORWARD
-
-export {ReachGate} from './reach-gate.ts'; // FORWARD
-
 /** Applies while no controller has responded. Once one has, the others get less time (collect.ts). */
 export const reachTimeoutMs = 6_000;
 

@@ -1,7 +1,8 @@
 // Defines the read commands of probes. Command names are stable, because sudoers files and evidence refer to them.
 
-import type {Argv, ReadCommand} from '../core/argv.ts';
+import type {Argv} from '../core/argv.ts';
 import {HpchaError as Failure, type HpchaError} from '../core/error.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
 import type {Output, ReadResult} from '../transport/host.ts';
 

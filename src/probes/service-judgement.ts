@@ -1,16 +1,17 @@
 // Combines a service's cells and findings into its level and verdict.
 
-import type {CellLevel, Finding, Level} from '../core/finding.ts';
-import {rollUp} from '../core/finding.ts';
+import type {Finding} from '../core/finding.ts';
+import type {CellLevel, Level} from '../core/level.ts';
+import {worstLevel} from '../core/level.ts';
 import type {Message} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
 import type {Cell} from '../core/verdict.ts';
 import {word} from '../text/cells.ts';
-import type {JudgePart} from './judge-types.ts';
+import type {ServiceJudgement} from './judge-types.ts';
 
 /** Returns the worst level among the findings about one host. `info` findings do not count. */
 export function worstLevelOn(findings: readonly Finding[], host: HostName): Level {
-  return rollUp(findings.filter((finding) => finding.where === host).map((finding) => finding.level));
+  return worstLevel(findings.filter((finding) => finding.where === host).map((finding) => finding.level));
 }
 
 type JudgementInput = {
@@ -24,7 +25,7 @@ type JudgementInput = {
 /**
  * Builds a judge's result. The level is `none` if the service has no findings and no controller has a reading of it.
  */
-export function serviceJudgement(input: JudgementInput): JudgePart {
+export function serviceJudgement(input: JudgementInput): ServiceJudgement {
   const cells = Object.values(input.cells);
   const level = serviceLevel(cells, input.findings);
   const {findings, line, tolerance, facts, cells: controllers} = input;
@@ -33,7 +34,7 @@ export function serviceJudgement(input: JudgementInput): JudgePart {
 
 function serviceLevel(cells: readonly Cell[], findings: readonly Finding[]): CellLevel {
   if (cells.every((cell) => cell.level === 'none') && findings.length === 0) return 'none';
-  return rollUp([...cells.map((cell) => cell.level), ...findings.map((finding) => finding.level)]);
+  return worstLevel([...cells.map((cell) => cell.level), ...findings.map((finding) => finding.level)]);
 }
 
 /** The summary line of a service that has no readings: not deployed, disabled or not queried. */

@@ -2,7 +2,7 @@
 
 import {isArbitrator} from '../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
-import type {ReadCommand} from '../core/argv.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {mapServices, type ServiceId} from '../core/service.ts';
 import {clusterProbes, type PerClusterProbe, type PerHostProbe, type ProbeId, polledProbes} from '../core/snapshot.ts';
 import type {CheckGroup} from './check-group.ts';
@@ -108,12 +108,12 @@ export const probeDefinitions: Readonly<Record<ProbeId, ProbeDefinition>> = {...
 export const statusProbes: readonly ProbeId[] = [...polledProbes, ...clusterProbes];
 
 /** The probes needed to check one service. `reach` is always included, to distinguish host from service failures. */
-export function probesOf(service: ServiceId): readonly ProbeId[] {
+export function probesForService(service: ServiceId): readonly ProbeId[] {
   return statusProbes.filter((id) => id === 'reach' || probeDefinitions[id].service === service);
 }
 
 /** Whether a probe runs on a controller: its service is enabled there, or the host is the Galera arbitrator. */
-export function asksOn(id: PerHostProbe, controller: ControllerConfig, config: ClusterConfig): boolean {
+export function runsOnController(id: PerHostProbe, controller: ControllerConfig, config: ClusterConfig): boolean {
   if (id === 'reach' || id === 'host' || id === 'survey' || id === 'inventory') return true;
   if (id === 'galeraRecovery') return controller.services.mariadb;
   return controller.services[id] || (id === 'mariadb' && isArbitrator(controller, config));

@@ -1,12 +1,8 @@
 // The commands that stream a controller's address changes, unit changes and systemd journal.
 
-import type {ReadCommand} from '../core/argv.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {managedUnits} from './host/commands.ts';
 import {defineCommand} from './read-kit.ts';
-
-export type {Wake} from './change-events.ts'; // FORWARD
-export {tasksOf, wakeOfAddress, wakeOfJournal} from './change-events.ts'; // FORWARD
-export {parseLogLine} from './parse-log-line.ts'; // FORWARD
 
 /** Prints one line for each added or removed address and each interface change. */
 export const addressChangesCommand: ReadCommand = defineCommand('address-changes', [

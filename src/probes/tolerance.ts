@@ -1,8 +1,8 @@
 // Computes the cluster's fault tolerance: how many more controllers may fail abruptly now
-// (docs/services.md#failure-tolerance).
+// (docs/development/services.md#fault-tolerance).
 
 import type {ServiceId} from '../core/service.ts';
-import {countingServices, majorityOf} from '../core/service.ts';
+import {essentialServices, majorityOf} from '../core/service.ts';
 import type {ServiceVerdict} from '../core/verdict.ts';
 
 /**
@@ -10,7 +10,7 @@ import type {ServiceVerdict} from '../core/verdict.ts';
  * any deployed service is unknown, because the minimum of the others could overstate it.
  */
 export function clusterTolerance(services: Readonly<Record<ServiceId, ServiceVerdict>>): number | null {
-  const deployed = countingServices.map((id) => services[id]).filter((verdict) => verdict.level !== 'none');
+  const deployed = essentialServices.map((id) => services[id]).filter((verdict) => verdict.level !== 'none');
   let least: number | null = null;
   for (const {tolerance} of deployed) {
     if (tolerance === null) return null;

@@ -1,8 +1,8 @@
 // Wraps a reader to merge concurrent unit queries into one `systemctl show`, and to apply configured unit names.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import type {ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
 import type {HostReader, ReadResult} from '../transport/host.ts';
 import {unitShowCommand} from './units.ts';
@@ -10,7 +10,7 @@ import {unitShowCommand} from './units.ts';
 const separator = '--';
 
 /** Returns the units that a command queries, or undefined if it is not a unit query. */
-export function unitsOf(command: ReadCommand): readonly string[] | undefined {
+export function queriedUnits(command: ReadCommand): readonly string[] | undefined {
   // The arguments that precede the unit names in every unit query.
   const showArgs = unitShowCommand('', ['']).argv.slice(0, -1);
   const cut = command.argv.indexOf(separator);
@@ -27,12 +27,12 @@ export function gatherUnits(inner: HostReader, signal: AbortSignal): HostReader 
   return {
     ...inner,
     read: async (command, own) =>
-      unitsOf(command) === undefined ? inner.read(command, own) : outputOf(await batch.query(command)),
+      queriedUnits(command) === undefined ? inner.read(command, own) : outputOf(await batch.query(command)),
     readAll: async (commands, own) => {
-      const others = commands.filter((command) => unitsOf(command) === undefined);
+      const others = commands.filter((command) => queriedUnits(command) === undefined);
       const [units, rest] = await Promise.all([
         Promise.all(
-          commands.filter((command) => unitsOf(command) !== undefined).map((command) => batch.query(command)),
+          commands.filter((command) => queriedUnits(command) !== undefined).map((command) => batch.query(command)),
         ),
         others.length === 0 ? [] : inner.readAll(others, own),
       ]);
@@ -68,7 +68,7 @@ class UnitQueryBatch {
   async query(command: ReadCommand): Promise<ReadResult> {
     this.#pending ??= this.#open();
     const {units, pendingResult} = this.#pending;
-    for (const unit of unitsOf(command) ?? []) units.add(unit);
+    for (const unit of queriedUnits(command) ?? []) units.add(unit);
     return extractUnits(command, await pendingResult, [...units], this.#inner.host);
   }
 
@@ -93,7 +93,7 @@ function extractUnits(command: ReadCommand, merged: ReadResult, order: readonly 
     const what = t('systemctl show returned {count} of {total} units', {count: blocks.length, total: order.length});
     return {kind: 'error', command, error: new HpchaError({code: 'parse', where, what})};
   }
-  const own = (unitsOf(command) ?? []).map((unit) => blocks[order.indexOf(unit)]?.trim() ?? '');
+  const own = (queriedUnits(command) ?? []).map((unit) => blocks[order.indexOf(unit)]?.trim() ?? '');
   return {kind: 'output', command, output: {...merged.output, stdout: `${own.join('\n\n')}\n`}};
 }
 
@@ -107,7 +107,7 @@ export function withUnitNames(inner: HostReader, {units}: ClusterConfig): HostRe
     Object.entries(units).map(([ours, theirs]) => [`${ours}.service`, `${theirs.replace(/\.service$/, '')}.service`]),
   );
   const theirs = (command: ReadCommand): ReadCommand => {
-    const [first, ...more] = unitsOf(command)?.map((unit) => names.get(unit) ?? unit) ?? [];
+    const [first, ...more] = queriedUnits(command)?.map((unit) => names.get(unit) ?? unit) ?? [];
     return first === undefined ? command : unitShowCommand(command.name, [first, ...more]);
   };
   return {

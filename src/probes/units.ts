@@ -1,11 +1,9 @@
 // Builds and parses one `systemctl show` for several units.
 
-import type {ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import type {UnitFacts} from '../core/facts/host.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
-
-export {gatherUnits, unitsOf, withUnitNames} from './unit-batching.ts'; // FORWARD
 
 const properties = ['Id', 'LoadState', 'ActiveState', 'SubState', 'MainPID', 'NRestarts', 'UnitFileState'] as const;
 

@@ -1,7 +1,7 @@
 // The checks of phase 7, which verify that data written on one controller is the same on the others.
 
+import type {Check, CheckResult} from '../core/check.ts';
 import {isHpchaError} from '../core/error.ts';
-import type {Check, CheckResult} from '../core/operation.ts';
 import {t} from '../text/phrases.ts';
 import type {CheckContext} from '../transport/host.ts';
 import type {CheckGroup} from './check-group.ts';

@@ -3,9 +3,9 @@
 import {script} from '../core/argv.ts';
 import {toHpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
-import {ordersFolder, plannedChangeForStep} from '../core/order.ts';
 import type {Permit} from '../core/permit.ts';
 import type {Plan, Step} from '../core/plan.ts';
+import {plannedChangeForStep, plannedChangesDirectory} from '../core/planned-change.ts';
 import type {HostConnection} from '../transport/host.ts';
 import {commandFailed} from './operations/contract.ts';
 
@@ -26,7 +26,7 @@ export function createAnnouncer(
     const writer = controllers.find(({host}) => host === step.on)?.writer;
     if (change === undefined || writer === undefined || announced.has(`${step.on} ${change.service}`)) return null;
     announced.add(`${step.on} ${change.service}`);
-    const argv = script('hpcha-order', announceScript, ordersFolder, change.service, change.action);
+    const argv = script('hpcha-order', announceScript, plannedChangesDirectory, change.service, change.action);
     try {
       const output = await writer.run(argv, permit, {timeoutMs: 10_000}, signal);
       return output.exitCode === 0 ? null : commandFailed(step.on, argv, output).text;

@@ -13,7 +13,7 @@ const algorithm = {name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256'} as const
  * Returns the private key and the self-signed certificate as one PEM text. `now` is in milliseconds since 1970. The
  * certificate is valid from one day earlier, so that hosts whose clocks are behind accept it too.
  */
-export async function makeAuthority(now: number): Promise<string> {
+export async function createCertificateAuthority(now: number): Promise<string> {
   // A CA is created once in a cluster's life, so the library is loaded only here. It needs the polyfill to load first.
   await import('reflect-metadata');
   const {BasicConstraintsExtension, KeyUsageFlags, KeyUsagesExtension, Name, X509CertificateGenerator} = await import(

@@ -1,7 +1,7 @@
 // The Runner's clock. It is injected, so that tests need not wait.
 
 import type {Instant} from '../core/reading.ts';
-import {pauseUnlessAborted} from '../transport/errors.ts';
+import {pauseUnlessAborted} from '../transport/deadlines.ts';
 
 export type Clock = {
   now(): Instant;

@@ -1,7 +1,7 @@
 // Executes a plan. Stages run in order, and the hosts of a stage run concurrently or one at a time. The first failure
 // stops the steps that have not started yet.
 
-import {fewAtATime, hostsAtOnce} from '../core/concurrency.ts';
+import {mapConcurrently, maxConcurrentHosts} from '../core/concurrency.ts';
 import type {Text} from '../core/message.ts';
 import type {Plan, Stage, Step} from '../core/plan.ts';
 import type {RunCounts, RunEventBody, RunResult, StepResult} from '../core/run-event.ts';
@@ -83,8 +83,8 @@ class PlanRun {
     }
     this.deps.emit({type: 'stage-started', stage: stage.id});
     const byHost = Map.groupBy(steps, (step) => step.on);
-    const concurrency = stage.mode === 'rolling' ? 1 : (stage.atOnce ?? hostsAtOnce);
-    await fewAtATime(
+    const concurrency = stage.mode === 'rolling' ? 1 : (stage.atOnce ?? maxConcurrentHosts);
+    await mapConcurrently(
       [...byHost.values()],
       (hostSteps) => this.runHostSteps(stage, hostSteps),
       Math.max(1, concurrency),

@@ -9,11 +9,8 @@ import {Secret, type SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import type {HostConnection, HostInspector} from '../transport/host.ts';
-import {makeAuthority} from './certificate-authority.ts';
+import {createCertificateAuthority} from './certificate-authority.ts';
 import {secretNames} from './secret-names.ts';
-
-export {makeAuthority} from './certificate-authority.ts'; // FORWARD
-export {secretNames} from './secret-names.ts'; // FORWARD
 
 const directory = '/etc/hpcha/secrets';
 const prefix = 'generated.';
@@ -98,7 +95,7 @@ export async function ensureGeneratedSecrets(
 
 /** Generates a new value. A dry run uses one as a stand-in and then discards it. */
 export async function generateSecret(name: string): Promise<Secret> {
-  if (authorityNames.includes(name)) return new Secret((await makeAuthority(Date.now())).trim());
+  if (authorityNames.includes(name)) return new Secret((await createCertificateAuthority(Date.now())).trim());
   const bytes = lengths[name.slice(prefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));
 }

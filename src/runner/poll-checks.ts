@@ -4,7 +4,7 @@
 import type {Check, CheckResult} from '../core/check.ts';
 import {toHpchaError} from '../core/error.ts';
 import {concat, firstLine, joinTexts, type Text} from '../core/message.ts';
-import {fewOf} from '../core/quantity.ts';
+import {abbreviateList} from '../core/quantity.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import type {CheckRegistry, HostInspector, HostReader} from '../transport/host.ts';
@@ -120,7 +120,7 @@ async function evaluateCheck(
 
 function checkText(check: Check): string {
   const args = Object.values(check.args)
-    .map((value) => (Array.isArray(value) && value.length > 20 ? fewOf(value, 5) : String(value)))
+    .map((value) => (Array.isArray(value) && value.length > 20 ? abbreviateList(value, 5) : String(value)))
     .join(' ');
   const name = args === '' ? check.name : `${check.name} ${args}`;
   return check.on === undefined ? name : `${name} on ${check.on}`;

@@ -1,10 +1,11 @@
 // The dry run inspects every operation and applies none. It has neither a permit nor a writer, so it cannot change
 // anything.
 
-import {fewAtATime} from '../core/concurrency.ts';
+import {mapConcurrently} from '../core/concurrency.ts';
 import {toHpchaError} from '../core/error.ts';
 import {mapText, type Text} from '../core/message.ts';
-import {isLarge, type Plan, type Step} from '../core/plan.ts';
+import type {Plan, Step} from '../core/plan.ts';
+import {isLarge} from '../core/plan-packing.ts';
 import type {SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import type {HostInspector} from '../transport/host.ts';
@@ -13,7 +14,7 @@ import {generateOneTimeSecrets} from './one-time-secrets.ts';
 import type {InspectContext} from './operations/contract.ts';
 import {inspectOperation} from './operations/registry.ts';
 import {truncateText} from './record/journal.ts';
-import {redactor} from './record/redact.ts';
+import {createRedactor} from './record/redact.ts';
 import type {ProgramSource} from './send-file.ts';
 
 /** `later` means that the step cannot be inspected until an earlier step has run. It is counted as a change. */
@@ -38,9 +39,9 @@ export type PreviewDeps = {
 /** Inspects the hosts concurrently, and returns the steps in plan order. */
 export async function previewPlan(plan: Plan, deps: PreviewDeps, signal: AbortSignal): Promise<readonly StepPreview[]> {
   const secrets = await withGenerated(plan, deps, signal);
-  const redact = redactor(secrets);
+  const redact = createRedactor(secrets);
   const byHost = Map.groupBy(plan.steps, (step) => step.on);
-  const previewsByHost = await fewAtATime([...byHost], async ([host, steps]) => {
+  const previewsByHost = await mapConcurrently([...byHost], async ([host, steps]) => {
     const previews = await previewHost(
       steps,
       {inspector: deps.inspector(host), secrets, ...programOption(deps)},

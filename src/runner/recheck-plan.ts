@@ -3,7 +3,8 @@
 
 import {HpchaError} from '../core/error.ts';
 import {joinTexts, mapText, type Text} from '../core/message.ts';
-import {type Plan, type PlanResult, planHash, type Step} from '../core/plan.ts';
+import type {Plan, PlanResult, Step} from '../core/plan.ts';
+import {planHash} from '../core/plan-hash.ts';
 import {findingPhrase} from '../text/findings.ts';
 import {t} from '../text/phrases.ts';
 

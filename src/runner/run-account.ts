@@ -3,7 +3,7 @@
 import {isHpchaError} from '../core/error.ts';
 import {concat, joinTexts, mapText, type Text} from '../core/message.ts';
 import type {Plan} from '../core/plan.ts';
-import {foldHosts} from '../core/slurm-hostlist.ts';
+import {compressHostlist} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
 import type {HostInspector} from '../transport/host.ts';
 import type {Execution} from './execute-plan.ts';
@@ -32,7 +32,7 @@ export async function readPendingRestarts(
 }
 
 /** The summary for the operator. Each line describes the state of the cluster. */
-export function accountOf(plan: Plan, execution: Execution, pending: PendingRestarts): Text {
+export function summarizeRun(plan: Plan, execution: Execution, pending: PendingRestarts): Text {
   const {counts, bad, results, stoppedBy} = execution;
   // Identical failures are listed once, with all their hosts.
   const causes = bad.map(({step, result, saw}) => {
@@ -47,7 +47,9 @@ export function accountOf(plan: Plan, execution: Execution, pending: PendingRest
   const nodes = new Set(plan.failAlone);
   const failed = bad.map(({step}) => step.on).sort();
   if (failed.length > 0 && failed.every((host) => nodes.has(host)))
-    lines.push(t('to retry only these nodes: hpcha-tui setup --nodes {nodes}', {nodes: `'${foldHosts(failed)}'`}));
+    lines.push(
+      t('to retry only these nodes: hpcha-tui setup --nodes {nodes}', {nodes: `'${compressHostlist(failed)}'`}),
+    );
   if (stoppedBy !== null) lines.push(t('stopped before the next step: {why}', {why: stoppedBy}));
   const done = plan.stages.filter((stage) =>
     plan.steps.every((step) => step.stage !== stage.id || isDone(results.get(step.id))),

@@ -10,10 +10,8 @@ import type {CheckRegistry, Transport} from '../transport/host.ts';
 import {actorText} from './actor.ts';
 import type {Clock} from './clock.ts';
 import type {DrillSupport} from './drill/drill-deps.ts';
-import type {LockRecord} from './lock/see-locks.ts';
+import type {LockRecord} from './lock/read-locks.ts';
 import type {ProgramSource} from './send-file.ts';
-
-export {actorText, currentActor} from './actor.ts'; // FORWARD
 
 export type RunRequest = {
   readonly runId: string;

@@ -5,14 +5,15 @@ import {toHpchaError} from '../core/error.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Text} from '../core/message.ts';
 import type {Permit} from '../core/permit.ts';
-import {isLarge, type Plan} from '../core/plan.ts';
+import type {Plan} from '../core/plan.ts';
+import {isLarge} from '../core/plan-packing.ts';
 import type {RunResult, RunStop} from '../core/run-event.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import type {HostConnection} from '../transport/host.ts';
 import {createAnnouncer} from './announce-change.ts';
 import {auditBody} from './audit/audit-body.ts';
-import {writeAudit} from './audit/copies.ts';
+import {writeAudit} from './audit/replicas.ts';
 import {drillStep} from './drill/drill-step.ts';
 import {type ExecuteDeps, type Execution, executePlan, hostsOfPlan} from './execute-plan.ts';
 import {ensureGeneratedSecrets, generatedSecretNames} from './generated-secrets.ts';
@@ -22,10 +23,10 @@ import {makePermit} from './permit.ts';
 import {PhaseLogs} from './phase-log.ts';
 import {assertPlanUnchanged} from './recheck-plan.ts';
 import {type Journal, openJournal} from './record/journal.ts';
-import {redactor} from './record/redact.ts';
+import {createRedactor} from './record/redact.ts';
 import {runDirectory} from './record/run-directory.ts';
 import {processStart, pruneRuns, type RunMeta, writeMeta} from './record/run-meta.ts';
-import {accountOf, readPendingRestarts} from './run-account.ts';
+import {readPendingRestarts, summarizeRun} from './run-account.ts';
 import {lockRecord, type RunnerDeps, type RunRequest, stageText} from './run-request.ts';
 import {StopReasons} from './stop-reasons.ts';
 
@@ -61,7 +62,7 @@ class Runner {
     this.signal = signal;
     this.secrets = new Map(deps.secrets);
     this.startedAt = deps.clock.now();
-    const redact = (text: string): string => redactor(this.secrets)(text);
+    const redact = (text: string): string => createRedactor(this.secrets)(text);
     this.journal = openJournal(runDirectory(request.state, request.runId), deps.clock, redact);
     this.stops = new StopReasons(request, this.journal, signal);
   }
@@ -182,7 +183,7 @@ class Runner {
   private async audit(ended: RunEnd, epoch: number, locked: readonly HostConnection[], permit: Permit): Promise<void> {
     const {counts, stop, result} = this.outcome(ended);
     this.lockStatus = t('writing the audit log');
-    const redact = redactor(this.secrets);
+    const redact = createRedactor(this.secrets);
     const body = auditBody(this.request, this.journal.events(), redact);
     const tookMs = Math.round(this.deps.clock.now() - this.startedAt);
     const end = {epoch, result, counts, tookMs, stop: stop === null ? null : redact(String(stop.what))};
@@ -215,7 +216,11 @@ class Runner {
     const inspectors = (isLarge(plan) ? this.deps.controllers : hostsOfPlan(plan)).map(
       (host) => this.deps.transport.connection(host).inspector,
     );
-    return accountOf(this.request.plan, execution, await readPendingRestarts(inspectors, AbortSignal.timeout(15_000)));
+    return summarizeRun(
+      this.request.plan,
+      execution,
+      await readPendingRestarts(inspectors, AbortSignal.timeout(15_000)),
+    );
   }
 
   private async release(lock: ClusterLock): Promise<void> {

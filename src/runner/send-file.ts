@@ -33,7 +33,7 @@ const digests = new Map<string, Promise<string>>();
 const compressedFiles = new Map<string, Promise<Buffer>>();
 
 /** The file's SHA-256 in hex. It is computed once per process, because a build does not change during a run. */
-export function digestOf(path: string): Promise<string> {
+export function fileDigest(path: string): Promise<string> {
   return cached(digests, path, async () => {
     const hash = createHash('sha256');
     for await (const chunk of createReadStream(path)) hash.update(chunk);
@@ -77,7 +77,7 @@ export async function sendProgram(
     at += chunk.length;
     size = nextChunkBytes(size, performance.now() - startedAt);
   }
-  await run(script('hpcha-program-unpack', unpackScript, part, to.path, await digestOf(local)));
+  await run(script('hpcha-program-unpack', unpackScript, part, to.path, await fileDigest(local)));
 }
 
 /**
@@ -91,7 +91,7 @@ export async function sendFile(
   sent: (bytes: number) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const digest = await digestOf(local);
+  const digest = await fileDigest(local);
   const file = await open(local);
   try {
     const {size: total} = await file.stat();

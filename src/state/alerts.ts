@@ -1,8 +1,9 @@
 // Console alerts. An alert is raised when the health of the cluster or of a service gets worse, and stays open until an
 // operator acknowledges it with a comment. This file also decides when the terminal bell rings.
 
-import {asFinding, type CellLevel, compareLevels, type Finding, type Level} from '../core/finding.ts';
+import {asFinding, type Finding} from '../core/finding.ts';
 import {alarmsBetween} from '../core/incident.ts';
+import {type CellLevel, compareLevels, type Level} from '../core/level.ts';
 import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import type {Judgement} from '../core/verdict.ts';
@@ -189,6 +190,6 @@ export function alertsRaisedTogether({alerts}: ConsoleState, alert: Alert): read
 }
 
 /** The number of unacknowledged alerts. */
-export function openAlerts(state: ConsoleState): number {
+export function countOpenAlerts(state: ConsoleState): number {
   return state.alerts.filter(isUnacknowledged).length;
 }

@@ -1,12 +1,12 @@
 // The dependencies that src/cli/console.ts passes to the console. They are its only access to the outside.
 
 import type {ActionForm, ActionRequest} from '../core/action-form.ts';
-import type {Exchange} from '../core/argv.ts';
 import type {HpchaError} from '../core/error.ts';
-import type {LogLine} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/log-line.ts';
 import type {Incident} from '../core/incident.ts';
 import type {Message, Text} from '../core/message.ts';
 import type {Plan, PlanResult} from '../core/plan.ts';
+import type {CommandExchange} from '../core/read-command.ts';
 import type {Instant} from '../core/reading.ts';
 import type {RunCounts, RunEvent, RunResult} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
@@ -108,7 +108,7 @@ export type ConsoleDeps = {
     received: (host: HostName, open: boolean, why: Text | null) => void,
   ): Stop;
   /** The last commands of that probe with their raw output, or an empty list if none were kept. */
-  recall(probe: ProbeId, host: HostName | 'cluster'): readonly Exchange[];
+  recall(probe: ProbeId, host: HostName | 'cluster'): readonly CommandExchange[];
   /** Runs all probes immediately. */
   refresh(): void;
   /** `progress` reports the current stage of planning. `signal` aborts when the dialog is closed. */

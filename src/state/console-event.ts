@@ -1,9 +1,9 @@
 // Every event that the console can receive, as data. A recorded list of them replays what an operator saw.
 
-import type {Exchange} from '../core/argv.ts';
 import type {CommandId} from '../core/command.ts';
-import type {LogLine} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/log-line.ts';
 import type {Text} from '../core/message.ts';
+import type {CommandExchange} from '../core/read-command.ts';
 import type {Instant, ReadError} from '../core/reading.ts';
 import type {RunEvent} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
@@ -28,7 +28,7 @@ export type Extent = {
 export type ConsoleEvent =
   /** The snapshot holds 64-bit seqnos as bigint. A recording may omit it, and the pages then show less detail. */
   | {readonly type: 'judged'; readonly judgement: Judgement; readonly snapshot?: Snapshot}
-  | {readonly type: 'recalled'; readonly about: ReadingRef; readonly exchanges: readonly Exchange[]}
+  | {readonly type: 'recalled'; readonly about: ReadingRef; readonly exchanges: readonly CommandExchange[]}
   /** A controller's event streams opened or closed. While they are closed, it is only polled. */
   | {
       readonly type: 'heard';

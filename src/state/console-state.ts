@@ -1,13 +1,14 @@
 // The state of the console, and its initial value.
 
-import type {Exchange} from '../core/argv.ts';
-import type {CellLevel} from '../core/finding.ts';
 import type {Incident} from '../core/incident.ts';
+import type {CellLevel} from '../core/level.ts';
 import type {Language, Message, Params, Text} from '../core/message.ts';
+import type {CommandExchange} from '../core/read-command.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
-import type {Judgement, VipLocation} from '../core/verdict.ts';
+import type {Judgement} from '../core/verdict.ts';
+import type {VipLocation} from '../core/vip-location.ts';
 import type {UiTextId} from '../text/console.ts';
 import type {Alert, LastBell} from './alerts.ts';
 import type {ConsoleSummary, RunSummary} from './console-deps.ts';
@@ -48,7 +49,7 @@ export type ConsoleState = {
   /** The recent history of measurements, for sparklines and trends. Its size is bounded. */
   readonly series: AllSeries;
   /** The commands and raw output of the probe whose details are open. */
-  readonly recalled: {readonly about: ReadingRef; readonly exchanges: readonly Exchange[]} | null;
+  readonly recalled: {readonly about: ReadingRef; readonly exchanges: readonly CommandExchange[]} | null;
   /** The last known label of each cell, by `service@host`. It is shown dimmed while the probe fails. */
   readonly lastWords: Readonly<Record<string, Message>>;
   readonly mode: Mode;
@@ -177,7 +178,3 @@ export function withFeed(state: ConsoleState, entries: readonly FeedEntry[]): Co
   if (entries.length === 0) return state;
   return {...state, feed: [...[...entries].reverse(), ...state.feed].slice(0, feedLimit)};
 }
-
-export type {ConsoleEvent} from './console-event.ts'; // FORWARD
-
-export type {Effect} from './reduction.ts'; // FORWARD

@@ -1,7 +1,7 @@
 // Computes and applies the differences between plain values. A recording stores its first judgement in full, and only
 // deltas after that.
 
-import {holdsPhrase} from '../core/json.ts';
+import {containsPhrase} from '../core/json.ts';
 import {Phrase} from '../core/message.ts';
 
 /**
@@ -23,7 +23,7 @@ export function deltaOf(before: unknown, after: unknown): Delta | undefined {
     if (after[key] === undefined) continue;
     const delta = before[key] === undefined ? ([0, after[key]] as const) : deltaOf(before[key], after[key]);
     // The Korean of a phrase is stored in a sibling member, so the whole object has to be written.
-    if (holdsPhrase(delta)) return [0, after];
+    if (containsPhrase(delta)) return [0, after];
     if (delta !== undefined) changed[key] = delta;
   }
   const removed = Object.keys(before).filter((key) => before[key] !== undefined && after[key] === undefined);

@@ -1,12 +1,13 @@
 // The event feed: short entries for what changed between two judgements, or between two listings of runs.
 
-import type {CellLevel} from '../core/finding.ts';
 import type {IncidentStage} from '../core/incident.ts';
-import {currentStage, isOrdered} from '../core/incident.ts';
+import {currentStage, isPlannedIncident} from '../core/incident.ts';
+import type {CellLevel} from '../core/level.ts';
 import type {Message, Text} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import {type HostName, type ServiceId, services} from '../core/service.ts';
-import {type Cell, type Judgement, type VipLocation, vipLocationOf} from '../core/verdict.ts';
+import type {Cell, Judgement} from '../core/verdict.ts';
+import {locateVip, type VipLocation} from '../core/vip-location.ts';
 import type {RunState, RunSummary} from './console-deps.ts';
 
 export type CellSummary = {readonly level: CellLevel; readonly reading: Cell['reading']; readonly word: Message};
@@ -36,13 +37,13 @@ export function judgementFeedEntries(before: Judgement | null, after: Judgement)
   if (before.level !== after.level) {
     entries.push({at, level: after.level, kind: 'verdict', from: before.level, to: after.level});
   }
-  entries.push(...vipEntries(vipLocationOf(before), vipLocationOf(after), at));
+  entries.push(...vipEntries(locateVip(before), locateVip(after), at));
   for (const host of Object.keys(after.controllers)) entries.push(...hostEntries(host, before, after));
   for (const incident of after.incidents ?? []) {
     const {id, level, confirmed, cause} = incident;
     const stage = currentStage(incident);
     const isKnown = before.incidents?.some((old) => old.id === id && currentStage(old) === stage) === true;
-    if (confirmed && stage !== 'holds' && !isKnown && !isOrdered(incident))
+    if (confirmed && stage !== 'holds' && !isKnown && !isPlannedIncident(incident))
       entries.push({at, level, kind: 'incident', host: cause.where, id, stage});
   }
   return entries;

@@ -2,7 +2,7 @@
 // The overview at the bottom is never closed.
 
 import type {ActionRequest} from '../core/action-form.ts';
-import type {LogLine} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/log-line.ts';
 import type {Finding} from '../core/finding.ts';
 import type {Instant, ReadError} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';

@@ -9,13 +9,13 @@ import {atStart, openPage} from './layers.ts';
 import {addToHistory, type CommandPrompt} from './prompt.ts';
 import {beginAction} from './reduce-action.ts';
 import {toggleOperate} from './reduce-mode.ts';
-import {openPageByName, type PageWord, quit} from './reduce-pages.ts';
+import {openPageByName, type PageName, quit} from './reduce-pages.ts';
 import {requestPlan} from './reduce-plan.ts';
 import {openRun} from './reduce-run.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 
 export type LineMeaning =
-  | {readonly kind: 'page'; readonly page: PageWord}
+  | {readonly kind: 'page'; readonly page: PageName}
   | {readonly kind: 'service'; readonly service: ServiceId}
   | {readonly kind: 'controller'; readonly host: HostName}
   /** An action with the options that the line gives. */

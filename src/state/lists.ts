@@ -1,7 +1,7 @@
 // The findings that each page lists, with stable keys.
 
 import type {Finding} from '../core/finding.ts';
-import {consequencesOf, headlines} from '../incidents/story.ts';
+import {consequencesOf, headlines} from '../incidents/summary.ts';
 import {findingText} from '../text/findings.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {currentSortOrder, matchesFilter} from './list-order.ts';

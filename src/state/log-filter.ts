@@ -1,6 +1,6 @@
 // Filters the log by severity, controller, unit and text.
 
-import type {LogLine} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/log-line.ts';
 import type {HostName} from '../core/service.ts';
 
 export type LogFilter = {

@@ -1,6 +1,6 @@
 // The merged log of all controllers, sorted by time and bounded in memory.
 
-import type {LogLine} from '../core/facts/host.ts';
+import type {LogLine} from '../core/facts/log-line.ts';
 import type {Text} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
 
@@ -62,6 +62,3 @@ function trimmed(logs: Logs): Logs {
 function countCharacters(lines: readonly LogLine[]): number {
   return lines.reduce((sum, line) => sum + line.text.length, 0);
 }
-
-export type {LogFilter} from './log-filter.ts'; // FORWARD
-export {matcherOf} from './log-filter.ts'; // FORWARD

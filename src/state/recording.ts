@@ -75,8 +75,3 @@ function recordable(event: ConsoleEvent): ConsoleEvent | null {
       return event;
   }
 }
-
-export type {Delta} from './delta.ts'; // FORWARD
-export {deltaOf, withDelta} from './delta.ts'; // FORWARD
-
-export {decodeValue, encodeValue} from './json-codec.ts'; // FORWARD

@@ -1,7 +1,13 @@
 // The steps from choosing an action to requesting its plan: the action menu, the prompts for its options, suggested
 // fixes and overrides.
 
-import {type ActionField, type ActionForm, type ActionRequest, type ActionValue, isAsked} from '../core/action-form.ts';
+import {
+  type ActionField,
+  type ActionForm,
+  type ActionRequest,
+  type ActionValue,
+  isFieldShown,
+} from '../core/action-form.ts';
 import type {Finding} from '../core/finding.ts';
 import {type HostName, managedServices, type ServiceId, services} from '../core/service.ts';
 import {type ConsoleState, notify, topLayer} from './console-state.ts';
@@ -65,7 +71,7 @@ function prefilled(form: ActionForm, {service}: ActionContext): ActionRequest['i
 /** Prompts for the next missing option, starting at index `from`. When none is missing, requests the plan. */
 function promptForNextField(state: ConsoleState, form: ActionForm, request: ActionRequest, from: number): Reduction {
   const index = form.fields.findIndex(
-    (field, at) => at >= from && isAsked(field, request.input) && request.input[field.name] === undefined,
+    (field, at) => at >= from && isFieldShown(field, request.input) && request.input[field.name] === undefined,
   );
   const field = form.fields[index];
   if (field === undefined) return requestPlan(state, request);

@@ -2,7 +2,7 @@
 
 import type {Finding} from '../core/finding.ts';
 import {type ServiceId, services} from '../core/service.ts';
-import {consequencesOf} from '../incidents/story.ts';
+import {consequencesOf} from '../incidents/summary.ts';
 import {openAcknowledge} from './alerts.ts';
 import {type ConsoleState, topLayer} from './console-state.ts';
 import {atStart, openPage, popLayer, pushLayer, type ReadingRef} from './layers.ts';
@@ -30,9 +30,9 @@ export const pageNames = [
   'logs',
   'drill',
 ] as const;
-export type PageWord = (typeof pageNames)[number];
+export type PageName = (typeof pageNames)[number];
 
-export function openPageByName(state: ConsoleState, page: PageWord): Reduction {
+export function openPageByName(state: ConsoleState, page: PageName): Reduction {
   const layer = topLayer(state);
   switch (page) {
     case 'overview':
@@ -78,13 +78,13 @@ export function goBack(state: ConsoleState): ConsoleState {
 
 /** Asks for confirmation while a run is in progress, so that the operator knows that the run will continue. */
 export function quit(state: ConsoleState): Reduction {
-  const runId = runGoingOn(state);
+  const runId = runInProgress(state);
   if (runId === null || topLayer(state).kind === 'quit') return withEffect(state, {type: 'quit'});
   return withoutEffects(pushLayer(state, {kind: 'quit', cursor: atStart, runId}));
 }
 
 /** The ID of a run in progress: the followed one, or else any other that was started from this host. */
-export function runGoingOn({run, runs, replay}: ConsoleState): string | null {
+export function runInProgress({run, runs, replay}: ConsoleState): string | null {
   if (run !== null && isInProgress(run)) return run.runId;
   const other =
     replay === null ? runs?.find(({state, runId}) => state === 'running' && runId !== run?.runId) : undefined;

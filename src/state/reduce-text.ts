@@ -137,5 +137,3 @@ export function reducePrompt(state: ConsoleState, id: CommandId): Reduction {
       return withoutEffects(editText(state, id) ?? state);
   }
 }
-
-export {historyLimit} from './prompt.ts'; // FORWARD

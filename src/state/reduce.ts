@@ -1,6 +1,6 @@
 // The root reducer. It is pure, and every change of the console's state goes through it.
 
-import {type Incident, withIncidents} from '../core/incident.ts';
+import {type Incident, mergeIncidents} from '../core/incident.ts';
 import {concat} from '../core/message.ts';
 import type {ReadError} from '../core/reading.ts';
 import type {RunResult} from '../core/run-event.ts';
@@ -113,7 +113,7 @@ function applyJudgement(
     calm: nextCalmSnapshot(state, judgement, snapshot ?? null),
     lastWords: rememberCells(state.lastWords, judgement),
     series: recordSeries(state.series, judgement),
-    incidents: withIncidents(state.incidents, judgement.incidents ?? []),
+    incidents: mergeIncidents(state.incidents, judgement.incidents ?? []),
   };
   const fed = withFeed(next, judgementFeedEntries(state.judgement, judgement));
   const {state: alerted, effects} = raiseAlerts(fed, state.judgement, judgement);

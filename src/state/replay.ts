@@ -1,7 +1,7 @@
 // The console's state and keys during a replay: the position in the recording, and the cluster at that time.
 
 import type {CommandId} from '../core/command.ts';
-import type {CellLevel} from '../core/finding.ts';
+import type {CellLevel} from '../core/level.ts';
 import type {Instant} from '../core/reading.ts';
 import type {ConsoleState} from './console-state.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';

@@ -1,13 +1,13 @@
 // The state of a run, folded from the events in its run log. Attaching late therefore shows the same as following from
 // the start.
 
-import {foldDrill, type LiveDrill} from '../core/drill/timeline.ts';
+import {foldDrill, type LiveDrill} from '../core/drill/live-drill.ts';
 import type {Finding} from '../core/finding.ts';
 import {concat, type Text} from '../core/message.ts';
 import type {Plan} from '../core/plan.ts';
 import type {Instant} from '../core/reading.ts';
 import type {RunCounts, RunEvent, RunEventOf, RunResult, StepResult} from '../core/run-event.ts';
-import {withEntry} from '../core/run-event.ts';
+import {withStepEntry} from '../core/run-progress.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 
@@ -142,7 +142,7 @@ function started(view: RunView, event: RunEventOf<'run-started'>): RunView {
 }
 
 function withStep(view: RunView, step: string, change: Partial<StepView>): RunView {
-  return {...view, steps: withEntry(view.plan, view.steps, step, {...(view.steps[step] ?? waiting), ...change})};
+  return {...view, steps: withStepEntry(view.plan, view.steps, step, {...(view.steps[step] ?? waiting), ...change})};
 }
 
 /** Counts the steps by result. After the run has finished, the Runner's own counts are used. */

@@ -75,5 +75,3 @@ export function createStore(options: StoreOptions): Store {
     close: () => clearTimeout(timer),
   };
 }
-
-export {sameValue} from './visible-change.ts'; // FORWARD

@@ -1,6 +1,7 @@
 // The short labels in the cells of the status table, and the summary line of each service, in English and Korean.
 
-import {fill, type Language, type Message, type ParamsOf} from '../core/message.ts';
+import {fillPlaceholders, type Language, type Message} from '../core/message.ts';
+import type {ParamsOf} from '../core/message-catalogue.ts';
 
 const same = (text: string): Message => ({en: text, ko: text});
 
@@ -116,7 +117,7 @@ export type WordId = keyof typeof wordTexts;
 
 /** The label in both languages, with its placeholders filled. */
 export function word<Id extends WordId>(id: Id, ...[params]: ParamsOf<(typeof wordTexts)[Id]['en']>): Message {
-  return {en: fill(wordTexts[id], 'en', params), ko: fill(wordTexts[id], 'ko', params)};
+  return {en: fillPlaceholders(wordTexts[id], 'en', params), ko: fillPlaceholders(wordTexts[id], 'ko', params)};
 }
 
 /** Wraps a program's own output, which is the same in every language. */

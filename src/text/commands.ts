@@ -1,7 +1,8 @@
 // The output of commands, apart from plans and findings.
 
-import type {FindingLevel} from '../core/finding.ts';
-import {defineTexts, type Language} from '../core/message.ts';
+import type {FindingLevel} from '../core/level.ts';
+import type {Language} from '../core/message.ts';
+import {defineTexts} from '../core/message-catalogue.ts';
 
 export const runText = defineTexts({
   safe: {en: 'safe', ko: '안전'},

@@ -1,6 +1,6 @@
 // The console's own texts in English and Korean. The messages of findings are in findings.ts.
 
-import {fill, type Language, type Message, type Params} from '../core/message.ts';
+import {fillPlaceholders, type Language, type Message, type Params} from '../core/message.ts';
 import {actionTexts} from './console/actions.ts';
 import {dialogTexts} from './console/dialogs.ts';
 import {factTexts} from './console/facts.ts';
@@ -29,7 +29,7 @@ export type UiTextId = keyof typeof uiTexts;
 
 /** The text with its `{placeholders}` filled in. */
 export function uiText(language: Language, id: UiTextId, params: Params = {}): string {
-  return fill(uiTexts[id], language, params);
+  return fillPlaceholders(uiTexts[id], language, params);
 }
 
 /** Looks up an ID that may not exist, such as the title of a fact. Returns undefined if there is none. */

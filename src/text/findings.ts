@@ -1,7 +1,7 @@
 // The message catalogue: turns a finding's code and parameters into text, in English or Korean.
 
 import type {Finding} from '../core/finding.ts';
-import {fill, type Language, type Message, type Params, Phrase} from '../core/message.ts';
+import {fillPlaceholders, type Language, type Message, type Params, Phrase} from '../core/message.ts';
 import {adoptMessages} from './findings/adopt.ts';
 import {backupMessages} from './findings/backup.ts';
 import {drillMessages} from './findings/drills.ts';
@@ -68,7 +68,7 @@ export function findingText(
 ): string {
   const message = catalogue[finding.code];
   if (message === undefined) return `${finding.code} ${JSON.stringify(finding.params)}`;
-  return fill(message, language, {host: finding.where, ...finding.params});
+  return fillPlaceholders(message, language, {host: finding.where, ...finding.params});
 }
 
 /** The message of a finding in both languages, for use inside another text. */

@@ -1,6 +1,6 @@
 // Texts of incidents (summary line, timeline and report) and of the alerts about them.
 
-import {defineTexts} from '../core/message.ts';
+import {defineTexts} from '../core/message-catalogue.ts';
 
 export const incidentText = defineTexts({
   gone: {

@@ -1,7 +1,8 @@
 // Our words where they are data: titles and losses of plans, what a run saw, errors. They are made in one process and read in
 // another, so each carries both languages (docs/decisions/0025-plans-in-two-languages.md).
 
-import {Phrase, phraseMaker} from '../core/message.ts';
+import {Phrase} from '../core/message.ts';
+import {createPhraseMaker} from '../core/message-catalogue.ts';
 import {actionsPhrases} from './phrases/actions.ts';
 import {actionsGlusterfsPhrases} from './phrases/actions-glusterfs.ts';
 import {actionsKeepalivedPhrases} from './phrases/actions-keepalived.ts';
@@ -40,7 +41,7 @@ const allTexts = () => ({
 
 export type PhraseId = keyof ReturnType<typeof allTexts>;
 
-export const {t, phraseOf, phrases} = phraseMaker(allTexts);
+export const {t, phraseOf, phrases} = createPhraseMaker(allTexts);
 
 /** `server1 and server2`. */
 export function allOf(names: readonly string[]): Phrase {

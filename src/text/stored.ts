@@ -2,11 +2,12 @@
 // line of progress (docs/decisions/0025-plans-in-two-languages.md), and the errors of the option parser.
 
 import {hasKorean, isRecord, parseStored} from '../core/json.ts';
-import {joinTexts, Phrase, phraseMaker, type Text, translate} from '../core/message.ts';
+import {joinTexts, Phrase, type Text, translate} from '../core/message.ts';
+import {createPhraseMaker} from '../core/message-catalogue.ts';
 import {phrases as currentPhrases} from './phrases.ts';
 import {retiredPhrases} from './retired-phrases.ts';
 
-const {phraseOf, phrases} = phraseMaker(() => ({...retiredPhrases(), ...currentPhrases()}));
+const {phraseOf, phrases} = createPhraseMaker(() => ({...retiredPhrases(), ...currentPhrases()}));
 
 /** Members that held our sentences in journals, locks, reports of drills and recordings. */
 const sentences = new Set('title mayLose line saw account what hint why vantageWhy error'.split(' '));

@@ -1,7 +1,7 @@
 // Merges read commands that are requested at the same time into one batch, without duplicates.
 
-import type {ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
 import {abortError} from './errors.ts';
 import type {ReadOutcome} from './pending-read.ts';

@@ -1,8 +1,9 @@
 // Wraps every remote command in a fixed locale and PATH, and in a deadline that the host enforces.
 
-import type {Argv, ReadCommand} from '../core/argv.ts';
+import type {Argv} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {concat} from '../core/message.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
 import {inSeconds, lastOutput} from './errors.ts';
 import type {Output} from './host.ts';

@@ -5,8 +5,6 @@ import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {cleanText} from './output.ts';
 
-export {bounded, pauseUnlessAborted} from './deadlines.ts'; // FORWARD
-
 /** The error for an aborted call. It is `cancelled`, unless the abort reason is a timeout or an HpchaError. */
 export function abortError(signal: AbortSignal, where: string): HpchaError {
   const reason: unknown = signal.reason;

@@ -1,7 +1,8 @@
 // Follows the lines of a command that runs indefinitely, such as a log, and restarts it whenever it stops.
 
-import type {Argv, ReadCommand} from '../core/argv.ts';
+import type {Argv} from '../core/argv.ts';
 import {type HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
 import {checkArgv, withEnvironment} from './command.ts';
 import {pauseUnlessAborted} from './deadlines.ts';
@@ -9,7 +10,7 @@ import {lastOutput, lostError} from './errors.ts';
 import type {StreamSink} from './host.ts';
 import type {Flow, Link, RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
-import {type RootRights, sudoRefusal} from './root-rights.ts';
+import {type RootAccess, sudoRefusal} from './root-rights.ts';
 import {LineSplitter} from './stream-buffers.ts';
 
 /** The delay after each consecutive failure. It resets once a stream has stayed up for `stableAfterMs`. */
@@ -34,7 +35,7 @@ export function guardedArgs(argv: Argv): Argv {
   return withEnvironment(['sh', '-c', killOnStdinClose, 'hpcha', ...argv]);
 }
 
-export type FollowConnection = {readonly link: Link; readonly rights: Pick<RootRights, 'asRoot' | 'kind' | 'denied'>};
+export type FollowConnection = {readonly link: Link; readonly rights: Pick<RootAccess, 'asRoot' | 'kind' | 'denied'>};
 
 /** Follows the command until the signal aborts. Failures are reported to the sink and never thrown. */
 export function followCommand(

@@ -3,7 +3,7 @@
 
 import type {Argv} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
-import {Permit} from '../core/operation.ts';
+import {Permit} from '../core/permit.ts';
 import type {SecretValues} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {channelGraceMs, checkArgv, toOutput, withDeadline, withEnvironment} from './command.ts';
@@ -14,14 +14,14 @@ import type {Link} from './link.ts';
 import {measurePing} from './ping.ts';
 import {Reads} from './read-commands.ts';
 import {readRootFiles, writeRootFiles} from './root-files.ts';
-import type {RootRights} from './root-rights.ts';
+import type {RootAccess} from './root-rights.ts';
 import {LineSplitter} from './stream-buffers.ts';
 
 /** A change that times out gets TERM first. A package manager then has this long to clean up before it is killed. */
 const changeGraceSeconds = 10;
 
 /** Builds the connection to a host on one link. */
-export function openFaces(link: Link, rights: RootRights, secrets: SecretValues): HostConnection {
+export function openHostConnection(link: Link, rights: RootAccess, secrets: SecretValues): HostConnection {
   const reads = new Reads(link, rights);
   const services = new HostServices(link, rights, reads, secrets);
   return {
@@ -50,7 +50,7 @@ function readerOn(link: Link, reads: Reads, services: HostServices): HostReader 
   };
 }
 
-function inspectorOn(link: Link, rights: RootRights, services: HostServices): HostInspector {
+function inspectorOn(link: Link, rights: RootAccess, services: HostServices): HostInspector {
   return {
     host: link.host,
     readFile: async (path, signal) => (await readRootFiles(rights, link.host, [path], signal))[0] ?? null,
@@ -61,7 +61,7 @@ function inspectorOn(link: Link, rights: RootRights, services: HostServices): Ho
   };
 }
 
-function writerOn(link: Link, rights: RootRights, services: HostServices): HostWriter {
+function writerOn(link: Link, rights: RootAccess, services: HostServices): HostWriter {
   const requirePermit = (permit: Permit): void => {
     if (permit instanceof Permit) return;
     throw new HpchaError({code: 'refused', where: link.host, what: 'a change was requested without a permit'});
@@ -95,7 +95,7 @@ function writerOn(link: Link, rights: RootRights, services: HostServices): HostW
 /** Any exit code is returned as Output. A timeout throws, because it is then unknown how far the command got. */
 async function runAsRoot(
   link: Link,
-  rights: RootRights,
+  rights: RootAccess,
   argv: Argv,
   options: ChangeOptions,
   signal: AbortSignal,

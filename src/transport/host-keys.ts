@@ -106,7 +106,7 @@ async function decide(policy: HostKeyPolicy, verdict: HostKeyVerdict, offered: B
 const unknownHostKey = new Error('no known_hosts file names this host');
 
 /** Whether a login failed only because the host is not in known_hosts yet. */
-export function isFirstSight(error: HpchaError): boolean {
+export function isUnknownHostKey(error: HpchaError): boolean {
   return error.cause === unknownHostKey;
 }
 

@@ -10,7 +10,7 @@ import type {Link} from './link.ts';
 import type {Reads} from './read-commands.ts';
 import {RedisClient} from './redis.ts';
 import {assertReadOnlyRedis} from './redis-guard.ts';
-import type {RootRights} from './root-rights.ts';
+import type {RootAccess} from './root-rights.ts';
 import {mariadbPort, mariadbSocket, SqlClient, type SqlLogin} from './sql.ts';
 import {assertReadOnlySql} from './sql-guard.ts';
 import {parseSqlXml} from './sql-xml.ts';
@@ -26,13 +26,13 @@ type RedisArgs = readonly [string, ...string[]];
 
 export class HostServices {
   readonly #link: Link;
-  readonly #rights: RootRights;
+  readonly #rights: RootAccess;
   readonly #secrets: SecretValues;
   readonly #readingSql: SqlClient;
   readonly #changingSql: SqlClient;
   readonly #redis = new Map<string, RedisClient>();
 
-  constructor(link: Link, rights: RootRights, reads: Reads, secrets: SecretValues) {
+  constructor(link: Link, rights: RootAccess, reads: Reads, secrets: SecretValues) {
     this.#link = link;
     this.#rights = rights;
     this.#secrets = secrets;

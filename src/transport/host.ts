@@ -1,8 +1,10 @@
 // The interfaces of a host. A HostReader and a HostInspector can only read. A HostWriter makes changes, and only with a
 // Permit.
 
-import type {Argv, ReadCommand} from '../core/argv.ts';
-import type {Check, CheckResult, Permit} from '../core/operation.ts';
+import type {Argv} from '../core/argv.ts';
+import type {Check, CheckResult} from '../core/check.ts';
+import type {Permit} from '../core/permit.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import type {HostName} from '../core/service.ts';
 import type {FileRead, FileToWrite} from './root-files.ts';
 
@@ -142,6 +144,6 @@ export type CheckContext = {
 };
 
 /** Runs a check once. The Runner does the polling. An error becomes `unknown`, with the reason in `saw`. */
-export type AskCheck = (context: CheckContext, args: Check['args'], signal: AbortSignal) => Promise<CheckResult>;
+export type RunCheck = (context: CheckContext, args: Check['args'], signal: AbortSignal) => Promise<CheckResult>;
 
-export type CheckRegistry = ReadonlyMap<string, AskCheck>;
+export type CheckRegistry = ReadonlyMap<string, RunCheck>;

@@ -9,9 +9,6 @@ import {messageOf} from './errors.ts';
 import {fingerprint} from './known-hosts.ts';
 import {readOptional} from './read-optional.ts';
 
-export type {OwnKey} from './own-key.ts'; // FORWARD
-export {ownKey} from './own-key.ts'; // FORWARD
-
 export type IdentitySettings = {
   readonly user: string;
   /**

@@ -7,11 +7,11 @@ import type {Secret, SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import type {HostConnection, Transport} from './host.ts';
-import {openFaces} from './host-connection.ts';
+import {openHostConnection} from './host-connection.ts';
 import type {Link} from './link.ts';
 import {isLocalAddress, LocalLink} from './local-link.ts';
 import {type PeerAccess, PeerLink} from './peer-link.ts';
-import {RootRights} from './root-rights.ts';
+import {RootAccess} from './root-rights.ts';
 import {SshRoutes} from './ssh-routes.ts';
 import {type AskPassword, SudoPasswords} from './sudo-passwords.ts';
 
@@ -73,7 +73,7 @@ class ClusterTransport implements Transport {
       throw new HpchaError({code: 'bug', where: host, what: t('is not a host of this cluster')});
     }
     const link = this.#link(node);
-    const connection = openFaces(link, new RootRights(link, node.ssh.become, this.#passwords), this.#secrets);
+    const connection = openHostConnection(link, new RootAccess(link, node.ssh.become, this.#passwords), this.#secrets);
     this.#open.set(host, connection);
     return connection;
   }

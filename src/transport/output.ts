@@ -1,7 +1,5 @@
 // Sanitises text from a host. It removes everything that could control a terminal, break a layout or mislead a reader.
 
-export {BoundedBytes} from './stream-buffers.ts'; // FORWARD
-
 /**
  * Matches escape sequences with their payload: OSC, DCS, SOS, PM and APC up to BEL or ST (ECMA-48 §8.3; OSC 52 writes
  * to the clipboard), CSI up to its final byte, and two-character escapes. Both 7-bit and 8-bit (C1) introducers match.

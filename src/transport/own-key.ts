@@ -19,7 +19,7 @@ export type OwnKey = {
   /** One line of an authorized_keys file. */
   readonly publicKey: string;
   /** Present for a newly generated key: its path, and the function that writes it there. */
-  readonly made?: {readonly path: string; write(): Promise<void>};
+  readonly generated?: {readonly path: string; write(): Promise<void>};
 };
 
 /**
@@ -47,7 +47,7 @@ export async function ownKey(node: SshNode): Promise<OwnKey> {
   const pair = basename(path).includes('rsa')
     ? ssh2.utils.generateKeyPairSync('rsa', {bits: 3072, comment})
     : ssh2.utils.generateKeyPairSync('ed25519', {comment});
-  return {publicKey: pair.public.trim(), made: {path, write: () => writePair(path, pair)}};
+  return {publicKey: pair.public.trim(), generated: {path, write: () => writePair(path, pair)}};
 }
 
 async function writePair(path: string, pair: {readonly private: string; readonly public: string}): Promise<void> {

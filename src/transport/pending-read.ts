@@ -1,7 +1,8 @@
 // One read command sent to the probe agent: its output so far, its result, and whether it still runs on the host.
 
-import type {Argv, ReadCommand} from '../core/argv.ts';
+import type {Argv} from '../core/argv.ts';
 import type {HpchaError} from '../core/error.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import type {RawOutput} from './link.ts';
 import {BoundedBytes} from './stream-buffers.ts';
 

@@ -1,7 +1,7 @@
 // Measures the round trip to a host and the offset of its clock.
 
-import type {ReadCommand} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
 import type {ReadResult} from './host.ts';
 import type {Reads} from './read-commands.ts';

@@ -1,7 +1,8 @@
 // Runs read commands on one host: through the probe agent if possible, and otherwise on one SSH channel each.
 
-import type {Argv, ReadCommand} from '../core/argv.ts';
+import type {Argv} from '../core/argv.ts';
 import {HpchaError, toHpchaError} from '../core/error.ts';
+import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
 import {ReadAgent} from './agent.ts';
 import {BatchedReads} from './batched-reads.ts';
@@ -9,12 +10,12 @@ import {acceptedOutput, channelGraceMs, checkArgv, withDeadline, withEnvironment
 import type {Output, ReadResult} from './host.ts';
 import type {Link} from './link.ts';
 import type {PendingRead, ReadOutcome} from './pending-read.ts';
-import type {RootRights} from './root-rights.ts';
+import type {RootAccess} from './root-rights.ts';
 import {sudoRefusal} from './root-rights.ts';
 
 export class Reads {
   readonly #link: Link;
-  readonly #rights: RootRights;
+  readonly #rights: RootAccess;
   /** The commands that timed out but are still running on the host, and since when. */
   readonly #hanging = new Map<string, {readonly since: number}>();
   #hasPerl = true;
@@ -27,7 +28,7 @@ export class Reads {
   readonly #rootBatches: BatchedReads;
   #rootAgent: 'untried' | 'works' | 'refused' = 'untried';
 
-  constructor(link: Link, rights: RootRights) {
+  constructor(link: Link, rights: RootAccess) {
     this.#link = link;
     this.#rights = rights;
     this.#agent = new ReadAgent(link);

@@ -13,7 +13,7 @@ import type {RawOutput} from './link.ts';
 import {outputLimitBytes} from './link.ts';
 import {bytesOfText, textOfBytes} from './lossless-text.ts';
 import {cleanBytes} from './output.ts';
-import type {RootRights} from './root-rights.ts';
+import type {RootAccess} from './root-rights.ts';
 
 /** The exit codes of our scripts, chosen not to collide with those of common programs. */
 export const scriptCodes = {noFile: 67, tooLong: 68, cutOff: 69} as const;
@@ -58,7 +58,7 @@ const readScript = withConstants(programText('transport/read-files.sh'), {
  * compared with the desired content. Sanitise it before displaying it.
  */
 export async function readRootFiles(
-  rights: RootRights,
+  rights: RootAccess,
   where: string,
   paths: readonly string[],
   signal: AbortSignal,
@@ -137,7 +137,7 @@ const writeScript = withConstants(programText('transport/write-files.sh'), {cutO
  * file has then changed, unless a rename itself failed, in which case the earlier renames have taken effect.
  */
 export async function writeRootFiles(
-  rights: RootRights,
+  rights: RootAccess,
   where: string,
   files: readonly FileToWrite[],
   signal: AbortSignal,

@@ -15,9 +15,6 @@ import type {ExecRequest, Link, RawOutput} from './link.ts';
 import {cleanBytes} from './output.ts';
 import type {SudoPasswords} from './sudo-passwords.ts';
 
-export type {AskPassword} from './sudo-passwords.ts'; // FORWARD
-export {SudoPasswords} from './sudo-passwords.ts'; // FORWARD
-
 /** Hashing the password may be slow (yescrypt), and PAM may delay a refusal by two seconds. */
 const passwordCheckMs = 10_000;
 /** How long a caller waits for the operator to enter the password. */
@@ -35,7 +32,7 @@ export type RootRequest = ExecRequest & {
   readonly as: 'listed' | 'any';
 };
 
-export class RootRights {
+export class RootAccess {
   /** `direct` means that the login user is root. */
   readonly kind: 'direct' | 'sudo';
   readonly #link: Link;

@@ -14,8 +14,6 @@ import type {ConnectProgress} from './ssh-errors.ts';
 import {authFailure, connectFailure, connectTimeout} from './ssh-errors.ts';
 import type {SshSettings} from './ssh-settings.ts';
 
-export {takesNoPassword} from './ssh-errors.ts'; // FORWARD
-
 /**
  * A dead peer is detected 4 s after its last response (ssh2 waits for count + 1 intervals), within the promised 5 s.
  */

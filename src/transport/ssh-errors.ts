@@ -150,7 +150,7 @@ export function authFailure(
 const passwordLoginDisabled = new Error('sshd offers neither password nor keyboard-interactive');
 
 /** Whether the server does not allow password login, so that prompting again is pointless. */
-export function takesNoPassword(error: HpchaError): boolean {
+export function isPasswordLoginDisabled(error: HpchaError): boolean {
   return error.cause === passwordLoginDisabled;
 }
 

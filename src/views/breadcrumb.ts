@@ -1,6 +1,6 @@
 // The breadcrumb line below the header.
 
-import {openAlerts} from '../state/alerts.ts';
+import {countOpenAlerts} from '../state/alerts.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import type {Layer} from '../state/layers.ts';
 import {type Row, rowWidth, span} from './kit/row.ts';
@@ -10,7 +10,7 @@ import type {Style} from './kit/style.ts';
 export function breadcrumbRow(state: ConsoleState, style: Style, width: number): Row {
   const {rule} = style.glyphs;
   const left: Row = [span(rule.repeat(2), 'dim'), ...pathSpans(state, style), ...filterSpans(state, style)];
-  const alerts = openAlerts(state);
+  const alerts = countOpenAlerts(state);
   const right: Row =
     alerts === 0
       ? []

@@ -1,6 +1,7 @@
 // The drill page: its progress, the time until the automatic revert, and one timeline per service or canary stream.
 
-import {type LiveDrill, type LiveTimeline, liveTimeline} from '../core/drill/timeline.ts';
+import type {LiveDrill} from '../core/drill/live-drill.ts';
+import {type LiveTimeline, liveTimeline} from '../core/drill/live-timeline.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {isInProgress} from '../state/run-view.ts';
 import {drillHead, drillTail} from './drill-status.ts';

@@ -1,7 +1,7 @@
 // The lines above and below the timeline of a drill: its state, the automatic revert, and its result.
 
 import {type DrillState, drillStates} from '../core/drill/drill.ts';
-import type {LiveDrill} from '../core/drill/timeline.ts';
+import type {LiveDrill} from '../core/drill/live-drill.ts';
 import {formatSeconds} from '../core/quantity.ts';
 import {isInProgress, type RunView} from '../state/run-view.ts';
 import {type Row, rowWidth, type Span, span, spread} from './kit/row.ts';

@@ -1,7 +1,8 @@
 // The rows of a drill's timeline: one per canary stream or service, the fault and restore marks, and the legend.
 
 import type {DrillSpec} from '../core/drill/drill.ts';
-import type {LiveRow, LiveTimeline, SliceKind} from '../core/drill/timeline.ts';
+import type {LiveRow, LiveTimeline} from '../core/drill/live-timeline.ts';
+import type {SliceKind} from '../core/drill/timeline.ts';
 import {formatDuration, formatSeconds} from '../core/quantity.ts';
 import {cell, type Row, type Span, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
@@ -99,7 +100,7 @@ function downtimeText({longestMs}: LiveRow, style: Style): string {
 }
 
 /**
- * Critical if the downtime exceeds the prediction by the margin that the report uses (docs/services.md#failover-times).
+ * Critical if the downtime exceeds the prediction by the margin that the report uses (docs/development/services.md#failover-times).
  */
 function downtimeTone({longestMs}: LiveRow, predicted: number | null): Tone {
   if (longestMs === null || longestMs === 0) return 'plain';

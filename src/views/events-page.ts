@@ -1,9 +1,9 @@
 // The events page: unacknowledged alerts first, then all other events.
 
-import {compareLevels, type FindingLevel} from '../core/finding.ts';
+import {compareLevels, type FindingLevel} from '../core/level.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
-import {type Alert, isUnacknowledged, openAlerts} from '../state/alerts.ts';
+import {type Alert, countOpenAlerts, isUnacknowledged} from '../state/alerts.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {FeedEntry} from '../state/feed.ts';
 import type {LayerOf} from '../state/layers.ts';
@@ -19,7 +19,7 @@ export function eventsPage({state, style, size}: PageContext, layer: LayerOf<'ev
   const ordered = [...alertEntries(state, style, size.width), ...feedEntries(state, style)].sort(orderOfEvents(layer));
   const entries = [...ordered.filter(({open}) => open), ...ordered.filter(({open}) => !open)];
   const {rows, items} = filteredList(entries, layer.cursor, size.height - 2);
-  const waitingCount = openAlerts(state);
+  const waitingCount = countOpenAlerts(state);
   const title: Row = [span(` ${style.text('feed.title')}`, 'strong')];
   const waiting: Row =
     waitingCount === 0

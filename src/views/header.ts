@@ -1,6 +1,7 @@
 // The two header lines: health, fault tolerance and mode, then the VIP owner and the host counts.
 
-import {type Judgement, vipLocationOf} from '../core/verdict.ts';
+import type {Judgement} from '../core/verdict.ts';
+import {locateVip} from '../core/vip-location.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import {cell, type Row, rowWidth, type Span, span, spread} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
@@ -36,7 +37,7 @@ function dot(style: Style): Span {
   return span(` ${style.glyphs.dot} `, 'dim');
 }
 
-/** A fault tolerance of 0 is highlighted even when every service is healthy (docs/services.md#failure-tolerance). */
+/** A fault tolerance of 0 is highlighted even when every service is healthy (docs/development/services.md#fault-tolerance). */
 function toleranceSpan({tolerance}: Judgement, style: Style): Span {
   if (tolerance === null) return span(style.text('header.may-lose-unknown'), 'dim');
   if (tolerance <= 0) return span(style.text('header.may-lose-0'), 'warning');
@@ -61,7 +62,7 @@ function vipAndCountsRow(state: ConsoleState, style: Style, width: number): Row 
 
 function vipSpan({judgement, summary}: ConsoleState, style: Style): Span {
   const {vip} = summary;
-  const location = judgement === null ? 'unknown' : vipLocationOf(judgement);
+  const location = judgement === null ? 'unknown' : locateVip(judgement);
   if (typeof location === 'string') {
     return span(style.text(`header.vip-${location}`, {vip}), location === 'nowhere' ? 'critical' : 'dim');
   }

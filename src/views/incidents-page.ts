@@ -1,9 +1,10 @@
 // The list of incidents, and the page of one incident with its findings and its report.
 
 import type {Finding} from '../core/finding.ts';
-import {isOrdered} from '../core/incident.ts';
-import type {Voice} from '../incidents/story.ts';
-import {consequencesOf, reportSections, storyLine, summaryLine} from '../incidents/story.ts';
+import {isPlannedIncident} from '../core/incident.ts';
+import {reportSections, summaryLine} from '../incidents/report.ts';
+import type {ReportLocale} from '../incidents/summary.ts';
+import {consequencesOf, incidentSummary} from '../incidents/summary.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {Cursor, LayerOf} from '../state/layers.ts';
 import {listedFindings} from '../state/lists.ts';
@@ -18,7 +19,7 @@ import type {Style} from './kit/style.ts';
 import {clean, wrap} from './kit/text-width.ts';
 import type {Page, PageContext} from './page.ts';
 
-function reportLocale({zoneOffsetMinutes}: ConsoleState, {language}: Style): Voice {
+function reportLocale({zoneOffsetMinutes}: ConsoleState, {language}: Style): ReportLocale {
   return {language, zoneOffsetMinutes};
 }
 
@@ -32,7 +33,7 @@ export function rootCauseSentence(finding: Finding, state: ConsoleState, style: 
   const count = judgement === null ? 0 : consequencesOf(finding.heads, judgement).length;
   if (judgement === null || count === 0) return undefined;
   return written(
-    `${storyLine(finding, judgement, reportLocale(state, style))} (${incidentText(style.language, 'consequences', {count})})`,
+    `${incidentSummary(finding, judgement, reportLocale(state, style))} (${incidentText(style.language, 'consequences', {count})})`,
     style,
   );
 }
@@ -56,7 +57,7 @@ export function incidentsPage(context: PageContext, layer: LayerOf<'incidents'>)
       rows: (selected) => [
         [
           cursorSpan(selected, style),
-          span(`${style.glyphs.level[incident.worst]} `, isOrdered(incident) ? 'dim' : incident.worst),
+          span(`${style.glyphs.level[incident.worst]} `, isPlannedIncident(incident) ? 'dim' : incident.worst),
           span(summaryLine(incident, reportLocale(state, style))),
         ],
         [span(`     ${findingSentence(incident.cause, style)}`, 'dim')],

@@ -1,6 +1,6 @@
 // The log page: the merged log of all controllers, with the newest line at the bottom and colours by severity.
 
-import {type LogLine, priorityNames} from '../core/facts/host.ts';
+import {type LogLine, priorityNames} from '../core/facts/log-line.ts';
 import {formatClock} from '../core/quantity.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {LogsLayer} from '../state/layers.ts';

@@ -2,9 +2,9 @@
 
 import {render, useInput, usePaste} from 'ink';
 import {type ReactNode, useState, useSyncExternalStore} from 'react';
-import type {ThemeName} from '../core/command.ts';
 import type {Language} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
+import type {ThemeName} from '../core/theme-name.ts';
 import {isUnmarkedPaste, readKeys} from '../keys/key-press.ts';
 import type {Store} from '../state/store.ts';
 import {eventOfPress} from './key-event.ts';

@@ -1,7 +1,7 @@
 // Describes an operation, in one line and in full.
 
 import {quoteArgv} from '../core/argv.ts';
-import type {Operation, RedisWord} from '../core/operation.ts';
+import type {Operation, RedisArgument} from '../core/operation.ts';
 import {maskContent} from '../core/secret.ts';
 
 /** The kind of the operation and its target, in one line. */
@@ -90,7 +90,7 @@ function drillText({injections, restore, ttlSeconds}: Extract<Operation, {kind: 
   return [...done, restore === '' ? '' : `restore, automatically after ${ttlSeconds} s:\n${restore}`].join('\n').trim();
 }
 
-function redisWord(word: RedisWord): string {
+function redisWord(word: RedisArgument): string {
   if (typeof word === 'string') return word;
   return 'nodeIdOf' in word ? `<id of ${word.nodeIdOf}>` : '•••';
 }

@@ -1,14 +1,14 @@
 // Draws the commands of a probe, each with its time, its duration and its raw output.
 
-import type {Exchange} from '../core/argv.ts';
 import {formatAge, formatClock, formatDuration} from '../core/quantity.ts';
+import type {CommandExchange} from '../core/read-command.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import {type Row, rowWidth, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {wrap} from './kit/text-width.ts';
 
 export function exchangeRows(
-  exchanges: readonly Exchange[],
+  exchanges: readonly CommandExchange[],
   state: ConsoleState,
   style: Style,
   width: number,
@@ -21,7 +21,7 @@ export function exchangeRows(
 }
 
 /** `$ gluster peer status`, with its time and duration on the right. */
-function commandRows(exchange: Exchange, state: ConsoleState, style: Style, width: number): readonly Row[] {
+function commandRows(exchange: CommandExchange, state: ConsoleState, style: Style, width: number): readonly Row[] {
   const when = style.text('evidence.sent', {
     clock: formatClock(exchange.at, state.zoneOffsetMinutes),
     age: formatAge(Math.max(0, state.now - exchange.at)),
@@ -47,7 +47,7 @@ export function rawRows(raw: string, style: Style, width: number): readonly Row[
     .map((line): Row => [span('     '), span(line)]);
 }
 
-function outputRows(exchange: Exchange, style: Style, width: number): readonly Row[] {
+function outputRows(exchange: CommandExchange, style: Style, width: number): readonly Row[] {
   if (exchange.kind === 'failed') {
     const sign = style.glyphs.level.unknown;
     return wrap(exchange.answer, width - 8).map(

@@ -1,6 +1,6 @@
 // The list of clusters, with the health, fault tolerance, VIP owner and data age of each.
 
-import {compareLevels} from '../core/finding.ts';
+import {compareLevels} from '../core/level.ts';
 import {formatAge} from '../core/quantity.ts';
 import type {SiteSummary} from '../state/console-state.ts';
 import {staleMs} from '../state/last-seen.ts';

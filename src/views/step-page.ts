@@ -1,6 +1,6 @@
 // The details of a step in a plan or a run: its operation, its checks and its result.
 
-import type {Check} from '../core/operation.ts';
+import type {Check} from '../core/check.ts';
 import type {Plan, Step} from '../core/plan.ts';
 import {formatDuration} from '../core/quantity.ts';
 import {topLayer} from '../state/console-state.ts';

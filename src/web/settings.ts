@@ -3,7 +3,8 @@
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
-import {appsSchema, webSchema} from '../config/web-schema.ts';
+import {appsSchema} from '../config/app-schema.ts';
+import {webSchema} from '../config/web-schema.ts';
 import {HpchaError} from '../core/error.ts';
 import {Secret} from '../core/secret.ts';
 import type {CredentialName} from '../core/web/services.ts';

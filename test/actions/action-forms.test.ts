@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
 import type {ActionForm} from '../../src/core/action-form.ts';
-import {flagOf} from '../../src/core/action-form.ts';
+import {flagForField} from '../../src/core/action-form.ts';
 import {forms} from '../../src/text/action-forms.ts';
 
 const all: readonly ActionForm[] = forms;
@@ -38,6 +38,6 @@ describe('the list of actions', () => {
   });
 
   it('formats a flag as on the command line', () => {
-    expect(flagOf({name: 'fromHost'})).toBe('--from-host');
+    expect(flagForField({name: 'fromHost'})).toBe('--from-host');
   });
 });

@@ -4,7 +4,8 @@ import {describe, expect, it} from 'vitest';
 import {planAdopt} from '../../src/actions/adopt/plan.ts';
 import {plannerOf} from '../../src/actions/registry.ts';
 import {translate} from '../../src/core/message.ts';
-import {expandHosts, slurmEntities} from '../../src/core/slurm-conf.ts';
+import {slurmEntities} from '../../src/core/slurm-conf.ts';
+import {expandHostlist} from '../../src/core/slurm-hostlist.ts';
 import {judge} from '../../src/monitor/judge.ts';
 import {type Change, discoverLegacyCluster, legacyContext} from './support/legacy-cluster.ts';
 
@@ -19,8 +20,8 @@ describe('discovery', () => {
     expect((await discoverLegacyCluster(off)).file).toEqual((await discoverLegacyCluster()).file);
   });
   it('expands host lists as Slurm does, and limits huge ones', () => {
-    expect(expandHosts('r[1-2]n[09-10],gpu')).toEqual(['r1n09', 'r1n10', 'r2n09', 'r2n10', 'gpu']);
-    expect(expandHosts('n[0-999999999][0-999999999]')).toHaveLength(65_536);
+    expect(expandHostlist('r[1-2]n[09-10],gpu')).toEqual(['r1n09', 'r1n10', 'r2n09', 'r2n10', 'gpu']);
+    expect(expandHostlist('n[0-999999999][0-999999999]')).toHaveLength(65_536);
     expect(
       slurmEntities('NodeName=DEFAULT CPUs=4\nnodename=n[1-2] NodeAddr=10.0.0.[5,9]', 'NodeName').get('n2'),
     ).toEqual([

@@ -3,8 +3,9 @@
 import {describe, expect, it} from 'vitest';
 import {planBootstrap} from '../../src/actions/mariadb/bootstrap-galera.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {GaleraFacts, GaleraRecoveryFacts} from '../../src/core/facts/services.ts';
-import {type Plan, type PlanResult, planHash} from '../../src/core/plan.ts';
+import type {GaleraFacts, GaleraRecoveryFacts} from '../../src/core/facts/galera.ts';
+import type {Plan, PlanResult} from '../../src/core/plan.ts';
+import {planHash} from '../../src/core/plan-hash.ts';
 import {findingText} from '../../src/text/findings.ts';
 import {
   bareSnapshot,

@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
 import {planPhases} from '../../src/actions/setup.ts';
 import {planStop} from '../../src/actions/stop.ts';
-import {hostsOf} from '../../src/config/order.ts';
+import {allHosts} from '../../src/config/hosts.ts';
 import type {Step} from '../../src/core/plan.ts';
 import {bareSnapshot, configOf, planOf} from './support/cluster.ts';
 import {healthy} from './support/healthy.ts';
@@ -29,7 +29,7 @@ const content = (host: string, path: string): string =>
 
 describe('a controller that is a compute node too', () => {
   it('counts as one host, with the SSH settings of the controller', () => {
-    expect(hostsOf(both).map(({hostname}) => hostname)).toEqual([...names, 'node001']);
+    expect(allHosts(both).map(({hostname}) => hostname)).toEqual([...names, 'node001']);
     expect(both.nodes.compute_nodes.map(({ssh}) => ssh.user)).toEqual(['ops', 'root']);
   });
 

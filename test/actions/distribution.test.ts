@@ -3,14 +3,14 @@
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
-import {can} from '../../src/core/capabilities.ts';
-import {distributionOf, supportedTitles} from '../../src/core/distribution.ts';
+import {hasCapability} from '../../src/core/capabilities.ts';
+import {distributionForHost, supportedTitles} from '../../src/core/distribution.ts';
 import {bareSnapshot, configOf, seen, survey, withReadings} from './support/cluster.ts';
 
 const ubuntu = (version: string) => ({id: 'ubuntu', version, codename: ''});
 const debian = (version: string) => ({id: 'debian', version, codename: ''});
 const rowOf = (over: Parameters<typeof survey>[1]) => {
-  const row = distributionOf(survey('10.0.0.1', over));
+  const row = distributionForHost(survey('10.0.0.1', over));
   if (row === undefined) throw new Error('no row');
   return row;
 };
@@ -50,17 +50,17 @@ describe('the capabilities of versions', () => {
   ])('%s', (_, os, expected) => {
     const {versions} = rowOf({os});
     const found = {
-      sentinelPassword: can(versions, 'sentinelPassword'),
-      unifiedCgroups: can(versions, 'unifiedCgroups'),
-      vrrpVersion3: can(versions, 'vrrpVersion3'),
+      sentinelPassword: hasCapability(versions, 'sentinelPassword'),
+      unifiedCgroups: hasCapability(versions, 'unifiedCgroups'),
+      vrrpVersion3: hasCapability(versions, 'vrrpVersion3'),
     };
     expect(found).toEqual(expected);
   });
 
   it('use the installed version first, and otherwise the available one', () => {
     const older = {packages: {'redis-server': '5:6.0.16-1'}, offered: {'redis-server': '5:7.0.15-1'}};
-    expect(can(rowOf(older).versions, 'sentinelPassword')).toBe(false);
-    expect(can(rowOf({...older, packages: {}}).versions, 'sentinelPassword')).toBe(true);
+    expect(hasCapability(rowOf(older).versions, 'sentinelPassword')).toBe(false);
+    expect(hasCapability(rowOf({...older, packages: {}}).versions, 'sentinelPassword')).toBe(true);
   });
 });
 

@@ -2,10 +2,11 @@
 
 import {describe, expect, it} from 'vitest';
 import {planDrill} from '../../src/actions/drill.ts';
-import {streamsOf} from '../../src/actions/drills/canaries.ts';
+import {canaryStreams} from '../../src/actions/drills/canaries.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
 import type {DrillSpec} from '../../src/core/drill/drill.ts';
-import type {KeepalivedFacts, WebFacts} from '../../src/core/facts/services.ts';
+import type {KeepalivedFacts} from '../../src/core/facts/keepalived.ts';
+import type {WebFacts} from '../../src/core/facts/web.ts';
 import {bareSnapshot, configOf, planOf, seen, unit, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 
@@ -60,7 +61,7 @@ describe('with web services', () => {
   });
 
   it('stays below the rate limit of nginx', () => {
-    const rates = streamsOf(config, 'server1', 'server3', true).flatMap(({service, periodMs}) =>
+    const rates = canaryStreams(config, 'server1', 'server3', true).flatMap(({service, periodMs}) =>
       service === 'web' ? [1000 / periodMs] : [],
     );
     expect(Math.max(...rates)).toBeLessThan(10);

@@ -1,17 +1,19 @@
 // Stages are inserted into the plan of `setup` at named points, and a point that is missing is an error.
 
 import {expect, it} from 'vitest';
-import {type Part, part} from '../../src/actions/compose.ts';
 import {extendSetup, extensionPoints} from '../../src/actions/extension-points.ts';
+import {type PlanFragment, stageFragment} from '../../src/actions/plan-fragment.ts';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
 import {bareSnapshot, configOf, planOf} from './support/cluster.ts';
 import {lifecyclePlans} from './support/sample-plans.ts';
 
-const added = part('added', 'added', [{on: 'server1', title: 'added', operation: {kind: 'package', names: ['x']}}]);
-const stageIds = ({stages}: Part): readonly string[] => stages.map(({id}) => id);
+const added = stageFragment('added', 'added', [
+  {on: 'server1', title: 'added', operation: {kind: 'package', names: ['x']}},
+]);
+const stageIds = ({stages}: PlanFragment): readonly string[] => stages.map(({id}) => id);
 
-function setupOf(config: ClusterConfig): Part {
+function setupOf(config: ClusterConfig): PlanFragment {
   return planOf(planSetup({config, snapshot: bareSnapshot(config), input: allPhases, overrides: []}));
 }
 

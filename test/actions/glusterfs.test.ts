@@ -8,7 +8,7 @@ import type {ClusterConfig} from '../../src/config/schema.ts';
 import type {ExecOperation} from '../../src/core/operation.ts';
 import type {Plan} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
-import {asExpected} from '../../src/runner/operations/exec.ts';
+import {matchesExpectation} from '../../src/runner/operations/exec.ts';
 import {bareSnapshot, codesOf, configOf, lost, planOf, seen, survey, withReadings} from './support/cluster.ts';
 import {expectWords, findingOf} from './support/words.ts';
 
@@ -167,7 +167,7 @@ cluster.server-quorum-ratio: 51%
 `;
   const holdsFor = (title: string, stdout: string) => {
     const operation = execTitled(made, title);
-    return operation === undefined ? null : asExpected(output(stdout), operation.unless.expect);
+    return operation === undefined ? null : matchesExpectation(output(stdout), operation.unless.expect);
   };
 
   it('if every option has the required value, in any order', () => {

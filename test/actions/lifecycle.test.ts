@@ -3,8 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
 import type {ActionInput} from '../../src/core/action-form.ts';
-import {slurmSuccessors} from '../../src/core/capabilities.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
+import {slurmSuccessors} from '../../src/core/upgrade-compatibility.ts';
 import {bareSnapshot, planOf} from './support/cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './support/serving-cluster.ts';
 import {withVolume} from './support/volume.ts';

@@ -3,7 +3,8 @@
 import {describe, expect, it} from 'vitest';
 import {drainEffects} from '../../src/actions/drain-effects.ts';
 import {planMaintenance} from '../../src/actions/maintenance.ts';
-import type {GaleraFacts, RedisFacts} from '../../src/core/facts/services.ts';
+import type {GaleraFacts} from '../../src/core/facts/galera.ts';
+import type {RedisFacts} from '../../src/core/facts/redis.ts';
 import type {Plan} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {codesOf, lost, planOf, rested, running, seen, withReadings} from './support/cluster.ts';

@@ -3,15 +3,16 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
-import {textWithout} from '../../src/config/edit.ts';
+import {removeHostsFromText} from '../../src/config/edit.ts';
+import {withoutHosts} from '../../src/config/hosts.ts';
 import {reviewConfig} from '../../src/config/load.ts';
-import {withoutHosts} from '../../src/config/order.ts';
 import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';
-import {addressAfter, addressBlocks} from '../../src/core/many.ts';
+import {addressAfter, addressBlocks} from '../../src/core/ipv4.ts';
 import {planHash} from '../../src/core/plan-hash.ts';
 import {packPlan, unpackPlan} from '../../src/core/plan-packing.ts';
-import {expandHosts, foldHosts, parseGpus} from '../../src/core/slurm-conf.ts';
-import {eventOf} from '../../src/runner/record/journal.ts';
+import {parseGpus} from '../../src/core/slurm-conf.ts';
+import {compressHostlist, expandHostlist} from '../../src/core/slurm-hostlist.ts';
+import {parseRunEvent} from '../../src/runner/record/follow-journal.ts';
 import {bareSnapshot, planOf} from './support/cluster.ts';
 
 const text = `cluster: {name: big}
@@ -40,7 +41,7 @@ it('packs each file once, and unpacks to the same plan', () => {
 it('opens a packed plan of format 2 in a run log', () => {
   const line =
     '{"type":"run-started","seq":0,"at":1,"plan":{"steps":[],"packed":{"format":2,"models":[{"id":"s/a/t","on":"a"}],"hosts":["a","b"],"order":[[0,0],[0,1]]}}}';
-  expect(eventOf(line, 1, undefined)).toMatchObject({
+  expect(parseRunEvent(line, 1, undefined)).toMatchObject({
     plan: {
       steps: [
         {id: 's/a/t', on: 'a'},
@@ -54,7 +55,7 @@ it('removes any set of hosts from the configuration text, and leaves the others 
   fc.assert(
     fc.property(numbers, (some) => {
       const gone = ['server1', ...some.map((n) => `n${String(n).padStart(3, '0')}`)];
-      expect(read(textWithout(text, read(text), gone))).toEqual(withoutHosts(read(text), gone));
+      expect(read(removeHostsFromText(text, read(text), gone))).toEqual(withoutHosts(read(text), gone));
     }),
     seeded,
   );
@@ -65,7 +66,7 @@ it('folds host names and addresses without losing or adding any', () => {
     fc.property(numbers, (some) => {
       const sorted = some.toSorted((a, b) => a - b);
       const names = sorted.map((n) => `n${n}`);
-      expect(expandHosts(foldHosts(names))).toEqual(names);
+      expect(expandHostlist(compressHostlist(names))).toEqual(names);
       const addresses = sorted.map((n) => addressAfter('10.0.0.240', n));
       expect(
         addressBlocks(addresses).flatMap((block) => {

@@ -1,7 +1,7 @@
 // Phase 2: which node is bootstrapped, which nodes join, the order of restarts, and the privileges of the accounts.
 
 import {describe, expect, it} from 'vitest';
-import {accountsOf} from '../../src/actions/mariadb/deploy-accounts.ts';
+import {databaseAccounts} from '../../src/actions/mariadb/deploy-accounts.ts';
 import {planPhases} from '../../src/actions/setup.ts';
 import {arbitratorOf, galeraSize} from '../../src/cluster/mariadb.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
@@ -192,7 +192,7 @@ describe('the arbitrator', () => {
 
 describe('accounts', () => {
   it('exist for the administrator, the monitor, slurmdbd and auth, each with its own privileges', () => {
-    expect(accountsOf(config).map(({user, privileges}) => `${user} ${privileges.kind}`)).toEqual([
+    expect(databaseAccounts(config).map(({user, privileges}) => `${user} ${privileges.kind}`)).toEqual([
       'admin all',
       'hpcha_monitor monitor',
       'slurm owner',
@@ -201,8 +201,8 @@ describe('accounts', () => {
   });
 
   it('accept logins only from the addresses of the controllers', () => {
-    for (const {hosts} of accountsOf(config)) expect(hosts).not.toContain('%');
-    expect(accountsOf(config)[1]?.hosts).toEqual(['localhost', '127.0.0.1']);
+    for (const {hosts} of databaseAccounts(config)) expect(hosts).not.toContain('%');
+    expect(databaseAccounts(config)[1]?.hosts).toEqual(['localhost', '127.0.0.1']);
   });
 
   it('get passwords as hashes only', () => {

@@ -2,15 +2,19 @@
 
 import {describe, expect, it} from 'vitest';
 import {planAlign} from '../../src/actions/align-primary.ts';
+import {drainEffects} from '../../src/actions/drain-effects.ts';
 import {planFailover, predictedDowntimeMs} from '../../src/actions/keepalived/failover-vip.ts';
 import {planRepairVip} from '../../src/actions/keepalived/repair-vip.ts';
-import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
+import {planMaintenance} from '../../src/actions/maintenance.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
 import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
 import type {HostFacts} from '../../src/core/facts/host.ts';
-import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../src/core/facts/services.ts';
-import {type PlanResult, planHash} from '../../src/core/plan.ts';
-import {seenValue} from '../../src/core/reading.ts';
+import type {KeepalivedFacts} from '../../src/core/facts/keepalived.ts';
+import type {RedisFacts} from '../../src/core/facts/redis.ts';
+import type {SlurmFacts} from '../../src/core/facts/slurm.ts';
+import type {PlanResult} from '../../src/core/plan.ts';
+import {planHash} from '../../src/core/plan-hash.ts';
+import {readingValue} from '../../src/core/reading.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {findingText} from '../../src/text/findings.ts';
 import {
@@ -397,7 +401,7 @@ describe('taking a controller out', () => {
   it('counts the bricks of each replica set, as the tolerance of status does, and not those of the whole volume', () => {
     const codes = (offline: readonly number[]): readonly string[] => {
       const whole = withVolume(healthy());
-      const facts = seenValue(whole.shared.glusterVolume);
+      const facts = readingValue(whole.shared.glusterVolume);
       if (facts?.volume == null) throw new Error('no volume');
       const bricks = [...facts.volume.bricks, ...facts.volume.bricks].map((brick, index) => ({
         ...brick,

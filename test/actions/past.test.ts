@@ -4,11 +4,11 @@
 import {describe, expect, it} from 'vitest';
 import {planAcknowledge} from '../../src/actions/acknowledge.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
-import {pastObjections, withPastRunBlockers} from '../../src/actions/past-runs.ts';
+import {pastRunBlockers, withPastRunBlockers} from '../../src/actions/past-runs.ts';
 import type {ActionInput} from '../../src/core/action-form.ts';
+import type {PastOperation} from '../../src/core/past-operation.ts';
 import type {Plan, PlanResult} from '../../src/core/plan.ts';
-import type {PastOperation} from '../../src/core/run-event.ts';
-import {asPast} from '../../src/runner/audit/copies.ts';
+import {toPastOperation} from '../../src/runner/audit/past-operations.ts';
 import {bareSnapshot, codesOf, configOf, planOf, running, seen, withReadings} from './support/cluster.ts';
 
 const config = configOf(3, {slurm: {db_password: 'x', controller_timeout: 10}});
@@ -32,7 +32,7 @@ function op(over: Partial<PastOperation> = {}): PastOperation {
 }
 
 function codes(action: string, past: readonly PastOperation[], input: ActionInput = {}, of = config) {
-  return pastObjections({action, input, config: of, past, now}).map(({code}) => code);
+  return pastRunBlockers({action, input, config: of, past, now}).map(({code}) => code);
 }
 
 describe('an unsuccessful run', () => {
@@ -46,7 +46,7 @@ describe('an unsuccessful run', () => {
   );
 
   it('is reported with its ID, operator, result and reason', () => {
-    const [finding] = pastObjections({action: 'switch-redis', input: {}, config, past: [failed], now});
+    const [finding] = pastRunBlockers({action: 'switch-redis', input: {}, config, past: [failed], now});
     expect(finding).toMatchObject({
       overridable: true,
       params: {run: 'aaaa01', operator: 'alice@admin', result: 'failed', why: 'no answer'},
@@ -116,7 +116,7 @@ describe('the cooldown', () => {
 
   it('is shorter in a lab, and is not extended by a clock that is ahead of ours', () => {
     expect(codes('bootstrap-galera', [ago('bootstrap-galera', 4)], {}, lab)).toEqual([]);
-    const [finding] = pastObjections({
+    const [finding] = pastRunBlockers({
       action: 'restart-galera',
       input: {},
       config,
@@ -214,9 +214,12 @@ describe('an audit entry', () => {
   };
 
   it('shows whether the run changed anything, whether it was safe, and which run it resolves', () => {
-    expect(asPast(line)).toMatchObject({runId: 'a1', touched: false, safe: true, settles: 'b2'});
-    expect(asPast({...line, counts: {failed: 1}, danger: 'unknown'})).toMatchObject({touched: true, safe: false});
-    expect(asPast({...line, action: 'acknowledge', decidedBy: {acknowledges: 'c3'}}).settles).toBe('c3');
-    expect(asPast({...line, action: 'setup'}).settles).toBeNull();
+    expect(toPastOperation(line)).toMatchObject({runId: 'a1', touched: false, safe: true, settles: 'b2'});
+    expect(toPastOperation({...line, counts: {failed: 1}, danger: 'unknown'})).toMatchObject({
+      touched: true,
+      safe: false,
+    });
+    expect(toPastOperation({...line, action: 'acknowledge', decidedBy: {acknowledges: 'c3'}}).settles).toBe('c3');
+    expect(toPastOperation({...line, action: 'setup'}).settles).toBeNull();
   });
 });

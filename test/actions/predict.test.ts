@@ -2,7 +2,7 @@
 
 import {expect, it} from 'vitest';
 import {galeraViewChangeMs, predictControllerFailure} from '../../src/actions/drills/predictions.ts';
-import {rolesOf} from '../../src/actions/drills/roles.ts';
+import {currentRoles} from '../../src/actions/drills/roles.ts';
 import {members} from '../probes/support/galera-members.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 
@@ -20,12 +20,12 @@ it.each([
 it('in a Redis cluster, only the failure of a controller with a master interrupts Redis', async () => {
   const {snapshot, config} = await recordedCluster({mode: 'cluster', redis: 'cluster-colocated'});
   const predicted = config.nodes.controllers.map(
-    ({hostname}) => predictControllerFailure(config, snapshot, rolesOf(snapshot, config), hostname).redis,
+    ({hostname}) => predictControllerFailure(config, snapshot, currentRoles(snapshot, config), hostname).redis,
   );
   expect(predicted.toSorted()).toEqual([0, 6_500, 6_500]);
   const spread = await recordedCluster({mode: 'cluster', redis: 'cluster-healthy'});
   for (const {hostname} of spread.config.nodes.controllers) {
-    const roles = rolesOf(spread.snapshot, spread.config);
+    const roles = currentRoles(spread.snapshot, spread.config);
     expect(predictControllerFailure(spread.config, spread.snapshot, roles, hostname).redis).toBe(6_500);
   }
 });

@@ -1,12 +1,13 @@
 // Redis in Cluster mode, on recorded clusters: which masters move, the effect of a failure, and maintenance.
 
 import {describe, expect, it} from 'vitest';
-import {drainEffects, planMaintenance} from '../../src/actions/maintenance.ts';
-import {afterSwaps, apart, type ControllerNode} from '../../src/actions/redis/cluster-swaps.ts';
+import {drainEffects} from '../../src/actions/drain-effects.ts';
+import {planMaintenance} from '../../src/actions/maintenance.ts';
+import {afterSwaps, type ControllerNode, swapsToSpread} from '../../src/actions/redis/cluster-swaps.ts';
 import {planSwitchRedis} from '../../src/actions/redis/switch-redis.ts';
 import {lossOf, mastersOf, servingNodes} from '../../src/cluster/redis-cluster.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../src/core/facts/services.ts';
+import type {RedisClusterNodeFacts} from '../../src/core/facts/redis.ts';
 import {type RecordedCluster, recordedCluster} from '../support/recorded-cluster.ts';
 import {codesOf, lost, planOf, withReadings} from './support/cluster.ts';
 
@@ -66,7 +67,7 @@ describe('spreading Redis masters', () => {
       node('r2', 'b', 'm2'),
       node('r3', 'c', 'm3'),
     ];
-    const swaps = apart(placed);
+    const swaps = swapsToSpread(placed);
     expect(swaps.map(({replica}) => replica.id)).toEqual(['r1']);
     const hosts = mastersOf(afterSwaps(placed, swaps)).map(({host}) => host);
     expect(hosts.toSorted()).toEqual(['a', 'b', 'c']);
@@ -74,7 +75,7 @@ describe('spreading Redis masters', () => {
 
   it('does not move two masters to one free controller', () => {
     const placed = [node('m1', 'a'), node('m2', 'a'), node('m3', 'a'), node('r1', 'c', 'm1'), node('r2', 'c', 'm2')];
-    expect(apart(placed)).toHaveLength(1);
+    expect(swapsToSpread(placed)).toHaveLength(1);
   });
 
   it('reports masters that share a host and cannot move, and refuses if no node reports a complete cluster', async () => {

@@ -1,7 +1,7 @@
 // Templates keep secrets as references, and never write `undefined`.
 
 import {describe, expect, it} from 'vitest';
-import {render, renderPlain, text} from '../../src/actions/render.ts';
+import {render, renderPlain, textWithSecrets} from '../../src/actions/render.ts';
 import {maskContent, revealContent, Secret} from '../../src/core/secret.ts';
 
 describe('render', () => {
@@ -48,7 +48,7 @@ describe('render', () => {
   });
 
   it('builds content from a tagged template with references', () => {
-    expect(text`ALTER USER x USING '${{secret: 'p', form: 'mysql-native'}}'`).toEqual([
+    expect(textWithSecrets`ALTER USER x USING '${{secret: 'p', form: 'mysql-native'}}'`).toEqual([
       "ALTER USER x USING '",
       {secret: 'p', form: 'mysql-native'},
       "'",

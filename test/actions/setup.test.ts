@@ -7,7 +7,7 @@ import {planHash} from '../../src/core/plan-hash.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {checks} from '../../src/probes/checks.ts';
 import {laneGroups} from '../../src/runner/execute-plan.ts';
-import {secretNames} from '../../src/runner/generated-secrets.ts';
+import {secretNames} from '../../src/runner/secret-names.ts';
 import {
   bareSnapshot,
   codesOf,

@@ -4,9 +4,10 @@ import {describe, expect, it} from 'vitest';
 import {planHeal} from '../../src/actions/glusterfs/heal-gluster.ts';
 import {planReplaceBrick} from '../../src/actions/glusterfs/replace-brick.ts';
 import {planSettleEntry} from '../../src/actions/glusterfs/settle-entry.ts';
-import {planResolve} from '../../src/actions/mariadb/resolve-split-brain.ts';
+import {planResolveSplitBrain} from '../../src/actions/mariadb/resolve-split-brain.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
-import type {GaleraFacts, GlusterBrickFacts} from '../../src/core/facts/services.ts';
+import type {GaleraFacts} from '../../src/core/facts/galera.ts';
+import type {GlusterBrickFacts} from '../../src/core/facts/gluster.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {
   bareSnapshot,
@@ -41,7 +42,7 @@ function withBricks(...over: readonly Partial<GlusterBrickFacts>[]): Snapshot {
 
 describe('resolve-split-brain', () => {
   const resolve = (snapshot: Snapshot, keep?: string, overrides: readonly string[] = []) =>
-    planResolve({snapshot, config, input: keep === undefined ? {} : {keep}, overrides});
+    planResolveSplitBrain({snapshot, config, input: keep === undefined ? {} : {keep}, overrides});
   const split = withDatabases(running({}, historyA), running({}, historyB), running({}, historyA));
 
   it('without --keep, refuses and shows both sides', () => {

@@ -4,8 +4,9 @@ import {mkdtemp, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
-import {namedRun} from '../../src/operate/plan-action.ts';
-import {makeRunDirectory, processStart, writeMeta} from '../../src/runner/record/run-directory.ts';
+import {loadReferencedRun} from '../../src/operate/named-run.ts';
+import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
+import {processStart, writeMeta} from '../../src/runner/record/run-meta.ts';
 
 let state: string;
 
@@ -27,7 +28,7 @@ async function runOf(id: string, pidStart: string) {
     ...{runId: id, cluster: 'c', action: 'setup', title: 't', user: 'u', console: 'c', planHash: 'h'},
     ...{startedAt: 1, pid: process.pid, pidStart},
   });
-  return namedRun({run: id}, state);
+  return loadReferencedRun({run: id}, state);
 }
 
 it('is active while its Runner lives, and over if the Runner exits without a result', async () => {
@@ -37,5 +38,5 @@ it('is active while its Runner lives, and over if the Runner exits without a res
 });
 
 it('is not found if no such run was started on this host', async () => {
-  expect(await namedRun({run: 'fff000'}, state)).toEqual({});
+  expect(await loadReferencedRun({run: 'fff000'}, state)).toEqual({});
 });

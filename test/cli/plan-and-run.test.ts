@@ -10,7 +10,8 @@ import type {Session} from '../../src/cli/run/session.ts';
 import type {Plan, PlanResult} from '../../src/core/plan.ts';
 import type {RunEvent} from '../../src/core/run-event.ts';
 import {emptySnapshot} from '../../src/core/snapshot.ts';
-import {makeRunDirectory, writeMeta} from '../../src/runner/record/run-directory.ts';
+import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
+import {writeMeta} from '../../src/runner/record/run-meta.ts';
 import {configOf} from '../actions/support/cluster.ts';
 import {type FakeIo, fakeIo} from './fake-io.ts';
 

@@ -6,7 +6,7 @@ import type {ErrorCode} from '../../src/core/error.ts';
 import type {ReachFacts} from '../../src/core/facts/host.ts';
 import type {Reading} from '../../src/core/reading.ts';
 import {emptySnapshot, type Snapshot} from '../../src/core/snapshot.ts';
-import {patienceFor} from '../../src/operate/plan-action.ts';
+import {probeRetryTimeMs} from '../../src/operate/plan-action.ts';
 
 const at = 1_700_000_000_000;
 
@@ -25,21 +25,21 @@ function withReach(reach: Snapshot['hosts']['reach']): Snapshot {
 
 describe('patienceFor', () => {
   it('waits 30 s for services if every login works', () => {
-    expect(patienceFor(withReach({a: reached(), b: reached()}))).toBe(30_000);
+    expect(probeRetryTimeMs(withReach({a: reached(), b: reached()}))).toBe(30_000);
   });
 
   it('waits as long for an unresponsive controller that at least one peer can reach', () => {
     const silent = lost('timeout');
-    expect(patienceFor(withReach({a: reached({c: false}), b: reached({c: true}), c: silent}))).toBe(30_000);
+    expect(probeRetryTimeMs(withReach({a: reached({c: false}), b: reached({c: true}), c: silent}))).toBe(30_000);
   });
 
   it('does not wait for a controller that no peer can reach, or for a rejected login', () => {
-    expect(patienceFor(withReach({a: reached({c: false}), b: reached({c: false}), c: lost('timeout')}))).toBe(0);
+    expect(probeRetryTimeMs(withReach({a: reached({c: false}), b: reached({c: false}), c: lost('timeout')}))).toBe(0);
     for (const code of ['auth', 'host-key', 'unreachable'] as const)
-      expect(patienceFor(withReach({a: reached({c: true}), c: lost(code)}))).toBe(0);
+      expect(probeRetryTimeMs(withReach({a: reached({c: true}), c: lost(code)}))).toBe(0);
   });
 
   it('waits only briefly if every controller times out', () => {
-    expect(patienceFor(withReach({a: lost('timeout'), b: lost('timeout')}))).toBe(10_000);
+    expect(probeRetryTimeMs(withReach({a: lost('timeout'), b: lost('timeout')}))).toBe(10_000);
   });
 });

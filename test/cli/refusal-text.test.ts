@@ -1,10 +1,10 @@
 // A refusal lists every reason, and shows each possible override once.
 
 import {describe, expect, it} from 'vitest';
-import {pastObjections} from '../../src/actions/past-runs.ts';
+import {pastRunBlockers} from '../../src/actions/past-runs.ts';
 import {refusalText} from '../../src/cli/run/plan-text.ts';
 import type {Finding} from '../../src/core/finding.ts';
-import type {PastOperation} from '../../src/core/run-event.ts';
+import type {PastOperation} from '../../src/core/past-operation.ts';
 import {configOf} from '../actions/support/cluster.ts';
 
 const now = 10_000_000;
@@ -32,7 +32,7 @@ describe('a refusal as text', () => {
 
   it.each(languages)('names each of two runs that ended badly, without a line for what both say, %s', (language) => {
     const past = [failed('aaaa01', 'failover-vip'), failed('bbbb01', 'takeover-slurm')];
-    const findings = pastObjections({action: 'align-primary', input: {}, config: configOf(3), past, now});
+    const findings = pastRunBlockers({action: 'align-primary', input: {}, config: configOf(3), past, now});
     expect(findings.map(({params}) => params['run'])).toEqual(['aaaa01', 'bbbb01']);
     const text = refusalText(findings, language);
     expect(text).toContain('aaaa01');

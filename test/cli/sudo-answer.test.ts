@@ -3,7 +3,7 @@
 import {expect, it} from 'vitest';
 import {sudoAnswer} from '../../src/cli/sudo-answer.ts';
 import {Secret} from '../../src/core/secret.ts';
-import {SudoPasswords} from '../../src/transport/root-rights.ts';
+import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 import {fakeIo} from './fake-io.ts';
 
 const file = {sshPassword: new Secret('of the file')};

@@ -3,7 +3,8 @@
 import {expect, it} from 'vitest';
 import {resultsOf, testsText} from '../../src/cli/test.ts';
 import {asFinding, type Finding} from '../../src/core/finding.ts';
-import {foldRunEvent, noProgress, type RunEvent, type RunProgress, type StepResult} from '../../src/core/run-event.ts';
+import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
+import {foldRunEvent, noProgress, type RunProgress} from '../../src/core/run-progress.ts';
 
 const note = (code: string, test: string): Finding =>
   asFinding({code, level: 'info', where: 'cluster', params: {test}});

@@ -4,10 +4,10 @@
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {bootstrapSteps} from '../../src/actions/mariadb/bootstrap-steps.ts';
-import {type BootstrapCase, caseOf} from '../../src/cluster/galera-bootstrap/bootstrap-case.ts';
+import {type BootstrapCase, bootstrapCaseFromEvidence} from '../../src/cluster/galera-bootstrap/bootstrap-case.ts';
 import {decideBootstrap} from '../../src/cluster/galera-bootstrap/decide.ts';
 import {zeroUuid} from '../../src/cluster/mariadb.ts';
-import type {GaleraFacts} from '../../src/core/facts/services.ts';
+import type {GaleraFacts} from '../../src/core/facts/galera.ts';
 import {configOf, galera, uuidA, uuidB} from '../probes/support/readings.ts';
 
 type Node = {readonly file: GaleraFacts['grastate']; readonly at?: number; readonly uuid?: string};
@@ -35,7 +35,7 @@ function given(nodes: readonly Node[], overrides: readonly string[] = []): Boots
       answers: {},
     },
   ]);
-  return {...caseOf(evidence, config.cluster.name, Object.fromEntries(recovery)), overrides};
+  return {...bootstrapCaseFromEvidence(evidence, config.cluster.name, Object.fromEntries(recovery)), overrides};
 }
 
 it.each<[string, Node[], object, string[]?]>([
@@ -158,7 +158,7 @@ it('does not join a node to a running cluster if its state UUID is unknown', () 
     waited: null,
     answers: {},
   };
-  expect(decideBootstrap(caseOf(evidence, config.cluster.name, {server2}))).toMatchObject({
+  expect(decideBootstrap(bootstrapCaseFromEvidence(evidence, config.cluster.name, {server2}))).toMatchObject({
     findings: [{code: 'GaleraPrimaryExists'}, {code: 'GaleraGrastateUnreadable'}],
   });
 });

@@ -1,12 +1,12 @@
 // Status, actions and drills agree on shared facts, because each fact is decided once, in `src/cluster`.
 
 import {describe, expect, it} from 'vitest';
-import {rolesOf} from '../../src/actions/drills/catalogue.ts';
+import {currentRoles} from '../../src/actions/drills/roles.ts';
 import {vipView as candidates} from '../../src/actions/keepalived/candidates.ts';
-import {masterOf, redisNodes} from '../../src/actions/redis/masters.ts';
+import {agreedMaster, redisNodes} from '../../src/actions/redis/masters.ts';
 import {slurmControl} from '../../src/actions/slurm/control.ts';
 import {vipOwners} from '../../src/cluster/keepalived.ts';
-import {serves} from '../../src/cluster/mariadb.ts';
+import {acceptsQueries} from '../../src/cluster/mariadb.ts';
 import {redisHosts} from '../../src/cluster/redis.ts';
 import {sentinelView} from '../../src/cluster/redis-sentinel.ts';
 import {slurmView} from '../../src/cluster/slurm.ts';
@@ -20,7 +20,7 @@ describe('the VIP owner', () => {
   it('is not the previous owner, although its last reading shows the VIP', () => {
     const snapshot = withReadings(healthy(), 'keepalived', {server1: before, server2: after, server3: seen(vrrp())});
     expect(vipOwners({snapshot, config})).toEqual(['server2']);
-    expect(rolesOf(snapshot, config).vipOwner).toBe('server2');
+    expect(currentRoles(snapshot, config).vipOwner).toBe('server2');
     expect(candidates(snapshot, config).owners.map(({host}) => host)).toEqual(['server2']);
   });
 });
@@ -31,7 +31,7 @@ describe('the active slurmctld', () => {
     const snapshot = withReadings(healthy(), 'slurm', Object.fromEntries(hosts.map((host) => [host, seen(old)])));
     expect(slurmView({snapshot, config}).inControl).toBeNull();
     expect(slurmControl(snapshot, config).inControl).toBeUndefined();
-    expect(rolesOf(snapshot, config).slurmControl).toBeNull();
+    expect(currentRoles(snapshot, config).slurmControl).toBeNull();
   });
 });
 
@@ -46,8 +46,8 @@ describe('the Redis master', () => {
       'server1',
       'server2',
     ]);
-    expect(masterOf(redisNodes(snapshot, config)).master).toBeUndefined();
-    expect(rolesOf(snapshot, config).redisMaster).toBeNull();
+    expect(agreedMaster(redisNodes(snapshot, config)).master).toBeUndefined();
+    expect(currentRoles(snapshot, config).redisMaster).toBeNull();
   });
 });
 
@@ -59,7 +59,7 @@ describe('whether a database accepts queries', () => {
     ['Joined', '3', false],
     ['Joining', '1', false],
   ])('%s: %s', (_, state, expected) => {
-    expect(serves({wsrep_cluster_status: 'Primary', wsrep_local_state: state})).toBe(expected);
-    expect(serves({wsrep_cluster_status: 'non-Primary', wsrep_local_state: state})).toBe(false);
+    expect(acceptsQueries({wsrep_cluster_status: 'Primary', wsrep_local_state: state})).toBe(expected);
+    expect(acceptsQueries({wsrep_cluster_status: 'non-Primary', wsrep_local_state: state})).toBe(false);
   });
 });

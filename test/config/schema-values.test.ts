@@ -2,8 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import {templateText} from '../../src/assets.ts';
+import {allHosts} from '../../src/config/hosts.ts';
 import {reviewConfig} from '../../src/config/load.ts';
-import {hostsOf} from '../../src/config/order.ts';
 import {publicConfigText, readPublicConfig} from '../../src/config/public-config.ts';
 import type {ClusterConfig} from '../../src/config/schema.ts';
 import {translate} from '../../src/core/message.ts';
@@ -96,7 +96,7 @@ describe('is taken', () => {
     [
       'hostname: node001 # a range such as "node[001-064]" gets consecutive IP addresses\n      ip_address: 192.168.1.201',
       'hostname: server1\n      ip_address: 192.168.1.101',
-      (config) => hostsOf(config).length,
+      (config) => allHosts(config).length,
       3,
     ],
     ['slurm:\n', 'slurm:\n  cluster_name: Old_Cluster\n', (config) => config.slurm.cluster_name, 'Old_Cluster'],

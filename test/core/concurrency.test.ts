@@ -2,7 +2,7 @@
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import {expect, test} from 'vitest';
-import {fewAtATime} from '../../src/core/concurrency.ts';
+import {mapConcurrently} from '../../src/core/concurrency.ts';
 
 test('results keep the order of the items, and no more items than the limit run concurrently', async () => {
   let running = 0;
@@ -14,7 +14,7 @@ test('results keep the order of the items, and no more items than the limit run 
     running -= 1;
     return delayMs;
   };
-  expect(await fewAtATime([30, 1, 10, 2], work, 2)).toEqual([30, 1, 10, 2]);
+  expect(await mapConcurrently([30, 1, 10, 2], work, 2)).toEqual([30, 1, 10, 2]);
   expect(peak).toBe(2);
 });
 
@@ -22,5 +22,5 @@ test('the first error rejects unwrapped, without waiting for an item that hangs'
   const error = new Error('server2 failed');
   const work = (host: string): Promise<void> =>
     host === 'server2' ? Promise.reject(error) : new Promise(() => undefined);
-  await expect(fewAtATime(['server1', 'server2'], work)).rejects.toBe(error);
+  await expect(mapConcurrently(['server1', 'server2'], work)).rejects.toBe(error);
 });

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {isAtLeast, programVersion, shownVersion} from '../../src/core/package-version.ts';
+import {displayVersion, isAtLeast, programVersion} from '../../src/core/package-version.ts';
 
 describe('the version of a program in the version of its package', () => {
   it.each([
@@ -13,7 +13,7 @@ describe('the version of a program in the version of its package', () => {
     ['9.2-1', '9.2'],
     ['24.11.3', '24.11.3'],
   ])('%s is %s', (packaged, own) => {
-    expect(shownVersion(packaged)).toBe(own);
+    expect(displayVersion(packaged)).toBe(own);
   });
 
   it('is not guessed where there is none', () => {

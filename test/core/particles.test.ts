@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {withParticles} from '../../src/core/korean-particles.ts';
-import {fill} from '../../src/core/message.ts';
+import {fillPlaceholders} from '../../src/core/message.ts';
 
 describe('withParticles', () => {
   it.each([
@@ -39,7 +39,7 @@ describe('withParticles', () => {
   });
 
   it('is done wherever a template is filled', () => {
-    expect(fill({en: '', ko: '{host}이(가) {to}(으)로'}, 'ko', {host: 'server1', to: 'server3'})).toBe(
+    expect(fillPlaceholders({en: '', ko: '{host}이(가) {to}(으)로'}, 'ko', {host: 'server1', to: 'server3'})).toBe(
       'server1이 server3으로',
     );
   });

@@ -54,7 +54,7 @@ it('the messages of runs and their refusals contain no bare English sentence', (
       'impact',
       'expectations',
       'recovery-wait',
-      'watch',
+      'attempt-recorder',
       'stream-stability',
       'fault',
       'dead-man',

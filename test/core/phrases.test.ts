@@ -5,7 +5,8 @@ import {describe, expect, it} from 'vitest';
 import {parseStored, storedJson} from '../../src/core/json.ts';
 import {concat, joinTexts, mapText, Phrase, translate} from '../../src/core/message.ts';
 import {packSecrets, unpackSecrets} from '../../src/operate/runner-input.ts';
-import {type Delta, decodeValue, deltaOf, encodeValue, withDelta} from '../../src/state/recording.ts';
+import {type Delta, deltaOf, withDelta} from '../../src/state/delta.ts';
+import {decodeValue, encodeValue} from '../../src/state/json-codec.ts';
 import {phraseOf, phrases, t} from '../../src/text/phrases.ts';
 import {parseAnyStored, recognized} from '../../src/text/stored.ts';
 

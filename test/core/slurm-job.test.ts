@@ -6,7 +6,7 @@ import {describe, expect, it} from 'vitest';
 import {
   belongsTo,
   isHeld,
-  jobToOrder,
+  jobToControl,
   jobToQuery,
   parseJobId,
   type SlurmJobId,
@@ -59,7 +59,7 @@ describe('a waiting array', () => {
   it('stands for its tasks, whatever their step width and limit', () => {
     const whole = fc.property(job, fc.oneof(scattered, stepped), limit, (number, tasks, most) => {
       const id = parsed(`${number}_[${listOf(tasks)}${most === null ? '' : `%${most}`}]`);
-      const order = jobToOrder(id) ?? '';
+      const order = jobToControl(id) ?? '';
       expect(tasksIn(order)).toEqual(tasks);
       // scontrol of 20.11 takes no other characters.
       expect(order).toMatch(/^\d+_\[[\d,-]+\]$/);
@@ -82,7 +82,7 @@ describe('a waiting array', () => {
       for (const text of [dotted, broken]) {
         const id = parsed(text);
         expect(id.part).toMatchObject({kind: 'tasks', isCut: true});
-        expect(jobToOrder(id)).toBeNull();
+        expect(jobToControl(id)).toBeNull();
         expect(jobToQuery(id)).toBe(`${number}`);
         if (id.part.kind === 'tasks') {
           for (const {first, last} of id.part.ranges)
@@ -108,7 +108,7 @@ describe('every other form', () => {
     ['s0D3P7Y9QXTZ4G', 's0D3P7Y9QXTZ4G', 's0D3P7Y9QXTZ4G'],
   ])('%s', (text, query, order) => {
     const id = parsed(text);
-    expect([jobToQuery(id), jobToOrder(id)]).toEqual([query, order]);
+    expect([jobToQuery(id), jobToControl(id)]).toEqual([query, order]);
   });
 
   it('belongs to its whole, and to no other part', () => {
@@ -155,7 +155,7 @@ describe('what is no id', () => {
       const id = parseJobId(text);
       if (id === null) return;
       expect(jobToQuery(id)).toMatch(/^[\ds][\dA-Z_]*$/);
-      expect(jobToOrder(id) ?? '').toMatch(/^(|[\ds][\w[\],.+-]*)$/);
+      expect(jobToControl(id) ?? '').toMatch(/^(|[\ds][\w[\],.+-]*)$/);
     });
     fc.assert(anything, {...given, numRuns: 2000});
   });

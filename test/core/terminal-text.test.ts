@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {begunLength, terminalText} from '../../src/core/terminal-text.ts';
+import {incompleteSequenceLength, terminalText} from '../../src/core/terminal-text.ts';
 
 describe('a terminal shows', () => {
   it.each([
@@ -42,5 +42,5 @@ describe('a terminal shows', () => {
 });
 
 it('half a sequence waits for its other half', () => {
-  expect(['50%\x1b', '50%\x1b[2', '50%\x1b[2K', '50%'].map(begunLength)).toEqual([1, 3, 0, 0]);
+  expect(['50%\x1b', '50%\x1b[2', '50%\x1b[2K', '50%'].map(incompleteSequenceLength)).toEqual([1, 3, 0, 0]);
 });

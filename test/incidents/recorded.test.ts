@@ -7,11 +7,11 @@ import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
 import {incidentLog} from '../../src/cli/console/console-memory.ts';
 import {readRecording} from '../../src/cli/read-recording.ts';
-import {judgeRecording, verdictsOf} from '../../src/cli/replay.ts';
-import {isOrdered} from '../../src/core/incident.ts';
-import {majorityAnswers} from '../../src/incidents/levels.ts';
+import {judgeRecording, verdictsOf} from '../../src/cli/replay/rejudge.ts';
+import {isPlannedIncident} from '../../src/core/incident.ts';
+import {isMajorityReachable} from '../../src/incidents/levels.ts';
 import {incidentMarkdown} from '../../src/incidents/report.ts';
-import {headlines} from '../../src/incidents/story.ts';
+import {headlines} from '../../src/incidents/summary.ts';
 
 const folder = join(import.meta.dirname, 'recorded');
 /** `changes` is the most verdict changes allowed. `critical` lists the codes that were really critical. */
@@ -31,13 +31,13 @@ it.each(readdirSync(folder).flatMap((file) => /(.*)\.hpcha$/.exec(file)?.[1] ?? 
   const critical = moments.flatMap(({findings}) =>
     findings.filter(({level}) => level === 'critical').map(({code}) => code),
   );
-  expect(result.incidents.filter((each) => !isOrdered(each)).map(({cause}) => `${cause.code}@${cause.where}`)).toEqual(
-    story.causes,
-  );
+  expect(
+    result.incidents.filter((each) => !isPlannedIncident(each)).map(({cause}) => `${cause.code}@${cause.where}`),
+  ).toEqual(story.causes);
   expect([...new Set(critical)].sort()).toEqual(story.critical);
   expect(verdictsOf(result, 'today').length - 1).toBeLessThanOrEqual(story.changes);
   expect(result.alarms).toBeLessThanOrEqual(2 * story.causes.length);
-  expect(moments.filter((each) => each.level === 'unknown' && majorityAnswers(each)).length).toBe(0);
+  expect(moments.filter((each) => each.level === 'unknown' && isMajorityReachable(each)).length).toBe(0);
   expect(moments.at(-1)?.level).toBe('ok');
 });
 

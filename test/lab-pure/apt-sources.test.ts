@@ -1,7 +1,7 @@
 // Which mirror the lab asks: the host's own, read from either format of apt's sources.
 
 import {describe, expect, it} from 'vitest';
-import {mirrorsOf, parseDeb822, parseOneLine} from '../../src/bundle/apt-sources.ts';
+import {findMirrors, parseDeb822, parseOneLine} from '../../src/bundle/apt-sources.ts';
 
 const fallback = {main: 'http://deb.debian.org/debian', security: 'http://deb.debian.org/debian-security'};
 
@@ -16,7 +16,7 @@ describe('the mirror that the host uses', () => {
       ].join('\n'),
     );
     expect(entries).toHaveLength(2);
-    expect(mirrorsOf(entries)).toEqual({
+    expect(findMirrors(entries)).toEqual({
       main: 'http://mirror.example/debian',
       security: 'http://mirror.example/debian-security',
     });
@@ -29,7 +29,7 @@ describe('the mirror that the host uses', () => {
       'Types: deb\n# a comment\nURIs: https://mirror.example/debian-security\nSuites: trixie-security\nComponents: main',
     ].join('\n\n');
     expect(parseDeb822(text)).toHaveLength(2);
-    expect(mirrorsOf(parseDeb822(text))).toEqual({
+    expect(findMirrors(parseDeb822(text))).toEqual({
       main: 'https://mirror.example/debian',
       security: 'https://mirror.example/debian-security',
     });
@@ -39,13 +39,13 @@ describe('the mirror that the host uses', () => {
     const ubuntu = parseOneLine(
       'deb http://archive.ubuntu.com/ubuntu jammy main\ndeb http://security.ubuntu.com/ubuntu jammy-security main',
     );
-    expect(mirrorsOf(ubuntu)).toEqual(fallback);
-    expect(mirrorsOf(parseOneLine('deb https://deb.nodesource.com/node_20.x nodistro main'))).toEqual(fallback);
-    expect(mirrorsOf([])).toEqual(fallback);
+    expect(findMirrors(ubuntu)).toEqual(fallback);
+    expect(findMirrors(parseOneLine('deb https://deb.nodesource.com/node_20.x nodistro main'))).toEqual(fallback);
+    expect(findMirrors([])).toEqual(fallback);
   });
 
   it('is never a file or a CD, which only the host could read', () => {
-    expect(mirrorsOf(parseOneLine('deb file:/srv/debian bookworm main\ndeb cdrom:[Debian] bookworm main'))).toEqual(
+    expect(findMirrors(parseOneLine('deb file:/srv/debian bookworm main\ndeb cdrom:[Debian] bookworm main'))).toEqual(
       fallback,
     );
   });

@@ -52,7 +52,7 @@ describe('state of a lab', () => {
     const file = join(dir, 'state.json');
     const store = stateStore(file, state);
     const changes = Array.from({length: 40}, (_, n) =>
-      store.changeMachine('server1', (machine) => ({...machine, groups: [...machine.groups, String(n)]})),
+      store.changeHost('server1', (machine) => ({...machine, groups: [...machine.groups, String(n)]})),
     );
     await Promise.all(changes);
     expect(store.get().machines[0]?.groups).toHaveLength(40);

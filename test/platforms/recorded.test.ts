@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import {gunzipSync} from 'node:zlib';
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../src/actions/setup.ts';
-import {hostsOf} from '../../src/config/order.ts';
+import {allHosts} from '../../src/config/hosts.ts';
 import {collect} from '../../src/monitor/collect.ts';
 import {judge} from '../../src/monitor/judge.ts';
 import {statusProbes} from '../../src/probes/services.ts';
@@ -38,7 +38,7 @@ describe.each([
 
   it('gets what its versions need', () => {
     const {os, packages, offered, firewall} = kept.survey;
-    const surveys = hostsOf(config).map(({hostname, ip_address}) => [
+    const surveys = allHosts(config).map(({hostname, ip_address}) => [
       hostname,
       seen(survey(ip_address, {os, packages, offered, firewall})),
     ]);

@@ -18,7 +18,7 @@ import {parseLogLine} from '../../src/probes/parse-log-line.ts';
 import {parseSlurmConf} from '../../src/probes/slurm/conf.ts';
 import {parseLoad} from '../../src/probes/slurm/parse-cluster.ts';
 import {parseAuditLine} from '../../src/runner/audit/chain.ts';
-import {eventOf} from '../../src/runner/record/journal.ts';
+import {parseRunEvent} from '../../src/runner/record/follow-journal.ts';
 import {findingText} from '../../src/text/findings.ts';
 import {bytesOfText, textOfBytes} from '../../src/transport/lossless-text.ts';
 import {parseJobs} from '../../src/web/realtime/derive-events.ts';
@@ -131,7 +131,7 @@ it.each<[string, string, (text: string) => unknown]>([
   [
     'our own records',
     '{"type":"heartbeat","seq":1,"at":1}',
-    (text) => [eventOf(text, 1, undefined), parseAuditLine(text)],
+    (text) => [parseRunEvent(text, 1, undefined), parseAuditLine(text)],
   ],
 ])('%s ends with a value or a parse error, also with 64,000 blanks in it', (_name, sample, parse) => {
   const ends = (how: Parameters<typeof damaged>[1]): void => {

@@ -3,10 +3,10 @@
 import {execFileSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
-import {brickSets, hostSlack} from '../../src/cluster/glusterfs.ts';
+import {brickSets, hostTolerance} from '../../src/cluster/glusterfs.ts';
 import {versionIn} from '../../src/cluster/redis.ts';
-import type {GlusterBrickFacts} from '../../src/core/facts/services.ts';
-import {seenValue} from '../../src/core/reading.ts';
+import type {GlusterBrickFacts} from '../../src/core/facts/gluster.ts';
+import {readingValue} from '../../src/core/reading.ts';
 import {judge} from '../../src/monitor/judge.ts';
 import {hostNamer} from '../../src/probes/glusterfs/parse.ts';
 import {fstabOptions, inFstab} from '../../src/probes/glusterfs/parse-local.ts';
@@ -173,7 +173,7 @@ describe('a name', () => {
 describe('lists', () => {
   it('are not ok if a line could not be parsed', async () => {
     const {snapshot, config} = await recordedCluster();
-    Object.assign(seenValue(snapshot.shared.slurmCluster) ?? {}, {unreadLines: ['?']});
+    Object.assign(readingValue(snapshot.shared.slurmCluster) ?? {}, {unreadLines: ['?']});
     expect(judge({snapshot, config, history: []}).findings.map(({code}) => code)).toContain('SlurmLineNotUnderstood');
   });
 
@@ -211,7 +211,7 @@ it.each<[string, string, object, number]>([
 ])('a volume of %s has the right fault tolerance', (_name, hosts, more, losses) => {
   const layout = {replicaCount: hosts.length, options: {}, ...more};
   const bricks = [...hosts].map((host) => ({host, online: true}) as GlusterBrickFacts);
-  expect(brickSets(bricks, layout).map((set) => hostSlack(set, layout))).toEqual([losses]);
+  expect(brickSets(bricks, layout).map((set) => hostTolerance(set, layout))).toEqual([losses]);
 });
 
 it('reads fstab as mount does', () => {

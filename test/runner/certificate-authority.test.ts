@@ -8,7 +8,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {connect, createServer, type TLSSocket} from 'node:tls';
 import {describe, expect, onTestFinished, test} from 'vitest';
-import {makeAuthority} from '../../src/runner/certificate-authority.ts';
+import {createCertificateAuthority} from '../../src/runner/certificate-authority.ts';
 
 const now = Date.UTC(2026, 0, 15);
 const day = 24 * 3600 * 1000;
@@ -21,7 +21,7 @@ function certificateIn(pem: string): X509Certificate {
 }
 
 test('a new CA is self-signed, matches its key and is valid for ten years from the day before', async () => {
-  const pem = await makeAuthority(now);
+  const pem = await createCertificateAuthority(now);
   const certificate = certificateIn(pem);
   expect(certificate.ca).toBe(true);
   expect(certificate.checkPrivateKey(createPrivateKey(pem))).toBe(true);
@@ -32,7 +32,10 @@ test('a new CA is self-signed, matches its key and is valid for ten years from t
 });
 
 test('the CAs of two clusters have different names and serial numbers', async () => {
-  const [first, second] = [certificateIn(await makeAuthority(now)), certificateIn(await makeAuthority(now))];
+  const [first, second] = [
+    certificateIn(await createCertificateAuthority(now)),
+    certificateIn(await createCertificateAuthority(now)),
+  ];
   expect(first.subject).not.toBe(second.subject);
   expect(first.serialNumber).not.toBe(second.serialNumber);
   // Go, and therefore etcd, rejects a negative serial number.
@@ -40,12 +43,12 @@ test('the CAs of two clusters have different names and serial numbers', async ()
 });
 
 test('a CA that expires after 2049 keeps its expiry year', async () => {
-  const certificate = certificateIn(await makeAuthority(Date.UTC(2045, 0, 1)));
+  const certificate = certificateIn(await createCertificateAuthority(Date.UTC(2045, 0, 1)));
   expect(new Date(certificate.validTo).getUTCFullYear()).toBe(2054);
 });
 
 test('a CA created between two whole seconds has no fractional seconds, which RFC 5280 forbids', async () => {
-  const {raw} = certificateIn(await makeAuthority(Date.UTC(2045, 0, 1) + 123));
+  const {raw} = certificateIn(await createCertificateAuthority(Date.UTC(2045, 0, 1) + 123));
   expect(raw.toString('latin1')).toMatch(/441231000000Z.{2}20541230000000Z/s);
 });
 
@@ -90,11 +93,11 @@ describe.skipIf(spawnSync('openssl', ['version']).status !== 0)('with openssl', 
       )
         .replaceAll(/authority [0-9a-f]{8}/g, 'authority ID')
         .replaceAll(/^ +[0-9a-f]{2}:[0-9a-f:]*\n/gm, '');
-    expect(properties(await makeAuthority(now))).toBe(properties(oldAuthority));
+    expect(properties(await createCertificateAuthority(now))).toBe(properties(oldAuthority));
   });
 
   test.each([
-    ['a new CA', () => makeAuthority(Date.now())],
+    ['a new CA', () => createCertificateAuthority(Date.now())],
     ['a CA of version 0.1.0', async () => withNewKey(oldAuthority)],
   ])('a certificate signed by %s passes openssl verify and a mutual TLS handshake', async (_name, create) => {
     const authority = await create();

@@ -5,8 +5,8 @@ import {appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from '
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished} from 'vitest';
-import {writeAudit} from '../../src/runner/audit/copies.ts';
-import {eventOf} from '../../src/runner/record/follow-journal.ts';
+import {writeAudit} from '../../src/runner/audit/replicas.ts';
+import {parseRunEvent} from '../../src/runner/record/follow-journal.ts';
 import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
 import {damagedRuns, listMetas} from '../../src/runner/record/run-meta.ts';
 
@@ -50,7 +50,7 @@ it.each([1, 30, -20, -2])('the audit chain continues after a line that was trunc
 const damaged = ['', '{"type":"st', 'null', '[]', '\0\0\0'];
 
 it.each(damaged)('a run log line that reads %j is reported as damaged', (line) => {
-  expect(eventOf(line, 7, undefined)).toMatchObject({finding: {code: 'JournalLineDamaged', params: {line: 7}}});
+  expect(parseRunEvent(line, 7, undefined)).toMatchObject({finding: {code: 'JournalLineDamaged', params: {line: 7}}});
 });
 
 it.each(damaged)('a run whose meta.json reads %j is skipped and reported', async (text) => {

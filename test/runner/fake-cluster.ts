@@ -8,7 +8,7 @@ import {Secret} from '../../src/core/secret.ts';
 import type {Clock} from '../../src/runner/clock.ts';
 import type {ExecuteDeps} from '../../src/runner/execute-plan.ts';
 import {makePermit} from '../../src/runner/permit.ts';
-import type {AskCheck, CheckRegistry} from '../../src/transport/host.ts';
+import type {CheckRegistry, RunCheck} from '../../src/transport/host.ts';
 import {FakeHost} from './fake-host.ts';
 
 /** Sleeping only moves its hands, and lets everything that waits take its turn. */
@@ -25,7 +25,7 @@ export class FakeCluster {
   readonly clock = new FakeClock();
   readonly hosts: ReadonlyMap<string, FakeHost>;
   readonly events: RunEventBody[] = [];
-  readonly checks = new Map<string, AskCheck>();
+  readonly checks = new Map<string, RunCheck>();
   readonly secrets = new Map([['redis.password', new Secret('hunter2-secret')]]);
   stop: string | null = null;
 

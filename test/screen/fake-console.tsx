@@ -4,7 +4,8 @@
 // else, are appended to the file HPCHA_FAKE_CALLS. Kept alive by the console itself; its exit code is the console's.
 
 import {appendFileSync} from 'node:fs';
-import {completeLine, readLine} from '../../src/cli/console/command-line.ts';
+import {readLine} from '../../src/cli/console/command-line.ts';
+import {completeLine} from '../../src/cli/console/complete-line.ts';
 import {runConsole} from '../../src/cli/console/run-console.ts';
 import {chooseScreen} from '../../src/cli/console/terminal.ts';
 import type {RunEvent} from '../../src/core/run-event.ts';

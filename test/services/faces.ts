@@ -4,7 +4,7 @@ import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import {planStop} from '../../src/actions/stop.ts';
 import {planText} from '../../src/cli/run/plan-text.ts';
 import {statusOutput} from '../../src/cli/status.ts';
-import type {ReadCommand} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/read-command.ts';
 import {collect} from '../../src/monitor/collect.ts';
 import {judge} from '../../src/monitor/judge.ts';
 import {statusJson} from '../../src/monitor/status-json.ts';

@@ -1,4 +1,4 @@
-// Adds a fictional service to a copy of the source, following docs/architecture.md#adding-something, and checks that it
+// Adds a fictional service to a copy of the source, following CONTRIBUTING.md#add-a-service, and checks that it
 // appears everywhere.
 
 import {cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync} from 'node:fs';

@@ -1,7 +1,7 @@
 // Alerts: what got worse rings (not too often) and stays until somebody acknowledges it with a comment.
 
 import {describe, expect, it} from 'vitest';
-import type {Level} from '../../src/core/finding.ts';
+import type {Level} from '../../src/core/level.ts';
 import type {Judgement} from '../../src/core/verdict.ts';
 import {
   type AlertRecord,

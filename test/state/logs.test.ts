@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {CommandId} from '../../src/core/command.ts';
-import type {LogLine} from '../../src/core/facts/host.ts';
+import type {LogLine} from '../../src/core/facts/log-line.ts';
 import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {allLines, matcherOf, matchingLines} from '../../src/state/log-filter.ts';
 import {addLines, logLimit, noLogs} from '../../src/state/logs.ts';

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {ReachFacts} from '../../src/core/facts/host.ts';
-import type {KeepalivedFacts} from '../../src/core/facts/services.ts';
+import type {KeepalivedFacts} from '../../src/core/facts/keepalived.ts';
 import type {Reading} from '../../src/core/reading.ts';
 import {emptySnapshot, readingOf, type Snapshot} from '../../src/core/snapshot.ts';
 import {keepHistory, priorHistory} from '../../src/monitor/snapshot-history.ts';

@@ -5,7 +5,7 @@ import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
 import {onTestFinished} from 'vitest';
-import type {ReadCommand} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/read-command.ts';
 import type {HostReader, Output} from '../../src/transport/host.ts';
 
 export function fileHost(

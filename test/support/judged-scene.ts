@@ -5,8 +5,8 @@ import type {ClusterConfig} from '../../src/config/schema.ts';
 import type {ServiceId} from '../../src/core/service.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {collect} from '../../src/monitor/collect.ts';
-import type {JudgePart, JudgeService} from '../../src/probes/judge-kit.ts';
-import {probesOf} from '../../src/probes/services.ts';
+import type {JudgeService, ServiceJudgement} from '../../src/probes/judge-types.ts';
+import {probesForService} from '../../src/probes/services.ts';
 import type {Transcript} from './transcript.ts';
 import {replay} from './transcript.ts';
 
@@ -18,7 +18,7 @@ export function transcriptOf(service: ServiceId, name: string): Transcript {
 
 /** The snapshot that the service's probes collect from the transcript. */
 export async function snapshotOf(service: ServiceId, transcript: Transcript, config: ClusterConfig): Promise<Snapshot> {
-  return await collect(probesOf(service), {config, ...replay(transcript)}, new AbortController().signal);
+  return await collect(probesForService(service), {config, ...replay(transcript)}, new AbortController().signal);
 }
 
 export type Said = {
@@ -30,7 +30,7 @@ export type Said = {
   readonly found: readonly string[];
 };
 
-export function saidBy(part: JudgePart): Said {
+export function saidBy(part: ServiceJudgement): Said {
   return {
     level: part.verdict.level,
     tolerance: part.verdict.tolerance,

@@ -3,7 +3,7 @@
 import {readFileSync} from 'node:fs';
 import type {ClusterConfig} from '../../src/config/schema.ts';
 import type {Instant, Reading} from '../../src/core/reading.ts';
-import {withLast} from '../../src/core/reading.ts';
+import {withLastGoodValue} from '../../src/core/reading.ts';
 import type {HostName, ServiceId} from '../../src/core/service.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import type {Judgement} from '../../src/core/verdict.ts';
@@ -62,7 +62,7 @@ export function withoutAnswer({snapshot, config}: RecordedCluster, host: HostNam
     const before = readings[host];
     return before === undefined || before.kind === 'none'
       ? readings
-      : {...readings, [host]: withLast({kind: 'lost', error, at}, before)};
+      : {...readings, [host]: withLastGoodValue({kind: 'lost', error, at}, before)};
   };
   const {hosts} = snapshot;
   const silent: Snapshot = {

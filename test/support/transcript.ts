@@ -1,8 +1,8 @@
 // Records the responses of real hosts and replays them through a transport, so that probes are tested on real output.
 
-import type {ReadCommand} from '../../src/core/argv.ts';
 import type {ErrorCode} from '../../src/core/error.ts';
 import {HpchaError} from '../../src/core/error.ts';
+import type {ReadCommand} from '../../src/core/read-command.ts';
 import type {HostName} from '../../src/core/service.ts';
 import type {HostReader, Output, ReadResult, RedisReply, SqlRow, Transport} from '../../src/transport/host.ts';
 

@@ -4,12 +4,13 @@ import {execFileSync, spawn} from 'node:child_process';
 import {chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import type {Argv, ReadCommand} from '../../src/core/argv.ts';
+import type {Argv} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/read-command.ts';
 import type {ReadResult} from '../../src/transport/host.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {Reads} from '../../src/transport/read-commands.ts';
-import {RootRights} from '../../src/transport/root-rights.ts';
+import {RootAccess} from '../../src/transport/root-rights.ts';
 import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
@@ -53,7 +54,7 @@ function asking(path?: string, around: readonly string[] = []): Reads {
     openStream: (target, signal) => local.openStream(target, signal),
     close: () => local.close(),
   };
-  return new Reads(link, new RootRights(link, 'none', new SudoPasswords(undefined)));
+  return new Reads(link, new RootAccess(link, 'none', new SudoPasswords(undefined)));
 }
 const looks = asking();
 /** With an empty PATH no program can be started, so only built-ins succeed. */

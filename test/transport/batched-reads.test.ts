@@ -1,7 +1,7 @@
 // Reads requested at the same time share a batch, and none waits for another.
 
 import {describe, expect, it} from 'vitest';
-import type {ReadCommand} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/read-command.ts';
 import {BatchedReads} from '../../src/transport/batched-reads.ts';
 import type {ReadOutcome} from '../../src/transport/pending-read.ts';
 

@@ -4,16 +4,16 @@ import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, describe, expect, it, onTestFinished, vi} from 'vitest';
-import type {ReadCommand} from '../../src/core/argv.ts';
-import {processStart} from '../../src/runner/record/run-directory.ts';
+import type {ReadCommand} from '../../src/core/read-command.ts';
+import {processStart} from '../../src/runner/record/run-meta.ts';
 import {followCommand} from '../../src/transport/follow.ts';
 import type {StreamState} from '../../src/transport/host.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
-import {RootRights} from '../../src/transport/root-rights.ts';
+import {RootAccess} from '../../src/transport/root-rights.ts';
 import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const link = new LocalLink('server1', '10.0.0.1');
-const way = {link, rights: new RootRights(link, 'none', new SudoPasswords(undefined))};
+const way = {link, rights: new RootAccess(link, 'none', new SudoPasswords(undefined))};
 const abort = {now: new AbortController()};
 
 afterEach(() => {

@@ -5,13 +5,14 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {PassThrough, type Writable} from 'node:stream';
 import {describe, expect, it} from 'vitest';
-import type {Argv, ReadCommand} from '../../src/core/argv.ts';
+import type {Argv} from '../../src/core/argv.ts';
+import type {ReadCommand} from '../../src/core/read-command.ts';
 import {agentArgv, FrameReader} from '../../src/transport/agent-protocol.ts';
 import type {ReadResult} from '../../src/transport/host.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {Reads} from '../../src/transport/read-commands.ts';
-import {RootRights} from '../../src/transport/root-rights.ts';
+import {RootAccess} from '../../src/transport/root-rights.ts';
 import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'hpcha-batch-'));
@@ -44,7 +45,7 @@ function asking(change: (argv: Argv) => Argv = (argv) => argv, patch?: (program:
     openStream: (target, signal) => local.openStream(target, signal),
     close: () => local.close(),
   };
-  return new Reads(link, new RootRights(link, 'none', new SudoPasswords(undefined)));
+  return new Reads(link, new RootAccess(link, 'none', new SudoPasswords(undefined)));
 }
 /** Removes the final KILL, to simulate a process that hangs in the kernel. */
 function withoutKill(program: string): string {

@@ -8,7 +8,7 @@ import type {Argv} from '../../src/core/argv.ts';
 import type {ExecRequest, Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {readRootFiles, writeRootFiles} from '../../src/transport/root-files.ts';
-import {RootRights} from '../../src/transport/root-rights.ts';
+import {RootAccess} from '../../src/transport/root-rights.ts';
 import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'hpcha-file-'));
@@ -17,7 +17,7 @@ const me = userInfo();
 const group = String(me.gid);
 const seen: Argv[] = [];
 
-function rights(change: (request: ExecRequest) => ExecRequest = (request) => request): RootRights {
+function rights(change: (request: ExecRequest) => ExecRequest = (request) => request): RootAccess {
   const local = new LocalLink('server1', '127.0.0.1');
   const exec: Link['exec'] = (request, signal) => {
     seen.push(request.argv);
@@ -32,7 +32,7 @@ function rights(change: (request: ExecRequest) => ExecRequest = (request) => req
     openStream: local.openStream,
     close: local.close,
   };
-  return new RootRights(link, 'none', new SudoPasswords(undefined));
+  return new RootAccess(link, 'none', new SudoPasswords(undefined));
 }
 const write = (path: string, content: string, mode = '0640', by = rights()): Promise<void> =>
   writeRootFiles(by, 'server1', [{path, content, mode, owner: me.username, group}], never);

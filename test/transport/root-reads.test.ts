@@ -10,7 +10,7 @@ import {Secret} from '../../src/core/secret.ts';
 import type {Link} from '../../src/transport/link.ts';
 import {LocalLink} from '../../src/transport/local-link.ts';
 import {Reads} from '../../src/transport/read-commands.ts';
-import {RootRights} from '../../src/transport/root-rights.ts';
+import {RootAccess} from '../../src/transport/root-rights.ts';
 import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
@@ -44,7 +44,7 @@ function host(only: string): {readonly looks: Reads; checks(): number} {
   };
   const passwords = new SudoPasswords(async () => new Secret('right one'));
   const checks = (): number => readFileSync(log, 'utf8').match(/^-k/gm)?.length ?? 0;
-  return {looks: new Reads(link, new RootRights(link, 'auto', passwords)), checks};
+  return {looks: new Reads(link, new RootAccess(link, 'auto', passwords)), checks};
 }
 
 const asked = (round: number) =>

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {Secret} from '../../src/core/secret.ts';
 import type {ExecRequest, Link, RawOutput} from '../../src/transport/link.ts';
-import {RootRights} from '../../src/transport/root-rights.ts';
+import {RootAccess} from '../../src/transport/root-rights.ts';
 import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
@@ -78,18 +78,18 @@ const look = {argv: ['cat', '/etc/shadow'], as: 'listed', timeoutMs: 1000} as co
 describe('becoming root', () => {
   it('needs nothing when logged in as root, or when told so', async () => {
     const {link, ran} = host({}, 'root');
-    await new RootRights(link, 'auto', new SudoPasswords(undefined)).run(change, never);
+    await new RootAccess(link, 'auto', new SudoPasswords(undefined)).run(change, never);
     expect(ran).toHaveLength(1);
     const other = host({});
-    await new RootRights(other.link, 'none', new SudoPasswords(undefined)).run(look, never);
+    await new RootAccess(other.link, 'none', new SudoPasswords(undefined)).run(look, never);
     expect(other.requests[0]?.argv).not.toContain('sudo');
   });
 
   it('goes to another account by runuser as root and by sudo -u else', () => {
-    expect(new RootRights(host({}, 'root').link, 'auto', new SudoPasswords(undefined)).asRoot(['id'], 'mysql')).toEqual(
+    expect(new RootAccess(host({}, 'root').link, 'auto', new SudoPasswords(undefined)).asRoot(['id'], 'mysql')).toEqual(
       ['runuser', '-u', 'mysql', '--', 'id'],
     );
-    expect(new RootRights(host({}).link, 'auto', new SudoPasswords(undefined)).asRoot(['id'], 'mysql')).toEqual([
+    expect(new RootAccess(host({}).link, 'auto', new SudoPasswords(undefined)).asRoot(['id'], 'mysql')).toEqual([
       'sudo',
       '-n',
       '-u',
@@ -102,7 +102,7 @@ describe('becoming root', () => {
   it('does not prompt if sudo needs no password, and sends a read command as exactly its argv', async () => {
     const {link, ran, requests} = host({free: () => true});
     const {passwords, count} = asks();
-    await new RootRights(link, 'auto', passwords).run(look, never);
+    await new RootAccess(link, 'auto', passwords).run(look, never);
     expect(ran).toEqual([{words: ['cat', '/etc/shadow'], stdin: ''}]);
     expect(requests.map((one) => one.argv.slice(-5))).toEqual([['sudo', '-n', '--', 'cat', '/etc/shadow']]);
     expect(count()).toBe(0);
@@ -111,7 +111,7 @@ describe('becoming root', () => {
   it('asks once for all hosts, and the command gets its stdin without the password', async () => {
     const {passwords, count} = asks();
     for (const one of [host({}), host({})]) {
-      const rights = new RootRights(one.link, 'auto', passwords);
+      const rights = new RootAccess(one.link, 'auto', passwords);
       await Promise.all([rights.run(change, never), rights.run(look, never), rights.run(change, never)]);
       expect(one.ran.map(({words, stdin}) => `${words.join(' ')}|${stdin}`).sort()).toEqual([
         'cat /etc/shadow|',
@@ -124,7 +124,7 @@ describe('becoming root', () => {
 
   it('never has the password in an argv', async () => {
     const {link, requests} = host({});
-    const rights = new RootRights(link, 'auto', asks().passwords);
+    const rights = new RootAccess(link, 'auto', asks().passwords);
     await rights.run(change, never);
     await rights.run(look, never);
     expect(requests.some((one) => one.stdin?.toString().startsWith(`${password}\n`))).toBe(true);
@@ -134,7 +134,7 @@ describe('becoming root', () => {
   it('checks the password before any payload is sent, asks three times, and never tries a wrong one again', async () => {
     const {link, requests, ran} = host({password: 'another'});
     const {passwords, count} = asks();
-    const rights = new RootRights(link, 'auto', passwords);
+    const rights = new RootAccess(link, 'auto', passwords);
     await expect(rights.run(change, never)).rejects.toMatchObject({
       code: 'auth',
       what: expect.stringContaining('rejected the password for alice 3 times'),
@@ -142,7 +142,7 @@ describe('becoming root', () => {
     expect(ran).toEqual([]);
     const sent = requests.length;
     await expect(rights.run(change, never)).rejects.toMatchObject({code: 'auth'});
-    await expect(new RootRights(host({}).link, 'auto', passwords).run(change, never)).rejects.toMatchObject({
+    await expect(new RootAccess(host({}).link, 'auto', passwords).run(change, never)).rejects.toMatchObject({
       code: 'auth',
     });
     expect([requests.length, count()]).toEqual([sent, 3]);
@@ -158,7 +158,7 @@ describe('becoming root', () => {
           ? output(1, 'Sorry, user alice may not run sudo on server1.')
           : link.exec(request, signal),
     };
-    await expect(new RootRights(stranger, 'auto', passwords).run(change, never)).rejects.toMatchObject({
+    await expect(new RootAccess(stranger, 'auto', passwords).run(change, never)).rejects.toMatchObject({
       code: 'auth',
       what: 'alice cannot become root: the account is not in the sudoers file',
       hint: expect.stringContaining('usermod -aG sudo alice'),
@@ -168,9 +168,9 @@ describe('becoming root', () => {
 
   it('a password that is wrong on one host only is refused there and used on the others', async () => {
     const {passwords, count} = asks();
-    const odd = new RootRights(host({password: 'another'}).link, 'auto', passwords);
+    const odd = new RootAccess(host({password: 'another'}).link, 'auto', passwords);
     const good = host({});
-    await new RootRights(good.link, 'auto', passwords).run(change, never);
+    await new RootAccess(good.link, 'auto', passwords).run(change, never);
     await expect(odd.run(change, never)).rejects.toMatchObject({
       code: 'auth',
       what: expect.stringContaining('although another host accepted it'),
@@ -186,7 +186,7 @@ describe('becoming root', () => {
       asked += 1;
       return answer.promise;
     });
-    const rights = new RootRights(host({}).link, 'auto', passwords);
+    const rights = new RootAccess(host({}).link, 'auto', passwords);
     await expect(rights.run(look, AbortSignal.timeout(20))).rejects.toMatchObject({code: 'timeout'});
     answer.reject(new Error('Esc'));
     await expect(rights.run(look, never)).rejects.toMatchObject({
@@ -206,19 +206,19 @@ describe('becoming root', () => {
         return !was;
       },
     });
-    await expect(new RootRights(link, 'auto', asks().passwords).run(change, never)).rejects.toMatchObject({
+    await expect(new RootAccess(link, 'auto', asks().passwords).run(change, never)).rejects.toMatchObject({
       code: 'auth',
     });
     expect(ran).toEqual([]);
   });
 
   it('explains passwordless sudo if it cannot prompt, and names a command that sudoers denies', async () => {
-    const rights = new RootRights(host({}).link, 'auto', new SudoPasswords(undefined));
+    const rights = new RootAccess(host({}).link, 'auto', new SudoPasswords(undefined));
     await expect(rights.run(look, never)).rejects.toMatchObject({
       code: 'auth',
       hint: expect.stringContaining('NOPASSWD'),
     });
-    const denied = new RootRights(host({denied: true}).link, 'auto', asks().passwords);
+    const denied = new RootAccess(host({denied: true}).link, 'auto', asks().passwords);
     await expect(denied.run(look, never)).rejects.toMatchObject({
       code: 'auth',
       what: expect.stringContaining('cat /etc/shadow'),

@@ -9,8 +9,8 @@ import type {HpchaError} from '../../src/core/error.ts';
 import {isHpchaError} from '../../src/core/error.ts';
 import {translate} from '../../src/core/message.ts';
 import {Secret} from '../../src/core/secret.ts';
-import {isFirstSight} from '../../src/transport/host-keys.ts';
-import {takesNoPassword} from '../../src/transport/ssh-errors.ts';
+import {isUnknownHostKey} from '../../src/transport/host-keys.ts';
+import {isPasswordLoginDisabled} from '../../src/transport/ssh-errors.ts';
 import type {SshLink} from '../../src/transport/ssh-link.ts';
 import {SshRoutes} from '../../src/transport/ssh-routes.ts';
 import type {Keys, Sshd, SshdOptions} from './loopback-sshd.ts';
@@ -168,7 +168,7 @@ describe('logging in', () => {
     expect(text((await login("it's $ecret").exec(echo('x'), never)).stdout)).toBe('x\n');
     const wrong = await failure(login('other').exec(echo('x'), never));
     expect(wrong).toMatchObject({code: 'auth', what: '127.0.0.2 rejected the password for root'});
-    expect(takesNoPassword(wrong)).toBe(false);
+    expect(isPasswordLoginDisabled(wrong)).toBe(false);
     expect(JSON.stringify(wrong)).not.toContain('other');
     expect(server.offeredKeys()).toBe(0);
   });
@@ -180,7 +180,7 @@ describe('logging in', () => {
     const one = routes.link(nodeOn(clientSide(userKeys, server.port, [hostKeys])), new Secret('any'));
     const error = await failure(one.exec(echo('x'), never));
     expect(String(error.what)).toBe('127.0.0.2 does not allow password login (PasswordAuthentication no)');
-    expect(takesNoPassword(error)).toBe(true);
+    expect(isPasswordLoginDisabled(error)).toBe(true);
   });
 
   it('sends no password to a host whose key is not trusted', async () => {
@@ -189,9 +189,9 @@ describe('logging in', () => {
     closing.push(() => routes.close());
     const stranger = routes.link(nodeOn(clientSide(userKeys, server.port, [])), new Secret('secret'));
     const error = await failure(stranger.exec(echo('x'), never));
-    expect([error.code, isFirstSight(error)]).toEqual(['host-key', true]);
+    expect([error.code, isUnknownHostKey(error)]).toEqual(['host-key', true]);
     const changed = routes.link(nodeOn(clientSide(userKeys, server.port, [newKeys()])), new Secret('secret'));
-    expect(isFirstSight(await failure(changed.exec(echo('x'), never)))).toBe(false);
+    expect(isUnknownHostKey(await failure(changed.exec(echo('x'), never)))).toBe(false);
     expect(server.passwords()).toBe(0);
   });
 

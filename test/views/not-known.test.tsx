@@ -1,7 +1,8 @@
 // What could not be seen is called unknown on every page, never a loss: a path that is broken takes nothing from its owner.
 
 import {describe, expect, it} from 'vitest';
-import {type Judgement, vipLocationOf} from '../../src/core/verdict.ts';
+import type {Judgement} from '../../src/core/verdict.ts';
+import {locateVip} from '../../src/core/vip-location.ts';
 import {buildJudgement, threeHosts} from '../state/builders/judgement.ts';
 import {buildState} from '../state/builders/state.ts';
 import {drawFrame} from './frame.tsx';
@@ -11,7 +12,7 @@ const allSilent = buildJudgement({lost: threeHosts, owners: []});
 
 function shown(judgement: Judgement, page: 'sites' | 'service-4'): string {
   const site = {name: 'north', level: judgement.level, tolerance: null, at: judgement.at, openAlerts: 0} as const;
-  const sites = [{...site, vip: vipLocationOf(judgement), runId: null, operating: false}];
+  const sites = [{...site, vip: locateVip(judgement), runId: null, operating: false}];
   const state = buildState({
     columns: 120,
     rows: 40,

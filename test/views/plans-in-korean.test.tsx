@@ -8,7 +8,7 @@ import {planText} from '../../src/cli/run/plan-text.ts';
 import type {ActionInput} from '../../src/core/action-form.ts';
 import {type Text, translate} from '../../src/core/message.ts';
 import type {EvidenceTable, Plan, PlanResult} from '../../src/core/plan.ts';
-import {planHash} from '../../src/core/plan.ts';
+import {planHash} from '../../src/core/plan-hash.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {findingText} from '../../src/text/findings.ts';
 import {

@@ -1,7 +1,8 @@
 // Nobody changes a cluster by leaning on the keyboard: thousands of random keys and pastes, and not one call to a writer.
 
 import {describe, expect, it} from 'vitest';
-import {completeLine, readLine} from '../../src/cli/console/command-line.ts';
+import {readLine} from '../../src/cli/console/command-line.ts';
+import {completeLine} from '../../src/cli/console/complete-line.ts';
 import {commandTable} from '../../src/keys/command-table.ts';
 import {isUnmarkedPaste, readKeys, type TerminalKey} from '../../src/keys/key-press.ts';
 import type {ConsoleDeps} from '../../src/state/console-deps.ts';

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {RunEvent, StepResult} from '../../src/core/run-event.ts';
-import {accountOf} from '../../src/runner/run-account.ts';
+import {summarizeRun} from '../../src/runner/run-account.ts';
 import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {eventOfPress} from '../../src/views/key-event.ts';
@@ -17,7 +17,7 @@ const saw = `exit 1: mkdir /data/brick: no space left on device\n${'a line of it
 const counts = {changed: 1, unchanged: 0, failed: 2, unknown: 0, skipped: 37};
 const bad = plan.steps.slice(1, 3).map((step) => ({step, result: 'failed' as const, saw}));
 const results = new Map<string, StepResult>([['step-0', 'changed']]);
-const account = accountOf(
+const account = summarizeRun(
   plan,
   {result: 'failed', counts, bad, results, stoppedBy: null},
   new Map([

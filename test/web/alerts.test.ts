@@ -1,7 +1,7 @@
 // Who tells an incident, when, and how often; and that a witness that is off is seen to be.
 
 import {expect, it} from 'vitest';
-import {galeraVotes} from '../../src/cluster/presence.ts';
+import {galeraVotes} from '../../src/cluster/peer-votes.ts';
 import {asFinding} from '../../src/core/finding.ts';
 import {IncidentTracker} from '../../src/incidents/tracker.ts';
 import {Notifier} from '../../src/web/alerts/notifier.ts';

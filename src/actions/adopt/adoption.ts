@@ -1,9 +1,9 @@
 // What the parts of an adoption share: the hosts as they were found, and operations that run only once.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
-import {type InventoryFacts, takeoverFolder} from '../../core/facts/host.ts';
+import {adoptionDirectory, type InventoryFacts} from '../../core/facts/inventory.ts';
 import type {ExecOperation} from '../../core/operation.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -28,12 +28,12 @@ export function runUnless(argv: Argv, condition: Argv): ExecOperation {
 
 /** Uses a marker file, for a change that cannot be detected afterwards, such as the stop of an old daemon. */
 export function adoptOnce(name: string, argv: Argv): ExecOperation {
-  const mark = `${takeoverFolder}/${name}`;
+  const mark = `${adoptionDirectory}/${name}`;
   return runUnless(adoptProgram('once', mark, ...argv), ['test', '-e', mark]);
 }
 
 export function hostsWith({config}: Adoption, service: ManagedService): readonly HostName[] {
-  return controllersOf(config, service).map(({hostname}) => hostname);
+  return controllersWith(config, service).map(({hostname}) => hostname);
 }
 
 export function hostHasFile({inventories}: Adoption, host: HostName, path: string): boolean {

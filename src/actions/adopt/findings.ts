@@ -2,24 +2,24 @@
 // reported before anything changes.
 
 import {vipOwners} from '../../cluster/keepalived.ts';
-import {controllerNamed} from '../../config/order.ts';
+import {controllerNamed} from '../../config/hosts.ts';
 import {
   fixedSlurmSettings,
   isAccountingOption,
   isSlurmOption,
   presetSlurmSettings,
 } from '../../config/slurm-options.ts';
-import {type InventoryFacts, redisDirective, takeoverFolder} from '../../core/facts/host.ts';
+import {adoptionDirectory, type InventoryFacts, redisDirective} from '../../core/facts/inventory.ts';
 import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
-import {fewOf} from '../../core/quantity.ts';
-import {seenValue} from '../../core/reading.ts';
+import {abbreviateList} from '../../core/quantity.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
 import {type SlurmLine, sameKey, slurmEntities, slurmGlobals, slurmSetting, slurmValue} from '../../core/slurm-conf.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {slurmMeaning} from '../hand-edits.ts';
-import {processTracking, scriptKeeping, slurmConf} from '../slurm/conf.ts';
+import {jobScriptOptions, processTracking, slurmConf} from '../slurm/conf.ts';
 import {type Adoption, hostHasFile, hostsWith, oldWebUnitsOn} from './adoption.ts';
 
 /**
@@ -31,7 +31,7 @@ function listFinding(
   items: readonly string[],
 ): readonly Finding[] {
   const all = [...new Set(items)];
-  const list = fewOf(all, 40);
+  const list = abbreviateList(all, 40);
   return all.length === 0
     ? []
     : [
@@ -71,7 +71,7 @@ export function adoptionBlockers(adoption: Adoption): readonly Finding[] {
       'obstacle',
       'AdoptOptionsWin',
       hostsWith(adoption, 'mariadb').flatMap((host) => {
-        const file = seenValue(readingOf(adoption.snapshot, 'mariadb', host))?.addressFile ?? '';
+        const file = readingValue(readingOf(adoption.snapshot, 'mariadb', host))?.addressFile ?? '';
         return file > serverSettingsFile && file.startsWith('/etc/mysql/') ? [`${host}:${file}`] : [];
       }),
     ),
@@ -130,19 +130,19 @@ export function adoptionBlockers(adoption: Adoption): readonly Finding[] {
 function unhealthyMembers(adoption: Adoption): readonly string[] {
   const {snapshot} = adoption;
   const untouchedHosts = (service: 'mariadb' | 'redis'): readonly HostName[] =>
-    hostsWith(adoption, service).filter((host) => !hostHasFile(adoption, host, `${takeoverFolder}/begun`));
+    hostsWith(adoption, service).filter((host) => !hostHasFile(adoption, host, `${adoptionDirectory}/begun`));
   const owners = vipOwners(adoption);
   return [
     ...untouchedHosts('mariadb')
       .filter((host) => {
-        const facts = seenValue(readingOf(snapshot, 'mariadb', host));
+        const facts = readingValue(readingOf(snapshot, 'mariadb', host));
         return facts !== undefined && facts.status?.['wsrep_local_state_comment'] !== 'Synced';
       })
       .map((host) => `MariaDB ${host}`),
     ...untouchedHosts('redis')
-      .filter((host) => seenValue(readingOf(snapshot, 'redis', host))?.instances[0]?.info === null)
+      .filter((host) => readingValue(readingOf(snapshot, 'redis', host))?.instances[0]?.info === null)
       .map((host) => `Redis ${host}`),
-    ...(seenValue(snapshot.shared.glusterVolume)?.volume?.bricks ?? [])
+    ...(readingValue(snapshot.shared.glusterVolume)?.volume?.bricks ?? [])
       .filter(({online, splitBrain}) => !online || (splitBrain ?? 0) > 0)
       .map(({host}) => `GlusterFS ${host}`),
     ...(owners.length > 1 ? owners.map((host) => `VIP ${host}`) : []),
@@ -175,7 +175,7 @@ function unsupportedSettings(adoption: Adoption): readonly string[] {
         : []),
     ]),
     ...hostsWith(adoption, 'mariadb').flatMap((host) => {
-      const {otherDatadir: path, variables} = seenValue(readingOf(snapshot, 'mariadb', host)) ?? {};
+      const {otherDatadir: path, variables} = readingValue(readingOf(snapshot, 'mariadb', host)) ?? {};
       // Our provider options replace the existing ones, and a node without TLS could not join the nodes that use it.
       const encrypted = variables?.['wsrep_provider_options']?.match(/socket\.ssl = (?:YES|true)/i) ?? [];
       return [...(path === undefined ? [] : [`datadir=${path}`]), ...encrypted];
@@ -189,7 +189,7 @@ function unsupportedSettings(adoption: Adoption): readonly string[] {
  */
 function changedSettings(conf: string, {snapshot, config}: Adoption): readonly string[] {
   if (conf === '') return [];
-  const ours = slurmConf(config, processTracking(snapshot, config), scriptKeeping(snapshot, config)).join('');
+  const ours = slurmConf(config, processTracking(snapshot, config), jobScriptOptions(snapshot, config)).join('');
   const changedOptions = (existing: SlurmLine, wanted: SlurmLine): readonly string[] =>
     existing.flatMap(([key]) => {
       const value = slurmValue(existing, key) ?? '';
@@ -234,7 +234,7 @@ export function adoptionNotes(adoption: Adoption): readonly Finding[] {
   const configuredHosts = [...config.nodes.controllers, ...config.nodes.compute_nodes];
   const addresses = new Map(configuredHosts.map(({hostname, ip_address}) => [hostname, ip_address]));
   return [
-    ...listFinding('note', 'AdoptLeftovers', [`${takeoverFolder}/before.tar`]),
+    ...listFinding('note', 'AdoptLeftovers', [`${adoptionDirectory}/before.tar`]),
     ...listFinding(
       'note',
       'AdoptOldSite',

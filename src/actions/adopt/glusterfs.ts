@@ -1,8 +1,8 @@
 // The stage that adds missing bricks to an adopted volume.
 
 import {t} from '../../text/phrases.ts';
-import {noStages, type Part, part} from '../compose.ts';
-import {knownVolume, wantedShape} from '../glusterfs/deploy-volume.ts';
+import {configuredShape, knownVolume} from '../glusterfs/volume-shape.ts';
+import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {check} from '../step.ts';
 import {type Adoption, adoptOnce, hostsWith} from './adoption.ts';
@@ -15,7 +15,7 @@ const newBrickHealTimeoutMs = 1_800_000;
  */
 export function missingBricks({snapshot, config}: Adoption): readonly string[] {
   const known = knownVolume(snapshot, config);
-  const {bricks} = wantedShape(config);
+  const {bricks} = configuredShape(config);
   if (
     known === undefined ||
     known.replica !== known.bricks.length ||
@@ -28,15 +28,15 @@ export function missingBricks({snapshot, config}: Adoption): readonly string[] {
     : [];
 }
 
-export function addMissingBricks(adoption: Adoption): Part {
+export function addMissingBricks(adoption: Adoption): PlanFragment {
   const missing = missingBricks(adoption);
   const [on] = hostsWith(adoption, 'glusterfs');
   if (on === undefined || missing.length === 0) return noStages;
   const {volume_name: name, arbiter} = adoption.config.storage.gluster;
-  const {replica} = wantedShape(adoption.config);
+  const {replica} = configuredShape(adoption.config);
   const layout = ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];
   const addBrick = ['gluster', '--mode=script', 'volume', 'add-brick', name, ...layout, ...missing, 'force'] as const;
-  return part('adopt-glusterfs', t('GlusterFS: add the missing bricks'), [
+  return stageFragment('adopt-glusterfs', t('GlusterFS: add the missing bricks'), [
     {
       on,
       title: t('add the bricks {bricks}', {bricks: missing.join(', ')}),

@@ -1,8 +1,8 @@
 // The first and the last stage of an adoption, which run on every host.
 
-import {takeoverFolder} from '../../core/facts/host.ts';
+import {adoptionDirectory} from '../../core/facts/inventory.ts';
 import {t} from '../../text/phrases.ts';
-import {type Part, part} from '../compose.ts';
+import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {type Adoption, adoptOnce, adoptProgram, runUnless} from './adoption.ts';
 
@@ -18,16 +18,16 @@ const archivedPaths = [
   'systemd/system',
 ].map((name) => `/etc/${name}`);
 
-export function beginAdoption({config, inventories}: Adoption): Part {
+export function beginAdoption({config, inventories}: Adoption): PlanFragment {
   const paths = new Set([...archivedPaths, slurmPaths(config).etc]);
-  return part(
+  return stageFragment(
     'adopt-begin',
     t('back up the existing configuration'),
     [...inventories.keys()].flatMap((on) => [
       {
         on,
         title: t('archive the configuration files'),
-        operation: adoptOnce('begun', adoptProgram('begin', takeoverFolder, ...paths)),
+        operation: adoptOnce('begun', adoptProgram('begin', adoptionDirectory, ...paths)),
       },
       {
         on,
@@ -38,9 +38,9 @@ export function beginAdoption({config, inventories}: Adoption): Part {
   );
 }
 
-export function finishAdoption({inventories}: Adoption): Part {
+export function finishAdoption({inventories}: Adoption): PlanFragment {
   const title = t('mark the adoption as complete');
-  return part(
+  return stageFragment(
     'adopt-end',
     title,
     [...inventories.keys()].map((on) => ({on, title, operation: adoptOnce('ended', ['true'])})),

@@ -1,9 +1,9 @@
 // The stages that replace an existing keepalived configuration without losing the VIP.
 
 import {vipOwners} from '../../cluster/keepalived.ts';
-import {takeoverFolder} from '../../core/facts/host.ts';
+import {adoptionDirectory} from '../../core/facts/inventory.ts';
 import {t} from '../../text/phrases.ts';
-import {inOrder, type Part, part} from '../compose.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {check} from '../step.ts';
 import {type Adoption, adoptOnce, adoptProgram, hostsWith} from './adoption.ts';
 
@@ -11,13 +11,13 @@ import {type Adoption, adoptOnce, adoptProgram, hostsWith} from './adoption.ts';
  * The old and new instances may not receive each other's advertisements, because VRRP version, password or multicast
  * differ. So they must never run at the same time.
  */
-export function replaceKeepalived(adoption: Adoption): Part {
+export function replaceKeepalived(adoption: Adoption): PlanFragment {
   const {vip} = adoption.config.network;
   const hosts = hostsWith(adoption, 'keepalived');
   const [owner] = vipOwners(adoption);
   const standbys = hosts.filter((host) => host !== owner);
-  return inOrder(
-    part(
+  return inSequence(
+    stageFragment(
       'adopt-vip-standbys',
       t('keepalived: stop the standbys'),
       standbys.map((on) => ({
@@ -27,7 +27,7 @@ export function replaceKeepalived(adoption: Adoption): Part {
         before: [check('vip-not-here', {vip})],
       })),
     ),
-    part(
+    stageFragment(
       'adopt-vip-owner',
       t('keepalived: reconfigure the VIP owner without releasing the VIP'),
       owner === undefined
@@ -36,7 +36,7 @@ export function replaceKeepalived(adoption: Adoption): Part {
             {
               on: owner,
               title: t('restart keepalived and keep the VIP'),
-              operation: adoptOnce('keepalived', adoptProgram('hand-over-vip', vip, `${takeoverFolder}/before.tar`)),
+              operation: adoptOnce('keepalived', adoptProgram('hand-over-vip', vip, `${adoptionDirectory}/before.tar`)),
               before: [check('vip-owned-once', {vip, hosts})],
               after: [check('vip-owned-once', {vip, hosts})],
             },

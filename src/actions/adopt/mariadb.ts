@@ -1,25 +1,25 @@
 // The stages that adopt an existing Galera cluster.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {Content} from '../../core/secret.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
-import {noStages, type Part, part} from '../compose.ts';
-import {text} from '../render.ts';
+import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {textWithSecrets} from '../render.ts';
 import {databasePassword} from '../secret-refs.ts';
 import {accountingHosts} from '../slurm/paths.ts';
 import {type Adoption, type AdoptionStep, hostsWith} from './adoption.ts';
 
 /** This runs first, because a server that restarts with an empty gcomm:// bootstraps a second cluster. */
-export function makeGaleraRestartSafe(adoption: Adoption): Part {
+export function makeGaleraRestartSafe(adoption: Adoption): PlanFragment {
   const {config} = adoption;
   const hosts = hostsWith(adoption, 'mariadb');
   const [firstHost] = hosts;
   if (firstHost === undefined) return noStages;
-  const members = controllersOf(config, 'mariadb')
+  const members = controllersWith(config, 'mariadb')
     .map(({ip_address}) => ip_address)
     .join(',');
-  return part('adopt-mariadb', t('MariaDB: prepare for a safe restart'), [
+  return stageFragment('adopt-mariadb', t('MariaDB: prepare for a safe restart'), [
     ...hosts.map(
       (on): AdoptionStep => ({
         on,
@@ -42,7 +42,7 @@ export function makeGaleraRestartSafe(adoption: Adoption): Part {
         kind: 'sql',
         look: {query: countAccounts("User='root' AND Host='localhost' AND Priv LIKE '%unix_socket%'"), expect: ['1']},
         statements: [
-          text`ALTER USER root@localhost IDENTIFIED VIA unix_socket OR mysql_native_password USING '${databasePassword(config, 'mysql-native')}'`,
+          textWithSecrets`ALTER USER root@localhost IDENTIFIED VIA unix_socket OR mysql_native_password USING '${databasePassword(config, 'mysql-native')}'`,
         ],
       },
     },
@@ -50,12 +50,12 @@ export function makeGaleraRestartSafe(adoption: Adoption): Part {
 }
 
 /** Drops the accounts that `setup` has replaced with its own. */
-export function dropObsoleteAccounts(adoption: Adoption): Part {
+export function dropObsoleteAccounts(adoption: Adoption): PlanFragment {
   const [on] = hostsWith(adoption, 'mariadb');
   if (on === undefined) return noStages;
   const hasAccounting = accountingHosts(adoption.config).length > 0;
   const accounts = [{user: 'sstuser', host: 'localhost'}, ...(hasAccounting ? [{user: 'slurm', host: '%'}] : [])];
-  return part(
+  return stageFragment(
     'adopt-accounts',
     t('MariaDB: drop obsolete accounts'),
     accounts.map(({user, host}) => ({

@@ -2,17 +2,17 @@
 // `setup` with further stages. `orderedStages` lists them, and ../extension-points.ts explains their positions.
 
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
-import {takeoverFolder} from '../../core/facts/host.ts';
+import {adoptionDirectory} from '../../core/facts/inventory.ts';
 import {applyOverrides, type Finding, sortFindings} from '../../core/finding.ts';
 import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {inOrder, noStages, type Part} from '../compose.ts';
 import {extendSetup} from '../extension-points.ts';
+import {inSequence, noStages, type PlanFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
-import {firstInstance} from '../redis/deploy-files.ts';
+import {firstInstance} from '../redis/instances.ts';
 import {planPhases, setupNeeds} from '../setup.ts';
 import {type Adoption, hostHasFile, hostsWith} from './adoption.ts';
 import {adoptionBlockers, adoptionNotes} from './findings.ts';
@@ -85,8 +85,8 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
 }
 
 function needsAdoption(adoption: Adoption, host: HostName): boolean {
-  if (hostHasFile(adoption, host, `${takeoverFolder}/begun`))
-    return !hostHasFile(adoption, host, `${takeoverFolder}/ended`);
+  if (hostHasFile(adoption, host, `${adoptionDirectory}/begun`))
+    return !hostHasFile(adoption, host, `${adoptionDirectory}/ended`);
   const {redis, slurm} = adoption.inventories.get(host) ?? {};
   const isController = hostsWith(adoption, 'slurm').includes(host);
   return (
@@ -97,20 +97,20 @@ function needsAdoption(adoption: Adoption, host: HostName): boolean {
   );
 }
 
-function orderedStages(adoption: Adoption, setup: Part): Part {
+function orderedStages(adoption: Adoption, setup: PlanFragment): PlanFragment {
   // The old slurmctld daemons must stop before their state is copied, or else before the new daemons start.
   const movesSlurmState = misplacedSlurmState(adoption) !== undefined;
   const stopOldControllers = stopOldSlurmctld(adoption);
-  const {stages, steps} = inOrder(
+  const {stages, steps} = inSequence(
     beginAdoption(adoption),
     makeGaleraRestartSafe(adoption),
     extendSetup(adaptedSetup(setup), adoption.config, {
       beforeGlusterVolume: addMissingBricks(adoption),
       beforeKeepalivedStart: replaceKeepalived(adoption),
       beforeRedisPhase: keepRedisRunning(adoption),
-      beforeSlurmFiles: movesSlurmState ? inOrder(stopOldControllers, copySlurmState(adoption)) : noStages,
+      beforeSlurmFiles: movesSlurmState ? inSequence(stopOldControllers, copySlurmState(adoption)) : noStages,
       beforeMunge: usePackagedSlurmUnits(adoption),
-      beforeSlurmDaemons: inOrder(movesSlurmState ? noStages : stopOldControllers, stopOldSlurmdbd(adoption)),
+      beforeSlurmDaemons: inSequence(movesSlurmState ? noStages : stopOldControllers, stopOldSlurmdbd(adoption)),
       beforeWebPhase: disableOldPortal(adoption),
     }),
     dropObsoleteAccounts(adoption),
@@ -121,7 +121,7 @@ function orderedStages(adoption: Adoption, setup: Part): Part {
 }
 
 /** The plan of `setup` with its phases in `phaseOrder`, one after another. */
-function adaptedSetup({stages, steps}: Part): Part {
+function adaptedSetup({stages, steps}: PlanFragment): PlanFragment {
   const position = ({phase = 0}: Stage): number => phaseOrder.indexOf(phase);
   return {
     stages: stages.toSorted((a, b) => position(a) - position(b)).map(({lane: _lane, ...stage}) => stage),

@@ -1,10 +1,10 @@
 // Predicts the cluster as the phases of `setup` will find it during an adoption.
 
-import type {SurveyFacts} from '../../core/facts/host.ts';
+import type {SurveyFacts} from '../../core/facts/survey.ts';
 import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {brickOwners, wantedShape} from '../glusterfs/deploy-volume.ts';
+import {brickOwners, configuredShape} from '../glusterfs/volume-shape.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import type {Adoption} from './adoption.ts';
 import {missingBricks} from './glusterfs.ts';
@@ -21,7 +21,7 @@ export function snapshotAfterAdoptionStages(adoption: Adoption): Snapshot {
     conf: facts.conf && {...facts.conf, stateSaveLocation: slurmPaths(config).state},
   }));
   if (missingBricks(adoption).length === 0) return {...snapshot, hosts: {...snapshot.hosts, slurm}};
-  const glusterVolumes = [{name: config.storage.gluster.volume_name, type: 'Replicate', ...wantedShape(config)}];
+  const glusterVolumes = [{name: config.storage.gluster.volume_name, type: 'Replicate', ...configuredShape(config)}];
   const bricks = brickOwners(config).map(({hostname: host}) => ({
     host,
     path: config.storage.gluster.brick_path,

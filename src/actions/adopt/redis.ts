@@ -1,8 +1,8 @@
 // The stage that adopts running Redis servers and sentinels.
 
 import {t} from '../../text/phrases.ts';
-import {type Part, part} from '../compose.ts';
-import {firstInstance, sentinelFile} from '../redis/deploy-files.ts';
+import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {firstInstance, sentinelFile} from '../redis/instances.ts';
 import {redisPassword} from '../secret-refs.ts';
 import {type Adoption, type AdoptionStep, hostsWith, runUnless} from './adoption.ts';
 
@@ -10,7 +10,7 @@ import {type Adoption, type AdoptionStep, hostsWith, runUnless} from './adoption
  * The daemons keep running with their own configuration files, which get symlinks under our names. Phase 3 then changes
  * their settings through the Redis protocol.
  */
-export function keepRedisRunning(adoption: Adoption): Part {
+export function keepRedisRunning(adoption: Adoption): PlanFragment {
   const steps = hostsWith(adoption, 'redis').flatMap((on): readonly AdoptionStep[] => {
     const {redis: server, sentinel} = adoption.inventories.get(on) ?? {};
     const link = (existingPath: string, ourPath: string): AdoptionStep => ({
@@ -38,5 +38,5 @@ export function keepRedisRunning(adoption: Adoption): Part {
       setMasterAuth,
     ];
   });
-  return part('adopt-redis', t('Redis: keep the existing data and roles'), steps);
+  return stageFragment('adopt-redis', t('Redis: keep the existing data and roles'), steps);
 }

@@ -1,10 +1,10 @@
 // The stages that adopt an existing Slurm installation while its jobs keep running.
 
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {noStages, type Part, part} from '../compose.ts';
+import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
@@ -23,7 +23,7 @@ export function misplacedSlurmState(adoption: Adoption): {readonly on: HostName;
   const {snapshot, config} = adoption;
   const [first] = hostsWith(adoption, 'slurm');
   const on = slurmControl(snapshot, config).inControl ?? first ?? '';
-  const path = seenValue(readingOf(snapshot, 'slurm', on))?.conf?.stateSaveLocation ?? null;
+  const path = readingValue(readingOf(snapshot, 'slurm', on))?.conf?.stateSaveLocation ?? null;
   return path === null || path === slurmPaths(config).state ? undefined : {on, path};
 }
 
@@ -31,8 +31,8 @@ export function misplacedSlurmState(adoption: Adoption): {readonly on: HostName;
  * A new standby would mistake the slower heartbeat of an old slurmctld for a failure. So all old daemons stop, in
  * reverse order of priority, before any new one starts.
  */
-export function stopOldSlurmctld(adoption: Adoption): Part {
-  return part(
+export function stopOldSlurmctld(adoption: Adoption): PlanFragment {
+  return stageFragment(
     'adopt-slurm-control',
     t('Slurm: stop the old slurmctld daemons (jobs keep running)'),
     hostsWith(adoption, 'slurm')
@@ -42,12 +42,12 @@ export function stopOldSlurmctld(adoption: Adoption): Part {
   );
 }
 
-export function copySlurmState(adoption: Adoption): Part {
+export function copySlurmState(adoption: Adoption): PlanFragment {
   const {config} = adoption;
   const source = misplacedSlurmState(adoption);
   if (source === undefined) return noStages;
   const {state} = slurmPaths(config);
-  return part('adopt-slurm-state', t('Slurm: copy the state to the shared volume'), [
+  return stageFragment('adopt-slurm-state', t('Slurm: copy the state to the shared volume'), [
     {
       on: source.on,
       title: t('copy {from} to {to}', {from: source.path, to: state}),
@@ -58,7 +58,7 @@ export function copySlurmState(adoption: Adoption): Part {
 }
 
 /** Moves aside unit files in /etc that override the packaged ones. An installation under slurm.prefix keeps them. */
-export function usePackagedSlurmUnits(adoption: Adoption): Part {
+export function usePackagedSlurmUnits(adoption: Adoption): PlanFragment {
   if (hostsWith(adoption, 'slurm').length === 0 || adoption.config.slurm.prefix !== undefined) return noStages;
   const steps = [...adoption.inventories.keys()].flatMap((on) =>
     ['slurmctld', 'slurmdbd', 'slurmd'].flatMap((daemon): readonly AdoptionStep[] => {
@@ -68,11 +68,11 @@ export function usePackagedSlurmUnits(adoption: Adoption): Part {
       return [{on, title: t('move {path} aside', {path}), operation}];
     }),
   );
-  return part('adopt-slurm-units', t('Slurm: switch to the packaged systemd units'), steps);
+  return stageFragment('adopt-slurm-units', t('Slurm: switch to the packaged systemd units'), steps);
 }
 
-export function stopOldSlurmdbd(adoption: Adoption): Part {
-  return part(
+export function stopOldSlurmdbd(adoption: Adoption): PlanFragment {
+  return stageFragment(
     'adopt-slurm-accounting',
     t('Slurm: stop the old slurmdbd daemons'),
     hostsWith(adoption, 'slurm')

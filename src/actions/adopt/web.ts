@@ -2,7 +2,7 @@
 
 import type {Operation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
-import {type Part, part} from '../compose.ts';
+import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {
   type Adoption,
   type AdoptionStep,
@@ -13,7 +13,7 @@ import {
   runUnless,
 } from './adoption.ts';
 
-export function disableOldPortal(adoption: Adoption): Part {
+export function disableOldPortal(adoption: Adoption): PlanFragment {
   const move = (from: string, to: string): Operation => runUnless(['mv', from, to], ['test', '!', '-e', from]);
   const steps = hostsWith(adoption, 'web').flatMap((on): readonly AdoptionStep[] => [
     ...oldWebUnitsOn(adoption, on).map((name): AdoptionStep => {
@@ -34,5 +34,5 @@ export function disableOldPortal(adoption: Adoption): Part {
         undo: move(`${path}.replaced`, path),
       })),
   ]);
-  return part('adopt-web', t('Web: disable the old portal'), steps);
+  return stageFragment('adopt-web', t('Web: disable the old portal'), steps);
 }

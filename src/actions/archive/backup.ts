@@ -8,12 +8,13 @@ import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {act, everyTime} from '../command-operations.ts';
-import {objection} from '../common-findings.ts';
-import type {Part} from '../compose.ts';
-import {inOrder, part} from '../compose.ts';
-import {wrongInput} from '../input-validation.ts';
-import {planBackup, upToDate} from '../mariadb/backup.ts';
+import {runAlways, verifyCommand} from '../command-operations.ts';
+import {criticalFinding} from '../common-findings.ts';
+import {inputError} from '../input-validation.ts';
+import {planBackup} from '../mariadb/backup.ts';
+import {syncedControllers} from '../mariadb/backup-steps.ts';
+import type {PlanFragment} from '../plan-fragment.ts';
+import {inSequence, stageFragment} from '../plan-fragment.ts';
 import {timeouts} from '../timeouts.ts';
 import {archiveProgram, snapshotHosts} from './deploy.ts';
 
@@ -23,8 +24,10 @@ export const snapshotTimeoutMs = 72 * 3_600_000;
 /** A controller that can use the repository now, or the finding that explains why none can. */
 export function chooseSnapshotHost({snapshot, config}: ActionContext<object>): HostName | Finding {
   const hosts = snapshotHosts(config);
-  if (hosts.length === 0) return objection('BackupNoRepository', {});
-  return upToDate(snapshot, config).find((host) => hosts.includes(host)) ?? objection('BackupNowhere', {});
+  if (hosts.length === 0) return criticalFinding('BackupNoRepository', {});
+  return (
+    syncedControllers(snapshot, config).find((host) => hosts.includes(host)) ?? criticalFinding('BackupNowhere', {})
+  );
 }
 
 export function planClusterBackup(context: ActionContext<ActionInput>): PlanResult {
@@ -33,7 +36,7 @@ export function planClusterBackup(context: ActionContext<ActionInput>): PlanResu
     input: {mode},
   } = context;
   if (mode !== undefined && mode !== 'verify' && mode !== 'list')
-    throw wrongInput('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
+    throw inputError('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
   const databaseBackups = planBackup(context);
   const on = chooseSnapshotHost(context);
   if (databaseBackups.kind !== 'plan') return databaseBackups;
@@ -44,14 +47,14 @@ export function planClusterBackup(context: ActionContext<ActionInput>): PlanResu
       : mode === 'list'
         ? t('list the latest snapshots')
         : t('verify the latest snapshot');
-  const snapshotStage = part('archive-work', title, [
+  const snapshotStage = stageFragment('archive-work', title, [
     {
       on,
       title,
       timeoutMs: snapshotTimeoutMs,
       ...(mode === undefined
-        ? everyTime([archiveProgram, 'take'])
-        : {operation: act([archiveProgram, mode, 'latest'])}),
+        ? runAlways([archiveProgram, 'take'])
+        : {operation: verifyCommand([archiveProgram, mode, 'latest'])}),
     },
   ]);
   return {
@@ -60,8 +63,8 @@ export function planClusterBackup(context: ActionContext<ActionInput>): PlanResu
       ...databaseBackups.plan,
       title,
       ...(mode === undefined
-        ? inOrder(databaseBackups.plan, checkRepository(on), snapshotStage)
-        : inOrder(checkRepository(on), snapshotStage)),
+        ? inSequence(databaseBackups.plan, checkRepository(on), snapshotStage)
+        : inSequence(checkRepository(on), snapshotStage)),
       decidedBy: {repository: config.backup.repository ?? ''},
     },
   };
@@ -71,13 +74,13 @@ export function planClusterBackup(context: ActionContext<ActionInput>): PlanResu
  * Checks that the repository opens, and writes no keys. Only `setup` writes them, so that a wrong key in one operator's
  * configuration cannot silently break the nightly snapshots.
  */
-export function checkRepository(on: HostName): Part {
+export function checkRepository(on: HostName): PlanFragment {
   const openRepository = script(
     'hpcha-archive',
     '[ -x "$1" ] || { echo "$1 is not installed. Run hpcha-tui start --phase 2." >&2; exit 1; }; "$1" open',
     archiveProgram,
   );
-  return part('archive-open', t('open the restic repository'), [
-    {on, title: t('open the restic repository'), operation: act(openRepository), timeoutMs: timeouts.unit},
+  return stageFragment('archive-open', t('open the restic repository'), [
+    {on, title: t('open the restic repository'), operation: verifyCommand(openRepository), timeoutMs: timeouts.unit},
   ]);
 }

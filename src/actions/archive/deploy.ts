@@ -1,19 +1,19 @@
 // Steps that install restic, its keys and its timer on the database controllers.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {FilesOperation} from '../../core/operation.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {underWayFolder} from '../../core/written-files.ts';
+import {inProgressDirectory} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
-import {succeeds} from '../command-operations.ts';
-import type {Part} from '../compose.ts';
-import {inOrder, part, unassignedStage} from '../compose.ts';
+import {exitsZero} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
-import {backupProgram} from '../mariadb/backup.ts';
-import {accountsOf} from '../mariadb/deploy-accounts.ts';
+import {backupScript} from '../mariadb/backup-files.ts';
+import {databaseAccounts} from '../mariadb/deploy-accounts.ts';
 import {packageStep} from '../package-step.ts';
+import type {PlanFragment} from '../plan-fragment.ts';
+import {inSequence, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {render} from '../render.ts';
 import {redisPassword} from '../secret-refs.ts';
 import {slurmPaths} from '../slurm/paths.ts';
@@ -28,15 +28,15 @@ const timer = 'hpcha-archive.timer';
 export function snapshotHosts(config: ClusterConfig): readonly HostName[] {
   return config.backup.repository === undefined
     ? []
-    : hostnames(controllersOf(config, 'mariadb').filter(({services}) => services.glusterfs));
+    : hostnames(controllersWith(config, 'mariadb').filter(({services}) => services.glusterfs));
 }
 
 export function installArchiveTools(
   config: ClusterConfig,
   hosts: readonly HostName[],
   redisKey: Content = [redisPassword(config)],
-): Part {
-  return part(
+): PlanFragment {
+  return stageFragment(
     'archive-tools',
     t('install restic'),
     hosts.flatMap((on) => [
@@ -51,14 +51,14 @@ export function installArchiveTools(
 }
 
 /** Only the first host creates the repository. If the path is not shared, the other hosts then fail to open it. */
-export function archiveSetup(config: ClusterConfig, hosts = snapshotHosts(config)): Part {
+export function archiveSetup(config: ClusterConfig, hosts = snapshotHosts(config)): PlanFragment {
   const timerState =
     config.backup.at === false
       ? ({state: 'stopped', enabled: false} as const)
       : ({state: 'started', enabled: true} as const);
-  return inOrder(
+  return inSequence(
     installArchiveTools(config, hosts),
-    part(
+    stageFragment(
       'archive-open',
       t('open the restic repository'),
       hosts.flatMap((on, index) => [
@@ -68,7 +68,7 @@ export function archiveSetup(config: ClusterConfig, hosts = snapshotHosts(config
           operation: {
             kind: 'exec',
             argv: [archiveProgram, index === 0 ? 'init' : 'open'],
-            unless: succeeds([archiveProgram, 'open']),
+            unless: exitsZero([archiveProgram, 'open']),
           },
         },
         {on, title: t('configure the snapshot timer'), operation: {kind: 'unit', unit: timer, ...timerState}},
@@ -81,26 +81,26 @@ export function archiveSetup(config: ClusterConfig, hosts = snapshotHosts(config
 function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesOperation['files'] {
   const {backup, redis, network} = config;
   const hosts = snapshotHosts(config);
-  const vipHosts = hostnames(controllersOf(config, 'keepalived'));
+  const vipHosts = hostnames(controllersWith(config, 'keepalived'));
   const runsOnVipOwner = vipHosts.length > 0 && vipHosts.every((host) => hosts.includes(host));
   const isHourly = backup.every === 'hourly';
   const data = {
     keys,
     script: archiveProgram,
-    backup: backupProgram,
+    backup: backupScript,
     repository: backup.repository,
     cluster: config.cluster.name,
     mount: config.storage.gluster.mount_point,
     state: slurmPaths(config).state,
     path: `${backup.path}/${on}`,
-    restoring: `${underWayFolder}/${restoreMarker}`,
-    instances: controllersOf(config, 'redis').flatMap(({ip_address}) =>
+    restoring: `${inProgressDirectory}/${restoreMarker}`,
+    instances: controllersWith(config, 'redis').flatMap(({ip_address}) =>
       (redis.mode === 'cluster' ? [6379, 6380] : [6379]).map((port) => `${ip_address}:${port}`),
     ),
     keep: `--keep-last ${isHourly ? 24 : 3} --keep-daily ${backup.keep} --keep-weekly ${backup.keep_weekly ?? 4} --keep-monthly ${backup.keep_monthly ?? 12}`,
     calendar: isHourly ? 'hourly' : `*-*-* ${backup.at || '02:30'}:00`,
     isDue: runsOnVipOwner ? `ip -o address | grep -qF ' ${network.vip}/'` : String(on === hosts[0]),
-    ourAccounts: ['root', 'mysql', 'mariadb.sys', ...accountsOf(config).map(({user}) => user)].join('|'),
+    ourAccounts: ['root', 'mysql', 'mariadb.sys', ...databaseAccounts(config).map(({user}) => user)].join('|'),
   };
   const file = (path: string, content: Content, mode: string) => ({
     path,

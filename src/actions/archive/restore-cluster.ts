@@ -1,18 +1,18 @@
 // Plans `restore --all`, which rebuilds the whole cluster on new hosts from a snapshot.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {everyTime} from '../command-operations.ts';
-import {objection} from '../common-findings.ts';
-import {inOrder, part} from '../compose.ts';
+import {runAlways} from '../command-operations.ts';
+import {criticalFinding} from '../common-findings.ts';
 import {extendSetup} from '../extension-points.ts';
-import {knownVolume} from '../glusterfs/deploy-volume.ts';
-import {backupProgram} from '../mariadb/backup.ts';
+import {knownVolume} from '../glusterfs/volume-shape.ts';
+import {backupScript} from '../mariadb/backup-files.ts';
 import {withOfflineBundle} from '../offline-bundle.ts';
-import {once, progressMarkers, removeProgressMarkers} from '../progress-markers.ts';
+import {inSequence, stageFragment} from '../plan-fragment.ts';
+import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram, installArchiveTools, restoreMarker, snapshotHosts} from './deploy.ts';
@@ -25,7 +25,7 @@ export function planClusterRestore(context: Context): PlanResult {
   const from = readSnapshotId(input);
   const hosts = snapshotHosts(config);
   const [first] = hosts;
-  if (first === undefined) return {kind: 'refusal', findings: [objection('BackupNoRepository', {})]};
+  if (first === undefined) return {kind: 'refusal', findings: [criticalFinding('BackupNoRepository', {})]};
   const setup = planSetup({...context, input: allPhases}, restoreMarker);
   if (setup.kind !== 'plan') return setup;
   const planFields = {
@@ -38,51 +38,51 @@ export function planClusterRestore(context: Context): PlanResult {
   const restoreStep = (on: HostName, what: string, argv: Argv = [archiveProgram, what]) => ({
     on,
     title: t('restore {database}', {database: what}),
-    operation: once(what, argv),
+    operation: runOnce(what, argv),
     timeoutMs: snapshotTimeoutMs,
   });
   if (hosts.every((host) => progressMarkers(snapshot, host).includes(restoreMarker))) {
-    const data = part('restore-data', t('restore the data'), [
+    const data = stageFragment('restore-data', t('restore the data'), [
       restoreStep(first, 'files'),
-      restoreStep(first, 'mariadb', [backupProgram, 'restore', 'fetched']),
+      restoreStep(first, 'mariadb', [backupScript, 'restore', 'fetched']),
       restoreStep(first, 'accounts'),
       ...(['redis', 'slurm'] as const)
-        .filter((service) => controllersOf(config, service).length > 0)
+        .filter((service) => controllersWith(config, service).length > 0)
         .map((service) => restoreStep(first, service)),
     ]);
     return {
       kind: 'plan',
       plan: {
         ...planFields,
-        ...inOrder(extendSetup(setup.plan, config, {beforeClientsStart: data}), removeProgressMarkers(hosts)),
+        ...inSequence(extendSetup(setup.plan, config, {beforeClientsStart: data}), removeProgressMarkers(hosts)),
       },
     };
   }
   if (setup.plan.decidedBy['mariadb.row'] !== 'B7' || knownVolume(snapshot, config) !== undefined)
-    return {kind: 'refusal', findings: [objection('RestoreNotBare', {})]};
+    return {kind: 'refusal', findings: [criticalFinding('RestoreNotBare', {})]};
   return withOfflineBundle(
     {
       ...planFields,
       continues: true,
       notes: [],
-      ...inOrder(
+      ...inSequence(
         installArchiveTools(config, hosts, []),
-        part(
+        stageFragment(
           'archive-fetch',
           t('fetch the snapshot'),
           hosts.map((on) => ({
             on,
             title: t('fetch the snapshot'),
-            ...everyTime([archiveProgram, 'fetch', from]),
+            ...runAlways([archiveProgram, 'fetch', from]),
             timeoutMs: snapshotTimeoutMs,
           })),
         ),
-        part(
+        stageFragment(
           'restore-secrets',
           t('restore {database}', {database: 'secrets'}),
           hosts.map((on) => ({
             ...restoreStep(on, 'secrets'),
-            operation: once(restoreMarker, [archiveProgram, 'secrets']),
+            operation: runOnce(restoreMarker, [archiveProgram, 'secrets']),
           })),
         ),
       ),

@@ -1,7 +1,7 @@
 // Plans `restore` from a restic snapshot, for a path, a database or a service.
 
 import {posix} from 'node:path';
-import {hasSlurmLease} from '../../config/order.ts';
+import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {Text} from '../../core/message.ts';
@@ -9,14 +9,15 @@ import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {everyTime} from '../command-operations.ts';
-import {inOrder, noStages, type Part, part} from '../compose.ts';
-import {wrongInput} from '../input-validation.ts';
-import {planRestore} from '../mariadb/backup.ts';
-import {controllerSteps, firstController} from '../slurm/deploy-daemons.ts';
+import {runAlways} from '../command-operations.ts';
+import {inputError} from '../input-validation.ts';
+import {planRestore} from '../mariadb/restore.ts';
+import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {controllerSteps} from '../slurm/deploy-daemons.ts';
+import {firstController} from '../slurm/first-controller.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
-import {stopSlurm} from '../slurm/leave.ts';
 import {slurmPaths} from '../slurm/paths.ts';
+import {stopSlurm} from '../slurm/stop.ts';
 import {checkRepository, chooseSnapshotHost, snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram} from './deploy.ts';
 
@@ -32,7 +33,7 @@ export function refersToSnapshot({from, path, service}: ActionInput): boolean {
 
 export function readSnapshotId({from}: ActionInput): string {
   if (!from || refersToSnapshot({from})) return String(from || 'latest');
-  throw wrongInput('restore', t('--from {id}: not a valid snapshot ID', {id: String(from)}), 'hpcha-tui backup list');
+  throw inputError('restore', t('--from {id}: not a valid snapshot ID', {id: String(from)}), 'hpcha-tui backup list');
 }
 
 /** The caller has validated `database`. */
@@ -40,19 +41,19 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
   const {snapshot, config, input} = context;
   const from = readSnapshotId(input);
   if ([input['path'], input['service'], database].filter(Boolean).length > 1)
-    throw wrongInput('restore', t('use only one of --path, --service and --database'));
+    throw inputError('restore', t('use only one of --path, --service and --database'));
   const path = input['path'] ? readRestorePath(String(input['path']), config) : undefined;
   const service = String(input['service'] || 'mariadb');
   if (!['mariadb', 'redis', 'slurm'].includes(service))
-    throw wrongInput(
+    throw inputError(
       'restore',
       t('{given}: must be one of {names}', {given: `--service ${service}`, names: 'mariadb, redis, slurm'}),
     );
   const on = chooseSnapshotHost(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
   const what = path ?? database ?? service;
-  const archiveStage = (id: string, title: Text, ...args: readonly string[]): Part =>
-    part(id, title, [{on, title, ...everyTime([archiveProgram, ...args]), timeoutMs: snapshotTimeoutMs}]);
+  const archiveStage = (id: string, title: Text, ...args: readonly string[]): PlanFragment =>
+    stageFragment(id, title, [{on, title, ...runAlways([archiveProgram, ...args]), timeoutMs: snapshotTimeoutMs}]);
   const load = archiveStage(
     'archive-load',
     t('restore {database}', {database: what}),
@@ -68,8 +69,8 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
     restoreStages = loaded.plan;
   }
   if (service === 'slurm')
-    restoreStages = inOrder(
-      part(
+    restoreStages = inSequence(
+      stageFragment(
         'restore-slurmctld',
         t('stop the Slurm controllers'),
         stopSlurm({...context, input: {}}).steps.filter(({stage}) => stage === 'stop-slurmctld'),
@@ -77,7 +78,7 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
       ),
       load,
       hasSlurmLease(config) ? importState(on, config) : noStages,
-      part(
+      stageFragment(
         'restore-slurm',
         t('start the Slurm controllers'),
         controllerSteps(config, firstController(snapshot, config) === 'free' ? 'free' : 'needed'),
@@ -101,7 +102,7 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
       title: t('restore {database} from {name}', {database: what, name: from}),
       danger: path === undefined ? 'destructive' : 'disruptive',
       target: config.cluster.name,
-      ...inOrder(
+      ...inSequence(
         checkRepository(on),
         archiveStage('archive-fetch', t('fetch the snapshot'), 'fetch', from),
         restoreStages,
@@ -115,11 +116,11 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
   };
 }
 
-function importState(on: HostName, config: ClusterConfig): Part {
+function importState(on: HostName, config: ClusterConfig): PlanFragment {
   const {state: path} = slurmPaths(config);
   const title = t('import {path}', {path});
-  return part('restore-slurm-import', title, [
-    {on, title, ...everyTime(leaseCommand('import', path)), timeoutMs: snapshotTimeoutMs},
+  return stageFragment('restore-slurm-import', title, [
+    {on, title, ...runAlways(leaseCommand('import', path)), timeoutMs: snapshotTimeoutMs},
   ]);
 }
 
@@ -127,9 +128,9 @@ function readRestorePath(given: string, config: ClusterConfig): string {
   const mount = config.storage.gluster.mount_point;
   const path = posix.resolve('/', given);
   if (!path.startsWith(`${mount}/`) || /\p{Cc}/u.test(path))
-    throw wrongInput('restore', t('--path {path}: must be a file or directory under {mount}', {path: given, mount}));
+    throw inputError('restore', t('--path {path}: must be a file or directory under {mount}', {path: given, mount}));
   if (`${slurmPaths(config).state}/`.startsWith(`${path}/`))
-    throw wrongInput(
+    throw inputError(
       'restore',
       t('--path {path}: this path contains the Slurm state, which must be restored as a service', {path: given}),
       '--service slurm',

@@ -1,20 +1,20 @@
 // Chooses the canaries of a drill: which services are watched, and through which path, from the console and from one
 // controller.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {CanaryService, CanaryWay, StreamSpec} from '../../core/drill/drill.ts';
+import type {CanaryRoute, CanaryService, StreamSpec} from '../../core/drill/drill.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 
 /**
- * At most 50 operations per second and service (docs/services.md#drill-engine). A job costs a process and a file, so
+ * At most 50 operations per second and service (docs/development/services.md#drill-engine). A job costs a process and a file, so
  * there is one per second. A knock costs two packets and measures a target of one second, so a period of 100 ms would
  * distort the result.
  */
-const canaryTiming: Readonly<Record<CanaryWay['kind'], {readonly periodMs: number; readonly timeoutMs: number}>> = {
+const canaryTiming: Readonly<Record<CanaryRoute['kind'], {readonly periodMs: number; readonly timeoutMs: number}>> = {
   knock: {periodMs: 40, timeoutMs: 400},
   sql: {periodMs: 100, timeoutMs: 8_000},
   'sql-vip': {periodMs: 100, timeoutMs: 1_500},
@@ -29,21 +29,21 @@ const canaryTiming: Readonly<Record<CanaryWay['kind'], {readonly periodMs: numbe
  * The canary streams, which use every controller except the target. `observer` is the controller that watches too, if
  * any. `web` says whether the web services are watched.
  */
-export function streamsOf(
+export function canaryStreams(
   config: ClusterConfig,
   target: HostName,
   observer: HostName | null,
   web: boolean,
 ): readonly StreamSpec[] {
   const others = (service: ManagedService): readonly HostName[] =>
-    controllersOf(config, service)
+    controllersWith(config, service)
       .map(({hostname}) => hostname)
       .filter((host) => host !== target);
   const sql = others('mariadb');
   const [mount] = others('glusterfs');
   const [client] = config.nodes.compute_nodes.length === 0 ? [] : others('slurm');
   const streams: StreamSpec[] = [];
-  const add = (observer: StreamSpec['vantage'], service: CanaryService, endpoint: string, way: CanaryWay): void => {
+  const add = (observer: StreamSpec['vantage'], service: CanaryService, endpoint: string, way: CanaryRoute): void => {
     const {periodMs, timeoutMs} = canaryTiming[way.kind];
     // From the console each file write starts a process on the controller. On the controller it is a system call.
     const effectivePeriodMs = observer === 'console' && way.kind === 'file' ? 2 * periodMs : periodMs;
@@ -77,7 +77,7 @@ export function streamsOf(
 /** Why the web services cannot be watched through the VIP while `target` is down, or null if they can. */
 export function whyWebUnwatched(config: ClusterConfig, snapshot: Snapshot, target: HostName): Text | null {
   const others = (service: 'web' | 'keepalived'): readonly HostName[] =>
-    controllersOf(config, service)
+    controllersWith(config, service)
       .map(({hostname}) => hostname)
       .filter((host) => host !== target);
   if (others('web').length === 0) return t('the web services are not enabled on any other controller');

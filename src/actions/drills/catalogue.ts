@@ -1,4 +1,4 @@
-// The catalogue of drills (docs/services.md#drill-classes): the fault, class, target and expected downtime of each.
+// The catalogue of drills (docs/development/services.md#drill-classes): the fault, class, target and expected downtime of each.
 // `drill list` prints it.
 
 import type {Predictions} from '../../core/drill/drill.ts';
@@ -21,8 +21,6 @@ import {
   stopGlusterd,
   switchOver,
 } from './service-faults.ts';
-
-export {rolesOf} from './roles.ts'; // FORWARD
 
 const vrrpMaintenanceFlag = '/run/hpcha/vrrp.maint';
 

@@ -1,7 +1,7 @@
 // The shape of an entry in the drill catalogue.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {CanaryWay, DrillClass, DrillSpec, Injection, Predictions} from '../../core/drill/drill.ts';
+import type {CanaryRoute, DrillClass, DrillSpec, Injection, Predictions} from '../../core/drill/drill.ts';
 import type {Phrase} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -36,5 +36,5 @@ export type DrillDefinition = {
   /**
    * Canaries that would interfere with the drill. For example, an open file prevents the volume from being unmounted.
    */
-  readonly without?: readonly CanaryWay['kind'][];
+  readonly without?: readonly CanaryRoute['kind'][];
 };

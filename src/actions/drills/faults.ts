@@ -4,10 +4,6 @@
 import {programText} from '../../assets.ts';
 import {quote} from '../../core/quoting.ts';
 
-export type {DrillContext} from './definition.ts'; // FORWARD
-
-export {killSlurmctld} from './service-faults.ts'; // FORWARD
-
 /** `inject` prints `injecting` immediately before the fault takes effect. That moment is t = 0. */
 export type Fault = {readonly inject: string; readonly restore: string};
 
@@ -68,7 +64,7 @@ export function combineFaults(...faults: readonly Fault[]): Fault {
 
 /**
  * Drops all traffic between a controller and its peers, except SSH. The console is not affected
- * (docs/services.md#drill-engine). The rules are in a table of their own, so deleting it restores the previous rule set
+ * (docs/development/services.md#drill-engine). The rules are in a table of their own, so deleting it restores the previous rule set
  * exactly.
  */
 export function partition(peers: readonly string[]): Fault {

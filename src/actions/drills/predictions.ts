@@ -1,11 +1,11 @@
 // Predicts recovery times in milliseconds from the configured timeouts, before any fault is injected
-// (docs/services.md#failover-times).
+// (docs/development/services.md#failover-times).
 
-import {option, periodSeconds} from '../../cluster/galera-figures.ts';
-import {hasSlurmLease} from '../../config/order.ts';
+import {periodSeconds, providerOption} from '../../cluster/galera-options.ts';
+import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Predictions} from '../../core/drill/drill.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {leaseSeconds} from '../../core/slurm-lease.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -46,8 +46,8 @@ export function vipFailoverMs(config: ClusterConfig, owner: HostName): number {
  */
 export function galeraViewChangeMs(snapshot: Snapshot): number {
   for (const reading of Object.values(snapshot.hosts.mariadb)) {
-    const options = seenValue(reading)?.variables?.['wsrep_provider_options'] ?? '';
-    const seconds = periodSeconds(option(options, 'evs.suspect_timeout') ?? '');
+    const options = readingValue(reading)?.variables?.['wsrep_provider_options'] ?? '';
+    const seconds = periodSeconds(providerOption(options, 'evs.suspect_timeout') ?? '');
     // The view change adds one join round and one check interval.
     if (seconds !== null) return Math.round(seconds * 1000 + 1_000);
   }
@@ -55,7 +55,7 @@ export function galeraViewChangeMs(snapshot: Snapshot): number {
 }
 
 function glusterPingTimeoutMs(config: ClusterConfig, snapshot: Snapshot): number {
-  const volume = seenValue(snapshot.shared.glusterVolume)?.volume ?? null;
+  const volume = readingValue(snapshot.shared.glusterVolume)?.volume ?? null;
   const seconds = Number(volume?.options['network.ping-timeout'] ?? Number.NaN);
   const timeout = Number.isFinite(seconds) ? seconds : config.storage.gluster.ping_timeout;
   // The ping timer is checked once per second.

@@ -1,12 +1,13 @@
 // Determines which controller currently has each role that a drill can target.
 
 import {vipOwners} from '../../cluster/keepalived.ts';
-import {redisHosts, sentinelView} from '../../cluster/redis.ts';
+import {redisHosts} from '../../cluster/redis.ts';
 import {clusterView} from '../../cluster/redis-cluster.ts';
+import {sentinelView} from '../../cluster/redis-sentinel.ts';
 import {slurmView} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
@@ -29,7 +30,7 @@ export const roleNames: Readonly<Record<keyof Roles, Text>> = {
   slurmdbd: 'slurmdbd',
 };
 
-export function rolesOf(snapshot: Snapshot, config: ClusterConfig): Roles {
+export function currentRoles(snapshot: Snapshot, config: ClusterConfig): Roles {
   const observed = {snapshot, config};
   const masters = redisMasters(snapshot, config);
   const slurmdbdHosts = accountingHosts(config).map(({hostname}) => hostname);
@@ -38,7 +39,8 @@ export function rolesOf(snapshot: Snapshot, config: ClusterConfig): Roles {
     // In cluster mode every controller has a master, so the first one is chosen.
     redisMaster: config.redis.mode === 'cluster' ? (masters[0] ?? null) : soleHost(masters),
     slurmControl: slurmView(observed).inControl?.host ?? null,
-    slurmdbd: slurmdbdHosts.find((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd)) ?? null,
+    slurmdbd:
+      slurmdbdHosts.find((host) => isRunning(readingValue(readingOf(snapshot, 'slurm', host))?.slurmdbd)) ?? null,
   };
 }
 

@@ -1,9 +1,9 @@
 // Faults that are specific to one service, mostly because restoring the service takes more than starting its unit.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {Injection} from '../../core/drill/drill.ts';
 import {quote} from '../../core/quoting.ts';
-import {sentinelFile} from '../redis/deploy-files.ts';
+import {sentinelFile} from '../redis/instances.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
 import type {DrillContext} from './definition.ts';
@@ -20,7 +20,7 @@ const sentinelFailover = (name: string): string =>
 
 export function switchOver({snapshot, config, roles, target}: DrillContext): Fault {
   const prefix = config.slurm.prefix === undefined ? '' : `${config.slurm.prefix}/bin/`;
-  const successor = controllersOf(config, 'slurm').find(({hostname}) => hostname !== target)?.hostname ?? '';
+  const successor = controllersWith(config, 'slurm').find(({hostname}) => hostname !== target)?.hostname ?? '';
   const move = slurmControl(snapshot, config).isLeased
     ? leaseCommand('switchover', successor)
     : [`${prefix}scontrol`, 'takeover', '1'];
@@ -29,14 +29,14 @@ export function switchOver({snapshot, config, roles, target}: DrillContext): Fau
   return {
     inject: `set -e\necho injecting\n${redis}\n${slurmSwitchover}`,
     // Without the lease, a slurmctld exits when it is taken over, and becomes active again when it is restarted
-    // (docs/services.md#slurm-takeover).
+    // (docs/development/services.md#slurm-takeover).
     restore: 'systemctl reset-failed slurmctld 2>/dev/null || true\nsystemctl start slurmctld',
   };
 }
 
 /**
  * A killed keepalived leaves the VIP on the interface, so the restore script removes it before it starts the daemon
- * (docs/services.md#vip-ownership). The unit is frozen first, because the VRRP process gets SIGTERM when its parent
+ * (docs/development/services.md#vip-ownership). The unit is frozen first, because the VRRP process gets SIGTERM when its parent
  * dies, and could remove the VIP before its own SIGKILL arrives.
  */
 export function killKeepalived({config}: DrillContext): Fault {
@@ -84,17 +84,17 @@ export function killAllDatabases({config}: DrillContext): {
   readonly restore: string;
 } {
   const script = `set -e\nsystemctl mask --runtime --quiet mariadb\necho injecting\nsystemctl kill -s KILL mariadb`;
-  const injections = controllersOf(config, 'mariadb').map(
+  const injections = controllersWith(config, 'mariadb').map(
     ({hostname}): Injection => ({via: 'script', on: hostname, script}),
   );
   // The restore script starts no node, because choosing the bootstrap node needs the state of all of them
-  // (docs/services.md#galera-bootstrap).
+  // (docs/development/services.md#galera-bootstrap).
   return {injections, restore: 'systemctl unmask --runtime --quiet mariadb'};
 }
 
 /**
  * Sets safe_to_bootstrap on a node that was not the last to stop. Bootstrapping from it would lose commits
- * (docs/services.md#galera-facts).
+ * (docs/development/services.md#galera-facts).
  */
 export function falseSafeToBootstrap(): Fault {
   const marker = '/var/lib/hpcha/drill-trap.saved';

@@ -1,6 +1,6 @@
 // Steps that mount the volume on a controller. At boot, the mount waits until the storage pool has quorum.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
@@ -31,7 +31,7 @@ export function mountStep(
   {server, options}: {readonly server: HostName; readonly options: string},
 ): Step {
   const {mount_point: path, volume_name} = config.storage.gluster;
-  const servers = controllersOf(config, 'glusterfs').flatMap(({hostname, ip_address}) => [hostname, ip_address]);
+  const servers = controllersWith(config, 'glusterfs').flatMap(({hostname, ip_address}) => [hostname, ip_address]);
   return step({
     stage,
     on,
@@ -62,11 +62,11 @@ export function mountPointStep(stage: string, on: HostName, path: string): Step 
 
 /**
  * The other controllers can also provide the volfile. At boot, the mount waits until the pool has quorum, and services
- * that keep state on it use RequiresMountsFor (docs/services.md#gluster-mount). Automount is not used, because it hides
+ * that keep state on it use RequiresMountsFor (docs/development/services.md#gluster-mount). Automount is not used, because it hides
  * failures.
  */
 function mountOptions(on: HostName, config: ClusterConfig): string {
-  const others = controllersOf(config, 'glusterfs')
+  const others = controllersWith(config, 'glusterfs')
     .map(({hostname}) => hostname)
     .filter((name) => name !== on);
   return [
@@ -86,7 +86,7 @@ function mountOptions(on: HostName, config: ClusterConfig): string {
 
 function quorumWaitSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const volume = config.storage.gluster.volume_name;
-  const members = controllersOf(config, 'glusterfs').length;
+  const members = controllersWith(config, 'glusterfs').length;
   const data = {volume, quorum: majorityOf(members), script: readyScript};
   const owned = {owner: 'root', group: 'root'};
   return [

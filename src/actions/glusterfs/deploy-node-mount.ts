@@ -1,6 +1,6 @@
 // Steps that mount the volume on a compute node, so that jobs see the same paths as on the controllers.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -10,7 +10,7 @@ import {remountSteps} from './deploy-remount.ts';
 /** A compute node runs no glusterd. It gets the volfile from any controller, and connects to all bricks directly. */
 export function nodeMountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const {mount_point} = config.storage.gluster;
-  const [first, ...others] = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
+  const [first, ...others] = controllersWith(config, 'glusterfs').map(({hostname}) => hostname);
   if (first === undefined) return [];
   return [
     mountPointStep(stage, on, mount_point),

@@ -1,6 +1,6 @@
 // Steps that form the trusted storage pool. The first controller probes the others; existing peers are left unchanged.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Step} from '../../core/plan.ts';
@@ -20,7 +20,7 @@ export function peerNamesCommand(snapshot: Snapshot, controllers: readonly Contr
 }
 
 export function peerSteps(stage: string, namesStage: string, config: ClusterConfig, peerNames: Argv): readonly Step[] {
-  const controllers = controllersOf(config, 'glusterfs');
+  const controllers = controllersWith(config, 'glusterfs');
   const [first, ...others] = controllers;
   if (first === undefined || others.length === 0) return [];
   const connected = {count: others.length};

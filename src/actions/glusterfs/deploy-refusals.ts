@@ -1,13 +1,13 @@
 // The conditions under which phase 1 refuses to create or change the volume, and the warnings that it shows.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {phraseOf, t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
-import {brickOwners, knownVolume, sameShape, shapeText, wantedShape} from './volume-shape.ts';
+import {brickOwners, configuredShape, knownVolume, sameShape, shapeText} from './volume-shape.ts';
 
 export function glusterRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const known = knownVolume(snapshot, config);
@@ -40,7 +40,7 @@ export function blankBricks(snapshot: Snapshot, config: ClusterConfig): readonly
 
 /** A glusterd that could not be queried may hold a volume, so nothing is created without reading it. */
 function unreadControllers(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  return controllersOf(config, 'glusterfs').flatMap(({hostname}) => {
+  return controllersWith(config, 'glusterfs').flatMap(({hostname}) => {
     const reading = readingOf(snapshot, 'glusterfs', hostname);
     return reading.kind === 'lost' ? [finding('GlusterUnobserved', hostname, {why: reading.error.what})] : [];
   });
@@ -49,7 +49,7 @@ function unreadControllers(snapshot: Snapshot, config: ClusterConfig): readonly 
 /** Replica 2 gives either consistency or availability. An arbiter gives both, and needs little disk space. */
 function replicaRefusals(config: ClusterConfig): readonly Finding[] {
   const {replica_count, arbiter, accept_replica_2} = config.storage.gluster;
-  const controllers = controllersOf(config, 'glusterfs').length;
+  const controllers = controllersWith(config, 'glusterfs').length;
   const wanted = replica_count === 2 && arbiter ? 3 : replica_count;
   const tooFewControllers =
     controllers < wanted ? [finding('GlusterTooFewControllers', 'cluster', {wanted, controllers})] : [];
@@ -61,7 +61,7 @@ function replicaRefusals(config: ClusterConfig): readonly Finding[] {
 /** Only a different shape is refused. Options, peers and mounts are changed to match the configuration. */
 function shapeRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const known = knownVolume(snapshot, config);
-  const wanted = wantedShape(config);
+  const wanted = configuredShape(config);
   if (known === undefined || sameShape(known, wanted)) return [];
   const params = {volume: config.storage.gluster.volume_name, found: shapeText(known), wanted: shapeText(wanted)};
   return [finding('GlusterVolumeShape', 'cluster', params)];
@@ -81,7 +81,7 @@ function usedBricks(snapshot: Snapshot, config: ClusterConfig): readonly Finding
 /**
  * Finds controllers that have a brick according to their peers, but whose own glusterd does not know the volume. Their
  * system disk was replaced. Probing one now would end in "Peer Rejected"; it needs its old identity first
- * (docs/services.md#replaced-controller).
+ * (docs/development/services.md#replaced-controller).
  */
 function rebuiltControllers(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const {volume_name} = config.storage.gluster;

@@ -5,8 +5,10 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {idempotentProgram} from '../command-operations.ts';
+import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
-import {check, converge, step, writeStep} from '../step.ts';
+import {check, step} from '../step.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 import {repairArguments, repairProgramText, repairStateDirectory} from './repair-program.ts';
 import {brickOwners} from './volume-shape.ts';
@@ -67,7 +69,7 @@ function syncDirectoriesStep(stage: string, on: HostName, config: ClusterConfig)
     stage,
     on,
     title: t("make changes to the brick's directories synchronous"),
-    operation: converge('glusterfs/sync-directories', 'apply', config.storage.gluster.brick_path),
+    operation: idempotentProgram('glusterfs/sync-directories', 'apply', config.storage.gluster.brick_path),
     // On an existing volume this visits every directory once.
     timeoutMs: 3_600_000,
   });

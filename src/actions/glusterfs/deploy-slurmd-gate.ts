@@ -3,8 +3,8 @@
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
-import {writeStep} from '../step.ts';
 
 const script = '/usr/local/lib/hpcha/wait-for-mount';
 const dropIn = '/etc/systemd/system/slurmd.service.d/hpcha-mounts.conf';

@@ -1,18 +1,16 @@
 // Steps that create, configure and start the volume. They never delete or reset a volume, and never grow one from fewer
 // replicas.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
-import type {Check} from '../../core/operation.ts';
+import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, step} from '../step.ts';
 import {volumeOptions} from './volume-options.ts';
-import {brickOwners, wantedShape} from './volume-shape.ts';
-
-export {brickOwners, knownVolume, wantedShape} from './volume-shape.ts'; // FORWARD
+import {brickOwners, configuredShape} from './volume-shape.ts';
 
 /** The brick directories, on the controllers that hold one. */
 export function brickSteps(stage: string, config: ClusterConfig): readonly Step[] {
@@ -44,7 +42,7 @@ export function volumeSteps(
 ): readonly Step[] {
   return [
     ...(exists ? [] : [createStep(stage, on, config)]),
-    ...(controllersOf(config, 'glusterfs').length >= 3 ? [quorumRatioStep(stage, on)] : []),
+    ...(controllersWith(config, 'glusterfs').length >= 3 ? [quorumRatioStep(stage, on)] : []),
     optionStep(stage, on, config),
     startStep(stage, on, config, blank),
     // A blank brick stays offline until it is replaced. The other bricks serve without it.
@@ -74,7 +72,7 @@ function startStep(stage: string, on: HostName, config: ClusterConfig, blank: bo
 
 function startOfflineBricksStep(stage: string, on: HostName, config: ClusterConfig): Step {
   const volume = config.storage.gluster.volume_name;
-  const bricks = wantedShape(config).bricks.length;
+  const bricks = configuredShape(config).bricks.length;
   return step({
     stage,
     on,
@@ -98,7 +96,7 @@ function noBrickIsBlank(config: ClusterConfig): readonly Check[] {
 
 function createStep(stage: string, on: HostName, config: ClusterConfig): Step {
   const {volume_name, brick_path, arbiter} = config.storage.gluster;
-  const {replica, bricks} = wantedShape(config);
+  const {replica, bricks} = configuredShape(config);
   // `force` only overrides Gluster's advice against bricks on the root file system. The checks below do the real
   // validation.
   const replicaArguments = replica === 1 ? [] : ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];
@@ -112,7 +110,7 @@ function createStep(stage: string, on: HostName, config: ClusterConfig): Step {
       unless: {argv: volumeInfo(volume_name), expect: {kind: 'exit', codes: [0]}},
     },
     before: [
-      check('gluster-peers-connected', {count: controllersOf(config, 'glusterfs').length - 1}),
+      check('gluster-peers-connected', {count: controllersWith(config, 'glusterfs').length - 1}),
       ...brickOwners(config).map(({hostname}) =>
         checkOn(hostname, 'gluster-brick-unused', {path: brick_path, volume: volume_name}),
       ),

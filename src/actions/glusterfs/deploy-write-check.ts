@@ -5,7 +5,7 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {allCan} from '../platform.ts';
+import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 
@@ -32,7 +32,7 @@ export function writeCheckSteps(
     script: writeCheckScript,
     seconds: 10,
     volume: config.storage.gluster.volume_name,
-    wrongPort: !allCan(snapshot, [on], 'brickPortRecord'),
+    wrongPort: !allHostsSupport(snapshot, [on], 'brickPortRecord'),
   };
   const owned = {owner: 'root', group: 'root', marks: [mark]};
   return [

@@ -1,19 +1,20 @@
 // Phase 1: creates one replicated GlusterFS volume with quorum, and mounts it on every controller and compute node.
 
-import {controllersOf, isSameMachine} from '../../config/order.ts';
+import {controllersWith, isSameHost} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {can} from '../../core/capabilities.ts';
+import {hasCapability} from '../../core/capabilities.ts';
+import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {Distribution} from '../../core/distribution.ts';
-import {hostsAtOnce} from '../../core/many.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {Phase, PhasePart} from '../action.ts';
 import {homeSteps} from '../host/deploy-site.ts';
+import {packageStep} from '../package-step.ts';
+import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
-import {check, packageStep, step} from '../step.ts';
+import {check, step} from '../step.ts';
 import {mountSteps} from './deploy-mount.ts';
 import {nodeMountSteps} from './deploy-node-mount.ts';
 import {peerNamesCommand, peerSteps} from './deploy-peers.ts';
@@ -35,7 +36,7 @@ const stages = {
     id: 'glusterfs-nodes',
     title: t('mount the volume on the compute nodes'),
     mode: 'parallel',
-    atOnce: hostsAtOnce,
+    atOnce: maxConcurrentHosts,
   },
 } as const satisfies Record<string, Stage>;
 
@@ -47,7 +48,7 @@ export const glusterfsPhase: Phase = {
 };
 
 function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const controllers = controllersOf(config, 'glusterfs');
+  const controllers = controllersWith(config, 'glusterfs');
   const [first] = controllers;
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const blockers = glusterRefusals(snapshot, config);
@@ -73,12 +74,12 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
         ...repairSteps(stages.mount.id, hostname, config),
       ]),
       ...controllers
-        .filter((controller) => config.nodes.compute_nodes.some((node) => isSameMachine(controller, node)))
+        .filter((controller) => config.nodes.compute_nodes.some((node) => isSameHost(controller, node)))
         .flatMap(({hostname}) => slurmdGateSteps(stages.mount.id, hostname, config)),
       ...homeSteps(stages.mount.id, first.hostname, config),
       ...plannedComputeNodes(snapshot, config)
         // A controller already mounts the volume through its own glusterd.
-        .filter((node) => !controllers.some((each) => isSameMachine(each, node)))
+        .filter((node) => !controllers.some((each) => isSameHost(each, node)))
         .flatMap(({hostname}) => nodeSteps(hostname, snapshot, config)),
     ],
     notes: [...glusterNotes(config), ...blank],
@@ -91,7 +92,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
  * Returns null if the command has already been run.
  */
 function granularHealValue(snapshot: Snapshot): VolumeStatus['granular'] {
-  const options = seenValue(snapshot.shared.glusterVolume)?.volume?.options;
+  const options = readingValue(snapshot.shared.glusterVolume)?.volume?.options;
   const granular = options === undefined ? 'on' : (options['cluster.granular-entry-heal'] ?? '');
   if (granular === 'on') return granular;
   return /^(enable|yes|true|1)$/.test(granular) ? null : 'enable';
@@ -127,7 +128,7 @@ function daemonSteps({hostname: on, ip_address: address}: ControllerConfig, snap
 /** ifupdown sets all addresses before other services start, but systemd-networkd may set them later. */
 function mayStartBeforeAddress(snapshot: Snapshot, on: string, {versions}: Distribution): boolean {
   const usesNetworkd = surveyOf(snapshot, on)?.interfaces.some(({networkFile}) => networkFile !== undefined) === true;
-  return usesNetworkd && !can(versions, 'glusterdAwaitsNetwork');
+  return usesNetworkd && !hasCapability(versions, 'glusterdAwaitsNetwork');
 }
 
 /** The drop-in matters only at boot, so glusterd is not restarted. */

@@ -1,26 +1,26 @@
 // Predicts what losing one controller would do to the volume.
 
 import {volumeWithout} from '../../cluster/glusterfs.ts';
-import {brickControllers} from '../../config/order.ts';
+import {brickControllers} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import type {Make} from '../action.ts';
+import type {MakeFinding} from '../drain.ts';
 import type {Volume} from './volume.ts';
 
 export function volumeEffects(
   snapshot: Snapshot,
   config: ClusterConfig,
   host: HostName,
-  make: Make,
+  make: MakeFinding,
 ): readonly Finding[] {
   const reading = snapshot.shared.glusterVolume;
   const holdsBrick = brickControllers(config).some(({hostname}) => hostname === host);
   const unknown = make('glusterfs', 'PartServiceUnknown', 'critical', {service: 'GlusterFS'});
   if (holdsBrick && reading.kind === 'lost') return [unknown];
-  const volume = seenValue(reading)?.volume;
+  const volume = readingValue(reading)?.volume;
   if (volume == null || !holdsBrick) return [];
   const after = volumeWithout(volume.bricks, volume, host);
   if (after === undefined) return [unknown];
@@ -33,7 +33,7 @@ export function volumeEffects(
 }
 
 /** An unknown heal count is not zero: a long backlog is exactly what makes the count time out. */
-function healEffects(volume: Volume, unknown: readonly Finding[], make: Make): readonly Finding[] {
+function healEffects(volume: Volume, unknown: readonly Finding[], make: MakeFinding): readonly Finding[] {
   const pending = volume.bricks.reduce((sum, brick) => sum + (brick.healPending ?? 0) + (brick.splitBrain ?? 0), 0);
   if (pending > 0) return [make('glusterfs', 'PartHealing', 'critical', {count: pending})];
   return volume.bricks.some(({healPending}) => healPending === null) ? unknown : [];
@@ -48,6 +48,6 @@ function isBrickDown({bricks}: Volume, snapshot: Snapshot, host: HostName): bool
   if (brick === undefined) return false;
   const isStateKnown = brick.untold !== true;
   if (brick.online && isStateKnown) return false;
-  const facts = seenValue(readingOf(snapshot, 'glusterfs', host));
+  const facts = readingValue(readingOf(snapshot, 'glusterfs', host));
   return facts === undefined ? isStateKnown : !facts.brickProcesses.includes(brick.path);
 }

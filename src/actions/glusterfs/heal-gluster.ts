@@ -1,9 +1,9 @@
 // The plan of `heal-gluster`: starts offline bricks, repairs GFID mismatches and waits for self-heal to finish.
 
-import {entryOf} from '../../cluster/glusterfs.ts';
-import type {Check} from '../../core/operation.ts';
+import {findPeerEntry} from '../../cluster/gluster-peers.ts';
+import type {Check} from '../../core/check.ts';
 import type {PlanResult, Stage, Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
@@ -11,16 +11,14 @@ import type {ActionContext} from '../action.ts';
 import {check, checkOn, step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
-import {blocker, brickTable, healTimeoutMs, refused, seenVolume, type Volume} from './volume.ts';
-
-export {planSettleEntry} from './settle-entry.ts'; // FORWARD
+import {blocker, brickTable, healTimeoutMs, observedVolume, refused, type Volume} from './volume.ts';
 
 /** Twice cluster.heal-timeout, after which the self-heal daemon starts a heal without a request. */
 const stallSeconds = 120;
 
 /** Refused while entries are in split brain, because self-heal cannot resolve those. */
 export function planHeal(context: ActionContext<object>): PlanResult {
-  const seen = seenVolume(context);
+  const seen = observedVolume(context);
   if ('code' in seen) return refused(seen);
   const {volume, askedOf} = seen;
   const splitBricks = volume.bricks.filter(({splitBrain}) => (splitBrain ?? 0) > 0);
@@ -109,10 +107,10 @@ function noBrickIsBlank(
   offline: Volume['bricks'],
   askedOf: HostName,
 ): readonly Check[] {
-  const peers = seenValue(readingOf(snapshot, 'glusterfs', askedOf))?.peers ?? [];
+  const peers = readingValue(readingOf(snapshot, 'glusterfs', askedOf))?.peers ?? [];
   const isCutOff = (host: HostName): boolean => {
     const controller = config.nodes.controllers.find(({hostname}) => hostname === host);
-    const peer = controller === undefined ? undefined : entryOf(peers, controller, null);
+    const peer = controller === undefined ? undefined : findPeerEntry(peers, controller, null);
     const isDisconnected = peer?.connected === false;
     const isUnreachable = readingOf(snapshot, 'reach', host).kind !== 'seen';
     return isDisconnected && isUnreachable;

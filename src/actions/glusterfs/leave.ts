@@ -1,21 +1,20 @@
 // Takes one controller out of GlusterFS for maintenance, and lets it rejoin.
 
 import {programText} from '../../assets.ts';
-import {brickControllers} from '../../config/order.ts';
+import {brickControllers} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {script} from '../../core/argv.ts';
 import type {Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {Drain} from '../action.ts';
+import type {Drain} from '../drain.ts';
+import {otherControllers} from '../hostnames.ts';
 import {check, checkOn, step} from '../step.ts';
-import {back, down, others} from '../unit-steps.ts';
+import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 import {volumeEffects} from './effects.ts';
-
-export {stopGluster, unmountStep} from './stop.ts'; // FORWARD
 
 /**
  * Stopping glusterd leaves its brick and self-heal daemon running. They are stopped too, so that the disk can be
@@ -23,10 +22,10 @@ export {stopGluster, unmountStep} from './stop.ts'; // FORWARD
  */
 function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
   const path = config.storage.gluster.mount_point;
-  const [other] = others(config, 'glusterfs', on);
+  const [other] = otherControllers(config, 'glusterfs', on);
   return [
     ...(other === undefined ? [] : [awaitHealedStep(on, other, config)]),
-    down('leave-gluster', on, writeCheckUnit),
+    stopAndMaskUnitStep('leave-gluster', on, writeCheckUnit),
     step({
       stage: 'leave-gluster',
       on,
@@ -38,7 +37,7 @@ function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
       },
       after: [check('not-mounted', {path})],
     }),
-    down('leave-gluster', on, 'glusterd.service'),
+    stopAndMaskUnitStep('leave-gluster', on, 'glusterd.service'),
     step({
       stage: 'leave-gluster',
       on,
@@ -80,7 +79,7 @@ function withHealWaitLast(steps: readonly Step[], allBricksOnline: boolean): rea
 function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
   const {mount_point: path, volume_name: volume, brick_path: brick} = config.storage.gluster;
   return [
-    back('return-gluster', on, 'glusterd.service', []),
+    unmaskAndStartUnitStep('return-gluster', on, 'glusterd.service', []),
     step({
       stage: 'return-gluster',
       on,
@@ -95,7 +94,7 @@ function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
       before: [check('gluster-volume-started', {volume})],
       after: [check('mounted', {path, fstype: 'fuse.glusterfs'})],
     }),
-    back('return-gluster', on, writeCheckUnit, []),
+    unmaskAndStartUnitStep('return-gluster', on, writeCheckUnit, []),
     step({
       stage: 'return-gluster',
       on,
@@ -113,18 +112,18 @@ function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
  */
 export function offlineBrickHosts(snapshot: Snapshot, config: ClusterConfig, on: HostName): readonly HostName[] {
   const others = brickControllers(config).flatMap(({hostname}) => (hostname === on ? [] : [hostname]));
-  const bricks = seenValue(snapshot.shared.glusterVolume)?.volume?.bricks;
+  const bricks = readingValue(snapshot.shared.glusterVolume)?.volume?.bricks;
   if (bricks === undefined) return others.filter((host) => readingOf(snapshot, 'reach', host).kind === 'lost');
   return bricks.filter(({host, online, untold}) => host !== on && (!online || untold === true)).map(({host}) => host);
 }
 
 export const glusterDrain: Drain = {
   effects: volumeEffects,
-  out: {
+  leave: {
     stages: [{id: 'leave-gluster', title: t('stop GlusterFS on the controller'), mode: 'rolling'}],
     steps: leaveGluster,
   },
-  back: {
+  rejoin: {
     stages: [{id: 'return-gluster', title: t('start GlusterFS on the controller'), mode: 'rolling', group: 'gluster'}],
     steps: (on, config, snapshot) =>
       withHealWaitLast(returnGluster(on, config), offlineBrickHosts(snapshot, config, on).length === 0),

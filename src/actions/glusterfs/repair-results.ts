@@ -1,6 +1,6 @@
 // What the repair script leaves behind: its report of unreadable entries, and the file versions that it has replaced.
 
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
@@ -10,7 +10,7 @@ export function hostsWithUnreadableEntries({
   config,
 }: Pick<ActionContext<object>, 'snapshot' | 'config'>): readonly HostName[] {
   return config.nodes.controllers.flatMap(({hostname}) => {
-    const report = seenValue(readingOf(snapshot, 'glusterfs', hostname))?.repair;
+    const report = readingValue(readingOf(snapshot, 'glusterfs', hostname))?.repair;
     return report?.result === 'checked' && report.unreadable > 0 ? [hostname] : [];
   });
 }

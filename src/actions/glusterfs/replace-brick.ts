@@ -1,15 +1,16 @@
 // The plan of `replace-brick`: makes an empty disk at the same path a brick again, and heals it from the other bricks
-// (docs/services.md#replaced-controller).
+// (docs/development/services.md#replaced-controller).
 
-import {brickControllers} from '../../config/order.ts';
+import {brickControllers} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {script} from '../../core/argv.ts';
 import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {check, checkOn, step, succeeds} from '../step.ts';
-import {blocker, brickName, brickTable, healTimeoutMs, refused, seenVolume, type Volume} from './volume.ts';
+import {exitsZero} from '../command-operations.ts';
+import {check, checkOn, step} from '../step.ts';
+import {blocker, brickName, brickTable, healTimeoutMs, observedVolume, refused, type Volume} from './volume.ts';
 
 /** The controller whose disk was replaced. */
 export type ReplaceInput = {readonly host: HostName};
@@ -17,7 +18,7 @@ export type ReplaceInput = {readonly host: HostName};
 /** The host and path stay the same. All other bricks must be online and free of split brain. */
 export function planReplaceBrick(context: ActionContext<ReplaceInput>): PlanResult {
   const {input, config} = context;
-  const seen = seenVolume(context);
+  const seen = observedVolume(context);
   if ('code' in seen) return refused(seen);
   const {volume} = seen;
   const brick = volume.bricks.find(({host}) => host === input.host);
@@ -113,7 +114,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
 function restoreAuthAllowSteps(stage: string, on: HostName, {name, options}: Volume): readonly Step[] {
   const allowed = options['auth.allow'];
   if (allowed === undefined) return [];
-  const unless = succeeds(
+  const unless = exitsZero(
     script('hpcha-allowed', 'gluster volume info "$1" | grep -qxF "auth.allow: $2"', name, allowed),
   );
   return [

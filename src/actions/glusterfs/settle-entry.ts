@@ -1,5 +1,5 @@
 // The plan of `settle-gluster-entry`: resolves one split-brain entry in favor of the brick that the operator names
-// (docs/services.md#gluster-quorum).
+// (docs/development/services.md#gluster-quorum).
 
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -8,7 +8,7 @@ import type {ActionContext} from '../action.ts';
 import {step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
-import {blocker, brickName, brickTable, healTimeoutMs, refused, seenVolume, type Volume} from './volume.ts';
+import {blocker, brickName, brickTable, healTimeoutMs, observedVolume, refused, type Volume} from './volume.ts';
 
 /** Gluster counts a GFID mismatch as a pending heal or not at all, never as a split brain. */
 function hasNothingToSettle(context: ActionContext<object>, {bricks}: Volume): boolean {
@@ -24,7 +24,7 @@ export type SettleInput = {readonly path: string; readonly keep: HostName};
  */
 export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult {
   const {input, config} = context;
-  const seen = seenVolume(context);
+  const seen = observedVolume(context);
   if ('code' in seen) return refused(seen);
   const {volume, askedOf} = seen;
   const brick = volume.bricks.find(({host}) => host === input.keep);

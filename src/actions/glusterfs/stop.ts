@@ -1,16 +1,17 @@
 // GlusterFS's share of `stop`: unmounts the volume, stops it, and stops glusterd.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import type {StopInput, StopPart} from '../stop-part.ts';
+import {stopUnitSteps} from '../unit-steps.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 
 const unmountStage: Stage = {id: 'stop-gluster-mounts', title: t('unmount the volume'), mode: 'parallel'};
@@ -18,15 +19,15 @@ const volumeStage: Stage = {id: 'stop-gluster-volume', title: t('stop the bricks
 const daemonStage: Stage = {id: 'stop-glusterd', title: t('stop glusterd'), mode: 'parallel'};
 
 export function stopGluster({snapshot, config, input}: ActionContext<StopInput>): StopPart {
-  const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
-  const runningHost = hosts.find((host) => isRunning(seenValue(readingOf(snapshot, 'glusterfs', host))?.unit));
+  const hosts = controllersWith(config, 'glusterfs').map(({hostname}) => hostname);
+  const runningHost = hosts.find((host) => isRunning(readingValue(readingOf(snapshot, 'glusterfs', host))?.unit));
   return {
     stages: [unmountStage, volumeStage, daemonStage],
     steps: [
-      ...unitStops({stage: unmountStage, unit: writeCheckUnit, hosts}),
+      ...stopUnitSteps({stage: unmountStage, unit: writeCheckUnit, hosts}),
       ...hosts.map((host) => unmountStep(host, config)),
       ...(runningHost === undefined ? [] : [stopVolumeStep(runningHost, config)]),
-      ...unitStops({stage: daemonStage, unit: 'glusterd.service', hosts}),
+      ...stopUnitSteps({stage: daemonStage, unit: 'glusterd.service', hosts}),
     ],
     blockers: input.service === undefined ? [] : inUseBlockers(snapshot, config),
     decidedBy: {glusterd: runningHost ?? 'none'},
@@ -35,8 +36,8 @@ export function stopGluster({snapshot, config, input}: ActionContext<StopInput>)
 
 /** Stopping only GlusterFS would take the state directory away from a slurmctld that still writes to it. */
 function inUseBlockers(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  return controllersOf(config, 'slurm').flatMap(({hostname}): readonly Finding[] => {
-    const slurm = seenValue(readingOf(snapshot, 'slurm', hostname));
+  return controllersWith(config, 'slurm').flatMap(({hostname}): readonly Finding[] => {
+    const slurm = readingValue(readingOf(snapshot, 'slurm', hostname));
     // Under the lease the state is not on the volume.
     if (!isRunning(slurm?.slurmctld) || slurm?.lease !== undefined) return [];
     const params = {by: 'slurmctld', first: 'slurm'};

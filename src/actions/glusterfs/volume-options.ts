@@ -1,16 +1,16 @@
 // The options that are set on the volume: quorum, self-heal, timeouts and allowed clients.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {addressPatterns} from '../../core/many.ts';
+import {addressPatterns} from '../../core/ipv4.ts';
 
 /**
  * Client quorum (a write needs 2 of 3 bricks) prevents replicas from diverging and slurmctld from running twice. Server
- * quorum protects the configuration. No policy resolves a split brain automatically (docs/services.md#gluster-quorum).
+ * quorum protects the configuration. No policy resolves a split brain automatically (docs/development/services.md#gluster-quorum).
  */
 export function volumeOptions(config: ClusterConfig): readonly (readonly [string, string])[] {
   const {replica_count, ping_timeout} = config.storage.gluster;
-  const controllers = controllersOf(config, 'glusterfs');
+  const controllers = controllersWith(config, 'glusterfs');
   // Jobs run in directories on the volume, so compute nodes mount it too.
   const allowed = [...new Set([...controllers, ...config.nodes.compute_nodes].map(({ip_address}) => ip_address))];
   const replicated: readonly (readonly [string, string])[] = [

@@ -1,8 +1,8 @@
 // The shape of the volume (replica count and bricks), as configured and as observed, in a form that can be compared.
 
-import {brickControllers, controllersOf} from '../../config/order.ts';
+import {brickControllers, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {surveyOf} from '../platform.ts';
 
@@ -14,20 +14,20 @@ export type VolumeShape = {
 };
 
 /** The volume that this configuration would create. */
-export function wantedShape(config: ClusterConfig): VolumeShape {
+export function configuredShape(config: ClusterConfig): VolumeShape {
   const bricks = brickOwners(config).map(({hostname}) => `${hostname}:${config.storage.gluster.brick_path}`);
   return {replica: bricks.length, bricks};
 }
 
 /** The existing volume, as the pool reports it or, while glusterd is stopped, as its files describe it. */
 export function knownVolume(snapshot: Snapshot, config: ClusterConfig): VolumeShape | undefined {
-  const running = seenValue(snapshot.shared.glusterVolume)?.volume;
+  const running = readingValue(snapshot.shared.glusterVolume)?.volume;
   if (running !== undefined && running !== null) {
     const bricks = running.bricks.map(({host, path}) => `${host}:${path}`);
     return {replica: running.replicaCount, bricks: withHostNames(bricks, config)};
   }
   const {volume_name} = config.storage.gluster;
-  const onDisk = controllersOf(config, 'glusterfs')
+  const onDisk = controllersWith(config, 'glusterfs')
     .flatMap(({hostname}) => surveyOf(snapshot, hostname)?.glusterVolumes ?? [])
     .find(({name}) => name === volume_name);
   return onDisk === undefined ? undefined : {replica: onDisk.replica, bricks: withHostNames(onDisk.bricks, config)};

@@ -1,6 +1,6 @@
 // Reads the Gluster volume from a snapshot for the operations on it, and lists its bricks as an evidence table.
 
-import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
+import type {GlusterVolumeFacts} from '../../core/facts/gluster.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -26,7 +26,7 @@ export function blocker<Code extends FindingCode>(
 }
 
 /** Returns the volume and the controller on which to run commands, or the reason why the volume could not be read. */
-export function seenVolume({snapshot}: Pick<ActionContext<object>, 'snapshot'>): ObservedVolume | Finding {
+export function observedVolume({snapshot}: Pick<ActionContext<object>, 'snapshot'>): ObservedVolume | Finding {
   const reading = snapshot.shared.glusterVolume;
   if (reading.kind === 'seen' && reading.value.volume !== null) {
     const {volume, askedOf} = reading.value;

@@ -1,15 +1,15 @@
 // Steps that list every host of the cluster in /etc/hosts, so that no service depends on DNS.
 
-import {hostsOf} from '../../config/order.ts';
+import {allHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {memoized} from '../../core/many.ts';
+import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';
 
-const hostsText = memoized((config: ClusterConfig) => [
-  hostsOf(config)
+const hostsText = memoizeByObject((config: ClusterConfig) => [
+  allHosts(config)
     .map(({hostname, ip_address}) => `${ip_address} ${nameAndAlias(hostname)}\n`)
     .join(''),
 ]);

@@ -1,24 +1,25 @@
 // Opens the site's own firewall (ufw or firewalld) for the cluster's traffic.
 
-import {controllersOf, hostsOf} from '../../config/order.ts';
+import {allHosts, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {SurveyFacts} from '../../core/facts/host.ts';
-import {addressBlocks, memoized} from '../../core/many.ts';
+import type {SurveyFacts} from '../../core/facts/survey.ts';
+import {addressBlocks} from '../../core/ipv4.ts';
+import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {converge} from '../command-operations.ts';
+import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
 
-const clusterAddressBlocks = memoized((config: ClusterConfig) =>
-  addressBlocks([...hostsOf(config).map(({ip_address}) => ip_address), config.network.vip]),
+const clusterAddressBlocks = memoizeByObject((config: ClusterConfig) =>
+  addressBlocks([...allHosts(config).map(({ip_address}) => ip_address), config.network.vip]),
 );
 
 type SiteFirewall = NonNullable<SurveyFacts['firewall']>;
 
 /** Allows all traffic from the cluster's hosts, including VRRP, and the portal's ports on web controllers. */
 function allowedSourcesAndPorts(on: HostName, config: ClusterConfig): readonly string[] {
-  const servesWeb = controllersOf(config, 'web').some(({hostname}) => hostname === on);
+  const servesWeb = controllersWith(config, 'web').some(({hostname}) => hostname === on);
   const ports = servesWeb ? [80, 443, ...(config.web.apps ? [config.web.apps.port] : [])] : [];
   return [...clusterAddressBlocks(config), ...ports.map((port) => `${port}/tcp`)];
 }
@@ -37,7 +38,7 @@ export function siteFirewallSteps(
       stage,
       on,
       title: t('allow cluster traffic in {tool}', {tool}),
-      operation: converge('host/firewall-rules', 'add', tool, ...allowedSourcesAndPorts(on, config)),
+      operation: idempotentProgram('host/firewall-rules', 'add', tool, ...allowedSourcesAndPorts(on, config)),
     }),
   ];
 }

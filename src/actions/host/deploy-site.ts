@@ -2,16 +2,16 @@
 // files.
 
 import {crc32} from 'node:zlib';
-import {userNames} from '../../config/order.ts';
+import {userNames} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import {foldHosts} from '../../core/slurm-conf.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {converge} from '../command-operations.ts';
-import {copyTimeoutMs} from '../mariadb/backup.ts';
+import {idempotentProgram} from '../command-operations.ts';
+import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
 import {packageStep} from '../package-step.ts';
 import {plannedComputeNodes, plannedHosts, surveyOf} from '../platform.ts';
 import {step} from '../step.ts';
@@ -36,7 +36,7 @@ function userHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName
 
 export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const args = userArgs(config);
-  const users = converge('host/users', 'add', ...args);
+  const users = idempotentProgram('host/users', 'add', ...args);
   const hosts = userHosts(snapshot, config);
   const nodes = plannedComputeNodes(snapshot, config);
   const names = (some: readonly {readonly hostname: HostName}[]) => some.map(({hostname}) => hostname);
@@ -60,7 +60,7 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
             on,
             title: t('copy files to {path}', {path}),
             operation: {kind: 'upload', source, path, mode, optional},
-            timeoutMs: copyTimeoutMs,
+            timeoutMs: backupTimeoutMs,
           }),
         );
     }),
@@ -72,7 +72,14 @@ export function homeSteps(stage: string, on: HostName, config: ClusterConfig): r
   const args = userArgs(config);
   return args.length === 0
     ? []
-    : [step({stage, on, title: t('create the home directories'), operation: converge('host/homes', 'add', ...args)})];
+    : [
+        step({
+          stage,
+          on,
+          title: t('create the home directories'),
+          operation: idempotentProgram('host/homes', 'add', ...args),
+        }),
+      ];
 }
 
 /**
@@ -85,7 +92,7 @@ export function userFindings(snapshot: Snapshot, config: ClusterConfig): readonl
     const {uid, gid = uid} = config.users?.find(({name}) => name === user) ?? {};
     const found = Map.groupBy(hosts, (host) => surveyOf(snapshot, host)?.users?.[user] ?? '-');
     const wanted = `${uid}:${gid}`;
-    const numbers = [...found].map(([each, on]) => `${foldHosts(on)} ${each}`).join('; ');
+    const numbers = [...found].map(([each, on]) => `${compressHostlist(on)} ${each}`).join('; ');
     if (uid === undefined)
       return found.size === 1 && !found.has('-')
         ? []

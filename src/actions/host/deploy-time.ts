@@ -1,7 +1,7 @@
 // Steps that configure chrony on every host. The controllers stay in sync with each other even if no external server
 // responds.
 
-import {hostsOf} from '../../config/order.ts';
+import {allHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -20,7 +20,7 @@ type TimeOptions = {
 const mark = 'chrony';
 
 /**
- * The slurmctld heartbeat and munge credentials need synchronized clocks (docs/services.md#hosts), so the controllers
+ * The slurmctld heartbeat and munge credentials need synchronized clocks (docs/development/services.md#hosts), so the controllers
  * serve time to each other and to the compute nodes. External servers are preferred because of their lower stratum.
  */
 export function timeSteps(stage: string, on: HostName, config: ClusterConfig, options: TimeOptions): readonly Step[] {
@@ -28,7 +28,7 @@ export function timeSteps(stage: string, on: HostName, config: ClusterConfig, op
   const controllers = config.nodes.controllers
     .filter(({hostname}) => hostname !== on)
     .map(({ip_address}) => ip_address);
-  const clients = controller ? hostsOf(config).map(({ip_address}) => ip_address) : [];
+  const clients = controller ? allHosts(config).map(({ip_address}) => ip_address) : [];
   const sources = render('prepare/chrony.sources', {servers: config.network.ntp_servers, controllers});
   const owned = {mode: '0644', owner: 'root', group: 'root', marks: [mark]};
   return [

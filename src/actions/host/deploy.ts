@@ -2,21 +2,22 @@
 // and state.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import {hostsAtOnce} from '../../core/many.ts';
+import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import {foldHosts} from '../../core/slurm-conf.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {word} from '../../text/cells.ts';
 import {t} from '../../text/phrases.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
-import {accountStep, chosenAccounts, mungeHosts} from '../slurm/deploy-accounts.ts';
+import {accountStep, accountsBeforePackages} from '../slurm/deploy-accounts.ts';
+import {mungeHosts} from '../slurm/deploy-munge.ts';
 import {directorySteps, logSteps} from './deploy-directories.ts';
+import {firewallSteps} from './deploy-firewall.ts';
 import {hostsFileSteps} from './deploy-hosts-file.ts';
 import {limitSteps} from './deploy-limits.ts';
-import {firewallSteps} from './deploy-network.ts';
 import {siteSteps, userFindings} from './deploy-site.ts';
 import {siteFirewallSteps} from './deploy-site-firewall.ts';
 import {timeSteps} from './deploy-time.ts';
@@ -24,7 +25,7 @@ import {timezoneSteps} from './deploy-timezone.ts';
 import {minimumFindings} from './minimum-requirements.ts';
 import {hostMismatchFindings} from './preflight.ts';
 
-const stage: Stage = {id: 'prepare', title: t('prepare all hosts'), mode: 'parallel', atOnce: hostsAtOnce};
+const stage: Stage = {id: 'prepare', title: t('prepare all hosts'), mode: 'parallel', atOnce: maxConcurrentHosts};
 
 export const preparePhase: Phase = {
   number: 0,
@@ -39,7 +40,7 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   if (preflight.some(({level}) => level === 'critical')) return {kind: 'refusal', findings: preflight};
   const hosts = plannedHosts(snapshot, config).map(({hostname}) => hostname);
   // These accounts come before the packages, because the Slurm and munge packages would create them with other UIDs.
-  const accounts = chosenAccounts(snapshot, config);
+  const accounts = accountsBeforePackages(snapshot, config);
   const withSlurm = new Set(accounts.length === 0 ? [] : mungeHosts(snapshot, config));
   return {
     kind: 'part',
@@ -52,8 +53,8 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       .concat(siteSteps(stage.id, snapshot, config)),
     notes: [...minimumFindings(snapshot, config), ...preflight],
     decidedBy: {
-      hosts: foldHosts(hosts),
-      containers: foldHosts(hosts.filter((host) => inContainer(snapshot, config, host))),
+      hosts: compressHostlist(hosts),
+      containers: compressHostlist(hosts.filter((host) => inContainer(snapshot, config, host))),
     },
   };
 }

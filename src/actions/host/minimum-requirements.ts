@@ -2,8 +2,9 @@
 // labs and small sites are smaller.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {SurveyFacts} from '../../core/facts/host.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import type {SurveyFacts} from '../../core/facts/survey.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {FindingLevel} from '../../core/level.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -46,7 +47,7 @@ function belowMinimum(host: HostName, survey: SurveyFacts, level: FindingLevel):
     }));
 }
 
-/** With one or two controllers, no majority remains after a failure (L20, docs/services.md#posture-lints). */
+/** With one or two controllers, no majority remains after a failure (L20, docs/development/services.md#posture-lints). */
 function fewControllers(config: ClusterConfig): readonly Finding[] {
   const count = config.nodes.controllers.length;
   if (count >= 3) return [];

@@ -1,20 +1,20 @@
 // The VIP as actions see it: its owners, the controller that would win an election, and the blockers of each candidate.
 
-import {mountFault} from '../../cluster/glusterfs.ts';
+import {mountFault} from '../../cluster/gluster-mount.ts';
 import {vipOwners} from '../../cluster/keepalived.ts';
-import {serves} from '../../cluster/mariadb.ts';
-import {controllersOf} from '../../config/order.ts';
+import {acceptsQueries} from '../../cluster/mariadb.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {KeepalivedFacts} from '../../core/facts/services.ts';
-import {asFinding, type Finding, type Statement} from '../../core/finding.ts';
+import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
+import {asFinding, type Finding, type FindingStatement} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {EvidenceTable} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 
-/** Every condition for holding the VIP that this controller does not meet (docs/services.md#vip-move). */
+/** Every condition for holding the VIP that this controller does not meet (docs/development/services.md#vip-move). */
 export function candidateBlockers(
   controller: ControllerConfig,
   facts: KeepalivedFacts | null,
@@ -23,7 +23,7 @@ export function candidateBlockers(
   config: ClusterConfig,
 ): readonly Finding[] {
   const where = controller.hostname;
-  const reasons: readonly Statement[] =
+  const reasons: readonly FindingStatement[] =
     facts === null
       ? [{code: 'VipTargetUnseen', params: {why: unseen ?? '?'}}]
       : [
@@ -39,7 +39,7 @@ export function candidateBlockers(
   return reasons.map(({code, params}) => asFinding({code, level: 'critical', where, service: 'keepalived', params}));
 }
 
-function daemonBlockers(facts: KeepalivedFacts): readonly Statement[] {
+function daemonBlockers(facts: KeepalivedFacts): readonly FindingStatement[] {
   const {unit, vrrpState, maintenance, checks} = facts;
   const failing = Object.entries(checks).flatMap(([name, passes]) => (passes ? [] : [name]));
   const isActive = unit.active === 'active';
@@ -62,7 +62,7 @@ function databaseBlockers(host: string, snapshot: Snapshot): readonly Text[] {
   if (reading.kind === 'none') return [];
   const {status, unit, sqlError} = reading.value;
   if (status === null) return [sqlError ?? unit.active];
-  return serves(status)
+  return acceptsQueries(status)
     ? []
     : [`${status['wsrep_cluster_status'] ?? '?'}, ${status['wsrep_local_state_comment'] ?? '?'}`];
 }
@@ -86,12 +86,12 @@ function mountBlockers(host: string, snapshot: Snapshot): readonly Text[] {
   }
 }
 
-function hostBlockers(host: string, snapshot: Snapshot, {thresholds}: ClusterConfig): readonly Statement[] {
-  const facts = seenValue(readingOf(snapshot, 'host', host));
+function hostBlockers(host: string, snapshot: Snapshot, {thresholds}: ClusterConfig): readonly FindingStatement[] {
+  const facts = readingValue(readingOf(snapshot, 'host', host));
   if (facts === undefined) return [];
   const skew = Math.abs(facts.clockOffsetMs ?? 0);
   return [
-    ...facts.disks.flatMap(({path, usedBytes, sizeBytes, readOnly}): readonly Statement[] => {
+    ...facts.disks.flatMap(({path, usedBytes, sizeBytes, readOnly}): readonly FindingStatement[] => {
       const percent = sizeBytes === 0 ? 0 : Math.round((100 * usedBytes) / sizeBytes);
       if (readOnly) return [{code: 'VipTargetDisk', params: {path, state: t('read-only')}}];
       return percent >= thresholds.disk_critical_percent
@@ -125,7 +125,7 @@ export type VipView = {
 };
 
 export function vipView(snapshot: Snapshot, config: ClusterConfig): VipView {
-  const controllers = controllersOf(config, 'keepalived');
+  const controllers = controllersWith(config, 'keepalived');
   const owners = vipOwners({snapshot, config});
   const candidates = controllers.map((controller): VipCandidate => {
     const reading = readingOf(snapshot, 'keepalived', controller.hostname);
@@ -166,7 +166,7 @@ export function predictedWinner(candidates: readonly VipCandidate[]): VipCandida
 /** One row per controller, with the codes of its blockers, so that the operator sees why it was not chosen. */
 export function vipTable({candidates}: VipView, chosen?: HostName): EvidenceTable {
   return {
-    head: ['', t('controller'), t('priority'), 'VRRP', t('VIP'), t('blockers')],
+    head: ['', t('controller'), t('priority'), 'VRRP', 'VIP', t('blockers')],
     rows: candidates.map(({host, priority, facts, unseen, owns, blockers}) => [
       host === chosen ? '▶' : '',
       host,

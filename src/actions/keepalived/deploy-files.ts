@@ -10,7 +10,7 @@ import {t} from '../../text/phrases.ts';
 import {surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
-import {inService} from '../web/paths.ts';
+import {inServiceMarker} from '../web/paths.ts';
 import {healthChecksOf, instanceData, scriptDirectory} from './settings.ts';
 
 /** The port on which controllers query each other's health. No other managed service uses it. */
@@ -50,7 +50,12 @@ export function keepalivedFileSteps(
     file(
       `${scripts}/vrrp-check`,
       '0755',
-      render('keepalived/vrrp-check.sh', {mountPoint, writeMark: lastWriteFile, port: witnessPort, webMark: inService}),
+      render('keepalived/vrrp-check.sh', {
+        mountPoint,
+        writeMark: lastWriteFile,
+        port: witnessPort,
+        webMark: inServiceMarker,
+      }),
     ),
     file(`${scripts}/witness`, '0755', render('keepalived/witness.sh', witness)),
     file(`${system}/hpcha-witness@.service`, '0644', render('keepalived/witness.service', witness)),

@@ -1,18 +1,19 @@
 // Phase 5: deploys keepalived, so that exactly one controller holds the VIP and another takes it over on a failure.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
-import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {Phase, PhasePart} from '../action.ts';
-import {hostnames} from '../compose.ts';
+import {hostnames} from '../hostnames.ts';
+import {packageStep} from '../package-step.ts';
+import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn} from '../platform.ts';
-import {check, packageStep, step} from '../step.ts';
+import {check, step} from '../step.ts';
 import {vipView} from './candidates.ts';
 import {keepalivedFileSteps, witnessSocket} from './deploy-files.ts';
 import {firstOwner, interfaceRefusals, vipInterface, vrrpVersion} from './settings.ts';
@@ -35,7 +36,7 @@ export const keepalivedPhase: Phase = {
 };
 
 function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const controllers = controllersOf(config, 'keepalived');
+  const controllers = controllersWith(config, 'keepalived');
   const first = firstOwner(config);
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const blockers = interfaceRefusals(snapshot, config);
@@ -45,7 +46,7 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   // A new member that receives no adverts from the owner would also take the VIP. So the running members are reloaded
   // with the new peer list before it starts.
   const runsKeepalived = (host: HostName): boolean =>
-    isRunning(seenValue(readingOf(snapshot, 'keepalived', host))?.unit);
+    isRunning(readingValue(readingOf(snapshot, 'keepalived', host))?.unit);
   const someWillStart = !hostnames(controllers).every(runsKeepalived);
   const hasOneOwner = vipView(snapshot, config).owners.length === 1;
   const reloadedFirst = someWillStart && hasOneOwner ? hostnames(reloadOrder).filter(runsKeepalived) : [];
@@ -124,7 +125,7 @@ function vipHasOneOwner(config: ClusterConfig): Check {
 }
 
 function vipArgs(config: ClusterConfig): Check['args'] {
-  return {vip: config.network.vip, hosts: controllersOf(config, 'keepalived').map(({hostname}) => hostname)};
+  return {vip: config.network.vip, hosts: controllersWith(config, 'keepalived').map(({hostname}) => hostname)};
 }
 
 function slowAdvertsNote(): Finding {

@@ -1,15 +1,14 @@
-// The plan of `failover-vip`: a planned move of the VIP to another controller (docs/services.md#vip-move).
+// The plan of `failover-vip`: a planned move of the VIP to another controller (docs/development/services.md#vip-move).
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {type ActionContext, unasked} from '../action.ts';
+import type {ActionContext} from '../action.ts';
+import {unreadControllerFindings} from '../common-findings.ts';
 import {predictedWinner, type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';
-import {hostsToExclude, moveStages, moveSteps} from './move-steps.ts';
-
-export {moveStages, moveSteps} from './move-steps.ts'; // FORWARD
+import {hostsToExclude, vipMoveStages, vipMoveSteps} from './move-steps.ts';
 
 /** Without `to`, the target is the healthy controller that the election would choose. */
 export type FailoverInput = {readonly to?: HostName};
@@ -45,7 +44,7 @@ function buildPlan(
   accepted: readonly Finding[],
 ): Plan {
   const move = {view, from, to, config};
-  const steps = moveSteps(move);
+  const steps = vipMoveSteps(move);
   const usedStages = new Set(steps.map(({stage}) => stage));
   const excluded = hostsToExclude(move);
   return {
@@ -53,7 +52,7 @@ function buildPlan(
     title: t('move {vip} from {from} to {to}', {vip: view.vip, from: from.host, to: to.host}),
     danger: 'disruptive',
     target: to.host,
-    stages: moveStages.filter(({id}) => usedStages.has(id)),
+    stages: vipMoveStages.filter(({id}) => usedStages.has(id)),
     steps,
     mayLose: t('No stored data. Connections through {vip} are interrupted once, for about {ms} ms.', {
       vip: view.vip,
@@ -88,7 +87,7 @@ function chooseTarget(view: VipView, to: HostName | undefined): VipCandidate | u
 
 function ownershipBlockers(view: VipView, snapshot: Snapshot): readonly Finding[] {
   if (view.owners.length === 1) return [];
-  const unseen = unasked(snapshot, 'keepalived');
+  const unseen = unreadControllerFindings(snapshot, 'keepalived');
   if (view.owners.length === 0 && unseen.length > 0) return unseen;
   const names = view.owners.map(({host}) => host).join(', ');
   const code = view.owners.length === 0 ? 'VipMoveNoOwner' : 'VipMoveTwoOwners';

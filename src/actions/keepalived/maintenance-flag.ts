@@ -1,9 +1,9 @@
 // Steps that set and clear the maintenance flag. A controller with this flag releases the VIP and does not take it
-// (docs/services.md#vip-move).
+// (docs/development/services.md#vip-move).
 
 import {programText} from '../../assets.ts';
+import type {Check} from '../../core/check.ts';
 import type {Text} from '../../core/message.ts';
-import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -24,7 +24,16 @@ export type MaintenanceFlagOptions = {
   readonly title?: Text;
 };
 
-export function setFlag({stage, on, reason, seconds, before, after, timeoutMs, title}: MaintenanceFlagOptions): Step {
+export function setMaintenanceFlagStep({
+  stage,
+  on,
+  reason,
+  seconds,
+  before,
+  after,
+  timeoutMs,
+  title,
+}: MaintenanceFlagOptions): Step {
   return step({
     stage,
     on,
@@ -40,7 +49,11 @@ export function setFlag({stage, on, reason, seconds, before, after, timeoutMs, t
   });
 }
 
-export function clearFlag(stage: string, on: HostName, after: readonly Check[] = [check('vrrp-takes-part')]): Step {
+export function clearMaintenanceFlagStep(
+  stage: string,
+  on: HostName,
+  after: readonly Check[] = [check('vrrp-takes-part')],
+): Step {
   return step({
     stage,
     on,

@@ -8,9 +8,9 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
 import {predictedWinner, type VipCandidate, type VipView} from './candidates.ts';
-import {clearFlag, setFlag} from './maintenance-flag.ts';
+import {clearMaintenanceFlagStep, setMaintenanceFlagStep} from './maintenance-flag.ts';
 
-export const moveStages: readonly Stage[] = [
+export const vipMoveStages: readonly Stage[] = [
   {id: 'vip-watch', title: t('monitor the VIP from the other controllers'), mode: 'parallel'},
   {id: 'vip-hold', title: t('exclude higher-priority controllers from the election'), mode: 'parallel'},
   {id: 'vip-move', title: t('move the VIP'), mode: 'parallel'},
@@ -49,7 +49,7 @@ function moveTimeoutMs({network}: ClusterConfig): number {
   return Math.round(3 * network.advert_interval * 1000) + 2000 + 8000;
 }
 
-export function moveSteps(move: VipMove): readonly Step[] {
+export function vipMoveSteps(move: VipMove): readonly Step[] {
   const {view, from, to, config} = move;
   const excluded = hostsToExclude(move);
   const vipArgs = {vip: view.vip, hosts: view.candidates.filter(({facts}) => facts !== null).map(({host}) => host)};
@@ -58,8 +58,8 @@ export function moveSteps(move: VipMove): readonly Step[] {
   const watchers = view.candidates.filter(({host, facts}) => facts !== null && host !== from.host && host !== to.host);
   return [
     ...watchers.map(({host}) => startPingStep(host, view.vip)),
-    ...excluded.map((on) => setFlag({stage: 'vip-hold', on, reason, seconds: 300})),
-    setFlag({
+    ...excluded.map((on) => setMaintenanceFlagStep({stage: 'vip-hold', on, reason, seconds: 300})),
+    setMaintenanceFlagStep({
       stage: 'vip-move',
       on: from.host,
       reason: move.reason ?? reason,
@@ -72,7 +72,9 @@ export function moveSteps(move: VipMove): readonly Step[] {
       after: [targetOwnsVip],
       timeoutMs: moveTimeoutMs(config),
     }),
-    ...[...(move.keepFlagOnOwner === true ? [] : [from.host]), ...excluded].map((on) => clearFlag('vip-clear', on)),
+    ...[...(move.keepFlagOnOwner === true ? [] : [from.host]), ...excluded].map((on) =>
+      clearMaintenanceFlagStep('vip-clear', on),
+    ),
     ...vipArgs.hosts.map((on) => verifyOwnerStep(on, to.host, view.vip, vipArgs.hosts)),
     ...watchers.map(({host}) => reportDowntimeStep(host)),
     ...vipArgs.hosts.map((on) =>

@@ -1,5 +1,5 @@
 // The plan of `repair-vip`: repairs a duplicate, missing or orphaned VIP, and stale ARP entries
-// (docs/services.md#vip-ownership).
+// (docs/development/services.md#vip-ownership).
 
 import {programText} from '../../assets.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -11,7 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
 import {type VipCandidate, type VipView, vipTable, vipView} from './candidates.ts';
-import {clearFlag, setFlag} from './maintenance-flag.ts';
+import {clearMaintenanceFlagStep, setMaintenanceFlagStep} from './maintenance-flag.ts';
 
 export const repairVipNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
 
@@ -33,7 +33,7 @@ export function planRepairVip({snapshot, config}: ActionContext<object>): PlanRe
   const steps = [
     ...extraOwners
       .filter(runsKeepalived)
-      .flatMap(({host}) => [releaseVipStep(host, view.vip), clearFlag('vip-flags', host)]),
+      .flatMap(({host}) => [releaseVipStep(host, view.vip), clearMaintenanceFlagStep('vip-flags', host)]),
     ...extraOwners.filter((each) => !runsKeepalived(each)).map((each) => removeVipStep(each, view.vip)),
     ...view.candidates.filter((each) => !runsKeepalived(each) && isStartable(each)).map(({host}) => startStep(host)),
     ...(keptOwner === undefined ? clearBlockingFlagsSteps(view) : [gratuitousArpStep(keptOwner, view.vip)]),
@@ -132,7 +132,13 @@ function foreignBlockers(view: VipView): readonly Finding[] {
 
 function releaseVipStep(on: HostName, vip: string): Step {
   const after = [check('vip-not-here', {vip})];
-  return setFlag({stage: 'vip-quiet', on, reason: t('two controllers held the VIP'), seconds: 300, after});
+  return setMaintenanceFlagStep({
+    stage: 'vip-quiet',
+    on,
+    reason: t('two controllers held the VIP'),
+    seconds: 300,
+    after,
+  });
 }
 
 /**
@@ -192,7 +198,7 @@ function clearBlockingFlagsSteps(view: VipView): readonly Step[] {
   if (view.candidates.some(({isStandby}) => isStandby)) return [];
   return view.candidates
     .filter(({facts}) => facts !== null && facts.maintenance !== null)
-    .map(({host}) => clearFlag('vip-flags', host));
+    .map(({host}) => clearMaintenanceFlagStep('vip-flags', host));
 }
 
 function verifyOwnerStep(on: HostName, owner: HostName | undefined, {vip, candidates}: VipView): Step {

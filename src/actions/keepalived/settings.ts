@@ -1,12 +1,12 @@
 // The keepalived settings of one controller, as data for the template. Phase 5 refuses if the interface is unknown.
 
 import {instanceName} from '../../cluster/ownership.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {allCan, surveyOf} from '../platform.ts';
+import {allHostsSupport, surveyOf} from '../platform.ts';
 
 /** How long a starting keepalived waits before it joins the election. This gives services and peers time at boot. */
 const startupDelaySeconds = 2;
@@ -49,7 +49,7 @@ export function vipInterface(
 }
 
 export function interfaceRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  return controllersOf(config, 'keepalived')
+  return controllersWith(config, 'keepalived')
     .filter((controller) => vipInterface(snapshot, config, controller) === undefined)
     .map(({hostname, ip_address}) => ({
       code: 'VipInterfaceUnknown',
@@ -65,8 +65,8 @@ export function interfaceRefusals(snapshot: Snapshot, config: ClusterConfig): re
  * longer.
  */
 export function vrrpVersion(snapshot: Snapshot, config: ClusterConfig): 2 | 3 {
-  const members = controllersOf(config, 'keepalived').map(({hostname}) => hostname);
-  return allCan(snapshot, members, 'vrrpVersion3') ? 3 : 2;
+  const members = controllersWith(config, 'keepalived').map(({hostname}) => hostname);
+  return allHostsSupport(snapshot, members, 'vrrpVersion3') ? 3 : 2;
 }
 
 /** The data for templates/keepalived/keepalived.conf. Every controller starts as BACKUP, with its own priority. */
@@ -76,7 +76,7 @@ export function instanceData(
   controller: ControllerConfig,
   device: string,
 ): object {
-  const members = controllersOf(config, 'keepalived');
+  const members = controllersWith(config, 'keepalived');
   // All members must use the same VRRP version, because the versions do not interoperate.
   const version = vrrpVersion(snapshot, config);
   const peers = members.filter(({hostname}) => hostname !== controller.hostname).map(({ip_address}) => ip_address);
@@ -88,7 +88,7 @@ export function instanceData(
     priority: controller.priority,
     version,
     advertInterval: version === 3 ? config.network.advert_interval : Math.ceil(config.network.advert_interval),
-    statesOnReload: allCan(snapshot, [controller.hostname], 'vrrpStatesOnReload'),
+    statesOnReload: allHostsSupport(snapshot, [controller.hostname], 'vrrpStatesOnReload'),
     address: controller.ip_address,
     peers,
     peerWords: peers.map((peer) => ` ${peer}`).join(''),
@@ -102,6 +102,6 @@ export function instanceData(
 
 /** The initial VIP owner: the configured one, or else the first controller, which has the highest priority. */
 export function firstOwner(config: ClusterConfig): HostName | undefined {
-  const controllers = controllersOf(config, 'keepalived');
+  const controllers = controllersWith(config, 'keepalived');
   return (controllers.find(({vip_owner}) => vip_owner) ?? controllers[0])?.hostname;
 }

@@ -1,21 +1,22 @@
 // keepalived's share of `stop`. The VIP owner stops last, so that the VIP does not move.
 
 import {vipOwners} from '../../cluster/keepalived.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {Stage} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import type {StopInput, StopPart} from '../stop-part.ts';
+import {stopUnitSteps} from '../unit-steps.ts';
 
 const stage: Stage = {id: 'stop-keepalived', title: t('stop keepalived and release the VIP'), mode: 'rolling'};
 
 export function stopKeepalived({snapshot, config}: ActionContext<StopInput>): StopPart {
-  const hosts = controllersOf(config, 'keepalived').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'keepalived').map(({hostname}) => hostname);
   const owners = vipOwners({snapshot, config});
   const ordered = [...hosts.filter((host) => !owners.includes(host)).reverse(), ...owners];
   return {
     stages: [stage],
-    steps: unitStops({stage, unit: 'keepalived.service', hosts: ordered}),
+    steps: stopUnitSteps({stage, unit: 'keepalived.service', hosts: ordered}),
     blockers: [],
     decidedBy: {keepalived: ordered.join(' ')},
   };

@@ -1,17 +1,18 @@
 // The plans that the controllers run without an operator. They are those of `bootstrap-galera`, limited to the rows of
 // its decision table that need no human judgment.
 
-import {decideAutomatically, deferred} from '../../cluster/galera-bootstrap/automatic.ts';
-import {bootstrapCase, galeraFinding} from '../../cluster/galera-bootstrap/evidence.ts';
+import {decideAutomatically, recoveryDeferred} from '../../cluster/galera-bootstrap/automatic.ts';
+import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
+import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
 import type {Finding} from '../../core/finding.ts';
 import {automaticRecoveryAction, candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {act, inOrder, type Part, part} from '../compose.ts';
-import {pastObjections} from '../past-runs.ts';
-import {shellProgram} from '../step.ts';
+import {shellProgram, verifyCommand} from '../command-operations.ts';
+import {pastRunBlockers} from '../past-runs.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {type ActionableDecision, planDecision} from './bootstrap-galera.ts';
 import {bootstrapTable} from './bootstrap-table.ts';
 
@@ -30,7 +31,7 @@ export function planAutomaticRecovery(context: ActionContext<object>): PlanResul
   const blockers = [...operatorBlockers(context, decision), ...retryBlockers(context)];
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence: bootstrapTable(bootstrap)};
   const result = planDecision(decision, bootstrap, config);
-  const withIntent = inOrder(recordIntent(decision, bootstrap.hosts), result.plan);
+  const withIntent = inSequence(recordIntent(decision, bootstrap.hosts), result.plan);
   return {...result, plan: {...result.plan, ...withIntent, action: automaticRecoveryAction}};
 }
 
@@ -38,13 +39,13 @@ function operatorBlockers(
   {snapshot, config, past = []}: ActionContext<object>,
   decision: ActionableDecision,
 ): readonly Finding[] {
-  const unresolved = pastObjections({action: 'bootstrap-galera', input: {}, config, past, now: snapshot.at});
+  const unresolved = pastRunBlockers({action: 'bootstrap-galera', input: {}, config, past, now: snapshot.at});
   // The operator's console has its own clock, which may be ahead of this one.
   const recent = past.findLast(
     ({action, at}) => action === 'bootstrap-galera' && Math.abs(snapshot.at - at) < operatorPauseMs,
   );
   if (recent === undefined || decision.kind === 'join') return unresolved;
-  return [...unresolved, deferred(t('{operator} has just run bootstrap-galera', {operator: recent.operator}))];
+  return [...unresolved, recoveryDeferred(t('{operator} has just run bootstrap-galera', {operator: recent.operator}))];
 }
 
 /** The pause doubles with each failure, so that a server that cannot start does not fill the audit log. */
@@ -60,15 +61,17 @@ function retryBlockers({snapshot, past = []}: ActionContext<object>): readonly F
   if (last === undefined) return [];
   const pauseMs = Math.min(retry.longestMs, retry.firstMs * 2 ** (failures.length - 1));
   if (Math.abs(snapshot.at - last.at) >= pauseMs) return [];
-  return [deferred(t('run {run} failed less than {seconds} s ago', {run: last.runId, seconds: pauseMs / 1000}))];
+  return [
+    recoveryDeferred(t('run {run} failed less than {seconds} s ago', {run: last.runId, seconds: pauseMs / 1000})),
+  ];
 }
 
 /** Runs before anything is stopped or started, so that the next attempt can recognize an interrupted one. */
-function recordIntent(decision: ActionableDecision, hosts: readonly HostName[]): Part {
+function recordIntent(decision: ActionableDecision, hosts: readonly HostName[]): PlanFragment {
   const title = t('record the intent of the automatic recovery');
-  const record = (on: readonly HostName[], ...candidate: readonly HostName[]): Part => {
-    const operation = act(shellProgram('mariadb/record-intent', heldFile, candidateDirectory, ...candidate));
-    return part(
+  const record = (on: readonly HostName[], ...candidate: readonly HostName[]): PlanFragment => {
+    const operation = verifyCommand(shellProgram('mariadb/record-intent', heldFile, candidateDirectory, ...candidate));
+    return stageFragment(
       'galera-intent',
       title,
       on.map((host) => ({on: host, title, operation})),
@@ -80,6 +83,6 @@ function recordIntent(decision: ActionableDecision, hosts: readonly HostName[]):
     case 'bootstrap':
       return record(hosts, decision.on);
     default:
-      return inOrder();
+      return inSequence();
   }
 }

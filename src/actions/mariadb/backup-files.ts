@@ -1,6 +1,6 @@
 // Paths and names of the backup script, its units and the backups that it makes.
 
-export const backupProgram = '/usr/local/lib/hpcha/backup';
+export const backupScript = '/usr/local/lib/hpcha/backup';
 export const backupService = 'hpcha-backup.service';
 export const backupTimer = 'hpcha-backup.timer';
 
@@ -8,7 +8,7 @@ export const backupTimer = 'hpcha-backup.timer';
 export const backupIndex = '/var/lib/hpcha/backups';
 
 /** The database that the backup test creates, restores and drops. */
-export const backupProof = 'hpcha_backup_proof';
+export const backupTestDatabase = 'hpcha_backup_proof';
 
 /** A backup is named after its UTC time, such as 20261218T023000Z, so names sort by age. */
-export const backupName = /^\d{8}T\d{6}Z$/;
+export const backupNamePattern = /^\d{8}T\d{6}Z$/;

@@ -7,14 +7,15 @@ import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {check, never, step} from '../step.ts';
-import {backupIndex, backupProgram} from './backup-files.ts';
+import {neverSkip} from '../command-operations.ts';
+import {check, step} from '../step.ts';
+import {backupIndex, backupScript} from './backup-files.ts';
 
 /** Allows for a large accounting database on slow disks. */
-export const copyTimeoutMs = 4 * 3_600_000;
+export const backupTimeoutMs = 4 * 3_600_000;
 
 /** The controllers whose database is Synced, in column order. Any other controller may have stale data. */
-export function upToDate(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
+export function syncedControllers(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   return galeraEvidence(snapshot, config).flatMap((each) =>
     each.kind === 'seen' && isSynced(each.facts) ? [each.host] : [],
   );
@@ -28,13 +29,13 @@ export function takeBackupStep(stage: string, on: HostName, title: Text, protect
     title,
     operation: {
       kind: 'exec',
-      argv: [backupProgram, 'take', ...(protectedBackup === undefined ? [] : [protectedBackup])],
-      unless: never,
+      argv: [backupScript, 'take', ...(protectedBackup === undefined ? [] : [protectedBackup])],
+      unless: neverSkip,
       tells: true,
     },
     before: [check('galera-synced')],
     after: [check('file-fresh', {path: backupIndex, seconds: 120})],
-    timeoutMs: copyTimeoutMs,
+    timeoutMs: backupTimeoutMs,
   });
 }
 

@@ -1,17 +1,13 @@
 // The plan of `backup`: each Synced controller backs up its databases and settings to its own disk.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {PlanResult, Stage} from '../../core/plan.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {type ActionContext, unasked} from '../action.ts';
-import {backupFinding, takeBackupStep, upToDate} from './backup-steps.ts';
+import type {ActionContext} from '../action.ts';
+import {unreadControllerFindings} from '../common-findings.ts';
+import {backupFinding, syncedControllers, takeBackupStep} from './backup-steps.ts';
 import {backupScriptSteps} from './deploy-backup.ts';
-
-export {backupName, backupProgram, backupProof} from './backup-files.ts'; // FORWARD
-export {copyTimeoutMs, upToDate} from './backup-steps.ts'; // FORWARD
-export type {RestoreInput} from './restore.ts'; // FORWARD
-export {planRestore, restoreNeeds} from './restore.ts'; // FORWARD
 
 export const backupNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb'];
 
@@ -23,12 +19,12 @@ const backupStage: Stage = {id: 'backup-take', title: t('back up databases and s
  * database is Synced.
  */
 export function planBackup({snapshot, config}: ActionContext<object>): PlanResult {
-  const hosts = upToDate(snapshot, config);
-  const skippedHosts = controllersOf(config, 'mariadb').flatMap(({hostname}) =>
+  const hosts = syncedControllers(snapshot, config);
+  const skippedHosts = controllersWith(config, 'mariadb').flatMap(({hostname}) =>
     hosts.includes(hostname) ? [] : [hostname],
   );
   if (hosts.length === 0) {
-    const unread = unasked(snapshot, 'mariadb');
+    const unread = unreadControllerFindings(snapshot, 'mariadb');
     return {kind: 'refusal', findings: unread.length > 0 ? unread : [backupFinding('BackupNowhere', 'critical', {})]};
   }
   return {

@@ -1,8 +1,9 @@
 // The plan of `bootstrap-galera`: recovers a Galera cluster that has no Primary component. The decision is made in
-// src/cluster/galera-bootstrap; this file turns it into a plan (docs/services.md#galera-bootstrap).
+// src/cluster/galera-bootstrap; this file turns it into a plan (docs/development/services.md#galera-bootstrap).
 
-import {type BootstrapDecision, decideBootstrap} from '../../cluster/galera-bootstrap/decide.ts';
-import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/evidence.ts';
+import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
+import {decideBootstrap} from '../../cluster/galera-bootstrap/decide.ts';
+import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';

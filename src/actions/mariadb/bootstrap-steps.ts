@@ -1,12 +1,13 @@
 // Steps that bootstrap Galera after all nodes have stopped, and that join the other nodes. The other nodes are stopped
-// and masked before anything changes on the bootstrap node (docs/services.md#galera-bootstrap-steps).
+// and masked before anything changes on the bootstrap node (docs/development/services.md#galera-bootstrap-steps).
 
-import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
-import {type BootstrapCase, historyOf} from '../../cluster/galera-bootstrap/evidence.ts';
+import type {BootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
+import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
+import {reportedStateUuid} from '../../cluster/galera-bootstrap/evidence.ts';
 import {addressMembers} from '../../cluster/mariadb.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraFacts} from '../../core/facts/services.ts';
+import type {GaleraFacts} from '../../core/facts/galera.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -59,13 +60,13 @@ export const bootstrapStages: readonly Stage[] = Object.values(stages);
 
 /**
  * If a step before the stage `first` fails, nothing has been bootstrapped. If that stage fails, no other node is tried
- * (docs/services.md#galera-bootstrap-steps).
+ * (docs/development/services.md#galera-bootstrap-steps).
  */
 export function bootstrapSteps(decision: Bootstrap, bootstrap: BootstrapCase, config: ClusterConfig): readonly Step[] {
   const {on, others, aside} = decision;
   const installed = bootstrap.seen.map(({host}) => host);
   const stateUuidOn = (host: HostName) =>
-    bootstrap.seen.filter((node) => node.host === host).map(({facts}) => historyOf(facts))[0];
+    bootstrap.seen.filter((node) => node.host === host).map(({facts}) => reportedStateUuid(facts))[0];
   const otherHosts = installed.filter((host) => host !== on);
   const othersAreStopped = otherHosts.map((host) => checkOn(host, 'galera-at-rest'));
   return [
@@ -177,7 +178,7 @@ function removeLeftoversSteps(on: HostName, bootstrap: BootstrapCase, config: Cl
       unless: {argv: ['sh', '-c', hasNoLeftovers], expect: {kind: 'exit', codes: [0]}},
     },
   });
-  const listsAllMembers = controllersOf(config, 'mariadb').every(
+  const listsAllMembers = controllersWith(config, 'mariadb').every(
     ({hostname, ip_address}) => configuredMembers.includes(ip_address) || configuredMembers.includes(hostname),
   );
   return [leftovers, ...files, ...(listsAllMembers ? [] : [writeMembersStep(stages.clear.id, on, facts, config)])];
@@ -190,7 +191,7 @@ export function writeMembersStep(
   facts: GaleraFacts | undefined,
   config: ClusterConfig,
 ): Step {
-  const members = controllersOf(config, 'mariadb').map(({ip_address}) => ip_address);
+  const members = controllersWith(config, 'mariadb').map(({ip_address}) => ip_address);
   return step({
     stage,
     on,

@@ -1,13 +1,8 @@
 // The evidence table of a Galera recovery. It has one row per database node, so that the operator can check the choice.
 
-import {
-  type BootstrapCase,
-  claimsLastOut,
-  historyOf,
-  isUp,
-  type SeenNode,
-  shortUuid,
-} from '../../cluster/galera-bootstrap/evidence.ts';
+import type {BootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
+import {isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
+import {hasSafeToBootstrapFlag} from '../../cluster/galera-bootstrap/position.ts';
 import type {Text} from '../../core/message.ts';
 import type {EvidenceTable} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -42,9 +37,9 @@ function seenCells(node: SeenNode, {recovery}: BootstrapCase): readonly Text[] {
   const status = facts.status?.['wsrep_cluster_status'];
   return [
     isUp(facts) ? (status ?? t('no SQL')) : facts.unit.active,
-    grastate === 'malformed' ? t('unreadable') : shortUuid(historyOf(facts)),
+    grastate === 'malformed' ? t('unreadable') : shortUuid(reportedStateUuid(facts)),
     status === undefined ? String(readable?.seqno ?? '-') : (facts.status?.['wsrep_last_committed'] ?? '?'),
-    readable === undefined ? '-' : claimsLastOut(node) ? t('yes') : t('no'),
+    readable === undefined ? '-' : hasSafeToBootstrapFlag(node) ? t('yes') : t('no'),
     recovered == null
       ? '-'
       : recovered.kind === 'error'

@@ -1,13 +1,14 @@
 // Steps that restore a Primary component without editing grastate.dat. Either a running component is made Primary with
-// pc.bootstrap (docs/services.md#galera-without-a-primary), or all nodes start together and pc.recovery restores the
+// pc.bootstrap (docs/development/services.md#galera-without-a-primary), or all nodes start together and pc.recovery restores the
 // saved one (row B10).
 
-import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decide.ts';
+import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {check, checkOn, shellProgram, step} from '../step.ts';
+import {shellProgram} from '../command-operations.ts';
+import {check, checkOn, step} from '../step.ts';
 import {joinStep, verifyReplicationSteps} from './bootstrap-steps.ts';
 import {moveDataAsideStep} from './data-directory-steps.ts';
 import {componentHasServers, isPrimaryAlready, mariadbUnit} from './server.ts';

@@ -22,7 +22,7 @@ export function backUpStateFilesStep(stage: string, on: HostName): Step {
 
 /**
  * Changes only that line, never the UUID or the seqno: the server recovers its position when it starts
- * (docs/services.md#galera-facts).
+ * (docs/development/services.md#galera-facts).
  */
 export function setSafeToBootstrapStep(stage: string, on: HostName): Step {
   return step({

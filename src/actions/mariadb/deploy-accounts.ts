@@ -1,13 +1,14 @@
 // Steps that create the databases and accounts. Each account gets only the privileges that it needs, and passwords are
 // sent as hashes.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content, SecretRef} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {authPassword, databasePassword, monitorPassword, slurmDatabasePassword, text} from '../render.ts';
+import {textWithSecrets} from '../render.ts';
+import {authPassword, databasePassword, monitorPassword, slurmDatabasePassword} from '../secret-refs.ts';
 import {step} from '../step.ts';
 
 type Account = {
@@ -25,18 +26,18 @@ const localHosts: readonly string[] = ['localhost', '127.0.0.1'];
 
 /** Runs on one node of the Primary component. Galera replicates the statements to the others. */
 export function accountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const databases = accountsOf(config).flatMap(({privileges}) =>
+  const databases = databaseAccounts(config).flatMap(({privileges}) =>
     privileges.kind === 'owner' ? [privileges.database] : [],
   );
   return [
     sstAccountStep(stage, on),
     databaseStep(stage, on, databases),
-    ...accountsOf(config).map((account) => accountStep(stage, on, account)),
+    ...databaseAccounts(config).map((account) => accountStep(stage, on, account)),
   ];
 }
 
 /** The accounts of the administrator, the monitor, slurmdbd and the auth service. */
-export function accountsOf(config: ClusterConfig): readonly Account[] {
+export function databaseAccounts(config: ClusterConfig): readonly Account[] {
   const form = 'mysql-native';
   // A client on the VIP owner that connects to the VIP has the VIP as its source address.
   const clientHosts = [
@@ -44,8 +45,8 @@ export function accountsOf(config: ClusterConfig): readonly Account[] {
     ...config.nodes.controllers.map(({ip_address}) => ip_address),
     config.network.vip,
   ];
-  const needsSlurmAccount = config.slurm.accounting && controllersOf(config, 'slurm').length > 0;
-  const needsAuthAccount = config.database.auth_password !== undefined || controllersOf(config, 'web').length > 0;
+  const needsSlurmAccount = config.slurm.accounting && controllersWith(config, 'slurm').length > 0;
+  const needsAuthAccount = config.database.auth_password !== undefined || controllersWith(config, 'web').length > 0;
   return [
     {
       user: config.database.user,
@@ -129,7 +130,7 @@ function accountStep(stage: string, on: HostName, account: Account): Step {
 }
 
 function expectedRows(hosts: readonly string[], password: SecretRef): Content {
-  return hosts.flatMap((host, index) => [...text`${index === 0 ? '' : '\n'}${host}\t${password}\t1`]);
+  return hosts.flatMap((host, index) => [...textWithSecrets`${index === 0 ? '' : '\n'}${host}\t${password}\t1`]);
 }
 
 /** Returns one row per host: the host, the password hash, and 1 if the privileges are exactly the required ones. */
@@ -168,8 +169,8 @@ const hasAllDatabasePrivileges = [
 
 function statementsFor({password, privileges}: Account, grantee: string): readonly Content[] {
   return [
-    text`CREATE USER IF NOT EXISTS ${grantee} IDENTIFIED VIA mysql_native_password USING '${password}'`,
-    text`ALTER USER ${grantee} IDENTIFIED VIA mysql_native_password USING '${password}'`,
+    textWithSecrets`CREATE USER IF NOT EXISTS ${grantee} IDENTIFIED VIA mysql_native_password USING '${password}'`,
+    textWithSecrets`ALTER USER ${grantee} IDENTIFIED VIA mysql_native_password USING '${password}'`,
     [`REVOKE ALL PRIVILEGES, GRANT OPTION FROM ${grantee}`],
     [grantFor(privileges, grantee)],
   ];

@@ -1,17 +1,18 @@
 // Installs the Galera arbitrator (garbd), which votes but holds no data. It runs on a controller without a database
 // when the number of database nodes is even.
 
-import {galeraName} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraName} from '../../cluster/galera-name.ts';
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {packageStep} from '../package-step.ts';
 import {distributionOn} from '../platform.ts';
 import {render} from '../render.ts';
-import {check, checkOn, packageStep, step} from '../step.ts';
+import {check, checkOn, step} from '../step.ts';
 import {evsOptions} from './evs-options.ts';
 
 const mark = 'garb';
@@ -27,7 +28,7 @@ export function arbitratorSteps(
   if (controller === undefined || distribution === undefined) return [];
   const on = controller.hostname;
   const unit = distribution.units.arbitrator;
-  const nodes = controllersOf(config, 'mariadb').map(({ip_address}) => `${ip_address}:4567`);
+  const nodes = controllersWith(config, 'mariadb').map(({ip_address}) => `${ip_address}:4567`);
   const content = render('mariadb/garb', {
     nodes: nodes.join(' '),
     cluster: galeraName(config),

@@ -1,6 +1,6 @@
 // Installs the backup script and the timer that runs it every night.
 
-import {hasSlurmLease} from '../../config/order.ts';
+import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -9,7 +9,7 @@ import {render} from '../render.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {step} from '../step.ts';
-import {backupIndex, backupProgram, backupProof, backupService, backupTimer} from './backup-files.ts';
+import {backupIndex, backupScript, backupService, backupTestDatabase, backupTimer} from './backup-files.ts';
 
 /** A plain script and a local timer, so that the nightly backup needs neither a console nor hpcha-tui. */
 export function backupScriptSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
@@ -19,8 +19,8 @@ export function backupScriptSteps(stage: string, on: HostName, config: ClusterCo
     path: `${path}/${on}`,
     keep,
     index: backupIndex,
-    proof: backupProof,
-    script: backupProgram,
+    proof: backupTestDatabase,
+    script: backupScript,
     at: at === false ? '02:30' : at,
     settings: backedUpDirectories(config),
     state: withoutLeadingSlash(slurmPaths(config).state),
@@ -35,7 +35,7 @@ export function backupScriptSteps(stage: string, on: HostName, config: ClusterCo
     marks: [],
   });
   const files = [
-    file(backupProgram, 'backup.sh', '0755'),
+    file(backupScript, 'backup.sh', '0755'),
     file(`/etc/systemd/system/${backupService}`, 'backup.service', '0644'),
     file(`/etc/systemd/system/${backupTimer}`, 'backup.timer', '0644'),
   ];

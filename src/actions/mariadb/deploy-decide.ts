@@ -3,19 +3,19 @@
 
 import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
 import {
-  claimsLastOut,
   type GaleraEvidence,
-  historyOf,
   holdsForeignData,
-  isFresh,
+  isEmptyNode,
   isPrimary,
   isStarting,
   isUp,
-  joinBlockers,
-  primarySides,
+  reportedStateUuid,
   stateOf,
 } from '../../cluster/galera-bootstrap/evidence.ts';
+import {joinBlockers} from '../../cluster/galera-bootstrap/join-blockers.ts';
+import {hasSafeToBootstrapFlag} from '../../cluster/galera-bootstrap/position.ts';
 import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
+import {primarySides} from '../../cluster/galera-bootstrap/sides.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
@@ -58,10 +58,10 @@ export function decideGalera(evidence: readonly GaleraEvidence[], clusterName: s
   );
 }
 
-/** B2: two Primary components both accept writes. Only the operator may choose (docs/services.md#split-brain). */
+/** B2: two Primary components both accept writes. Only the operator may choose (docs/development/services.md#split-brain). */
 function refuseSplitBrain(primary: readonly Seen[]): GaleraDecision | undefined {
   if (primarySides(primary).length < 2) return undefined;
-  const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(historyOf(facts))}`).join(', ');
+  const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(reportedStateUuid(facts))}`).join(', ');
   return refuse('B2', [finding('GaleraStartSplitBrain', 'cluster', {sides})]);
 }
 
@@ -70,7 +70,7 @@ function refuseForeignData(seen: readonly Seen[], clusterName: string): GaleraDe
   const findings = seen.flatMap(({host, facts}): readonly Finding[] => {
     const name = facts.variables?.['wsrep_cluster_name'] ?? facts.configuredName;
     const hasOtherName = name !== null && name !== clusterName;
-    const hasClusterState = historyOf(facts) !== undefined;
+    const hasClusterState = reportedStateUuid(facts) !== undefined;
     if (hasOtherName && hasClusterState) {
       return [finding('GaleraOtherCluster', host, {found: name, wanted: clusterName})];
     }
@@ -87,7 +87,7 @@ function refuseForeignData(seen: readonly Seen[], clusterName: string): GaleraDe
  */
 function refuseUnreadNodes(evidence: readonly GaleraEvidence[]): GaleraDecision | undefined {
   const seen = evidence.filter((each) => each.kind === 'seen');
-  const someNodeHasState = seen.some(({facts}) => historyOf(facts) !== undefined);
+  const someNodeHasState = seen.some(({facts}) => reportedStateUuid(facts) !== undefined);
   const someNodeIsPrimary = seen.some(({facts}) => isPrimary(facts));
   const needsBootstrap = someNodeHasState && !someNodeIsPrimary;
   const remedy = needsBootstrap ? {remedy: recoveryCommand(evidence)} : {};
@@ -147,9 +147,9 @@ function refuseRunningServers(seen: readonly Seen[]): GaleraDecision | undefined
 
 /** B6: the stopped servers have different state UUIDs. A node that joined another would lose its own data. */
 function refuseDifferentUuids(seen: readonly Seen[]): GaleraDecision | undefined {
-  const stateUuids = new Set(seen.flatMap(({facts}) => historyOf(facts) ?? []));
+  const stateUuids = new Set(seen.flatMap(({facts}) => reportedStateUuid(facts) ?? []));
   if (stateUuids.size < 2) return undefined;
-  const sides = seen.map(({host, facts}) => `${host}: ${shortUuid(historyOf(facts))}`).join(', ');
+  const sides = seen.map(({host, facts}) => `${host}: ${shortUuid(reportedStateUuid(facts))}`).join(', ');
   return refuse('B6', [finding('GaleraTwoHistories', 'cluster', {sides})]);
 }
 
@@ -167,7 +167,7 @@ function decideStart(evidence: readonly GaleraEvidence[], clusterName: string): 
  * of the flagged one. Every other case needs evidence that phase 2 cannot collect.
  */
 function refuseUnsafeStart(evidence: readonly GaleraEvidence[], seen: readonly Seen[]): GaleraDecision {
-  const flagged = seen.filter(claimsLastOut);
+  const flagged = seen.filter(hasSafeToBootstrapFlag);
   const [candidate, ...otherFlagged] = flagged;
   if (otherFlagged.length > 0) {
     const hosts = flagged.map(({host}) => host).join(', ');
@@ -176,7 +176,7 @@ function refuseUnsafeStart(evidence: readonly GaleraEvidence[], seen: readonly S
   if (candidate === undefined)
     return refuse('B10', [finding('GaleraNoSafeNode', 'cluster', {positions: positions(seen)})]);
   const candidateSeqno = seqnoOf(candidate);
-  const others = evidence.filter((each) => each !== candidate && !isFresh(each));
+  const others = evidence.filter((each) => each !== candidate && !isEmptyNode(each));
   const blockers = others.flatMap((each): readonly Finding[] => {
     const seqno = each.kind === 'seen' ? seqnoOf(each) : -1n;
     if (seqno < 0n) return [finding('GaleraPositionUnknown', each.host, {candidate: candidate.host})];
@@ -193,7 +193,9 @@ function seqnoOf({facts}: Seen): bigint {
 }
 
 function positions(seen: readonly Seen[]): string {
-  return seen.map((each) => `${each.host}: ${shortUuid(historyOf(each.facts))} seqno ${seqnoOf(each)}`).join(', ');
+  return seen
+    .map((each) => `${each.host}: ${shortUuid(reportedStateUuid(each.facts))} seqno ${seqnoOf(each)}`)
+    .join(', ');
 }
 
 function shortUuid(uuid: string | undefined): Text {

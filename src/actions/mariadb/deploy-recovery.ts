@@ -1,6 +1,6 @@
 // Installs the automatic recovery of Galera, or turns it off (docs/database-recovery.md).
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import {publicConfigText} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {
@@ -15,11 +15,11 @@ import {
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {directoryStep, filesStep, type RootFile} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';
-import {render, text} from '../render.ts';
+import {render, textWithSecrets} from '../render.ts';
 import {check, step} from '../step.ts';
-import {directory, filesStep, type RootFile} from '../web/deploy-files.ts';
-import {program, scripts, system} from '../web/paths.ts';
+import {executablePath, scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 
 export const recoveryStage: Stage = {
   id: 'mariadb-recovery',
@@ -32,7 +32,7 @@ const watch = {unit: 'hpcha-galera-recovery.service', mark: 'hpcha-galera-recove
 const peer = {unit: 'hpcha-galera-peer.socket', mark: 'hpcha-galera-peer'} as const;
 /** After a total outage, each database controller waits this much longer than the previous one before it acts. */
 const standbySecondsPerRank = 180;
-const watchScript = `${scripts}/galera-recovery-watch`;
+const watchScript = `${scriptsDirectory}/galera-recovery-watch`;
 
 /** Every controller accepts the recovery's Runner, because the cluster lock and the audit log are on all of them. */
 export function recoverySteps(config: ClusterConfig): readonly Step[] {
@@ -41,8 +41,8 @@ export function recoverySteps(config: ClusterConfig): readonly Step[] {
     if (!config.database.auto_recovery) return [disableStep(on, watch.unit), disableStep(on, peer.unit)];
     return [
       programStep(stage, on, config),
-      directory(stage, on, recoverySettingsDirectory, '0700'),
-      directory(stage, on, recoveryStateDirectory, '0700'),
+      directoryStep(stage, on, recoverySettingsDirectory, '0700'),
+      directoryStep(stage, on, recoveryStateDirectory, '0700'),
       filesStep(stage, on, t('write the settings and units of the automatic recovery'), [
         ...peerFiles(controller, config),
         ...(controller.services.mariadb ? watchFiles(controller, config) : []),
@@ -59,11 +59,16 @@ function peerFiles({ip_address}: ControllerConfig, config: ClusterConfig): reado
   const socket = render('mariadb/recovery-peer.socket', {address: ip_address, port: recoveryPeerPort});
   return [
     {path: recoveryConfigFile, content: [publicConfigText(controllersOnly)], mode: '0600', marks: []},
-    {path: recoveryKeyFile, content: text`${{secret: 'generated.galera_recovery'}}`, mode: '0600', marks: []},
-    {path: `${system}/${peer.unit}`, content: socket, mode: '0644', marks: [peer.mark]},
     {
-      path: `${system}/hpcha-galera-peer@.service`,
-      content: render('mariadb/recovery-peer.service', {program}),
+      path: recoveryKeyFile,
+      content: textWithSecrets`${{secret: 'generated.galera_recovery'}}`,
+      mode: '0600',
+      marks: [],
+    },
+    {path: `${systemdDirectory}/${peer.unit}`, content: socket, mode: '0644', marks: [peer.mark]},
+    {
+      path: `${systemdDirectory}/hpcha-galera-peer@.service`,
+      content: render('mariadb/recovery-peer.service', {program: executablePath}),
       mode: '0644',
       marks: [],
     },
@@ -71,17 +76,23 @@ function peerFiles({ip_address}: ControllerConfig, config: ClusterConfig): reado
 }
 
 function watchFiles(controller: ControllerConfig, config: ClusterConfig): readonly RootFile[] {
-  const servers = controllersOf(config, 'mariadb');
+  const servers = controllersWith(config, 'mariadb');
   const peers = servers
     .filter((each) => each !== controller)
     .map(({ip_address}) => ip_address)
     .join(' ');
   const standbySeconds = standbySecondsPerRank * servers.indexOf(controller);
-  const script = render('mariadb/recovery-watch.sh', {program, heldFile, runInProgressFile, peers, standbySeconds});
+  const script = render('mariadb/recovery-watch.sh', {
+    program: executablePath,
+    heldFile,
+    runInProgressFile,
+    peers,
+    standbySeconds,
+  });
   const service = render('mariadb/recovery-watch.service', {script: watchScript});
   return [
     {path: watchScript, content: script, mode: '0755', marks: [watch.mark]},
-    {path: `${system}/${watch.unit}`, content: service, mode: '0644', marks: [watch.mark]},
+    {path: `${systemdDirectory}/${watch.unit}`, content: service, mode: '0644', marks: [watch.mark]},
   ];
 }
 

@@ -1,7 +1,8 @@
 // Steps that install and configure MariaDB on a database controller, before any server starts.
 
-import {type GaleraEvidence, galeraName, isStandalone, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {controllersOf} from '../../config/order.ts';
+import {type GaleraEvidence, isStandalone, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraName} from '../../cluster/galera-name.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
 import type {Step} from '../../core/plan.ts';
@@ -9,13 +10,13 @@ import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
-import {allCan, distributionOn, surveyOf} from '../platform.ts';
+import {shellProgram} from '../command-operations.ts';
+import {packageStep} from '../package-step.ts';
+import {allHostsSupport, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
-import {check, packageStep, shellProgram, step} from '../step.ts';
+import {check, step} from '../step.ts';
 import {evsOptions} from './evs-options.ts';
 import {mariadbMark, mariadbUnit} from './server.ts';
-
-export {agreementOptions} from './evs-options.ts'; // FORWARD
 
 const gibibyte = 1024 ** 3;
 
@@ -78,7 +79,7 @@ function validateOptionsSteps(stage: string, on: HostName, {database}: ClusterCo
  * matters only at the start after a power failure, so no restart is needed.
  */
 function unitDropInStep(stage: string, {hostname}: ControllerConfig, config: ClusterConfig): Step {
-  const peers = controllersOf(config, 'mariadb').flatMap((peer) =>
+  const peers = controllersWith(config, 'mariadb').flatMap((peer) =>
     peer.hostname === hostname ? [] : [peer.ip_address],
   );
   return step({
@@ -105,7 +106,7 @@ function markerDirectoryStep(stage: string, on: HostName): Step {
 
 /** The data for the template galera.cnf. */
 export function serverSettings(controller: ControllerConfig, snapshot: Snapshot, config: ClusterConfig): object {
-  const members = controllersOf(config, 'mariadb').map(({ip_address}) => ip_address);
+  const members = controllersWith(config, 'mariadb').map(({ip_address}) => ip_address);
   const gcache = config.lab ? '128M' : '1G';
   return {
     cluster: galeraName(config),
@@ -114,7 +115,7 @@ export function serverSettings(controller: ControllerConfig, snapshot: Snapshot,
     nodeAddress: controller.ip_address,
     flush: config.database.flush_at_commit,
     options: Object.entries(config.database.options ?? {}),
-    snapshotIsolation: allCan(snapshot, [controller.hostname], 'snapshotIsolation'),
+    snapshotIsolation: allHostsSupport(snapshot, [controller.hostname], 'snapshotIsolation'),
     bufferPool: config.database.buffer_pool ?? bufferPoolSize(snapshot, controller.hostname, config),
     providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions(config)].join('; '),
   };
@@ -147,7 +148,7 @@ function stopStandaloneStep(stage: string, on: HostName): Step {
 }
 
 /**
- * Row B6a of docs/services.md#galera-bootstrap. Runtime leftovers of an aborted bootstrap would turn the next start
+ * Row B6a of docs/development/services.md#galera-bootstrap. Runtime leftovers of an aborted bootstrap would turn the next start
  * into a bootstrap.
  */
 function removeLeftoverSteps(stage: string, on: HostName, leftover: string): readonly Step[] {

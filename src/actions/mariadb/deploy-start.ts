@@ -2,9 +2,9 @@
 // changed. Only one node starts at a time, and it must be Synced before the next one starts.
 
 import {galeraSize} from '../../cluster/mariadb.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/operation.ts';
+import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -15,7 +15,7 @@ import {bootstrapTimeoutMs, joinerLimits} from './timeouts.ts';
 
 /**
  * `galera_new_cluster` runs in a transient unit, so that a dropped SSH connection cannot interrupt it. Its exit code is
- * unreliable in older versions, so the checks decide (docs/services.md#galera-bootstrap-steps).
+ * unreliable in older versions, so the checks decide (docs/development/services.md#galera-bootstrap-steps).
  */
 export function bootstrapSteps(
   stage: string,
@@ -24,7 +24,7 @@ export function bootstrapSteps(
 ): readonly Step[] {
   if (decision.kind === 'join') return [];
   const {on} = decision;
-  const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'mariadb').map(({hostname}) => hostname);
   return [
     step({
       stage,
@@ -111,7 +111,7 @@ export function joinSteps(
   config: ClusterConfig,
   isFirstBootstrap: boolean,
 ): readonly Step[] {
-  const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'mariadb').map(({hostname}) => hostname);
   const others = hosts.filter((host) => host !== primaryHost || runningHosts.includes(primaryHost));
   return others.flatMap((on) => {
     const isRunning = runningHosts.includes(on);
@@ -138,10 +138,10 @@ export function joinSteps(
 /**
  * Restarts only the servers that have a restart marker. The whole cluster must be Synced before each restart, so two
  * nodes are never down together. The first controller, which accounting writes to, is restarted last
- * (docs/services.md#galera-restart).
+ * (docs/development/services.md#galera-restart).
  */
 export function restartSteps(stage: string, runningHosts: readonly HostName[], config: ClusterConfig): readonly Step[] {
-  const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'mariadb').map(({hostname}) => hostname);
   const size = galeraSize(config);
   const allAreSynced = hosts.flatMap((host) => [checkOn(host, 'galera-synced'), checkOn(host, 'galera-size', {size})]);
   return [...hosts]

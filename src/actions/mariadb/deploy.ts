@@ -1,17 +1,18 @@
 // Phase 2: deploys Galera on every database controller. The observed state decides between a first bootstrap, a cold
 // start and a join.
 
-import {galeraEvidence, galeraName} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraName} from '../../cluster/galera-name.ts';
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Stage} from '../../core/plan.ts';
-import {isReservedDatabaseUser} from '../../core/quoting.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {isReservedDatabaseUser} from '../../core/unusable-values.ts';
 import {t} from '../../text/phrases.ts';
-import type {Phase, PhasePart} from '../action.ts';
 import {archiveSetup} from '../archive/deploy.ts';
+import type {Phase, PhasePart} from '../phase.ts';
 import {accountSteps} from './deploy-accounts.ts';
 import {arbitratorSteps} from './deploy-arbitrator.ts';
 import {backupScriptSteps} from './deploy-backup.ts';
@@ -21,7 +22,7 @@ import {serverSteps} from './deploy-server.ts';
 import {bootstrapSteps, joinSteps, restartSteps} from './deploy-start.ts';
 
 export function galeraNotes(config: ClusterConfig): readonly Finding[] {
-  const servers = controllersOf(config, 'mariadb').length;
+  const servers = controllersWith(config, 'mariadb').length;
   const isEvenWithoutArbitrator = servers % 2 === 0 && arbitratorOf(config) === undefined;
   return [
     ...(isEvenWithoutArbitrator ? [note('GaleraEvenWithoutArbitrator', {servers})] : []),
@@ -57,7 +58,7 @@ export const mariadbPhase: Phase = {
 };
 
 function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const controllers = controllersOf(config, 'mariadb');
+  const controllers = controllersWith(config, 'mariadb');
   if (controllers.length === 0) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const evidence = galeraEvidence(snapshot, config);
   const decision = decideGalera(evidence, galeraName(config));

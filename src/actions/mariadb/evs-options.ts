@@ -8,7 +8,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
  * Servers and the arbitrator must use the same values, because each applies its own timeouts to the others.
  */
 export function evsOptions(config: ClusterConfig): readonly string[] {
-  const viewChangeOptions = agreementOptions(config) ?? ['evs.inactive_timeout=PT3S'];
+  const viewChangeOptions = largeClusterEvsOptions(config) ?? ['evs.inactive_timeout=PT3S'];
   return [
     'evs.keepalive_period=PT0.5S',
     'evs.suspect_timeout=PT1.5S',
@@ -22,7 +22,7 @@ export function evsOptions(config: ClusterConfig): readonly string[] {
  * that. With 1.5 s, the four survivors of five members lost their Primary component permanently. These options can be
  * set on a running server, in this order.
  */
-export function agreementOptions(config: ClusterConfig): readonly string[] | undefined {
+export function largeClusterEvsOptions(config: ClusterConfig): readonly string[] | undefined {
   return galeraSize(config) > 3
     ? ['evs.inactive_timeout=PT15S', 'evs.install_timeout=PT7.5S', 'evs.join_retrans_period=PT0.25S']
     : undefined;

@@ -1,27 +1,30 @@
 // Takes one controller out of Galera for maintenance, predicts the effect of that, and lets it rejoin.
 
 import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraSize, galeraSlack, serves} from '../../cluster/mariadb.ts';
+import {acceptsQueries, componentTolerance, galeraSize} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {Drain, Make} from '../action.ts';
+import type {Drain, MakeFinding} from '../drain.ts';
 import {check, checkOn, step} from '../step.ts';
-import {back, down} from '../unit-steps.ts';
+import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {keepStoppedSteps} from './stop.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
-export {stopMariadb} from './stop.ts'; // FORWARD
-
 /**
  * Assumes a sudden failure: the remaining members must be a majority of the current component
- * (docs/services.md#failure-tolerance). An unresponsive database counts as a member, unless the responsive ones already
+ * (docs/development/services.md#fault-tolerance). An unresponsive database counts as a member, unless the responsive ones already
  * account for the component's size.
  */
-function databaseEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
+function databaseEffects(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  host: HostName,
+  make: MakeFinding,
+): readonly Finding[] {
   const evidence = galeraEvidence(snapshot, config);
   const primary = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const own = evidence.find((each) => each.host === host);
@@ -37,8 +40,8 @@ function databaseEffects(snapshot: Snapshot, config: ClusterConfig, host: HostNa
   const remaining = size - 1;
   const majority = majorityOf(size);
   if (remaining < majority) return [make('mariadb', 'PartDatabase', 'critical', {left: remaining, size})];
-  const serving = primary.filter((each) => each.host !== host && serves(each.facts.status ?? {})).length;
-  const faultTolerance = galeraSlack(remaining, serving);
+  const serving = primary.filter((each) => each.host !== host && acceptsQueries(each.facts.status ?? {})).length;
+  const faultTolerance = componentTolerance(remaining, serving);
   if (faultTolerance < 0) return [make('mariadb', 'PartLastServer', 'critical')];
   return faultTolerance === 0 ? [make('mariadb', 'PartNoSpare', 'warning', {service: 'MariaDB'})] : [];
 }
@@ -54,7 +57,7 @@ function leaveDatabase(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   const members = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const size = Number(members[0]?.facts.status?.['wsrep_cluster_size'] ?? galeraSize(config));
   const remaining = members.some(({host}) => host === on) ? size - 1 : size;
-  return down('leave-mariadb', on, 'mariadb.service', {
+  return stopAndMaskUnitStep('leave-mariadb', on, 'mariadb.service', {
     before: otherRunning.map(({host}) => checkOn(host, 'galera-synced')),
     after: otherRunning.slice(0, 1).map(({host}) => checkOn(host, 'galera-size', {size: remaining})),
     timeoutMs: serverStopTimeoutMs,
@@ -82,12 +85,15 @@ export function returnDatabase(on: HostName, peer: DatabasePeer): Step {
     return step({stage: 'return-mariadb', on, title: t('unmask mariadb'), operation});
   }
   const sameClusterChecks = peer.kind === 'member' ? [check('galera-same-cluster', {as: peer.host})] : [];
-  return {...back('return-mariadb', on, unit, [check('galera-synced'), ...sameClusterChecks]), ...joinerLimits};
+  return {
+    ...unmaskAndStartUnitStep('return-mariadb', on, unit, [check('galera-synced'), ...sameClusterChecks]),
+    ...joinerLimits,
+  };
 }
 
 export const mariadbDrain: Drain = {
   effects: databaseEffects,
-  out: {
+  leave: {
     stages: [{id: 'leave-mariadb', title: t('leave the Galera cluster'), mode: 'rolling'}],
     steps: (on, config, snapshot) => [
       leaveDatabase(on, config, snapshot),
@@ -96,7 +102,7 @@ export const mariadbDrain: Drain = {
       ),
     ],
   },
-  back: {
+  rejoin: {
     stages: [{id: 'return-mariadb', title: t('rejoin the Galera cluster'), mode: 'rolling', group: 'mariadb'}],
     steps: (on, config, snapshot) => [returnDatabase(on, databasePeer(on, config, snapshot))],
     notes: (where, config, snapshot) =>

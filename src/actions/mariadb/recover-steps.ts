@@ -5,7 +5,8 @@ import {startWindowSeconds} from '../../cluster/galera-bootstrap/starting.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {check, shellProgram, step} from '../step.ts';
+import {shellProgram} from '../command-operations.ts';
+import {check, step} from '../step.ts';
 import {seqnoRecoveryTimeoutMs} from './timeouts.ts';
 
 export const recoverStage: Stage = {

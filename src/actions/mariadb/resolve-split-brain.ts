@@ -1,21 +1,12 @@
-// The plan of `resolve-split-brain`, which never runs automatically (docs/services.md#split-brain). The operator names
+// The plan of `resolve-split-brain`, which never runs automatically (docs/development/services.md#split-brain). The operator names
 // the side to keep. The data of the other sides is moved aside, and their nodes rejoin by SST.
 
-import {
-  type BootstrapCase,
-  bootstrapCase,
-  furthest,
-  galeraFinding,
-  historyOf,
-  isPrimary,
-  isUp,
-  overridable,
-  positionOf,
-  primarySides,
-  type SeenNode,
-  type Side,
-  shortUuid,
-} from '../../cluster/galera-bootstrap/evidence.ts';
+import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
+import {isPrimary, isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding, overridable} from '../../cluster/galera-bootstrap/findings.ts';
+import {highestSeqno} from '../../cluster/galera-bootstrap/join-blockers.ts';
+import {positionOf} from '../../cluster/galera-bootstrap/position.ts';
+import {primarySides, type Side} from '../../cluster/galera-bootstrap/sides.ts';
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -39,7 +30,7 @@ const stages: readonly Stage[] = [
   {id: 'split-join', title: t('rejoin them one at a time by SST'), mode: 'rolling'},
 ];
 
-export function planResolve({snapshot, config, input, overrides}: ActionContext<ResolveInput>): PlanResult {
+export function planResolveSplitBrain({snapshot, config, input, overrides}: ActionContext<ResolveInput>): PlanResult {
   const bootstrap = bootstrapCase(snapshot, config, overrides);
   const sides = findSides(bootstrap);
   const evidence = sidesTable(bootstrap);
@@ -120,7 +111,7 @@ function findSides(bootstrap: BootstrapCase): readonly Side[] {
   const nonPrimaryNodes = bootstrap.seen.filter(({facts}) => !isPrimary(facts));
   const belongsTo = (node: SeenNode, side: Side): boolean => {
     const position = positionOf(node, bootstrap.recovery[node.host]);
-    const isAhead = position.kind === 'known' && !isUp(node.facts) && position.seqno > furthest(side.nodes);
+    const isAhead = position.kind === 'known' && !isUp(node.facts) && position.seqno > highestSeqno(side.nodes);
     return stateUuidOf(node, bootstrap) === side.uuid && !isAhead;
   };
   const primarySidesWithStopped = primary.map((side): Side => {
@@ -157,7 +148,11 @@ function hostList(nodes: readonly SeenNode[]): string {
 /** The state UUID of a node's data: from the running server, from galera_recovery, or from grastate.dat. */
 function stateUuidOf(node: SeenNode, bootstrap: BootstrapCase): string | undefined {
   const position = positionOf(node, bootstrap.recovery[node.host]);
-  return isUp(node.facts) ? historyOf(node.facts) : position.kind === 'known' ? position.uuid : historyOf(node.facts);
+  return isUp(node.facts)
+    ? reportedStateUuid(node.facts)
+    : position.kind === 'known'
+      ? position.uuid
+      : reportedStateUuid(node.facts);
 }
 
 /** Helps the operator choose: it shows which nodes are Primary, and the seqno of each. */

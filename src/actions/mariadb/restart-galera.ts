@@ -1,5 +1,5 @@
 // The plan of `restart-galera`: a rolling restart. The whole cluster must be Synced before each node stops
-// (docs/services.md#galera-restart).
+// (docs/development/services.md#galera-restart).
 
 import {galeraEvidence, isPrimary, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraSize} from '../../cluster/mariadb.ts';

@@ -1,18 +1,19 @@
 // The plan of `restore`: loads a backup into the running Galera cluster, after backing up the current data.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
+import {neverSkip} from '../command-operations.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import {check, checkOn, never, step} from '../step.ts';
-import {backupProgram} from './backup-files.ts';
-import {backupFinding, copyTimeoutMs, takeBackupStep, upToDate} from './backup-steps.ts';
+import {check, checkOn, step} from '../step.ts';
+import {backupScript} from './backup-files.ts';
+import {backupFinding, backupTimeoutMs, syncedControllers, takeBackupStep} from './backup-steps.ts';
 import {backupScriptSteps} from './deploy-backup.ts';
 
 export type RestoreInput = {
@@ -40,7 +41,7 @@ type Backup = {readonly on: HostName; readonly name: string};
 export function planRestore(context: ActionContext<RestoreInput>): PlanResult {
   const {snapshot, config, input} = context;
   const evidence = backupsTable(snapshot, config);
-  const syncedHosts = upToDate(snapshot, config);
+  const syncedHosts = syncedControllers(snapshot, config);
   const backup = chooseBackup(context, syncedHosts);
   if ('code' in backup) return {kind: 'refusal', findings: [backup], evidence};
   const {database} = input;
@@ -95,7 +96,7 @@ function chooseBackup(
 }
 
 function backupsOn(snapshot: Snapshot, host: HostName): readonly string[] {
-  return seenValue(readingOf(snapshot, 'host', host))?.backups ?? [];
+  return readingValue(readingOf(snapshot, 'host', host))?.backups ?? [];
 }
 
 function backupsTable(snapshot: Snapshot, config: ClusterConfig): EvidenceTable {
@@ -107,7 +108,7 @@ function backupsTable(snapshot: Snapshot, config: ClusterConfig): EvidenceTable 
 }
 
 function databaseHosts(config: ClusterConfig): readonly HostName[] {
-  return controllersOf(config, 'mariadb').map(({hostname}) => hostname);
+  return controllersWith(config, 'mariadb').map(({hostname}) => hostname);
 }
 
 /**
@@ -115,9 +116,9 @@ function databaseHosts(config: ClusterConfig): readonly HostName[] {
  * is already stopped stays stopped.
  */
 function runningSlurmdbdHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
-  return controllersOf(config, 'slurm')
+  return controllersWith(config, 'slurm')
     .map(({hostname}) => hostname)
-    .filter((host) => isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmdbd));
+    .filter((host) => isRunning(readingValue(readingOf(snapshot, 'slurm', host))?.slurmdbd));
 }
 
 function blocker<Code extends FindingCode>(code: Code, params: FindingParams<Code>): Finding {
@@ -135,7 +136,7 @@ function verifyBackupStep(backup: Backup, database: string | undefined): Step {
     title: t('verify backup {name}', {name: backup.name}),
     operation: {
       kind: 'verify',
-      act: {via: 'exec', argv: [backupProgram, 'check', ...backupArguments(backup, database)]},
+      act: {via: 'exec', argv: [backupScript, 'check', ...backupArguments(backup, database)]},
     },
     timeoutMs: 1_800_000,
   });
@@ -148,12 +149,12 @@ function restoreStep(backup: Backup, database: string | undefined, syncedHosts: 
     title: t('restore {database}', {database: database ?? t('all databases')}),
     operation: {
       kind: 'exec',
-      argv: [backupProgram, 'restore', ...backupArguments(backup, database)],
-      unless: never,
+      argv: [backupScript, 'restore', ...backupArguments(backup, database)],
+      unless: neverSkip,
       tells: true,
     },
     after: syncedHosts.map((host) => checkOn(host, 'galera-synced')),
-    timeoutMs: copyTimeoutMs,
+    timeoutMs: backupTimeoutMs,
   });
 }
 

@@ -2,7 +2,8 @@
 
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Check, ExecOperation} from '../../core/operation.ts';
+import type {Check} from '../../core/check.ts';
+import type {ExecOperation} from '../../core/operation.ts';
 import {check} from '../step.ts';
 
 /**

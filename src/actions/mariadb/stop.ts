@@ -8,8 +8,10 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {check, checkOn, converge, step} from '../step.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import {idempotentProgram} from '../command-operations.ts';
+import {check, checkOn, step} from '../step.ts';
+import type {StopInput, StopPart} from '../stop-part.ts';
+import {stopUnitSteps} from '../unit-steps.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
 const arbitratorStage: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
@@ -26,7 +28,7 @@ const unit = 'mariadb.service';
 
 /**
  * The node that stops last keeps `safe_to_bootstrap: 1` and the highest seqno, and the next start begins with it (row
- * B9, docs/services.md#galera-restart). It is the first Primary controller, which accounting writes to.
+ * B9, docs/development/services.md#galera-restart). It is the first Primary controller, which accounting writes to.
  */
 export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopPart {
   const evidence = galeraEvidence(snapshot, config);
@@ -53,7 +55,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
     steps: [
       ...(arbitratorHost === undefined
         ? []
-        : unitStops({stage: arbitratorStage, unit: 'garb.service', hosts: [arbitratorHost.hostname]})),
+        : stopUnitSteps({stage: arbitratorStage, unit: 'garb.service', hosts: [arbitratorHost.hostname]})),
       ...stoppedEarlier.map((host) => stopStep(host, last)),
       ...(last === undefined
         ? []
@@ -77,7 +79,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
  */
 export function keepStoppedSteps(stage: string, evidence: GaleraEvidence): readonly Step[] {
   if (evidence.kind !== 'seen' || isPrimary(evidence.facts)) return [];
-  const operation = converge('mariadb/keep-stopped', 'keep', heldFile);
+  const operation = idempotentProgram('mariadb/keep-stopped', 'keep', heldFile);
   return [step({stage, on: evidence.host, title: t('prevent automatic recovery of mariadb'), operation})];
 }
 

@@ -1,10 +1,10 @@
 // The input of the `node` action, and the facts that its stages derive from it.
 
-import {isController, withoutHosts} from '../../config/order.ts';
+import {isController, withoutHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {HostName} from '../../core/service.ts';
-import {expandHosts} from '../../core/slurm-conf.ts';
+import {expandHostlist} from '../../core/slurm-hostlist.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 
@@ -27,7 +27,7 @@ export type MembershipChange = ActionContext<MembershipInput> & {
 
 /** `comes` and `goes` are the stored names of the two host lists. */
 export function readMembershipInput({comes = '', goes = ''}: ActionInput): MembershipInput {
-  return {added: expandHosts(String(comes)), removed: expandHosts(String(goes))};
+  return {added: expandHostlist(String(comes)), removed: expandHostlist(String(goes))};
 }
 
 export function describeChange(context: ActionContext<MembershipInput>): MembershipChange {

@@ -10,12 +10,12 @@
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
-import {foldHosts} from '../../core/slurm-conf.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {objection} from '../common-findings.ts';
-import {inOrder, noStages, type Part} from '../compose.ts';
+import {criticalFinding} from '../common-findings.ts';
 import {extendSetup} from '../extension-points.ts';
+import {inSequence, noStages, type PlanFragment} from '../plan-fragment.ts';
 import {distributionOn, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {allPhases, planSetup} from '../setup.ts';
@@ -34,11 +34,15 @@ import {
 import {planVolumeChange} from './volume.ts';
 
 /** The parts that can refuse, and are therefore planned before the stages are put together. */
-type PlannedParts = {readonly maintenance: Part; readonly volumeChange: Part; readonly setup: Part};
+type PlannedParts = {
+  readonly maintenance: PlanFragment;
+  readonly volumeChange: PlanFragment;
+  readonly setup: PlanFragment;
+};
 
 /** An entry that does not apply to this change contributes no stages. */
-function orderedStages(change: MembershipChange, {maintenance, volumeChange, setup}: PlannedParts): Part {
-  return inOrder(
+function orderedStages(change: MembershipChange, {maintenance, volumeChange, setup}: PlannedParts): PlanFragment {
+  return inSequence(
     // 1. Let the jobs on removed compute nodes finish.
     drainRemovedComputeNodes(change),
     // 2. With more than three Galera members, give them more time to agree on a new membership.
@@ -79,7 +83,7 @@ export function planMembershipChange(context: ActionContext<MembershipInput>): P
 
   const isRemovedUnreachable = removedController !== undefined && surveyOf(snapshot, removedController) === undefined;
   const deadControllers = isRemovedUnreachable ? [removedController] : [];
-  const warnings = [...accepted, ...deadControllers.map((host) => objection('MembersKeepOff', {}, host))];
+  const warnings = [...accepted, ...deadControllers.map((host) => criticalFinding('MembersKeepOff', {}, host))];
   const parts = {maintenance: maintenance?.plan ?? noStages, volumeChange: volume.part, setup: setup.plan};
   return {
     kind: 'plan',
@@ -101,7 +105,7 @@ export function planMembershipChange(context: ActionContext<MembershipInput>): P
 }
 
 function planTitle({added, removed}: MembershipInput): Text {
-  if (removed.length === 0) return t('add {hosts} to the cluster', {hosts: foldHosts(added)});
-  if (added.length === 0) return t('remove {hosts} from the cluster', {hosts: foldHosts(removed)});
-  return t('replace {old} with {host}', {host: foldHosts(added), old: foldHosts(removed)});
+  if (removed.length === 0) return t('add {hosts} to the cluster', {hosts: compressHostlist(added)});
+  if (added.length === 0) return t('remove {hosts} from the cluster', {hosts: compressHostlist(removed)});
+  return t('replace {old} with {host}', {host: compressHostlist(added), old: compressHostlist(removed)});
 }

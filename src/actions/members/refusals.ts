@@ -2,12 +2,12 @@
 
 import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
-import {controllerNamed, controllersOf} from '../../config/order.ts';
+import {controllerNamed, controllersWith} from '../../config/hosts.ts';
 import type {Finding} from '../../core/finding.ts';
-import {seenValue} from '../../core/reading.ts';
-import {objection} from '../common-findings.ts';
+import {readingValue} from '../../core/reading.ts';
+import {criticalFinding} from '../common-findings.ts';
 import {surveyOf} from '../platform.ts';
-import {masterOf, redisNodes} from '../redis/masters.ts';
+import {agreedMaster, redisNodes} from '../redis/masters.ts';
 import type {MembershipChange} from './change.ts';
 
 const minimumForQuorum = 3;
@@ -30,18 +30,18 @@ function primaryGaleraNodes({snapshot, target}: MembershipChange) {
 }
 
 function glusterPeers({snapshot}: MembershipChange) {
-  return Object.values(snapshot.hosts.glusterfs).flatMap((reading) => seenValue(reading)?.peers ?? []);
+  return Object.values(snapshot.hosts.glusterfs).flatMap((reading) => readingValue(reading)?.peers ?? []);
 }
 
 function servicesDown(change: MembershipChange): readonly Finding[] {
   const {snapshot, config, target} = change;
   const isGaleraDown = galeraEvidence(snapshot, target).length > 0 && primaryGaleraNodes(change).length === 0;
   // Without a master, replicas that still follow the old IP address would replicate the new host's empty data set.
-  const usesSentinels = config.redis.mode === 'sentinel' && controllersOf(config, 'redis').length > 0;
-  const lacksRedisMaster = usesSentinels && masterOf(redisNodes(snapshot, config)).master === undefined;
+  const usesSentinels = config.redis.mode === 'sentinel' && controllersWith(config, 'redis').length > 0;
+  const lacksRedisMaster = usesSentinels && agreedMaster(redisNodes(snapshot, config)).master === undefined;
   return [
-    ...(isGaleraDown ? [objection('MembersNotServing', {service: 'MariaDB'})] : []),
-    ...(lacksRedisMaster ? [objection('MembersNotServing', {service: 'Redis'})] : []),
+    ...(isGaleraDown ? [criticalFinding('MembersNotServing', {service: 'MariaDB'})] : []),
+    ...(lacksRedisMaster ? [criticalFinding('MembersNotServing', {service: 'Redis'})] : []),
   ];
 }
 
@@ -51,7 +51,7 @@ function redisClusterReshaped(change: MembershipChange): readonly Finding[] {
   const isRebuilt =
     removedController === undefined && glusterPeers(change).some(({hostname}) => hostname === addedController);
   const runsRedis = controllerNamed(config, addedController ?? removedController ?? '')?.services.redis === true;
-  return config.redis.mode === 'cluster' && runsRedis && !isRebuilt ? [objection('MembersRedisCluster', {})] : [];
+  return config.redis.mode === 'cluster' && runsRedis && !isRebuilt ? [criticalFinding('MembersRedisCluster', {})] : [];
 }
 
 /** A controller that only the console cannot reach is not dead, and must not be treated as dead. */
@@ -60,20 +60,22 @@ function removedControllerStillAlive(change: MembershipChange): readonly Finding
   if (host === undefined || surveyOf(snapshot, host) !== undefined) return [];
   const primaryNodes = primaryGaleraNodes(change);
   const knownGaleraMembers = primaryNodes.length + (arbitratorOf(config) === undefined ? 0 : 1);
-  const isReachableFromPeer = Object.values(snapshot.hosts.reach).some((reading) => seenValue(reading)?.hears?.[host]);
+  const isReachableFromPeer = Object.values(snapshot.hosts.reach).some(
+    (reading) => readingValue(reading)?.hears?.[host],
+  );
   const isConnectedToPool = glusterPeers(change).some(({hostname, connected}) => hostname === host && connected);
   const isCountedByGalera = Number(primaryNodes[0]?.status?.['wsrep_cluster_size']) > knownGaleraMembers;
   return isReachableFromPeer || isConnectedToPool || isCountedByGalera
-    ? [objection('MembersStillAlive', {}, host)]
+    ? [criticalFinding('MembersStillAlive', {}, host)]
     : [];
 }
 
 function tooFewControllersLeft({config, target}: MembershipChange): readonly Finding[] {
   return (['glusterfs', 'mariadb', 'redis'] as const).flatMap((service) => {
-    const left = controllersOf(target, service).length;
-    const shrinks = left < controllersOf(config, service).length;
+    const left = controllersWith(target, service).length;
+    const shrinks = left < controllersWith(config, service).length;
     return shrinks && left < minimumForQuorum
-      ? [{...objection('MembersTooFew', {service, left}), overridable: left > 0}]
+      ? [{...criticalFinding('MembersTooFew', {service, left}), overridable: left > 0}]
       : [];
   });
 }

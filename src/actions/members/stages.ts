@@ -3,27 +3,28 @@
 
 import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
-import {controllerNamed, controllersOf} from '../../config/order.ts';
+import {controllerNamed, controllersWith} from '../../config/hosts.ts';
 import type {Text} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {PlanResult, Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
-import {foldHosts} from '../../core/slurm-conf.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
-import {converge} from '../command-operations.ts';
-import type {Part} from '../compose.ts';
-import {inOrder, noStages, part} from '../compose.ts';
+import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';
-import {agreementOptions} from '../mariadb/deploy-server.ts';
+import {largeClusterEvsOptions} from '../mariadb/evs-options.ts';
+import type {PlanFragment} from '../plan-fragment.ts';
+import {inSequence, noStages, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
-import {drainSteps, stopSlurm} from '../slurm/leave.ts';
+import {drainSteps} from '../slurm/leave-node.ts';
 import {accountingHosts} from '../slurm/paths.ts';
+import {stopSlurm} from '../slurm/stop.ts';
 import type {StepSpec} from '../step.ts';
 import {check} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
@@ -34,32 +35,41 @@ const maintenanceHours = 720;
 
 /** Stops the matching units and keeps them from starting at boot. No data is touched. */
 function disableUnits(...patterns: readonly string[]): Operation {
-  return converge('members/retire', 'retire', ...patterns);
+  return idempotentProgram('members/retire', 'retire', ...patterns);
 }
 
-export function drainRemovedComputeNodes({snapshot, config, target, removedComputeNodes}: MembershipChange): Part {
-  const [on] = hostnames(controllersOf(target, 'slurm'));
+export function drainRemovedComputeNodes({
+  snapshot,
+  config,
+  target,
+  removedComputeNodes,
+}: MembershipChange): PlanFragment {
+  const [on] = hostnames(controllersWith(target, 'slurm'));
   // After a run that failed late, Slurm no longer knows the removed nodes.
-  const isStillInSlurm = seenValue(snapshot.shared.slurmCluster)?.nodesTotal !== target.nodes.compute_nodes.length;
+  const isStillInSlurm = readingValue(snapshot.shared.slurmCluster)?.nodesTotal !== target.nodes.compute_nodes.length;
   if (on === undefined || removedComputeNodes.length === 0 || !isStillInSlurm) return noStages;
-  return part(
+  return stageFragment(
     'members-drain',
     t('drain the nodes and wait for their jobs'),
-    drainSteps(on, foldHosts(removedComputeNodes), 'being removed from the cluster', config),
+    drainSteps(on, compressHostlist(removedComputeNodes), 'being removed from the cluster', config),
   );
 }
 
 /** Sets the EVS timeouts on the running nodes, without a restart, before the membership changes. */
-export function raiseGaleraTimeouts({snapshot, target, changesControllers}: MembershipChange): Part {
-  const options = agreementOptions(target);
+export function raiseGaleraTimeouts({snapshot, target, changesControllers}: MembershipChange): PlanFragment {
+  const options = largeClusterEvsOptions(target);
   if (!changesControllers || options === undefined) return noStages;
   const title = t('set the Galera membership timeouts');
-  return part(
+  return stageFragment(
     'members-galera',
     title,
     galeraEvidence(snapshot, target)
       .filter((node) => node.kind === 'seen' && isPrimary(node.facts))
-      .map(({host}) => ({on: host, title, operation: converge('mariadb/provider-options', 'set', ...options)})),
+      .map(({host}) => ({
+        on: host,
+        title,
+        operation: idempotentProgram('mariadb/provider-options', 'set', ...options),
+      })),
   );
 }
 
@@ -72,17 +82,17 @@ export function planMaintenanceOfRemovedController(change: MembershipChange): Pl
 
 function runsAnyService(snapshot: Snapshot, host: HostName): boolean {
   return [
-    seenValue(readingOf(snapshot, 'glusterfs', host))?.unit,
-    seenValue(readingOf(snapshot, 'mariadb', host))?.unit,
-    seenValue(readingOf(snapshot, 'slurm', host))?.slurmctld,
-    ...(seenValue(readingOf(snapshot, 'redis', host))?.instances ?? []).map(({unit}) => unit),
+    readingValue(readingOf(snapshot, 'glusterfs', host))?.unit,
+    readingValue(readingOf(snapshot, 'mariadb', host))?.unit,
+    readingValue(readingOf(snapshot, 'slurm', host))?.slurmctld,
+    ...(readingValue(readingOf(snapshot, 'redis', host))?.instances ?? []).map(({unit}) => unit),
   ].some(isRunning);
 }
 
 /** Keeps a removed host from rejoining after a reboot. */
-export function disableRemovedHosts({snapshot, config, input}: MembershipChange): Part {
+export function disableRemovedHosts({snapshot, config, input}: MembershipChange): PlanFragment {
   const controllerUnits = ['keepalived*', 'nginx*', 'redis*', 'mariadb*', 'garb*', 'glusterd*'];
-  return part(
+  return stageFragment(
     'members-retire',
     t('prevent the removed hosts from rejoining'),
     input.removed
@@ -100,7 +110,7 @@ export function disableRemovedHosts({snapshot, config, input}: MembershipChange)
         {
           on,
           title: t('unmount the volume'),
-          operation: converge('members/forget-mount', 'forget', config.storage.gluster.mount_point),
+          operation: idempotentProgram('members/forget-mount', 'forget', config.storage.gluster.mount_point),
         },
       ]),
   );
@@ -110,7 +120,7 @@ export function disableRemovedHosts({snapshot, config, input}: MembershipChange)
  * Writes the new member list without restarting MariaDB. Galera reads the list only at startup, to find its peers, and
  * each restart would be one more change of the quorum.
  */
-export function withoutGaleraRestart({changesControllers}: MembershipChange, setup: Part): Part {
+export function withoutGaleraRestart({changesControllers}: MembershipChange, setup: PlanFragment): PlanFragment {
   if (!changesControllers) return setup;
   const steps = setup.steps.map((step): Step => {
     const {operation} = step;
@@ -121,7 +131,7 @@ export function withoutGaleraRestart({changesControllers}: MembershipChange, set
 }
 
 /** Whether Galera needs an arbitrator, and which controller runs it, depends on the list of controllers. */
-export function stopFormerArbitrator({target, changesControllers}: MembershipChange): Part {
+export function stopFormerArbitrator({target, changesControllers}: MembershipChange): PlanFragment {
   if (!changesControllers) return noStages;
   const hosts = hostnames(
     target.nodes.controllers.filter(
@@ -129,7 +139,7 @@ export function stopFormerArbitrator({target, changesControllers}: MembershipCha
     ),
   );
   const title = t('stop the arbitrator');
-  return part(
+  return stageFragment(
     'members-garb',
     title,
     hosts.map((on) => ({on, title, operation: disableUnits('garb.service')})),
@@ -140,9 +150,9 @@ export function stopFormerArbitrator({target, changesControllers}: MembershipCha
  * A sentinel never forgets another sentinel on its own, and keeps counting it for the majority. The reset is triggered
  * by an entry that is down, not by the number of entries, which a replacement leaves unchanged.
  */
-export function resetSentinels({target, changesControllers}: MembershipChange): Part {
+export function resetSentinels({target, changesControllers}: MembershipChange): PlanFragment {
   if (!changesControllers || target.redis.mode !== 'sentinel') return noStages;
-  const hosts = hostnames(controllersOf(target, 'redis'));
+  const hosts = hostnames(controllersWith(target, 'redis'));
   const name = target.redis.sentinel.master_name;
   const noEntryIsDown = String.raw`(?<![\s\S])(?![\s\S]*s_down)`;
   const resetStep = (on: HostName, list: 'SENTINELS' | 'REPLICAS', title: Text): Omit<StepSpec, 'stage'> => ({
@@ -157,7 +167,7 @@ export function resetSentinels({target, changesControllers}: MembershipChange): 
     after: [check('sentinel-agrees', {name, others: hosts.length - 1})],
     timeoutMs: timeouts.unit,
   });
-  return part(
+  return stageFragment(
     'members-redis',
     t('Redis: remove departed members from the sentinels'),
     hosts.flatMap((on) => [
@@ -172,19 +182,19 @@ export function resetSentinels({target, changesControllers}: MembershipChange): 
  * Slurm's controllers identify each other by their position in the SlurmctldHost list. If two different lists were in
  * use at the same time, two controllers could become active. The Slurm phase starts the daemons again.
  */
-export function stopSlurmControllers(change: MembershipChange): Part {
+export function stopSlurmControllers(change: MembershipChange): PlanFragment {
   if (!shiftsSlurmControllerList(change)) return noStages;
   const {target} = change;
-  const withoutAccounting = controllersOf(target, 'slurm').filter((each) => !accountingHosts(target).includes(each));
+  const withoutAccounting = controllersWith(target, 'slurm').filter((each) => !accountingHosts(target).includes(each));
   const {steps} = stopSlurm({...change, config: target, input: {}});
-  return inOrder(
-    part(
+  return inSequence(
+    stageFragment(
       'members-slurmctld',
       t('stop the Slurm controllers'),
       steps.filter(({stage}) => stage === 'stop-slurmctld'),
       {mode: 'rolling'},
     ),
-    part('members-slurmdbd', t('stop accounting'), [
+    stageFragment('members-slurmdbd', t('stop accounting'), [
       ...steps.filter(({stage}) => stage === 'stop-slurmdbd'),
       ...hostnames(withoutAccounting).map((on) => ({
         on,
@@ -199,6 +209,6 @@ export function stopSlurmControllers(change: MembershipChange): Part {
 function shiftsSlurmControllerList({snapshot, target, addedController, removedController}: MembershipChange): boolean {
   if (removedController !== undefined) return true;
   if (addedController === undefined) return false;
-  const allButLast = hostnames(controllersOf(target, 'slurm')).slice(0, -1);
-  return allButLast.some((host) => !isRunning(seenValue(readingOf(snapshot, 'slurm', host))?.slurmctld));
+  const allButLast = hostnames(controllersWith(target, 'slurm')).slice(0, -1);
+  return allButLast.some((host) => !isRunning(readingValue(readingOf(snapshot, 'slurm', host))?.slurmctld));
 }

@@ -1,33 +1,34 @@
 // Adapts the Gluster pool and the bricks to a changed list of controllers, while the volume stays online. The files of
 // a removed brick are never deleted. `orderedStages` lists the stages.
 
-import {controllerNamed, controllersOf} from '../../config/order.ts';
+import {controllerNamed, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GlusterFacts} from '../../core/facts/services.ts';
+import type {Check} from '../../core/check.ts';
+import type {GlusterFacts} from '../../core/facts/gluster.ts';
 import type {Finding} from '../../core/finding.ts';
-import type {Check} from '../../core/operation.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {converge, everyTime, shellProgram, waitOnly} from '../command-operations.ts';
-import {objection} from '../common-findings.ts';
-import type {Part} from '../compose.ts';
-import {inOrder, noStages, part, unassignedStage} from '../compose.ts';
-import {brickOwners, brickSteps, optionStep} from '../glusterfs/deploy-volume.ts';
+import {idempotentProgram, runAlways, shellProgram, waitOnly} from '../command-operations.ts';
+import {criticalFinding} from '../common-findings.ts';
+import {brickSteps, optionStep} from '../glusterfs/deploy-volume.ts';
 import type {Volume} from '../glusterfs/volume.ts';
-import {brickName, healTimeoutMs, seenVolume} from '../glusterfs/volume.ts';
+import {brickName, healTimeoutMs, observedVolume} from '../glusterfs/volume.ts';
+import {brickOwners} from '../glusterfs/volume-shape.ts';
 import {hostnames} from '../hostnames.ts';
+import type {PlanFragment} from '../plan-fragment.ts';
+import {inSequence, noStages, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import type {StepSpec} from '../step.ts';
 import {check, checkOn} from '../step.ts';
-import {back} from '../unit-steps.ts';
+import {unmaskAndStartUnitStep} from '../unit-steps.ts';
 import type {MembershipChange} from './change.ts';
 
 export type VolumeChange = {
-  readonly part: Part;
+  readonly part: PlanFragment;
   /** The snapshot as it will be after these stages, for planning the phases that follow. */
   readonly snapshot: Snapshot;
   readonly blockers: readonly Finding[];
@@ -53,8 +54,8 @@ type Pool = {
   readonly addedHosts: readonly HostName[];
 };
 
-function orderedStages(pool: Pool): Part {
-  return inOrder(
+function orderedStages(pool: Pool): PlanFragment {
+  return inSequence(
     joinPool(pool),
     healBeforeLiveBrickLeaves(pool),
     createBrickDirectories(pool),
@@ -67,8 +68,8 @@ function orderedStages(pool: Pool): Part {
 export function planVolumeChange(change: MembershipChange): VolumeChange {
   const {snapshot, target: config} = change;
   const unchanged = (...blockers: readonly Finding[]): VolumeChange => ({part: noStages, snapshot, blockers});
-  if (!change.changesControllers || controllersOf(config, 'glusterfs').length === 0) return unchanged();
-  const seen = seenVolume({snapshot});
+  if (!change.changesControllers || controllersWith(config, 'glusterfs').length === 0) return unchanged();
+  const seen = observedVolume({snapshot});
   if ('code' in seen) return unchanged(seen);
   const {volume} = seen;
   const owners = hostnames(brickOwners(config));
@@ -77,20 +78,22 @@ export function planVolumeChange(change: MembershipChange): VolumeChange {
   const remainingBricks = keptBricks.filter(({host}) => knowsVolume(snapshot, host, volume) && !isEmpty(host));
   const removedBricks = volume.bricks.filter(({host}) => !owners.includes(host));
   const coordinator = remainingBricks[0]?.host ?? '';
-  const coordinatorFacts = seenValue(readingOf(snapshot, 'glusterfs', coordinator));
+  const coordinatorFacts = readingValue(readingOf(snapshot, 'glusterfs', coordinator));
 
   const healthyCount = remainingBricks.filter(({online, splitBrain}) => online && (splitBrain ?? 0) === 0).length;
   const allRemainingHealthy = healthyCount === remainingBricks.length;
   const keepsQuorum = healthyCount >= majorityOf(volume.bricks.length);
   const removesAtMostOne = removedBricks.length <= 1;
   if (coordinatorFacts === undefined || !allRemainingHealthy || !keepsQuorum || !removesAtMostOne)
-    return unchanged(objection('MembersVolumeUnfit', {whole: healthyCount, count: volume.bricks.length}));
+    return unchanged(criticalFinding('MembersVolumeUnfit', {whole: healthyCount, count: volume.bricks.length}));
 
   const path = config.storage.gluster.brick_path;
   const addedHosts = owners.filter((host) => !volume.bricks.some((brick) => brick.host === host));
   const occupiedHosts = addedHosts.filter((host) => !isEmpty(host));
   if (occupiedHosts.length > 0)
-    return unchanged(...occupiedHosts.map((host) => objection('GlusterBrickUsed', {path, brick: t('used')}, host)));
+    return unchanged(
+      ...occupiedHosts.map((host) => criticalFinding('GlusterBrickUsed', {path, brick: t('used')}, host)),
+    );
 
   const pool: Pool = {
     ...{snapshot, config, volume, coordinator, coordinatorFacts, removedBricks, addedHosts},
@@ -110,10 +113,10 @@ function knowsVolume(snapshot: Snapshot, host: HostName, volume: Volume): boolea
 
 /**
  * Starts glusterd on the hosts that do not know the volume, and probes them. A reinstalled host gets its old UUID back
- * first, because the pool would reject a known peer that has a new one (docs/services.md#replaced-controller).
+ * first, because the pool would reject a known peer that has a new one (docs/development/services.md#replaced-controller).
  */
-function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Pool): Part {
-  const joiningHosts = hostnames(controllersOf(config, 'glusterfs')).filter(
+function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Pool): PlanFragment {
+  const joiningHosts = hostnames(controllersWith(config, 'glusterfs')).filter(
     (host) => !knowsVolume(snapshot, host, volume),
   );
   const members = [{uuid: coordinatorFacts.uuid, hostname: coordinator}, ...coordinatorFacts.peers].toSorted((a, b) =>
@@ -124,25 +127,25 @@ function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Poo
     const ownUuid = members.find(({hostname}) => controllerNamed(config, hostname)?.hostname === on)?.uuid;
     if (ownUuid == null) return [];
     const peers = members.filter(({uuid}) => uuid !== ownUuid).map(({uuid, hostname}) => `${uuid}=${hostname}`);
-    const operation = converge('members/identity', 'give', ownUuid, opVersion, ...peers);
+    const operation = idempotentProgram('members/identity', 'give', ownUuid, opVersion, ...peers);
     return [{on, title: t('restore the previous UUID of glusterd'), operation}];
   };
-  return inOrder(
-    part(
+  return inSequence(
+    stageFragment(
       'members-glusterd',
       t('install and start glusterd'),
       joiningHosts.flatMap((on) => [
         ...restoreUuid(on),
-        back(unassignedStage, on, 'glusterd.service', [check('port-open', {port: 24007})]),
+        unmaskAndStartUnitStep(unassignedStage, on, 'glusterd.service', [check('port-open', {port: 24007})]),
       ]),
     ),
-    part(
+    stageFragment(
       'members-gluster-pool',
       t('form the trusted storage pool'),
       joiningHosts.map((host) => ({
         on: coordinator,
         title: t('probe the peer {host}', {host}),
-        ...everyTime(shellProgram('members/gluster', 'peer', 'probe', host)),
+        ...runAlways(shellProgram('members/gluster', 'peer', 'probe', host)),
         after: [checkOn(host, 'gluster-volume-started', {volume: volume.name})],
       })),
     ),
@@ -150,13 +153,13 @@ function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Poo
 }
 
 /** A brick can move away from a controller that stays in the cluster. It may hold the only good copy of a file. */
-function healBeforeLiveBrickLeaves(pool: Pool): Part {
+function healBeforeLiveBrickLeaves(pool: Pool): PlanFragment {
   const isLiveBrickRemoved = pool.removedBricks.some(({host}) => !pool.removedPeers.includes(host));
   return isLiveBrickRemoved ? healStage('members-spare', pool, []) : noStages;
 }
 
-function createBrickDirectories(pool: Pool): Part {
-  return part(
+function createBrickDirectories(pool: Pool): PlanFragment {
+  return stageFragment(
     'members-brick-place',
     t('create the brick directory'),
     brickSteps(unassignedStage, pool.config)
@@ -166,48 +169,48 @@ function createBrickDirectories(pool: Pool): Part {
 }
 
 /** If glusterd learned of its brick before the directory existed, it treats the brick as new until restarted (10.3). */
-function restartGlusterdOnEmptiedBricks({emptiedBricks, volume}: Pool): Part {
+function restartGlusterdOnEmptiedBricks({emptiedBricks, volume}: Pool): PlanFragment {
   const title = t('restart glusterd so that it detects the brick');
-  return part(
+  return stageFragment(
     'members-brick-path',
     title,
     emptiedBricks.map(({host: on}) => ({
       on,
       title,
-      ...everyTime(['systemctl', 'restart', 'glusterd.service']),
+      ...runAlways(['systemctl', 'restart', 'glusterd.service']),
       after: [check('gluster-volume-started', {volume: volume.name})],
     })),
   );
 }
 
-function changeBricksAndDetachPeers(pool: Pool): Part {
+function changeBricksAndDetachPeers(pool: Pool): PlanFragment {
   const {config, volume, coordinator: on} = pool;
-  return part('members-bricks', t('update the bricks of the volume'), [
+  return stageFragment('members-bricks', t('update the bricks of the volume'), [
     optionStep(unassignedStage, on, config),
     ...brickCommands(pool).map(([verb = '', ...args]) => ({
       on,
       title: t('gluster {verb} {any}', {verb, any: args.join(' ')}),
       before: brickDiskChecks(pool),
-      ...everyTime(shellProgram('members/gluster', 'volume', verb, volume.name, ...args)),
+      ...runAlways(shellProgram('members/gluster', 'volume', verb, volume.name, ...args)),
     })),
     ...pool.coordinatorFacts.peers
       .filter(({hostname}) => pool.removedPeers.includes(hostname))
       .map(({hostname}) => ({
         on,
         title: t('gluster peer detach {host}', {host: hostname}),
-        ...everyTime(shellProgram('members/gluster', 'peer', 'detach', hostname, 'force')),
+        ...runAlways(shellProgram('members/gluster', 'peer', 'detach', hostname, 'force')),
       })),
   ]);
 }
 
-function waitForHeal(pool: Pool): Part {
+function waitForHeal(pool: Pool): PlanFragment {
   const bricks = brickOwners(pool.config).length;
   const allOnline = check('gluster-bricks-online', {volume: pool.volume.name, bricks});
   return bricks > 1 ? healStage('members-heal', pool, [allOnline]) : noStages;
 }
 
-function healStage(id: string, {coordinator, volume}: Pool, checks: readonly Check[]): Part {
-  return part(id, t('wait for the volume to heal'), [
+function healStage(id: string, {coordinator, volume}: Pool, checks: readonly Check[]): PlanFragment {
+  return stageFragment(id, t('wait for the volume to heal'), [
     {
       on: coordinator,
       title: t('wait until no heal entries are pending'),

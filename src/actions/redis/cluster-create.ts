@@ -2,11 +2,11 @@
 // steps can change an instance that already has slots.
 
 import type {ControllerConfig} from '../../config/schema.ts';
-import type {RedisWord} from '../../core/operation.ts';
+import type {RedisArgument} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {allCan} from '../platform.ts';
+import {allHostsSupport} from '../platform.ts';
 import {check, step} from '../step.ts';
 
 const slotCount = 16384;
@@ -90,7 +90,7 @@ function slotStep(snapshot: Snapshot, controller: ControllerConfig, index: numbe
 
 /** Before Redis 7, every slot must be listed. */
 function addSlotsCommand(snapshot: Snapshot, host: string, from: number, to: number): readonly string[] {
-  if (allCan(snapshot, [host], 'slotRanges')) {
+  if (allHostsSupport(snapshot, [host], 'slotRanges')) {
     return ['CLUSTER', 'ADDSLOTSRANGE', String(from), String(to)];
   }
   return ['CLUSTER', 'ADDSLOTS', ...Array.from({length: to - from + 1}, (_, offset) => String(from + offset))];
@@ -99,7 +99,7 @@ function addSlotsCommand(snapshot: Snapshot, host: string, from: number, to: num
 /** Makes a controller's second instance a replica, unless it already is one or has been promoted. */
 export function attachReplicaStep(
   controller: ControllerConfig,
-  master: RedisWord,
+  master: RedisArgument,
   masterHost: string,
   controllers: number,
 ): Step {
@@ -113,7 +113,7 @@ export function attachReplicaStep(
   });
 }
 
-export function replicateOperation(port: number, master: RedisWord) {
+export function replicateOperation(port: number, master: RedisArgument) {
   return {
     kind: 'redis',
     port,

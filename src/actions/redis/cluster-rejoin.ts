@@ -1,10 +1,10 @@
 // Joins the empty instances of a reinstalled controller to a Redis cluster that kept running without them.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {RedisClusterNodeFacts} from '../../core/facts/services.ts';
+import type {RedisClusterNodeFacts} from '../../core/facts/redis.ts';
 import type {Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
@@ -15,8 +15,8 @@ export type Membership = {readonly from: ControllerConfig; readonly nodes: reado
 
 /** Returns undefined if no instance that was read reports a complete cluster. */
 export function findMembership(snapshot: Snapshot, config: ClusterConfig): Membership | undefined {
-  for (const from of controllersOf(config, 'redis')) {
-    const instances = seenValue(readingOf(snapshot, 'redis', from.hostname))?.instances ?? [];
+  for (const from of controllersWith(config, 'redis')) {
+    const instances = readingValue(readingOf(snapshot, 'redis', from.hostname))?.instances ?? [];
     const first = instances.find(({port}) => port === 6379);
     if (first?.clusterNodes != null && first.clusterInfo?.['cluster_slots_assigned'] === '16384') {
       return {from, nodes: first.clusterNodes};
@@ -115,7 +115,7 @@ function attachReplicaStep({controller, port}: JoiningInstance, master: RedisClu
 
 /**
  * Removes the old node IDs of reinstalled controllers, which would otherwise count as failed members forever
- * (docs/services.md#replaced-controller).
+ * (docs/development/services.md#replaced-controller).
  */
 function forgetSteps(
   view: Membership,

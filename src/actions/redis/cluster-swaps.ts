@@ -14,7 +14,7 @@ export function onControllers(nodes: readonly ClusterNode[] = []): readonly Cont
 }
 
 /** Moves each master on this host to its replica on the controller that has the fewest masters at that point. */
-export function awayFrom(nodes: readonly ControllerNode[], host: HostName): readonly Swap[] {
+export function swapsAwayFrom(nodes: readonly ControllerNode[], host: HostName): readonly Swap[] {
   const counts = mastersPerHost(nodes);
   return mastersOf(nodes)
     .filter((each) => each.host === host)
@@ -30,9 +30,9 @@ export function awayFrom(nodes: readonly ControllerNode[], host: HostName): read
 
 /**
  * Moves masters from controllers that have several to controllers that have none. Losing a controller with several
- * masters could cost the majority (docs/services.md#redis-cluster). `usable` selects the replicas that may be promoted.
+ * masters could cost the majority (docs/development/services.md#redis-cluster). `usable` selects the replicas that may be promoted.
  */
-export function apart(
+export function swapsToSpread(
   nodes: readonly ControllerNode[],
   usable: (replica: ControllerNode) => boolean = () => true,
 ): readonly Swap[] {

@@ -1,13 +1,13 @@
 // Phase 3 in Redis Cluster mode. Each controller runs one master and the replica of the previous controller's master
-// (docs/services.md#redis-cluster).
+// (docs/development/services.md#redis-cluster).
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/operation.ts';
+import type {Check} from '../../core/check.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {PhasePart} from '../action.ts';
+import type {PhasePart} from '../phase.ts';
 import {check, step} from '../step.ts';
 import {createClusterSteps} from './cluster-create.ts';
 import {findMembership, rejoinSteps} from './cluster-rejoin.ts';
@@ -15,8 +15,6 @@ import {redisPresences} from './deploy-decide.ts';
 import {instanceFileSteps} from './deploy-files.ts';
 import {instanceSettingSteps, restartStep} from './deploy-settings.ts';
 import {firstInstance, type Instance, secondInstance} from './instances.ts';
-
-export {slotRange} from './cluster-create.ts'; // FORWARD
 
 const instances: readonly Instance[] = [firstInstance, secondInstance];
 
@@ -38,7 +36,7 @@ const stages: readonly Stage[] = [
  * resets an instance, and never moves slots or roles.
  */
 export function planClusterMode(snapshot: Snapshot, config: ClusterConfig, packages: readonly Step[]): PhasePart {
-  const controllers = controllersOf(config, 'redis');
+  const controllers = controllersWith(config, 'redis');
   if (controllers.length < 3) {
     const params = {controllers: controllers.length};
     return {

@@ -1,12 +1,13 @@
 // Chooses the master for phase 3 from the observed state. It refuses if a choice could put data at risk.
 
-import {namedHost, redisHosts, sentinelView} from '../../cluster/redis.ts';
-import {controllersOf} from '../../config/order.ts';
+import {redisHosts} from '../../cluster/redis.ts';
+import {namedHost, sentinelView} from '../../cluster/redis-sentinel.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {RedisInstanceFacts} from '../../core/facts/services.ts';
+import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
@@ -25,7 +26,7 @@ export type ControllerPresence = {readonly controller: ControllerConfig; readonl
 
 /** The state of Redis on each of its controllers, in column order. */
 export function redisPresences(snapshot: Snapshot, config: ClusterConfig): readonly ControllerPresence[] {
-  return controllersOf(config, 'redis').map((controller) => ({
+  return controllersWith(config, 'redis').map((controller) => ({
     controller,
     presence: presenceOf(snapshot, controller.hostname),
   }));
@@ -35,7 +36,7 @@ function presenceOf(snapshot: Snapshot, host: HostName): Presence {
   const reading = readingOf(snapshot, 'redis', host);
   const hasData = surveyOf(snapshot, host)?.redisData === true;
   if (reading.kind === 'lost') return {kind: 'unclear', why: reading.error.what};
-  const facts = seenValue(reading);
+  const facts = readingValue(reading);
   const instances = facts?.instances ?? [];
   const responsive = instances.filter((instance) => instance.info !== null);
   const unresponsive = instances.find((instance) => instance.info === null && isUp(instance));
@@ -60,7 +61,7 @@ export type MasterChoice =
  * Chooses the master in Sentinel mode. If the sentinels or the instances name a master, it is that one. In a stopped
  * cluster it is the first controller with data, although the saved files of Redis and Sentinel decide when they start.
  * On fresh hosts it is the first controller. If several masters are equally plausible and the sentinels do not agree,
- * the plan is refused (docs/services.md#redis-thresholds).
+ * the plan is refused (docs/development/services.md#redis-thresholds).
  */
 export function chooseMaster(snapshot: Snapshot, config: ClusterConfig): MasterChoice {
   const found = redisPresences(snapshot, config);

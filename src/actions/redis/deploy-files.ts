@@ -3,12 +3,12 @@
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
-import {monitorPassword, redisPassword, render} from '../render.ts';
-import {check, step, writeStep} from '../step.ts';
+import {writeStep} from '../file-steps.ts';
+import {render} from '../render.ts';
+import {monitorPassword, redisPassword} from '../secret-refs.ts';
+import {check, step} from '../step.ts';
 import {firstInstance, type Instance, sentinelFile, sentinelMark, sentinelUnit} from './instances.ts';
 import {instanceSettings, sentinelQuorum, sentinelSettings} from './settings.ts';
-
-export {firstInstance, sentinelFile} from './instances.ts'; // FORWARD
 
 /** `replicaOf` is the address of the initial master. It is empty for the master itself, and in Cluster mode. */
 export type Topology = {readonly controllers: number; readonly replicaOf: string};

@@ -2,18 +2,21 @@
 // (docs/decisions/0029).
 
 import {programText} from '../../assets.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {script} from '../../core/argv.ts';
-import type {SurveyFacts} from '../../core/facts/host.ts';
+import type {SurveyFacts} from '../../core/facts/survey.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {exitsZero} from '../command-operations.ts';
+import {writeStep} from '../file-steps.ts';
+import {packageStep} from '../package-step.ts';
 import {distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
-import {packageStep, step, succeeds, writeStep} from '../step.ts';
+import {step} from '../step.ts';
 import {firstInstance, sentinelFile, sentinelUnit} from './instances.ts';
 
 type RedisProgram = NonNullable<ClusterConfig['redis']['program']>;
@@ -26,7 +29,7 @@ function programAmong(packages: SurveyFacts['offered']): RedisProgram | undefine
  * All controllers get the same program. Valkey cannot read the data of Redis 7.4 or later, from a file or as a replica.
  */
 function redisProgram(snapshot: Snapshot, config: ClusterConfig): RedisProgram {
-  const surveys = controllersOf(config, 'redis').flatMap(({hostname}) => surveyOf(snapshot, hostname) ?? []);
+  const surveys = controllersWith(config, 'redis').flatMap(({hostname}) => surveyOf(snapshot, hostname) ?? []);
   const found = [
     ...surveys.map(({packages}) => programAmong(packages)),
     ...surveys.map(({offered}) => programAmong(offered)),
@@ -36,7 +39,7 @@ function redisProgram(snapshot: Snapshot, config: ClusterConfig): RedisProgram {
 
 export function programRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const wanted = redisProgram(snapshot, config);
-  return controllersOf(config, 'redis').flatMap(({hostname}): readonly Finding[] => {
+  return controllersWith(config, 'redis').flatMap(({hostname}): readonly Finding[] => {
     const survey = surveyOf(snapshot, hostname);
     const found =
       programAmong(survey?.packages) ??
@@ -88,7 +91,7 @@ export function packageSteps(stage: string, on: HostName, snapshot: Snapshot, co
       operation: {
         kind: 'exec',
         argv: script('hpcha-valkey', programText('redis/link-valkey.sh')),
-        unless: succeeds(['ls', '-L', '/usr/bin/redis-server', '/usr/bin/redis-sentinel', '/usr/bin/redis-cli']),
+        unless: exitsZero(['ls', '-L', '/usr/bin/redis-server', '/usr/bin/redis-sentinel', '/usr/bin/redis-cli']),
       },
     }),
   ];

@@ -1,15 +1,15 @@
 // Phase 3 in Sentinel mode: one master, a replica on every other controller, and a sentinel on each
-// (docs/services.md#redis-sentinels).
+// (docs/development/services.md#redis-sentinels).
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
-import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {allCan} from '../platform.ts';
+import {allHostsSupport} from '../platform.ts';
 import {check, step} from '../step.ts';
 import {instanceFileSteps, sentinelFileSteps} from './deploy-files.ts';
 import {instanceSettingSteps, restartStep, sentinelSettingSteps} from './deploy-settings.ts';
@@ -25,13 +25,13 @@ export const sentinelStages: readonly Stage[] = [
 
 /** `master` is the current master, or the future one on freshly installed hosts. */
 export function sentinelSteps(snapshot: Snapshot, config: ClusterConfig, master: HostName): readonly Step[] {
-  const controllers = controllersOf(config, 'redis');
+  const controllers = controllersWith(config, 'redis');
   const address = controllers.find(({hostname}) => hostname === master)?.ip_address ?? '';
   // The master restarts last. By then every replica has reconnected and could be promoted.
   const restartOrder = [...controllers].sort((a, b) => Number(a.hostname === master) - Number(b.hostname === master));
   return [
     ...controllers.flatMap((controller) => {
-      const sentinelPassword = allCan(snapshot, [controller.hostname], 'sentinelPassword');
+      const sentinelPassword = allHostsSupport(snapshot, [controller.hostname], 'sentinelPassword');
       return fileSteps(config, controller, {master: address, sentinels: controllers.length, sentinelPassword});
     }),
     ...controllers.map((controller) => startServerStep(controller, controllers.length)),
@@ -98,11 +98,11 @@ function restartSteps(config: ClusterConfig, on: HostName, controllers: number):
 }
 
 /**
- * Fewer than three sentinels have no majority after losing one (L11, docs/services.md#posture-lints). This is only a
+ * Fewer than three sentinels have no majority after losing one (L11, docs/development/services.md#posture-lints). This is only a
  * warning.
  */
 export function sentinelNotes(config: ClusterConfig): readonly Finding[] {
-  const sentinels = controllersOf(config, 'redis').length;
+  const sentinels = controllersWith(config, 'redis').length;
   if (sentinels >= 3) return [];
   return [{code: 'RedisTooFewSentinels', level: 'warning', where: 'cluster', service: 'redis', params: {sentinels}}];
 }

@@ -1,7 +1,7 @@
 // Steps that apply settings to running Redis and Sentinel processes, and restart those whose unit changed.
 
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/operation.ts';
+import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';

@@ -1,11 +1,11 @@
 // Phase 3: deploys Redis with Sentinel or as a Redis cluster. Existing data is never flushed or reset.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
-import {isUnusableInRedis, isUnusableInSentinel} from '../../core/quoting.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import type {Phase, PhasePart} from '../action.ts';
+import {isUnusableInRedis, isUnusableInSentinel} from '../../core/unusable-values.ts';
+import type {Phase, PhasePart} from '../phase.ts';
 import {planClusterMode} from './deploy-cluster.ts';
 import {chooseMaster, redisRefusals} from './deploy-decide.ts';
 import {packageSteps, programRefusals} from './deploy-packages.ts';
@@ -19,7 +19,7 @@ export const redisPhase: Phase = {
 };
 
 function planRedis(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const controllers = controllersOf(config, 'redis');
+  const controllers = controllersWith(config, 'redis');
   if (controllers.length === 0) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const blockers = [
     ...redisRefusals(snapshot, config),

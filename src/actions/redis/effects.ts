@@ -1,5 +1,5 @@
 // Predicts what losing one controller would do to Redis, in Sentinel and in Cluster mode
-// (docs/services.md#redis-cluster).
+// (docs/development/services.md#redis-cluster).
 
 import {isLinked} from '../../cluster/redis.ts';
 import {type ClusterNode, lossesTolerated, lossOf, servingNodes} from '../../cluster/redis-cluster.ts';
@@ -7,16 +7,16 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import type {DrainKind, Make} from '../action.ts';
-import {afterSwaps, awayFrom, onControllers} from './cluster-swaps.ts';
-import {masterBlockers, masterOf, promotable, type RedisNode, redisNodes, serverInfo} from './masters.ts';
+import type {DrainKind, MakeFinding} from '../drain.ts';
+import {afterSwaps, onControllers, swapsAwayFrom} from './cluster-swaps.ts';
+import {agreedMaster, masterBlockers, promotableReplicas, type RedisNode, redisNodes, serverInfo} from './masters.ts';
 import {minimumReplicas} from './settings.ts';
 
 export function redisEffects(
   snapshot: Snapshot,
   config: ClusterConfig,
   host: HostName,
-  make: Make,
+  make: MakeFinding,
   drain: DrainKind,
 ): readonly Finding[] {
   return config.redis.mode === 'cluster'
@@ -28,17 +28,17 @@ function sentinelEffects(
   snapshot: Snapshot,
   config: ClusterConfig,
   host: HostName,
-  make: Make,
+  make: MakeFinding,
   drain: DrainKind,
 ): readonly Finding[] {
   const nodes = redisNodes(snapshot, config);
-  const {master} = masterOf(nodes);
+  const {master} = agreedMaster(nodes);
   const otherNodes = nodes.filter((node) => node.host !== host);
   const remainingSentinels = otherNodes.filter(({facts}) => facts?.sentinel?.master != null).length;
-  const promotableReplicas = master === undefined ? [] : promotable(otherNodes, master, config);
+  const successors = master === undefined ? [] : promotableReplicas(otherNodes, master, config);
   const majority = majorityOf(nodes.length);
   const keepsMaster =
-    master !== undefined && master.host !== host ? serverInfo(master) !== null : promotableReplicas.length > 0;
+    master !== undefined && master.host !== host ? serverInfo(master) !== null : successors.length > 0;
   const keepsSentinelMajority = remainingSentinels >= majority;
   if (!keepsSentinelMajority || !keepsMaster) {
     // A sentinel that was not read is unknown, not absent.
@@ -47,7 +47,7 @@ function sentinelEffects(
       ? [make('redis', 'PartServiceUnknown', 'critical', {service: 'Redis'})]
       : [make('redis', 'PartRedis', 'critical', {left: remainingSentinels, count: nodes.length})];
   }
-  const refused = refusedWrites(nodes, host, master?.host === host ? promotableReplicas : [master], config);
+  const refused = refusedWrites(nodes, host, master?.host === host ? successors : [master], config);
   if (refused !== undefined) return [make('redis', 'PartRedisWrites', 'critical', refused)];
   const movingMaster = master?.host === host ? master : undefined;
   const blockers = movingMaster !== undefined && drain === 'orderly' ? masterBlockers(movingMaster, config) : [];
@@ -91,7 +91,7 @@ function replicasToWrite(node: RedisNode | undefined, config: ClusterConfig, con
 function clusterEffects(
   nodes: readonly ClusterNode[] | undefined,
   host: HostName,
-  make: Make,
+  make: MakeFinding,
   drain: DrainKind,
 ): readonly Finding[] {
   if (nodes === undefined) return [make('redis', 'PartRedisUnknown', 'critical')];
@@ -106,7 +106,7 @@ function clusterEffects(
     ...(lostMasters.length > 0 ? [make('redis', 'PartRedisAlone', 'critical', {slots})] : []),
   ];
   if (outages.length > 0) return outages;
-  const swaps = awayFrom(onControllers(nodes), host);
+  const swaps = swapsAwayFrom(onControllers(nodes), host);
   const toleratesAnotherFailure = lossesTolerated(afterSwaps(nodes, swaps).filter((node) => node.host !== host)) > 0;
   const to = swaps.map(({replica}) => replica.host).join(', ');
   return [

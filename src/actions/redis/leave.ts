@@ -1,19 +1,17 @@
 // Takes one controller out of Redis for maintenance, and lets it rejoin.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {Drain} from '../action.ts';
+import type {Drain} from '../drain.ts';
 import {check, checkOn, step} from '../step.ts';
-import {back, down} from '../unit-steps.ts';
+import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {redisEffects} from './effects.ts';
-import {masterOf, type RedisNode, redisNodes, serverInfo} from './masters.ts';
+import {agreedMaster, type RedisNode, redisNodes, serverInfo} from './masters.ts';
 import {defaultPriority, priorityStep} from './switch-sentinel-steps.ts';
-
-export {stopRedis} from './stop.ts'; // FORWARD
 
 function leaveRedis(on: HostName, config: ClusterConfig): readonly Step[] {
   if (config.redis.mode === 'cluster') {
@@ -21,11 +19,14 @@ function leaveRedis(on: HostName, config: ClusterConfig): readonly Step[] {
     // it.
     const mustBeReplica = (port: number) => ({before: [check('redis-role', {role: 'slave', port})]});
     return [
-      down('leave-redis', on, 'redis-server@6380.service', mustBeReplica(6380)),
-      down('leave-redis', on, 'redis-server.service', mustBeReplica(6379)),
+      stopAndMaskUnitStep('leave-redis', on, 'redis-server@6380.service', mustBeReplica(6380)),
+      stopAndMaskUnitStep('leave-redis', on, 'redis-server.service', mustBeReplica(6379)),
     ];
   }
-  return [down('leave-redis', on, 'redis-sentinel.service'), down('leave-redis', on, 'redis-server.service')];
+  return [
+    stopAndMaskUnitStep('leave-redis', on, 'redis-sentinel.service'),
+    stopAndMaskUnitStep('leave-redis', on, 'redis-server.service'),
+  ];
 }
 
 export function returnRedis(on: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Step[] {
@@ -34,8 +35,8 @@ export function returnRedis(on: HostName, config: ClusterConfig, snapshot: Snaps
 
 function returnInstances(on: HostName): readonly Step[] {
   return [
-    back('return-redis', on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
-    back('return-redis', on, 'redis-server@6380.service', [check('redis-answers', {port: 6380})]),
+    unmaskAndStartUnitStep('return-redis', on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
+    unmaskAndStartUnitStep('return-redis', on, 'redis-server@6380.service', [check('redis-answers', {port: 6380})]),
     awaitSyncStep(on, [6379, 6380], 0),
   ];
 }
@@ -52,16 +53,19 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   const agrees = [check('sentinel-agrees', {name: config.redis.sentinel.master_name, others: others.length})];
   if (hasRejoined(on, nodes)) {
     const settled = [check('redis-settled', {port: 6379, replicas: 0})];
-    return [back(stage, on, 'redis-server.service', settled), back(stage, on, 'redis-sentinel.service', agrees)];
+    return [
+      unmaskAndStartUnitStep(stage, on, 'redis-server.service', settled),
+      unmaskAndStartUnitStep(stage, on, 'redis-sentinel.service', agrees),
+    ];
   }
   const sentinels = others.filter(({facts}) => facts?.sentinel?.master != null);
   const name = config.redis.sentinel.master_name;
-  const address = controllersOf(config, 'redis').find(({hostname}) => hostname === on)?.ip_address ?? on;
+  const address = controllersWith(config, 'redis').find(({hostname}) => hostname === on)?.ip_address ?? on;
   const sentinelsSeePriorityZero = sentinels.map(({host}) =>
     checkOn(host, 'sentinel-sees-priority', {name, address, priority: 0}),
   );
   return [
-    back(stage, on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
+    unmaskAndStartUnitStep(stage, on, 'redis-server.service', [check('redis-answers', {port: 6379})]),
     priorityStep({
       stage,
       on,
@@ -70,7 +74,7 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
       after: sentinelsSeePriorityZero,
     }),
     // An election without a winner is repeated after twice the failover-timeout.
-    back(stage, on, 'redis-sentinel.service', agrees, 300_000),
+    unmaskAndStartUnitStep(stage, on, 'redis-sentinel.service', agrees, 300_000),
     awaitSyncStep(on, [6379], others.length),
     priorityStep({
       ...{stage, on, title: t('reset replica-priority')},
@@ -83,7 +87,7 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
 function hasRejoined(on: HostName, nodes: readonly RedisNode[]): boolean {
   const own = nodes.find(({host}) => host === on);
   const info = own === undefined ? null : serverInfo(own);
-  const isMaster = masterOf(nodes).master?.host === on;
+  const isMaster = agreedMaster(nodes).master?.host === on;
   const isPromotableReplica = info?.['master_link_status'] === 'up' && info['slave_priority'] !== '0';
   return isMaster || isPromotableReplica;
 }
@@ -106,8 +110,8 @@ export const spreadStage: Stage = {
 
 export const redisDrain: Drain = {
   effects: redisEffects,
-  out: {stages: [{id: 'leave-redis', title: t('stop Redis on the controller'), mode: 'rolling'}], steps: leaveRedis},
-  back: {
+  leave: {stages: [{id: 'leave-redis', title: t('stop Redis on the controller'), mode: 'rolling'}], steps: leaveRedis},
+  rejoin: {
     stages: [
       {id: 'return-redis', title: t('start Redis on the controller'), mode: 'rolling', group: 'redis'},
       spreadStage,

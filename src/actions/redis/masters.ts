@@ -1,6 +1,7 @@
 // Finds the Redis master in Sentinel mode, and what prevents a replica from being promoted.
 
-import {isLinked, isReplica, type RedisHost, redisHosts, sentinelView} from '../../cluster/redis.ts';
+import {isLinked, isReplica, type RedisHost, redisHosts} from '../../cluster/redis.ts';
+import {sentinelView} from '../../cluster/redis-sentinel.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
@@ -26,7 +27,7 @@ export function serverInfo(node: RedisNode): Readonly<Record<string, string>> | 
 }
 
 /** The master on which all sentinels and all instances agree. It is undefined while any of them disagrees. */
-export function masterOf(nodes: readonly RedisNode[]): {
+export function agreedMaster(nodes: readonly RedisNode[]): {
   readonly master: RedisNode | undefined;
   readonly named: readonly string[];
 } {
@@ -43,7 +44,7 @@ export function masterOf(nodes: readonly RedisNode[]): {
  * differ from the one shown. A replica that lags by more than `thresholds.redis_lag_bytes` is excluded, and none is
  * promoted before it has every write.
  */
-export function promotable(
+export function promotableReplicas(
   nodes: readonly RedisNode[],
   master: RedisNode,
   config: ClusterConfig,

@@ -21,7 +21,7 @@ export const replicaPriority = 100;
 export function instanceSettings(config: ClusterConfig, controllers: number): readonly Setting[] {
   const common = [
     setting('maxmemory', config.redis.maxmemory, memoryBytes(config.redis.maxmemory)),
-    // Sessions and locks must never be evicted (L12, docs/services.md#posture-lints).
+    // Sessions and locks must never be evicted (L12, docs/development/services.md#posture-lints).
     setting('maxmemory-policy', 'noeviction'),
     setting('appendonly', 'yes'),
     setting('appendfsync', 'everysec'),
@@ -34,7 +34,7 @@ export function instanceSettings(config: ClusterConfig, controllers: number): re
     ...common,
     setting('cluster-node-timeout', config.redis.cluster.node_timeout),
     setting('cluster-require-full-coverage', 'yes'),
-    // Prevents replica migration, which could put a replica on the host of its master (docs/services.md#redis-cluster).
+    // Prevents replica migration, which could put a replica on the host of its master (docs/development/services.md#redis-cluster).
     setting('cluster-migration-barrier', 100),
   ];
 }

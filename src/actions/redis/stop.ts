@@ -1,11 +1,13 @@
 // Redis's share of `stop`: stops the sentinels first, then the replicas, then the masters.
 
-import {redisHosts, sentinelView} from '../../cluster/redis.ts';
-import {controllersOf} from '../../config/order.ts';
+import {redisHosts} from '../../cluster/redis.ts';
+import {sentinelView} from '../../cluster/redis-sentinel.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {Stage} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import type {StopInput, StopPart} from '../stop-part.ts';
+import {stopUnitSteps} from '../unit-steps.ts';
 
 const sentinelsStage: Stage = {id: 'stop-sentinels', title: t('stop the sentinels'), mode: 'parallel'};
 const replicasStage: Stage = {id: 'stop-redis-replicas', title: t('stop the replicas'), mode: 'parallel'};
@@ -15,13 +17,13 @@ const firstUnit = 'redis-server.service';
 const secondUnit = 'redis-server@6380.service';
 
 export function stopRedis({snapshot, config}: ActionContext<StopInput>): StopPart {
-  const hosts = controllersOf(config, 'redis').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'redis').map(({hostname}) => hostname);
   if (config.redis.mode === 'cluster') {
     return {
       stages: [mastersStage],
       steps: [
-        ...unitStops({stage: mastersStage, unit: secondUnit, hosts}),
-        ...unitStops({stage: mastersStage, unit: firstUnit, hosts}),
+        ...stopUnitSteps({stage: mastersStage, unit: secondUnit, hosts}),
+        ...stopUnitSteps({stage: mastersStage, unit: firstUnit, hosts}),
       ],
       blockers: [],
       decidedBy: {},
@@ -31,13 +33,13 @@ export function stopRedis({snapshot, config}: ActionContext<StopInput>): StopPar
   return {
     stages: [sentinelsStage, replicasStage, mastersStage],
     steps: [
-      ...unitStops({stage: sentinelsStage, unit: 'redis-sentinel.service', hosts}),
-      ...unitStops({
+      ...stopUnitSteps({stage: sentinelsStage, unit: 'redis-sentinel.service', hosts}),
+      ...stopUnitSteps({
         stage: replicasStage,
         unit: firstUnit,
         hosts: hosts.filter((host) => !currentMasters.includes(host)),
       }),
-      ...unitStops({stage: mastersStage, unit: firstUnit, hosts: currentMasters}),
+      ...stopUnitSteps({stage: mastersStage, unit: firstUnit, hosts: currentMasters}),
     ],
     blockers: [],
     decidedBy: {redisMaster: currentMasters.join(' ')},

@@ -2,7 +2,7 @@
 // Without a target, it spreads masters that share a controller.
 
 import {servingNodes} from '../../cluster/redis-cluster.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import {joinTexts} from '../../core/message.ts';
 import type {EvidenceTable, Plan, PlanResult, Stage, Step} from '../../core/plan.ts';
@@ -11,14 +11,19 @@ import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {check, step} from '../step.ts';
-import {apart, type ControllerNode, crowdedHosts, onControllers, type Swap, swapsToward} from './cluster-swaps.ts';
-
-export {apart, awayFrom, onControllers} from './cluster-swaps.ts'; // FORWARD
+import {
+  type ControllerNode,
+  crowdedHosts,
+  onControllers,
+  type Swap,
+  swapsToSpread,
+  swapsToward,
+} from './cluster-swaps.ts';
 
 export const swapStage: Stage = {id: 'redis-swap', title: t('promote replicas one at a time'), mode: 'rolling'};
 
 export function planClusterSwitch({snapshot, config, input}: ActionContext<{readonly to?: HostName}>): PlanResult {
-  const controllers = controllersOf(config, 'redis');
+  const controllers = controllersWith(config, 'redis');
   const unseen = controllers.flatMap(({hostname}): readonly Finding[] => {
     const reading = readingOf(snapshot, 'redis', hostname);
     if (reading.kind === 'seen') return [];
@@ -35,7 +40,7 @@ export function planClusterSwitch({snapshot, config, input}: ActionContext<{read
   if (nodes === undefined)
     return {kind: 'refusal', findings: [...unseen, blocker('RedisClusterNotWhole', 'cluster', {})]};
   const located = onControllers(nodes);
-  const swaps = input.to === undefined ? apart(located) : swapsToward(located, input.to);
+  const swaps = input.to === undefined ? swapsToSpread(located) : swapsToward(located, input.to);
   const findings = [
     ...unseen,
     ...swaps.flatMap(replicaBlockers),

@@ -1,5 +1,5 @@
 // The plan of `switch-redis`: moves the Redis master to another controller without losing a write
-// (docs/services.md#redis-cluster).
+// (docs/development/services.md#redis-cluster).
 
 import {isReplica} from '../../cluster/redis.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -9,9 +9,9 @@ import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {
+  agreedMaster,
   masterBlockers,
-  masterOf,
-  promotable,
+  promotableReplicas,
   type RedisNode,
   redisNodes,
   replicaBlockers,
@@ -19,8 +19,6 @@ import {
 } from './masters.ts';
 import {planClusterSwitch} from './switch-cluster.ts';
 import {sentinelSwitchStages, sentinelSwitchSteps} from './switch-sentinel-steps.ts';
-
-export {sentinelSwitchStages, sentinelSwitchSteps} from './switch-sentinel-steps.ts'; // FORWARD
 
 /**
  * Without `to`, Sentinel mode promotes the first eligible replica, and Cluster mode spreads masters that share a
@@ -34,7 +32,7 @@ export function planSwitchRedis(context: ActionContext<SwitchInput>): PlanResult
   if (context.config.redis.mode === 'cluster') return planClusterSwitch(context);
   const {snapshot, config, input} = context;
   const nodes = redisNodes(snapshot, config);
-  const {master, named} = masterOf(nodes);
+  const {master, named} = agreedMaster(nodes);
   const evidence = sentinelTable(nodes, master);
   if (master === undefined) return {kind: 'refusal', findings: [noAgreedMasterFinding(named)], evidence};
   const replicas = nodes.filter(({host}) => host !== master.host);
@@ -42,7 +40,7 @@ export function planSwitchRedis(context: ActionContext<SwitchInput>): PlanResult
     node,
     blockers: replicaBlockers(node, master, config.thresholds.redis_lag_bytes),
   }));
-  const host = input.to ?? promotable(nodes, master, config)[0]?.host;
+  const host = input.to ?? promotableReplicas(nodes, master, config)[0]?.host;
   const target = candidates.find(({node}) => node.host === host);
   const blockers = [
     ...masterBlockers(master, config),

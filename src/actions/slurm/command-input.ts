@@ -2,7 +2,7 @@
 
 import type {ActionInput} from '../../core/action-form.ts';
 import {t} from '../../text/phrases.ts';
-import {wrongInput} from '../action.ts';
+import {inputError} from '../input-validation.ts';
 
 /** Returns `Key=value` for each field that was given. Throws the HpchaError `usage` for an invalid value. */
 export function parseSettings(
@@ -20,7 +20,7 @@ export function parseSettings(
     const given = String(input[field] ?? '').trim();
     if (given === '') return [];
     if (pattern.test(normalize(given))) return `${key}=${normalize(given)}`;
-    throw wrongInput(
+    throw inputError(
       action,
       t('--{flag} {value} is not valid. Example: {example}', {flag: field, value: given, example}),
     );

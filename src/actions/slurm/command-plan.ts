@@ -2,17 +2,19 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
+import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
-import type {Check, Operation} from '../../core/operation.ts';
+import type {Operation} from '../../core/operation.ts';
 import type {Danger, PlanResult} from '../../core/plan.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import type {ActionContext} from '../action.ts';
-import {check, never, step} from '../step.ts';
+import {neverSkip} from '../command-operations.ts';
+import {check, step} from '../step.ts';
 import {slurmControl} from './control.ts';
 import {slurmPaths} from './paths.ts';
 
-export const slurmWorkNeeds: readonly ProbeId[] = ['reach', 'slurm'];
+export const slurmCommandNeeds: readonly ProbeId[] = ['reach', 'slurm'];
 
 type SlurmCommand = {
   readonly action: string;
@@ -28,7 +30,7 @@ type SlurmCommand = {
 /** For a command that slurmctld completes before it replies. It runs every time, and its output is shown. */
 export function alwaysRun(argv: Argv, config: ClusterConfig): Pick<SlurmCommand, 'operation' | 'after'> {
   return {
-    operation: {kind: 'exec', argv, unless: never, tells: true},
+    operation: {kind: 'exec', argv, unless: neverSkip, tells: true},
     after: [check('slurm-in-control', {bin: slurmPaths(config).bin})],
   };
 }

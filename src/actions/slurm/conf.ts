@@ -1,14 +1,15 @@
 // Builds slurm.conf from the configuration and from what the hosts support. Every host gets the same text.
 
-import {controllersOf, hasGpus, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
+import {controllersWith, hasGpus, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {foldHosts, sameKey, slurmSetting} from '../../core/slurm-conf.ts';
+import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {includedPath} from '../../core/written-files.ts';
-import {hostnames} from '../compose.ts';
-import {allCan, surveyOf} from '../platform.ts';
+import {hostnames} from '../hostnames.ts';
+import {allHostsSupport, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
 import {accountingHosts, slurmPaths, stateSaveLocation} from './paths.ts';
 
@@ -29,14 +30,14 @@ export function processTracking(snapshot: Snapshot, config: ClusterConfig): Trac
 /** Whether a host has cgroup v2 and a Slurm that supports only v1. Its slurmd would not start with cgroup plugins. */
 export function cannotUseCgroups(snapshot: Snapshot, config: ClusterConfig): boolean {
   const unified = jobHosts(snapshot, config).filter((host) => hasUnifiedCgroups(snapshot, host));
-  return !allCan(snapshot, unified, 'unifiedCgroups');
+  return !allHostsSupport(snapshot, unified, 'unifiedCgroups');
 }
 
 function jobHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const surveyed = (hosts: readonly {readonly hostname: HostName}[]) =>
     hosts.map(({hostname}) => hostname).filter((host) => surveyOf(snapshot, host) !== undefined);
   const nodes = surveyed(config.nodes.compute_nodes);
-  return nodes.length > 0 ? nodes : surveyed(controllersOf(config, 'slurm'));
+  return nodes.length > 0 ? nodes : surveyed(controllersWith(config, 'slurm'));
 }
 
 function hasUnifiedCgroups(snapshot: Snapshot, host: HostName): boolean {
@@ -49,11 +50,11 @@ const plugins = {
 } as const;
 
 /** Stores job scripts in accounting, so that the portal can use a job as a template long after it has finished. */
-export function scriptKeeping(snapshot: Snapshot, config: ClusterConfig): Options {
+export function jobScriptOptions(snapshot: Snapshot, config: ClusterConfig): Options {
   const storesScripts =
     config.web.apps !== undefined &&
     accountingHosts(config).length > 0 &&
-    allCan(snapshot, jobHosts(snapshot, config), 'keepsJobScripts');
+    allHostsSupport(snapshot, jobHosts(snapshot, config), 'keepsJobScripts');
   return {AccountingStoreFlags: storesScripts ? 'job_script' : undefined};
 }
 
@@ -61,7 +62,7 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: 
   const {lines = [], include = [], options} = config.slurm;
   const rendered = renderPlain('slurm/slurm.conf', {
     clusterName: slurmClusterName(config),
-    controllers: controllersOf(config, 'slurm').map(({hostname, ip_address}) => ({
+    controllers: controllersWith(config, 'slurm').map(({hostname, ip_address}) => ({
       name: hostname,
       address: ip_address,
     })),
@@ -156,8 +157,8 @@ function foldedNodes(nodes: readonly ComputeNodeConfig[]): readonly ComputeNodeC
   return [...groups.values()].flatMap((same) =>
     same.slice(0, 1).map((first) => ({
       ...first,
-      hostname: foldHosts(hostnames(same)),
-      ip_address: foldHosts(same.map(({ip_address}) => ip_address)),
+      hostname: compressHostlist(hostnames(same)),
+      ip_address: compressHostlist(same.map(({ip_address}) => ip_address)),
     })),
   );
 }

@@ -1,11 +1,18 @@
 // Determines which slurmctld is active, and what prevents a standby from becoming active.
 
-import {hostNamed, isLeaseStandby, pingedUp, type SlurmHost, slurmView, writersOf} from '../../cluster/slurm.ts';
+import {
+  hostNamed,
+  isLeaseStandby,
+  pingedUp,
+  recentHeartbeatWriters,
+  type SlurmHost,
+  slurmView,
+} from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {SlurmFacts} from '../../core/facts/services.ts';
+import type {SlurmFacts} from '../../core/facts/slurm.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
@@ -38,7 +45,7 @@ export function slurmControl(snapshot: Snapshot, config: ClusterConfig): SlurmCo
     isLeased: view.lease !== null,
     order: view.isConfigured ? view.order.map((name) => hostNamed(view.hosts, name)?.host ?? name) : [],
     inControl: inControl !== null && inControl.facts !== null ? inControl.host : undefined,
-    writers: writersOf(view),
+    writers: recentHeartbeatWriters(view),
   };
 }
 
@@ -83,7 +90,7 @@ export function standbyBlockers(host: HostName, control: SlurmControl, snapshot:
   if (node.facts === null) return [blocker(host, 'SlurmTargetUnseen', {why: node.why ?? '?'})];
   const {facts} = node;
   const active = control.nodes.find((each) => each.host === control.inControl)?.facts ?? null;
-  const clockSkewMs = Math.abs(seenValue(readingOf(snapshot, 'host', host))?.clockOffsetMs ?? 0);
+  const clockSkewMs = Math.abs(readingValue(readingOf(snapshot, 'host', host))?.clockOffsetMs ?? 0);
   const differs = (a: string | null | undefined, b: string | null | undefined): boolean =>
     a != null && b != null && a !== b;
   return [
@@ -114,7 +121,7 @@ function nativeBackupBlockers(
   snapshot: Snapshot,
 ): readonly Finding[] {
   const {host} = node;
-  const mount = seenValue(readingOf(snapshot, 'glusterfs', host));
+  const mount = readingValue(readingOf(snapshot, 'glusterfs', host));
   const respondsToPing = pingedUp({hosts: control.nodes}, node) === true;
   const isStarted = isRunning(facts.slurmctld);
   // The primary need not be running, because starting it makes it active.

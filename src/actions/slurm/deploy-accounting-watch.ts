@@ -6,7 +6,7 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {allCan} from '../platform.ts';
+import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
 import {accountingHosts} from './paths.ts';
@@ -23,7 +23,7 @@ export function accountingWatchSteps(
 ): readonly Step[] {
   const [active, standby] = accountingHosts(config);
   if (active === undefined || standby?.hostname !== on) return [];
-  if (allCan(snapshot, [on], 'accountingNoticesPowerLoss')) return [];
+  if (allHostsSupport(snapshot, [on], 'accountingNoticesPowerLoss')) return [];
   const write = (path: string, template: string, mode: string): Step =>
     step({
       stage,

@@ -12,8 +12,6 @@ import {step} from '../step.ts';
 import {mungeHosts} from './deploy-munge.ts';
 import {slurmId} from './paths.ts';
 
-export {mungeHosts} from './deploy-munge.ts'; // FORWARD
-
 type Account = 'slurm' | 'munge';
 type Ids = {readonly uid: number; readonly gid: number};
 type HostIds = {readonly host: HostName; readonly numbers: Ids};
@@ -30,7 +28,7 @@ export const defaultSlurmAccount = account('slurm', {uid: slurmId, gid: slurmId}
  * The accounts to create before the packages would create them with other IDs. The IDs come from the configuration, or
  * from the hosts that already have the account if they all agree. Empty if the packages' own IDs are right.
  */
-export function chosenAccounts(snapshot: Snapshot, config: ClusterConfig): readonly UserOperation[] {
+export function accountsBeforePackages(snapshot: Snapshot, config: ClusterConfig): readonly UserOperation[] {
   return (['slurm', 'munge'] as const).flatMap((name) => {
     const numbers = configuredIds(config, name) ?? commonIds(existingIds(snapshot, config, name));
     if (numbers === undefined) return [];

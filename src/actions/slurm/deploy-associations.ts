@@ -4,7 +4,8 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
-import {converge, step} from '../step.ts';
+import {idempotentProgram} from '../command-operations.ts';
+import {step} from '../step.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
 /** These run before slurmctld starts, because it exits if a partition's QOS does not exist. */
@@ -24,7 +25,7 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
       stage,
       on,
       title,
-      operation: converge(
+      operation: idempotentProgram(
         'slurm/converge-entity',
         'set',
         `${slurmPaths(config).bin}sacctmgr`,

@@ -1,10 +1,10 @@
 // Steps that start and restart Slurm's daemons in order: slurmdbd, the primary slurmctld, the standbys, then slurmd.
 
-import {controllersOf, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
+import {controllersWith, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/operation.ts';
+import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
@@ -15,8 +15,6 @@ import type {FirstController} from './first-controller.ts';
 import {supervisorIsReady} from './lease/command.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
-export {firstController} from './first-controller.ts'; // FORWARD
-
 /** The first start creates the accounting tables, which takes a while on a slow disk. */
 const accountingTimeoutMs = 180_000;
 
@@ -25,7 +23,7 @@ const accountingTimeoutMs = 180_000;
  * mounted.
  */
 export function stateSteps(config: ClusterConfig): readonly Step[] {
-  const controllers = controllersOf(config, 'slurm');
+  const controllers = controllersWith(config, 'slurm');
   const {state} = slurmPaths(config);
   const parent = state.slice(0, state.lastIndexOf('/'));
   const mounted = controllers.map(({hostname}) => mountedOn(config, hostname));
@@ -54,7 +52,7 @@ export function accountingSteps(snapshot: Snapshot, config: ClusterConfig): read
   if (first === undefined) return [];
   // If the roles have changed, both are stopped first. A former backup slurmdbd would wait for its old primary and
   // never respond.
-  const deployed = seenValue(readingOf(snapshot, 'slurm', first.hostname))?.conf?.accountingHost ?? first.hostname;
+  const deployed = readingValue(readingOf(snapshot, 'slurm', first.hostname))?.conf?.accountingHost ?? first.hostname;
   const outdated = deployed === first.hostname ? [] : hosts.map(({hostname}) => hostname);
   return [
     ...outdated.map((on) =>
@@ -96,7 +94,7 @@ function slurmdbdRuns(bin: string): Check {
 
 /** The primary starts before the standbys, because it initializes a new state directory. */
 export function controllerSteps(config: ClusterConfig, first: FirstController): readonly Step[] {
-  return controllersOf(config, 'slurm').flatMap(({hostname}, index) => {
+  return controllersWith(config, 'slurm').flatMap(({hostname}, index) => {
     if (index === 0 && first === 'away') return [];
     const stage = index === 0 ? 'slurm-primary' : 'slurm-standbys';
     const start = startStep(stage, hostname, 'slurmctld', controllerChecks(config, hostname), 60_000);
@@ -132,7 +130,7 @@ export function nodeSteps(
   nodes: readonly ComputeNodeConfig[],
   awaited: readonly ComputeNodeConfig[],
 ): readonly Step[] {
-  const [first] = controllersOf(config, 'slurm');
+  const [first] = controllersWith(config, 'slurm');
   if (first === undefined || nodes.length === 0) return [];
   return [
     ...nodes.map(({hostname}) =>
@@ -169,7 +167,7 @@ function startStep(
 
 /**
  * Restarts the standbys before the primary, and the backup slurmdbd before the active one. Each must be up again before
- * the next one restarts (docs/services.md#galera-restart).
+ * the next one restarts (docs/development/services.md#galera-restart).
  */
 export function restartSteps(
   config: ClusterConfig,
@@ -177,7 +175,7 @@ export function restartSteps(
   first: FirstController,
 ): readonly Step[] {
   const {bin} = slurmPaths(config);
-  const reversedControllers = controllersOf(config, 'slurm')
+  const reversedControllers = controllersWith(config, 'slurm')
     .slice(first === 'away' ? 1 : 0)
     .reverse();
   const slurmdbdHosts = [...accountingHosts(config)].reverse();

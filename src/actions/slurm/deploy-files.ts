@@ -1,6 +1,6 @@
 // Steps that write Slurm's files on one host: slurm.conf, slurmdbd.conf, directories and systemd units.
 
-import {hasSlurmLease} from '../../config/order.ts';
+import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
@@ -8,9 +8,11 @@ import type {HostName} from '../../core/service.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {allCan} from '../platform.ts';
-import {render, slurmDatabasePassword} from '../render.ts';
-import {step, writeStep} from '../step.ts';
+import {writeStep} from '../file-steps.ts';
+import {allHostsSupport} from '../platform.ts';
+import {render} from '../render.ts';
+import {slurmDatabasePassword} from '../secret-refs.ts';
+import {step} from '../step.ts';
 import {withOptions} from './conf.ts';
 import {gateCommand, guardSteps, isGuarded, retryUnit} from './deploy-guards.ts';
 import {fenceRules, leaseUnitData} from './lease/deploy-lease.ts';
@@ -59,7 +61,7 @@ export function slurmdbdConfStep(stage: string, on: HostName, snapshot: Snapshot
   const paths = slurmPaths(config);
   const content = render('slurm/slurmdbd.conf', {
     hosts: accountingHosts(config).map(({hostname}) => hostname),
-    run: paths.prefix === null && allCan(snapshot, [on], 'unitsRunAsSlurm') ? '/run/slurmdbd' : '/run',
+    run: paths.prefix === null && allHostsSupport(snapshot, [on], 'unitsRunAsSlurm') ? '/run/slurmdbd' : '/run',
     logs: paths.logs,
     password: slurmDatabasePassword(config),
     options: withOptions('', '\n', config.slurm.accounting_options),

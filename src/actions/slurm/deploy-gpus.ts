@@ -1,14 +1,16 @@
 // Writes gres.conf on every node that has GPUs. Without that file, slurmd drops all of the node's GPUs.
 
-import {controllersOf, gpusOf, hasGpus} from '../../config/order.ts';
+import {controllersWith, gpusOf, hasGpus} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
-import {expandHosts, foldHosts} from '../../core/slurm-conf.ts';
+import {compressHostlist, expandHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {idempotentProgram} from '../command-operations.ts';
+import {writeStep} from '../file-steps.ts';
 import {surveyOf} from '../platform.ts';
-import {converge, step, writeStep} from '../step.ts';
+import {step} from '../step.ts';
 import type {Tracking} from './conf.ts';
 import {slurmPaths} from './paths.ts';
 
@@ -21,7 +23,7 @@ function gresLines(snapshot: Snapshot, node: ComputeNodeConfig): readonly string
   const named = node.gpu_devices;
   if (named !== undefined && !named.startsWith('/')) return [`AutoDetect=${named}`];
   const devices = [
-    ...(named === undefined ? (surveyOf(snapshot, node.hostname)?.gpuDevices ?? []) : expandHosts(named)),
+    ...(named === undefined ? (surveyOf(snapshot, node.hostname)?.gpuDevices ?? []) : expandHostlist(named)),
   ];
   const gpus = gpusOf(node);
   if (devices.length < gpus.reduce((sum, {count}) => sum + count, 0)) return undefined;
@@ -43,7 +45,7 @@ export function gpuSteps(
 ): readonly Step[] {
   const {etc, bin} = slurmPaths(config);
   const gpuNodes = nodes.filter((node) => hasGpus(node) && !lacksGpus(snapshot, node));
-  const on = controllersOf(config, 'slurm')[0]?.hostname;
+  const on = controllersWith(config, 'slurm')[0]?.hostname;
   if (gpuNodes.length === 0 || on === undefined) return [];
   return [
     ...gpuNodes
@@ -61,7 +63,12 @@ export function gpuSteps(
       stage: 'slurm-nodes-ready',
       on,
       title: t('resume nodes drained for missing GPUs'),
-      operation: converge('slurm/resume-repaired', 'resume', bin, foldHosts(gpuNodes.map(({hostname}) => hostname))),
+      operation: idempotentProgram(
+        'slurm/resume-repaired',
+        'resume',
+        bin,
+        compressHostlist(gpuNodes.map(({hostname}) => hostname)),
+      ),
     }),
   ];
 }
@@ -79,7 +86,7 @@ export function gpuNotes(
     const names = nodes.filter((node) => hasGpus(node) && applies(node)).map(({hostname}) => hostname);
     return names.length === 0
       ? []
-      : [asFinding({code, level, where: 'cluster', service: 'slurm', params: {nodes: foldHosts(names)}})];
+      : [asFinding({code, level, where: 'cluster', service: 'slurm', params: {nodes: compressHostlist(names)}})];
   };
   return [
     ...noteFor('GpuDevicesMissing', 'warning', (node) => lacksGpus(snapshot, node)),

@@ -1,16 +1,17 @@
 // Guards for a cluster with two controllers, which is too small for the lease. A gate delays the start of the primary
 // slurmctld, and a watchdog runs beside each slurmctld, so that only one is active.
 
-import {controllersOf, hasSlurmLease, slurmClusterName} from '../../config/order.ts';
+import {controllersWith, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {allCan} from '../platform.ts';
+import {exitsZero} from '../command-operations.ts';
+import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
-import {step, succeeds} from '../step.ts';
+import {step} from '../step.ts';
 import {slurmPaths} from './paths.ts';
 
 const scripts = '/usr/local/lib/hpcha';
@@ -19,17 +20,17 @@ export const retryUnit = 'hpcha-slurmctld-retry.service';
 
 /** A single controller has no failover and needs no guards. Neither does a cluster with the lease. */
 export function isGuarded(config: ClusterConfig): boolean {
-  return controllersOf(config, 'slurm').length > 1 && !hasSlurmLease(config);
+  return controllersWith(config, 'slurm').length > 1 && !hasSlurmLease(config);
 }
 
 /**
  * The command that must succeed before slurmctld starts on this host, or empty if none is needed. Only the first
- * SlurmctldHost becomes active just by starting (docs/services.md#slurm-takeover). A standby that is taking over is
+ * SlurmctldHost becomes active just by starting (docs/development/services.md#slurm-takeover). A standby that is taking over is
  * unresponsive for a few seconds. If the primary starts then, its request to step down is lost and both become active
  * (observed in the lab with 22.05.8; docs/decisions/0023).
  */
 export function gateCommand(on: HostName, config: ClusterConfig): readonly (string | number)[] {
-  const [first, ...others] = controllersOf(config, 'slurm');
+  const [first, ...others] = controllersWith(config, 'slurm');
   if (first?.hostname !== on || others.length === 0) return [];
   const named = others.map(({ip_address}, index) => `${index + 1}:${ip_address}`);
   const {state} = slurmPaths(config);
@@ -39,9 +40,9 @@ export function gateCommand(on: HostName, config: ClusterConfig): readonly (stri
 /** These must run before the drop-in that refers to the guards is written. */
 export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   if (!isGuarded(config)) return [];
-  const controllers = controllersOf(config, 'slurm');
-  const scontrol = allCan(snapshot, [on], 'portOpenWhileDeaf') ? `${slurmPaths(config).bin}scontrol` : '';
-  const pingedIndividually = allCan(snapshot, [on], 'pingAnswersAtOnce') ? controllers : [];
+  const controllers = controllersWith(config, 'slurm');
+  const scontrol = allHostsSupport(snapshot, [on], 'portOpenWhileDeaf') ? `${slurmPaths(config).bin}scontrol` : '';
+  const pingedIndividually = allHostsSupport(snapshot, [on], 'pingAnswersAtOnce') ? controllers : [];
   const index = controllers.findIndex(({hostname}) => hostname === on);
   const {state} = slurmPaths(config);
   const write = (path: string, template: string, mode: string, marks: readonly string[], data: object): Step =>
@@ -89,7 +90,7 @@ export function removeGuardsStep(stage: string, on: HostName): Step {
     operation: {
       kind: 'exec',
       argv: ['sh', '-c', 'rm -f "$@" && systemctl daemon-reload', 'hpcha-guards', ...files],
-      unless: succeeds(['sh', '-c', '[ -z "$(ls -d "$@" 2>/dev/null)" ]', 'hpcha-guards', ...files]),
+      unless: exitsZero(['sh', '-c', '[ -z "$(ls -d "$@" 2>/dev/null)" ]', 'hpcha-guards', ...files]),
     },
   });
 }

@@ -1,12 +1,12 @@
 // The cluster's munge key. It is generated once, is the same on every host, and is never replaced while it is in use
-// (L05, docs/services.md#posture-lints).
+// (L05, docs/development/services.md#posture-lints).
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
-import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
@@ -32,7 +32,7 @@ export type MungeSituation =
 export function mungeSituation(snapshot: Snapshot, config: ClusterConfig): MungeSituation {
   const hosts = mungeHosts(snapshot, config);
   const digest = new Map(hosts.map((host) => [host, surveyOf(snapshot, host)?.mungeKeyDigest ?? null]));
-  const controllers = controllersOf(config, 'slurm').map(({hostname}) => hostname);
+  const controllers = controllersWith(config, 'slurm').map(({hostname}) => hostname);
   const activeControllers = controllers.filter((host) => usesSlurm(snapshot, host) && digest.get(host) !== null);
   const keysInUse = new Set(activeControllers.map((host) => digest.get(host)));
   if (keysInUse.size > 1)
@@ -48,12 +48,12 @@ export function mungeSituation(snapshot: Snapshot, config: ClusterConfig): Munge
 
 /** The Slurm controllers, followed by the compute nodes that this plan can reach. */
 export function mungeHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
-  const hosts = [...controllersOf(config, 'slurm'), ...plannedComputeNodes(snapshot, config)];
+  const hosts = [...controllersWith(config, 'slurm'), ...plannedComputeNodes(snapshot, config)];
   return [...new Set(hosts.map(({hostname}) => hostname))];
 }
 
 function usesSlurm(snapshot: Snapshot, host: HostName): boolean {
-  const facts = seenValue(readingOf(snapshot, 'slurm', host));
+  const facts = readingValue(readingOf(snapshot, 'slurm', host));
   return surveyOf(snapshot, host)?.slurmClusterName != null || isRunning(facts?.slurmctld);
 }
 

@@ -1,13 +1,13 @@
 // The conditions under which phase 4 refuses to change Slurm, such as another cluster's state or conflicting munge
 // keys.
 
-import {controllersOf, slurmClusterName} from '../../config/order.ts';
+import {controllersWith, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
-import {isUnusableInSlurm} from '../../core/quoting.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {isUnusableInSlurm} from '../../core/unusable-values.ts';
 import {surveyOf} from '../platform.ts';
 import {accountRefusals} from './deploy-accounts.ts';
 import {mungeSituation} from './deploy-munge.ts';
@@ -18,7 +18,7 @@ import {accountingHosts, slurmPaths} from './paths.ts';
 export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const munge = mungeSituation(snapshot, config);
   return [
-    ...controllersOf(config, 'slurm').flatMap(({hostname}) => controllerRefusals(snapshot, config, hostname)),
+    ...controllersWith(config, 'slurm').flatMap(({hostname}) => controllerRefusals(snapshot, config, hostname)),
     ...(munge.kind === 'contradiction' ? munge.findings : []),
     ...withoutNodes(config),
     ...withoutGluster(config),
@@ -31,13 +31,13 @@ export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readon
 function controllerRefusals(snapshot: Snapshot, config: ClusterConfig, host: string): readonly Finding[] {
   const base = {level: 'critical', where: host, service: 'slurm'} as const;
   const findings: Finding[] = [];
-  const conf = seenValue(readingOf(snapshot, 'slurm', host))?.conf;
+  const conf = readingValue(readingOf(snapshot, 'slurm', host))?.conf;
   const savedAt = conf?.stateSaveLocation ?? null;
   const isLeased = savedAt === leasePaths.liveState;
   const name = surveyOf(snapshot, host)?.slurmClusterName ?? (isLeased ? conf?.clusterName : null) ?? null;
   const wanted = slurmClusterName(config);
   if (name !== null && name.toLowerCase() !== wanted) {
-    // slurmctld itself refuses another cluster's state ("WILL CAUSE CORRUPTION", docs/services.md#slurm-control).
+    // slurmctld itself refuses another cluster's state ("WILL CAUSE CORRUPTION", docs/development/services.md#slurm-control).
     findings.push({...base, code: 'SlurmOtherCluster', params: {found: name, wanted}});
   }
   const {state, prefix} = slurmPaths(config);
@@ -53,7 +53,7 @@ function controllerRefusals(snapshot: Snapshot, config: ClusterConfig, host: str
 
 /** slurmctld exits immediately if its configuration has no node (observed in the lab with 22.05). */
 function withoutNodes(config: ClusterConfig): readonly Finding[] {
-  if (config.nodes.compute_nodes.length > 0 || controllersOf(config, 'slurm').length === 0) return [];
+  if (config.nodes.compute_nodes.length > 0 || controllersWith(config, 'slurm').length === 0) return [];
   return [{code: 'SlurmWithoutNodes', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
 }
 
@@ -61,7 +61,7 @@ function withoutNodes(config: ClusterConfig): readonly Finding[] {
  * The state must be on the shared mount. A controller without it could only keep a private state that diverges (L06).
  */
 function withoutGluster(config: ClusterConfig): readonly Finding[] {
-  return controllersOf(config, 'slurm')
+  return controllersWith(config, 'slurm')
     .filter(({services}) => !services.glusterfs)
     .map(({hostname}) => ({
       code: 'SlurmWithoutGluster',

@@ -1,35 +1,38 @@
 // The site's own Slurm settings and files in phase 4. The settings are validated before any file is written.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isSlurmOption} from '../../config/slurm-options.ts';
-import {goneSlurmKeys, shownVersion} from '../../core/capabilities.ts';
 import type {Finding} from '../../core/finding.ts';
+import {displayVersion} from '../../core/package-version.ts';
 import type {Step} from '../../core/plan.ts';
 import {type Content, maskContent} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {type SlurmLine, slurmGlobals, slurmLineText} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {removedSlurmKeys} from '../../core/upgrade-compatibility.ts';
 import {includedPath} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
-import {distributionOn, siteText, unreadableFiles} from '../platform.ts';
-import {packageStep, shellProgram, step, writeStep} from '../step.ts';
-import {accountStep, chosenAccounts} from './deploy-accounts.ts';
+import {shellProgram} from '../command-operations.ts';
+import {writeStep} from '../file-steps.ts';
+import {packageStep} from '../package-step.ts';
+import {distributionOn} from '../platform.ts';
+import {siteFileText, unreadableFiles} from '../site-files.ts';
+import {step} from '../step.ts';
+import {accountStep, accountsBeforePackages} from './deploy-accounts.ts';
 import {slurmPaths} from './paths.ts';
 
-export {lacksGpus} from './deploy-gpus.ts'; // FORWARD
-
 function siteSettings(snapshot: Snapshot, {slurm: {lines = [], include = []}}: ClusterConfig): SlurmLine {
-  return slurmGlobals([...lines, ...include.map((path) => siteText(snapshot, path))].join('\n'));
+  return slurmGlobals([...lines, ...include.map((path) => siteFileText(snapshot, path))].join('\n'));
 }
 
 /** Finds settings that this version of Slurm has removed. Its daemons would exit on them. */
-export function goneSettings(snapshot: Snapshot, config: ClusterConfig, version: string): readonly Finding[] {
+export function removedSettings(snapshot: Snapshot, config: ClusterConfig, version: string): readonly Finding[] {
   const settings = [
     ...siteSettings(snapshot, config),
     ...Object.entries({...config.slurm.options, ...config.slurm.cgroup}),
   ];
-  const list = goneSlurmKeys(settings.flat().map(String), version).join(', ');
+  const list = removedSlurmKeys(settings.flat().map(String), version).join(', ');
   return list === ''
     ? []
     : [
@@ -38,7 +41,7 @@ export function goneSettings(snapshot: Snapshot, config: ClusterConfig, version:
           level: 'critical',
           where: 'cluster',
           service: 'slurm',
-          params: {list, version: shownVersion(version)},
+          params: {list, version: displayVersion(version)},
         },
       ];
 }
@@ -47,11 +50,11 @@ export function siteRefusals(snapshot: Snapshot, config: ClusterConfig): readonl
   const {include = [], prolog, epilog, job_submit, topology} = config.slurm;
   const list = slurmLineText(siteSettings(snapshot, config).filter(([key, value]) => !isSlurmOption(key, value)));
   const versions = new Set(
-    controllersOf(config, 'slurm').flatMap(({hostname}) => distributionOn(snapshot, hostname)?.versions.slurm ?? []),
+    controllersWith(config, 'slurm').flatMap(({hostname}) => distributionOn(snapshot, hostname)?.versions.slurm ?? []),
   );
   return [
     ...unreadableFiles(snapshot, [...include, prolog, epilog, job_submit, topology]),
-    ...[...versions].flatMap((version) => goneSettings(snapshot, config, version)),
+    ...[...versions].flatMap((version) => removedSettings(snapshot, config, version)),
     ...(list === ''
       ? []
       : [{code: 'SlurmSettingOurs', level: 'critical', where: 'cluster', service: 'slurm', params: {list}} as const]),
@@ -66,19 +69,19 @@ export function validateConfSteps(
   config: ClusterConfig,
 ): readonly Step[] {
   const {options, lines, include = [], partitions, prefix} = config.slurm;
-  const on = controllersOf(config, 'slurm')[0]?.hostname;
+  const on = controllersWith(config, 'slurm')[0]?.hostname;
   const hasGlobalSettings = options !== undefined || lines !== undefined || include.length > 0;
   const hasNodeOrPartitionSettings = [...partitions, ...config.nodes.compute_nodes].some((each) => each.options);
   if (on === undefined || !(hasGlobalSettings || hasNodeOrPartitionSettings)) return [];
   const withIncludes = include.reduce(
-    (text, path) => text.replace(`Include ${includedPath(config, path)}\n`, () => siteText(snapshot, path)),
+    (text, path) => text.replace(`Include ${includedPath(config, path)}\n`, () => siteFileText(snapshot, path)),
     maskContent(conf),
   );
   const {bin, etc} = slurmPaths(config);
   // The validated file is a temporary one, so relative Include paths must be made absolute.
   const stdin = withIncludes.replaceAll(/^(Include\s+)(?=\w)/gim, `$1${etc}/`);
   return [
-    ...chosenAccounts(snapshot, config).map((each) => accountStep(stage, on, each)),
+    ...accountsBeforePackages(snapshot, config).map((each) => accountStep(stage, on, each)),
     packageStep(
       stage,
       on,
@@ -104,7 +107,7 @@ export function siteFileSteps(
   const {include = [], prolog, epilog, job_submit, topology} = config.slurm;
   const {etc} = slurmPaths(config);
   const write = (local: string | undefined, path: string, marks: readonly string[], mode?: string) =>
-    local === undefined ? [] : [writeStep(stage, on, path, [siteText(snapshot, local)], marks, mode)];
+    local === undefined ? [] : [writeStep(stage, on, path, [siteFileText(snapshot, local)], marks, mode)];
   return [
     ...include.flatMap((local) => write(local, includedPath(config, local), daemons)),
     ...write(topology, `${etc}/topology.conf`, daemons),

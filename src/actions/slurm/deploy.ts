@@ -1,21 +1,22 @@
 // Phase 4: deploys Slurm with redundant controllers, accounting on Galera, and the compute nodes.
 
-import {controllersOf, hasSlurmLease, isSameMachine} from '../../config/order.ts';
+import {controllersWith, hasSlurmLease, isSameHost} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {PackageSet} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
-import {hostsAtOnce} from '../../core/many.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import {foldHosts} from '../../core/slurm-conf.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {Phase, PhasePart} from '../action.ts';
-import {hostnames, inOrder, type Part} from '../compose.ts';
+import {hostnames} from '../hostnames.ts';
+import {packageStep} from '../package-step.ts';
+import type {Phase, PhasePart} from '../phase.ts';
+import {inSequence, type PlanFragment} from '../plan-fragment.ts';
 import {distributionOn, plannedComputeNodes} from '../platform.ts';
-import {packageStep} from '../step.ts';
-import {cannotUseCgroups, cgroupConf, processTracking, scriptKeeping, slurmConf} from './conf.ts';
+import {cannotUseCgroups, cgroupConf, jobScriptOptions, processTracking, slurmConf} from './conf.ts';
 import {accountingWatchSteps} from './deploy-accounting-watch.ts';
-import {accountStep, chosenAccounts, defaultSlurmAccount} from './deploy-accounts.ts';
+import {accountStep, accountsBeforePackages, defaultSlurmAccount} from './deploy-accounts.ts';
 import {associationSteps} from './deploy-associations.ts';
 import {
   accountingSteps,
@@ -46,8 +47,8 @@ import {accountingHosts, slurmPaths} from './paths.ts';
 const validationStage: Stage = {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'};
 
 const installStages: readonly Stage[] = [
-  {id: 'slurm-ground', title: t('Slurm: packages, accounts, files'), mode: 'parallel', atOnce: hostsAtOnce},
-  {id: 'slurm-munge', title: t('Slurm: munge'), mode: 'parallel', atOnce: hostsAtOnce},
+  {id: 'slurm-ground', title: t('Slurm: packages, accounts, files'), mode: 'parallel', atOnce: maxConcurrentHosts},
+  {id: 'slurm-munge', title: t('Slurm: munge'), mode: 'parallel', atOnce: maxConcurrentHosts},
 ];
 
 const daemonStages: readonly Stage[] = [
@@ -56,14 +57,14 @@ const daemonStages: readonly Stage[] = [
   {id: 'slurm-restart-idle', title: t('Slurm: restart slurmctld if its files changed'), mode: 'parallel'},
   {id: 'slurm-primary', title: t('Slurm: start the primary controller'), mode: 'parallel'},
   {id: 'slurm-standbys', title: t('Slurm: start the standby controllers'), mode: 'parallel'},
-  {id: 'slurm-nodes', title: t('Slurm: compute nodes'), mode: 'parallel', atOnce: hostsAtOnce},
+  {id: 'slurm-nodes', title: t('Slurm: compute nodes'), mode: 'parallel', atOnce: maxConcurrentHosts},
   {id: 'slurm-restart-accounting', title: t('Slurm: restart slurmdbd if its files changed'), mode: 'rolling'},
   {id: 'slurm-restart', title: t('Slurm: restart slurmctld if its files changed'), mode: 'rolling'},
   {
     id: 'slurm-restart-nodes',
     title: t('Slurm: restart slurmd if its files changed'),
     mode: 'parallel',
-    atOnce: hostsAtOnce,
+    atOnce: maxConcurrentHosts,
   },
   {id: 'slurm-nodes-ready', title: t('Slurm: wait for the compute nodes'), mode: 'parallel'},
 ];
@@ -76,7 +77,7 @@ export const slurmPhase: Phase = {
 };
 
 function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  if (controllersOf(config, 'slurm').length === 0)
+  if (controllersWith(config, 'slurm').length === 0)
     return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const blockers = slurmRefusals(snapshot, config);
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
@@ -104,7 +105,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
         nodes.filter((node) => !lacksGpus(snapshot, node)),
       ),
       ...restartSteps(config, nodes, first),
-      ...(hasSlurmLease(config) ? hostnames(controllersOf(config, 'slurm')) : []).map((on) =>
+      ...(hasSlurmLease(config) ? hostnames(controllersWith(config, 'slurm')) : []).map((on) =>
         removeGuardsStep('slurm-standbys', on),
       ),
       ...stateSetup.steps,
@@ -115,14 +116,14 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...gpuNotes(snapshot, nodes, tracking),
       ...primaryStaysMaskedNotes(snapshot, config),
     ],
-    decidedBy: {munge: munge.kind, tracking, nodes: foldHosts(hostnames(nodes))},
+    decidedBy: {munge: munge.kind, tracking, nodes: compressHostlist(hostnames(nodes))},
   };
 }
 
 /** With the lease, the state is in the state stores. Otherwise it is in a directory on the volume. */
-function statePart(snapshot: Snapshot, config: ClusterConfig): Part {
+function statePart(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
   if (hasSlurmLease(config))
-    return inOrder(leaseServices(config), stateIntoStores(config), resetFenceTerms(snapshot, config));
+    return inSequence(leaseServices(config), stateIntoStores(config), resetFenceTerms(snapshot, config));
   return {stages: [{id: 'slurm-state', title: t('Slurm: shared state'), mode: 'parallel'}], steps: stateSteps(config)};
 }
 
@@ -130,7 +131,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
   const stage = 'slurm-ground';
   const tracking = processTracking(snapshot, config);
   const texts = {
-    slurm: slurmConf(config, tracking, scriptKeeping(snapshot, config)),
+    slurm: slurmConf(config, tracking, jobScriptOptions(snapshot, config)),
     cgroup: cgroupConf(config, tracking),
   };
   const paths = slurmPaths(config);
@@ -138,9 +139,9 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
   const packages = (host: string, set: PackageSet) =>
     packageStep(stage, host, distributionOn(snapshot, host)?.packages[usesPrefix ? 'munge' : set] ?? []);
   const slurmdbdHosts = accountingHosts(config);
-  const controllers = controllersOf(config, 'slurm');
+  const controllers = controllersWith(config, 'slurm');
   // Accounts with the site's own IDs must exist before the packages create them with the default IDs.
-  const chosen = chosenAccounts(snapshot, config);
+  const chosen = accountsBeforePackages(snapshot, config);
   const earlyAccountSteps = (host: string) => chosen.map((each) => accountStep(stage, host, each));
   const defaultAccounts = chosen.some(({name}) => name === 'slurm') ? [] : [defaultSlurmAccount];
   const accountAndDirectorySteps = (host: string, isComputeNode: boolean) => [
@@ -158,7 +159,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
     ...controllers.flatMap((controller) => {
       const host = controller.hostname;
-      const isAlsoComputeNode = nodes.some((node) => isSameMachine(node, controller));
+      const isAlsoComputeNode = nodes.some((node) => isSameHost(node, controller));
       return [
         ...earlyAccountSteps(host),
         packages(host, 'slurmController'),
@@ -171,7 +172,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
       ];
     }),
     ...nodes
-      .filter((node) => !controllers.some((each) => isSameMachine(each, node)))
+      .filter((node) => !controllers.some((each) => isSameHost(each, node)))
       .flatMap(({hostname}) => [
         ...earlyAccountSteps(hostname),
         packages(hostname, 'slurmCompute'),

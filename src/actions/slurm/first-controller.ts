@@ -1,10 +1,10 @@
 // Decides whether phase 4 may start the primary controller (the first SlurmctldHost). A switchover masks it until the
 // operator fails back (docs/decisions/0017).
 
-import {controllersOf, hasSlurmLease} from '../../config/order.ts';
+import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {slurmControl} from './control.ts';
 
@@ -16,9 +16,9 @@ import {slurmControl} from './control.ts';
 export type FirstController = 'free' | 'away' | 'needed';
 
 export function firstController(snapshot: Snapshot, config: ClusterConfig): FirstController {
-  const [first] = controllersOf(config, 'slurm');
+  const [first] = controllersWith(config, 'slurm');
   if (first === undefined) return 'free';
-  const unit = seenValue(readingOf(snapshot, 'slurm', first.hostname))?.slurmctld;
+  const unit = readingValue(readingOf(snapshot, 'slurm', first.hostname))?.slurmctld;
   // A switchover masks the unit only until the next boot. A permanent mask is an administrator's own decision.
   if (unit?.enabled !== 'masked-runtime') return 'free';
   const {inControl, isLeased} = slurmControl(snapshot, config);
@@ -30,7 +30,7 @@ export function firstController(snapshot: Snapshot, config: ClusterConfig): Firs
 
 /** The plan shows this warning because it explains how to fail back. */
 export function primaryStaysMaskedNotes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  const [first] = controllersOf(config, 'slurm');
+  const [first] = controllersWith(config, 'slurm');
   if (first === undefined || firstController(snapshot, config) !== 'away') return [];
   const to = slurmControl(snapshot, config).inControl ?? '?';
   return [{code: 'SlurmFirstStaysAway', level: 'warning', where: first.hostname, service: 'slurm', params: {to}}];

@@ -4,7 +4,7 @@
 import {programText} from '../../assets.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Operation} from '../../core/operation.ts';
-import {jobToOrder, parseJobId, plainTasks, type SlurmJobId, tasksToQuery} from '../../core/slurm-job.ts';
+import {jobToControl, parseJobId, plainTasks, type SlurmJobId, tasksToQuery} from '../../core/slurm-job.ts';
 
 export type JobCommand = 'hold' | 'release' | 'cancel';
 
@@ -34,7 +34,7 @@ export function jobOperation(bin: string, job: string, mode: JobCommand): Operat
   const id = parseJobId(job);
   if (id === null) throw new TypeError(`${job} is not a Slurm job ID`);
   if (id.step !== null) {
-    const unless = ['sh', '-c', stepQueryScript, 'hpcha-job', `${bin}squeue`, jobToOrder(id) ?? job] as const;
+    const unless = ['sh', '-c', stepQueryScript, 'hpcha-job', `${bin}squeue`, jobToControl(id) ?? job] as const;
     return {
       kind: 'exec',
       argv: commandArguments(bin, id, mode),
@@ -53,7 +53,7 @@ export function jobOperation(bin: string, job: string, mode: JobCommand): Operat
 
 function commandArguments(bin: string, id: SlurmJobId, mode: JobCommand): Argv {
   const {part, job} = id;
-  const exact = jobToOrder(id);
+  const exact = jobToControl(id);
   const isExact = exact !== null && (part.kind === 'task' || part.kind === 'tasks');
   if (mode === 'cancel') {
     if (part.kind === 'component' && id.step === null)

@@ -2,10 +2,12 @@
 
 import type {ActionInput} from '../../core/action-form.ts';
 import type {PlanResult} from '../../core/plan.ts';
-import {jobToOrder, memoryWord, parseJobId, tasksToQuery, timeWord} from '../../core/slurm-job.ts';
+import {jobToControl, parseJobId, tasksToQuery} from '../../core/slurm-job.ts';
+import {toSlurmMemory, toSlurmTime} from '../../core/slurm-units.ts';
 import {t} from '../../text/phrases.ts';
-import {type ActionContext, textOf, wrongInput} from '../action.ts';
-import {shellProgram} from '../step.ts';
+import type {ActionContext} from '../action.ts';
+import {shellProgram} from '../command-operations.ts';
+import {inputError, requiredText} from '../input-validation.ts';
 import {nameListPattern, parseSettings, timePattern} from './command-input.ts';
 import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {type JobCommand, jobOperation} from './job-operation.ts';
@@ -44,7 +46,7 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
   const {job, mode, limits = []} = context.input;
   const id = parseJobId(job);
   if (id === null) throw new TypeError(`${job} is not a Slurm job ID`);
-  const args = mode === 'requeue' ? [mode] : ['update', `JobId=${jobToOrder(id) ?? id.job}`, ...limits];
+  const args = mode === 'requeue' ? [mode] : ['update', `JobId=${jobToControl(id) ?? id.job}`, ...limits];
   return planSlurmCommand(context, {
     action: 'slurm-job',
     title:
@@ -64,19 +66,19 @@ function planJobChange(context: ActionContext<JobInput>): PlanResult {
   });
 }
 
-export function readJob({job, mode, ...rest}: ActionInput): JobInput {
-  const id = textOf('slurm-job', 'job', typeof job === 'number' ? String(job) : job);
+export function readJobInput({job, mode, ...rest}: ActionInput): JobInput {
+  const id = requiredText('slurm-job', 'job', typeof job === 'number' ? String(job) : job);
   const parsed = parseJobId(id);
   if (parsed === null)
-    throw wrongInput(
+    throw inputError(
       'slurm-job',
       t('--job {given}: expected a job ID as squeue prints it, such as 123, 123_4, 123_[5-9] or 123+1', {given: id}),
     );
   if (parsed.step !== null && mode !== 'cancel')
-    throw wrongInput('slurm-job', t('--job {given}: a job step can only be cancelled', {given: id}));
+    throw inputError('slurm-job', t('--job {given}: a job step can only be cancelled', {given: id}));
   if (mode === 'limit') return {job: id, mode, limits: readLimits(rest)};
   if (mode === 'requeue' || mode === 'hold' || mode === 'release' || mode === 'cancel') return {job: id, mode};
-  throw wrongInput(
+  throw inputError(
     'slurm-job',
     t('--mode {given} is not valid. Use one of: {names}', {
       given: String(mode),
@@ -87,20 +89,20 @@ export function readJob({job, mode, ...rest}: ActionInput): JobInput {
 
 /** scontrol expects memory in megabytes. */
 function megabytes(text: string): string {
-  const [, amount, unit] = /^(\d+)([KMGT])$/.exec(memoryWord(text)) ?? [];
+  const [, amount, unit] = /^(\d+)([KMGT])$/.exec(toSlurmMemory(text)) ?? [];
   return unit === undefined ? text : String(Math.ceil(Number(amount) * 1024 ** ('KMGT'.indexOf(unit) - 1)));
 }
 
 function readLimits(input: ActionInput): readonly string[] {
   const limits = parseSettings('slurm-job', input, [
-    ['time', 'TimeLimit', timePattern, '2h', timeWord],
+    ['time', 'TimeLimit', timePattern, '2h', toSlurmTime],
     ['cpus', 'NumCPUs', /^[1-9]\d*$/, '4'],
     ['memory', 'MinMemoryNode', /^\d+$/, '8G', megabytes],
     ['partition', 'Partition', nameListPattern, 'normal'],
     ['qos', 'QOS', nameListPattern, 'normal'],
   ]);
   if (limits.length > 0) return limits;
-  throw wrongInput(
+  throw inputError(
     'slurm-job',
     t('--mode limit requires at least one limit to change'),
     '--time, --cpus, --memory, --partition, --qos',

@@ -2,14 +2,14 @@
 // new jobs start only after all of them run again.
 
 import {programText} from '../../assets.ts';
-import {isComputeNode} from '../../config/order.ts';
+import {isComputeNode} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {withConstants} from '../../core/argv.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
-import {back, down} from '../unit-steps.ts';
+import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {nodeOperation} from './nodes.ts';
 import {slurmPaths} from './paths.ts';
 
@@ -27,7 +27,10 @@ const awaitNoJobsScript = withConstants(programText('slurm/await-no-jobs.sh'), {
 /** Empty unless the controller is also a compute node. Its jobs would otherwise lose the volume and slurmd. */
 export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] {
   return isComputeNode(config, on)
-    ? [...drainSteps(on, on, 'maintenance of the controller', config), down(leaveNodeStage.id, on, 'slurmd.service')]
+    ? [
+        ...drainSteps(on, on, 'maintenance of the controller', config),
+        stopAndMaskUnitStep(leaveNodeStage.id, on, 'slurmd.service'),
+      ]
     : [];
 }
 
@@ -58,7 +61,7 @@ export function returnNode(on: HostName, config: ClusterConfig): readonly Step[]
   if (!isComputeNode(config, on)) return [];
   const {bin} = slurmPaths(config);
   return [
-    back('return-slurm', on, 'slurmd.service', []),
+    unmaskAndStartUnitStep('return-slurm', on, 'slurmd.service', []),
     step({
       ...{stage: 'return-slurm', on, title: t('resume the node')},
       operation: nodeOperation(config, on, 'resume', ''),

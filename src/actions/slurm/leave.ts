@@ -6,19 +6,22 @@ import type {Step} from '../../core/plan.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {Drain, Make} from '../action.ts';
+import type {Drain, MakeFinding} from '../drain.ts';
+import {otherControllers} from '../hostnames.ts';
 import {type DatabasePeer, databasePeer} from '../mariadb/leave.ts';
 import {check, checkOn} from '../step.ts';
-import {back, down, others} from '../unit-steps.ts';
+import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
 import {supervisorIsReady} from './lease/command.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 import {nextStandby} from './takeover-slurm.ts';
 
-export {drainSteps, leaveNode, leaveNodeStage, returnNode} from './leave-node.ts'; // FORWARD
-export {stopSlurm} from './stop.ts'; // FORWARD
-
-function slurmEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName, make: Make): readonly Finding[] {
+function slurmEffects(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  host: HostName,
+  make: MakeFinding,
+): readonly Finding[] {
   const control = slurmControl(snapshot, config);
   const runningOthers = control.order.filter(
     (each) => each !== host && isRunning(control.nodes.find((node) => node.host === each)?.facts?.slurmctld),
@@ -34,12 +37,12 @@ function slurmEffects(snapshot: Snapshot, config: ClusterConfig, host: HostName,
 
 function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
   const {bin} = slurmPaths(config);
-  const [other] = others(config, 'slurm', on);
+  const [other] = otherControllers(config, 'slurm', on);
   const slurmIsActive = other === undefined ? [] : [checkOn(other, 'slurm-in-control', {bin})];
   const hasSlurmdbd = accountingHosts(config).some(({hostname}) => hostname === on);
   return [
-    down('leave-slurm', on, 'slurmctld.service', {before: slurmIsActive, after: slurmIsActive}),
-    ...(hasSlurmdbd ? [down('leave-slurm', on, 'slurmdbd.service')] : []),
+    stopAndMaskUnitStep('leave-slurm', on, 'slurmctld.service', {before: slurmIsActive, after: slurmIsActive}),
+    ...(hasSlurmdbd ? [stopAndMaskUnitStep('leave-slurm', on, 'slurmdbd.service')] : []),
   ];
 }
 
@@ -53,21 +56,21 @@ export function returnSlurm(
   const hasSlurmdbd = accountingHosts(config).some(({hostname}) => hostname === on);
   // Without its database, slurmdbd keeps retrying and does not respond yet.
   const slurmdbdChecks = peer.kind === 'nobody' ? [] : [check('slurmdbd-runs', {bin})];
-  const controller = back('return-slurm', on, 'slurmctld.service', [
+  const controller = unmaskAndStartUnitStep('return-slurm', on, 'slurmctld.service', [
     isLeased ? supervisorIsReady : check('slurmctld-answers', {bin, host: on}),
     check('slurm-in-control', {bin}),
   ]);
   const mounted = check('mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'});
   return [
-    ...(hasSlurmdbd ? [back('return-accounting', on, 'slurmdbd.service', slurmdbdChecks)] : []),
+    ...(hasSlurmdbd ? [unmaskAndStartUnitStep('return-accounting', on, 'slurmdbd.service', slurmdbdChecks)] : []),
     {...controller, before: isLeased ? [] : [mounted]},
   ];
 }
 
 export const slurmDrain: Drain = {
   effects: slurmEffects,
-  out: {stages: [{id: 'leave-slurm', title: t('stop Slurm on the controller'), mode: 'rolling'}], steps: leaveSlurm},
-  back: {
+  leave: {stages: [{id: 'leave-slurm', title: t('stop Slurm on the controller'), mode: 'rolling'}], steps: leaveSlurm},
+  rejoin: {
     stages: [
       {id: 'return-accounting', title: t('start accounting on the controller'), mode: 'rolling', group: 'accounting'},
       {id: 'return-slurm', title: t('start Slurm on the controller'), mode: 'rolling', group: 'slurm'},

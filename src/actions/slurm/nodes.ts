@@ -6,10 +6,11 @@ import type {ActionInput} from '../../core/action-form.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {PlanResult} from '../../core/plan.ts';
-import {expandHosts} from '../../core/slurm-conf.ts';
+import {expandHostlist} from '../../core/slurm-hostlist.ts';
 import {t} from '../../text/phrases.ts';
-import {type ActionContext, textOf, wrongInput} from '../action.ts';
-import {shellProgram, succeeds} from '../step.ts';
+import type {ActionContext} from '../action.ts';
+import {exitsZero, shellProgram} from '../command-operations.ts';
+import {inputError, requiredText} from '../input-validation.ts';
 import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {slurmPaths} from './paths.ts';
 
@@ -41,7 +42,7 @@ export function nodeOperation(config: ClusterConfig, nodes: string, mode: NodeIn
   return {
     kind: 'exec',
     argv: [`${bin}scontrol`, 'update', `NodeName=${nodes}`, state, ...(drain ? [`Reason=${why}`] : [])],
-    unless: succeeds(shellProgram('slurm/nodes-are', `${bin}scontrol`, nodes, mode)),
+    unless: exitsZero(shellProgram('slurm/nodes-are', `${bin}scontrol`, nodes, mode)),
   };
 }
 
@@ -52,7 +53,7 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
     snapshot,
     input: {nodes, why},
   } = context;
-  const named = /^all$/i.test(nodes) ? config.nodes.compute_nodes.map(({hostname}) => hostname) : expandHosts(nodes);
+  const named = /^all$/i.test(nodes) ? config.nodes.compute_nodes.map(({hostname}) => hostname) : expandHostlist(nodes);
   const base = {level: 'critical', service: 'slurm', params: {}} as const;
   const findings: readonly Finding[] = [
     ...config.nodes.controllers
@@ -77,17 +78,17 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
 }
 
 /** Accepts only Slurm's notation for node names and lists, so nothing else reaches its command line. */
-export function readNodes({nodes, mode, why}: ActionInput): NodeInput {
-  const names = textOf('slurm-node', 'nodes', nodes);
+export function readNodeInput({nodes, mode, why}: ActionInput): NodeInput {
+  const names = requiredText('slurm-node', 'nodes', nodes);
   if (!/^[A-Za-z0-9][A-Za-z0-9_.,[\]-]{0,500}$/.test(names))
-    throw wrongInput(
+    throw inputError(
       'slurm-node',
       t('--nodes {given}: expected a node name or list, such as node001 or node[001-064]', {given: names}),
     );
   if (mode !== 'drain' && mode !== 'resume' && mode !== 'reboot')
-    throw wrongInput(
+    throw inputError(
       'slurm-node',
       t('--mode {given} is not valid. Use one of: {names}', {given: String(mode), names: 'drain, resume, reboot'}),
     );
-  return {nodes: names, mode, why: mode !== 'resume' ? textOf('slurm-node', 'why', why).slice(0, 200) : ''};
+  return {nodes: names, mode, why: mode !== 'resume' ? requiredText('slurm-node', 'why', why).slice(0, 200) : ''};
 }

@@ -1,9 +1,9 @@
 // Where Slurm's programs and files are: the distribution's packages or an existing installation under slurm.prefix.
 
-import {controllersOf, hasSlurmLease} from '../../config/order.ts';
+import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
-import {slurmFolder} from '../../core/written-files.ts';
+import {slurmConfigDirectory} from '../../core/written-files.ts';
 
 /** Debian's and Ubuntu's packages create `slurm` with this UID and GID on every host. We use the same. */
 export const slurmId = 64030;
@@ -25,7 +25,7 @@ export function slurmPaths(config: ClusterConfig): SlurmPaths {
   const prefix = config.slurm.prefix ?? null;
   return {
     prefix,
-    etc: slurmFolder(config.slurm.prefix),
+    etc: slurmConfigDirectory(config.slurm.prefix),
     bin: prefix === null ? '' : `${prefix}/bin/`,
     sbin: prefix === null ? '/usr/sbin/' : `${prefix}/sbin/`,
     state: `${config.storage.gluster.mount_point}/slurm/state`,
@@ -45,7 +45,7 @@ export function stateSaveLocation(config: ClusterConfig): string {
  */
 export function accountingHosts(config: ClusterConfig): readonly ControllerConfig[] {
   if (!config.slurm.accounting) return [];
-  return controllersOf(config, 'slurm')
+  return controllersWith(config, 'slurm')
     .filter(({services}) => services.mariadb)
     .slice(0, 2)
     .reverse();

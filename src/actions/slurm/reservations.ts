@@ -2,9 +2,10 @@
 
 import type {ActionInput} from '../../core/action-form.ts';
 import type {PlanResult} from '../../core/plan.ts';
-import {timeWord} from '../../core/slurm-job.ts';
+import {toSlurmTime} from '../../core/slurm-units.ts';
 import {t} from '../../text/phrases.ts';
-import {type ActionContext, textOf, wrongInput} from '../action.ts';
+import type {ActionContext} from '../action.ts';
+import {inputError, requiredText} from '../input-validation.ts';
 import {nameListPattern, parseSettings, timePattern} from './command-input.ts';
 import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {slurmPaths} from './paths.ts';
@@ -28,18 +29,18 @@ export function planReservation(context: ActionContext<ReservationInput>): PlanR
   });
 }
 
-export function readReservation(input: ActionInput): ReservationInput {
+export function readReservationInput(input: ActionInput): ReservationInput {
   const action = 'slurm-reservation';
-  const name = textOf(action, 'name', input['name']);
+  const name = requiredText(action, 'name', input['name']);
   if (!/^\w[\w.-]{0,63}$/.test(name))
-    throw wrongInput(
+    throw inputError(
       action,
       t('--{flag} {value} is not valid. Example: {example}', {flag: 'name', value: name, example: 'course'}),
     );
   if (input['mode'] === 'delete') return {name, settings: []};
   const withDefaults = {
-    nodes: textOf(action, 'nodes', input['nodes']),
-    time: textOf(action, 'time', input['time']),
+    nodes: requiredText(action, 'nodes', input['nodes']),
+    time: requiredText(action, 'time', input['time']),
     start: input['start'] || 'now',
     users: input['users'] || 'root',
   };
@@ -52,7 +53,7 @@ export function readReservation(input: ActionInput): ReservationInput {
       '2027-01-09T08:00',
       (text) => text.replace(' ', 'T'),
     ],
-    ['time', 'Duration', timePattern, '2h', timeWord],
+    ['time', 'Duration', timePattern, '2h', toSlurmTime],
     ['users', 'Users', nameListPattern, 'kim,lee'],
   ]);
   return {name, settings: input['users'] ? settings : [...settings, 'Flags=MAINT,IGNORE_JOBS']};

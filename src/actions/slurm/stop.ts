@@ -1,11 +1,12 @@
 // Slurm's share of `stop`: stops slurmctld, then slurmd on controllers that run jobs, then slurmdbd.
 
-import {controllersOf, isComputeNode} from '../../config/order.ts';
+import {controllersWith, isComputeNode} from '../../config/hosts.ts';
 import type {Stage} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {type StopInput, type StopPart, unitStops} from '../unit-steps.ts';
+import type {StopInput, StopPart} from '../stop-part.ts';
+import {stopUnitSteps} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
 
 const controllersStage: Stage = {id: 'stop-slurmctld', title: t('stop the Slurm controllers'), mode: 'rolling'};
@@ -16,7 +17,7 @@ export function stopSlurm({snapshot, config}: ActionContext<StopInput>): StopPar
   const {isLeased, inControl} = slurmControl(snapshot, config);
   // Under the lease the active one stops last, or a standby would take over for a moment.
   const stopsLast = (host: HostName): number => Number(isLeased && host === inControl);
-  const hosts = controllersOf(config, 'slurm')
+  const hosts = controllersWith(config, 'slurm')
     .map(({hostname}) => hostname)
     .toReversed()
     .toSorted((a, b) => stopsLast(a) - stopsLast(b));
@@ -26,11 +27,11 @@ export function stopSlurm({snapshot, config}: ActionContext<StopInput>): StopPar
   return {
     stages: [controllersStage, nodesStage, accountingStage],
     steps: [
-      ...(isLeased ? [] : unitStops({stage: controllersStage, unit: 'hpcha-slurmctld-retry.service', hosts})),
-      ...unitStops({stage: controllersStage, unit: 'slurmctld.service', hosts}),
+      ...(isLeased ? [] : stopUnitSteps({stage: controllersStage, unit: 'hpcha-slurmctld-retry.service', hosts})),
+      ...stopUnitSteps({stage: controllersStage, unit: 'slurmctld.service', hosts}),
       // Running jobs continue. Only slurmd stops, so that the volume can be unmounted if no job uses it.
-      ...unitStops({stage: nodesStage, unit: 'slurmd.service', hosts: computeControllers}),
-      ...unitStops({stage: accountingStage, unit: 'slurmdbd.service', hosts}),
+      ...stopUnitSteps({stage: nodesStage, unit: 'slurmd.service', hosts: computeControllers}),
+      ...stopUnitSteps({stage: accountingStage, unit: 'slurmdbd.service', hosts}),
     ],
     blockers: [],
     decidedBy: {},

@@ -1,11 +1,11 @@
 // The plan of `takeover-slurm`: a planned switchover of the active slurmctld to a standby
-// (docs/services.md#slurm-takeover).
+// (docs/development/services.md#slurm-takeover).
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {allOf, t} from '../../text/phrases.ts';
@@ -18,8 +18,6 @@ import {
   unresponsiveControllers,
 } from './control.ts';
 import {takeoverStages, takeoverSteps} from './takeover-steps.ts';
-
-export {takeoverStages, takeoverSteps} from './takeover-steps.ts'; // FORWARD
 
 /** Without `to`, the target is the next eligible standby in failover order. */
 export type TakeoverInput = {readonly to?: HostName};
@@ -145,10 +143,12 @@ function controlBlockers({inControl, order}: SlurmControl): readonly Finding[] {
 
 /** The state directory must be free of split brain before another controller reads it. */
 function splitBrainBlockers({snapshot, config}: TakeoverContext): readonly Finding[] {
-  if (controllersOf(config, 'glusterfs').length === 0) return [];
+  if (controllersWith(config, 'glusterfs').length === 0) return [];
   const split =
-    seenValue(snapshot.shared.glusterVolume)?.volume?.bricks.reduce((sum, brick) => sum + (brick.splitBrain ?? 0), 0) ??
-    0;
+    readingValue(snapshot.shared.glusterVolume)?.volume?.bricks.reduce(
+      (sum, brick) => sum + (brick.splitBrain ?? 0),
+      0,
+    ) ?? 0;
   if (split === 0) return [];
   return [
     {

@@ -1,14 +1,15 @@
 // Steps that make a standby the active slurmctld, and then verify that it has the queue and accepts jobs.
 
 import {programText} from '../../assets.ts';
-import {hostOf} from '../../config/order.ts';
+import {hostNamed} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {withConstants} from '../../core/argv.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import {t} from '../../text/phrases.ts';
-import {check, checkOn, shellProgram, step} from '../step.ts';
+import {shellProgram} from '../command-operations.ts';
+import {check, checkOn, step} from '../step.ts';
 import {type SlurmControl, unresponsiveActive, unresponsiveControllers} from './control.ts';
 import {supervisorIsActive} from './lease/command.ts';
 import {switchoverStep} from './lease/switchover.ts';
@@ -112,7 +113,7 @@ function killUnresponsiveStep(on: HostName, config: ClusterConfig): Step {
         argv: shellProgram(
           'slurm/answers',
           `${slurmPaths(config).bin}scontrol`,
-          pingConfPath(hostOf(config, on)?.ip_address ?? ''),
+          pingConfPath(hostNamed(config, on)?.ip_address ?? ''),
         ),
         expect: {kind: 'exit', codes: [0]},
       },

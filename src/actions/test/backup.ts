@@ -1,10 +1,10 @@
 // The backup scenario of `test`: one controller backs up all databases and restores them into a temporary server
 // outside the Galera cluster.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
-import {backupProgram, backupProof} from '../mariadb/backup.ts';
+import {backupScript, backupTestDatabase} from '../mariadb/backup-files.ts';
 import {check} from '../step.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
@@ -13,7 +13,7 @@ const testBackupScript =
 
 /** This runs on the last controller, because the first ones receive the writes. */
 export function backupScenario(config: ClusterConfig): Scenario {
-  const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'mariadb').map(({hostname}) => hostname);
   const on = hosts.at(-1);
   if (on === undefined) return emptyScenario;
   const prove = stage('backup', 'prove', t('back up and restore into a temporary server'));
@@ -25,15 +25,15 @@ export function backupScenario(config: ClusterConfig): Scenario {
       testStep(prove, {
         on,
         title: t('back up all databases and restore them into a temporary server'),
-        argv: ['sh', '-c', testBackupScript, 'hpcha-test-backup', backupProgram],
+        argv: ['sh', '-c', testBackupScript, 'hpcha-test-backup', backupScript],
         before: [check('galera-synced')],
         timeoutMs: 3_600_000,
       }),
       testStep(clean, {
         on,
         title: t('drop the test database'),
-        argv: ['mariadb', '-e', `DROP DATABASE IF EXISTS ${backupProof}`],
-        after: [check('verify-no-database', {database: backupProof, hosts})],
+        argv: ['mariadb', '-e', `DROP DATABASE IF EXISTS ${backupTestDatabase}`],
+        after: [check('verify-no-database', {database: backupTestDatabase, hosts})],
       }),
     ],
   };

@@ -1,6 +1,6 @@
 // The GlusterFS scenario of `test`.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
 import {check} from '../step.ts';
@@ -10,7 +10,7 @@ const writeFile = 'mkdir -p "${1%/*}" && cat /proc/sys/kernel/random/uuid > "$1"
 
 /** Writes a file with random content through each controller's mount, and reads it through all mounts. */
 export function glusterScenario(config: ClusterConfig): Scenario {
-  const hosts = controllersOf(config, 'glusterfs').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'glusterfs').map(({hostname}) => hostname);
   const prove = stage('glusterfs', 'prove', t('write through each mount and read through all'));
   const clean = stage('glusterfs', 'clean', t('delete the test files'));
   const pathOf = (host: string) => `${config.storage.gluster.mount_point}/.hpcha/test-${host}`;

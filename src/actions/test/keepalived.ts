@@ -2,7 +2,7 @@
 // force a failover, and then moves the VIP back.
 
 import {vipOwners} from '../../cluster/keepalived.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Step} from '../../core/plan.ts';
@@ -31,7 +31,7 @@ function setFlag(value: 0 | 1): Argv {
 
 /** With fewer than two keepalived controllers, or without exactly one VIP owner, only reachability is tested. */
 export function keepalivedScenario(config: ClusterConfig, snapshot: Snapshot): Scenario {
-  const hosts = controllersOf(config, 'keepalived').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'keepalived').map(({hostname}) => hostname);
   const {vip} = config.network;
   const prove = hosts.map((on) =>
     testStep(stages.prove, {

@@ -1,6 +1,6 @@
 // The MariaDB scenario of `test`.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
 import {check} from '../step.ts';
@@ -10,7 +10,7 @@ const database = 'hpcha_test';
 
 /** Creates a database on one node, then writes a row on each node and reads it on all. */
 export function mariadbScenario(config: ClusterConfig): Scenario {
-  const hosts = controllersOf(config, 'mariadb').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'mariadb').map(({hostname}) => hostname);
   const [first] = hosts;
   if (first === undefined) return emptyScenario;
   const prove = stage('mariadb', 'prove', t('create a database on one node'));

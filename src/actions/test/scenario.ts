@@ -2,9 +2,9 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
+import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
 import {concat, type Text} from '../../core/message.ts';
-import type {Check} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {managedServices} from '../../core/service.ts';

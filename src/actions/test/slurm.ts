@@ -1,6 +1,6 @@
 // The Slurm scenario of `test`: a job runs from every controller, and a job submitted on one is visible on all.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
 import {slurmPaths} from '../slurm/paths.ts';
@@ -10,7 +10,7 @@ import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
 /** Slurm is not tested if the configuration has no compute nodes. */
 export function slurmScenario(config: ClusterConfig): Scenario {
-  const hosts = controllersOf(config, 'slurm').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'slurm').map(({hostname}) => hostname);
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
   if (hosts.length === 0 || partition === undefined || config.nodes.compute_nodes.length === 0) return emptyScenario;
   const {bin} = slurmPaths(config);

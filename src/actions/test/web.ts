@@ -1,16 +1,16 @@
 // The web scenario of `test`. It reaches every service through each controller's nginx and through the VIP, and then
 // runs a complete user session.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
-import {testAccount} from '../../core/web/accounts.ts';
 import {webServices} from '../../core/web/services.ts';
+import {testAccount} from '../../core/web/test-account.ts';
 import {t} from '../../text/phrases.ts';
 import {check} from '../step.ts';
-import {program} from '../web/paths.ts';
+import {executablePath} from '../web/paths.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
 /** Longer than the command's own limit of 150 s, so that it can report what failed. */
@@ -30,13 +30,14 @@ const webStages = {
  * created on the controllers. Without shared storage, files and jobs are not tested, and a note says so.
  */
 export function webScenario(config: ClusterConfig, account: string | null = null): Scenario {
-  const controllers = controllersOf(config, 'web');
+  const controllers = controllersWith(config, 'web');
   if (controllers.length === 0) return emptyScenario;
   const {vip} = config.network;
   const services = webServices.map(({name, path}) => `${name}:${path}`);
-  const hasVip = controllersOf(config, 'keepalived').length > 0;
+  const hasVip = controllersWith(config, 'keepalived').length > 0;
   const session = sessionOptions(config, account ?? testAccount.name);
-  const roundTrip = (...args: readonly string[]) => [program, 'web-round-trip', ...args, ...session.argv] as const;
+  const roundTrip = (...args: readonly string[]) =>
+    [executablePath, 'web-round-trip', ...args, ...session.argv] as const;
   const steps = controllers.flatMap(({hostname: on, ip_address: own}): readonly Step[] => {
     const addresses = hasVip ? [own, vip] : [own];
     const way = hasVip ? vip : own;
@@ -76,12 +77,12 @@ function sessionOptions(config: ClusterConfig, account: string): SessionOptions 
   const note = <Code extends FindingCode>(code: Code, params: FindingParams<Code, 'test'>): Finding => {
     return asFinding({code, level: 'info', where: 'cluster', service: 'web', params: {test: 'web', ...params}});
   };
-  if (controllersOf(config, 'glusterfs').length === 0) {
+  if (controllersWith(config, 'glusterfs').length === 0) {
     return {account: null, argv: [], note: note('TestWebPartly', {})};
   }
   const args = ['--account', account];
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
-  const hasSlurm = controllersOf(config, 'slurm').length > 0 && config.nodes.compute_nodes.length > 0;
+  const hasSlurm = controllersWith(config, 'slurm').length > 0 && config.nodes.compute_nodes.length > 0;
   if (!hasSlurm || partition === undefined) return {account, argv: args, note: note('TestWebWithoutJob', {account})};
   return {account, argv: [...args, '--partition', partition.name], note: note('TestWebTraces', {account})};
 }

@@ -2,11 +2,11 @@
 // hosts, so the upgrade can resume after any failure.
 
 import type {ActionInput} from '../../core/action-form.ts';
-import {distributionNamed, releaseBefore} from '../../core/distribution.ts';
+import {findDistribution, releaseBefore} from '../../core/distribution.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {wrongInput} from '../input-validation.ts';
+import {inputError} from '../input-validation.ts';
 import {platformRefusals} from '../platform-findings.ts';
 import {unfinishedWorkBlockers} from '../progress-markers.ts';
 import {planRelease} from './release.ts';
@@ -16,11 +16,11 @@ import {planRollingUpgrade} from './rolling.ts';
 export type UpgradeInput = {readonly to?: string; readonly emptyQueue: boolean};
 
 export function readUpgrade({to, emptyQueue}: ActionInput): UpgradeInput {
-  if (to === undefined && emptyQueue === true) throw wrongInput('upgrade', t('--{flag} is required', {flag: 'to'}));
+  if (to === undefined && emptyQueue === true) throw inputError('upgrade', t('--{flag} is required', {flag: 'to'}));
   if (to === undefined) return {emptyQueue: false};
-  const codename = distributionNamed(String(to))?.codename ?? String(to);
+  const codename = findDistribution(String(to))?.codename ?? String(to);
   if (releaseBefore(codename) !== undefined) return {to: codename, emptyQueue: emptyQueue === true};
-  throw wrongInput(
+  throw inputError(
     'upgrade',
     t('--to {to}: upgrading to this release is not supported', {to: String(to)}),
     t('one of: {names}', {names: 'bookworm, trixie, forky, jammy, noble, resolute'}),

@@ -1,10 +1,11 @@
 // The planning context of a release upgrade, and the facts that its parts derive from it.
 
-import {controllersOf, slurmClusterName} from '../../config/order.ts';
+import {controllersWith, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
-import {shownVersion, type Versions} from '../../core/capabilities.ts';
-import {distributionNamed} from '../../core/distribution.ts';
+import type {Versions} from '../../core/capabilities.ts';
+import {findDistribution} from '../../core/distribution.ts';
+import {displayVersion} from '../../core/package-version.ts';
 import type {EvidenceTable} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -20,7 +21,7 @@ export function blockingJobStates(emptyQueue: boolean): readonly string[] {
 
 /** The host that runs the Slurm commands of the upgrade, and stores the exported accounting data. */
 export function slurmAdminHost(config: ClusterConfig): HostName | undefined {
-  return (accountingHosts(config).at(-1) ?? controllersOf(config, 'slurm')[0])?.hostname;
+  return (accountingHosts(config).at(-1) ?? controllersWith(config, 'slurm')[0])?.hostname;
 }
 
 export function exportDirectory({config, input}: ReleaseContext): string {
@@ -42,10 +43,10 @@ export function currentVersions({snapshot, config}: ReleaseContext): Versions | 
 }
 
 export function versionsTable(context: ReleaseContext): EvidenceTable {
-  const both = [currentVersions(context), distributionNamed(context.input.to)?.versions];
+  const both = [currentVersions(context), findDistribution(context.input.to)?.versions];
   const programs = ['slurm', 'mariadb', 'glusterfs', 'redis', 'keepalived'] as const;
   return {
     head: [t('program'), t('now'), t('after the upgrade')],
-    rows: programs.map((name) => [name, ...both.map((versions) => shownVersion(versions?.[name] ?? '?'))]),
+    rows: programs.map((name) => [name, ...both.map((versions) => displayVersion(versions?.[name] ?? '?'))]),
   };
 }

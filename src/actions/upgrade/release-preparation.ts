@@ -1,25 +1,25 @@
 // The stages that run before a release upgrade stops the cluster: backup, heal, and closing the Slurm partitions.
 
 import {t} from '../../text/phrases.ts';
-import {everyTime, shellProgram, waitOnly} from '../command-operations.ts';
-import {inOrder, type Part, part} from '../compose.ts';
-import {brickOwners} from '../glusterfs/deploy-volume.ts';
+import {runAlways, shellProgram, waitOnly} from '../command-operations.ts';
+import {brickOwners} from '../glusterfs/volume-shape.ts';
 import {hostnames} from '../hostnames.ts';
-import {copyTimeoutMs} from '../mariadb/backup.ts';
+import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
 import type {ReleaseContext} from './release-context.ts';
 import {accountingCommand, blockingJobStates, slurmAdminHost} from './release-context.ts';
 import {backUpCluster} from './steps.ts';
 
-export function prepareForRelease(context: ReleaseContext): Part {
+export function prepareForRelease(context: ReleaseContext): PlanFragment {
   const {config, input} = context;
   const on = slurmAdminHost(config);
   const {volume_name: volume, replica_count} = config.storage.gluster;
   const [brick] = hostnames(brickOwners(config));
-  return inOrder(
+  return inSequence(
     backUpCluster(context),
-    part(
+    stageFragment(
       'upgrade-healed',
       t('wait for the volume to heal'),
       brick === undefined || replica_count === 1
@@ -33,7 +33,7 @@ export function prepareForRelease(context: ReleaseContext): Part {
             },
           ],
     ),
-    part(
+    stageFragment(
       'upgrade-queue',
       t('prevent new jobs from starting'),
       on === undefined
@@ -44,15 +44,15 @@ export function prepareForRelease(context: ReleaseContext): Part {
                   {
                     on,
                     title: t('export the Slurm accounts and job history'),
-                    ...everyTime(accountingCommand(context, 'export')),
-                    timeoutMs: copyTimeoutMs,
+                    ...runAlways(accountingCommand(context, 'export')),
+                    timeoutMs: backupTimeoutMs,
                   },
                 ]
               : []),
             {
               on,
               title: t('prevent new jobs from starting'),
-              ...everyTime(
+              ...runAlways(
                 shellProgram(
                   'upgrade/close-queue',
                   slurmPaths(config).bin,

@@ -1,17 +1,17 @@
 // The last run of a release upgrade. It starts the cluster on the new release with the plan of `setup`, and converts
 // the data on the way.
 
-import {controllersOf, hasSlurmLease} from '../../config/order.ts';
+import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {shellProgram} from '../command-operations.ts';
-import {inOrder, noStages, type Part, part} from '../compose.ts';
 import {extendSetup} from '../extension-points.ts';
 import {hostnames} from '../hostnames.ts';
-import {copyTimeoutMs} from '../mariadb/backup.ts';
-import {once, progressMarkers, removeProgressMarkers} from '../progress-markers.ts';
+import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
+import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {emptyStores} from '../slurm/lease/move-state.ts';
 import {accountingHosts} from '../slurm/paths.ts';
@@ -38,25 +38,25 @@ export function planStartOnNewRelease(context: ReleaseContext, hosts: readonly H
   };
 }
 
-function orderedStages(context: ReleaseContext, upgradedHosts: readonly HostName[], setup: Part): Part {
+function orderedStages(context: ReleaseContext, upgradedHosts: readonly HostName[], setup: PlanFragment): PlanFragment {
   const {config, input} = context;
   // With --empty-queue, one host discards the old Slurm state and database, and imports the exported accounts.
   const resetHosts = upgradedHosts.filter((host) => input.emptyQueue && host === slurmAdminHost(config));
-  const accountingStage = (verb: 'empty' | 'import', title: Text): Part =>
-    part(
+  const accountingStage = (verb: 'empty' | 'import', title: Text): PlanFragment =>
+    stageFragment(
       `upgrade-${verb}`,
       title,
       resetHosts.map((on) => ({
         on,
         title,
-        operation: once(verb, accountingCommand(context, verb)),
-        timeoutMs: copyTimeoutMs,
+        operation: runOnce(verb, accountingCommand(context, verb)),
+        timeoutMs: backupTimeoutMs,
       })),
     );
-  return inOrder(
+  return inSequence(
     unblockServices(upgradedHosts),
     extendSetup(withTimeForAccountingConversion(setup), config, {
-      beforeSlurmState: inOrder(
+      beforeSlurmState: inSequence(
         upgradeSystemTables(context, upgradedHosts),
         accountingStage('empty', t('archive the old Slurm state and accounting database')),
       ),
@@ -70,10 +70,10 @@ function orderedStages(context: ReleaseContext, upgradedHosts: readonly HostName
   );
 }
 
-function unblockServices(hosts: readonly HostName[]): Part {
+function unblockServices(hosts: readonly HostName[]): PlanFragment {
   const title = t('allow the services to start again');
-  const operation = once('released', shellProgram('upgrade/hold', 'release'));
-  return part(
+  const operation = runOnce('released', shellProgram('upgrade/hold', 'release'));
+  return stageFragment(
     'upgrade-release',
     title,
     hosts.map((on) => ({on, title, operation})),
@@ -81,17 +81,17 @@ function unblockServices(hosts: readonly HostName[]): Part {
 }
 
 /** slurmdbd responds only after it has converted its database. */
-function withTimeForAccountingConversion({stages, steps}: Part): Part {
+function withTimeForAccountingConversion({stages, steps}: PlanFragment): PlanFragment {
   return {
     stages,
-    steps: steps.map((step) => (step.stage === 'slurm-accounting' ? {...step, timeoutMs: copyTimeoutMs} : step)),
+    steps: steps.map((step) => (step.stage === 'slurm-accounting' ? {...step, timeoutMs: backupTimeoutMs} : step)),
   };
 }
 
-function upgradeSystemTables({config}: ReleaseContext, upgradedHosts: readonly HostName[]): Part {
+function upgradeSystemTables({config}: ReleaseContext, upgradedHosts: readonly HostName[]): PlanFragment {
   const title = t('upgrade the MariaDB system tables');
-  const operation = once('tables', ['mariadb-upgrade', '--skip-write-binlog', '--silent', '--silent']);
-  const hosts = hostnames(controllersOf(config, 'mariadb')).filter((host) => upgradedHosts.includes(host));
-  const steps = hosts.map((on) => ({on, title, operation, timeoutMs: copyTimeoutMs}));
-  return part('upgrade-tables', title, steps, {mode: 'rolling'});
+  const operation = runOnce('tables', ['mariadb-upgrade', '--skip-write-binlog', '--silent', '--silent']);
+  const hosts = hostnames(controllersWith(config, 'mariadb')).filter((host) => upgradedHosts.includes(host));
+  const steps = hosts.map((on) => ({on, title, operation, timeoutMs: backupTimeoutMs}));
+  return stageFragment('upgrade-tables', title, steps, {mode: 'rolling'});
 }

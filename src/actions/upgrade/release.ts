@@ -1,22 +1,22 @@
 // Plans the upgrade to the distribution's next release. The whole cluster stops, because two Slurm versions cannot
 // share their state, and not all MariaDB versions can share a Galera cluster.
 
-import {controllerNamed} from '../../config/order.ts';
-import {slurmSuccessors} from '../../core/capabilities.ts';
+import {controllerNamed} from '../../config/hosts.ts';
 import {releaseBefore} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import {foldHosts} from '../../core/slurm-conf.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
+import {slurmSuccessors} from '../../core/upgrade-compatibility.ts';
 import {t} from '../../text/phrases.ts';
-import {converge, shellProgram} from '../command-operations.ts';
-import {notTriedYet, objection} from '../common-findings.ts';
-import {inOrder, noStages, type Part, part} from '../compose.ts';
-import {unmountStep} from '../glusterfs/leave.ts';
+import {idempotentProgram, shellProgram} from '../command-operations.ts';
+import {criticalFinding, notTriedYet} from '../common-findings.ts';
+import {unmountStep} from '../glusterfs/stop.ts';
 import {hostnames} from '../hostnames.ts';
+import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
-import {once, progressMarkers} from '../progress-markers.ts';
+import {progressMarkers, runOnce} from '../progress-markers.ts';
 import {planStop} from '../stop.ts';
 import {timeouts} from '../timeouts.ts';
 import type {ReleaseContext} from './release-context.ts';
@@ -54,7 +54,7 @@ export function planRelease(context: ReleaseContext): PlanResult {
   if (pendingHosts.length === 0)
     return hosts.some(hasStarted)
       ? planStartOnNewRelease(context, hosts)
-      : {kind: 'refusal', findings: [objection('UpgradeThere', {to})]};
+      : {kind: 'refusal', findings: [criticalFinding('UpgradeThere', {to})]};
 
   const pendingControllers = pendingHosts.filter((host) => controllerNamed(config, host) !== undefined);
   const isUnderWay = pendingControllers.length === 0 || hosts.some(hasStarted);
@@ -65,7 +65,8 @@ export function planRelease(context: ReleaseContext): PlanResult {
     evidence: versionsTable(context),
   });
   const tooOld = pendingHosts.filter((host) => !hasStarted(host) && surveyOf(snapshot, host)?.os.codename !== from);
-  if (tooOld.length > 0) return refuse([objection('UpgradeSkipsRelease', {hosts: foldHosts(tooOld), from, to})]);
+  if (tooOld.length > 0)
+    return refuse([criticalFinding('UpgradeSkipsRelease', {hosts: compressHostlist(tooOld), from, to})]);
   const blockers = isUnderWay ? [] : releaseBlockers(context);
   if (blockers.length > 0) return refuse(blockers);
   const isBlocked = (host: HostName): boolean => hasMarker(context, host, 'held');
@@ -86,8 +87,8 @@ export function planRelease(context: ReleaseContext): PlanResult {
       danger: 'destructive',
       target: config.cluster.name,
       continues: true,
-      ...inOrder(
-        part('upgrade-fetch', t('download the packages'), downloads),
+      ...inSequence(
+        stageFragment('upgrade-fetch', t('download the packages'), downloads),
         isUnderWay ? noStages : prepareForRelease(context),
         stopComputeNodes(context, runningNodes),
         stop?.plan ?? noStages,
@@ -108,9 +109,14 @@ function hasMarker({snapshot}: ReleaseContext, host: HostName, marker: string): 
   return progressMarkers(snapshot, host).includes(marker);
 }
 
-function stopComputeNodes({config}: ReleaseContext, nodes: readonly HostName[]): Part {
-  const operation = converge('members/retire', 'retire', 'slurmd.service', 'hpcha-gluster-keep-mounted.service');
-  return part(
+function stopComputeNodes({config}: ReleaseContext, nodes: readonly HostName[]): PlanFragment {
+  const operation = idempotentProgram(
+    'members/retire',
+    'retire',
+    'slurmd.service',
+    'hpcha-gluster-keep-mounted.service',
+  );
+  return stageFragment(
     'upgrade-nodes',
     t('stop slurmd and unmount the volume on the compute nodes'),
     nodes.flatMap((on) => [{on, title: t('stop {unit}', {unit: 'slurmd'}), operation}, unmountStep(on, config)]),
@@ -118,34 +124,34 @@ function stopComputeNodes({config}: ReleaseContext, nodes: readonly HostName[]):
 }
 
 /** A daemon that is half upgraded must not open its data, even if the host reboots. */
-function blockServices({config, input}: ReleaseContext, hosts: readonly HostName[]): Part {
+function blockServices({config, input}: ReleaseContext, hosts: readonly HostName[]): PlanFragment {
   const block = shellProgram('upgrade/hold', 'hold', config.storage.gluster.mount_point, ...blockedUnits);
-  return part(
+  return stageFragment(
     'upgrade-hold',
     t('block all services from starting (before this stage, roll back with start)'),
     hosts.flatMap((on) => [
-      {on, title: t('record the progress'), operation: once(input.mark)},
-      {on, title: t('block the services from starting, even after a reboot'), operation: once('held', block)},
+      {on, title: t('record the progress'), operation: runOnce(input.mark)},
+      {on, title: t('block the services from starting, even after a reboot'), operation: runOnce('held', block)},
     ]),
   );
 }
 
-function installPackages(from: string, to: string, hosts: readonly HostName[]): Part {
-  return part(
+function installPackages(from: string, to: string, hosts: readonly HostName[]): PlanFragment {
+  return stageFragment(
     'upgrade-packages',
     t('upgrade the packages (to roll back, restore the backup on the old release)'),
     hosts.flatMap((on) => [
       {
         on,
         title: t('switch the APT sources to {to}', {to}),
-        operation: once('switched', shellProgram('upgrade/sources', 'switch', from, to)),
+        operation: runOnce('switched', shellProgram('upgrade/sources', 'switch', from, to)),
         timeoutMs: timeouts.packages,
       },
       upgradeStep(on),
       {
         on,
         title: t('restart services that still run the old version'),
-        operation: once('installed', ['systemctl', 'try-restart', 'munge*.service', 'chrony*.service']),
+        operation: runOnce('installed', ['systemctl', 'try-restart', 'munge*.service', 'chrony*.service']),
       },
     ]),
   );
@@ -154,7 +160,7 @@ function installPackages(from: string, to: string, hosts: readonly HostName[]): 
 function releaseNotes(context: ReleaseContext, hosts: readonly HostName[]): readonly Finding[] {
   const {snapshot, config, input} = context;
   const hasUbuntu = hosts.some((host) => surveyOf(snapshot, host)?.os.id === 'ubuntu');
-  const historyIsLost = objection('UpgradeForgets', {folder: exportDirectory(context)}, slurmAdminHost(config));
+  const historyIsLost = criticalFinding('UpgradeForgets', {folder: exportDirectory(context)}, slurmAdminHost(config));
   return [
     ...platformNotes(snapshot, config),
     ...(hasUbuntu ? [notTriedYet] : []),

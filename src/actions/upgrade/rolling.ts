@@ -1,16 +1,16 @@
 // Upgrades the packages within the current release, one controller at a time, and then on the compute nodes.
 
-import {slurmSeries} from '../../core/capabilities.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {slurmSeries} from '../../core/upgrade-compatibility.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {inOrder, noStages, part} from '../compose.ts';
 import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';
+import {inSequence, noStages, stageFragment} from '../plan-fragment.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
-import {once, progressMarkers, removeProgressMarkers} from '../progress-markers.ts';
+import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import type {UpgradeInput} from './plan.ts';
 import {backUpCluster, downloadStep, upgradeStep} from './steps.ts';
 
@@ -27,7 +27,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
   const restartStep = (on: HostName, ...units: readonly string[]) => ({
     on,
     title: t('restart services that still run the old version'),
-    operation: once('renewed', ['systemctl', 'try-restart', ...units.map((unit) => `${unit}*.service`)]),
+    operation: runOnce('renewed', ['systemctl', 'try-restart', ...units.map((unit) => `${unit}*.service`)]),
   });
   if (host === undefined) {
     const nodes = hosts.filter((each) => !controllers.includes(each));
@@ -40,8 +40,8 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
         notes: platformNotes(snapshot, config),
         decidedBy: {},
         failAlone: nodes,
-        ...inOrder(
-          part(
+        ...inSequence(
+          stageFragment(
             'upgrade-nodes',
             t('upgrade the packages'),
             nodes.flatMap((on) => [upgradeStep(on), restartStep(on, 'slurmd', 'chrony')]),
@@ -59,17 +59,17 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
     return downloadStep(on, release, release, [slurmSeries(distributionOn(snapshot, on)?.versions.slurm ?? '')]);
   });
   const stagesAndSteps = isInstalled
-    ? inOrder(
+    ? inSequence(
         maintenance.plan,
-        part('upgrade-returned', t('record the progress'), [
-          {on: host, title: t('record the progress'), operation: once('returned')},
+        stageFragment('upgrade-returned', t('record the progress'), [
+          {on: host, title: t('record the progress'), operation: runOnce('returned')},
         ]),
       )
-    : inOrder(
-        part('upgrade-fetch', t('download the packages'), downloads),
+    : inSequence(
+        stageFragment('upgrade-fetch', t('download the packages'), downloads),
         host === controllers[0] ? backUpCluster(context) : noStages,
         maintenance.plan,
-        part('upgrade-packages', t('upgrade the packages'), [
+        stageFragment('upgrade-packages', t('upgrade the packages'), [
           upgradeStep(host),
           restartStep(host, 'keepalived', 'nginx', 'munge', 'chrony', 'garb'),
         ]),

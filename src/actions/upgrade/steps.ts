@@ -4,9 +4,9 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {planClusterBackup} from '../archive/backup.ts';
-import {act, shellProgram} from '../command-operations.ts';
-import {noStages, type Part} from '../compose.ts';
-import {copyTimeoutMs} from '../mariadb/backup.ts';
+import {shellProgram, verifyCommand} from '../command-operations.ts';
+import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
+import {noStages, type PlanFragment} from '../plan-fragment.ts';
 import type {StepSpec} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
 
@@ -20,7 +20,7 @@ export function downloadStep(on: HostName, from: string, to: string, slurm: read
   return {
     on,
     title: t('download the packages'),
-    operation: act(shellProgram('upgrade/sources', 'fetch', from, to, ...slurm)),
+    operation: verifyCommand(shellProgram('upgrade/sources', 'fetch', from, to, ...slurm)),
     timeoutMs: timeouts.packages,
   };
 }
@@ -30,11 +30,11 @@ export function upgradeStep(on: HostName): UpgradeStep {
     on,
     title: t('upgrade the packages'),
     operation: {kind: 'package', names: [], upgrade: true},
-    timeoutMs: copyTimeoutMs,
+    timeoutMs: backupTimeoutMs,
   };
 }
 
-export function backUpCluster(context: ActionContext<object>): Part {
+export function backUpCluster(context: ActionContext<object>): PlanFragment {
   const backup = planClusterBackup({...context, input: {}});
   return backup.kind === 'plan' ? backup.plan : noStages;
 }

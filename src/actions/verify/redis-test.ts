@@ -1,12 +1,12 @@
 // The end-to-end test of Redis, shared by phase 7 and `test`.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/operation.ts';
+import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import {waitOnly} from '../command-operations.ts';
-import {slotRange} from '../redis/deploy-cluster.ts';
+import {slotRange} from '../redis/cluster-create.ts';
 import {check, step} from '../step.ts';
 import {keyInRange} from './redis-key-slot.ts';
 import {cleanStage, proveStage} from './service-tests.ts';
@@ -24,7 +24,7 @@ const phaseOptions: RedisTestOptions = {
 
 /** Increments a counter on the current master, and reads the new value there and on its replicas. */
 export function redisTestSteps(config: ClusterConfig, {stages, key: prefix} = phaseOptions): readonly Step[] {
-  const controllers = controllersOf(config, 'redis');
+  const controllers = controllersWith(config, 'redis');
   const cluster = config.redis.mode === 'cluster';
   const keys = cluster
     ? controllers.map((_, index) => keyInRange(`${prefix}:`, ...slotRange(index, controllers.length)))

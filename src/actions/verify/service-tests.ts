@@ -1,11 +1,11 @@
 // End-to-end tests of the volume, MariaDB, Slurm and the VIP: something is done on one controller and observed on the
 // others.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
+import type {Check} from '../../core/check.ts';
 import type {Text} from '../../core/message.ts';
-import type {Check} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -28,7 +28,7 @@ function testStep(stage: string, {on, title, argv, after = []}: TestCommand, tim
 }
 
 function hostsOfService(config: ClusterConfig, service: ManagedService): readonly HostName[] {
-  return controllersOf(config, service).map(({hostname}) => hostname);
+  return controllersWith(config, service).map(({hostname}) => hostname);
 }
 
 /**

@@ -1,23 +1,23 @@
 // Plans `test-alerts` and `silence`, which act on the alerts that the controllers send.
 
-import {controllerNamed, observersOf} from '../../config/order.ts';
+import {controllerNamed, observersOf} from '../../config/hosts.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import {script} from '../../core/argv.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import {readingOf} from '../../core/snapshot.ts';
-import {silencesFolder} from '../../core/web/services.ts';
+import {silencesDirectory} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {never} from '../command-operations.ts';
-import {wrongInput} from '../input-validation.ts';
+import {neverSkip} from '../command-operations.ts';
+import {inputError} from '../input-validation.ts';
 import type {StepSpec} from '../step.ts';
 import {check, step} from '../step.ts';
-import {program} from './paths.ts';
+import {executablePath} from './paths.ts';
 
 export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult {
   return planOnAlertingHosts(context, 'test-alerts', t('send a test alert'), {
-    operation: {kind: 'verify', act: {via: 'exec', argv: [program, 'send-test-alert']}},
+    operation: {kind: 'verify', act: {via: 'exec', argv: [executablePath, 'send-test-alert']}},
     timeoutMs: 90_000,
   });
 }
@@ -26,10 +26,10 @@ export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult 
 export function planSilence(context: ActionContext<ActionInput>): PlanResult {
   const {hours, host} = context.input;
   if (typeof hours !== 'number' || hours < 0 || hours > 720)
-    throw wrongInput('silence', t('--hours {hours}: must be from 0 to 720', {hours: String(hours)}));
+    throw inputError('silence', t('--hours {hours}: must be from 0 to 720', {hours: String(hours)}));
   const about = host ? controllerNamed(context.config, String(host))?.hostname : 'all';
-  if (about === undefined) throw wrongInput('silence', t('unknown controller {host}', {host: String(host)}));
-  const path = `${silencesFolder}/${about}`;
+  if (about === undefined) throw inputError('silence', t('unknown controller {host}', {host: String(host)}));
+  const path = `${silencesDirectory}/${about}`;
   const argv = script(
     'hpcha-silence',
     'install -d -m 0755 "${1%/*}" && touch -d "+$2 seconds" "$1"',
@@ -37,7 +37,7 @@ export function planSilence(context: ActionContext<ActionInput>): PlanResult {
     String(Math.round(hours * 3600)),
   );
   return planOnAlertingHosts(context, 'silence', t('silence alerts about {about} for {hours} h', {about, hours}), {
-    operation: {kind: 'exec', argv, unless: never},
+    operation: {kind: 'exec', argv, unless: neverSkip},
     after: [check('path-exists', {path})],
   });
 }

@@ -2,21 +2,21 @@
 // node's software inventory.
 
 import {programText} from '../../assets.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {appFolders, appPackages, sessionPackages} from '../../core/web/services.ts';
+import {appDirectories, appPackages, sessionPackages} from '../../core/web/apps.ts';
 import {t} from '../../text/phrases.ts';
-import {converge} from '../command-operations.ts';
+import {idempotentProgram} from '../command-operations.ts';
 import type {RootFile} from '../file-steps.ts';
-import {directory, filesStep} from '../file-steps.ts';
+import {directoryStep, filesStep} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';
 import {plannedComputeNodes} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
-import {scripts, system} from './paths.ts';
+import {scriptsDirectory, systemdDirectory} from './paths.ts';
 
 const directoriesStage = 'web-app-folders';
 const nodesStage = 'web-app-nodes';
@@ -32,34 +32,34 @@ export function appStages({web}: ClusterConfig): readonly Stage[] {
 
 export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const {apps} = config.web;
-  const first = controllersOf(config, 'web')[0]?.hostname;
+  const first = controllersWith(config, 'web')[0]?.hostname;
   if (apps === undefined || first === undefined) return [];
-  const paths = appFolders(config.storage.gluster.mount_point);
-  const script = `${scripts}/inventory`;
+  const paths = appDirectories(config.storage.gluster.mount_point);
+  const script = `${scriptsDirectory}/inventory`;
   const file = (path: string, content: Content): RootFile => ({path, content, mode: '0644', marks: []});
   return [
     ...Object.values(paths).map((path) =>
-      directory(directoriesStage, first, path, path === paths.templates ? '1777' : '0755'),
+      directoryStep(directoriesStage, first, path, path === paths.templates ? '1777' : '0755'),
     ),
     ...plannedComputeNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
       const args = [paths.nodes, on, apps.images];
       const installed = apps.install && node_type === 'viz' ? apps.built_in : [];
       return [
         packageStep(nodesStage, on, [...sessionPackages, ...installed.flatMap((name) => appPackages[name])]),
-        directory(nodesStage, on, scripts, '0755'),
+        directoryStep(nodesStage, on, scriptsDirectory, '0755'),
         filesStep(nodesStage, on, t('write the software inventory script and units'), [
           file(script, [programText('apps/inventory.sh'), '\n']),
           file(
-            `${system}/hpcha-inventory.service`,
+            `${systemdDirectory}/hpcha-inventory.service`,
             render('web/inventory.service', {words: [script, 'write', ...args]}),
           ),
-          file(`${system}/${timer}`, render('web/inventory.timer', {})),
+          file(`${systemdDirectory}/${timer}`, render('web/inventory.timer', {})),
         ]),
         step({
           stage: nodesStage,
           on,
           title: t('list the installed programs and images'),
-          operation: converge('apps/inventory', 'write', ...args),
+          operation: idempotentProgram('apps/inventory', 'write', ...args),
         }),
         step({
           stage: nodesStage,

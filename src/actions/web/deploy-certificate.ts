@@ -6,13 +6,13 @@ import {quote} from '../../core/quoting.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {directory, type RootFile} from '../file-steps.ts';
+import {directoryStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {acme, scripts, system, tls} from './paths.ts';
+import {acme, scriptsDirectory, systemdDirectory, tls} from './paths.ts';
 import {siteAddresses, siteNames} from './settings-file.ts';
 
-const script = `${scripts}/web-certificate`;
+const script = `${scriptsDirectory}/web-certificate`;
 const timer = 'hpcha-web-certificate.timer';
 /** An ACME server responds within seconds, or not at all. */
 const acmeTimeoutMs = 180_000;
@@ -23,8 +23,12 @@ export function certificateFiles(config: ClusterConfig): readonly RootFile[] {
     file(script, certificateScript(config), '0755'),
     // The cluster has one CA, so a browser that trusts it trusts every controller.
     file(`${tls}/ca.pem`, [{secret: 'generated.web_ca'}, '\n'], '0600'),
-    file(`${system}/hpcha-web-certificate.service`, render('web/certificate.service', {scripts}), '0644'),
-    file(`${system}/${timer}`, render('web/certificate.timer', {}), '0644'),
+    file(
+      `${systemdDirectory}/hpcha-web-certificate.service`,
+      render('web/certificate.service', {scripts: scriptsDirectory}),
+      '0644',
+    ),
+    file(`${systemdDirectory}/${timer}`, render('web/certificate.timer', {}), '0644'),
   ];
 }
 
@@ -33,7 +37,7 @@ export function certificateSteps(stage: string, on: HostName, config: ClusterCon
   const usesAcme = config.web.tls.mode === 'acme';
   return [
     ...(usesAcme ? [acme.root, acme.config, '/var/lib/hpcha/certbot', '/var/log/hpcha/certbot'] : []).map((path) =>
-      directory(stage, on, path, path === acme.root ? '0755' : '0700'),
+      directoryStep(stage, on, path, path === acme.root ? '0755' : '0700'),
     ),
     step({
       stage,

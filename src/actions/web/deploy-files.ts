@@ -1,6 +1,6 @@
 // What a controller needs before any web service starts: the account, directories, executable, settings and secrets.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import {publicConfigPath, publicConfigText} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
@@ -9,16 +9,13 @@ import type {HostName} from '../../core/service.ts';
 import type {CredentialName} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
 import type {RootFile} from '../file-steps.ts';
-import {directory} from '../file-steps.ts';
+import {directoryStep} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';
-import {text} from '../render.ts';
+import {textWithSecrets} from '../render.ts';
 import {authPassword, redisPassword, sessionSecret, tokenSecret} from '../secret-refs.ts';
 import {step} from '../step.ts';
-import {account, secrets, settingsDirectory, tls} from './paths.ts';
+import {account, secretsDirectory, settingsDirectory, tls} from './paths.ts';
 import {settingsText} from './settings-file.ts';
-
-export type {RootFile} from '../file-steps.ts'; // FORWARD
-export {directory, filesStep} from '../file-steps.ts'; // FORWARD
 
 /** Marks a pending restart of all web services on a controller. */
 export const servicesMark = 'hpcha-web';
@@ -34,9 +31,9 @@ export function baseSteps(stage: string, on: HostName, config: ClusterConfig): r
         shell: '/usr/sbin/nologin',
       },
     }),
-    directory(stage, on, settingsDirectory, '0755'),
-    directory(stage, on, secrets, '0700'),
-    directory(stage, on, tls, '0755'),
+    directoryStep(stage, on, settingsDirectory, '0755'),
+    directoryStep(stage, on, secretsDirectory, '0700'),
+    directoryStep(stage, on, tls, '0755'),
     programStep(stage, on, config),
   ];
 }
@@ -57,7 +54,7 @@ export function alertSecrets({alerts}: ClusterConfig): readonly (readonly [Crede
 }
 
 function secretFiles(config: ClusterConfig): readonly RootFile[] {
-  const redis = controllersOf(config, 'redis').length > 0;
+  const redis = controllersWith(config, 'redis').length > 0;
   const all: readonly (readonly [CredentialName | 'peer_key', SecretRef])[] = [
     ['jwt_seed', tokenSecret(config, `token-seed/${config.cluster.name}`)],
     ['session_key', sessionSecret(config)],
@@ -71,7 +68,7 @@ function secretFiles(config: ClusterConfig): readonly RootFile[] {
       : ([['oidc_secret', {secret: 'web.oidc.client_secret'}]] as const)),
   ];
   return all.map(([name, value]) => ({
-    ...{path: `${secrets}/${name}`, content: text`${value}`, mode: '0600'},
+    ...{path: `${secretsDirectory}/${name}`, content: textWithSecrets`${value}`, mode: '0600'},
     // A helper starts for each connection and reads the peer key then, so no restart is needed.
     marks: name === 'peer_key' ? [] : [servicesMark],
   }));

@@ -1,23 +1,23 @@
 // Deploys Grafana on controllers whose package sources offer it. It shows the local Prometheus data on a dashboard
 // generated from the metrics table.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {directory, filesStep, type RootFile, writeStep} from '../file-steps.ts';
+import {directoryStep, filesStep, type RootFile, writeStep} from '../file-steps.ts';
 import {surveyOf} from '../platform.ts';
-import {render, text} from '../render.ts';
+import {render, textWithSecrets} from '../render.ts';
 import {check, step} from '../step.ts';
-import {grafana, prometheus, scripts, secrets, settingsDirectory, system} from './paths.ts';
+import {grafana, prometheus, scriptsDirectory, secretsDirectory, settingsDirectory, systemdDirectory} from './paths.ts';
 import {siteNames} from './settings-file.ts';
 
 const grafanaMark = 'hpcha-grafana';
-const password = `${secrets}/grafana_password`;
-const script = `${scripts}/grafana-password`;
+const password = `${secretsDirectory}/grafana_password`;
+const script = `${scriptsDirectory}/grafana-password`;
 
 /** A Grafana that the site installed is never touched, because its URL and password would change for its users. */
 export function deploysGrafana(snapshot: Snapshot, config: ClusterConfig, on: HostName): boolean {
@@ -33,7 +33,7 @@ export function grafanaNotes(snapshot: Snapshot, config: ClusterConfig): readonl
     'not-offered': 'GrafanaNotOffered',
     unread: 'GrafanaSourcesUnread',
   } as const;
-  return controllersOf(config, 'web').flatMap(({hostname: where}): readonly Finding[] => {
+  return controllersWith(config, 'web').flatMap(({hostname: where}): readonly Finding[] => {
     const presence = surveyOf(snapshot, where)?.grafana ?? null;
     if (presence === null || presence === 'ours' || presence === 'offered') return [];
     return [{code: codes[presence], level: 'info', where, service: 'web', params: {}}];
@@ -51,14 +51,19 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
     ...{path, content: render(template, data), mode: '0644', marks: [grafanaMark]},
   });
   return [
-    directory(stage, on, settingsDirectory, '0755'),
-    directory(stage, on, files, '0755'),
+    directoryStep(stage, on, settingsDirectory, '0755'),
+    directoryStep(stage, on, files, '0755'),
     filesStep(stage, on, t('write the Grafana settings'), [
-      {path: password, content: text`${{secret: 'web.grafana_password'}}`, mode: '0600', marks: [grafanaMark]},
+      {
+        path: password,
+        content: textWithSecrets`${{secret: 'web.grafana_password'}}`,
+        mode: '0600',
+        marks: [grafanaMark],
+      },
       file(`${files}/hpcha-overview.json`, 'web/grafana-dashboard.json'),
       file(`${provisioning}/datasources/hpcha.yaml`, 'web/grafana-datasource.yml'),
       file(`${provisioning}/dashboards/hpcha.yaml`, 'web/grafana-dashboards.yml'),
-      file(`${system}/${unit}.d/hpcha.conf`, 'web/grafana-unit.conf'),
+      file(`${systemdDirectory}/${unit}.d/hpcha.conf`, 'web/grafana-unit.conf'),
     ]),
     writeStep(stage, on, script, render('web/grafana-password.sh', {...data, group}), [], '0755'),
     step({

@@ -5,10 +5,10 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {webServices} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
-import {directory, type RootFile} from '../file-steps.ts';
+import {directoryStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {prometheus, settingsDirectory, system} from './paths.ts';
+import {prometheus, settingsDirectory, systemdDirectory} from './paths.ts';
 
 const mark = 'hpcha-prometheus';
 
@@ -32,7 +32,7 @@ export function prometheusFiles(on: HostName, config: ClusterConfig): readonly R
   return [
     file(`${settingsDirectory}/prometheus/prometheus.yml`, 'web/prometheus.yml'),
     file(`${settingsDirectory}/prometheus/rules.yml`, 'web/prometheus-rules.yml'),
-    file(`${system}/${prometheus.unit}`, 'web/prometheus.service'),
+    file(`${systemdDirectory}/${prometheus.unit}`, 'web/prometheus.service'),
   ];
 }
 
@@ -40,8 +40,8 @@ export function prometheusSteps(stage: string, on: HostName, config: ClusterConf
   if (!config.web.metrics.prometheus) return [];
   const {unit} = prometheus;
   return [
-    directory(stage, on, `${settingsDirectory}/prometheus`, '0755'),
-    directory(stage, on, prometheus.data, '0750', 'prometheus'),
+    directoryStep(stage, on, `${settingsDirectory}/prometheus`, '0755'),
+    directoryStep(stage, on, prometheus.data, '0750', 'prometheus'),
     step({
       stage,
       on,

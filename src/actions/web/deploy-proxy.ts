@@ -1,20 +1,20 @@
 // Deploys nginx as the reverse proxy for the web services of all controllers.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {bodyBytesByName, webServices} from '../../core/web/services.ts';
+import {maxBodyBytesByService, webServices} from '../../core/web/services.ts';
 import {nginxSiteFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import type {RootFile} from '../file-steps.ts';
-import {allCan} from '../platform.ts';
+import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
-import {siteText} from '../site-files.ts';
+import {siteFileText} from '../site-files.ts';
 import {check, step} from '../step.ts';
-import {acme, grafana, proxyUnit, system, tls} from './paths.ts';
+import {acme, grafana, proxyUnit, systemdDirectory, tls} from './paths.ts';
 import {maxUploadBytes} from './settings-file.ts';
 
 const includeFile = '/etc/nginx/hpcha-include.conf';
@@ -30,14 +30,14 @@ export function proxyFiles(
 ): readonly RootFile[] {
   const on = controller.hostname;
   const siteInclude = config.web.nginx_include;
-  const peers = controllersOf(config, 'web').filter(({hostname}) => hostname !== on);
+  const peers = controllersWith(config, 'web').filter(({hostname}) => hostname !== on);
   const site = render('web/nginx.conf', {
     host: on,
     tls,
-    http2Directive: allCan(snapshot, [on], 'http2Directive'),
+    http2Directive: allHostsSupport(snapshot, [on], 'http2Directive'),
     include: siteInclude && includeFile,
     services: webServices,
-    bodyBytes: bodyBytesByName(),
+    bodyBytes: maxBodyBytesByService(),
     peers: peers.map(({ip_address}) => ip_address),
     limits: config.web.rate_limits,
     maxUploadBytes: maxUploadBytes(config),
@@ -50,10 +50,10 @@ export function proxyFiles(
   return [
     ...(siteInclude === undefined
       ? []
-      : [{path: includeFile, content: [siteText(snapshot, siteInclude)], mode: '0644', marks: [siteMark]}]),
+      : [{path: includeFile, content: [siteFileText(snapshot, siteInclude)], mode: '0644', marks: [siteMark]}]),
     {path: nginxSiteFile, content: site, mode: '0644', marks: [siteMark]},
     {
-      path: `${system}/nginx.service.d/hpcha.conf`,
+      path: `${systemdDirectory}/nginx.service.d/hpcha.conf`,
       ...{content: render('web/nginx-unit.conf', {}), mode: '0644', marks: [daemonMark]},
     },
   ];

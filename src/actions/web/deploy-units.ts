@@ -1,7 +1,7 @@
 // The systemd units of the web services and their helpers on one controller, and the steps that start and restart them.
 
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import type {Check} from '../../core/operation.ts';
+import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {type CredentialName, type WebServiceName, webServices} from '../../core/web/services.ts';
@@ -10,7 +10,16 @@ import type {RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {alertSecrets, servicesMark} from './deploy-files.ts';
-import {type HelperName, helpersTarget, peerPort, program, secrets, system, unitOf, webTarget} from './paths.ts';
+import {
+  executablePath,
+  type HelperName,
+  helpersTarget,
+  peerPort,
+  secretsDirectory,
+  systemdDirectory,
+  unitOf,
+  webTarget,
+} from './paths.ts';
 
 /** Each service gets only its own secrets. Only Auth has the private key of the tokens and the database password. */
 const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> = {
@@ -26,7 +35,7 @@ const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> =
 
 /**
  * `as` serves Jobs and Files, `act` and `peer` serve Metrics, and `look` serves the live view
- * (docs/architecture.md#web-services).
+ * (docs/development/web-services.md).
  */
 export const helpers: readonly HelperName[] = ['act', 'as', 'look', 'peer'];
 
@@ -47,22 +56,24 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
   ];
   const names = servicesOn(controller);
   const unit = (name: string, template: string, data: object, marks: readonly string[]): RootFile => ({
-    ...{path: `${system}/${name}`, content: render(template, data), mode: '0644', marks},
+    ...{path: `${systemdDirectory}/${name}`, content: render(template, data), mode: '0644', marks},
   });
   const mount = config.storage.gluster.mount_point;
   return [
-    unit('hpcha-web@.service', 'web/service.service', {program}, [servicesMark]),
+    unit('hpcha-web@.service', 'web/service.service', {program: executablePath}, [servicesMark]),
     ...names
       .filter((name) => credentialsOf(name).length > 0)
       .map((name) => {
-        const data = {credentials: credentialsOf(name), secrets};
+        const data = {credentials: credentialsOf(name), secrets: secretsDirectory};
         return unit(`${unitOf(name)}.d/credentials.conf`, 'web/service-credentials.conf', data, [servicesMark]);
       }),
     unit(webTarget, 'web/web.target', {services: names}, [servicesMark]),
     ...helpers.map((name) => unit(socketUnit(name), 'web/helper.socket', socketOf(name, controller), [helpersMark])),
     unit(helpersTarget, 'web/helpers.target', {helpers}, [helpersMark]),
     // Each connection starts a new helper process, so a changed unit needs no restart.
-    ...helpers.map((name) => unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program, mount}, [])),
+    ...helpers.map((name) =>
+      unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program: executablePath, mount}, []),
+    ),
   ];
 }
 

@@ -1,10 +1,11 @@
 // Phase 6 deploys the web services behind nginx on every controller. They all run from the hpcha-tui executable.
 
-import {controllersOf, observersOf} from '../../config/order.ts';
+import {controllersWith, observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {sessionPackages, webServices} from '../../core/web/services.ts';
+import {sessionPackages} from '../../core/web/apps.ts';
+import {webServices} from '../../core/web/services.ts';
 import {word} from '../../text/cells.ts';
 import {t} from '../../text/phrases.ts';
 import {waitOnly} from '../command-operations.ts';
@@ -22,9 +23,7 @@ import {prometheusFiles, prometheusSteps} from './deploy-prometheus.ts';
 import {nginxDefaultsSteps, proxyFiles, proxyRestarts, proxyStart} from './deploy-proxy.ts';
 import {helperSteps, restartSteps, servicesRespond, startSteps, unitFiles} from './deploy-units.ts';
 import {administratorSteps} from './first-administrator.ts';
-import {inService} from './paths.ts';
-
-export {firstPassword} from './first-administrator.ts'; // FORWARD
+import {inServiceMarker} from './paths.ts';
 
 const stages: readonly Stage[] = [
   {id: 'web-files', title: t('Web: install packages, executable, files and certificate'), mode: 'parallel'},
@@ -45,7 +44,7 @@ export const webPhase: Phase = {
 };
 
 function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const controllers = controllersOf(config, 'web');
+  const controllers = controllersWith(config, 'web');
   const hosts = controllers.map(({hostname}) => hostname);
   const unreadable = unreadableFiles(snapshot, [config.web.nginx_include]);
   if (unreadable.length > 0) return {kind: 'refusal', findings: unreadable};
@@ -120,6 +119,6 @@ function readySteps(stage: string, on: string): readonly Step[] {
       after: [servicesRespond(webServices.map(({name}) => name)), check('web-front-answers')],
       timeoutMs: 90_000,
     }),
-    writeStep(stage, on, inService, ['The web services are part of what this controller offers.\n']),
+    writeStep(stage, on, inServiceMarker, ['The web services are part of what this controller offers.\n']),
   ];
 }

@@ -1,22 +1,23 @@
 // Creates the portal's first administrator, once, with a password that only the operator sees.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';
-import {program} from './paths.ts';
+import {executablePath} from './paths.ts';
 
 /**
  * The one-time password is never stored. The process that starts the run generates it, and shows it if the step made a
  * change.
  */
-export const firstPassword = 'once.web_administrator';
+export const firstPasswordSecret = 'once.web_administrator';
 export const administratorStep = t('create the first administrator');
 
 /** The executable creates the tables of auth_db and, if there is no administrator yet, the first one. */
 export function administratorSteps(stage: string, config: ClusterConfig): readonly Step[] {
-  const host = controllersOf(config, 'web').find(({services}) => services.mariadb) ?? controllersOf(config, 'web')[0];
+  const host =
+    controllersWith(config, 'web').find(({services}) => services.mariadb) ?? controllersWith(config, 'web')[0];
   if (host === undefined) return [];
   return [
     step({
@@ -25,9 +26,9 @@ export function administratorSteps(stage: string, config: ClusterConfig): readon
       title: administratorStep,
       operation: {
         kind: 'exec',
-        argv: [program, 'administrator', 'first'],
-        stdin: [{secret: firstPassword}],
-        unless: {argv: [program, 'administrator', 'exists'], expect: {kind: 'exit', codes: [0]}},
+        argv: [executablePath, 'administrator', 'first'],
+        stdin: [{secret: firstPasswordSecret}],
+        unless: {argv: [executablePath, 'administrator', 'exists'], expect: {kind: 'exit', codes: [0]}},
       },
     }),
   ];

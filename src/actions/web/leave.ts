@@ -1,7 +1,7 @@
 // Stops the web services. nginx stops first, so that browsers get an error immediately. The services, their helpers and
 // Prometheus follow.
 
-import {controllersOf, observersOf} from '../../config/order.ts';
+import {controllersWith, observersOf} from '../../config/hosts.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
@@ -10,9 +10,9 @@ import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import {step} from '../step.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
-import {unitStops} from '../unit-steps.ts';
+import {stopUnitSteps} from '../unit-steps.ts';
 import {helpers} from './deploy-units.ts';
-import {inService, prometheus, proxyUnit, webTarget} from './paths.ts';
+import {inServiceMarker, prometheus, proxyUnit, webTarget} from './paths.ts';
 
 const removeMarkerStage: Stage = {
   id: 'stop-web-mark',
@@ -23,16 +23,16 @@ const nginxStage: Stage = {id: 'stop-web-front', title: t('stop nginx'), mode: '
 const services: Stage = {id: 'stop-web-services', title: t('stop the web services'), mode: 'parallel'};
 
 export function stopWeb(context: ActionContext<StopInput>): StopPart {
-  const hosts = controllersOf(context.config, 'web').map(({hostname}) => hostname);
+  const hosts = controllersWith(context.config, 'web').map(({hostname}) => hostname);
   const backendUnits = [webTarget, ...helpers.map((name) => `hpcha-${name}.socket`), prometheus.unit];
   const everywhere = stopsOnlyWebEverywhere(context, hosts);
   return {
     stages: [removeMarkerStage, nginxStage, services],
     steps: [
       ...(everywhere ? hosts.map(removeMarkerStep) : []),
-      ...unitStops({stage: nginxStage, unit: proxyUnit, hosts}),
+      ...stopUnitSteps({stage: nginxStage, unit: proxyUnit, hosts}),
       ...backendUnits.flatMap((unit) =>
-        unitStops({
+        stopUnitSteps({
           stage: services,
           unit,
           hosts: unit === prometheus.unit ? hosts : hostnames(observersOf(context.config)),
@@ -64,8 +64,8 @@ function removeMarkerStep(on: HostName): Step {
     title: t('remove the in-service marker of the web services'),
     operation: {
       kind: 'exec',
-      argv: ['rm', '-f', inService],
-      unless: {argv: ['test', '!', '-e', inService], expect: {kind: 'exit', codes: [0]}},
+      argv: ['rm', '-f', inServiceMarker],
+      unless: {argv: ['test', '!', '-e', inServiceMarker], expect: {kind: 'exit', codes: [0]}},
     },
   });
 }

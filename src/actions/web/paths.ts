@@ -1,14 +1,14 @@
-// The paths, units and ports of the web services on a controller (docs/architecture.md#web-services).
+// The paths, units and ports of the web services on a controller (docs/development/web-services.md).
 
 import type {WebServiceName} from '../../core/web/services.ts';
 
-export const program = '/usr/local/lib/hpcha/hpcha-tui';
-export const scripts = '/usr/local/lib/hpcha';
+export const executablePath = '/usr/local/lib/hpcha/hpcha-tui';
+export const scriptsDirectory = '/usr/local/lib/hpcha';
 export const settingsDirectory = '/etc/hpcha/web';
-export const secrets = `${settingsDirectory}/secrets`;
+export const secretsDirectory = `${settingsDirectory}/secrets`;
 export const tls = `${settingsDirectory}/tls`;
 export const acme = {root: '/var/lib/hpcha/acme', config: '/etc/hpcha/web/acme'} as const;
-export const system = '/etc/systemd/system';
+export const systemdDirectory = '/etc/systemd/system';
 export const account = 'hpcha-web';
 export const proxyUnit = 'nginx.service';
 export const webTarget = 'hpcha-web.target';
@@ -17,7 +17,7 @@ export const helpersTarget = 'hpcha-helpers.target';
  * While this file exists, keepalived's health check includes the web services. Stopping them on every controller
  * removes it.
  */
-export const inService = `${settingsDirectory}/in-service`;
+export const inServiceMarker = `${settingsDirectory}/in-service`;
 /** Each controller has its own Prometheus, which listens on localhost only. */
 export const prometheus = {
   address: '127.0.0.1:9095',

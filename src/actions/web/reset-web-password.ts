@@ -1,6 +1,6 @@
 // Plans `reset-web-password`. A portal user gets a one-time password, which is shown to the operator and never stored.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';
@@ -9,16 +9,16 @@ import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {never} from '../command-operations.ts';
+import {neverSkip} from '../command-operations.ts';
 import {check, step} from '../step.ts';
-import {program} from './paths.ts';
+import {executablePath} from './paths.ts';
 
 export type ResetInput = {readonly user: string};
 
 export const resetNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'web'];
 
 /** The process that starts the run generates the password. The plan contains only this name. */
-export const newPassword = 'once.web_password';
+export const newPasswordSecret = 'once.web_password';
 
 /**
  * The user names that Auth accepts (src/web/auth/user.ts). None starts with a dash, so none can be mistaken for a flag.
@@ -53,12 +53,12 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
           title: t('set the one-time password of {user}', {user}),
           operation: {
             kind: 'exec',
-            argv: [program, 'administrator', 'reset', user],
-            stdin: [{secret: newPassword}],
+            argv: [executablePath, 'administrator', 'reset', user],
+            stdin: [{secret: newPasswordSecret}],
             // Every run sets a new password, because an operator who lost the last one needs another.
-            unless: never,
+            unless: neverSkip,
           },
-          after: [check('web-password-pending', {program, user})],
+          after: [check('web-password-pending', {program: executablePath, user})],
         }),
       ],
       mayLose: t(
@@ -75,7 +75,7 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
  * Prefers a controller with its own database node, so that the failure of another controller cannot affect the reset.
  */
 function chooseHost(snapshot: Snapshot, config: ClusterConfig): HostName | undefined {
-  const candidates = controllersOf(config, 'web')
+  const candidates = controllersWith(config, 'web')
     .map(({hostname}) => hostname)
     .filter(
       (host) => readingOf(snapshot, 'reach', host).kind === 'seen' && readingOf(snapshot, 'web', host).kind === 'seen',

@@ -1,11 +1,11 @@
 // Builds web.json, the settings of the web services on one controller. It contains no secret. Its schema is in
 // src/web/settings.ts.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
-import {foldHosts} from '../../core/slurm-conf.ts';
-import {text} from '../render.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
+import {textWithSecrets} from '../render.ts';
 import {tokenSecret} from '../secret-refs.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {prometheus} from './paths.ts';
@@ -21,13 +21,13 @@ export function settingsText(config: ClusterConfig, controller: ControllerConfig
   const [before = '', after = ''] = `${JSON.stringify(settingsOf(config, controller), null, 2)}\n`.split(
     keyPlaceholder,
   );
-  return text`${before}${tokenSecret(config, `token-key/${config.cluster.name}`)}${after}`;
+  return textWithSecrets`${before}${tokenSecret(config, `token-key/${config.cluster.name}`)}${after}`;
 }
 
 /** The settings, with a placeholder for the key. A test validates them against the services' schema. */
 function settingsOf(config: ClusterConfig, controller: ControllerConfig): object {
   const {web, storage, network} = config;
-  const members = controllersOf(config, 'web');
+  const members = controllersWith(config, 'web');
   const {oidc} = web;
   return {
     cluster: config.cluster.name,
@@ -55,13 +55,13 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
         : {issuer: oidc.issuer, clientId: oidc.client_id, claim: oidc.claim, scopes: oidc.scopes},
     saml: web.saml,
     groups: web.groups,
-    apps: web.apps && {...web.apps, nodes: foldHosts(config.nodes.compute_nodes.map(({hostname}) => hostname))},
+    apps: web.apps && {...web.apps, nodes: compressHostlist(config.nodes.compute_nodes.map(({hostname}) => hostname))},
   };
 }
 
 /** The names for the certificate and the site. The domain comes first, because that is what users type. */
 export function siteNames(config: ClusterConfig): readonly string[] {
-  const hosts = controllersOf(config, 'web').map(({hostname}) => hostname);
+  const hosts = controllersWith(config, 'web').map(({hostname}) => hostname);
   return [...new Set([...(config.web.domain === undefined ? [] : [config.web.domain]), ...hosts])];
 }
 
@@ -70,7 +70,7 @@ export function siteAddresses(config: ClusterConfig): readonly string[] {
     ...new Set([
       config.network.vip,
       ...(config.web.public_addresses ?? []),
-      ...controllersOf(config, 'web').map(({ip_address}) => ip_address),
+      ...controllersWith(config, 'web').map(({ip_address}) => ip_address),
     ]),
   ];
 }
@@ -82,13 +82,13 @@ export function maxUploadBytes(config: ClusterConfig): number {
 /** Prefers the local database node, so that the failure of another controller does not affect this one. */
 function databaseHost(config: ClusterConfig, controller: ControllerConfig): string {
   if (controller.services.mariadb) return '127.0.0.1';
-  return controllersOf(config, 'mariadb')[0]?.ip_address ?? config.network.vip;
+  return controllersWith(config, 'mariadb')[0]?.ip_address ?? config.network.vip;
 }
 
 function redisOf(config: ClusterConfig): object {
   const {mode, sentinel} = config.redis;
   const ports = mode === 'sentinel' ? [26379] : [6379, 6380];
-  const nodes = controllersOf(config, 'redis').flatMap(({ip_address}) =>
+  const nodes = controllersWith(config, 'redis').flatMap(({ip_address}) =>
     ports.map((port) => ({host: ip_address, port})),
   );
   return {mode, masterName: sentinel.master_name, nodes};

@@ -2,7 +2,7 @@
 
 import {handEdits} from '../../actions/hand-edits.ts';
 import {absorb} from '../../config/absorb.ts';
-import {fewOf} from '../../core/quantity.ts';
+import {abbreviateList} from '../../core/quantity.ts';
 import {absorbText} from '../../text/commands.ts';
 import {editableConfig} from '../edit-config.ts';
 import type {CliIo} from '../io.ts';
@@ -33,7 +33,7 @@ export function runConfigAbsorb(io: CliIo, options: CommandOptions): Promise<num
     const lines = [
       ...taken.map(({key = [], value}) => `+ ${key.join('.')}: ${value}`),
       ...left.map((each) =>
-        absorbText(language, 'left', {text: each.text, path: each.path, hosts: fewOf(each.hosts, 5)}),
+        absorbText(language, 'left', {text: each.text, path: each.path, hosts: abbreviateList(each.hosts, 5)}),
       ),
       ...(left.length > 0 ? [absorbText(language, 'why')] : []),
       ...(writes ? [absorbText(language, 'written', {count: taken.length, file, before})] : []),

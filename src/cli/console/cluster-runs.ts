@@ -2,11 +2,13 @@
 
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {RunEvent} from '../../core/run-event.ts';
+import {actorText, currentActor} from '../../runner/actor.ts';
 import {systemClock} from '../../runner/clock.ts';
-import {followJournal} from '../../runner/record/journal.ts';
-import type {RunMeta} from '../../runner/record/run-directory.ts';
-import {listMetas, readMeta, requestCancel, runState, stateDirectory} from '../../runner/record/run-directory.ts';
-import {actorText, currentActor} from '../../runner/run-request.ts';
+import {requestCancel} from '../../runner/record/cancel-request.ts';
+import {followJournal} from '../../runner/record/follow-journal.ts';
+import {stateDirectory} from '../../runner/record/run-directory.ts';
+import type {RunMeta} from '../../runner/record/run-meta.ts';
+import {listMetas, readMeta, runState} from '../../runner/record/run-meta.ts';
 import type {RunSummary, Stop} from '../../state/console-deps.ts';
 import {t} from '../../text/phrases.ts';
 

@@ -9,7 +9,7 @@ import {concat} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
 import type {ConsoleSummary} from '../../state/console-deps.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
-import type {PageWord} from '../../state/reduce-pages.ts';
+import type {PageName} from '../../state/reduce-pages.ts';
 import {pageNames} from '../../state/reduce-pages.ts';
 import {formOf} from '../../text/action-forms.ts';
 import {t} from '../../text/phrases.ts';
@@ -24,8 +24,6 @@ import {runFlags} from '../run/run-flags.ts';
 import {addRunCommands} from '../run-commands.ts';
 import {setupRange, startRange, stopInput} from '../setup.ts';
 import {refuseRepeatedValues, refuseUnexpectedArguments} from '../usage-guards.ts';
-
-export {completeLine} from './complete-line.ts'; // FORWARD
 
 /** Throws HpchaError `usage` for a quote that is not closed. */
 export function splitWords(line: string): readonly string[] {
@@ -82,7 +80,7 @@ export function readLine(line: string, summary: ConsoleSummary): LineMeaning {
 
 /** Opens a page, a service or a controller when only its name was typed. */
 function meaningOfName(word: string, {controllers}: ConsoleSummary): LineMeaning | undefined {
-  const page: PageWord | undefined = pageNames.find((one) => one === word);
+  const page: PageName | undefined = pageNames.find((one) => one === word);
   if (page !== undefined) return {kind: 'page', page};
   const service = services.find((one) => one === word);
   if (service !== undefined) return {kind: 'service', service};

@@ -1,7 +1,7 @@
 // Builds the console's dependencies for one cluster: polling, planning, logs and runs.
 
 import type {LoadedConfig} from '../../config/load.ts';
-import {withHistory} from '../../core/drill/report.ts';
+import {withEarlierDrillFindings} from '../../core/drill/last-drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
@@ -9,13 +9,14 @@ import type {Secret} from '../../core/secret.ts';
 import {IncidentTracker} from '../../incidents/tracker.ts';
 import {ExchangeLog} from '../../monitor/exchange-log.ts';
 import {judge} from '../../monitor/judge.ts';
-import {initialSnapshot, pollTasks, watchChanges} from '../../monitor/poll-tasks.ts';
+import {initialSnapshot, pollTasks} from '../../monitor/poll-tasks.ts';
 import type {Poller} from '../../monitor/poller.ts';
 import {startPoller} from '../../monitor/poller.ts';
+import {watchChanges} from '../../monitor/watch-changes.ts';
 import type {ActionRequest} from '../../operate/plan-action.ts';
-import {EarlierDrills, readEarlierDrills} from '../../runner/drill/drill-store.ts';
+import {actorText, currentActor} from '../../runner/actor.ts';
+import {EarlierDrills, readEarlierDrills} from '../../runner/drill/last-drills.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
-import {actorText, currentActor} from '../../runner/run-request.ts';
 import type {ActionPlan, ConsoleDeps, Operator, PlanStage, StepPreview} from '../../state/console-deps.ts';
 import type {Transport} from '../../transport/host.ts';
 import {followLogs} from '../follow-logs.ts';
@@ -66,7 +67,8 @@ export function composeDeps(composition: Composition): ConsoleDeps {
         tasks: pollTasks({config, transport: composition.transport, now: Date.now, exchanges}),
         isWatched: changes.covers,
         initial: initialSnapshot({config, now: Date.now}),
-        judge: (snapshot, history) => withHistory(judge({snapshot, config, history}), earlierDrills.at(Date.now())),
+        judge: (snapshot, history) =>
+          withEarlierDrillFindings(judge({snapshot, config, history}), earlierDrills.at(Date.now())),
         now: Date.now,
         listener: (judgement, snapshot) => listener(tracker.follow(judgement, snapshot), snapshot),
         failed,
@@ -106,7 +108,7 @@ async function planAction(
   const signal = AbortSignal.any([io.signal, closed]);
   progress('reading');
   const {config, secrets} = loaded;
-  const {askAction} = await import('../../operate/plan-action.ts');
+  const {probeAndPlan: askAction} = await import('../../operate/plan-action.ts');
   const result: PlanResult = await askAction(request, {config, transport, state: stateDirectory(io.env)}, signal);
   if (result.kind === 'refusal') return {result, preview: []};
   requests.set(result.plan, request);

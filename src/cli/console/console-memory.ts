@@ -5,7 +5,7 @@ import * as z from 'zod';
 import {toHpchaError} from '../../core/error.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
-import {causeKinds, incidentStages, retainedIncidents, withIncidents} from '../../core/incident.ts';
+import {causeKinds, incidentStages, mergeIncidents, retainedIncidents} from '../../core/incident.ts';
 import {jsonOrUndefined, storedJson} from '../../core/json.ts';
 import type {Text} from '../../core/message.ts';
 import {isText} from '../../core/message.ts';
@@ -14,7 +14,7 @@ import {stateDirectory} from '../../runner/record/run-directory.ts';
 import type {Alert, AlertRecord} from '../../state/alerts.ts';
 import {alertLimit, foldAlerts} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
-import {historyLimit} from '../../state/reduce-text.ts';
+import {historyLimit} from '../../state/prompt.ts';
 import {parseAnyStored} from '../../text/stored.ts';
 import {storedLines} from './stored-lines.ts';
 
@@ -109,7 +109,7 @@ const incidentLine = z.object({
   outages: z.array(z.object({service, from: z.number(), until: z.number().nullable()})),
 });
 
-/** Appends a line whenever an incident changes. The last line of each ID is current (docs/formats.md). */
+/** Appends a line whenever an incident changes. The last line of each ID is current (docs/development/formats.md). */
 export function incidentLog(cluster: string, env: Readonly<Record<string, string | undefined>>) {
   const lines = storedLines(
     join(stateDirectory(env), 'incidents', `${fileName(cluster)}.jsonl`),
@@ -117,7 +117,7 @@ export function incidentLog(cluster: string, env: Readonly<Record<string, string
   );
   return {
     read: async (): Promise<readonly Incident[]> =>
-      withIncidents(
+      mergeIncidents(
         [],
         (await lines.read()).flatMap(
           (line) => incidentLine.safeParse(jsonOrUndefined(line, parseAnyStored)).data ?? [],

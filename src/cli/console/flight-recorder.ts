@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {constants, createGzip} from 'node:zlib';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
 import type {ConsoleSummary} from '../../state/console-deps.ts';
-import type {ConsoleEvent} from '../../state/console-state.ts';
+import type {ConsoleEvent} from '../../state/console-event.ts';
 import {RecordLines} from '../../state/recording.ts';
 import {version} from '../../version.ts';
 

@@ -10,7 +10,7 @@ import type {Language, Text} from '../../core/message.ts';
 import {mapText, translate} from '../../core/message.ts';
 import {Secret} from '../../core/secret.ts';
 import {hostTablesCommand} from '../../probes/host/commands.ts';
-import {actorText, currentActor} from '../../runner/run-request.ts';
+import {actorText, currentActor} from '../../runner/actor.ts';
 import type {ConsoleDeps, ConsoleSummary} from '../../state/console-deps.ts';
 import {nodeNameLimit} from '../../state/console-deps.ts';
 import {forms} from '../../text/action-forms.ts';

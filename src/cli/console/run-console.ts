@@ -4,7 +4,7 @@
 import type {Incident} from '../../core/incident.ts';
 import type {Alert} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
-import {runGoingOn} from '../../state/reduce-pages.ts';
+import {runInProgress} from '../../state/reduce-pages.ts';
 import type {Store} from '../../state/store.ts';
 import {ringOn} from './bell.ts';
 import type {OpenSite, SiteTargets} from './open-site.ts';
@@ -167,6 +167,6 @@ function onHangUp({stdin, stdout, stderr}: ConsoleTerminal, leave: () => void): 
 
 /** Quitting never stops a run, so this prints how to attach to it again. */
 export function printProgress(store: Store, terminal: Pick<ConsoleTerminal, 'stderr'>): void {
-  const runId = runGoingOn(store.current());
+  const runId = runInProgress(store.current());
   if (runId !== null) terminal.stderr.write(`run ${runId} continues: hpcha-tui runs attach ${runId}\n`);
 }

@@ -1,13 +1,13 @@
 // Switches between the clusters (sites) of one console. Each has its own state, polling and mode. One is shown, and all
 // are monitored.
 
-import {vipLocationOf} from '../../core/verdict.ts';
-import {openAlerts} from '../../state/alerts.ts';
+import {locateVip} from '../../core/vip-location.ts';
+import {countOpenAlerts} from '../../state/alerts.ts';
 import type {ConsoleState, SiteSummary} from '../../state/console-state.ts';
 import {topLayer} from '../../state/console-state.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
 import type {Store} from '../../state/store.ts';
-import {sameValue} from '../../state/store.ts';
+import {sameValue} from '../../state/visible-change.ts';
 import type {OpenSite} from './open-site.ts';
 
 export type SiteFront = {
@@ -73,9 +73,9 @@ function summarise({summary, judgement, alerts, runs, mode, ...rest}: ConsoleSta
     name: summary.cluster,
     level: judgement?.level ?? null,
     tolerance: judgement?.tolerance ?? null,
-    vip: judgement === null ? null : vipLocationOf(judgement),
+    vip: judgement === null ? null : locateVip(judgement),
     at: judgement?.at ?? null,
-    openAlerts: openAlerts({summary, judgement, alerts, runs, mode, ...rest}),
+    openAlerts: countOpenAlerts({summary, judgement, alerts, runs, mode, ...rest}),
     runId: runs?.find((run) => run.state === 'running')?.runId ?? null,
     operating: mode.kind === 'operate',
   };

@@ -1,8 +1,8 @@
 // Chooses the console's language, character set and theme from the options and the environment.
 
-import type {ThemeName} from '../../core/command.ts';
-import {themeNames} from '../../core/command.ts';
 import type {Language} from '../../core/message.ts';
+import type {ThemeName} from '../../core/theme-name.ts';
+import {themeNames} from '../../core/theme-name.ts';
 
 export type ScreenChoice = {
   readonly language: Language;

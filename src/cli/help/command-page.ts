@@ -2,7 +2,7 @@
 // resulting page.
 
 import type {Argument, Command, Option} from 'commander';
-import {flagOf} from '../../core/action-form.ts';
+import {flagForField} from '../../core/action-form.ts';
 import type {Language, Message} from '../../core/message.ts';
 import {formOf} from '../../text/action-forms.ts';
 import {commandHelp} from '../../text/help/commands.ts';
@@ -122,7 +122,7 @@ function optionEntry(command: Command, option: Option, language: Language): Help
 /** The form field that an option was generated from. Commands that are written by hand have none. */
 function actionField(command: Command, option: Option) {
   const form = formOf(commandPath(command));
-  return form?.command === 'own' ? undefined : form?.fields.find((field) => flagOf(field) === option.long);
+  return form?.command === 'own' ? undefined : form?.fields.find((field) => flagForField(field) === option.long);
 }
 
 function isRequired(command: Command, option: Option): boolean {

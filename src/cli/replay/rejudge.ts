@@ -2,19 +2,19 @@
 
 import {readPublicConfig} from '../../config/public-config.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {Level} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
-import {alarmsBetween, withIncidents} from '../../core/incident.ts';
+import {alarmsBetween, mergeIncidents} from '../../core/incident.ts';
+import type {Level} from '../../core/level.ts';
 import {formatClock} from '../../core/quantity.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName, ServiceId} from '../../core/service.ts';
 import {services} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
-import type {Voice} from '../../incidents/story.ts';
-import {incidentJson, reportLines} from '../../incidents/story.ts';
-import {rejudge} from '../../monitor/judge.ts';
+import {incidentJson, reportLines} from '../../incidents/report.ts';
+import type {ReportLocale} from '../../incidents/summary.ts';
+import {rejudge} from '../../monitor/rejudge.ts';
 import type {Recording} from '../../state/replay-player.ts';
 import {uiText} from '../../text/console.ts';
 import {incidentText} from '../../text/incidents.ts';
@@ -45,7 +45,7 @@ export function judgeRecording({head, events}: Recording, path: string): Rejudge
   const byMoment = today.map(({incidents = []}) => incidents);
   return {
     moments: judged.map(({recorded}, index) => ({recorded, today: today[index] ?? recorded})),
-    incidents: byMoment.reduce(withIncidents, []).toReversed(),
+    incidents: byMoment.reduce(mergeIncidents, []).toReversed(),
     alarms: byMoment.flatMap((incidents, index) => alarmsBetween(byMoment[index - 1] ?? incidents, incidents)).length,
   };
 }
@@ -56,8 +56,8 @@ function inferConfig({cluster, vip, controllers}: Judgement, snapshot: Snapshot)
     const reading = readingOf(snapshot, service, host);
     return reading.kind !== 'none' || reading.why === 'not-deployed';
   };
-  const volume = seenValue(snapshot.shared.glusterVolume)?.volume ?? null;
-  const mount = Object.values(snapshot.hosts.glusterfs).flatMap((each) => seenValue(each)?.mount?.path ?? [])[0];
+  const volume = readingValue(snapshot.shared.glusterVolume)?.volume ?? null;
+  const mount = Object.values(snapshot.hosts.glusterfs).flatMap((each) => readingValue(each)?.mount?.path ?? [])[0];
   const managed = services.filter((service) => service !== 'host');
   return {
     cluster: {name: cluster},
@@ -70,7 +70,7 @@ function inferConfig({cluster, vip, controllers}: Judgement, snapshot: Snapshot)
       })),
     },
     redis: {
-      mode: Object.values(snapshot.hosts.redis).some((each) => seenValue(each)?.sentinel === null)
+      mode: Object.values(snapshot.hosts.redis).some((each) => readingValue(each)?.sentinel === null)
         ? 'cluster'
         : 'sentinel',
     },
@@ -94,7 +94,7 @@ export function verdictsOf({moments}: Rejudged, side: 'recorded' | 'today'): rea
   return moments.map((moment) => moment[side].level).filter((level, index, all) => level !== all[index - 1]);
 }
 
-export function rejudgedText(result: Rejudged, json: boolean, voice: Voice): string {
+export function rejudgedText(result: Rejudged, json: boolean, voice: ReportLocale): string {
   const transitions = result.moments
     .map(({recorded, today}) => ({at: today.at, recorded: recorded.level, today: today.level}))
     .filter(

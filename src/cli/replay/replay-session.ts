@@ -4,7 +4,7 @@ import {HpchaError} from '../../core/error.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {RunEvent} from '../../core/run-event.ts';
 import type {ConsoleDeps, ReplaySource, Stop} from '../../state/console-deps.ts';
-import type {ConsoleEvent} from '../../state/console-state.ts';
+import type {ConsoleEvent} from '../../state/console-event.ts';
 import type {ReplayControl} from '../../state/replay.ts';
 import type {Recording} from '../../state/replay-player.ts';
 import {ReplayPlayer} from '../../state/replay-player.ts';

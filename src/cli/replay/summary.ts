@@ -3,7 +3,7 @@
 import type {Language} from '../../core/message.ts';
 import {translate} from '../../core/message.ts';
 import {formatClock} from '../../core/quantity.ts';
-import type {VipLocation} from '../../core/verdict.ts';
+import type {VipLocation} from '../../core/vip-location.ts';
 import type {CellSummary, FeedEntry} from '../../state/feed.ts';
 import type {Recording} from '../../state/replay-player.ts';
 import {ReplayPlayer} from '../../state/replay-player.ts';

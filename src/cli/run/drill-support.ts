@@ -6,7 +6,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {IncidentTracker} from '../../incidents/tracker.ts';
 import {judge} from '../../monitor/judge.ts';
 import {readTwice} from '../../monitor/read-twice.ts';
-import {askAction} from '../../operate/plan-action.ts';
+import {probeAndPlan} from '../../operate/plan-action.ts';
 import {statusProbes} from '../../probes/services.ts';
 import type {DrillSupport} from '../../runner/drill/drill-deps.ts';
 import type {Transport} from '../../transport/host.ts';
@@ -29,13 +29,13 @@ export async function drillSupport(config: ClusterConfig, transport: Transport, 
     read: healthCheckWithHistory(config, transport),
     ask(word, signal) {
       const {action, input} = recoveries[word] ?? {action: word, input: {}};
-      return askAction({action, input, overrides: []}, {config, transport, state}, signal);
+      return probeAndPlan({action, input, overrides: []}, {config, transport, state}, signal);
     },
   };
 }
 
 /**
- * It takes this many snapshots to show that two slurmctld write the state alternately (docs/services.md#slurm-control).
+ * It takes this many snapshots to show that two slurmctld write the state alternately (docs/development/services.md#slurm-control).
  */
 const historyLength = 4;
 

@@ -2,8 +2,9 @@
 
 import type {Language} from '../../core/message.ts';
 import {translate} from '../../core/message.ts';
-import {operationJson, planHash} from '../../core/plan.ts';
-import {countsLine} from '../../core/run-event.ts';
+import {planHash} from '../../core/plan-hash.ts';
+import {operationJson} from '../../core/plan-packing.ts';
+import {countsLine} from '../../core/run-progress.ts';
 import {previewPlan} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {freshProgram} from '../own-program.ts';

@@ -5,8 +5,8 @@ import {translate} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {Plan, Step} from '../../core/plan.ts';
 import type {RunEvent, RunEventOf, StepResult} from '../../core/run-event.ts';
-import {countsLine, stageOf, stepOf} from '../../core/run-event.ts';
-import {actorText} from '../../runner/run-request.ts';
+import {countsLine, findStage, findStep} from '../../core/run-progress.ts';
+import {actorText} from '../../runner/actor.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
 import {padTo} from './plan-text.ts';
@@ -34,7 +34,7 @@ export function eventLines(event: RunEvent, plan: Plan | null, options: LineOpti
         ? []
         : [`     ${stepLabel(plan, event.step, language)} … ${translate(event.line, language)}`];
     case 'step-finished':
-      return plan === null ? [] : stepLines(event, stepOf(plan, event.step), options);
+      return plan === null ? [] : stepLines(event, findStep(plan, event.step), options);
     case 'cancel-requested':
       return [runText(language, 'cancelAsked', {by: event.by})];
     case 'note':
@@ -58,7 +58,7 @@ function startLine({runId, plan, actor, reason}: RunEventOf<'run-started'>, lang
 }
 
 function stageLine(plan: Plan, id: string, language: Language): string {
-  const stage = stageOf(plan, id);
+  const stage = findStage(plan, id);
   if (stage === undefined) return id;
   const phase = stage.phase === undefined ? '' : `${runText(language, 'phase', {number: stage.phase})}  `;
   return `── ${phase}${translate(stage.title, language)}`;
@@ -99,7 +99,7 @@ function endLines(event: RunEventOf<'run-finished'>, options: LineOptions): read
 }
 
 function stepLabel(plan: Plan, id: string, language: Language): string {
-  const step = stepOf(plan, id);
+  const step = findStep(plan, id);
   return step === undefined ? id : `${step.on} ${translate(step.title, language)}`;
 }
 
@@ -125,7 +125,7 @@ export function nodesBar(plan: Plan): (event: RunEvent) => readonly string[] | u
   const total = plan.steps.filter(({on}) => nodes.has(on)).length;
   let [done, drawn] = [0, 0];
   return (event) => {
-    if (nodes.size <= 16 || !('step' in event) || !nodes.has(stepOf(plan, event.step)?.on ?? '')) return undefined;
+    if (nodes.size <= 16 || !('step' in event) || !nodes.has(findStep(plan, event.step)?.on ?? '')) return undefined;
     if (event.type !== 'step-finished') return [];
     done += 1;
     if (event.result === 'failed' || event.result === 'unknown') return undefined;

@@ -1,15 +1,15 @@
 // Shows a one-time portal password exactly once, and only if this run has set it.
 
-import {firstPassword} from '../../actions/web/deploy.ts';
-import {newPassword} from '../../actions/web/reset-web-password.ts';
+import {firstPasswordSecret} from '../../actions/web/first-administrator.ts';
+import {newPasswordSecret} from '../../actions/web/reset-web-password.ts';
 import type {Language} from '../../core/message.ts';
-import {foldRunEvent, noProgress, type RunProgress} from '../../core/run-event.ts';
+import {foldRunEvent, noProgress, type RunProgress} from '../../core/run-progress.ts';
 import type {SecretValues} from '../../core/secret.ts';
 import type {StartedRun} from '../../operate/start-run.ts';
 import {systemClock} from '../../runner/clock.ts';
-import {secretNames} from '../../runner/generated-secrets.ts';
-import {followJournal} from '../../runner/record/journal.ts';
+import {followJournal} from '../../runner/record/follow-journal.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
+import {secretNames} from '../../runner/secret-names.ts';
 import {loginText} from '../../text/commands.ts';
 import type {CliIo} from '../io.ts';
 
@@ -20,11 +20,11 @@ type PasswordKind = {
 };
 
 const passwords: Readonly<Record<string, PasswordKind>> = {
-  [firstPassword]: {
+  [firstPasswordSecret]: {
     textId: 'firstPassword',
     name: () => 'admin',
   },
-  [newPassword]: {
+  [newPasswordSecret]: {
     textId: 'newPassword',
     name: (target) => target,
   },

@@ -4,13 +4,13 @@
 import type {Language} from '../../core/message.ts';
 import {translate} from '../../core/message.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
-import type {RunProgress} from '../../core/run-event.ts';
+import type {RunProgress} from '../../core/run-progress.ts';
 import type {ActionRequest} from '../../operate/plan-action.ts';
 import {startRun} from '../../operate/start-run.ts';
-import {lockedError} from '../../runner/lock/see-locks.ts';
+import {lockedError} from '../../runner/lock/read-locks.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
-import {pauseUnlessAborted} from '../../transport/errors.ts';
+import {pauseUnlessAborted} from '../../transport/deadlines.ts';
 import type {CliIo} from '../io.ts';
 import {languageOf} from '../language.ts';
 import type {CommandOptions} from '../options.ts';

@@ -4,9 +4,9 @@ import stringWidth from 'string-width';
 import type {Finding} from '../../core/finding.ts';
 import {type Language, type Text, translate} from '../../core/message.ts';
 import type {EvidenceTable, Plan, Stage} from '../../core/plan.ts';
-import {isLarge} from '../../core/plan.ts';
+import {isLarge} from '../../core/plan-packing.ts';
 import type {RunCounts} from '../../core/run-event.ts';
-import {foldHosts} from '../../core/slurm-conf.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {StepPreview} from '../../runner/preview.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
@@ -126,6 +126,8 @@ export function noteText(note: Finding, language: Language): string {
 function folded(previews: readonly StepPreview[]): readonly StepPreview[] {
   const groups = Map.groupBy(previews, ({step, would, diff, why}) => [step.title, would, diff, why].join());
   return [...groups.values()].flatMap((same) =>
-    same.slice(0, 1).map((first) => ({...first, step: {...first.step, on: foldHosts(same.map(({step}) => step.on))}})),
+    same
+      .slice(0, 1)
+      .map((first) => ({...first, step: {...first.step, on: compressHostlist(same.map(({step}) => step.on))}})),
   );
 }

@@ -2,11 +2,11 @@
 
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
-import {unpackPlan} from '../../core/plan.ts';
+import {unpackPlan} from '../../core/plan-packing.ts';
 import type {Secret} from '../../core/secret.ts';
-import {askAction} from '../../operate/plan-action.ts';
-import type {RunnerInput} from '../../operate/start-run.ts';
-import {unpackSecrets} from '../../operate/start-run.ts';
+import {probeAndPlan} from '../../operate/plan-action.ts';
+import type {RunnerInput} from '../../operate/runner-input.ts';
+import {unpackSecrets} from '../../operate/runner-input.ts';
 import {checks} from '../../probes/checks.ts';
 import {systemClock} from '../../runner/clock.ts';
 import {runRunner} from '../../runner/runner.ts';
@@ -45,7 +45,7 @@ export async function runRunnerProcess(): Promise<number> {
         secrets,
         clock: systemClock,
         controllers: config.nodes.controllers.map(({hostname}) => hostname),
-        replan: (signal) => askAction(input.request, {config, transport, state}, signal),
+        replan: (signal) => probeAndPlan(input.request, {config, transport, state}, signal),
         program: () => freshProgram(),
         ...(plan.action === 'drill' ? {drill: await drillSupport(config, transport, state)} : {}),
       },

@@ -4,8 +4,8 @@ import {findConfig} from '../../config/find-config.ts';
 import {type LoadedConfig, loadConfig} from '../../config/load.ts';
 import {translate} from '../../core/message.ts';
 import type {Secret} from '../../core/secret.ts';
-import {type ActionRequest, type Asked, askWithEvidence} from '../../operate/plan-action.ts';
-import {type Holder, holders, seeLocks} from '../../runner/lock/see-locks.ts';
+import {type ActionRequest, type PlannedAction, probeAndPlanWithSnapshot} from '../../operate/plan-action.ts';
+import {type LockHolder, lockHolders, readLocks} from '../../runner/lock/read-locks.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
 import {t} from '../../text/phrases.ts';
 import type {Transport} from '../../transport/host.ts';
@@ -24,7 +24,7 @@ export type Session = {
   readonly answers: ReadonlyMap<string, Secret>;
   readonly login?: PasswordLogin;
   /** Collects fresh evidence and plans the action. It also checks who holds the cluster lock. */
-  plan(request: ActionRequest): Promise<Asked & {readonly holders: readonly Holder[]}>;
+  plan(request: ActionRequest): Promise<PlannedAction & {readonly holders: readonly LockHolder[]}>;
 };
 
 /** What an earlier session of the same command has established. */
@@ -58,10 +58,14 @@ export async function withSession<T>(
   };
   const plan = async (request: ActionRequest) => {
     const [asked, locks] = await Promise.all([
-      askWithEvidence(request, {config: loaded.config, transport, state: stateDirectory(io.env), progress}, io.signal),
-      seeLocks(controllers, io.signal),
+      probeAndPlanWithSnapshot(
+        request,
+        {config: loaded.config, transport, state: stateDirectory(io.env), progress},
+        io.signal,
+      ),
+      readLocks(controllers, io.signal),
     ]);
-    return {...asked, holders: holders(locks)};
+    return {...asked, holders: lockHolders(locks)};
   };
   try {
     return await use({

@@ -1,4 +1,4 @@
-// Rows B5 to B14 of docs/services.md#galera-bootstrap: every reachable server is stopped, and one must be chosen to
+// Rows B5 to B14 of docs/development/services.md#galera-bootstrap: every reachable server is stopped, and one must be chosen to
 // bootstrap the cluster. A refusal lists all blockers together.
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
@@ -8,9 +8,9 @@ import {t} from '../../text/phrases.ts';
 import {addressMembers} from '../mariadb.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
-import {historyOf, holdsForeignData, isStandalone, type SeenNode, shortUuid} from './evidence.ts';
-import {galeraFinding, overridable, unseenFindings} from './findings.ts';
-import {claimsLastOut, isDamaged, lacksState, type Position, positionOf} from './position.ts';
+import {holdsForeignData, isStandalone, reportedStateUuid, type SeenNode, shortUuid} from './evidence.ts';
+import {galeraFinding, overridable, unreachableNodeFindings} from './findings.ts';
+import {hasSafeToBootstrapFlag, isDamaged, lacksGrastate, type Position, positionOf} from './position.ts';
 
 type StoppedNode = {readonly node: SeenNode; readonly host: HostName; readonly position: Position};
 type NodeWithSeqno = StoppedNode & {readonly position: Extract<Position, {kind: 'known'}>};
@@ -25,7 +25,7 @@ export function decideAtRest(given: BootstrapCase): BootstrapDecision {
   if (restoration !== undefined) return restoration;
   const known = nodes.filter((each): each is NodeWithSeqno => each.position.kind === 'known');
   const findings = [
-    ...unseenFindings(given),
+    ...unreachableNodeFindings(given),
     ...nodes.flatMap((each) => settingsBlockers(each.node, given)),
     ...uuidMismatch(nodes),
     ...nodes.flatMap(failedRecovery),
@@ -64,11 +64,12 @@ function refuseIfAllEmpty(given: BootstrapCase, nodes: readonly StoppedNode[]): 
 
 /** B10: Galera restores the last Primary component automatically if all of its members start in time. */
 function restoreSavedView(given: BootstrapCase, nodes: readonly StoppedNode[]): BootstrapDecision | undefined {
-  if (given.unseen.length > 0 || given.bare.length > 0 || nodes.some(({node}) => claimsLastOut(node))) return undefined;
+  if (given.unseen.length > 0 || given.bare.length > 0 || nodes.some(({node}) => hasSafeToBootstrapFlag(node)))
+    return undefined;
   if (nodes.some(({node}) => settingsBlockers(node, given).length > 0)) return undefined;
   // Starting with an empty member list is a bootstrap, and a node without a state UUID cannot restore a component.
   const cannotRestore = ({node}: StoppedNode): boolean =>
-    lacksState(node) || isDamaged(node) || addressMembers(node.facts.configuredAddress ?? '')?.length === 0;
+    lacksGrastate(node) || isDamaged(node) || addressMembers(node.facts.configuredAddress ?? '')?.length === 0;
   if (uuidMismatch(nodes).length > 0 || nodes.some(cannotRestore)) return undefined;
   const views = nodes.map(({host}) => given.recovery[host]?.savedView ?? null);
   const [first] = views;
@@ -89,9 +90,9 @@ export function settingsBlockers(node: SeenNode, {clusterName, recovery}: Bootst
     .filter((leftover) => leftover.includes('/etc/'))
     .map((leftover) => galeraFinding('GaleraBootstrapLeftover', host, {leftover}));
   const name = facts.configuredName;
-  if (name !== null && name !== clusterName && historyOf(facts) !== undefined)
+  if (name !== null && name !== clusterName && reportedStateUuid(facts) !== undefined)
     findings.push(galeraFinding('GaleraOtherCluster', host, {found: name, wanted: clusterName}));
-  const hasData = holdsForeignData(facts) || (lacksState(node) && (facts.databases ?? []).length > 0);
+  const hasData = holdsForeignData(facts) || (lacksGrastate(node) && (facts.databases ?? []).length > 0);
   if (hasData && (isStandalone(facts) || positionOf(node, recovery[host]).kind === 'empty'))
     findings.push(galeraFinding('GaleraForeignData', host, {databases: facts.databases?.join(', ') || '?'}));
 
@@ -100,7 +101,8 @@ export function settingsBlockers(node: SeenNode, {clusterName, recovery}: Bootst
 
 /** B6: a node that joins another state UUID loses its data, so the operator must choose (`resolve-split-brain`). */
 function uuidMismatch(nodes: readonly StoppedNode[]): readonly Finding[] {
-  const uuidOf = ({node, position}: StoppedNode) => (position.kind === 'known' ? position.uuid : historyOf(node.facts));
+  const uuidOf = ({node, position}: StoppedNode) =>
+    position.kind === 'known' ? position.uuid : reportedStateUuid(node.facts);
   const histories = new Set(nodes.flatMap((each) => uuidOf(each) ?? []));
   if (histories.size < 2) return [];
   const sides = nodes.map((each) => `${each.host}: ${shortUuid(uuidOf(each))} ${seqnoText(each.position)}`).join(', ');
@@ -125,7 +127,7 @@ function ranked(known: readonly NodeWithSeqno[], given: BootstrapCase): readonly
 
 /** B8: safe_to_bootstrap can be stale or edited, but commits have one global order. The seqno decides. */
 function staleFlagNotices(nodes: readonly StoppedNode[], known: readonly NodeWithSeqno[]): readonly Finding[] {
-  const flagged = nodes.filter(({node}) => claimsLastOut(node));
+  const flagged = nodes.filter(({node}) => hasSafeToBootstrapFlag(node));
   const [candidate, ...more] = flagged;
   if (candidate === undefined) return [];
   if (more.length > 0) {
@@ -163,7 +165,7 @@ function chooseBootstrapNode(
     return {kind: 'refuse', row: 'B11', findings: [galeraFinding('GaleraNoPosition', 'cluster', {names})]};
   }
   const tie = order.filter(({position}) => position.seqno === best.position.seqno);
-  const isSafeToBootstrap = claimsLastOut(best.node);
+  const isSafeToBootstrap = hasSafeToBootstrapFlag(best.node);
   const failed = nodes.filter(({position}) => position.kind === 'failed').map(({host}) => host);
   // An SST from a damaged node would overwrite the only other data, so that data is saved first.
   const aside = isDamaged(best.node) ? [...order.slice(1).map(({host}) => host), ...failed] : failed;
@@ -197,10 +199,10 @@ function compare(a: bigint, b: bigint): number {
  */
 function breakTie(a: NodeWithSeqno, b: NodeWithSeqno, {recovery, hosts}: BootstrapCase): number {
   const rank = (each: NodeWithSeqno): number =>
-    (claimsLastOut(each.node) ? 8 : 0) +
+    (hasSafeToBootstrapFlag(each.node) ? 8 : 0) +
     (recovery[each.host]?.lastOut === each.host ? 4 : 0) +
     (each.position.by === 'clean stop' ? 2 : 0) +
-    (lacksState(each.node) ? 0 : 1) -
+    (lacksGrastate(each.node) ? 0 : 1) -
     (isDamaged(each.node) ? 16 : 0);
   return rank(b) - rank(a) || hosts.indexOf(a.host) - hosts.indexOf(b.host);
 }

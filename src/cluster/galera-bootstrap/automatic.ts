@@ -46,8 +46,10 @@ function stoppedFinding({host, facts: {unit}}: SeenNode): Finding {
 
 function markerBlockers(host: HostName, {recovery}: BootstrapCase): readonly Finding[] {
   const markers = recovery[host]?.automatic;
-  if (markers === undefined) return [deferred(t('the recovery state of {host} could not be read', {host}))];
-  return markers.hasUnfinishedWork ? [deferred(t('an upgrade or a restore is not finished on {host}', {host}))] : [];
+  if (markers === undefined) return [recoveryDeferred(t('the recovery state of {host} could not be read', {host}))];
+  return markers.hasUnfinishedWork
+    ? [recoveryDeferred(t('an upgrade or a restore is not finished on {host}', {host}))]
+    : [];
 }
 
 function decisionBlockers(decision: BootstrapDecision, given: BootstrapCase): readonly Finding[] {
@@ -88,11 +90,11 @@ function secondCandidate(candidate: HostName, {hosts, recovery}: BootstrapCase):
 }
 
 function stillStarting(hosts: readonly HostName[]): Finding {
-  return deferred(
+  return recoveryDeferred(
     t('MariaDB on {hosts} has just started and may still find a Primary component', {hosts: hosts.join(', ')}),
   );
 }
 
-export function deferred(why: Text): Finding {
+export function recoveryDeferred(why: Text): Finding {
   return galeraFinding('GaleraRecoveryDeferred', 'cluster', {why});
 }

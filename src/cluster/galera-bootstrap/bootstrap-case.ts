@@ -1,9 +1,9 @@
 // Collects every input of a bootstrap decision in one value.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
+import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
 import type {Text} from '../../core/message.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {galeraName} from '../galera-name.ts';
@@ -12,7 +12,7 @@ import type {GaleraEvidence, SeenNode} from './evidence.ts';
 import {galeraEvidence} from './evidence.ts';
 import {recoveryOf} from './position.ts';
 
-export type Unseen = {
+export type UnreachableNode = {
   readonly host: HostName;
   readonly why: Text;
   /** Controllers that can connect to its database port. If there are any, it is running although SSH fails. */
@@ -28,7 +28,7 @@ export type BootstrapCase = {
   /** The arbitrator's controller, if garbd was found there. */
   readonly arbitrator?: HostName;
   readonly seen: readonly SeenNode[];
-  readonly unseen: readonly Unseen[];
+  readonly unseen: readonly UnreachableNode[];
   /** Controllers on which MariaDB is not deployed, and which therefore have no data. */
   readonly bare: readonly HostName[];
   readonly recovery: Readonly<Record<HostName, GaleraRecoveryFacts | undefined>>;
@@ -38,15 +38,15 @@ export type BootstrapCase = {
 export function bootstrapCase(snapshot: Snapshot, config: ClusterConfig, overrides: readonly string[]): BootstrapCase {
   const evidence = galeraEvidence(snapshot, config);
   const recovery = Object.fromEntries(evidence.map(({host}) => [host, recoveryOf(snapshot, host)]));
-  const given = {...caseOf(evidence, galeraName(config), recovery), overrides};
+  const given = {...bootstrapCaseFromEvidence(evidence, galeraName(config), recovery), overrides};
   const arbitrator = arbitratorOf(config)?.hostname;
   if (arbitrator === undefined) return given;
-  const isDeployed = (seenValue(readingOf(snapshot, 'mariadb', arbitrator))?.arbitrator ?? null) !== null;
+  const isDeployed = (readingValue(readingOf(snapshot, 'mariadb', arbitrator))?.arbitrator ?? null) !== null;
   return {...given, arbitrators: 1, ...(isDeployed ? {arbitrator} : {})};
 }
 
 /** A case without overrides. `recovery` holds the readings that only `bootstrap-galera` collects. */
-export function caseOf(
+export function bootstrapCaseFromEvidence(
   evidence: readonly GaleraEvidence[],
   clusterName: string,
   recovery: BootstrapCase['recovery'] = {},

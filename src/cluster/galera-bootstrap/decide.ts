@@ -1,11 +1,11 @@
 // Decides how to recover a Galera cluster that does not serve. This pure function implements rows B1 to B14 of
-// docs/services.md#galera-bootstrap; the first matching row wins.
+// docs/development/services.md#galera-bootstrap; the first matching row wins.
 
 import type {HostName} from '../../core/service.ts';
 import {decideAtRest} from './at-rest.ts';
-import {type BootstrapCase, caseOf} from './bootstrap-case.ts';
+import {type BootstrapCase, bootstrapCaseFromEvidence} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
-import {type GaleraEvidence, historyOf, isFresh, shortUuid} from './evidence.ts';
+import {type GaleraEvidence, isEmptyNode, reportedStateUuid, shortUuid} from './evidence.ts';
 import {galeraFinding} from './findings.ts';
 import {decideJoin} from './join.ts';
 import {decideNonPrimary} from './non-primary.ts';
@@ -31,12 +31,12 @@ function refuseOtherDatadir({seen}: BootstrapCase): BootstrapDecision | undefine
   return findings.length === 0 ? undefined : {kind: 'refuse', row: 'B6a', findings};
 }
 
-/** B2: only an operator can choose between the sides of a split-brain (docs/services.md#split-brain). */
+/** B2: only an operator can choose between the sides of a split-brain (docs/development/services.md#split-brain). */
 function refuseSplitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
   const components = primarySides(seen);
   if (components.length < 2) return undefined;
   const primary = components.flatMap(({nodes}) => nodes);
-  const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(historyOf(facts))}`).join(', ');
+  const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(reportedStateUuid(facts))}`).join(', ');
   return {
     kind: 'refuse',
     row: 'B2',
@@ -52,14 +52,11 @@ export function plainStart(
   evidence: readonly GaleraEvidence[],
   clusterName: string,
 ): {readonly row: 'B7' | 'B9'; readonly on: HostName} | undefined {
-  const decision = decideBootstrap(caseOf(evidence, clusterName));
+  const decision = decideBootstrap(bootstrapCaseFromEvidence(evidence, clusterName));
   if (decision.kind === 'bootstrap')
     return decision.row === 'B9' && decision.accepted.length === 0 ? {row: 'B9', on: decision.on} : undefined;
   const [first] = evidence;
-  return decision.row === 'B7' && first !== undefined && evidence.every(isFresh)
+  return decision.row === 'B7' && first !== undefined && evidence.every(isEmptyNode)
     ? {row: 'B7', on: first.host}
     : undefined;
 }
-
-export type {BootstrapDecision} from './decision.ts'; // FORWARD
-export {decideJoin} from './join.ts'; // FORWARD

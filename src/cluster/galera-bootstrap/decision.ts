@@ -1,4 +1,4 @@
-// The possible outcomes of the bootstrap table (docs/services.md#galera-bootstrap).
+// The possible outcomes of the bootstrap table (docs/development/services.md#galera-bootstrap).
 
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';

@@ -1,8 +1,8 @@
 // The state of each Galera node, as the decisions about starting and bootstrapping need it.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraFacts} from '../../core/facts/services.ts';
+import type {GaleraFacts} from '../../core/facts/galera.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
@@ -18,7 +18,7 @@ export type GaleraEvidence = {readonly host: HostName} & (
 
 /** In the order of the configuration, which is also the order of preference. */
 export function galeraEvidence(snapshot: Snapshot, config: ClusterConfig): readonly GaleraEvidence[] {
-  return controllersOf(config, 'mariadb').map(({hostname}) => evidenceOf(snapshot, hostname));
+  return controllersWith(config, 'mariadb').map(({hostname}) => evidenceOf(snapshot, hostname));
 }
 
 function evidenceOf(snapshot: Snapshot, host: HostName): GaleraEvidence {
@@ -29,7 +29,7 @@ function evidenceOf(snapshot: Snapshot, host: HostName): GaleraEvidence {
 }
 
 /** The state UUID of the node's data: from the running server, or else from grastate.dat. */
-export function historyOf(facts: GaleraFacts): string | undefined {
+export function reportedStateUuid(facts: GaleraFacts): string | undefined {
   const {grastate} = facts;
   const onDisk = grastate === null || grastate === 'malformed' ? undefined : grastate.uuid;
   const uuid = facts.status?.['wsrep_cluster_state_uuid'] ?? onDisk;
@@ -74,11 +74,11 @@ export function holdsForeignData(facts: GaleraFacts): boolean {
 }
 
 /** The node has neither user data nor a state UUID. */
-export function isFresh(evidence: GaleraEvidence): boolean {
+export function isEmptyNode(evidence: GaleraEvidence): boolean {
   if (evidence.kind === 'bare') return true;
   if (evidence.kind === 'unseen') return false;
   const {facts} = evidence;
-  return historyOf(facts) === undefined && facts.grastate !== 'malformed' && facts.datadir !== 'data';
+  return reportedStateUuid(facts) === undefined && facts.grastate !== 'malformed' && facts.datadir !== 'data';
 }
 
 export type SeenNode = Extract<GaleraEvidence, {kind: 'seen'}>;
@@ -86,12 +86,3 @@ export type SeenNode = Extract<GaleraEvidence, {kind: 'seen'}>;
 export function shortUuid(uuid: string | undefined): string {
   return uuid === undefined || uuid === zeroUuid ? '-' : uuid.slice(0, 8);
 }
-
-export {galeraName} from '../galera-name.ts'; // FORWARD
-export type {BootstrapCase} from './bootstrap-case.ts'; // FORWARD
-export {bootstrapCase} from './bootstrap-case.ts'; // FORWARD
-export {galeraFinding, overridable} from './findings.ts'; // FORWARD
-export {furthest, joinBlockers} from './join-blockers.ts'; // FORWARD
-export {claimsLastOut, positionOf} from './position.ts'; // FORWARD
-export type {Side} from './sides.ts'; // FORWARD
-export {primarySides} from './sides.ts'; // FORWARD

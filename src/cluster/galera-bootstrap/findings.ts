@@ -30,7 +30,7 @@ export function overridable(finding: Finding): Finding {
  * B5: an unreachable node may be running and may have newer commits. The operator can confirm that it is powered off,
  * unless a peer can connect to its database port, which proves that it is running.
  */
-export function unseenFindings({unseen, hosts}: BootstrapCase): readonly Finding[] {
+export function unreachableNodeFindings({unseen, hosts}: BootstrapCase): readonly Finding[] {
   const perHost = unseen.map(({host, why, answersTo}) =>
     answersTo.length > 0
       ? galeraFinding('GaleraUnseenAlive', host, {why, names: answersTo.join(', ')})

@@ -2,20 +2,20 @@
 
 import type {Finding} from '../../core/finding.ts';
 import type {SeenNode} from './evidence.ts';
-import {historyOf, shortUuid} from './evidence.ts';
+import {reportedStateUuid, shortUuid} from './evidence.ts';
 import {galeraFinding} from './findings.ts';
 
 /** `seqno` is the position of the stopped node, or -1 if it is unknown. */
 export function joinBlockers({host, facts}: SeenNode, seqno: bigint, primary: readonly SeenNode[]): readonly Finding[] {
-  const own = historyOf(facts);
-  const cluster = primary.map((node) => historyOf(node.facts)).find((uuid) => uuid !== undefined);
+  const own = reportedStateUuid(facts);
+  const cluster = primary.map((node) => reportedStateUuid(node.facts)).find((uuid) => uuid !== undefined);
   if (facts.grastate === 'malformed') return [galeraFinding('GaleraGrastateMalformed', host, {}, 'bootstrap-galera')];
   if (own === undefined) return foreignDataBlockers({host, facts, kind: 'seen'}, primary);
   if (own !== cluster)
     return [
       galeraFinding('GaleraOtherHistory', host, {own: shortUuid(own), cluster: shortUuid(cluster)}, splitBrainRemedy),
     ];
-  const committed = furthest(primary);
+  const committed = highestSeqno(primary);
   // Galera would abort the start, and forcing it would discard the extra commits.
   return committed >= 0n && seqno > committed
     ? [galeraFinding('GaleraAheadOfCluster', host, {own: String(seqno), cluster: String(committed)}, splitBrainRemedy)]
@@ -23,7 +23,7 @@ export function joinBlockers({host, facts}: SeenNode, seqno: bigint, primary: re
 }
 
 /** The highest committed seqno of these servers, or -1 if none reports one. */
-export function furthest(nodes: readonly SeenNode[]): bigint {
+export function highestSeqno(nodes: readonly SeenNode[]): bigint {
   return nodes
     .map(({facts}) => facts.status?.['wsrep_last_committed'] ?? '')
     .map((text) => (/^\d+$/.test(text) ? BigInt(text) : -1n))

@@ -1,13 +1,13 @@
-// Row B1 of docs/services.md#galera-bootstrap: a Primary component exists, so the stopped servers simply join it.
+// Row B1 of docs/development/services.md#galera-bootstrap: a Primary component exists, so the stopped servers simply join it.
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import {settingsBlockers} from './at-rest.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
 import {isPrimary, isUp, type SeenNode, stateOf} from './evidence.ts';
-import {galeraFinding, unseenFindings} from './findings.ts';
+import {galeraFinding, unreachableNodeFindings} from './findings.ts';
 import {joinBlockers} from './join-blockers.ts';
-import {lacksState, positionOf} from './position.ts';
+import {lacksGrastate, positionOf} from './position.ts';
 
 export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined {
   const primary = given.seen.filter(({facts}) => isPrimary(facts));
@@ -28,7 +28,7 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
     return {kind: 'refuse', row: 'B1', findings: [exists, ...findings]};
   }
   const withoutUuid = outside.filter(
-    (node) => lacksState(node) && positionOf(node, given.recovery[node.host]).kind === 'unknown',
+    (node) => lacksGrastate(node) && positionOf(node, given.recovery[node.host]).kind === 'unknown',
   );
   if (withoutUuid.length > 0) return {kind: 'recover', row: 'B11', on: withoutUuid.map(({host}) => host)};
   // Joining a Primary component cannot split it, so an unreachable controller does not block the others.
@@ -49,7 +49,7 @@ function startBlockers(node: SeenNode, primary: readonly SeenNode[], given: Boot
   if (settings.length > 0) return settings;
   const position = positionOf(node, given.recovery[host]);
   const seqno = position.kind === 'known' ? position.seqno : -1n;
-  if (!lacksState(node)) return joinBlockers(node, seqno, primary);
+  if (!lacksGrastate(node)) return joinBlockers(node, seqno, primary);
   if (position.kind === 'failed') return [galeraFinding('GaleraGrastateUnreadable', host, {})];
   if (position.kind !== 'known') return [];
   const grastate = {uuid: position.uuid, seqno, safeToBootstrap: null};
@@ -58,7 +58,7 @@ function startBlockers(node: SeenNode, primary: readonly SeenNode[], given: Boot
 
 /** A minority gets the cluster lock only through `Plan.without`, so the operator must confirm that the rest are off. */
 function minorityLockBlockers(given: BootstrapCase): readonly Finding[] {
-  const findings = unseenFindings(given);
+  const findings = unreachableNodeFindings(given);
   const isMinority = findings.some(({where}) => where === 'cluster');
   return isMinority ? findings.filter(({where}) => where !== 'cluster') : [];
 }

@@ -1,4 +1,4 @@
-// Row B4 of docs/services.md#galera-bootstrap: servers are running without a Primary component. A restart would
+// Row B4 of docs/development/services.md#galera-bootstrap: servers are running without a Primary component. A restart would
 // discard the cluster state that they hold in memory, so it is the last resort.
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
@@ -7,9 +7,9 @@ import {t} from '../../text/phrases.ts';
 import {settingsBlockers} from './at-rest.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
-import {historyOf, isUp, type SeenNode, shortUuid} from './evidence.ts';
-import {galeraFinding, overridable, unseenFindings} from './findings.ts';
-import {lacksState, positionOf} from './position.ts';
+import {isUp, reportedStateUuid, type SeenNode, shortUuid} from './evidence.ts';
+import {galeraFinding, overridable, unreachableNodeFindings} from './findings.ts';
+import {lacksGrastate, positionOf} from './position.ts';
 
 /** How long a completed wait for Galera to recover stays valid. After that, the network may have been repaired. */
 const waitValidSeconds = 600;
@@ -21,9 +21,9 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   const positions = running.map((node) => ({node, seqno: lastCommitted(node)}));
   const best = positions.reduce((a, b) => (b.seqno > a.seqno ? b : a));
   const commonBlockers = [
-    ...unseenFindings(given),
+    ...unreachableNodeFindings(given),
     ...uuidMismatch([...running, ...stopped], given),
-    ...stopped.filter(lacksState).flatMap((node) => settingsBlockers(node, given)),
+    ...stopped.filter(lacksGrastate).flatMap((node) => settingsBlockers(node, given)),
   ];
   const ahead = stopped.filter((node) => isAhead(node, best.seqno, given)).map(({host}) => host);
   const members = running.map(({host}) => host);
@@ -61,7 +61,7 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
     members,
     stopped: stopped.map(({host}) => host),
     aside: stopped.filter((node) => failedRecovery(node, given).length > 0).map(({host}) => host),
-    uuid: historyOf(best.node.facts) ?? '',
+    uuid: reportedStateUuid(best.node.facts) ?? '',
     seqno: best.seqno,
     without: given.unseen.map(({host}) => host),
     accepted,
@@ -94,7 +94,7 @@ function hasWaited(running: readonly SeenNode[], {recovery}: BootstrapCase): boo
 function uuidMismatch(nodes: readonly SeenNode[], {recovery}: BootstrapCase): readonly Finding[] {
   const uuidOf = (node: SeenNode): string | undefined => {
     const position = positionOf(node, recovery[node.host]);
-    return historyOf(node.facts) ?? (position.kind === 'known' ? position.uuid : undefined);
+    return reportedStateUuid(node.facts) ?? (position.kind === 'known' ? position.uuid : undefined);
   };
   if (new Set(nodes.flatMap((node) => uuidOf(node) ?? [])).size < 2) return [];
   const sides = nodes.map((node) => `${node.host}: ${shortUuid(uuidOf(node))}`).join(', ');

@@ -1,13 +1,13 @@
 // The position (state UUID and seqno) of a stopped Galera node, read from grastate.dat or from a crash recovery.
 
-import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
+import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
 import type {Text} from '../../core/message.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {zeroUuid} from '../mariadb.ts';
 import type {SeenNode} from './evidence.ts';
-import {isFresh} from './evidence.ts';
+import {isEmptyNode} from './evidence.ts';
 
 export type Position =
   /** The node has no data and no state UUID, so it is neither ahead of nor behind another node. */
@@ -20,10 +20,10 @@ export type Position =
 
 /**
  * A valid seqno in grastate.dat means a clean shutdown and takes precedence over a recovery (row B11). A seqno of -1
- * gives no information (docs/services.md#galera-facts).
+ * gives no information (docs/development/services.md#galera-facts).
  */
 export function positionOf(node: SeenNode, recovery: GaleraRecoveryFacts | undefined): Position {
-  if (isFresh(node)) return {kind: 'empty'};
+  if (isEmptyNode(node)) return {kind: 'empty'};
   const {grastate} = node.facts;
   if (grastate !== null && grastate !== 'malformed' && grastate.uuid !== zeroUuid && grastate.seqno >= 0n) {
     return {kind: 'known', uuid: grastate.uuid, seqno: grastate.seqno, by: 'clean stop'};
@@ -37,11 +37,11 @@ export function positionOf(node: SeenNode, recovery: GaleraRecoveryFacts | undef
 }
 
 export function recoveryOf(snapshot: Snapshot, host: HostName): GaleraRecoveryFacts | undefined {
-  return seenValue(readingOf(snapshot, 'galeraRecovery', host));
+  return readingValue(readingOf(snapshot, 'galeraRecovery', host));
 }
 
 /** grastate.dat has safe_to_bootstrap: 1. The flag is ignored on a node without a state UUID. */
-export function claimsLastOut({facts}: SeenNode): boolean {
+export function hasSafeToBootstrapFlag({facts}: SeenNode): boolean {
   const {grastate} = facts;
   return (
     grastate !== null && grastate !== 'malformed' && grastate.safeToBootstrap === true && grastate.uuid !== zeroUuid
@@ -49,7 +49,7 @@ export function claimsLastOut({facts}: SeenNode): boolean {
 }
 
 /** grastate.dat is missing, empty or truncated. Only a recovery can then determine the state UUID. */
-export function lacksState({facts}: SeenNode): boolean {
+export function lacksGrastate({facts}: SeenNode): boolean {
   return facts.grastate === null || facts.grastate === 'malformed';
 }
 

@@ -1,12 +1,12 @@
 // The command line that recovers Galera when it has no Primary component, as `status` and `start` print it.
 
-import {caseOf} from './bootstrap-case.ts';
+import {bootstrapCaseFromEvidence} from './bootstrap-case.ts';
 import type {GaleraEvidence} from './evidence.ts';
-import {unseenFindings} from './findings.ts';
+import {unreachableNodeFindings} from './findings.ts';
 
 /** `bootstrap-galera` with the overrides that it needs for the unreachable controllers. */
 export function recoveryCommand(evidence: readonly GaleraEvidence[]): string {
-  const overrides = unseenFindings(caseOf(evidence, '')).map(({code, where}) =>
+  const overrides = unreachableNodeFindings(bootstrapCaseFromEvidence(evidence, '')).map(({code, where}) =>
     where === 'cluster' ? `--override ${code}` : `--override ${code}:${where}`,
   );
   return ['bootstrap-galera', ...overrides].join(' ');

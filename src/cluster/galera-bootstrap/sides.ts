@@ -1,20 +1,20 @@
 // Groups the Primary servers into the sides of a split-brain, by state UUID and by member list.
 
 import type {SeenNode} from './evidence.ts';
-import {historyOf, isPrimary} from './evidence.ts';
+import {isPrimary, reportedStateUuid} from './evidence.ts';
 
 export type Side = {readonly uuid: string; readonly nodes: readonly SeenNode[]};
 
 /**
  * The clusters that accept writes. Two that were bootstrapped from the same data have the same UUID but diverge
- * (TwoPrimariesSameHistory, docs/services.md#galera-thresholds). Only their member lists distinguish them.
+ * (TwoPrimariesSameHistory, docs/development/services.md#galera-thresholds). Only their member lists distinguish them.
  */
 export function primarySides(seen: readonly SeenNode[]): readonly Side[] {
   return seen
     .filter(({facts}) => isPrimary(facts))
     .reduce<readonly Side[]>((sides, node) => {
       const own = sides.filter((side) => side.nodes.some((other) => areTogether(node, other)));
-      const merged = {uuid: historyOf(node.facts) ?? '', nodes: [...own.flatMap(({nodes}) => nodes), node]};
+      const merged = {uuid: reportedStateUuid(node.facts) ?? '', nodes: [...own.flatMap(({nodes}) => nodes), node]};
       return [...sides.filter((side) => !own.includes(side)), merged];
     }, []);
 }
@@ -24,7 +24,7 @@ export function primarySides(seen: readonly SeenNode[]): readonly Side[] {
  * evidence of a split.
  */
 function areTogether(a: SeenNode, b: SeenNode): boolean {
-  if ((historyOf(a.facts) ?? '') !== (historyOf(b.facts) ?? '')) return false;
+  if ((reportedStateUuid(a.facts) ?? '') !== (reportedStateUuid(b.facts) ?? '')) return false;
   const [ours, theirs] = [membersOf(a), membersOf(b)];
   return ours === undefined || theirs === undefined || ours.some((member) => theirs.includes(member));
 }

@@ -1,11 +1,11 @@
-// Row B3 of docs/services.md#galera-bootstrap: no server is Primary, and some run without answering SQL.
+// Row B3 of docs/development/services.md#galera-bootstrap: no server is Primary, and some run without answering SQL.
 
 import {applyOverrides} from '../../core/finding.ts';
 import {t} from '../../text/phrases.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
 import {isStarting, isUp, type SeenNode, stateOf} from './evidence.ts';
-import {galeraFinding, unseenFindings} from './findings.ts';
+import {galeraFinding, unreachableNodeFindings} from './findings.ts';
 
 /**
  * A server without a saved view gives up after 30 s (pc.wait_prim_timeout). Servers with the same view meet within
@@ -17,7 +17,7 @@ export const startWindowSeconds = 60;
 export function decideStarting(given: BootstrapCase): BootstrapDecision | undefined {
   const busy = given.seen.filter(({facts}) => isUp(facts) && (facts.status === null || facts.process === 'sst'));
   if (busy.length === 0) return undefined;
-  const {blockers} = applyOverrides(unseenFindings(given), given.overrides);
+  const {blockers} = applyOverrides(unreachableNodeFindings(given), given.overrides);
   const undecided = busy.filter((node) => !waitsForever(node, given));
   const stuck = undecided.filter((node) => !hasJustStarted(node, given));
   if (blockers.length > 0 || stuck.length > 0) {

@@ -18,7 +18,7 @@ export type CanaryService = (typeof canaryServices)[number];
  * How a canary reaches its service. The console's streams use its connections to the controllers. The streams of the
  * observer on a controller connect directly.
  */
-export type CanaryWay =
+export type CanaryRoute =
   /** Connects to a closed port on the VIP. The owner's kernel refuses immediately, which proves that the VIP is up. */
   | {readonly kind: 'knock'}
   /** Sends HTTPS requests to the web services through the VIP and nginx. */
@@ -39,7 +39,7 @@ export type StreamSpec = {
   readonly id: string;
   readonly service: CanaryService;
   readonly vantage: 'console' | 'controller';
-  readonly way: CanaryWay;
+  readonly way: CanaryRoute;
   /** The interval between the starts of two attempts. */
   readonly periodMs: number;
   /** An attempt that takes longer has an indeterminate result. */

@@ -34,6 +34,6 @@ export function earlierDrillFindings(last: readonly LastDrill[]): readonly Findi
 }
 
 /** Adds the findings of earlier drills to a judgement without changing its level. */
-export function withHistory(judgement: Judgement, status: readonly Finding[]): Judgement {
+export function withEarlierDrillFindings(judgement: Judgement, status: readonly Finding[]): Judgement {
   return status.length === 0 ? judgement : {...judgement, findings: sortFindings([...judgement.findings, ...status])};
 }

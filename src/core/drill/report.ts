@@ -9,8 +9,6 @@ import {type DrillMoments, measureStream, type StreamMeasure} from './measure.ts
 import {buildTimeline, type Timeline} from './timeline.ts';
 import {type FinalReads, findLostWrites, type WriteLoss} from './write-loss.ts';
 
-export {withHistory} from './last-drill.ts'; // FORWARD
-
 export type StreamReport = StreamSpec & {readonly measure: StreamMeasure};
 
 export type ServiceReport = {
@@ -122,7 +120,7 @@ export function worstRto({rtoMs}: ServiceReport): number | null {
 
 /**
  * Reports recovery times that contradict the prediction or miss the target, and lost writes
- * (docs/services.md#failover-times).
+ * (docs/development/services.md#failover-times).
  */
 export function reportFindings(spec: DrillSpec, services: readonly ServiceReport[]): readonly Finding[] {
   return services.flatMap((service) => [...rtoFindings(spec, service), ...lossFindings(spec, service)]);

@@ -2,11 +2,6 @@
 
 import type {Attempt} from './attempt.ts';
 
-export type {LiveDrill, StreamTick} from './live-drill.ts'; // FORWARD
-export {foldDrill} from './live-drill.ts'; // FORWARD
-export type {LiveRow, LiveTimeline} from './live-timeline.ts'; // FORWARD
-export {liveTimeline} from './live-timeline.ts'; // FORWARD
-
 /**
  * The attempts in one time slice were all acknowledged, partly acknowledged or not acknowledged, or there were none.
  */

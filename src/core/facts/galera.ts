@@ -34,7 +34,7 @@ export type GaleraFacts = {
   readonly addressFile?: string;
   /** The datadir if it is not /var/lib/mysql. The facts that are read from the data files are then meaningless. */
   readonly otherDatadir?: string;
-  /** Leftovers that would turn the next start into a bootstrap (docs/services.md#galera-facts). */
+  /** Leftovers that would turn the next start into a bootstrap (docs/development/services.md#galera-facts). */
   readonly bootstrapLeftovers: readonly string[];
   /**
    * 'absent' means that there is no datadir, 'fresh' that it has only system databases and never joined a cluster, and

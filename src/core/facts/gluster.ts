@@ -98,7 +98,7 @@ export type GlusterBrickFacts = {
 
 /**
  * The volume as one elected controller reports it. These queries take pool-wide locks, so they are never sent to
- * several controllers concurrently (docs/services.md#principles).
+ * several controllers concurrently (docs/development/services.md#principles).
  */
 export type GlusterVolumeFacts = {
   /**

@@ -1,13 +1,7 @@
 // What the probes read about a host itself: its reachability, its operating system, its disks and its systemd units.
 
-import type {Order} from '../order.ts';
+import type {PlannedChange} from '../planned-change.ts';
 import type {HostName} from '../service.ts';
-
-export type {InventoryFacts, RedisFile} from './inventory.ts'; // FORWARD
-export {redisDirective, takeoverFolder} from './inventory.ts'; // FORWARD
-export type {LogLine} from './log-line.ts'; // FORWARD
-export {priorityNames} from './log-line.ts'; // FORWARD
-export type {AccountNumbers, GrafanaStatus, SurveyFacts} from './survey.ts'; // FORWARD
 
 /** The result of logging in to a host: the user and the round-trip time. */
 export type ReachFacts = {
@@ -53,12 +47,12 @@ export type HostFacts = {
   readonly units: readonly UnitFacts[];
   /** The restart markers in /var/lib/hpcha/pending. */
   readonly pendingRestarts: readonly string[];
-  /** Leftovers of drills and of maintenance (docs/services.md#hosts). */
+  /** Leftovers of drills and of maintenance (docs/development/services.md#hosts). */
   readonly leftovers: readonly string[];
   /** The cluster lock is held on this host, either by a live Runner or as an orphan. */
   readonly locked: boolean;
   /** The services that a run is changing here, or that `stop` has stopped. It is absent if there are none. */
-  readonly orders?: readonly Order[];
+  readonly orders?: readonly PlannedChange[];
   /**
    * The names of the database backups on this host, as UTC times like 20261218T023000Z. It is absent in older
    * recordings.

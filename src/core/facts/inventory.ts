@@ -37,7 +37,7 @@ export type RedisFile = {
  * On each host, this directory holds the settings from before `adopt` and one marker file for each completed part of
  * it.
  */
-export const takeoverFolder = '/var/lib/hpcha/adopt';
+export const adoptionDirectory = '/var/lib/hpcha/adopt';
 
 /** The arguments of the last directive that begins with `name`. */
 export function redisDirective(

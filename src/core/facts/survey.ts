@@ -21,7 +21,7 @@ export type SurveyFacts = {
   /** Parent directories of the deployed scripts that users other than root can write to. */
   readonly groupWritable?: readonly string[];
   /** The service accounts that already exist, by name. It is absent in older recordings. */
-  readonly accounts?: Readonly<Record<string, AccountNumbers>>;
+  readonly accounts?: Readonly<Record<string, AccountIds>>;
   /**
    * The interfaces with their IPv4 addresses in CIDR notation. `networkFile` is the file with which systemd-networkd
    * configured the interface, and `leased` marks an address from DHCP.
@@ -82,4 +82,4 @@ export type SurveyFacts = {
 export type GrafanaStatus = 'ours' | 'foreign' | 'offered' | 'not-offered' | 'unread';
 
 /** `gid` belongs to the group of the same name, and is null if there is no such group. */
-export type AccountNumbers = {readonly uid: number; readonly gid: number | null};
+export type AccountIds = {readonly uid: number; readonly gid: number | null};

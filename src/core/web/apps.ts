@@ -26,7 +26,7 @@ export const appPackages: Readonly<Record<(typeof builtInApps)[number], readonly
 };
 
 /** The directories for apps and templates on the shared volume. */
-export function appFolders(mount: string): Readonly<Record<'root' | 'apps' | 'templates' | 'nodes', string>> {
+export function appDirectories(mount: string): Readonly<Record<'root' | 'apps' | 'templates' | 'nodes', string>> {
   const root = `${mount}/hpcha-web`;
   return {root, apps: `${root}/apps`, templates: `${root}/templates`, nodes: `${root}/nodes`};
 }
@@ -40,13 +40,13 @@ export const fieldTypes = ['text', 'number', 'choice', 'file', 'image'] as const
 export const heartbeatMs = 1000;
 
 /** Why a session ended, as programs/apps/session.py reports it. */
-export const sessionEnds = ['ended', 'idle', 'failed'] as const;
+export const sessionEndStates = ['ended', 'idle', 'failed'] as const;
 
 /** `unknown` means that Slurm does not respond. */
-export const sessionStates = ['waiting', 'starting', 'running', 'unknown', ...sessionEnds] as const;
+export const sessionStates = ['waiting', 'starting', 'running', 'unknown', ...sessionEndStates] as const;
 
 export type SessionState = (typeof sessionStates)[number];
 
-export function isOver({state}: {readonly state: SessionState}): boolean {
-  return sessionEnds.some((end) => end === state);
+export function isSessionOver({state}: {readonly state: SessionState}): boolean {
+  return sessionEndStates.some((end) => end === state);
 }

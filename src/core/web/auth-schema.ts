@@ -3,7 +3,7 @@
 
 /**
  * Galera needs InnoDB, a primary key in every table, and keys that any node can generate
- * (docs/services.md#galera-facts).
+ * (docs/development/services.md#galera-facts).
  *
  * Every change to an administrator also writes the single row of `admin_guard`. Galera's certification detects
  * conflicts only on rows that both transactions wrote, so without that row two nodes could each remove "the other"

@@ -1,18 +1,5 @@
 // The eight web services with their ports, paths, body limits and credentials.
 
-export type {SessionState} from './apps.ts'; // FORWARD
-export {
-  appFolders,
-  appPackages,
-  builtInApps,
-  fieldTypes,
-  heartbeatMs,
-  isOver,
-  sessionEnds,
-  sessionPackages,
-  sessionStates,
-} from './apps.ts'; // FORWARD
-
 export type WebServiceName = 'auth' | 'jobs' | 'files' | 'metrics' | 'realtime' | 'dashboard' | 'monitoring' | 'admin';
 
 export type WebService = {
@@ -44,13 +31,13 @@ const jobsBodyBytes = 4 * 1024 * 1024 + 256 * 1024;
  * The size limit for a parsed request body. nginx enforces it too, because the service's own refusal would be lost when
  * the connection closes. Uploads have a separate limit in the settings.
  */
-export function bodyBytesOf(service: WebServiceName): number {
+export function maxBodyBytes(service: WebServiceName): number {
   return service === 'jobs' ? jobsBodyBytes : defaultBodyBytes;
 }
 
 /** The same limits by service name, for the nginx template. */
-export function bodyBytesByName(): Readonly<Record<string, number>> {
-  return Object.fromEntries(webServices.map(({name}) => [name, bodyBytesOf(name)]));
+export function maxBodyBytesByService(): Readonly<Record<string, number>> {
+  return Object.fromEntries(webServices.map(({name}) => [name, maxBodyBytes(name)]));
 }
 
 /**
@@ -69,4 +56,4 @@ export type CredentialName =
  * Holds one empty file for each controller whose alerts are silenced, or the file `all`. Its modification time is the
  * end of the silence.
  */
-export const silencesFolder = '/var/lib/hpcha/silences';
+export const silencesDirectory = '/var/lib/hpcha/silences';

@@ -2,6 +2,6 @@
 // browser is redirected.
 
 /** `failed` means that the provider was unreachable or refused, or that the callback did not belong to this browser. */
-export type OutsideReason = 'failed' | 'no-user';
+export type SignInFailure = 'failed' | 'no-user';
 
-export const outsideReasonKey = 'sign-in';
+export const signInFailureParameter = 'sign-in';

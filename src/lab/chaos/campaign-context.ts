@@ -1,8 +1,8 @@
 // What every part of a running campaign works with, and how it runs commands on the lab's machines.
 
 import {HpchaError, isHpchaError} from '../../core/error.ts';
-import {inMachine, isOn, type LabContext, machineOf} from '../context.ts';
-import {attempt, lastLines, type Outcome} from '../host-process.ts';
+import {hostOf, inHost, isOn, type LabContext} from '../context.ts';
+import {attempt, lastLines, type Outcome} from '../run-program.ts';
 import {waitUntil} from '../wait-until.ts';
 import type {History} from './history.ts';
 
@@ -34,10 +34,10 @@ export function allHosts({controllers, nodes}: Campaign): readonly string[] {
 
 /** The command line that enters a machine without its network, so that no fault can hide the result. */
 export async function enter({lab}: Campaign, host: string, argv: readonly string[]): Promise<readonly string[]> {
-  const machine = machineOf(lab, host);
+  const machine = hostOf(lab, host);
   if (machine.leader === undefined || !(await isOn(machine)))
     throw new HpchaError({code: 'unreachable', where: host, what: 'is powered off'});
-  return inMachine(machine.leader.pid, argv);
+  return inHost(machine.leader.pid, argv);
 }
 
 /** Any exit code is a result. A command that hangs is stopped inside the machine and has exit code 124 or 137. */

@@ -4,8 +4,8 @@ import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';
 import {programText} from '../../assets.ts';
 import {HpchaError} from '../../core/error.ts';
-import {machineOf} from '../context.ts';
-import {lastLines, searchPath} from '../host-process.ts';
+import {hostOf} from '../context.ts';
+import {lastLines, searchPath} from '../run-program.ts';
 import {
   attemptOn,
   type Campaign,
@@ -46,7 +46,7 @@ export function lastActive({history}: Campaign): string | undefined {
  */
 export async function startLoad(campaign: Campaign, host: string): Promise<void> {
   const prefix = `${JOB_NAME_PREFIX}${campaign.id}-${host}-${Date.now() - campaign.history.startedAt}`;
-  const ownSlurmctld = `${host}(${machineOf(campaign.lab, host).address})`;
+  const ownSlurmctld = `${host}(${hostOf(campaign.lab, host).address})`;
   const [file = '', ...args] = await enter(campaign, host, [
     ...['systemd-run', '--quiet', '--pipe', '--collect', `--unit=${UNIT}`, '--setenv=LC_ALL=C'],
     ...['--property=TimeoutStopSec=2', 'bash', '-s', '--'],

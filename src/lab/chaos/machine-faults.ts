@@ -4,8 +4,8 @@ import {writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {programText} from '../../assets.ts';
 import {HpchaError} from '../../core/error.ts';
-import {machineOf} from '../context.ts';
-import {fileExists} from '../paths.ts';
+import {hostOf} from '../context.ts';
+import {fileExists} from '../missing.ts';
 import {asUser, attemptOn, type Campaign, failureOf, holdsWithin, LOCAL_DIRECTORY, runOn} from './campaign-context.ts';
 import {DAEMONS, type Daemon} from './schedule.ts';
 
@@ -14,7 +14,7 @@ const DISK_FILL = `${LOCAL_DIRECTORY}/fill`;
 
 /** Uses the cgroup v2 freezer: unlike SIGSTOP it is invisible to the processes, and they can still be killed. */
 export async function setFrozen({lab}: Campaign, host: string, frozen: boolean): Promise<void> {
-  for (const group of machineOf(lab, host).groups) {
+  for (const group of hostOf(lab, host).groups) {
     const control = join(group, 'cgroup.freeze');
     if (await fileExists(control)) return writeFile(control, frozen ? '1' : '0');
   }

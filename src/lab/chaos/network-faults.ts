@@ -1,8 +1,8 @@
 // Partitions and packet loss, as nftables rules on the lab's switch. The machines' own firewalls are not touched.
 
 import type {LabContext} from '../context.ts';
-import {run} from '../host-process.ts';
 import {switchNamespace} from '../naming.ts';
+import {run} from '../run-program.ts';
 import type {Direction} from './schedule.ts';
 
 const TABLE = 'bridge hpcha_chaos';

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import {isHpchaError} from '../../core/error.ts';
-import {attempt, type Outcome} from '../host-process.ts';
+import {attempt, type Outcome} from '../run-program.ts';
 import {type Campaign, failureOf} from './campaign-context.ts';
 
 const COMMAND_MS = 300_000;

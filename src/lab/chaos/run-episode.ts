@@ -1,10 +1,11 @@
 // Carries out the steps of one episode, and records its faults in the history.
 
 import {setTimeout as delay} from 'node:timers/promises';
-import {powerOn, sshBanner} from '../boot.ts';
-import {isOn, machineOf} from '../context.ts';
+import {powerOn} from '../boot.ts';
+import {hostOf, isOn} from '../context.ts';
 import {setLink} from '../handle.ts';
 import {powerOffAll, shutDown} from '../power-off.ts';
+import {sshBanner} from '../ssh-banner.ts';
 import {throwIfCancelled} from '../wait-until.ts';
 import {allHosts, type Campaign, holdsWithin, runOn, uninterruptible} from './campaign-context.ts';
 import {describeStep, hostsOf, type Roles} from './describe-step.ts';
@@ -90,7 +91,7 @@ async function recorded(
 }
 
 async function boot(campaign: Campaign, host: string): Promise<void> {
-  if (await isOn(machineOf(campaign.lab, host))) return;
+  if (await isOn(hostOf(campaign.lab, host))) return;
   await powerOn(campaign.lab, host, {awaitsUnits: false});
   await startLoad(campaign, host);
 }

@@ -4,7 +4,7 @@ import {createInterface} from 'node:readline';
 import {execa} from 'execa';
 import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
-import {lastLines} from '../host-process.ts';
+import {lastLines} from '../run-program.ts';
 import type {Campaign} from './campaign-context.ts';
 
 const statusSchema = z.object({

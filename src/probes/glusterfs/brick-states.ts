@@ -1,10 +1,10 @@
 // Determines which bricks are online, also when the volume reading is incomplete, outdated or missing.
 
-import {witnessOf} from '../../cluster/presence.ts';
-import {brickControllers} from '../../config/order.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import {brickControllers} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
-import {seenValue} from '../../core/reading.ts';
+import type {GlusterVolumeFacts} from '../../core/facts/gluster.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
@@ -30,13 +30,13 @@ export function resolveBrickStates(
   const unseen: HostName[] = [];
   const bricks = volume.bricks.map((brick) => {
     // The volume reading may be up to 20 s older than the peers' confirmation that the host is down.
-    if (brick.online && witnessOf(given, brick.host).presence === 'lost') return {...brick, online: false};
+    if (brick.online && presenceFromPeers(given, brick.host).presence === 'lost') return {...brick, online: false};
     // The process runs, but clients cannot connect to it, so it is down for the volume.
     if (brick.untold !== true && brick.clientsConnect === false) return {...brick, online: false};
     if (brick.untold !== true) return brick;
-    const facts = seenValue(readingOf(given.snapshot, 'glusterfs', brick.host));
+    const facts = readingValue(readingOf(given.snapshot, 'glusterfs', brick.host));
     if (facts !== undefined) return {...brick, online: facts.brickProcesses.includes(brick.path)};
-    if (witnessOf(given, brick.host).presence !== 'lost') unseen.push(brick.host);
+    if (presenceFromPeers(given, brick.host).presence !== 'lost') unseen.push(brick.host);
     return brick;
   });
   return {volume: {...volume, bricks}, unseen};
@@ -72,7 +72,7 @@ export function brickView(input: JudgeInput, volume: Volume | null): BrickView {
   const path = input.config.storage.gluster.brick_path;
   const byHost = new Map<HostName, SeenBrick>();
   for (const {hostname} of brickControllers(input.config)) {
-    const facts = seenValue(readingOf(input.snapshot, 'glusterfs', hostname));
+    const facts = readingValue(readingOf(input.snapshot, 'glusterfs', hostname));
     if (facts === undefined) continue;
     byHost.set(hostname, {path, online: facts.brickProcesses.includes(path), healPending: null, splitBrain: null});
   }

@@ -2,8 +2,8 @@
 
 import {programText} from '../../assets.ts';
 import type {Argv} from '../../core/argv.ts';
+import type {CheckResult} from '../../core/check.ts';
 import {isHpchaError} from '../../core/error.ts';
-import type {CheckResult} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';

@@ -11,7 +11,7 @@ const parser = new XMLParser({ignoreAttributes: true, parseTagValue: false, isAr
 
 /**
  * Matches the errors for a pool-wide lock held by another client. These are worth retrying
- * (docs/services.md#gluster-thresholds).
+ * (docs/development/services.md#gluster-thresholds).
  */
 const busyPattern = /Another transaction is in progress|Locking failed|Another operation is in progress/i;
 

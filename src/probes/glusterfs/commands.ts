@@ -1,8 +1,8 @@
 // The read commands for GlusterFS. Commands that touch the mount may hang, so each of them runs separately.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 import {repairReportFile, uptimeFile} from './repair-report.ts';
@@ -69,7 +69,7 @@ export function glusterIndexCommand(config: ClusterConfig): ReadCommand {
 /** Asks the FUSE client which bricks it is connected to. Like every access to the mount, it may hang. */
 export function glusterClientsCommand(config: ClusterConfig): ReadCommand {
   const {mount_point, volume_name} = config.storage.gluster;
-  const clients = controllersOf(config, 'glusterfs').map(
+  const clients = controllersWith(config, 'glusterfs').map(
     (_controller, index) => `${mount_point}/.meta/graphs/active/${volume_name}-client-${index}/private`,
   );
   const argv = ['grep', '-Hs', '^connected = ', ...clients] as const;
@@ -101,7 +101,7 @@ export function glusterVolumeInfoCommand(): ReadCommand {
   });
 }
 
-/** Takes the pool-wide lock, so only one observer runs it (docs/services.md#principles). */
+/** Takes the pool-wide lock, so only one observer runs it (docs/development/services.md#principles). */
 export function glusterVolumeStatusCommand(config: ClusterConfig): ReadCommand {
   const argv = ['gluster', '--xml', 'volume', 'status', config.storage.gluster.volume_name] as const;
   return defineCommand('gluster-volume-status', argv, {privileged: true, answers: [0, 1]});

@@ -1,6 +1,6 @@
 // Infers from the bricks' own indexes that no heal is pending. It can only confirm health; counting needs glfsheal.
 
-import type {GlusterFacts} from '../../core/facts/services.ts';
+import type {GlusterFacts} from '../../core/facts/gluster.ts';
 import type {Instant, Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ClusterProbeContext, OwnReports} from '../probe.ts';

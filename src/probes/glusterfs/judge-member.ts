@@ -1,8 +1,8 @@
 // Judges one controller's Gluster daemons and mount. A hung or missing mount stops Slurm
-// (docs/services.md#gluster-mount).
+// (docs/development/services.md#gluster-mount).
 
-import {mountFault} from '../../cluster/glusterfs.ts';
-import type {GlusterFacts} from '../../core/facts/services.ts';
+import {mountFault} from '../../cluster/gluster-mount.ts';
+import type {GlusterFacts} from '../../core/facts/gluster.ts';
 import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';

@@ -1,8 +1,8 @@
 // Judges the Gluster pool: asymmetric or missing connections between peers, and rejected peers.
 
-import type {Pair, PeerMatrix} from '../../cluster/glusterfs.ts';
-import {areApart, isAsymmetric, pairsOf, peerMatrix} from '../../cluster/glusterfs.ts';
-import {controllersOf} from '../../config/order.ts';
+import type {Pair, PeerMatrix} from '../../cluster/gluster-peers.ts';
+import {areDisconnected, isAsymmetric, pairsOf, peerMatrix} from '../../cluster/gluster-peers.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {CodeWith, Finding} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
@@ -11,11 +11,11 @@ import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 export function peerFindings(input: JudgeInput): readonly Finding[] {
-  const members = controllersOf(input.config, 'glusterfs');
+  const members = controllersWith(input.config, 'glusterfs');
   const matrix = peerMatrix(input.snapshot, members);
   const before = input.history[0] === undefined ? undefined : peerMatrix(input.history[0], members);
   return [
-    ...pairsOf(matrix.voices).flatMap((pair) => pairFindings(input, matrix, before, pair)),
+    ...pairsOf(matrix.reporters).flatMap((pair) => pairFindings(input, matrix, before, pair)),
     ...members.flatMap(({hostname}) => rejectedFindings(input, hostname)),
   ];
 }
@@ -41,7 +41,7 @@ function pairFindings(
   // The two daemons are not read at the same instant, so they disagree briefly while a link goes down or comes up.
   if (isAsymmetric(matrix, pair))
     return peerFinding('GlusterPeerAsymmetry', isConfirmed(isAsymmetric) ? 'critical' : 'warning');
-  return areApart(matrix, pair) ? peerFinding('GlusterPeersApart', 'warning') : [];
+  return areDisconnected(matrix, pair) ? peerFinding('GlusterPeersApart', 'warning') : [];
 }
 
 function rejectedFindings(input: JudgeInput, host: HostName): readonly Finding[] {

@@ -1,9 +1,9 @@
 // Judges the reports of the automatic repair on the controllers. Gluster's own counts do not show these entries.
 
-import {controllersOf} from '../../config/order.ts';
-import type {GlusterRepairFacts} from '../../core/facts/services.ts';
+import {controllersWith} from '../../config/hosts.ts';
+import type {GlusterRepairFacts} from '../../core/facts/gluster.ts';
 import {asFinding, type Finding} from '../../core/finding.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
@@ -17,8 +17,8 @@ const service = 'glusterfs';
 type Checked = Extract<GlusterRepairFacts, {result: 'checked'}> & {readonly host: HostName};
 
 export function repairFindings({snapshot, config}: Pick<JudgeInput, 'snapshot' | 'config'>): readonly Finding[] {
-  const reports = controllersOf(config, 'glusterfs').flatMap(({hostname: host}) => {
-    const report = seenValue(readingOf(snapshot, 'glusterfs', host))?.repair;
+  const reports = controllersWith(config, 'glusterfs').flatMap(({hostname: host}) => {
+    const report = readingValue(readingOf(snapshot, 'glusterfs', host))?.repair;
     return report === undefined ? [] : [{...report, host}];
   });
   const current = reports.filter(

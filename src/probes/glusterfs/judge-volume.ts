@@ -1,13 +1,14 @@
 // Judges the volume as one observer reported it: bricks, quorum, heals, split-brain and options
-// (docs/services.md#gluster-quorum).
+// (docs/development/services.md#gluster-quorum).
 
 import {brickSets, hasQuorum} from '../../cluster/glusterfs.ts';
-import {witnessOf} from '../../cluster/presence.ts';
-import {brickControllers, controllersOf} from '../../config/order.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import {brickControllers, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Evidence, Finding, FindingCode, FindingLevel, FindingParams} from '../../core/finding.ts';
+import type {Evidence, Finding, FindingCode, FindingParams} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
-import {seenValue} from '../../core/reading.ts';
+import type {FindingLevel} from '../../core/level.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {LostReading} from '../cells.ts';
@@ -103,7 +104,7 @@ function healUnknownLevel(volume: Volume): FindingLevel {
 function healLevel(input: JudgeInput, volume: Volume): FindingLevel {
   if (volume.bricks.some((brick) => !brick.online)) return 'info';
   const pendingBefore = confirmation(input, (earlier) => {
-    const before = seenValue(earlier.shared.glusterVolume)?.volume;
+    const before = readingValue(earlier.shared.glusterVolume)?.volume;
     return before === null || before === undefined
       ? undefined
       : (countEntries(before, (brick) => brick.healPending) ?? 0) > 0;
@@ -124,7 +125,7 @@ function layoutFindings(config: ClusterConfig, volume: Volume): readonly Finding
 }
 
 /**
- * Checks the options without which replicas can diverge (L15, docs/services.md#posture-lints). An unset option has
+ * Checks the options without which replicas can diverge (L15, docs/development/services.md#posture-lints). An unset option has
  * Gluster's default, which is quorum `auto` for replica 3.
  */
 function optionFindings(volume: Volume): readonly Finding[] {
@@ -167,8 +168,8 @@ function glusterFinding<Code extends FindingCode>(
  * reachable mount responds, the result is a warning.
  */
 export function lostVolumeFindings(input: JudgeInput, reading: LostReading): readonly Finding[] {
-  const members = controllersOf(input.config, 'glusterfs').map((controller) => controller.hostname);
-  const downHosts = members.filter((host) => witnessOf(input, host).presence === 'lost');
+  const members = controllersWith(input.config, 'glusterfs').map((controller) => controller.hostname);
+  const downHosts = members.filter((host) => presenceFromPeers(input, host).presence === 'lost');
   const isExplained =
     downHosts.length > 0 &&
     allMountsRespond(
@@ -207,7 +208,7 @@ function downHostBrickFindings({config}: JudgeInput, downHosts: readonly HostNam
 function allMountsRespond(input: JudgeInput, hosts: readonly HostName[]): boolean {
   return (
     hosts.length > 0 &&
-    hosts.every((host) => seenValue(readingOf(input.snapshot, 'glusterfs', host))?.mountAnswers === true)
+    hosts.every((host) => readingValue(readingOf(input.snapshot, 'glusterfs', host))?.mountAnswers === true)
   );
 }
 

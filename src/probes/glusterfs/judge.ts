@@ -1,18 +1,18 @@
 // Judges GlusterFS: the pool from every controller, the volume from one observer, and each mount separately
-// (docs/services.md#gluster-thresholds).
+// (docs/development/services.md#gluster-thresholds).
 
-import {controllersOf} from '../../config/order.ts';
-import type {GlusterFacts} from '../../core/facts/services.ts';
+import {controllersWith} from '../../config/hosts.ts';
+import type {GlusterFacts} from '../../core/facts/gluster.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Cell} from '../../core/verdict.ts';
 import {joined, word} from '../../text/cells.ts';
 import {lostCell, noneCell} from '../cells.ts';
-import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-judgement.ts';
 import type {BrickView, ReportedVolume, Volume} from './brick-states.ts';
 import {brickView, resolveBrickStates} from './brick-states.ts';
@@ -27,10 +27,10 @@ export function isDeployed(facts: GlusterFacts): boolean {
   return facts.peers.length > 0 || facts.mountInFstab || facts.brickProcesses.length > 0 || facts.mount !== null;
 }
 
-export function judgeGluster(input: JudgeInput): JudgePart {
-  const members = controllersOf(input.config, 'glusterfs').map((controller) => controller.hostname);
+export function judgeGluster(input: JudgeInput): ServiceJudgement {
+  const members = controllersWith(input.config, 'glusterfs').map((controller) => controller.hostname);
   const deployed = isPoolDeployed(input, members);
-  const observedVolume = seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null;
+  const observedVolume = readingValue(input.snapshot.shared.glusterVolume)?.volume ?? null;
   const brickReport = observedVolume === null ? null : resolveBrickStates(input, observedVolume);
   const volume = brickReport?.volume ?? null;
   const findings: Finding[] = deployed
@@ -66,10 +66,10 @@ export function judgeGluster(input: JudgeInput): JudgePart {
 /** Installed packages are not a deployment. A pool, a volume, a mount or an fstab entry is. */
 function isPoolDeployed(input: JudgeInput, members: readonly HostName[]): boolean {
   const any = members.some((host) => {
-    const facts = seenValue(readingOf(input.snapshot, 'glusterfs', host));
+    const facts = readingValue(readingOf(input.snapshot, 'glusterfs', host));
     return facts !== undefined && isDeployed(facts);
   });
-  return any || (seenValue(input.snapshot.shared.glusterVolume)?.volume ?? null) !== null;
+  return any || (readingValue(input.snapshot.shared.glusterVolume)?.volume ?? null) !== null;
 }
 
 function volumeReadingFindings(input: JudgeInput, reported: ReportedVolume | null): readonly Finding[] {
@@ -158,7 +158,7 @@ function summaryLine(cells: Readonly<Record<HostName, Cell>>, volume: Volume | n
   return joined([word('gluster.bricks', up), heal]);
 }
 
-function serviceFacts(volume: Volume | null, bricks: BrickView): JudgePart['verdict']['facts'] {
+function serviceFacts(volume: Volume | null, bricks: BrickView): ServiceJudgement['verdict']['facts'] {
   return {
     volume: volume?.name ?? null,
     started: volume?.started ?? null,

@@ -1,9 +1,9 @@
 // Parses the pool list, volume info, volume status and heal summary, and combines them into the facts of a volume.
 
-import {controllerNamed} from '../../config/order.ts';
+import {controllerNamed} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
+import type {GlusterBrickFacts, GlusterPeerFacts, GlusterVolumeFacts} from '../../core/facts/gluster.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {linesByFile} from '../read-kit.ts';

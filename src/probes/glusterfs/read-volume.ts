@@ -1,10 +1,10 @@
 // Reads the volume from one observer: bricks, self-heal daemons and heal counts. Some of these commands take the
 // pool-wide lock, so they never run on all controllers concurrently.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
-import type {GlusterVolumeFacts} from '../../core/facts/services.ts';
+import type {GlusterVolumeFacts} from '../../core/facts/gluster.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -37,7 +37,7 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   watchedMs: 20_000,
   timeoutMs: 9_000,
   observers,
-  isWhole: seesMajorityOfBricks,
+  isRepresentative: seesMajorityOfBricks,
   read: async (reader, context, signal) => {
     const [files, own] = await Promise.all([
       reader.readAll([catalogue.glusterVolumeFilesCommand()], signal),
@@ -101,7 +101,7 @@ async function queryGlusterdWithRetry(
       return await queryGlusterd(reader, config, signal);
     } catch (thrown) {
       if (!isHpchaError(thrown) || thrown.code !== 'locked' || attempt === maxLockAttempts) throw thrown;
-      // Another client holds the pool-wide lock. Retry after a random delay (docs/services.md#gluster-thresholds).
+      // Another client holds the pool-wide lock. Retry after a random delay (docs/development/services.md#gluster-thresholds).
       await pause(60 + Math.random() * 140 * attempt, signal);
     }
   }
@@ -109,7 +109,7 @@ async function queryGlusterdWithRetry(
 
 /** Controllers whose glusterd was last seen running come first. Otherwise the configured order applies. */
 function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
-  const hosts = controllersOf(config, 'glusterfs').map((controller) => controller.hostname);
+  const hosts = controllersWith(config, 'glusterfs').map((controller) => controller.hostname);
   const runs = (host: HostName): boolean => {
     const reading = readingOf(snapshot, 'glusterfs', host);
     return reading.kind === 'seen' && isRunning(reading.value.unit);
@@ -119,7 +119,7 @@ function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName
 
 /**
  * An observer that reaches only a minority of the bricks may be partitioned, so its view is not the cluster's state
- * (docs/services.md#principles).
+ * (docs/development/services.md#principles).
  */
 function seesMajorityOfBricks({volume}: GlusterVolumeFacts): boolean {
   if (volume === null || !volume.started) return true;

@@ -2,7 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
-import type {GlusterFacts} from '../../core/facts/services.ts';
+import type {GlusterFacts} from '../../core/facts/gluster.ts';
 import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader} from '../../transport/host.ts';

@@ -1,7 +1,8 @@
 // Computes how many more controllers Gluster can lose, from its weakest replica set and the pool's quorum.
 
-import {brickSets, hostSlack, peerMatrix, poolSlack} from '../../cluster/glusterfs.ts';
-import {controllersOf} from '../../config/order.ts';
+import {peerMatrix} from '../../cluster/gluster-peers.ts';
+import {brickSets, hostTolerance, serverQuorumTolerance} from '../../cluster/glusterfs.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
@@ -17,7 +18,7 @@ export function glusterTolerance(input: JudgeInput, volume: Volume | null, brick
   if (volume === null) return toleranceFromProcesses(input, bricks, pool);
   if (!volume.started) return 0;
   const pending = countEntries(volume, (brick) => brick.healPending);
-  const sets = brickSets(reachedBricks(input, volume), volume).map((set) => hostSlack(set, volume));
+  const sets = brickSets(reachedBricks(input, volume), volume).map((set) => hostTolerance(set, volume));
   const slack = Math.min(...sets, ...(volume.options['cluster.server-quorum-type'] === 'server' ? [pool ?? 0] : []));
   // With stale replicas or no spare ones, no failure is tolerated. With spare replicas of unknown freshness, the
   // tolerance is unknown.
@@ -40,11 +41,11 @@ function toleranceFromProcesses(input: JudgeInput, bricks: BrickView, pool: numb
 
 /** Uses the peer count of the best-connected controller. Returns null if no glusterd responded. */
 function poolTolerance(input: JudgeInput): number | null {
-  const members = controllersOf(input.config, 'glusterfs');
+  const members = controllersWith(input.config, 'glusterfs');
   const matrix = peerMatrix(input.snapshot, members);
-  const counts = matrix.voices.map(
+  const counts = matrix.reporters.map(
     (from: HostName) => 1 + members.filter((to) => matrix.see(from, to.hostname) === 'connected').length,
   );
   if (counts.length === 0) return null;
-  return Math.max(0, poolSlack(Math.max(...counts), members.length));
+  return Math.max(0, serverQuorumTolerance(Math.max(...counts), members.length));
 }

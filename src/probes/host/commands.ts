@@ -1,7 +1,7 @@
 // The read commands for the host itself. None of them touches the Gluster mount, which may hang.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import {services, serviceTable} from '../../core/service.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
 import {defineCommand, systemdManagerCommand} from '../read-kit.ts';

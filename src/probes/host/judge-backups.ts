@@ -1,7 +1,7 @@
 // Judges the age of the nightly database backups, so that a stopped backup is noticed before it is needed.
 
 import type {Finding} from '../../core/finding.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
@@ -12,7 +12,7 @@ const maxBackupAgeHours = 50;
 export function backupFindings({snapshot, config}: JudgeInput): readonly Finding[] {
   if (config.backup.at === false) return [];
   const times = config.nodes.controllers
-    .flatMap(({hostname}) => seenValue(readingOf(snapshot, 'host', hostname))?.backups ?? [])
+    .flatMap(({hostname}) => readingValue(readingOf(snapshot, 'host', hostname))?.backups ?? [])
     .map(backupTime)
     .filter((time) => !Number.isNaN(time));
   if (times.length === 0) return [];

@@ -1,23 +1,23 @@
-// Judges the controllers themselves: disks, memory, clocks, units and backups (docs/services.md#hosts).
+// Judges the controllers themselves: disks, memory, clocks, units and backups (docs/development/services.md#hosts).
 
 import type {HostFacts} from '../../core/facts/host.ts';
 import type {Finding, FindingCode} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Cell} from '../../core/verdict.ts';
 import type {WordId} from '../../text/cells.ts';
 import {verbatim, word} from '../../text/cells.ts';
 import {lostCell, noneCell} from '../cells.ts';
-import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-judgement.ts';
 import {backupFindings} from './judge-backups.ts';
 import {clockFindings} from './judge-clocks.ts';
 import {diskFindings, fullestDisk, usedPercent} from './judge-disks.ts';
 import {unitFindings} from './judge-units.ts';
 
-export function judgeHost(input: JudgeInput): JudgePart {
+export function judgeHost(input: JudgeInput): ServiceJudgement {
   const cells: Record<HostName, Cell> = {};
   const findings: Finding[] = [...clockFindings(input), ...lockFindings(input), ...backupFindings(input)];
   for (const {hostname} of input.config.nodes.controllers) {
@@ -48,7 +48,7 @@ function hostFindings(input: JudgeInput, host: HostName, facts: HostFacts): read
 function lockFindings({snapshot, config}: JudgeInput): readonly Finding[] {
   const lockedHosts = config.nodes.controllers
     .map(({hostname}) => hostname)
-    .filter((host) => seenValue(readingOf(snapshot, 'host', host))?.locked === true);
+    .filter((host) => readingValue(readingOf(snapshot, 'host', host))?.locked === true);
   if (lockedHosts.length === 0) return [];
   const params = {hosts: lockedHosts.join(', ')};
   return [{code: 'OperationLockHeld', level: 'info', where: 'cluster', service: 'host', params, remedy: 'runs list'}];

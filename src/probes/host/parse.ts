@@ -2,8 +2,8 @@
 
 import {HpchaError} from '../../core/error.ts';
 import type {DiskFacts} from '../../core/facts/host.ts';
-import type {Order} from '../../core/order.ts';
-import {ordersFolder, parseOrder} from '../../core/order.ts';
+import type {PlannedChange} from '../../core/planned-change.ts';
+import {parsePlannedChange, plannedChangesDirectory} from '../../core/planned-change.ts';
 import {t} from '../../text/phrases.ts';
 
 /**
@@ -52,7 +52,7 @@ export function parseMarkerFiles(text: string): {
   readonly pending: readonly string[];
   readonly flags: readonly string[];
   readonly locked: boolean;
-  readonly orders: readonly Order[];
+  readonly orders: readonly PlannedChange[];
   readonly backups: readonly string[];
 } {
   const paths = text.split('\n').filter((line) => line !== '');
@@ -63,7 +63,7 @@ export function parseMarkerFiles(text: string): {
     flags: paths.filter((path) => path.startsWith(runDirectory) && isFlag(path.slice(runDirectory.length))),
     locked: paths.includes(`${runDirectory}op.json`),
     backups: below(backupDirectory),
-    orders: below(`${ordersFolder}/`).flatMap((name) => parseOrder(name) ?? []),
+    orders: below(`${plannedChangesDirectory}/`).flatMap((name) => parsePlannedChange(name) ?? []),
   };
 }
 
@@ -72,7 +72,7 @@ function isFlag(name: string): boolean {
   return /^(maintenance|drill)/.test(name);
 }
 
-/** Finds `table inet hpcha_drill` left over from a drill (docs/services.md#hosts). */
+/** Finds `table inet hpcha_drill` left over from a drill (docs/development/services.md#hosts). */
 export function drillTables(text: string): readonly string[] {
   return text
     .split('\n')

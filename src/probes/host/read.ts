@@ -3,7 +3,7 @@
 import type {HostFacts, UnitFacts} from '../../core/facts/host.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
-import {wholeText} from '../option-files.ts';
+import {completeStdout} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import type {ResultsByName} from '../read-kit.ts';
 import {outputIfInstalled, requiredOutput, resultsByName, systemdManagerCommand} from '../read-kit.ts';
@@ -114,5 +114,5 @@ async function readQdiscs(reader: HostReader, signal: AbortSignal): Promise<Outp
 async function isFirewallFlushed(results: ResultsByName, reader: HostReader, signal: AbortSignal): Promise<boolean> {
   const tables = outputIfInstalled(results, catalogue.hostTablesCommand(), reader.host);
   if (tables === null || parseTables(tables.stdout).includes('inet hpcha')) return false;
-  return wholeText((await reader.readAll([catalogue.hostFirewallCommand], signal))[0])?.trim() === 'active';
+  return completeStdout((await reader.readAll([catalogue.hostFirewallCommand], signal))[0])?.trim() === 'active';
 }

@@ -1,6 +1,6 @@
 // The VIP and keepalived checks that plans may name.
 
-import type {Check, CheckResult} from '../../core/operation.ts';
+import type {Check, CheckResult} from '../../core/check.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
@@ -46,7 +46,7 @@ async function ownedBy(context: CheckContext, args: Args, signal: AbortSignal): 
 
 const betweenSamplesMs = 300;
 
-/** Arguments: `owner`, `samples`. Holds if only `owner` has the VIP in all samples (docs/services.md#vip-move). */
+/** Arguments: `owner`, `samples`. Holds if only `owner` has the VIP in all samples (docs/development/services.md#vip-move). */
 async function staysWithOwner(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const wanted = numberArg(args, 'samples');
   for (let sample = 1; sample <= wanted; sample += 1) {

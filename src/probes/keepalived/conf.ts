@@ -2,8 +2,8 @@
 // and blocks.
 
 import {posix} from 'node:path';
-import type {KeepalivedSetup} from '../../core/facts/services.ts';
-import {withoutComment} from '../../core/quoting.ts';
+import {withoutComment} from '../../core/config-syntax.ts';
+import type {KeepalivedSetup} from '../../core/facts/keepalived.ts';
 import type {HostName} from '../../core/service.ts';
 import type {OptionFiles, OptionLine} from '../option-files.ts';
 import {inReadingOrder} from '../option-files.ts';
@@ -157,7 +157,7 @@ export function parseSetup(
 
 /**
  * Whether the command, or the script that it runs, only tests for a process and never queries a service (L08,
- * docs/services.md#posture-lints).
+ * docs/development/services.md#posture-lints).
  */
 function isShallow(command: string, files: OptionFiles): boolean {
   const path = command.split(/\s+/).find((word) => files.has(word));

@@ -1,9 +1,9 @@
 // Judges which controllers hold the VIP: exactly one, none, several, or one that should not
-// (docs/services.md#vip-ownership).
+// (docs/development/services.md#vip-ownership).
 
 import type {VipHost, VipView} from '../../cluster/keepalived.ts';
 import {evidenceOf, isSettled, vipView} from '../../cluster/keepalived.ts';
-import type {Finding, Statement} from '../../core/finding.ts';
+import type {Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import {conditionDurationMs} from '../debounce.ts';
@@ -20,7 +20,7 @@ export function judgeOwnership(input: JudgeInput, view: VipView): readonly Findi
   return [...inconsistencies, ...judgeNeighbours(input, view)];
 }
 
-function clusterFinding(view: VipView, given: Statement & Pick<Finding, 'level' | 'remedy'>): Finding {
+function clusterFinding(view: VipView, given: FindingStatement & Pick<Finding, 'level' | 'remedy'>): Finding {
   return asFinding({...given, where: 'cluster', service: 'keepalived', evidence: evidenceOf(view)});
 }
 

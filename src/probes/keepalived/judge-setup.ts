@@ -1,9 +1,10 @@
-// Judges whether keepalived's configuration moves the VIP on a failure (L07–L09, docs/services.md#posture-lints).
+// Judges whether keepalived's configuration moves the VIP on a failure (L07–L09, docs/development/services.md#posture-lints).
 
 import type {VipHost, VipView} from '../../cluster/keepalived.ts';
-import type {KeepalivedSetup} from '../../core/facts/services.ts';
-import type {Finding, FindingCode, FindingLevel, FindingParams} from '../../core/finding.ts';
+import type {KeepalivedSetup} from '../../core/facts/keepalived.ts';
+import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
+import type {FindingLevel} from '../../core/level.ts';
 import type {HostName} from '../../core/service.ts';
 import {keepalivedConfPath} from './conf.ts';
 

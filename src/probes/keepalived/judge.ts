@@ -2,7 +2,7 @@
 
 import type {VipHost, VipView} from '../../cluster/keepalived.ts';
 import {evidenceOf, vipView} from '../../cluster/keepalived.ts';
-import type {KeepalivedFacts} from '../../core/facts/services.ts';
+import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
 import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
@@ -11,12 +11,12 @@ import type {Cell} from '../../core/verdict.ts';
 import {joined, verbatim, word} from '../../text/cells.ts';
 import type {CellFacts} from '../cells.ts';
 import {lostCell, noneCell, seenCell} from '../cells.ts';
-import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement} from '../service-judgement.ts';
 import {judgeOwnership} from './judge-ownership.ts';
 import {judgeSetup} from './judge-setup.ts';
 
-export function judgeKeepalived(input: JudgeInput): JudgePart {
+export function judgeKeepalived(input: JudgeInput): ServiceJudgement {
   const view = vipView(input);
   const seen = [
     ...judgeOwnership(input, view),
@@ -140,7 +140,7 @@ function summaryLine(view: VipView): Message {
   return joined([holder, word('vip.ready', {count: view.backups.length})]);
 }
 
-/** Counts the controllers in BACKUP, not FAULT (docs/services.md#failure-tolerance). Null if none was read. */
+/** Counts the controllers in BACKUP, not FAULT (docs/development/services.md#fault-tolerance). Null if none was read. */
 function vipTolerance(view: VipView): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;
   return view.owners.length === 1 || view.unseen.length > 0 ? view.backups.length : 0;

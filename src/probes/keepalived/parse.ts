@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
-import type {KeepalivedFacts} from '../../core/facts/services.ts';
+import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
 import {t} from '../../text/phrases.ts';
 import {vrrpChecksPath, vrrpMaintenanceNotePath, vrrpMaintenancePath, vrrpStatePath} from './commands.ts';

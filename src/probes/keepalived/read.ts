@@ -1,11 +1,11 @@
 // Reads a controller's VIP state: the kernel's addresses and ARP entry, and the files that keepalived's scripts write.
 
 import {HpchaError} from '../../core/error.ts';
-import type {KeepalivedFacts} from '../../core/facts/services.ts';
+import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
 import {isRunning} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
-import {wholeText, withIncludes} from '../option-files.ts';
+import {completeStdout, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {linesByFile} from '../read-kit.ts';
 import {parseUnitShow} from '../units.ts';
@@ -50,7 +50,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
     if (!Number.isFinite(now)) throw new HpchaError({code: 'parse', where, what: t('date did not print a valid time')});
     const files = await withIncludes(
       reader,
-      wholeText(conf) ?? '',
+      completeStdout(conf) ?? '',
       {includeOf: keepalivedInclude, read: keepalivedConfCommand},
       signal,
     );
@@ -62,7 +62,7 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
     const own = vrrpFacts(requireOutput(stateFiles, where), requireOutput(events, where).stdout, now, where);
     const journal =
       own.vrrpState === null && isRunning(daemon)
-        ? wholeText((await reader.readAll([vrrpJournalCommand], signal))[0])
+        ? completeStdout((await reader.readAll([vrrpJournalCommand], signal))[0])
         : null;
     const facts = {
       unit: daemon,

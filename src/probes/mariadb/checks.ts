@@ -1,7 +1,7 @@
 // The Galera checks that plans may name. Running servers are queried by SQL, and stopped ones by their files.
 
 import {incomingHosts, inPrimary, zeroUuid} from '../../cluster/mariadb.ts';
-import type {CheckResult} from '../../core/operation.ts';
+import type {CheckResult} from '../../core/check.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';

@@ -1,9 +1,9 @@
 // The read commands for MariaDB with Galera: units, files, status, and the records that a recovery uses.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
-import {underWayFolder} from '../../core/written-files.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
+import {inProgressDirectory} from '../../core/written-files.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
@@ -71,7 +71,7 @@ export function galeraCommands(): readonly ReadCommand[] {
   ];
 }
 
-/** Both queries work in a non-Primary component, where other statements are refused (docs/services.md#galera-facts). */
+/** Both queries work in a non-Primary component, where other statements are refused (docs/development/services.md#galera-facts). */
 export const galeraStatusQuery =
   "SHOW GLOBAL STATUS WHERE Variable_name LIKE 'wsrep\\_%' OR Variable_name IN ('Threads_connected','Uptime')";
 
@@ -129,7 +129,7 @@ export function galeraServerAgeCommand(): ReadCommand {
 
 /** Lists the marker files that the automatic recovery respects. A missing directory is not an error. */
 export function galeraMarkerFilesCommand(): ReadCommand {
-  const argv = ['find', heldFile, candidateDirectory, underWayFolder, '-maxdepth', '1', '-type', 'f'] as const;
+  const argv = ['find', heldFile, candidateDirectory, inProgressDirectory, '-maxdepth', '1', '-type', 'f'] as const;
   return defineCommand('galera-marks', argv, {privileged: true, answers: [0, 1]});
 }
 

@@ -1,8 +1,9 @@
 // Builds Galera findings with the command output that supports them.
 
-import type {Speaker} from '../../cluster/mariadb.ts';
-import type {Finding, FindingCode, FindingLevel, FindingParams, Statement} from '../../core/finding.ts';
+import type {RespondingMember} from '../../cluster/mariadb.ts';
+import type {Finding, FindingCode, FindingParams, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
+import type {FindingLevel} from '../../core/level.ts';
 
 export const statusQuery = "SHOW GLOBAL STATUS LIKE 'wsrep_%'";
 
@@ -27,7 +28,7 @@ export function findingBuilder(command: string) {
     });
 }
 
-export function nodeFinding(speaker: Speaker, level: FindingLevel, {code, params}: Statement): Finding {
+export function nodeFinding(speaker: RespondingMember, level: FindingLevel, {code, params}: FindingStatement): Finding {
   const raw = Object.entries(speaker.status)
     .filter(([name]) => /local_state|ready|connected|cluster_s|queue|evs_|desync/.test(name))
     .map(([name, value]) => `${name} ${value}`)

@@ -1,6 +1,6 @@
 // Chooses the remedy for a node that Galera voted out as inconsistent. It must be restarted to receive an SST.
 
-import type {GaleraView, PrimaryView, Speaker, Status} from '../../cluster/mariadb.ts';
+import type {GaleraView, PrimaryView, RespondingMember, Status} from '../../cluster/mariadb.ts';
 import {zeroUuid} from '../../cluster/mariadb.ts';
 
 /**
@@ -17,16 +17,16 @@ export function isInconsistent(status: Status): boolean {
  * this node has no other state UUID and no higher seqno. `start` and `restart-galera` refuse to run in this state.
  */
 export function remedyWhenInconsistent(view: GaleraView, main: PrimaryView, host: string): string | undefined {
-  const status = view.speakers.find((speaker) => speaker.host === host)?.status;
+  const status = view.responding.find((speaker) => speaker.host === host)?.status;
   if (status === undefined || !isInconsistent(status)) return undefined;
   const others = view.members.filter((member) => member.host !== host).map((member) => member.host);
   const serving = view.primaries.filter((speaker) => main.hosts.includes(speaker.host) && isSynced(speaker));
   const complete = others.length > 0 && others.every((other) => serving.some((speaker) => speaker.host === other));
-  if (!complete || view.histories.length !== 1) return undefined;
+  if (!complete || view.stateUuids.length !== 1) return undefined;
   return hasSameStateUuid(status, main) && isNotAhead(status, serving) ? `maintenance on ${host}` : undefined;
 }
 
-function isSynced({status}: Speaker): boolean {
+function isSynced({status}: RespondingMember): boolean {
   return status['wsrep_local_state'] === '4';
 }
 
@@ -37,7 +37,7 @@ function hasSameStateUuid(status: Status, main: PrimaryView): boolean {
 }
 
 /** -1 and 2^64-1 mean that the seqno was cleared. A seqno that cannot be parsed could be ahead. */
-function isNotAhead(status: Status, serving: readonly Speaker[]): boolean {
+function isNotAhead(status: Status, serving: readonly RespondingMember[]): boolean {
   const own = status['wsrep_last_committed'] ?? '';
   if (own === '-1' || own === '18446744073709551615') return true;
   const reached = serving.map((speaker) => lastCommittedSeqno(speaker.status)).reduce((a, b) => (b > a ? b : a), -1n);

@@ -1,13 +1,15 @@
 // Judges the Galera cluster as a whole: split brain, no Primary component, all nodes down, or not observable
-// (docs/services.md#galera-thresholds).
+// (docs/development/services.md#galera-thresholds).
 
 import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
-import {galeraEvidence, galeraName, isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraEvidence, isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
 import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
+import {galeraName} from '../../cluster/galera-name.ts';
 import type {GaleraView, Member} from '../../cluster/mariadb.ts';
 import {galeraView, isGalera, mainView} from '../../cluster/mariadb.ts';
-import {witnessOf} from '../../cluster/presence.ts';
-import type {Finding, FindingCode, FindingLevel, FindingParams} from '../../core/finding.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
+import type {FindingLevel} from '../../core/level.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {confirmation} from '../debounce.ts';
@@ -17,9 +19,9 @@ import {memberFindings, statusFinding} from './judge-members.ts';
 export type ClusterVerdict = 'split' | 'non-primary' | 'all-down' | 'unobservable' | 'primary';
 
 export function clusterVerdict(view: GaleraView): ClusterVerdict {
-  if (view.histories.length > 1) return 'split';
+  if (view.stateUuids.length > 1) return 'split';
   if (view.primaries.length > 0) return 'primary';
-  if (view.speakers.length > 0) return 'non-primary';
+  if (view.responding.length > 0) return 'non-primary';
   return view.members.every(isObservedDown) ? 'all-down' : 'unobservable';
 }
 
@@ -75,10 +77,10 @@ function looksPartitioned(view: GaleraView): boolean {
 }
 
 function nonPrimary({snapshot, config}: JudgeInput, view: GaleraView): Finding {
-  const raw = view.speakers
+  const raw = view.responding
     .map(({host, status}) => `${host} ${status['wsrep_cluster_status']} size ${status['wsrep_cluster_size']}`)
     .join('\n');
-  const names = view.speakers.map((each) => each.host).join(', ');
+  const names = view.responding.map((each) => each.host).join(', ');
   // With a member missing, the command needs an override and a warning, which the finding about that member carries.
   const isComplete = galeraEvidence(snapshot, config).every(({kind}) => kind !== 'unseen');
   return clusterFinding('GaleraNonPrimary', 'critical', {names}, raw, isComplete ? 'bootstrap-galera' : undefined);
@@ -103,7 +105,7 @@ function noResponseFindings(input: JudgeInput, view: GaleraView): readonly Findi
 /** No reachable server is Primary. An override is offered only for controllers that their peers cannot reach either. */
 function missingMembers(input: JudgeInput, view: GaleraView): readonly Finding[] {
   const unread = view.members.filter(({reading}) => reading.kind === 'lost').map(({host}) => host);
-  if (unread.length === 0 || !unread.every((host) => witnessOf(input, host).presence === 'lost')) return [];
+  if (unread.length === 0 || !unread.every((host) => presenceFromPeers(input, host).presence === 'lost')) return [];
   const command = recoveryCommand(galeraEvidence(input.snapshot, input.config));
   return [clusterFinding('GaleraMembersMissing', 'critical', {names: unread.join(', ')}, memberStates(view), command)];
 }

@@ -1,6 +1,6 @@
 // Judges a member in the state Donor/Desynced, which is either serving a state transfer or was left desynced.
 
-import type {GaleraView, Speaker} from '../../cluster/mariadb.ts';
+import type {GaleraView, RespondingMember} from '../../cluster/mariadb.ts';
 import {galeraView} from '../../cluster/mariadb.ts';
 import type {Finding} from '../../core/finding.ts';
 import {confirmation} from '../debounce.ts';
@@ -12,7 +12,7 @@ import {nodeFinding} from './findings.ts';
  * so `wsrep_desync_count` cannot distinguish them. A node counts as left desynced if wsrep_desync was set manually, or
  * if the count persists although there is no joiner.
  */
-export function donorFindings(input: JudgeInput, view: GaleraView, speaker: Speaker): readonly Finding[] {
+export function donorFindings(input: JudgeInput, view: GaleraView, speaker: RespondingMember): readonly Finding[] {
   const {status} = speaker;
   const count = Number(status['wsrep_desync_count'] ?? 0);
   const donor =
@@ -35,7 +35,7 @@ export function donorFindings(input: JudgeInput, view: GaleraView, speaker: Spea
   return [...donor, nodeFinding(speaker, 'info', {code: 'GaleraDesynced', params: {count}})];
 }
 
-function isLeftDesynced(view: GaleraView, {status, facts}: Speaker): boolean {
+function isLeftDesynced(view: GaleraView, {status, facts}: RespondingMember): boolean {
   if (!(Number(status['wsrep_desync_count'] ?? 0) > 0) || facts.process === 'sst') return false;
   if (facts.variables?.['wsrep_desync'] === 'ON' || status['wsrep_local_state'] !== '2') return true;
   // A joiner does not respond to SQL during an SST. So there is certainly no joiner only if all members respond.

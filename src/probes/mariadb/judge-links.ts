@@ -1,6 +1,6 @@
-// Judges one member's group communication: an unsettled state, and delayed peers (docs/services.md#galera-thresholds).
+// Judges one member's group communication: an unsettled state, and delayed peers (docs/development/services.md#galera-thresholds).
 
-import type {Speaker, Status} from '../../cluster/mariadb.ts';
+import type {RespondingMember, Status} from '../../cluster/mariadb.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -13,11 +13,11 @@ import {nodeFinding} from './findings.ts';
 const unsettledCriticalMs = 30_000;
 const delayedCriticalMs = 5 * 60_000;
 
-export function linkFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
+export function linkFindings(input: JudgeInput, speaker: RespondingMember): readonly Finding[] {
   return [...unsettledFindings(input, speaker), ...delayedFindings(input, speaker)];
 }
 
-function unsettledFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
+function unsettledFindings(input: JudgeInput, speaker: RespondingMember): readonly Finding[] {
   const state = speaker.status['wsrep_evs_state'];
   if (!isUnsettled(speaker.status)) return [];
   const durationMs = conditionDurationMs(input, (earlier) => isUnsettled(statusIn(earlier, speaker.host)));
@@ -34,7 +34,7 @@ function isUnsettled(status: Status | null): boolean {
   return state !== undefined && state !== 'OPERATIONAL';
 }
 
-function delayedFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
+function delayedFindings(input: JudgeInput, speaker: RespondingMember): readonly Finding[] {
   const delayed = delayedPeers(speaker.status);
   if (delayed.length === 0) return [];
   const any = conditionDurationMs(input, (earlier) => delayedPeers(statusIn(earlier, speaker.host)).length > 0);

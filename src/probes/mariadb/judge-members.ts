@@ -1,10 +1,11 @@
 // Judges the membership of the Primary component: missing, unknown and foreign members, and the arbitrator.
 
 import type {GaleraView, Member, PrimaryView} from '../../cluster/mariadb.ts';
-import {arbitratorOf, isGalera, lists, mainView} from '../../cluster/mariadb.ts';
-import {witnessOf} from '../../cluster/presence.ts';
-import type {GaleraFacts} from '../../core/facts/services.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import {arbitratorOf, isGalera, mainView, viewIncludes} from '../../cluster/mariadb.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import type {GaleraFacts} from '../../core/facts/galera.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {FindingLevel} from '../../core/level.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning, majorityOf} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
@@ -26,7 +27,7 @@ export function memberFindings(input: JudgeInput, view: GaleraView): readonly Fi
 
 function judgeMember(input: JudgeInput, view: GaleraView, main: PrimaryView, member: Member): readonly Finding[] {
   const {host, reading} = member;
-  const listed = lists(main, member.controller);
+  const listed = viewIncludes(main, member.controller);
   const rawEvidence = `${main.hosts.join(', ')}: size ${main.size}, members ${main.incoming.join(', ')}`;
   if (reading.kind === 'lost') return listed ? [] : absentFindings(input, host, rawEvidence);
   if (reading.kind === 'none') {
@@ -40,7 +41,7 @@ function judgeMember(input: JudgeInput, view: GaleraView, main: PrimaryView, mem
   // A stopping server first leaves the group and then stops responding. Neither is a separate fault.
   if (facts.unit.active === 'deactivating' && !view.primaries.some((primary) => primary.host === host))
     return [statusFinding('GaleraNodeDown', 'warning', host, {state: facts.unit.active}, rawEvidence)];
-  const responds = view.speakers.some((speaker) => speaker.host === host);
+  const responds = view.responding.some((speaker) => speaker.host === host);
   if (responds && !view.primaries.some((primary) => primary.host === host)) {
     if (facts.process === 'sst' || facts.unit.active === 'activating')
       return [statusFinding('GaleraJoining', 'warning', host, {}, rawEvidence)];
@@ -62,7 +63,7 @@ function outsideReason({status}: GaleraFacts): string {
 
 /** The host is unreachable and not in the component. The controller's own finding gives the cause. */
 function absentFindings(input: JudgeInput, host: HostName, rawEvidence: string): readonly Finding[] {
-  const {presence} = witnessOf(input, host);
+  const {presence} = presenceFromPeers(input, host);
   if (presence === 'reached') return [];
   return [statusFinding('GaleraNodeLost', 'warning', host, {}, rawEvidence, presence === 'lost' ? 'start' : undefined)];
 }

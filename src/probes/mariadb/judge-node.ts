@@ -1,7 +1,8 @@
-// Judges one server by its own status variables, against the thresholds in docs/services.md#galera-thresholds.
+// Judges one server by its own status variables, against the thresholds in docs/development/services.md#galera-thresholds.
 
-import type {GaleraView, Speaker, Status} from '../../cluster/mariadb.ts';
-import type {Finding, FindingLevel, Statement} from '../../core/finding.ts';
+import type {GaleraView, RespondingMember, Status} from '../../cluster/mariadb.ts';
+import type {Finding, FindingStatement} from '../../core/finding.ts';
+import type {FindingLevel} from '../../core/level.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {nodeFinding} from './findings.ts';
@@ -12,7 +13,7 @@ import {linkFindings} from './judge-links.ts';
 /** A rule returns undefined for a healthy status. With `needsConfirmation`, it must also match the previous sample. */
 type Rule = {
   readonly needsConfirmation: boolean;
-  readonly judge: (status: Status) => (Statement & {readonly level: FindingLevel}) | undefined;
+  readonly judge: (status: Status) => (FindingStatement & {readonly level: FindingLevel}) | undefined;
 };
 
 const rules: readonly Rule[] = [
@@ -24,7 +25,7 @@ const rules: readonly Rule[] = [
   {needsConfirmation: true, judge: (status) => queueRule(status, 'send', 10, 100)},
 ];
 
-export function nodeFindings(input: JudgeInput, view: GaleraView, speaker: Speaker): readonly Finding[] {
+export function nodeFindings(input: JudgeInput, view: GaleraView, speaker: RespondingMember): readonly Finding[] {
   const before = input.history[0] === undefined ? undefined : readingOf(input.history[0], 'mariadb', speaker.host);
   const earlier = before?.kind === 'seen' ? before.value.status : null;
   const judged = rules.flatMap(({needsConfirmation, judge}): readonly Finding[] => {
@@ -92,7 +93,7 @@ const flowControlWarningShare = 0.05;
 const flowControlCriticalShare = 0.25;
 
 /** Judges the share of time in which flow control paused writes. On a donor it is expected and never critical (X7). */
-function flowFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
+function flowFindings(input: JudgeInput, speaker: RespondingMember): readonly Finding[] {
   const share = flowControlShare(input, speaker.host);
   if (share === null || share <= flowControlWarningShare) return [];
   const donor = speaker.status['wsrep_local_state'] !== '4';
@@ -100,7 +101,7 @@ function flowFindings(input: JudgeInput, speaker: Speaker): readonly Finding[] {
   return [nodeFinding(speaker, level, {code: 'GaleraFlowControl', params: {percent: Math.round(share * 100)}})];
 }
 
-function connectionFindings(speaker: Speaker): readonly Finding[] {
+function connectionFindings(speaker: RespondingMember): readonly Finding[] {
   const used = Number(speaker.status['Threads_connected']);
   const most = Number(speaker.facts.variables?.['max_connections']);
   const share = used / most;

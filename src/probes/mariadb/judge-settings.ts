@@ -1,13 +1,14 @@
 // Judges the Galera settings that make a restart or a power failure dangerous (L03, L13, L14,
-// docs/services.md#posture-lints).
+// docs/development/services.md#posture-lints).
 
-import {option, periodSeconds} from '../../cluster/galera-figures.ts';
-import {addressMembers, type GaleraView, isGalera, type Speaker} from '../../cluster/mariadb.ts';
-import {mayReplicate} from '../../core/capabilities.ts';
-import type {GaleraFacts} from '../../core/facts/services.ts';
-import {asFinding, type Finding, type FindingCode, type FindingLevel, type FindingParams} from '../../core/finding.ts';
+import {periodSeconds, providerOption} from '../../cluster/galera-options.ts';
+import {addressMembers, type GaleraView, isGalera, type RespondingMember} from '../../cluster/mariadb.ts';
+import type {GaleraFacts} from '../../core/facts/galera.ts';
+import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
+import type {FindingLevel} from '../../core/level.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {canShareGaleraCluster} from '../../core/upgrade-compatibility.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {findingBuilder} from './findings.ts';
@@ -80,7 +81,7 @@ function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts):
       remedy,
     );
   const options = variables['wsrep_provider_options'] ?? '';
-  const dangerous = ['pc.ignore_quorum', 'pc.ignore_sb'].filter((name) => isTrue(option(options, name)));
+  const dangerous = ['pc.ignore_quorum', 'pc.ignore_sb'].filter((name) => isTrue(providerOption(options, name)));
   const reject = variables['wsrep_reject_queries'] ?? 'NONE';
   const isConfigured = input.config.database.flush_at_commit === 0;
   return [
@@ -96,7 +97,7 @@ function settingFindings(input: JudgeInput, host: HostName, facts: GaleraFacts):
 
 /** L14: after a node fails abruptly, all writes wait until it is suspected. Phase 2 sets that timeout to 1.5 s. */
 function slowDetection(options: string): readonly FindingParams<'GaleraSlowDetection'>[] {
-  const suspect = option(options, 'evs.suspect_timeout') ?? '';
+  const suspect = providerOption(options, 'evs.suspect_timeout') ?? '';
   const seconds = periodSeconds(suspect);
   return seconds !== null && seconds >= 5 ? [{suspect, seconds: Math.round(seconds + 1)}] : [];
 }
@@ -110,16 +111,16 @@ function groupFindings(view: GaleraView): readonly Finding[] {
   const names = distinct(
     view.members.flatMap(({reading}) => (reading.kind === 'seen' ? (reading.value.configuredName ?? []) : [])),
   );
-  const servers = view.speakers.flatMap(({facts}) => facts.variables?.['version'] ?? []);
-  const canReplicate = servers.every((one) => servers.every((other) => mayReplicate(one, other)));
+  const servers = view.responding.flatMap(({facts}) => facts.variables?.['version'] ?? []);
+  const canReplicate = servers.every((one) => servers.every((other) => canShareGaleraCluster(one, other)));
   const versions = [
     ...differingVersions(
       'MariaDB',
-      view.speakers.map(({facts}) => facts.variables?.['version']),
+      view.responding.map(({facts}) => facts.variables?.['version']),
     ),
     ...differingVersions(
       'Galera',
-      view.speakers.map(({status}) => status['wsrep_provider_version']),
+      view.responding.map(({status}) => status['wsrep_provider_version']),
     ),
   ];
   return [
@@ -147,8 +148,8 @@ function groupFinding<Code extends FindingCode>(code: Code, level: FindingLevel,
 const settingFinding = findingBuilder('grep wsrep /etc/mysql; SHOW GLOBAL VARIABLES');
 
 /** Returns the difference between the highest and lowest committed seqno. It is meaningful only for one state UUID. */
-export function commitSpread(speakers: readonly Speaker[]): bigint | null {
-  const positions = speakers.flatMap(({status}) => {
+export function commitSpread(members: readonly RespondingMember[]): bigint | null {
+  const positions = members.flatMap(({status}) => {
     const text = status['wsrep_last_committed'] ?? '';
     return /^\d+$/.test(text) ? [BigInt(text)] : [];
   });

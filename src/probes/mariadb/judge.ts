@@ -1,18 +1,18 @@
 // Judges MariaDB with Galera: the cluster by the views of all nodes, and each member by its own status
-// (docs/services.md#galera-thresholds).
+// (docs/development/services.md#galera-thresholds).
 
 import {isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
 import {
+  acceptsQueries,
+  componentTolerance,
   type GaleraView,
-  galeraSlack,
   galeraView,
   isArbitrator,
   isGalera,
-  lists,
   mainView,
-  serves,
+  viewIncludes,
 } from '../../cluster/mariadb.ts';
-import type {GaleraFacts} from '../../core/facts/services.ts';
+import type {GaleraFacts} from '../../core/facts/galera.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
@@ -21,14 +21,14 @@ import type {Cell} from '../../core/verdict.ts';
 import {verbatim, word} from '../../text/cells.ts';
 import {lostCell, noneCell} from '../cells.ts';
 import {confirmation} from '../debounce.ts';
-import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-judgement.ts';
 import {flowControlShare} from './flow-control.ts';
 import {clusterFindings, clusterVerdict, isAnyDeployed, primarySize} from './judge-cluster.ts';
 import {nodeFindings} from './judge-node.ts';
 import {commitSpread, postureFindings} from './judge-settings.ts';
 
-export function judgeGalera(input: JudgeInput): JudgePart {
+export function judgeGalera(input: JudgeInput): ServiceJudgement {
   const view = galeraView(input.snapshot, input.config);
   const anyDeployed = isAnyDeployed(view);
   const anyLost = view.members.some((member) => member.reading.kind === 'lost');
@@ -88,7 +88,7 @@ function controllerCell(
   }
   const member = view.members.find((each) => each.host === host);
   const main = mainView(view);
-  const listed = member !== undefined && main !== undefined && lists(main, member.controller);
+  const listed = member !== undefined && main !== undefined && viewIncludes(main, member.controller);
   return {cell: serverCell(input, reading.value, reading.at, findings, host, listed), extraFindings: []};
 }
 
@@ -173,8 +173,8 @@ function cellLabel(facts: GaleraFacts): Message {
 function galeraTolerance(view: GaleraView): number | null {
   const size = primarySize(view);
   if (size === null) return clusterVerdict(view) === 'unobservable' ? null : 0;
-  const serving = view.primaries.filter(({status}) => serves(status)).length;
-  return Math.max(0, galeraSlack(size, serving));
+  const serving = view.primaries.filter(({status}) => acceptsQueries(status)).length;
+  return Math.max(0, componentTolerance(size, serving));
 }
 
 const seqnoLagWarning = 1_000n;
@@ -182,7 +182,7 @@ const seqnoLagWarning = 1_000n;
 /** Members are not read at the same instant, so a lag is a warning only if the previous sample shows it too. */
 function spreadFindings(input: JudgeInput, view: GaleraView): readonly Finding[] {
   const spread = commitSpread(view.primaries);
-  if (spread === null || spread <= seqnoLagWarning || view.histories.length !== 1) return [];
+  if (spread === null || spread <= seqnoLagWarning || view.stateUuids.length !== 1) return [];
   const laggedBefore = confirmation(input, (earlier) => {
     const before = commitSpread(galeraView(earlier, input.config).primaries);
     return before !== null && before > seqnoLagWarning;
@@ -197,7 +197,7 @@ function summaryLine(view: GaleraView, cells: Readonly<Record<HostName, Cell>>, 
     case 'split':
       return word('galera.split');
     case 'non-primary':
-      return word('galera.non-primary', {answering: view.speakers.length, total: view.members.length});
+      return word('galera.non-primary', {answering: view.responding.length, total: view.members.length});
     case 'all-down':
       return word('galera.all-down');
     case 'unobservable':
@@ -211,14 +211,14 @@ function summaryLine(view: GaleraView, cells: Readonly<Record<HostName, Cell>>, 
   }
 }
 
-function serviceFacts(view: GaleraView): JudgePart['verdict']['facts'] {
+function serviceFacts(view: GaleraView): ServiceJudgement['verdict']['facts'] {
   const main = mainView(view);
   return {
     size: main?.size ?? null,
     wanted_size: view.wanted,
     primary_members: view.primaries.length,
     cluster_uuid: main?.uuid ?? null,
-    histories: view.histories.length,
+    histories: view.stateUuids.length,
   };
 }
 

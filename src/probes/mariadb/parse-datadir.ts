@@ -1,7 +1,7 @@
 // Parses the listing of MariaDB's data directory, and grastate.dat, in which a node saves its state UUID and seqno.
 
 import {HpchaError} from '../../core/error.ts';
-import type {GaleraFacts, GrastateFacts} from '../../core/facts/services.ts';
+import type {GaleraFacts, GrastateFacts} from '../../core/facts/galera.ts';
 import type {Output} from '../../transport/host.ts';
 import {bootstrapFlag, datadir} from './commands.ts';
 
@@ -44,7 +44,7 @@ function decodeDatabase(name: string): string {
 
 /**
  * The saved view lets a Primary component re-form automatically. An empty file breaks the join
- * (docs/services.md#galera-facts).
+ * (docs/development/services.md#galera-facts).
  */
 export function savedViewState(files: ReadonlyMap<string, number>): GaleraFacts['gvwstate'] {
   const size = files.get('gvwstate.dat');

@@ -1,8 +1,8 @@
 // Parses the records that a Galera recovery leaves on a controller, and the server's saved view.
 
-import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
+import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
-import {underWayFolder} from '../../core/written-files.ts';
+import {inProgressDirectory} from '../../core/written-files.ts';
 import type {ReadResult} from '../../transport/host.ts';
 import {nowFile} from '../glusterfs/commands.ts';
 import {linesByFile} from '../read-kit.ts';
@@ -78,7 +78,7 @@ export function parseRecoveryMarkers(result: ReadResult | undefined): Pick<Galer
     automatic: {
       isHeld: paths.includes(heldFile),
       candidate: namesIn(candidateDirectory)[0] ?? null,
-      hasUnfinishedWork: namesIn(underWayFolder).some((name) => /^(upgrade|restore)(\+|$)/.test(name)),
+      hasUnfinishedWork: namesIn(inProgressDirectory).some((name) => /^(upgrade|restore)(\+|$)/.test(name)),
     },
   };
 }

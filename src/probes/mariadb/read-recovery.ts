@@ -1,7 +1,7 @@
 // Reads what a Galera recovery needs from one controller: the recovered seqno, the saved view, and which peers respond.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {GaleraRecoveryFacts} from '../../core/facts/services.ts';
+import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
 import type {HostName} from '../../core/service.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';

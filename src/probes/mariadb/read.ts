@@ -3,14 +3,14 @@
 import {addressMembers, incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
+import type {GaleraFacts} from '../../core/facts/galera.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
-import type {GaleraFacts} from '../../core/facts/services.ts';
 import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
 import type {OptionFiles} from '../option-files.ts';
-import {wholeText, withIncludes} from '../option-files.ts';
+import {completeStdout, withIncludes} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import type {ResultsByName} from '../read-kit.ts';
 import {linesByFile, requiredOutput, resultsByName, systemdManagerCommand} from '../read-kit.ts';
@@ -20,8 +20,6 @@ import {datadir} from './commands.ts';
 import {galeraSettings, mariadbInclude, parseGaleraConfig} from './conf.ts';
 import type {DatadirListing} from './parse-datadir.ts';
 import {parseDatadir, parseGrastate, savedViewState} from './parse-datadir.ts';
-
-export {galeraSettings, mariadbInclude} from './conf.ts'; // FORWARD
 
 /**
  * Whether systemd's environment would make the next start bootstrap a new cluster. galera_new_cluster of MariaDB 10.5
@@ -53,7 +51,7 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
     const arbitrator = unitOrNotFound(units, catalogue.arbitratorUnit);
     const listing = parseDatadir(requiredOutput(answers, catalogue.galeraFilesCommand(), reader.host), reader.host);
     if (unit.active === 'not-found' && arbitrator.active === 'not-found' && !listing.present) return 'not-deployed';
-    const first = wholeText(answers.get(catalogue.galeraOptionsCommand().name)) ?? '';
+    const first = completeStdout(answers.get(catalogue.galeraOptionsCommand().name)) ?? '';
     const includeOptions = {
       includeOf: mariadbInclude,
       read: catalogue.galeraOptionsCommand,

@@ -1,7 +1,7 @@
 // The Redis and Sentinel checks that plans may name.
 
+import type {Check, CheckResult} from '../../core/check.ts';
 import type {Text} from '../../core/message.ts';
-import type {Check, CheckResult} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, yes} from '../check-group.ts';
@@ -209,7 +209,7 @@ async function knowsAll(context: CheckContext, args: Args, signal: AbortSignal):
 
 /**
  * Holds if the state is ok, all slots are served, all nodes are alive, and every master has a replica but none on its
- * own host (docs/services.md#redis-cluster).
+ * own host (docs/development/services.md#redis-cluster).
  */
 async function clusterHealthy(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const port = numberArg(args, 'port');

@@ -4,21 +4,21 @@ import type {RedisHost} from '../../cluster/redis.ts';
 import {linesOf, numberIn, redisHosts} from '../../cluster/redis.ts';
 import type {ClusterView} from '../../cluster/redis-cluster.ts';
 import {clusterView, redisClusterTolerance} from '../../cluster/redis-cluster.ts';
-import type {RedisFacts} from '../../core/facts/services.ts';
+import type {RedisFacts} from '../../core/facts/redis.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {joined, verbatim, word} from '../../text/cells.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
-import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement} from '../service-judgement.ts';
 import {judgeCluster} from './judge-cluster.ts';
 import {judgeInstance} from './judge-instance.ts';
 import {secondsDown} from './judge-replication.ts';
 import {instanceFacts, nodeLost} from './mode-common.ts';
 
-export function judgeClusterMode(input: JudgeInput): JudgePart {
+export function judgeClusterMode(input: JudgeInput): ServiceJudgement {
   const view = clusterView(redisHosts(input));
   const seen = [...view.hosts.flatMap((host) => judgeHost(input, view, host)), ...judgeCluster(input, view)];
   const {cells, lost} = serviceCells(input, {

@@ -1,12 +1,12 @@
 // The units, ports and read-only queries of Redis and its sentinels.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import {unitShowCommand} from '../units.ts';
 
 export type RedisQuery = readonly [string, ...string[]];
 
-/** The settings that decide how much data a failure loses (docs/services.md#loss-windows). Passwords are never read. */
+/** The settings that decide how much data a failure loses (docs/development/services.md#loss-windows). Passwords are never read. */
 export const redisSettings = [
   'maxmemory-policy',
   'min-replicas-to-write',

@@ -1,11 +1,11 @@
 // Judges a Redis Cluster as a whole: state, slots, failing nodes, disagreements and the placement of masters
-// (docs/services.md#redis-thresholds).
+// (docs/development/services.md#redis-thresholds).
 
-import {witnessOf} from '../../cluster/presence.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
 import {linesOf, numberIn, redisHosts} from '../../cluster/redis.ts';
 import {
   type ClusterNode,
-  type ClusterOpinion,
+  type ClusterNodeReport,
   type ClusterView,
   clusterView,
   locationOf,
@@ -35,7 +35,7 @@ function judgeNoResponse(input: JudgeInput, view: ClusterView): readonly Finding
   const seen = view.hosts.some((host) => host.reading.kind === 'seen');
   const unresponsive = view.hosts.some(
     (host) =>
-      (host.reading.kind === 'lost' && witnessOf(input, host.host).presence !== 'lost') ||
+      (host.reading.kind === 'lost' && presenceFromPeers(input, host.host).presence !== 'lost') ||
       host.facts?.instances.some((instance) => instance.unit === null || isRunning(instance.unit)),
   );
   if (!seen || unresponsive) return [];
@@ -44,13 +44,13 @@ function judgeNoResponse(input: JudgeInput, view: ClusterView): readonly Finding
 }
 
 function judgeState(view: ClusterView): readonly Finding[] {
-  const failing = view.opinions.filter((opinion) => !opinion.ok);
+  const failing = view.reports.filter((opinion) => !opinion.ok);
   if (failing.length === 0) return [];
-  const raw = view.opinions
+  const raw = view.reports
     .map((each) => `${each.from.host}:${each.port} cluster_state:${each.info['cluster_state'] ?? '?'}`)
     .join('\n');
   const evidence = {command: 'CLUSTER INFO', raw};
-  if (failing.length === view.opinions.length) {
+  if (failing.length === view.reports.length) {
     return [{code: 'RedisClusterDown', level: 'critical', where: 'cluster', service: 'redis', params: {}, evidence}];
   }
   return failing.map((opinion) => ({
@@ -63,7 +63,7 @@ function judgeState(view: ClusterView): readonly Finding[] {
   }));
 }
 
-function judgeSlots(view: ClusterView, reference: ClusterOpinion): readonly Finding[] {
+function judgeSlots(view: ClusterView, reference: ClusterNodeReport): readonly Finding[] {
   const keys = [
     'cluster_slots_assigned',
     'cluster_slots_ok',
@@ -72,7 +72,7 @@ function judgeSlots(view: ClusterView, reference: ClusterOpinion): readonly Find
     'cluster_size',
   ];
   const evidence = {command: 'CLUSTER INFO', raw: linesOf(reference.info, keys)};
-  const highest = (key: string): number => Math.max(0, ...view.opinions.map((each) => numberIn(each.info, key) ?? 0));
+  const highest = (key: string): number => Math.max(0, ...view.reports.map((each) => numberIn(each.info, key) ?? 0));
   const assigned = numberIn(reference.info, 'cluster_slots_assigned');
   const found: Finding[] = [];
   const report = <Code extends FindingCode>(code: Code, level: Finding['level'], params: FindingParams<Code>): void => {
@@ -95,7 +95,7 @@ function judgeAgreement(input: JudgeInput, view: ClusterView): readonly Finding[
   const disagreementMs = conditionDurationMs(input, (earlier) =>
     disagrees(clusterView(redisHosts({...input, snapshot: earlier}))),
   );
-  const raw = view.opinions.map((each) => `${each.from.host}:${each.port}\n${slotTable(each)}`).join('\n');
+  const raw = view.reports.map((each) => `${each.from.host}:${each.port}\n${slotTable(each)}`).join('\n');
   const level = disagreementMs === null ? 'warning' : 'critical';
   return [
     {
@@ -110,16 +110,16 @@ function judgeAgreement(input: JudgeInput, view: ClusterView): readonly Finding[
 }
 
 function disagrees(view: ClusterView): boolean {
-  return new Set(view.opinions.map(slotTable)).size > 1;
+  return new Set(view.reports.map(slotTable)).size > 1;
 }
 
 /**
  * Failure flags and stale entries are local to each node, so every node's view counts, starting with the reference. A
  * partitioned node suspects all others and has its own finding, so views with a different cluster state are skipped.
  */
-function judgeNodes(view: ClusterView, reference: ClusterOpinion): readonly Finding[] {
+function judgeNodes(view: ClusterView, reference: ClusterNodeReport): readonly Finding[] {
   const worst = new Map<string, Finding>();
-  const comparableViews = view.opinions.filter((each) => each !== reference && each.ok === reference.ok);
+  const comparableViews = view.reports.filter((each) => each !== reference && each.ok === reference.ok);
   for (const opinion of [reference, ...comparableViews]) {
     for (const node of opinion.nodes) {
       const code = codeOfNode(node);
@@ -137,7 +137,7 @@ function judgeNodes(view: ClusterView, reference: ClusterOpinion): readonly Find
 
 type NodeCode = CodeWith<'node' | 'flags'>;
 
-function nodeFinding(opinion: ClusterOpinion, node: ClusterNode, code: NodeCode): Finding {
+function nodeFinding(opinion: ClusterNodeReport, node: ClusterNode, code: NodeCode): Finding {
   return asFinding({
     code,
     level: 'warning',
@@ -188,7 +188,7 @@ function judgePlacement(view: ClusterView): readonly Finding[] {
 
 /**
  * Finds controllers whose failure would remove the majority of masters, which prevents any failover
- * (docs/services.md#redis-cluster).
+ * (docs/development/services.md#redis-cluster).
  */
 function colocatedHosts(view: ClusterView): readonly (readonly [string, number])[] {
   const counts = new Map<string, number>();

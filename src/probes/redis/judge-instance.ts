@@ -2,8 +2,8 @@
 
 import type {RedisHost} from '../../cluster/redis.ts';
 import {linesOf, numberIn} from '../../cluster/redis.ts';
-import type {RedisInstanceFacts} from '../../core/facts/services.ts';
-import type {Finding, Statement} from '../../core/finding.ts';
+import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
+import type {Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 
@@ -43,7 +43,7 @@ function judgeUnresponsive(host: RedisHost, instance: RedisInstanceFacts): Findi
 function instanceFinding(
   host: RedisHost,
   instance: RedisInstanceFacts,
-  given: Statement<'port'> & Pick<Finding, 'level'> & {readonly keys: readonly string[]},
+  given: FindingStatement<'port'> & Pick<Finding, 'level'> & {readonly keys: readonly string[]},
 ): Finding {
   return asFinding({
     code: given.code,
@@ -91,7 +91,7 @@ function judgePersistence(host: RedisHost, instance: RedisInstanceFacts): readon
       }),
     );
   }
-  // A master that restarts without data also empties its replicas (docs/services.md#loss-windows).
+  // A master that restarts without data also empties its replicas (docs/development/services.md#loss-windows).
   if (config !== null && config['appendonly'] === 'no' && config['save'] === '') {
     found.push(
       instanceFinding(host, instance, {

@@ -1,21 +1,20 @@
 // Judges which instance is the master in sentinel mode, from the views of both the sentinels and the instances.
 
-import {witnessOf} from '../../cluster/presence.ts';
-import type {RedisHost, SentinelView} from '../../cluster/redis.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import type {RedisHost} from '../../cluster/redis.ts';
 import {
   dataInstance,
   isAddressOf,
   isStopped,
   linesOf,
-  namedHost,
   nameOf,
   numberIn,
-  peerWord,
   redisHosts,
   roleOf,
-  sentinelView,
 } from '../../cluster/redis.ts';
-import type {Finding, Statement} from '../../core/finding.ts';
+import type {SentinelView} from '../../cluster/redis-sentinel.ts';
+import {namedHost, sentinelsReportOn, sentinelView} from '../../cluster/redis-sentinel.ts';
+import type {Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {conditionDurationMs} from '../debounce.ts';
@@ -24,7 +23,7 @@ import type {JudgeInput} from '../judge-types.ts';
 export function judgeMasters(input: JudgeInput, view: SentinelView): readonly Finding[] {
   if (view.hosts.every((host) => host.facts === null)) return [];
   if (view.named.length > 1) return judgeSplit(input, view);
-  if (view.claimants.length > 1 && view.opinions.length === 0) return [twoMasters(view)];
+  if (view.claimants.length > 1 && view.reports.length === 0) return [twoMasters(view)];
   return [...judgeStaleMasters(input, view), ...judgeMasterless(input, view)];
 }
 
@@ -85,9 +84,11 @@ function isElectedMasterDown(input: JudgeInput, view: SentinelView): boolean {
   if (role !== null) return role !== 'master';
   if (isStopped(named)) return true;
   // `s_down` is one sentinel's opinion and may be its own network problem. `o_down` is the decision of a quorum.
-  const agreed = view.opinions.some((opinion) => opinion.flags.includes('o_down'));
+  const agreed = view.reports.some((opinion) => opinion.flags.includes('o_down'));
   return (
-    agreed || peerWord(view.opinions, named, 'data') === 'down' || witnessOf(input, named.host).presence === 'lost'
+    agreed ||
+    sentinelsReportOn(view.reports, named, 'data') === 'down' ||
+    presenceFromPeers(input, named.host).presence === 'lost'
   );
 }
 
@@ -134,17 +135,17 @@ function judgeElectedMasterDown(view: SentinelView, named: RedisHost): Finding {
  * Whether the instance may still be serving: it was not read or did not respond, and no peer confirms that it is down.
  */
 function mayBeAlive(input: JudgeInput, view: SentinelView, host: RedisHost): boolean {
-  if (host.reading.kind === 'lost') return witnessOf(input, host.host).presence !== 'lost';
+  if (host.reading.kind === 'lost') return presenceFromPeers(input, host.host).presence !== 'lost';
   const unresponsive = dataInstance(host)?.info === null && !isStopped(host);
-  return unresponsive && peerWord(view.opinions, host, 'data') !== 'down';
+  return unresponsive && sentinelsReportOn(view.reports, host, 'data') !== 'down';
 }
 
-function clusterFinding(view: SentinelView, given: Statement & Pick<Finding, 'level'>): Finding {
+function clusterFinding(view: SentinelView, given: FindingStatement & Pick<Finding, 'level'>): Finding {
   return asFinding({...given, where: 'cluster', service: 'redis', evidence: masterEvidence(view)});
 }
 
 function masterEvidence(view: SentinelView): NonNullable<Finding['evidence']> {
-  const sentinels = view.opinions.map(
+  const sentinels = view.reports.map(
     (opinion) => `${opinion.from.host}: sentinel reports ${opinion.address} ${opinion.flags.join(',')}`,
   );
   const roles = view.hosts

@@ -1,9 +1,11 @@
 // Judges replication in sentinel mode: each replica's link and lag, and whether the master has a usable replica.
 
-import {witnessOf} from '../../cluster/presence.ts';
-import type {Info, RedisHost, SentinelView} from '../../cluster/redis.ts';
-import {dataInstance, isAddressOf, isStopped, linesOf, numberIn, peerWord, roleOf} from '../../cluster/redis.ts';
-import type {Finding, FindingCode, FindingParams, Statement} from '../../core/finding.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import type {Info, RedisHost} from '../../cluster/redis.ts';
+import {dataInstance, isAddressOf, isStopped, linesOf, numberIn, roleOf} from '../../cluster/redis.ts';
+import type {SentinelView} from '../../cluster/redis-sentinel.ts';
+import {sentinelsReportOn} from '../../cluster/redis-sentinel.ts';
+import type {Finding, FindingCode, FindingParams, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
@@ -54,7 +56,7 @@ export function secondsDown(info: Info | null | undefined): number | null {
   return down !== null && down >= 0 ? down : numberIn(info, 'uptime_in_seconds');
 }
 
-function replicaFinding(host: RedisHost, given: Statement & Pick<Finding, 'level'>): Finding {
+function replicaFinding(host: RedisHost, given: FindingStatement & Pick<Finding, 'level'>): Finding {
   return asFinding({
     ...given,
     where: host.host,
@@ -111,8 +113,9 @@ const goodLagSeconds = 10;
 
 /** Whether a replica that we cannot read is still online according to its master. Unreachable is not down. */
 function isUnreadButReplicating(input: JudgeInput, view: SentinelView, master: RedisHost, host: RedisHost): boolean {
-  if (roleOf(host) !== null || isStopped(host) || peerWord(view.opinions, host, 'data') === 'down') return false;
-  if (witnessOf(input, host.host).presence === 'lost') return false;
+  if (roleOf(host) !== null || isStopped(host) || sentinelsReportOn(view.reports, host, 'data') === 'down')
+    return false;
+  if (presenceFromPeers(input, host.host).presence === 'lost') return false;
   return Object.entries(dataInstance(master)?.info ?? {}).some(([key, value]) => {
     if (!/^slave\d+$/.test(key) || !value.includes(`ip=${host.address},`) || !value.includes('state=online'))
       return false;
@@ -121,7 +124,7 @@ function isUnreadButReplicating(input: JudgeInput, view: SentinelView, master: R
   });
 }
 
-function masterFinding(master: RedisHost, given: Statement & Pick<Finding, 'level'>): Finding {
+function masterFinding(master: RedisHost, given: FindingStatement & Pick<Finding, 'level'>): Finding {
   const info = dataInstance(master)?.info;
   const slaves = Object.keys(info ?? {}).filter((key) => /^slave\d+$/.test(key));
   return asFinding({

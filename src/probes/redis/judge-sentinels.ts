@@ -1,11 +1,13 @@
 // Judges the sentinels: whether they run, respond, know each other and have a quorum, and what they report as down
-// (docs/services.md#redis-thresholds).
+// (docs/development/services.md#redis-thresholds).
 
-import {witnessOf} from '../../cluster/presence.ts';
-import type {RedisHost, SentinelView} from '../../cluster/redis.ts';
-import {isDownFlagged, nameOf, neededSentinels, numberIn, sentinelOf} from '../../cluster/redis.ts';
-import type {SentinelFacts} from '../../core/facts/services.ts';
-import type {Evidence, Finding, Statement} from '../../core/finding.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import type {RedisHost} from '../../cluster/redis.ts';
+import {nameOf, numberIn, sentinelOf} from '../../cluster/redis.ts';
+import type {SentinelView} from '../../cluster/redis-sentinel.ts';
+import {isDownFlagged, neededSentinels} from '../../cluster/redis-sentinel.ts';
+import type {SentinelFacts} from '../../core/facts/redis.ts';
+import type {Evidence, Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import type {JudgeInput} from '../judge-types.ts';
@@ -23,7 +25,7 @@ function judgeTooFew(input: JudgeInput, view: SentinelView): readonly Finding[] 
   const sentinels = view.hosts.flatMap((host) => sentinelOf(host) ?? []);
   const wasChecked = sentinels.some((sentinel) => sentinel.quorumCheck !== null);
   const mayRunUnseen = view.hosts.some(
-    ({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).presence !== 'lost',
+    ({host, reading}) => reading.kind === 'lost' && presenceFromPeers(input, host).presence !== 'lost',
   );
   const running = sentinels.filter(({unit}) => isRunning(unit)).length;
   if (sentinels.length === 0 || wasChecked || mayRunUnseen || running >= neededSentinels(view)) return [];
@@ -65,7 +67,7 @@ function judgeQuorum(host: RedisHost, answer: string): readonly Finding[] {
 
 /**
  * A permanently removed sentinel still counts in every majority until SENTINEL RESET
- * (docs/services.md#redis-sentinels).
+ * (docs/development/services.md#redis-sentinels).
  */
 function judgeKnownSentinels(view: SentinelView, host: RedisHost, sentinel: SentinelFacts): readonly Finding[] {
   const others = numberIn(sentinel.master, 'num-other-sentinels');
@@ -106,7 +108,7 @@ function judgeTilt(host: RedisHost, sentinel: SentinelFacts): readonly Finding[]
 
 /** `o_down` means that a quorum considers the master down, and `s_down` that only this sentinel does. */
 function judgeMasterFlags(view: SentinelView): readonly Finding[] {
-  const flagged = view.opinions.filter((opinion) => isDownFlagged(opinion.flags));
+  const flagged = view.reports.filter((opinion) => isDownFlagged(opinion.flags));
   const [first] = flagged;
   if (first === undefined) return [];
   const agreed = flagged.some((opinion) => opinion.flags.includes('o_down'));
@@ -127,7 +129,7 @@ function judgeMasterFlags(view: SentinelView): readonly Finding[] {
 
 function sentinelFinding(
   host: RedisHost,
-  given: Statement & Pick<Finding, 'level'> & {readonly evidence: Evidence},
+  given: FindingStatement & Pick<Finding, 'level'> & {readonly evidence: Evidence},
 ): Finding {
   const at = host.at === null ? {} : {at: host.at};
   return asFinding({...given, where: host.host, service: 'redis', evidence: {...given.evidence, ...at}});

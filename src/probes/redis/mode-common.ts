@@ -2,7 +2,7 @@
 
 import type {RedisHost} from '../../cluster/redis.ts';
 import {numberIn, versionIn} from '../../cluster/redis.ts';
-import type {RedisInstanceFacts} from '../../core/facts/services.ts';
+import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {CellFacts} from '../cells.ts';
 

@@ -1,7 +1,7 @@
 // Parses the replies of Redis and its sentinels: INFO text, maps as flat arrays, and CLUSTER NODES lines.
 
 import {HpchaError} from '../../core/error.ts';
-import type {RedisClusterNodeFacts, SentinelPeerFacts} from '../../core/facts/services.ts';
+import type {RedisClusterNodeFacts, SentinelPeerFacts} from '../../core/facts/redis.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {RedisReply} from '../../transport/host.ts';

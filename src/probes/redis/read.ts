@@ -4,7 +4,7 @@ import type {Info} from '../../cluster/redis.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
-import type {RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../core/facts/services.ts';
+import type {RedisFacts, RedisInstanceFacts, SentinelFacts} from '../../core/facts/redis.ts';
 import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -31,19 +31,6 @@ import {
   sentinelQuery,
 } from './commands.ts';
 import {parseClusterNodes, parseInfo, parsePairs, parseSentinelPeers} from './parse.ts';
-
-export {
-  redisClusterInfoQuery,
-  redisClusterNodesQuery,
-  redisInfoQuery,
-  redisPort,
-  redisSecondPort,
-  redisSettingQuery,
-  redisSettings,
-  sentinelInfoQuery,
-  sentinelPort,
-  sentinelQuery,
-} from './commands.ts'; // FORWARD
 
 /**
  * Includes the login. A healthy instance responds in a millisecond; a stopped or swapping one must not delay the rest.

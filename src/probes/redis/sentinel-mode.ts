@@ -1,19 +1,16 @@
 // Assembles the Redis verdict in sentinel mode: findings, cells and fault tolerance.
 
-import type {RedisHost, SentinelView} from '../../cluster/redis.ts';
+import type {RedisHost} from '../../cluster/redis.ts';
+import {dataInstance, numberIn, redisHosts, roleOf, sentinelOf} from '../../cluster/redis.ts';
+import type {SentinelView} from '../../cluster/redis-sentinel.ts';
 import {
-  dataInstance,
   knownSentinels,
   neededSentinels,
-  numberIn,
-  peerWord,
-  redisHosts,
-  roleOf,
-  sentinelOf,
+  sentinelsReportOn,
   sentinelView,
   usableSentinels,
-} from '../../cluster/redis.ts';
-import type {RedisFacts} from '../../core/facts/services.ts';
+} from '../../cluster/redis-sentinel.ts';
+import type {RedisFacts} from '../../core/facts/redis.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
@@ -21,7 +18,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {joined, word} from '../../text/cells.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
-import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement} from '../service-judgement.ts';
 import {judgeInstance} from './judge-instance.ts';
 import {judgeMasters} from './judge-masters.ts';
@@ -29,7 +26,7 @@ import {judgeReplication, lagBytes} from './judge-replication.ts';
 import {judgeSentinels} from './judge-sentinels.ts';
 import {instanceFacts, nodeLost} from './mode-common.ts';
 
-export function judgeSentinelMode(input: JudgeInput): JudgePart {
+export function judgeSentinelMode(input: JudgeInput): ServiceJudgement {
   const view = sentinelView(redisHosts(input));
   const seen = [
     ...view.hosts.flatMap((host) => judgeDataInstance(input, view, host)),
@@ -64,7 +61,7 @@ function judgeDataInstance(input: JudgeInput, view: SentinelView, host: RedisHos
   const earlier = newest === undefined ? undefined : readingOf(newest, 'redis', host.host);
   const before = earlier?.kind === 'seen' ? (earlier.value.instances[0] ?? null) : null;
   return judgeInstance(host, instance, before).map((finding) =>
-    finding.code === 'RedisNotAnswering' && peerWord(view.opinions, host, 'data') === 'down'
+    finding.code === 'RedisNotAnswering' && sentinelsReportOn(view.reports, host, 'data') === 'down'
       ? {...finding, level: 'warning' as const}
       : finding,
   );
@@ -101,7 +98,7 @@ function sentinelModeLabel(view: SentinelView, host: RedisHost): Message {
 }
 
 function sentinelModeLine(view: SentinelView): Message {
-  const {master, goodReplicas, hosts, opinions} = view;
+  const {master, goodReplicas, hosts, reports: opinions} = view;
   return joined([
     master === null ? word('redis.no-master') : word('redis.master-is', {host: master.host}),
     word('redis.replicas', {good: goodReplicas.length, total: Math.max(0, hosts.length - 1)}),
@@ -110,7 +107,7 @@ function sentinelModeLine(view: SentinelView): Message {
 }
 
 /**
- * Returns the smaller of the spare sentinels and the spare good replicas (docs/services.md#failure-tolerance). Replicas
+ * Returns the smaller of the spare sentinels and the spare good replicas (docs/development/services.md#fault-tolerance). Replicas
  * required by `min-replicas-to-write` are not spare, because a master that refuses writes is an outage too. Returns 0
  * without a master, and null if nothing was read.
  */
@@ -128,8 +125,8 @@ function sentinelModeFacts(view: SentinelView): CellFacts {
     mode: 'sentinel',
     master: view.master?.host ?? null,
     goodReplicas: view.goodReplicas.length,
-    sentinelsAnswering: view.opinions.length,
-    sentinelsKnown: view.opinions.length === 0 ? null : knownSentinels(view),
+    sentinelsAnswering: view.reports.length,
+    sentinelsKnown: view.reports.length === 0 ? null : knownSentinels(view),
     sentinelsRunning: sentinels.filter((sentinel) => sentinel !== null && isRunning(sentinel.unit)).length,
   };
 }

@@ -1,9 +1,10 @@
 // The Slurm and munge checks that plans may name.
 
 import {type Argv, script} from '../../core/argv.ts';
-import type {Check, CheckResult} from '../../core/operation.ts';
+import type {Check, CheckResult} from '../../core/check.ts';
 import {isRunning} from '../../core/service.ts';
-import {expandHosts, pingConfPath} from '../../core/slurm-conf.ts';
+import {pingConfPath} from '../../core/slurm-conf.ts';
+import {expandHostlist} from '../../core/slurm-hostlist.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
 import {type CheckGroup, flagArg, holds, listArg, no, textArg, unknown} from '../check-group.ts';
@@ -115,7 +116,7 @@ async function nodesUsable(context: CheckContext, args: Args, signal: AbortSigna
   const states = new Map(
     output.stdout.split('\n').flatMap((line) => {
       const [nodes = '', state = '', reason = ''] = line.split('|');
-      return expandHosts(nodes).map(
+      return expandHostlist(nodes).map(
         (node) => [node, reason === '' || reason === 'none' ? state : `${state} (${reason})`] as const,
       );
     }),

@@ -1,11 +1,11 @@
 // The read commands for Slurm: each controller's own view, and cluster summaries. No command runs once per node.
 
-import {slurmClusterName} from '../../config/order.ts';
+import {slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
-import {includedPath, slurmFolder} from '../../core/written-files.ts';
+import {includedPath, slurmConfigDirectory} from '../../core/written-files.ts';
 import {grepTargets} from '../option-files.ts';
 import {defineCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
@@ -22,7 +22,7 @@ export function slurmProgram(slurm: SlurmLocation, name: string): string {
 
 /** Returns the path of slurm.conf: the distribution's, or the one under `slurm.prefix`. */
 export function slurmConfPath(slurm: SlurmLocation): string {
-  return `${slurmFolder(slurm.prefix)}/slurm.conf`;
+  return `${slurmConfigDirectory(slurm.prefix)}/slurm.conf`;
 }
 
 export const mungeKeyPath = '/etc/munge/munge.key';
@@ -70,7 +70,7 @@ export const mungeKeyDigestCommand: ReadCommand = defineCommand('munge-key-diges
 });
 
 /**
- * Exit code 1 means that no controller responds; the list is still printed (docs/services.md#slurm-control).
+ * Exit code 1 means that no controller responds; the list is still printed (docs/development/services.md#slurm-control).
  * scontrol pings the controllers in sequence, and waits 10 s for one that accepts the connection but cannot respond
  * (for example because munge is stopped there). So it is killed earlier (exit code 124), and its output is
  * line-buffered to keep the results so far.

@@ -2,9 +2,9 @@
 // quotes and obsolete key names.
 
 import {posix} from 'node:path';
-import type {ReadCommand} from '../../core/argv.ts';
-import type {SlurmConfFacts} from '../../core/facts/services.ts';
-import {unquoted, withoutComment} from '../../core/quoting.ts';
+import {unquoted, withoutComment} from '../../core/config-syntax.ts';
+import type {SlurmConfFacts} from '../../core/facts/slurm.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import {slurmLines} from '../../core/slurm-conf.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {IncludeOf} from '../option-files.ts';

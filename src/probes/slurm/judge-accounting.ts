@@ -1,18 +1,18 @@
 // Judges accounting: the primary and backup slurmdbd, and slurmctld's message queue for them
-// (docs/services.md#slurm-accounting).
+// (docs/development/services.md#slurm-accounting).
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
 import {hostNamed} from '../../cluster/slurm.ts';
-import type {SlurmClusterFacts} from '../../core/facts/services.ts';
+import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import type {Finding} from '../../core/finding.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {isRunning} from '../../core/service.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 export function judgeAccounting(input: JudgeInput, view: SlurmView): readonly Finding[] {
   if (!input.config.slurm.accounting) return [];
-  const cluster = seenValue(input.snapshot.shared.slurmCluster) ?? null;
+  const cluster = readingValue(input.snapshot.shared.slurmCluster) ?? null;
   const down = dbdHosts(view).filter((host) => host.facts !== null && !isRunning(host.facts.slurmdbd));
   return [
     ...down.map(dbdDown),
@@ -70,7 +70,7 @@ function judgeQueue(input: JudgeInput, view: SlurmView, cluster: SlurmClusterFac
   const limit = queueLimit(view, cluster);
   const queuedMs = conditionDurationMs(
     input,
-    (snapshot) => (seenValue(snapshot.shared.slurmCluster)?.dbdQueue ?? 0) > 0,
+    (snapshot) => (readingValue(snapshot.shared.slurmCluster)?.dbdQueue ?? 0) > 0,
   );
   const share = queue / limit;
   const level =

@@ -1,10 +1,10 @@
 // Judges which slurmctld is active: exactly one, none, a failover in progress, or two at the same time.
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {hasStandbys, hostNamed, isGone, mayBeAlive, pingedUp, slurmView} from '../../cluster/slurm.ts';
+import {hasStandbys, hostNamed, isSlurmctldDown, mayBeAlive, pingedUp, slurmView} from '../../cluster/slurm.ts';
 import type {Finding, FindingArgs, FindingCode} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {JudgeInput} from '../judge-types.ts';
@@ -60,7 +60,7 @@ function judgeHeartbeat(input: JudgeInput, view: SlurmView): readonly Finding[] 
   ];
   if (writer === undefined) return report('SlurmHeartbeatForeign', 'critical', {index: heartbeat.index});
   if (heartbeat.ageSeconds > view.timeout) return report('SlurmNobodyInControl', 'critical');
-  if (isGone(input, writer)) return report('SlurmTakeoverUnderWay', 'critical');
+  if (isSlurmctldDown(input, writer)) return report('SlurmTakeoverUnderWay', 'critical');
   // Allow two heartbeat intervals plus one second: the file has a resolution of seconds, and Gluster adds some delay.
   if (heartbeat.ageSeconds > 2 * view.beat + 1) return report('SlurmHeartbeatLate', 'warning');
   return writer.host === view.order[0] || hostNamed([writer], view.order[0]) !== undefined
@@ -132,7 +132,7 @@ function recentHeartbeats(input: JudgeInput): readonly Heartbeat[] {
 
 /**
  * Whether the index changed and changed back faster than any failover could, which means that two controllers write
- * alternately (docs/services.md#slurm-control). At least one host must have read both indexes. If each host reads only
+ * alternately (docs/development/services.md#slurm-control). At least one host must have read both indexes. If each host reads only
  * its own, the state directories differ instead.
  */
 export function isDualControl(input: JudgeInput): boolean {
@@ -167,7 +167,7 @@ function judgeDispute(input: JudgeInput, view: SlurmView): readonly Finding[] {
 
 function registeredElsewhere(given: Pick<JudgeInput, 'snapshot' | 'config'>): SlurmHost | null {
   const view = slurmView(given);
-  const host = hostNamed(view.hosts, seenValue(given.snapshot.shared.slurmCluster)?.dbdControlHost);
+  const host = hostNamed(view.hosts, readingValue(given.snapshot.shared.slurmCluster)?.dbdControlHost);
   return host === undefined || view.inControl === null || host.host === view.inControl.host ? null : host;
 }
 

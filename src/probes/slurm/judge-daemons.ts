@@ -2,7 +2,7 @@
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
 import {canAuthenticate, hasStandbys, pingedUp} from '../../cluster/slurm.ts';
-import type {SlurmFacts} from '../../core/facts/services.ts';
+import type {SlurmFacts} from '../../core/facts/slurm.ts';
 import type {CodeWith, Finding} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
@@ -97,7 +97,7 @@ function unitEvidence(unit: SlurmFacts['slurmctld']): NonNullable<Finding['evide
 
 /**
  * A different munge key cuts a host off. A different slurm.conf changes behaviour after a failover (L05,
- * docs/services.md#posture-lints).
+ * docs/development/services.md#posture-lints).
  */
 function judgeDrift(view: SlurmView): readonly Finding[] {
   return [

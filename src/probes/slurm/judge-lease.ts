@@ -1,9 +1,9 @@
 // Judges Slurm under the lease: the quorum, the active controller, the saved state and lost jobs.
 
-import {witnessOf} from '../../cluster/presence.ts';
-import {isGone, mayBeAlive, type SlurmHost, type SlurmView} from '../../cluster/slurm.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import {isSlurmctldDown, mayBeAlive, type SlurmHost, type SlurmView} from '../../cluster/slurm.ts';
 import type {LeaseView} from '../../cluster/slurm-lease.ts';
-import {leaseVoters} from '../../config/order.ts';
+import {leaseVoters} from '../../config/hosts.ts';
 import {type LostJobsReport, timeText} from '../../core/facts/slurm-lease.ts';
 import type {Finding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
@@ -41,7 +41,7 @@ function judgeActiveHost(
     return [{...onCluster, code: 'SlurmLeaseNoQuorum', level, params: lease.votes, ...remedy}];
   }
   const holder = view.hosts.find(({host}) => host === lease.holder);
-  if (holder !== undefined && isGone(input, holder)) {
+  if (holder !== undefined && isSlurmctldDown(input, holder)) {
     const params = {controller: holder.host, left: leaseSeconds(view.timeout)};
     return [{...onCluster, code: 'SlurmTakeoverUnderWay', level: 'critical', params}];
   }
@@ -69,7 +69,7 @@ export function judgeLeaseHealth(input: JudgeInput, view: SlurmView, lease: Leas
   // A voter whose host is down has its own finding.
   const absentVoters = leaseVoters(input.config)
     .map(({hostname}) => hostname)
-    .filter((host) => !lease.votingHosts.includes(host) && witnessOf(input, host).presence !== 'lost');
+    .filter((host) => !lease.votingHosts.includes(host) && presenceFromPeers(input, host).presence !== 'lost');
   const unresponsiveSupervisors = view.hosts.filter(
     ({facts}) => isRunning(facts?.slurmctld) && facts?.lease?.supervisor === null,
   );

@@ -1,7 +1,7 @@
-// Judges the compute nodes and partitions from slurmctld's summary (docs/services.md#slurm-control).
+// Judges the compute nodes and partitions from slurmctld's summary (docs/development/services.md#slurm-control).
 
-import type {SlurmClusterFacts} from '../../core/facts/services.ts';
-import type {Finding, Statement} from '../../core/finding.ts';
+import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
+import type {Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 
 export function judgeNodes(cluster: SlurmClusterFacts): readonly Finding[] {
@@ -12,7 +12,7 @@ type Group = SlurmClusterFacts['badNodes'][number];
 
 function finding(
   cluster: SlurmClusterFacts,
-  given: Statement & Pick<Finding, 'level'> & {readonly groups: readonly Group[]},
+  given: FindingStatement & Pick<Finding, 'level'> & {readonly groups: readonly Group[]},
 ): Finding {
   const raw = given.groups.map((group) => `${group.state}|${group.count}|${group.node}|${group.reason}`).join('\n');
   return asFinding({

@@ -1,8 +1,8 @@
 // Judges Slurm's shared state directory: it must be on Gluster, readable, and the same on all controllers (L06,
-// docs/services.md#posture-lints).
+// docs/development/services.md#posture-lints).
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
-import {hasStandbys, hostNamed, isGone, slurmView} from '../../cluster/slurm.ts';
+import {hasStandbys, hostNamed, isSlurmctldDown, slurmView} from '../../cluster/slurm.ts';
 import type {Finding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import {conditionDurationMs} from '../debounce.ts';
@@ -52,7 +52,7 @@ function judgeLocation(view: SlurmView, host: SlurmHost): readonly Finding[] {
 
 /**
  * L17: if slurmctld starts before its mount, it finds an empty state directory and starts with no jobs
- * (docs/services.md#gluster-mount).
+ * (docs/development/services.md#gluster-mount).
  */
 function judgeMountDependency({host, facts}: SlurmHost): readonly Finding[] {
   const waits = facts?.waitsForMounts;
@@ -118,7 +118,7 @@ function contentDiffers(given: Pick<JudgeInput, 'snapshot' | 'config'>): boolean
 
 function isControllerDown(given: Pick<JudgeInput, 'snapshot' | 'config'>, view: SlurmView, index: number): boolean {
   const host = hostNamed(view.hosts, view.order[index]);
-  return host !== undefined && isGone(given, host);
+  return host !== undefined && isSlurmctldDown(given, host);
 }
 
 function divergedFinding(level: 'warning' | 'critical', evidence: NonNullable<Finding['evidence']>): Finding {

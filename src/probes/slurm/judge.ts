@@ -2,15 +2,15 @@
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
 import {canAuthenticate, hasStandbys, isLeaseStandby, pingedUp, slurmView} from '../../cluster/slurm.ts';
-import type {SlurmFacts} from '../../core/facts/services.ts';
+import type {SlurmFacts} from '../../core/facts/slurm.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
-import {seenValue} from '../../core/reading.ts';
+import {readingValue} from '../../core/reading.ts';
 import {isRunning} from '../../core/service.ts';
 import {joined, word} from '../../text/cells.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
-import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement} from '../service-judgement.ts';
 import {judgeAccounting, queueLimit} from './judge-accounting.ts';
 import {judgeControl} from './judge-control.ts';
@@ -20,12 +20,12 @@ import {judgeNodes} from './judge-nodes.ts';
 import {judgeStateDir} from './judge-state-directory.ts';
 
 /**
- * Slurm's default is 120 s. With healthy shared state, 30 s or less is reasonable (docs/services.md#slurm-takeover).
+ * Slurm's default is 120 s. With healthy shared state, 30 s or less is reasonable (docs/development/services.md#slurm-takeover).
  */
 const slowFailoverSeconds = 60;
 
 /**
- * Reports a SlurmctldTimeout that makes a failover slow (L19, docs/services.md#posture-lints). There is one finding for
+ * Reports a SlurmctldTimeout that makes a failover slow (L19, docs/development/services.md#posture-lints). There is one finding for
  * the cluster, because differences between the slurm.conf files have their own finding.
  */
 export function judgeFailoverTime(view: SlurmView): readonly Finding[] {
@@ -47,7 +47,7 @@ export function judgeFailoverTime(view: SlurmView): readonly Finding[] {
   ];
 }
 
-export function judgeSlurm(input: JudgeInput): JudgePart {
+export function judgeSlurm(input: JudgeInput): ServiceJudgement {
   const view = slurmView(input);
   const control = judgeControl(input, view);
   const seen = allFindings(input, view, control);
@@ -72,7 +72,7 @@ export function judgeSlurm(input: JudgeInput): JudgePart {
 
 function allFindings(input: JudgeInput, view: SlurmView, control: readonly Finding[]): readonly Finding[] {
   if (view.hosts.every((host) => host.reading.kind === 'none')) return [];
-  const cluster = seenValue(input.snapshot.shared.slurmCluster);
+  const cluster = readingValue(input.snapshot.shared.slurmCluster);
   return [
     ...control,
     ...judgeStateDir(input, view),
@@ -131,7 +131,7 @@ function isReadyStandby(view: SlurmView, host: SlurmHost): boolean {
 }
 
 /**
- * Counts the standbys that could take over now (docs/services.md#failure-tolerance). Returns 0 unless exactly one
+ * Counts the standbys that could take over now (docs/development/services.md#fault-tolerance). Returns 0 unless exactly one
  * controller is active, and null if nothing was read.
  */
 function slurmTolerance(view: SlurmView, control: readonly Finding[]): number | null {
@@ -173,7 +173,7 @@ function cellFacts(view: SlurmView, host: SlurmHost, facts: SlurmFacts): CellFac
 function summaryLine(input: JudgeInput, view: SlurmView): Message {
   const control = view.inControl === null ? word('slurm.nobody') : word('slurm.controls', {host: view.inControl.host});
   const standbys = view.hosts.filter((host) => isReadyStandby(view, host)).length;
-  const cluster = seenValue(input.snapshot.shared.slurmCluster);
+  const cluster = readingValue(input.snapshot.shared.slurmCluster);
   const nodes =
     cluster === undefined
       ? word('slurm.nodes-unread')
@@ -183,7 +183,7 @@ function summaryLine(input: JudgeInput, view: SlurmView): Message {
 
 function clusterFacts(input: JudgeInput): CellFacts {
   const view = slurmView(input);
-  const cluster = seenValue(input.snapshot.shared.slurmCluster);
+  const cluster = readingValue(input.snapshot.shared.slurmCluster);
   const byState = Object.entries(cluster?.nodesByState ?? {}).map(
     ([state, count]) => [`nodes.${state}`, count] as const,
   );

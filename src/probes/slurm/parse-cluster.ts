@@ -1,7 +1,7 @@
 // Parses Slurm's summaries: nodes by state and reason, partitions, and slurmctld's counters.
 
 import {HpchaError} from '../../core/error.ts';
-import type {SlurmClusterFacts} from '../../core/facts/services.ts';
+import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import {t} from '../../text/phrases.ts';
 
 const maxNodeGroups = 50;

@@ -2,7 +2,7 @@
 // dependencies.
 
 import {HpchaError} from '../../core/error.ts';
-import type {SlurmFacts} from '../../core/facts/services.ts';
+import type {SlurmFacts} from '../../core/facts/slurm.ts';
 import {t} from '../../text/phrases.ts';
 
 /**

@@ -2,11 +2,11 @@
 // even with 10,000 nodes and 100,000 jobs.
 
 import {slurmView} from '../../cluster/slurm.ts';
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {SlurmClusterFacts} from '../../core/facts/services.ts';
+import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -62,7 +62,7 @@ function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName
     if (view.inControl?.host === host) return 0;
     return view.running.some((each) => each.host === host) ? 1 : 2;
   };
-  const names = controllersOf(config, 'slurm').map((controller) => controller.hostname);
+  const names = controllersWith(config, 'slurm').map((controller) => controller.hostname);
   return [...names].sort((a, b) => rank(a) - rank(b));
 }
 

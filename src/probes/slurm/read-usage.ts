@@ -1,13 +1,13 @@
 // Reads GPU usage, usage per user and why jobs are pending. This is displayed, but never affects the verdict.
 
-import {hasGpus} from '../../config/order.ts';
+import {hasGpus} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
-import type {SlurmClusterFacts} from '../../core/facts/services.ts';
+import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import {parseGpus} from '../../core/slurm-conf.ts';
-import {usageOf} from '../../core/slurm-job.ts';
+import {usageByUser} from '../../core/slurm-usage.ts';
 import type {HostReader} from '../../transport/host.ts';
-import {wholeText} from '../option-files.ts';
+import {completeStdout} from '../option-files.ts';
 import {slurmGpusCommand, slurmQueueCommand} from './commands.ts';
 
 /** squeue makes slurmctld serialise every job, so it is skipped for longer queues. */
@@ -22,7 +22,7 @@ export async function readUsage(
   signal: AbortSignal,
 ): Promise<Pick<SlurmClusterFacts, 'gpus' | 'queue'>> {
   const rows = async (command: ReadCommand) =>
-    wholeText((await reader.readAll([command], signal))[0])
+    completeStdout((await reader.readAll([command], signal))[0])
       ?.split('\n')
       .map((line) => line.split('|').map((word) => word.trim()));
   const jobs = Object.values(before?.jobsByState ?? {}).reduce((sum, count) => sum + count, 0);
@@ -47,7 +47,10 @@ export async function readUsage(
             start: start.slice(5, 16).replace('T', ' '),
             reason,
           })),
-        users: usageOf(inState('RUNNING').map(([, user = '', , , tres = '']) => ({user, tres}))).slice(0, maxQueueRows),
+        users: usageByUser(inState('RUNNING').map(([, user = '', , , tres = '']) => ({user, tres}))).slice(
+          0,
+          maxQueueRows,
+        ),
       },
     }),
   };

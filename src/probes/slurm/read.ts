@@ -1,20 +1,20 @@
 // Reads Slurm on one controller: daemons, files, ping results, and the heartbeat in the shared state directory.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
-import {can} from '../../core/capabilities.ts';
+import {hasCapability} from '../../core/capabilities.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
-import type {SlurmConfFacts, SlurmFacts} from '../../core/facts/services.ts';
+import type {SlurmConfFacts, SlurmFacts} from '../../core/facts/slurm.ts';
 import type {Text} from '../../core/message.ts';
 import {concat} from '../../core/message.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
 import {canonicalName, withAliases} from '../host-names.ts';
-import {wholeText} from '../option-files.ts';
+import {completeStdout} from '../option-files.ts';
 import {pause} from '../pause.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import {parseUnitShow} from '../units.ts';
@@ -96,7 +96,7 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
       : null;
     const hasPingTimedOut =
       !isLeased &&
-      can({slurm: version ?? ''}, 'pingAnswersAtOnce') &&
+      hasCapability({slurm: version ?? ''}, 'pingAnswersAtOnce') &&
       pinged.optional(slurmPingCommand(slurm), ({exitCode}) => exitCode === slurmPingTimeoutExitCode);
     const pings = hasPingTimedOut
       ? await ownPing(reader, slurm, conf, signal)
@@ -194,7 +194,7 @@ function slurmUnitFacts(
 
 /** Runs an optional command. Returns an empty string if it fails. */
 async function optionalOutput(reader: HostReader, command: ReadCommand, signal: AbortSignal): Promise<string> {
-  return wholeText((await reader.readAll([command], signal))[0]) ?? '';
+  return completeStdout((await reader.readAll([command], signal))[0]) ?? '';
 }
 
 async function readConf(

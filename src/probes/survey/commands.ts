@@ -1,8 +1,8 @@
 // The commands that survey a controller or compute node before and between phases. They are never polled.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {ReadCommand} from '../../core/argv.ts';
 import {packageGroups} from '../../core/distribution.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import {defaultTimeoutMs, defineCommand} from '../read-kit.ts';
 
 /** The packages that the phases install or conflict with, as dpkg-query patterns. */

@@ -1,7 +1,7 @@
 // Parses the output of the survey commands: packages, addresses, glusterd's volume files and the brick path.
 
 import {HpchaError} from '../../core/error.ts';
-import type {AccountNumbers, GrafanaStatus, SurveyFacts} from '../../core/facts/host.ts';
+import type {AccountIds, GrafanaStatus, SurveyFacts} from '../../core/facts/survey.ts';
 import {t} from '../../text/phrases.ts';
 import type {Output} from '../../transport/host.ts';
 import {linesByFile} from '../read-kit.ts';
@@ -147,7 +147,7 @@ export function digestOf(text: string): string | null {
 }
 
 /** Parses `getent passwd` and `getent group` for the same names. The id is the third field of both. */
-export function parseAccounts(passwd: string, group: string): Readonly<Record<string, AccountNumbers>> {
+export function parseAccounts(passwd: string, group: string): Readonly<Record<string, AccountIds>> {
   const numbers = (text: string): ReadonlyMap<string, number> =>
     new Map(
       text.split('\n').flatMap((line) => {

@@ -1,11 +1,12 @@
 // Surveys what the site has added to a host: lines in managed files, users and GPUs. Requires root.
 
 import {basename} from 'node:path';
-import {userNames} from '../../config/order.ts';
+import {userNames} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Argv, ReadCommand} from '../../core/argv.ts';
-import type {SurveyFacts} from '../../core/facts/host.ts';
-import {editableFiles, underWayFolder, writtenFolder} from '../../core/written-files.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {SurveyFacts} from '../../core/facts/survey.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
+import {editableFiles, inProgressDirectory, lastWrittenDirectory} from '../../core/written-files.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {defineCommand} from '../read-kit.ts';
 
@@ -22,8 +23,8 @@ export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
     [
       'find',
       ...editableFiles(slurm.prefix),
-      writtenFolder,
-      underWayFolder,
+      lastWrittenDirectory,
+      inProgressDirectory,
       glusterInfo,
       '/dev',
       '/dev/dri',
@@ -36,7 +37,7 @@ export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
 
 /** Exit code 2 means that the file, or our saved copy of it, does not exist. */
 function addedLinesCommand(path: string): ReadCommand {
-  return defineCommand('survey-added-lines', ['grep', '-avxFf', `${writtenFolder}/${basename(path)}`, path], {
+  return defineCommand('survey-added-lines', ['grep', '-avxFf', `${lastWrittenDirectory}/${basename(path)}`, path], {
     privileged: true,
     answers: [0, 1, 2],
   });
@@ -53,7 +54,7 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
     files
       .filter((path) => existingPaths.includes(path))
       .map(async (path) => {
-        const isCompared = existingPaths.includes(`${writtenFolder}/${basename(path)}`);
+        const isCompared = existingPaths.includes(`${lastWrittenDirectory}/${basename(path)}`);
         const text = isCompared
           ? (await reader.read(addedLinesCommand(path), signal)).stdout
           : await runAsRoot('whole-file', 'grep', '-aviE', passwordLinePattern, path);
@@ -67,7 +68,7 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
   const passwd = names.length === 0 ? '' : await runAsRoot('users', 'getent', 'passwd', ...names);
   return {
     edited: edited.flat(),
-    underWay: existingPaths.filter((path) => path.startsWith(`${underWayFolder}/`)).map((path) => basename(path)),
+    underWay: existingPaths.filter((path) => path.startsWith(`${inProgressDirectory}/`)).map((path) => basename(path)),
     ...(existingPaths.includes(glusterInfo) && {
       glusterOpVersion: (await runAsRoot('op-version', 'grep', '^operating-version=', glusterInfo)).replaceAll(
         /\D/g,

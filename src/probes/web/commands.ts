@@ -1,6 +1,7 @@
 // The read commands for a controller's web services: their units, their health endpoints, nginx and the certificate.
 
-import type {Argv, ReadCommand} from '../../core/argv.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
 import type {WebServiceName} from '../../core/web/services.ts';
 import {webServices} from '../../core/web/services.ts';
 import {defineCommand} from '../read-kit.ts';

@@ -1,8 +1,8 @@
 // Judges the web services of all controllers, the nginx in front of them, and its certificate.
 
-import {witnessOf} from '../../cluster/presence.ts';
-import {controllersOf} from '../../config/order.ts';
-import type {WebFacts, WebServiceFacts} from '../../core/facts/services.ts';
+import {presenceFromPeers} from '../../cluster/presence.ts';
+import {controllersWith} from '../../config/hosts.ts';
+import type {WebFacts, WebServiceFacts} from '../../core/facts/web.ts';
 import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
@@ -15,7 +15,7 @@ import {word} from '../../text/cells.ts';
 import {t} from '../../text/phrases.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
-import type {JudgeInput, JudgePart} from '../judge-types.ts';
+import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement} from '../service-judgement.ts';
 import {isProxyServing, serves, webTolerance} from './tolerance.ts';
 
@@ -30,8 +30,8 @@ const remainingLifeShare = {warning: 1 / 4, critical: 1 / 10} as const;
 
 type WebHost = {readonly host: HostName; readonly reading: Reading<WebFacts>};
 
-export function judgeWeb(input: JudgeInput): JudgePart {
-  const enabled = new Set(controllersOf(input.config, 'web').map(({hostname}) => hostname));
+export function judgeWeb(input: JudgeInput): ServiceJudgement {
+  const enabled = new Set(controllersWith(input.config, 'web').map(({hostname}) => hostname));
   const hosts: readonly WebHost[] = input.config.nodes.controllers.map(({hostname}) => ({
     host: hostname,
     reading: enabled.has(hostname) ? readingOf(input.snapshot, 'web', hostname) : {...notAsked, why: 'not-enabled'},
@@ -113,7 +113,7 @@ function judgeAcrossControllers(input: JudgeInput, hosts: readonly WebHost[]): r
   const seen = hosts.flatMap(({reading}) => (reading.kind === 'seen' ? [reading.value] : []));
   // A controller that is confirmed down serves nothing. Only one whose state is unknown may still be serving.
   const mayServeUnread = hosts.some(
-    ({host, reading}) => reading.kind === 'lost' && witnessOf(input, host).presence !== 'lost',
+    ({host, reading}) => reading.kind === 'lost' && presenceFromPeers(input, host).presence !== 'lost',
   );
   if (seen.length === 0) return [];
   const names = Object.keys(seen[0]?.services ?? {});

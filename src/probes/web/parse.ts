@@ -2,7 +2,7 @@
 
 import {X509Certificate} from 'node:crypto';
 import * as z from 'zod';
-import type {CertificateFacts} from '../../core/facts/services.ts';
+import type {CertificateFacts} from '../../core/facts/web.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 

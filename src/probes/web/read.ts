@@ -2,7 +2,7 @@
 
 import {HpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
-import type {WebFacts, WebServiceFacts} from '../../core/facts/services.ts';
+import type {WebFacts, WebServiceFacts} from '../../core/facts/web.ts';
 import type {WebService} from '../../core/web/services.ts';
 import {webServices} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';

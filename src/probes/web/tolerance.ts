@@ -2,8 +2,8 @@
 // VIP.
 
 import {vipView} from '../../cluster/keepalived.ts';
-import {controllersOf} from '../../config/order.ts';
-import type {WebFacts, WebServiceFacts} from '../../core/facts/services.ts';
+import {controllersWith} from '../../config/hosts.ts';
+import type {WebFacts, WebServiceFacts} from '../../core/facts/web.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import type {JudgeInput} from '../judge-types.ts';
@@ -40,11 +40,11 @@ export function isProxyServing({unit, http}: WebFacts['proxy']): boolean {
  * keepalived, browsers use a controller's own address. Returns null if keepalived was not read on any host.
  */
 function failuresUntilOutage(input: JudgeInput, servingProxies: ReadonlySet<HostName>): number | null {
-  if (controllersOf(input.config, 'keepalived').length === 0) return servingProxies.size;
+  if (controllersWith(input.config, 'keepalived').length === 0) return servingProxies.size;
   const {hosts, owners, backups} = vipView(input);
   if (hosts.every(({facts}) => facts === null)) return null;
   const successors = [...backups].sort((a, b) => b.priority - a.priority);
-  const enabled = new Set(controllersOf(input.config, 'web').map(({hostname}) => hostname));
+  const enabled = new Set(controllersWith(input.config, 'web').map(({hostname}) => hostname));
   // If nginx is enabled but does not respond, keepalived's health check releases the VIP.
   const succession = [...owners, ...successors].filter(({host}) => servingProxies.has(host) || !enabled.has(host));
   const firstWithoutProxy = succession.findIndex(({host}) => !servingProxies.has(host));

@@ -1,10 +1,10 @@
 // Builds a run's audit log entry from its run log, with every secret redacted.
 
 import {createHash} from 'node:crypto';
-import {isLarge} from '../../core/plan.ts';
+import {isLarge} from '../../core/plan-packing.ts';
 import type {RunEvent} from '../../core/run-event.ts';
-import {stepOf} from '../../core/run-progress.ts';
-import {foldHosts} from '../../core/slurm-hostlist.ts';
+import {findStep} from '../../core/run-progress.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import {actorText} from '../actor.ts';
 import {hostsOfPlan} from '../execute-plan.ts';
 import type {Redact} from '../record/redact.ts';
@@ -33,7 +33,7 @@ export function auditBody(
     action: plan.action,
     title: redact(String(plan.title)),
     danger: plan.danger,
-    targets: isLarge(plan) ? foldHosts(hostsOfPlan(plan)).split(',') : [...hostsOfPlan(plan)],
+    targets: isLarge(plan) ? compressHostlist(hostsOfPlan(plan)).split(',') : [...hostsOfPlan(plan)],
     planHash,
     decidedBy: {...plan.decidedBy},
     saw: observationLines(request, events, redact),
@@ -52,7 +52,7 @@ function observationLines({plan}: RunRequest, events: readonly RunEvent[], redac
   return events
     .flatMap((event): readonly string[] => {
       if (event.type !== 'step-finished' || event.saw === undefined || event.saw === '') return [];
-      const step = stepOf(plan, event.step);
+      const step = findStep(plan, event.step);
       if (step === undefined) return [];
       const reports = event.result === 'failed' || event.result === 'unknown' || step.operation.kind === 'verify';
       return reports

@@ -4,9 +4,6 @@
 import {createHash} from 'node:crypto';
 import * as z from 'zod';
 
-export type {AuditProblem} from './verify.ts'; // FORWARD
-export {mergeAudit, verifyAudit} from './verify.ts'; // FORWARD
-
 /** The part of an entry that is identical in the console's replica and in every controller's. */
 const bodySchema = z.object({
   schema: z.literal(1),

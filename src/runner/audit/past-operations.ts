@@ -4,7 +4,7 @@ import type {PastOperation} from '../../core/past-operation.ts';
 import {recognized} from '../../text/stored.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import type {AuditLine} from './chain.ts';
-import {readRecentAudit} from './copies.ts';
+import {readRecentAudit} from './replicas.ts';
 import {mergeAudit} from './verify.ts';
 
 /**
@@ -17,10 +17,10 @@ export async function pastOperations(
   controllers: readonly HostConnection[],
   signal: AbortSignal,
 ): Promise<readonly PastOperation[]> {
-  return mergeAudit(await readRecentAudit(state, cluster, controllers, signal)).map(asPast);
+  return mergeAudit(await readRecentAudit(state, cluster, controllers, signal)).map(toPastOperation);
 }
 
-export function asPast(line: AuditLine): PastOperation {
+export function toPastOperation(line: AuditLine): PastOperation {
   const {changed = 0, failed = 0, unknown = 0} = line.counts;
   return {
     runId: line.opId,

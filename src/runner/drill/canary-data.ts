@@ -1,5 +1,5 @@
 // What the canaries write and where. All names are specific to one run and lie in locations reserved for drills
-// (docs/services.md#drill-engine).
+// (docs/development/services.md#drill-engine).
 
 import {createHash} from 'node:crypto';
 import type {ClusterConfig} from '../../config/schema.ts';

@@ -5,12 +5,12 @@ import type {StreamSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import {commandFailed} from '../operations/contract.ts';
+import type {AttemptRecorder} from './attempt-recorder.ts';
 import {fileDirectory, insertSql, jobArgv, streamShortName} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
-import {runVipCanary, runVisits} from './network-canaries.ts';
+import {runVipCanary, runWebCanary} from './network-canaries.ts';
 import {type RedisLocations, redisCanary} from './redis-canary.ts';
 import {type Canary, runStream} from './stream.ts';
-import type {AttemptRecorder} from './watch.ts';
 
 /** The file is created with O_EXCL. The write is acknowledged only after the file and its directory are on disk. */
 const writeFile = 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"';
@@ -29,7 +29,7 @@ export async function watchFromConsole(
         watch.record(stream.id, attempt);
       const {vip} = deps.support.config.network;
       if (stream.way.kind === 'knock') return runVipCanary(vip, stream, record, stop);
-      if (stream.way.kind === 'web') return runVisits(vip, stream, record, stop);
+      if (stream.way.kind === 'web') return runWebCanary(vip, stream, record, stop);
       return runStream(createCanary(stream, index, locations, deps), stream, record, stop);
     }),
   );

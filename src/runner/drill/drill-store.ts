@@ -10,8 +10,6 @@ import {t} from '../../text/phrases.ts';
 import {parseAnyStored} from '../../text/stored.ts';
 import {storeLastDrill} from './last-drills.ts';
 
-export {EarlierDrills, readEarlierDrills} from './last-drills.ts'; // FORWARD
-
 const retainedReports = 200;
 
 export async function makeDrillDirectory(state: string, runId: string): Promise<string> {

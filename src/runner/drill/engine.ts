@@ -1,4 +1,4 @@
-// The drill engine: preflight, baseline, arm, inject, observe, restore, heal, verify (docs/services.md#drill-engine).
+// The drill engine: preflight, baseline, arm, inject, observe, restore, heal, verify (docs/development/services.md#drill-engine).
 // However a drill ends, the fault is undone first.
 
 import {availableParallelism, loadavg} from 'node:os';
@@ -9,6 +9,7 @@ import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
+import {AttemptRecorder} from './attempt-recorder.ts';
 import {clearCanaryStores, makeCanaryStores, readCanaryStores} from './canary-stores.ts';
 import {composeReport} from './compose-report.ts';
 import {watchFromConsole} from './console-canaries.ts';
@@ -24,7 +25,6 @@ import {waitUntilHealed} from './recovery-wait.ts';
 import {redisLocations} from './redis-canary.ts';
 import {pause} from './stream.ts';
 import {StreamStability} from './stream-stability.ts';
-import {AttemptRecorder} from './watch.ts';
 
 /**
  * Probes use CPU time that the controllers need for the recovery being measured, so the first status check is delayed.

@@ -33,7 +33,7 @@ export async function checkExpectations(
 
 /**
  * A safe plan counts as a refusal. If a Primary component exists, bootstrap-galera only starts the missing nodes, which
- * join it regardless of their state files (B1, docs/services.md#galera-bootstrap).
+ * join it regardless of their state files (B1, docs/development/services.md#galera-bootstrap).
  */
 function isHarmless(result: PlanResult): boolean {
   return result.kind === 'refusal' || result.plan.danger === 'safe';

@@ -1,6 +1,6 @@
 // Reads the canary data back from every node of a service at the end of a drill.
 
-import {controllersOf} from '../../config/order.ts';
+import {controllersWith} from '../../config/hosts.ts';
 import type {FinalReads} from '../../core/drill/write-loss.ts';
 import {toHpchaError} from '../../core/error.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
@@ -11,7 +11,7 @@ type Location = ManagedService;
 
 /** The controllers that run the service, in display order. */
 export function serviceHosts(deps: DrillDeps, service: Location): readonly HostName[] {
-  return controllersOf(deps.support.config, service).map(({hostname}) => hostname);
+  return controllersWith(deps.support.config, service).map(({hostname}) => hostname);
 }
 
 /** The keys on each host. A host that cannot be read is reported as progress and has no entry. */

@@ -2,11 +2,11 @@
 
 import {toHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
-import {type Incident, withIncidents} from '../../core/incident.ts';
+import {type Incident, mergeIncidents} from '../../core/incident.ts';
 import {t} from '../../text/phrases.ts';
 import type {ClusterStatus, DrillDeps} from './drill-deps.ts';
 
-/** These findings mean that data is at risk, so they abort the drill immediately (docs/services.md#drill-engine). */
+/** These findings mean that data is at risk, so they abort the drill immediately (docs/development/services.md#drill-engine). */
 const abortCodes = /SplitBrain|TwoPrimaries|DualControl|Diverged/;
 
 type ImpactDeps = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'read'>};
@@ -73,13 +73,13 @@ export class Impact {
   }
 
   #record({findings, incidents = []}: ClusterStatus): Finding | null {
-    this.#incidents = withIncidents(this.#incidents, incidents);
+    this.#incidents = mergeIncidents(this.#incidents, incidents);
     for (const {code, where, level} of findings) {
       // DrillResidue only reports this drill's own marker file on the target.
       if (level === 'info' || code === 'DrillResidue' || this.#seen.has(`${code} ${where}`)) continue;
       this.#seen.set(`${code} ${where}`, {code, where, at: Math.round(this.#now())});
     }
-    // Such a finding becomes critical only when a second sample confirms it (docs/services.md#second-sample).
+    // Such a finding becomes critical only when a second sample confirms it (docs/development/services.md#second-sample).
     return findings.find(({code, level}) => level === 'critical' && abortCodes.test(code)) ?? null;
   }
 }

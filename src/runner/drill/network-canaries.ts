@@ -4,7 +4,7 @@
 import {request} from 'node:https';
 import {connect} from 'node:net';
 import type {AttemptResult} from '../../core/drill/attempt.ts';
-import {type Pace, pause, type Recorded} from './stream.ts';
+import {type Pace, pause, type RecordedAttempt} from './stream.ts';
 
 export type AttemptEnd = {readonly result: AttemptResult; readonly why?: string};
 
@@ -18,7 +18,7 @@ export type StartAttempt = (end: (ending: AttemptEnd) => void) => () => void;
 async function runOverlapping(
   connect: StartAttempt,
   {periodMs, timeoutMs}: Pace,
-  record: (attempt: Recorded) => void,
+  record: (attempt: RecordedAttempt) => void,
   stop: AbortSignal,
 ): Promise<void> {
   const startedAt = performance.now();
@@ -55,7 +55,7 @@ const port = 9;
 export async function runVipCanary(
   address: string,
   pace: Pace,
-  record: (attempt: Recorded) => void,
+  record: (attempt: RecordedAttempt) => void,
   stop: AbortSignal,
 ): Promise<void> {
   return runOverlapping(
@@ -84,10 +84,10 @@ const healthPath = '/api/monitoring/healthz';
  * The web canary sends each request through the VIP and nginx on a new connection. Status 200 is an acknowledgement.
  * Any other status, such as nginx's 503 or a 429, is recorded as a failure.
  */
-export async function runVisits(
+export async function runWebCanary(
   address: string,
   pace: Pace,
-  record: (attempt: Recorded) => void,
+  record: (attempt: RecordedAttempt) => void,
   stop: AbortSignal,
   port = 443,
 ): Promise<void> {

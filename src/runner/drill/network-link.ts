@@ -5,7 +5,8 @@ import {connect} from 'node:net';
 import type {Duplex} from 'node:stream';
 import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
-import {bounded, messageOf, systemCode, timeoutError} from '../../transport/errors.ts';
+import {bounded} from '../../transport/deadlines.ts';
+import {messageOf, systemCode, timeoutError} from '../../transport/errors.ts';
 import type {Link, RawOutput, StreamTarget} from '../../transport/link.ts';
 
 export class NetworkLink implements Link {

@@ -10,11 +10,11 @@ import {Secret} from '../../core/secret.ts';
 import {RedisClient} from '../../transport/redis.ts';
 import {mariadbPort, mariadbSocket, SqlClient} from '../../transport/sql.ts';
 import {insertSql, jobArgv, streamShortName} from './canary-data.ts';
-import {runVipCanary, runVisits} from './network-canaries.ts';
+import {runVipCanary, runWebCanary} from './network-canaries.ts';
 import {NetworkLink} from './network-link.ts';
 import {type ObserverLine, type ObserverRequest, requestSchema} from './observer-protocol.ts';
 import {redisCanary} from './redis-canary.ts';
-import {type Canary, type Recorded, runStream} from './stream.ts';
+import {type Canary, type RecordedAttempt, runStream} from './stream.ts';
 
 /**
  * Parses the request in `text`, and runs the canaries until `stop` aborts or the time is up. Every attempt is logged
@@ -26,7 +26,7 @@ export async function runObserver(text: string, report: (line: string) => void, 
   const journal = openSync(request.journal, 'a', 0o600);
   const sync = setInterval(() => fdatasyncSync(journal), 1_000);
   const stopOrTimeout = AbortSignal.any([stop, AbortSignal.timeout(request.mostMs)]);
-  const print = (index: number, {seq, from, to, result, why}: Recorded): void => {
+  const print = (index: number, {seq, from, to, result, why}: RecordedAttempt): void => {
     const line: ObserverLine = {i: index, n: seq, a: from, b: to, r: result, ...(why === undefined ? {} : {w: why})};
     const json = JSON.stringify(line);
     writeSync(journal, `${json}\n`);
@@ -50,11 +50,11 @@ type RequestedStream = ObserverRequest['streams'][number];
 async function runRequestedStream(
   request: ObserverRequest,
   stream: RequestedStream,
-  record: (attempt: Recorded) => void,
+  record: (attempt: RecordedAttempt) => void,
   stop: AbortSignal,
 ): Promise<void> {
   if (stream.kind === 'knock') return runVipCanary(request.vip, stream, record, stop);
-  if (stream.kind === 'web') return runVisits(request.vip, stream, record, stop);
+  if (stream.kind === 'web') return runWebCanary(request.vip, stream, record, stop);
   return runStream(await createCanary(request, stream), stream, record, stop);
 }
 

@@ -5,13 +5,13 @@ import {toHpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {digestCommand, digestOf, sendProgram} from '../send-file.ts';
+import {digestCommand, fileDigest, sendProgram} from '../send-file.ts';
+import type {AttemptRecorder} from './attempt-recorder.ts';
 import {canaryUser, fileDirectory} from './canary-data.ts';
 import {ClockMap} from './clock-map.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {type ObserverRequest, observerVersion, parseLine} from './observer-protocol.ts';
 import type {RedisLocations} from './redis-canary.ts';
-import type {AttemptRecorder} from './watch.ts';
 
 const executableDirectory = '/var/lib/hpcha/bin';
 /** The path where phase 6 installs the executable for the web services. */
@@ -29,7 +29,7 @@ export async function uploadObserver(
   deps: DrillDeps,
   signal: AbortSignal,
 ): Promise<string> {
-  const digest = await digestOf(local);
+  const digest = await fileDigest(local);
   const path = `${executableDirectory}/hpcha-tui-${digest.slice(0, 12)}`;
   const {inspector, writer} = deps.connection(host);
   const existing = await inspector.inspect(['test', '-x', path], {timeoutMs: 10_000}, signal);

@@ -3,9 +3,9 @@
 import type {DrillSpec, StreamSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
+import type {AttemptRecorder} from './attempt-recorder.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {pause} from './stream.ts';
-import type {AttemptRecorder} from './watch.ts';
 
 /**
  * A stream without any acknowledgement is excluded after `excludeAfter`, if another stream of its service works. The

@@ -3,9 +3,7 @@
 import {setImmediate} from 'node:timers/promises';
 import type {AttemptResult} from '../../core/drill/attempt.ts';
 import {isHpchaError} from '../../core/error.ts';
-import {pauseUnlessAborted} from '../../transport/errors.ts';
-
-export {runVisits} from './network-canaries.ts'; // FORWARD
+import {pauseUnlessAborted} from '../../transport/deadlines.ts';
 
 /** `write` resolves if write number `seq` was acknowledged, and rejects otherwise. */
 export type Canary = {
@@ -16,7 +14,7 @@ export type Canary = {
 export type Pace = {readonly periodMs: number; readonly timeoutMs: number};
 
 /** Times are on this process's monotonic clock. */
-export type Recorded = {
+export type RecordedAttempt = {
   readonly seq: number;
   readonly from: number;
   readonly to: number;
@@ -31,7 +29,7 @@ export type Recorded = {
 export async function runStream(
   canary: Canary,
   {periodMs, timeoutMs}: Pace,
-  record: (attempt: Recorded) => void,
+  record: (attempt: RecordedAttempt) => void,
   stop: AbortSignal,
 ): Promise<void> {
   for (let seq = 1; !stop.aborted; seq += 1) {
@@ -43,7 +41,7 @@ export async function runStream(
   canary.close();
 }
 
-type Outcome = Pick<Recorded, 'result' | 'why'>;
+type Outcome = Pick<RecordedAttempt, 'result' | 'why'>;
 
 async function attempt(canary: Canary, seq: number, timeoutMs: number, stop: AbortSignal): Promise<Outcome> {
   const timeout = AbortSignal.timeout(timeoutMs);

@@ -11,9 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {commandFailed} from '../operations/contract.ts';
 import {acquireScript, commitScript, heartbeatScript, releaseScript} from './lock-scripts.ts';
-import {holders, type LockRecord, lockedError, seeLocks} from './see-locks.ts';
-
-export {recordOrphan, releaseOrphan} from './release-orphan.ts'; // FORWARD
+import {type LockRecord, lockedError, lockHolders, readLocks} from './read-locks.ts';
 
 export type ClusterLock = {
   readonly hosts: readonly HostName[];
@@ -102,11 +100,11 @@ function failedAttempt(connection: HostConnection, thrown: unknown): Attempt {
 }
 
 async function describeHolderError(request: LockRequest, signal: AbortSignal): Promise<HpchaError> {
-  const states = await seeLocks(
+  const states = await readLocks(
     request.controllers.map(({inspector}) => inspector),
     signal,
   );
-  const others = holders(states).filter((holder) => holder.lock.record?.opId !== request.record.opId);
+  const others = lockHolders(states).filter((holder) => holder.lock.record?.opId !== request.record.opId);
   if (others.length > 0) return lockedError(others);
   return new HpchaError({
     code: 'locked',

@@ -5,7 +5,7 @@ import {t} from '../../text/phrases.ts';
 import type {Clock} from '../clock.ts';
 import type {StopReasons} from '../stop-reasons.ts';
 import type {ClusterLock} from './cluster-lock.ts';
-import {unresponsiveAfterSeconds} from './see-locks.ts';
+import {unresponsiveAfterSeconds} from './read-locks.ts';
 
 const heartbeatIntervalMs = 5_000;
 /**

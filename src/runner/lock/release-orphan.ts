@@ -8,16 +8,16 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {actorText, currentActor} from '../actor.ts';
-import {readRecentAudit, writeAudit} from '../audit/copies.ts';
+import {readRecentAudit, writeAudit} from '../audit/replicas.ts';
 import {mergeAudit} from '../audit/verify.ts';
 import {commandFailed} from '../operations/contract.ts';
 import {makePermit} from '../permit.ts';
 import {clearScript, releaseScript} from './lock-scripts.ts';
-import {formatLockAge, type Holder, holderText} from './see-locks.ts';
+import {formatLockAge, holderText, type LockHolder} from './read-locks.ts';
 
 /** Returns the controllers on which the lock was released. Rejects with `refused` while the holder is alive. */
 export async function releaseOrphan(
-  holder: Holder,
+  holder: LockHolder,
   connections: readonly HostConnection[],
   signal: AbortSignal,
 ): Promise<readonly HostName[]> {
@@ -57,7 +57,7 @@ type AuditLocation = {
  * operation is refused until an operator acknowledges it. A run that wrote its own entry before it died needs none.
  */
 export async function recordOrphan(
-  {lock, hosts}: Holder,
+  {lock, hosts}: LockHolder,
   {cluster, state, env}: AuditLocation,
   connections: readonly HostConnection[],
 ): Promise<void> {

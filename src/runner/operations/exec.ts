@@ -13,7 +13,7 @@ export const execKind: OperationKind<ExecOperation> = {
     const user = operation.user === undefined ? {} : {user: operation.user};
     const inspection = inspector.inspect(operation.unless.argv, {timeoutMs: inspectTimeoutMs, ...user}, signal);
     const output = await inspection.catch(ignoreMissingProgram);
-    if (output !== null && asExpected(output, operation.unless.expect)) return {needed: false};
+    if (output !== null && matchesExpectation(output, operation.unless.expect)) return {needed: false};
     return {needed: true, diff: `run: ${quoteArgv(operation.argv)}\n`};
   },
 
@@ -33,7 +33,7 @@ function ignoreMissingProgram(thrown: unknown): null {
 }
 
 /** Whether the output shows that nothing needs to be done. Truncated output never counts as equal. */
-export function asExpected(output: Output, expect: Expectation): boolean {
+export function matchesExpectation(output: Output, expect: Expectation): boolean {
   switch (expect.kind) {
     case 'exit':
       return expect.codes.includes(output.exitCode);

@@ -8,7 +8,7 @@ import {type BundleFile, readManifest} from '../../bundle/manifest.ts';
 import {script} from '../../core/argv.ts';
 import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
-import {digestOf, sendFile, uploadProgress} from '../send-file.ts';
+import {fileDigest, sendFile, uploadProgress} from '../send-file.ts';
 import type {ApplyContext} from './contract.ts';
 
 export const bundlePath = '/var/cache/hpcha/bundle';
@@ -28,7 +28,7 @@ export async function uploadBundlePackages(
   const send = async (files: readonly BundleFile[]): Promise<void> => {
     const invalidFiles: string[] = [];
     for (const {file, sha256} of files)
-      if (!existsSync(join(bundleDirectory, file)) || (await digestOf(join(bundleDirectory, file))) !== sha256)
+      if (!existsSync(join(bundleDirectory, file)) || (await fileDigest(join(bundleDirectory, file))) !== sha256)
         invalidFiles.push(file);
     if (invalidFiles.length > 0)
       throw new HpchaError({

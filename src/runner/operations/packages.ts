@@ -11,8 +11,6 @@ import {installScript} from './install-script.ts';
 import {bundlePath, uploadBundlePackages} from './offline-bundle.ts';
 import {runJob} from './transient-unit.ts';
 
-export {runJob} from './transient-unit.ts'; // FORWARD
-
 export const packageKind: OperationKind<PackageOperation> = {
   async inspect(wanted, {inspector}, signal) {
     if (wanted.upgrade) {

@@ -4,12 +4,12 @@
 import {HpchaError} from '../../core/error.ts';
 import type {ProgramOperation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
-import {digestCommand, digestOf, sendProgram} from '../send-file.ts';
+import {digestCommand, fileDigest, sendProgram} from '../send-file.ts';
 import {type InspectContext, inspectTimeoutMs, type OperationKind} from './contract.ts';
 
 export const programKind: OperationKind<ProgramOperation> = {
   async inspect({path}, context, signal) {
-    const wanted = await digestOf(await localProgram(context));
+    const wanted = await fileDigest(await localProgram(context));
     const remoteDigest = await context.inspector.inspect(digestCommand(path), {timeoutMs: inspectTimeoutMs}, signal);
     const found = remoteDigest.exitCode === 0 ? (remoteDigest.stdout.trim().split(/\s+/)[0] ?? '') : '';
     if (found === wanted) return {needed: false};
@@ -21,7 +21,7 @@ export const programKind: OperationKind<ProgramOperation> = {
     const local = await localProgram(context);
     context.progress(t('uploading the hpcha-tui executable (once per build)'));
     await sendProgram(local, {writer, path, part: permit.runId}, permit, signal);
-    return {saw: `sha256 ${(await digestOf(local)).slice(0, 12)}`};
+    return {saw: `sha256 ${(await fileDigest(local)).slice(0, 12)}`};
   },
 };
 

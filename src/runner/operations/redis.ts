@@ -1,7 +1,7 @@
 // The `redis` operation sends commands to one instance, unless the reply to a read command already matches.
 
 import {HpchaError} from '../../core/error.ts';
-import type {RedisOperation, RedisWord} from '../../core/operation.ts';
+import type {RedisArgument, RedisOperation} from '../../core/operation.ts';
 import {revealContent} from '../../core/secret.ts';
 import {t} from '../../text/phrases.ts';
 import type {RedisReply} from '../../transport/host.ts';
@@ -35,7 +35,7 @@ export function replyText(reply: RedisReply): string {
 }
 
 async function resolveArgument(
-  argument: RedisWord,
+  argument: RedisArgument,
   port: number,
   context: ApplyContext,
   signal: AbortSignal,
@@ -62,7 +62,7 @@ function nodeId(nodes: string, address: string): string | null {
   return null;
 }
 
-function displayArgument(argument: RedisWord): string {
+function displayArgument(argument: RedisArgument): string {
   if (typeof argument === 'string') return argument;
   return 'secret' in argument ? '•••' : `<id of ${argument.nodeIdOf}>`;
 }

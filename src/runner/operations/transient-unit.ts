@@ -6,7 +6,7 @@ import {script} from '../../core/argv.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
-import {pauseUnlessAborted} from '../../transport/errors.ts';
+import {pauseUnlessAborted} from '../../transport/deadlines.ts';
 import {type ApplyContext, lastLines, runOrThrow} from './contract.ts';
 
 /** The files are in /run, so that a reboot removes them together with the job. */

@@ -5,7 +5,7 @@ import {readdir, stat} from 'node:fs/promises';
 import {join} from 'node:path';
 import {HpchaError} from '../../core/error.ts';
 import type {UploadOperation} from '../../core/operation.ts';
-import {fewOf, formatBytes} from '../../core/quantity.ts';
+import {abbreviateList, formatBytes} from '../../core/quantity.ts';
 import {t} from '../../text/phrases.ts';
 import {sendFile, uploadProgress} from '../send-file.ts';
 import {type InspectContext, inspectTimeoutMs, type OperationKind, runOrThrow} from './contract.ts';
@@ -19,7 +19,7 @@ export const uploadKind: OperationKind<UploadOperation> = {
       ? {needed: false}
       : {
           needed: true,
-          diff: `${fewOf(
+          diff: `${abbreviateList(
             items.map(({path, size}) => `${path} (${formatBytes(size)})`),
             20,
           )}\n`,

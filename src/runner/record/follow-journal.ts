@@ -3,7 +3,7 @@
 import {open} from 'node:fs/promises';
 import {join} from 'node:path';
 import {hasKorean, isRecord, jsonOrUndefined, parseStored} from '../../core/json.ts';
-import {unpackPlan} from '../../core/plan.ts';
+import {unpackPlan} from '../../core/plan-packing.ts';
 import type {RunEvent} from '../../core/run-event.ts';
 import {parseAnyStored} from '../../text/stored.ts';
 import type {Clock} from '../clock.ts';
@@ -48,7 +48,7 @@ export async function* followJournal(
         // If the first line stores Korean, the whole log does, and no English text needs to be matched against
         // templates.
         if (number === 1 && hasKorean(line)) parse = parseStored;
-        event = eventOf(line, number, event, parse);
+        event = parseRunEvent(line, number, event, parse);
         yield {kind: 'event', event};
         if (event.type === 'run-finished') return;
       }
@@ -81,7 +81,12 @@ function isEvent(value: unknown): value is RunEvent {
 }
 
 /** A damaged line becomes a note with its line number, so that the rest of the run can still be read. */
-export function eventOf(line: string, number: number, before: RunEvent | undefined, parse = parseAnyStored): RunEvent {
+export function parseRunEvent(
+  line: string,
+  number: number,
+  before: RunEvent | undefined,
+  parse = parseAnyStored,
+): RunEvent {
   const event = jsonOrUndefined(line, parse);
   if (isEvent(event)) return event.type === 'run-started' ? {...event, plan: unpackPlan({...event.plan})} : event;
   const finding = {code: 'JournalLineDamaged', level: 'warning', where: 'cluster', params: {line: number}} as const;

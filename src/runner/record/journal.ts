@@ -6,13 +6,10 @@ import {join} from 'node:path';
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import {storedJson} from '../../core/json.ts';
 import {mapText} from '../../core/message.ts';
-import {isLarge, packPlan} from '../../core/plan.ts';
+import {isLarge, packPlan} from '../../core/plan-packing.ts';
 import type {RunEvent, RunEventBody} from '../../core/run-event.ts';
 import type {Clock} from '../clock.ts';
 import type {Redact} from './redact.ts';
-
-export {eventOf, followJournal} from './follow-journal.ts'; // FORWARD
-export {redactor} from './redact.ts'; // FORWARD
 
 export type Journal = {
   emit(body: RunEventBody): void;

@@ -10,7 +10,7 @@ export type Redact = (text: string) => string;
 const minSecretLength = 4;
 
 /** Returns a function that replaces every known secret, in plain or hashed form, with •••. */
-export function redactor(values: SecretValues): Redact {
+export function createRedactor(values: SecretValues): Redact {
   const needles = new Set<string>();
   for (const name of values.keys()) {
     for (const form of ['plain', 'mysql-native', 'sha256'] as const) {

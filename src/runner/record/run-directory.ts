@@ -6,10 +6,6 @@ import {join} from 'node:path';
 import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
 
-export {cancelRequestedBy, requestCancel} from './cancel-request.ts'; // FORWARD
-export type {RunMeta} from './run-meta.ts'; // FORWARD
-export {damagedRuns, findRun, listMetas, processStart, readMeta, runState, writeMeta} from './run-meta.ts'; // FORWARD
-
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Follows the XDG base directory specification: ~/.local/state is used unless XDG_STATE_HOME is an absolute path. */

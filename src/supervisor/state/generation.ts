@@ -1,4 +1,4 @@
-// A generation: one complete version of Slurm's state, as a list of packs (docs/formats.md#slurm-state).
+// A generation: one complete version of Slurm's state, as a list of packs (docs/development/formats.md#slurm-state).
 
 import type {GenerationSummary} from '../../core/facts/slurm-lease.ts';
 

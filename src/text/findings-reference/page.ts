@@ -1,7 +1,7 @@
 // Builds the findings reference from the message catalogue, the rules and the advice, so that it cannot drift from the
 // program. Only `scripts/findings-page.ts` and the tests import this directory.
 
-import {fill, type Language} from '../../core/message.ts';
+import {fillPlaceholders, type Language} from '../../core/message.ts';
 import type {FindingMessage} from '../message-kinds.ts';
 import {rules, rulesPage} from '../rules.ts';
 import {advice} from './advice.ts';
@@ -97,7 +97,7 @@ function postureSection(language: Language): readonly string[] {
 
 /** Placeholders stay as they are. A Korean particle after one is chosen by the placeholder's name. */
 function toMarkdown(template: string, language: Language): string {
-  return fill({en: template, ko: template}, language).replaceAll(/[\\`*<[\]]/g, '\\$&');
+  return fillPlaceholders({en: template, ko: template}, language).replaceAll(/[\\`*<[\]]/g, '\\$&');
 }
 
 function list(items: readonly string[]): string {

@@ -1,4 +1,4 @@
-// Common weaknesses that make a cluster less available than it appears (docs/services.md#posture-lints), with the
+// Common weaknesses that make a cluster less available than it appears (docs/development/services.md#posture-lints), with the
 // findings that report them and their fixes.
 
 import type {FindingCode} from '../../core/finding.ts';

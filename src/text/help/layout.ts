@@ -1,6 +1,7 @@
 // The parts of the help that do not belong to one command: headings, command groups, shared options and exit codes.
 
-import {defineTexts, type Message, type Messages} from '../../core/message.ts';
+import type {Message, Messages} from '../../core/message.ts';
+import {defineTexts} from '../../core/message-catalogue.ts';
 
 export const helpText = defineTexts({
   usage: {en: 'Usage:', ko: '사용법:'},

@@ -1,6 +1,6 @@
 // Korean translations of the phrases in src/actions/glusterfs, keyed by their English template.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsGlusterfsPhrases = definePhrases(() => ({
   brick: '브릭',

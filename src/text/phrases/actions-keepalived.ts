@@ -1,11 +1,10 @@
 // Korean translations of the phrases in src/actions/keepalived, keyed by their English template.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsKeepalivedPhrases = definePhrases(() => ({
   controller: '컨트롤러',
   priority: '우선순위',
-  VIP: 'VIP',
   blockers: '불가 사유',
   'NOT READ: {why}': '조회 실패: {why}',
   '{state} (maintenance)': '{state} (유지보수)',

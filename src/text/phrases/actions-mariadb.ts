@@ -1,6 +1,6 @@
 // Korean translations of the phrases in src/actions/mariadb, keyed by their English template.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsMariadbPhrases = definePhrases(() => ({
   node: '노드',

@@ -1,6 +1,6 @@
 // Korean translations of the phrases in src/actions/redis, keyed by their English template.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsRedisPhrases = definePhrases(() => ({
   controller: '컨트롤러',

@@ -1,6 +1,6 @@
 // Korean translations of the phrases in src/actions/slurm, keyed by their English template.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsSlurmPhrases = definePhrases(() => ({
   controller: '컨트롤러',
@@ -48,7 +48,7 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'become the active controller': '활성 컨트롤러로 전환',
   'start the primary slurmctld (failback)': '1순위 slurmctld 시작(페일백)',
   'drain {nodes}: {why}': '{nodes} drain: {why}',
-  'resume {nodes}': '{nodes} resume',
+  'resume {nodes}': '{nodes} 재개(resume)',
   'hold job {job}': '작업 {job} 보류',
   'release job {job}': '작업 {job} 보류 해제',
   'cancel job {job}': '작업 {job} 취소',

@@ -1,7 +1,7 @@
 // Korean translations of the plan titles, loss statements and errors in src/actions. Each of the five service
 // directories has a table of its own.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsPhrases = definePhrases(() => ({
   // Files directly in src/actions

@@ -1,6 +1,6 @@
 // The Korean translations of the phrases in src/cli and src/bundle.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const cliPhrases = definePhrases(() => ({
   'line {line}, {key}: {what}': '{line}행 {key}: {what}',

@@ -1,6 +1,6 @@
 // Korean translations of the phrases in src/cluster, src/incidents, src/monitor and src/discover.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const clusterPhrases = definePhrases(() => ({
   'it was not queried': '조회하지 않음',

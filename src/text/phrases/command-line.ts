@@ -1,7 +1,7 @@
 // The phrases of the command-line parser. They have their own `t`, so that `--help` and `status --keep` start without
 // loading the whole catalogue.
 
-import {definePhrases, phraseMaker} from '../../core/message.ts';
+import {createPhraseMaker, definePhrases} from '../../core/message-catalogue.ts';
 
 export const commandLineTexts = definePhrases(() => ({
   'did you mean {word}?': '비슷한 이름: {word}',
@@ -106,4 +106,4 @@ export const commandLineTexts = definePhrases(() => ({
     '단계 목록은 hpcha-tui help start에 있습니다. 컨테이너 이미지를 배포하려면(이전 스크립트의 8단계) files에 적고 hpcha-tui setup을 실행하십시오',
 }));
 
-export const {t} = phraseMaker(commandLineTexts);
+export const {t} = createPhraseMaker(commandLineTexts);

@@ -1,6 +1,6 @@
 // The Korean translations of the phrases in src/config.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const configPhrases = definePhrases(() => ({
   'the value contains a character that has a special meaning in YAML': '값에 YAML 특수 문자가 있습니다',

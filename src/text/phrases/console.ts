@@ -1,6 +1,6 @@
 // The Korean for the phrases of the console.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const consolePhrases = definePhrases(() => ({
   failed: '실패',

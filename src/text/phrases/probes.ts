@@ -1,6 +1,6 @@
 // The Korean translations of the phrases in src/probes: probe errors and the results of checks.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const probesPhrases = definePhrases(() => ({
   'no response': '응답 없음',

@@ -1,6 +1,6 @@
 // The Korean translations for the phrases of the Runner, its drills and src/core.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const runnerPhrases = definePhrases(() => ({
   failed: '실패',

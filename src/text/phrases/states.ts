@@ -1,6 +1,6 @@
 // The Korean for single words that arrive as values, such as the result of a run.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const statesPhrases = definePhrases(() => ({
   when: '시각',

@@ -1,6 +1,6 @@
 // The Korean translations of the phrases in src/transport: SSH, sudo, MariaDB and Redis connections.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const transportPhrases = definePhrases(() => ({
   '{command} exited with code {code}': '{command} 종료 코드 {code}',

@@ -1,6 +1,6 @@
 // Korean translations of the phrases used by the web services.
 
-import {definePhrases} from '../../core/message.ts';
+import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const webPhrases = definePhrases(() => ({
   'last response {age} s ago': '마지막 응답은 {age}초 전',

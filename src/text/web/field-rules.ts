@@ -1,7 +1,7 @@
 // One sentence per input rule, with an example. A rejected value is explained with this, never with the pattern that it
 // failed.
 
-import {fill, type Language, type Message, type Params} from '../../core/message.ts';
+import {fillPlaceholders, type Language, type Message, type Params} from '../../core/message.ts';
 
 export const fieldRules = {
   memory: {
@@ -83,7 +83,7 @@ export function ruleIn(message: string): FieldRule | undefined {
 /** The sentence for `params.rule`, or undefined if there is none. */
 export function ruleText(params: Params, language: Language): string | undefined {
   const rule = String(params['rule'] ?? '');
-  return isRule(rule) ? fill(fieldRules[rule], language, params) : undefined;
+  return isRule(rule) ? fillPlaceholders(fieldRules[rule], language, params) : undefined;
 }
 
 function isRule(name: string): name is FieldRule {

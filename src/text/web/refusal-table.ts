@@ -2,7 +2,7 @@
 
 import type {Message} from '../../core/message.ts';
 
-/** The HTTP statuses of the API (docs/architecture.md#errors). 408 and 500 come from the server itself. */
+/** The HTTP statuses of the API (docs/development/web-services.md#errors). 408 and 500 come from the server itself. */
 export type RefusalStatus = 400 | 401 | 403 | 404 | 408 | 409 | 413 | 422 | 429 | 500 | 502 | 503;
 
 /** `{name}` in a text is filled from the refusal's parameters. */

@@ -1,6 +1,6 @@
 // All refusals of the web services by code, with their HTTP status and message. Each service adds its own table here.
 
-import {fill, type Language, type Params} from '../../core/message.ts';
+import {fillPlaceholders, type Language, type Params} from '../../core/message.ts';
 import {appRefusals} from './app-refusals.ts';
 import {authRefusals} from './auth-refusals.ts';
 import {ruleText} from './field-rules.ts';
@@ -54,7 +54,7 @@ export function refusalSentence(
   const filled = language === 'ko' && typeof why === 'string' ? {...params, why: reasonInKorean(why)} : params;
   return {
     status: text.status,
-    what: fill(text.what, language, filled),
-    ...(text.hint === undefined ? {} : {hint: fill(text.hint, language, params)}),
+    what: fillPlaceholders(text.what, language, filled),
+    ...(text.hint === undefined ? {} : {hint: fillPlaceholders(text.hint, language, params)}),
   };
 }

@@ -1,7 +1,7 @@
 // Draws an entry of the event feed as one line: its time, its location and the change.
 
 import {formatClock} from '../../core/quantity.ts';
-import type {VipLocation} from '../../core/verdict.ts';
+import type {VipLocation} from '../../core/vip-location.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import type {CellSummary, FeedEntry} from '../../state/feed.ts';
 import {incidentText} from '../../text/incidents.ts';

@@ -1,6 +1,6 @@
 // The table of bricks: status, pending heals and disk usage.
 
-import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../core/facts/services.ts';
+import type {GlusterBrickFacts, GlusterVolumeFacts} from '../../core/facts/gluster.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {readingItem} from '../../state/reading-items.ts';

@@ -1,7 +1,7 @@
 // The GlusterFS page: mounts, bricks, heal progress, peer connections and volume options.
 
-import {entryOf} from '../../cluster/glusterfs.ts';
-import type {GlusterFacts} from '../../core/facts/services.ts';
+import {findPeerEntry} from '../../cluster/gluster-peers.ts';
+import type {GlusterFacts} from '../../core/facts/gluster.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
@@ -113,7 +113,7 @@ function peerStatus(
   const other = state.snapshot === null ? undefined : readingOf(state.snapshot, 'glusterfs', to);
   const uuid = other?.kind === 'seen' ? other.value.uuid : null;
   const target = {hostname: to, ip_address: state.judgement?.controllers[to]?.address ?? to};
-  const entry = entryOf(peers, target, uuid);
+  const entry = findPeerEntry(peers, target, uuid);
   if (entry === undefined) return {level: 'critical', word: style.text('gluster.stranger')};
   if (!/in cluster/i.test(entry.state)) return {level: 'critical', word: entry.state};
   return entry.connected

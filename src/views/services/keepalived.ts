@@ -1,6 +1,6 @@
 // The keepalived page: the VIP owner, the VRRP state and ARP entry of each controller, and recent state changes.
 
-import type {KeepalivedFacts} from '../../core/facts/services.ts';
+import type {KeepalivedFacts} from '../../core/facts/keepalived.ts';
 import {formatAge, formatClock} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';

@@ -1,7 +1,7 @@
 // The MariaDB Galera page: each member's view of the cluster, its replication progress, and how it would rejoin.
 
-import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../cluster/galera-figures.ts';
-import type {GaleraFacts} from '../../core/facts/services.ts';
+import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../cluster/galera-forecast.ts';
+import type {GaleraFacts} from '../../core/facts/galera.ts';
 import {formatCount} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';

@@ -1,6 +1,6 @@
 // The Redis topology as each Sentinel or cluster node reports it, and the slot map.
 
-import type {RedisClusterNodeFacts, RedisFacts, SentinelFacts} from '../../core/facts/services.ts';
+import type {RedisClusterNodeFacts, RedisFacts, SentinelFacts} from '../../core/facts/redis.ts';
 import {formatCount} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';

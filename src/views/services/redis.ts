@@ -1,7 +1,7 @@
 // The Redis page: all instances, followed by the view of each Sentinel, or in cluster mode by the slot map and the view
 // of each node.
 
-import type {RedisInstanceFacts} from '../../core/facts/services.ts';
+import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
 import {formatBytes, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';

@@ -1,6 +1,6 @@
 // The workload sections of the Slurm page: nodes, jobs, usage by user and partitions.
 
-import type {SlurmClusterFacts} from '../../core/facts/services.ts';
+import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import {formatCount} from '../../core/quantity.ts';
 import {readingItem} from '../../state/reading-items.ts';
 import {waitingReason} from '../../text/job-reasons.ts';

@@ -1,6 +1,6 @@
 // The Slurm page: controllers, failover, accounting, nodes, jobs and partitions.
 
-import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/services.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/slurm.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {leaseSeconds} from '../../core/slurm-lease.ts';

@@ -6,17 +6,18 @@
 
 import {statSync} from 'node:fs';
 import {join} from 'node:path';
-import {secrets} from '../../actions/web/paths.ts';
+import {secretsDirectory} from '../../actions/web/paths.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import {remedyCommand} from '../../core/finding.ts';
-import {currentStage, type Incident, isAlarming, isOrdered} from '../../core/incident.ts';
+import {currentStage, type Incident, isAlarming, isPlannedIncident} from '../../core/incident.ts';
 import {formatClock, formatDuration} from '../../core/quantity.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Judgement} from '../../core/verdict.ts';
-import {silencesFolder} from '../../core/web/services.ts';
-import {consequencesOf, incidentJson, storyLine, type Voice} from '../../incidents/story.ts';
+import {silencesDirectory} from '../../core/web/services.ts';
+import {incidentJson} from '../../incidents/report.ts';
+import {consequencesOf, incidentSummary, type ReportLocale} from '../../incidents/summary.ts';
 import {uiText} from '../../text/console.ts';
 import {findingText} from '../../text/findings.ts';
 import {alertText} from '../../text/incidents.ts';
@@ -99,7 +100,9 @@ export class Notifier {
   /** Called about once a second. `reached` lists the reachable observers in priority order. */
   follow(judgement: Judgement, reached: readonly HostName[]): void {
     const {now, node, config} = this.#deps;
-    const open = (judgement.incidents ?? []).filter((each) => currentStage(each) !== 'over' && !isOrdered(each));
+    const open = (judgement.incidents ?? []).filter(
+      (each) => currentStage(each) !== 'over' && !isPlannedIncident(each),
+    );
     const current = this.notices().filter(({state}) => state !== 'over');
     this.hear(
       current.filter(({key}) => open.some((each) => keyOf(each) === key)).map((notice) => ({...notice, at: now()})),
@@ -143,7 +146,7 @@ export class Notifier {
         consequencesOf(incident.id, judgement).find((each) => each.level === 'critical')?.remedy ??
         cause.remedy ??
         'status';
-      const text = `${storyLine(head, judgement, voice)}\n${alertText(voice.language, 'remedy', {command: remedyCommand(remedy)})}`;
+      const text = `${incidentSummary(head, judgement, voice)}\n${alertText(voice.language, 'remedy', {command: remedyCommand(remedy)})}`;
       const notice: Notice = {channel, key, what, state, since: before?.since ?? incident.since, at: 0};
       return [
         [
@@ -206,7 +209,7 @@ export class Notifier {
     );
   }
 
-  #voice(): Voice {
+  #voice(): ReportLocale {
     return {language: this.#deps.config.alerts?.language ?? 'en', zoneOffsetMinutes: this.#deps.zoneOffsetMinutes()};
   }
 
@@ -234,7 +237,7 @@ export function openNotifier(config: ClusterConfig, {settings, now, log, credent
     zoneOffsetMinutes: () => -new Date().getTimezoneOffset(),
     isSilenced: (about) =>
       ['all', about].some(
-        (name) => (statSync(join(silencesFolder, name), {throwIfNoEntry: false})?.mtimeMs ?? 0) > now(),
+        (name) => (statSync(join(silencesDirectory, name), {throwIfNoEntry: false})?.mtimeMs ?? 0) > now(),
       ),
     failed: (channel, thrown) => log('error', 'alert-not-sent', {channel, ...errorFields(thrown)}),
   });
@@ -262,7 +265,7 @@ export async function sendTestAlerts(report: (line: string) => void): Promise<nu
     text,
   };
   const results = await Promise.allSettled(
-    channels.map((_, index) => sender(config, readCredentialsFrom(secrets))(index, alert)),
+    channels.map((_, index) => sender(config, readCredentialsFrom(secretsDirectory))(index, alert)),
   );
   for (const [index, result] of results.entries())
     report(

@@ -3,7 +3,7 @@
 import {createServer, type Server} from 'node:net';
 import {HpchaError} from '../../core/error.ts';
 import type {WebServiceName} from '../../core/web/services.ts';
-import {bodyBytesOf} from '../../core/web/services.ts';
+import {maxBodyBytes} from '../../core/web/services.ts';
 import type {WebApp} from './web-app.ts';
 
 /** The size and time limits of a service's requests. */
@@ -30,7 +30,7 @@ const limitOverrides: Readonly<Partial<Record<WebServiceName, Partial<typeof def
 };
 
 export function limitsOf(service: WebServiceName): ServiceLimits {
-  return {bodyBytes: bodyBytesOf(service), ...defaultLimits, ...limitOverrides[service]};
+  return {bodyBytes: maxBodyBytes(service), ...defaultLimits, ...limitOverrides[service]};
 }
 
 /** The time limit for the headers, against slow-header attacks. */

@@ -8,15 +8,15 @@ import {chmod, chown, lstat, open, readdir, rename, rm, writeFile} from 'node:fs
 import {join} from 'node:path';
 import {promisify} from 'node:util';
 import {programText} from '../../assets.ts';
-import {type App, appNameSchema, parseApp} from '../../config/web-schema.ts';
+import {type App, appNameSchema, parseApp} from '../../config/app-schema.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import {includesRole} from '../../core/web/accounts.ts';
-import {appFolders} from '../../core/web/services.ts';
+import {appDirectories} from '../../core/web/apps.ts';
 import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {errnoOf} from '../helpers/as/files/storage-errors.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
-import {queryOwnJob} from '../jobs/ask-jobs.ts';
+import {queryOwnJob} from '../jobs/query-jobs.ts';
 import {runSlurm, type SlurmCommand} from '../jobs/run-slurm.ts';
 import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
 import type {AppUser} from './requests.ts';
@@ -79,7 +79,7 @@ export async function readCatalogue({
   role,
   account,
 }: AppUser): Promise<{readonly offers: readonly OfferedTemplate[]; readonly broken: readonly InvalidTemplate[]}> {
-  const folders = appFolders(settings.files.mount);
+  const folders = appDirectories(settings.files.mount);
   const offers = new Map<string, OfferedTemplate>();
   const broken: InvalidTemplate[] = [];
   for (const {id, file, app} of [
@@ -131,7 +131,7 @@ export function ownGroups(): Promise<ReadonlyMap<number, string>> {
 
 /** Throws `template-foreign`. */
 async function ownTemplate({settings, account}: AppUser, id: string): Promise<string> {
-  const file = join(appFolders(settings.files.mount).templates, `${id}.json`);
+  const file = join(appDirectories(settings.files.mount).templates, `${id}.json`);
   if (((await lstat(file).catch(ifAbsent))?.uid ?? account.uid) !== account.uid)
     throw new WebRefusal('template-foreign');
   return file;

@@ -1,7 +1,7 @@
 // Turns an app and its submitted form into validated values, sbatch options and a script. All functions are pure.
 
 import * as z from 'zod';
-import type {App, AppField} from '../../config/web-schema.ts';
+import type {App, AppField} from '../../config/app-schema.ts';
 import {expects} from '../../text/web/field-rules.ts';
 import {inputFault} from '../app/input-fault.ts';
 import {WebRefusal} from '../app/web-refusal.ts';

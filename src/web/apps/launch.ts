@@ -2,10 +2,10 @@
 
 import {access, constants, readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import type {App} from '../../config/web-schema.ts';
+import type {App} from '../../config/app-schema.ts';
 import type {HostName} from '../../core/service.ts';
-import {expandHosts, foldHosts} from '../../core/slurm-conf.ts';
-import {appFolders} from '../../core/web/services.ts';
+import {compressHostlist, expandHostlist} from '../../core/slurm-hostlist.ts';
+import {appDirectories} from '../../core/web/apps.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {pathOf} from '../files/path-rules.ts';
 import {type Location, openMount} from '../helpers/as/files/walk.ts';
@@ -147,7 +147,7 @@ async function placementArgs(
   const partition = wanted ?? (fit === all[0] ? undefined : fit?.partition);
   return [
     ...(partition === undefined ? [] : [`--partition=${partition}`]),
-    ...(unfit.length === 0 ? [] : [`--exclude=${foldHosts(unfit)}`]),
+    ...(unfit.length === 0 ? [] : [`--exclude=${compressHostlist(unfit)}`]),
   ];
 }
 
@@ -159,7 +159,7 @@ export type NodeInventory = {
 };
 
 async function readNodeInventory({settings, run}: AppUser): Promise<NodeInventory> {
-  const folder = appFolders(settings.files.mount).nodes;
+  const folder = appDirectories(settings.files.mount).nodes;
   const marks = ((await readdir(folder).catch(ifAbsent)) ?? []).map((name) => name.split('@'));
   const nodes = new Map<HostName, ReadonlySet<string>>();
   for (const [hash, alike] of Map.groupBy(marks, ([, each]) => each)) {
@@ -172,7 +172,7 @@ async function readNodeInventory({settings, run}: AppUser): Promise<NodeInventor
   const rows = [...output.stdout.matchAll(/^([^\s*]+)(\*?) (\S+)/gm)].sort(
     (a, b) => (b[2] ?? '').length - (a[2] ?? '').length,
   );
-  return {nodes, partitions: new Map(rows.map(([, name = '', , hosts = '']) => [name, expandHosts(hosts)]))};
+  return {nodes, partitions: new Map(rows.map(([, name = '', , hosts = '']) => [name, expandHostlist(hosts)]))};
 }
 
 export function imagesOf({nodes}: NodeInventory): readonly string[] {

@@ -9,7 +9,7 @@ import websocket from '@fastify/websocket';
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import {createProxyServer} from 'http-proxy-3';
 import * as z from 'zod';
-import {heartbeatMs} from '../../core/web/services.ts';
+import {heartbeatMs} from '../../core/web/apps.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsHelper} from '../helpers/as/as-client.ts';

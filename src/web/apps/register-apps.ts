@@ -2,7 +2,7 @@
 
 import type {FastifyRequest} from 'fastify';
 import * as z from 'zod';
-import {appNameSchema} from '../../config/web-schema.ts';
+import {appNameSchema} from '../../config/app-schema.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsHelper} from '../helpers/as/as-client.ts';

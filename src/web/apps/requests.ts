@@ -1,7 +1,7 @@
 // The schemas of requests about apps, templates and sessions. The routes and the helper both validate with them.
 
 import * as z from 'zod';
-import {appNameSchema, appSchema} from '../../config/web-schema.ts';
+import {appNameSchema, appSchema} from '../../config/app-schema.ts';
 import type {Role} from '../../core/web/accounts.ts';
 import type {UnixAccount} from '../helpers/as/unix-account.ts';
 import {jobIdSchema, submitOptionsSchema} from '../jobs/job.ts';

@@ -1,5 +1,5 @@
 // A user's app sessions. Each has a private directory on the shared volume, so that every controller can find it even
-// while Slurm is down (docs/formats.md).
+// while Slurm is down (docs/development/formats.md).
 
 import {spawn} from 'node:child_process';
 import {randomBytes} from 'node:crypto';
@@ -8,15 +8,15 @@ import {lstat, mkdir, open, readdir, readFile, rm, writeFile} from 'node:fs/prom
 import {dirname, join} from 'node:path';
 import * as z from 'zod';
 import {programText} from '../../assets.ts';
-import {appSchema} from '../../config/web-schema.ts';
+import {appSchema} from '../../config/app-schema.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
-import {expandHosts} from '../../core/slurm-conf.ts';
+import {expandHostlist} from '../../core/slurm-hostlist.ts';
 import {includesRole, roles} from '../../core/web/accounts.ts';
-import {isOver, type SessionState, sessionEnds} from '../../core/web/services.ts';
+import {isSessionOver, type SessionState, sessionEndStates} from '../../core/web/apps.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {controlJob, sbatch} from '../helpers/as/jobs.ts';
-import {queryActiveJobs} from '../jobs/ask-jobs.ts';
 import type {Job, SubmitOptions} from '../jobs/job.ts';
+import {queryActiveJobs} from '../jobs/query-jobs.ts';
 import {environmentOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
 import {ifAbsent} from './catalogue.ts';
 import {scriptOf} from './form.ts';
@@ -39,7 +39,7 @@ const recordSchema = z.object({
 
 /** Written by programs/apps/session.py. */
 const stateSchema = z
-  .object({host: z.string(), port: z.int().min(1024).max(65_535), ended: z.enum(sessionEnds)})
+  .object({host: z.string(), port: z.int().min(1024).max(65_535), ended: z.enum(sessionEndStates)})
   .partial();
 
 type SessionRecord = z.output<typeof recordSchema>;
@@ -128,7 +128,7 @@ export async function listSessions(user: AppUser): Promise<readonly AppSession[]
       ];
     }),
   );
-  return found.flat().sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || b.createdAt - a.createdAt);
+  return found.flat().sort((a, b) => Number(isSessionOver(a)) - Number(isSessionOver(b)) || b.createdAt - a.createdAt);
 }
 
 async function isResponding(user: AppUser, id: string, purpose: 'open' | 'end'): Promise<boolean> {
@@ -150,7 +150,7 @@ export async function routeOf(user: AppUser, id: string): Promise<SessionRoute> 
   const [record, {host: name = '', port} = {}] = await readSession(folder);
   const host =
     user.settings.controllers.find(({hostname}) => hostname === name)?.address ??
-    expandHosts(user.apps.nodes).find((each) => each === name);
+    expandHostlist(user.apps.nodes).find((each) => each === name);
   if (record === undefined || host === undefined || port === undefined || !includesRole(user.role, record.role))
     throw new WebRefusal('session-unknown');
   return {
@@ -195,8 +195,8 @@ export async function startSession(
     // Count after creating the directory, so that two concurrent starts see each other.
     const all = await listSessions(user);
     const limit = user.apps.max_sessions;
-    if (all.filter((each) => !isOver(each)).length > limit) throw new WebRefusal('sessions-too-many', {limit});
-    for (const old of all.filter(isOver).slice(endedRetained))
+    if (all.filter((each) => !isSessionOver(each)).length > limit) throw new WebRefusal('sessions-too-many', {limit});
+    for (const old of all.filter(isSessionOver).slice(endedRetained))
       await rm(join(root, old.id), {recursive: true, force: true});
     const batch = scriptOf(
       {
@@ -236,7 +236,7 @@ async function runHere({run, home, settings}: AppUser, script: string, logFile: 
 export async function endSession(user: AppUser, id: string): Promise<null> {
   const session = (await listSessions(user)).find((each) => each.id === id);
   if (session === undefined) throw new WebRefusal('session-unknown');
-  if (isOver(session)) await rm(dirname(session.log), {recursive: true, force: true});
+  if (isSessionOver(session)) await rm(dirname(session.log), {recursive: true, force: true});
   else if (!(await isResponding(user, id, 'end'))) {
     await controlJob(user.run, (await jobOf(user, id)).id, 'cancel');
     // Without this, the session would be shown as failed once Slurm has forgotten the job.

@@ -4,7 +4,7 @@
 import {setTimeout as sleep} from 'node:timers/promises';
 import {createPool, type Pool, type PoolConnection, type RowDataPacket} from 'mysql2/promise';
 import type {Secret} from '../../core/secret.ts';
-import {authSchema, authTables} from '../../core/web/accounts.ts';
+import {authSchema, authTables} from '../../core/web/auth-schema.ts';
 import {errorFields, type WebLog} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
@@ -39,7 +39,7 @@ const stickMs = 10_000;
 
 /**
  * Errors after which nothing was written. A certification conflict is also reported as ER_LOCK_DEADLOCK
- * (docs/services.md#galera-facts).
+ * (docs/development/services.md#galera-facts).
  */
 const conflicts = new Set([1213, 1205, 1020]);
 /** The node is reachable, but is not in the Primary component or is shutting down. */

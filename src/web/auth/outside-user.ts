@@ -3,8 +3,9 @@
 
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import * as z from 'zod';
-import type {OutsideReason} from '../../core/web/accounts.ts';
-import {includesRole, outsideReasonKey} from '../../core/web/accounts.ts';
+import {includesRole} from '../../core/web/accounts.ts';
+import type {SignInFailure} from '../../core/web/sign-in-failure.ts';
+import {signInFailureParameter} from '../../core/web/sign-in-failure.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AuthDeps} from './browser-session.ts';
@@ -92,12 +93,12 @@ export const targetSchema = z.object({
 });
 
 /** The client is a browser, so the error is shown on the sign-in page, where the user can try another method. */
-export function signInPage(to: string, reason: OutsideReason): string {
-  return `${to}?${new URLSearchParams({[outsideReasonKey]: reason})}`;
+export function signInPage(to: string, reason: SignInFailure): string {
+  return `${to}?${new URLSearchParams({[signInFailureParameter]: reason})}`;
 }
 
 /** Only a fixed keyword goes into the URL, and the provider's error goes to the log. Any other error is rethrown. */
-export function reasonOf({context}: AuthDeps, request: FastifyRequest, thrown: unknown): OutsideReason {
+export function reasonOf({context}: AuthDeps, request: FastifyRequest, thrown: unknown): SignInFailure {
   if (!(thrown instanceof WebRefusal)) throw thrown;
   if (thrown.refusal === 'oidc-no-user') return 'no-user';
   if (thrown.refusal !== 'oidc-failed') throw thrown;

@@ -2,7 +2,8 @@
 // schemas.
 
 import * as z from 'zod';
-import {memoryWord, parseJobId, timeWord} from '../../core/slurm-job.ts';
+import {parseJobId} from '../../core/slurm-job.ts';
+import {toSlurmMemory, toSlurmTime} from '../../core/slurm-units.ts';
 import {expects} from '../../text/web/field-rules.ts';
 
 /** Accepts any ID that Slurm prints: `123`, `123_7`, `123_[1-9%2]`, `126+1`, `123.0`. */
@@ -65,14 +66,14 @@ export const submitOptionsSchema = z.strictObject({
   cpusPerTask: z.int().min(1).max(100_000).optional(),
   memory: z
     .string()
-    .overwrite(memoryWord)
+    .overwrite(toSlurmMemory)
     .regex(/^\d{1,9}[KMGT]?$/, expects('memory'))
     .optional(),
   gpus: z.int().min(1).max(100_000).optional(),
   /** Accepts the sbatch(1) forms `minutes`, `h:mm:ss` and `d-hh:mm:ss`, and also `1h` or `30m`. */
   timeLimit: z
     .string()
-    .overwrite(timeWord)
+    .overwrite(toSlurmTime)
     .regex(/^(\d{1,9}|\d{1,7}:\d{2}(:\d{2})?|\d{1,5}-\d{1,2}(:\d{2}){0,2})$/, expects('time-limit'))
     .optional(),
   array: z

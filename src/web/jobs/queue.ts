@@ -1,9 +1,14 @@
 // The jobs service's view of the Slurm queue. One unprivileged query is shared by all callers and filtered for each.
 
 import {userInfo} from 'node:os';
-import {parseJobId, type Usage} from '../../core/slurm-job.ts';
+import {parseJobId} from '../../core/slurm-job.ts';
+import type {Usage} from '../../core/slurm-usage.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
+import {CachedEnded} from './ended-jobs-cache.ts';
+import type {Job, JobFilter} from './job.ts';
+import {type JobCounts, type JobStatistics, statisticsOf} from './job-statistics.ts';
+import type {Partition} from './partitions.ts';
 import {
   type ActiveJobs,
   type JobPage,
@@ -14,11 +19,7 @@ import {
   queryPartitions,
   queryStatistics,
   queryUsage,
-} from './ask-jobs.ts';
-import {CachedEnded} from './ended-jobs-cache.ts';
-import type {Job, JobFilter} from './job.ts';
-import {type JobCounts, type JobStatistics, statisticsOf} from './job-statistics.ts';
-import type {Partition} from './partitions.ts';
+} from './query-jobs.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
 import {SharedRead} from './shared-read.ts';
 

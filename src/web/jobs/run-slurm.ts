@@ -2,7 +2,8 @@
 
 import {spawn} from 'node:child_process';
 import path from 'node:path';
-import {BoundedBytes, cleanText} from '../../transport/output.ts';
+import {cleanText} from '../../transport/output.ts';
+import {BoundedBytes} from '../../transport/stream-buffers.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
 export type SlurmCommand = 'sbatch' | 'squeue' | 'sacct' | 'scancel' | 'scontrol' | 'sinfo';
@@ -97,5 +98,3 @@ export function slurmRefusal(output: SlurmOutput): WebRefusal {
   const why = printed.slice(0, 500) || `exit code ${output.code}`;
   return new WebRefusal(unresponsive.test(printed) ? 'slurm-down' : 'job-refused', {why});
 }
-
-export {makeMark} from './marked-rows.ts'; // FORWARD

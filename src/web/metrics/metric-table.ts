@@ -1,8 +1,8 @@
 // The table of metrics: name, help text, labels and how to sample each. It drives the Prometheus endpoint, the
 // reference page and the Grafana dashboard.
 
-import {currentStage, isOrdered} from '../../core/incident.ts';
-import {seenValue} from '../../core/reading.ts';
+import {currentStage, isPlannedIncident} from '../../core/incident.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {InternalSnapshot} from '../realtime/serve-internal.ts';
 import {byState, cells, factSamples, hosts, levelNumbers, levelSample, readings, type Sample} from './samples.ts';
 
@@ -24,14 +24,14 @@ const none = {} as const;
 export const metrics: readonly Metric[] = [
   {
     name: 'hpcha_cluster_verdict',
-    help: 'Verdict of the whole cluster: 0 ok, 1 warning, 2 critical, 3 unknown.',
+    help: 'Health of the cluster: 0 ok, 1 warning, 2 critical, 3 unknown.',
     type: 'gauge',
     labels: [],
     samples: ({judgement}) => [{labels: none, value: levelNumbers[judgement.level]}],
   },
   {
     name: 'hpcha_service_verdict',
-    help: 'Verdict of a service: 0 ok, 1 warning, 2 critical, 3 unknown. No sample where it is not deployed.',
+    help: 'Health of a service: 0 ok, 1 warning, 2 critical, 3 unknown. Absent if it is not deployed.',
     type: 'gauge',
     labels: ['service'],
     samples: ({judgement}) =>
@@ -39,14 +39,14 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_controller_verdict',
-    help: 'Verdict of a service on a controller: 0 ok, 1 warning, 2 critical, 3 unknown.',
+    help: 'Health of a service on a controller: 0 ok, 1 warning, 2 critical, 3 unknown.',
     type: 'gauge',
     labels: ['service', 'controller'],
     samples: (now) => cells(now).flatMap(([service, controller, {level}]) => levelSample(level, {service, controller})),
   },
   {
     name: 'hpcha_tolerance',
-    help: 'How many more controllers may die abruptly before the service stops; service="cluster" is the least of all.',
+    help: 'Fault tolerance: controller failures a service can survive. service="cluster" is the minimum.',
     type: 'gauge',
     labels: ['service'],
     samples: ({judgement}) =>
@@ -57,7 +57,7 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_finding',
-    help: '1 for each finding that holds now. Its level is a label: warning, critical, unknown or info.',
+    help: '1 for each active finding. The level label is warning, critical, unknown or info.',
     type: 'gauge',
     labels: ['code', 'where', 'level'],
     samples: ({judgement}) => {
@@ -69,27 +69,32 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_incident',
-    help: '1 for each incident that goes on, by its cause. Alarms that leave out ordered="true" come once a cause.',
+    help: '1 for each open incident, by root cause. Exclude ordered="true" to ignore planned operations.',
     type: 'gauge',
     labels: ['code', 'where', 'level', 'ordered'],
     samples: ({judgement}) =>
       (judgement.incidents ?? [])
         .filter((each) => each.confirmed && currentStage(each) !== 'over')
         .map((each) => ({
-          labels: {code: each.cause.code, where: each.cause.where, level: each.level, ordered: String(isOrdered(each))},
+          labels: {
+            code: each.cause.code,
+            where: each.cause.where,
+            level: each.level,
+            ordered: String(isPlannedIncident(each)),
+          },
           value: 1,
         })),
   },
   {
     name: 'hpcha_judged_age_seconds',
-    help: 'Age of the judgement that these figures are of. When it grows, nothing here is of now.',
+    help: 'Age of the health assessment. If it keeps growing, all other metrics are stale.',
     type: 'gauge',
     labels: [],
     samples: ({judgement}, at) => [{labels: none, value: Math.max(0, (at - judgement.at) / 1000)}],
   },
   {
     name: 'hpcha_controller_reached',
-    help: '1: the controller answers; 0: it does not.',
+    help: '1 if the controller is reachable, otherwise 0.',
     type: 'gauge',
     labels: ['controller'],
     samples: ({judgement}) =>
@@ -100,7 +105,7 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_vip_owner',
-    help: '1 where the kernel of the controller holds the virtual address.',
+    help: '1 if the controller holds the VIP, otherwise 0.',
     type: 'gauge',
     labels: ['controller'],
     samples: ({judgement}) =>
@@ -111,14 +116,14 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_reading_seen',
-    help: '1: the probe was answered; 0: its reading is lost. controller="cluster" for questions that one answers for all.',
+    help: '1 if the probe succeeded, otherwise 0. Cluster-wide probes have controller="cluster".',
     type: 'gauge',
     labels: ['probe', 'controller'],
     samples: (now) => readings(now).map(({labels, reading}) => ({labels, value: Number(reading.kind === 'seen')})),
   },
   {
     name: 'hpcha_reading_age_seconds',
-    help: 'How long ago the reading was made.',
+    help: 'Age of the latest probe result.',
     type: 'gauge',
     labels: ['probe', 'controller'],
     samples: (now, at) =>
@@ -128,7 +133,7 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_reading_duration_seconds',
-    help: 'How long the probe took to answer.',
+    help: 'Duration of the latest successful probe.',
     type: 'gauge',
     labels: ['probe', 'controller'],
     samples: (now) =>
@@ -138,7 +143,7 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_service_fact',
-    help: 'Numbers and yes/no of a service as its pane shows them; the fact is named as in status --json.',
+    help: 'Numeric and boolean facts of a service, named as in status --json.',
     type: 'gauge',
     labels: ['service', 'fact'],
     samples: ({judgement}) =>
@@ -146,21 +151,21 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_controller_fact',
-    help: 'Numbers and yes/no of a service on a controller; the fact is named as in status --json.',
+    help: 'Numeric and boolean facts of a service on a controller, named as in status --json.',
     type: 'gauge',
     labels: ['service', 'controller', 'fact'],
     samples: (now) => cells(now).flatMap(([service, controller, {facts}]) => factSamples(facts, {service, controller})),
   },
   {
     name: 'hpcha_host_load1',
-    help: 'Load of the last minute.',
+    help: 'One-minute load average.',
     type: 'gauge',
     labels: ['controller'],
     samples: (now) => hosts(now, ({load1}) => [{labels: none, value: load1}]),
   },
   {
     name: 'hpcha_host_cpus',
-    help: 'Processors.',
+    help: 'Number of CPUs.',
     type: 'gauge',
     labels: ['controller'],
     samples: (now) => hosts(now, ({cpus}) => [{labels: none, value: cpus}]),
@@ -178,7 +183,7 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_host_disk_bytes',
-    help: 'File systems that hold what the services need: kind="size" and kind="used".',
+    help: 'File systems used by the services: kind="size" and kind="used".',
     type: 'gauge',
     labels: ['controller', 'path', 'kind'],
     samples: (now) =>
@@ -191,31 +196,31 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_gluster_heal_pending',
-    help: 'Entries that a brick still has to get, by the controller of the brick.',
+    help: 'Entries pending heal on the brick of each controller.',
     type: 'gauge',
     labels: ['controller'],
     samples: ({snapshot}) =>
-      (seenValue(snapshot.shared.glusterVolume)?.volume?.bricks ?? []).flatMap(({host, healPending}) =>
+      (readingValue(snapshot.shared.glusterVolume)?.volume?.bricks ?? []).flatMap(({host, healPending}) =>
         healPending === null ? [] : [{labels: {controller: host}, value: healPending}],
       ),
   },
   {
     name: 'hpcha_slurm_nodes',
-    help: 'Compute nodes by state, as sinfo counts them.',
+    help: 'Compute nodes by state, as reported by sinfo.',
     type: 'gauge',
     labels: ['state'],
-    samples: ({snapshot}) => byState(seenValue(snapshot.shared.slurmCluster)?.nodesByState),
+    samples: ({snapshot}) => byState(readingValue(snapshot.shared.slurmCluster)?.nodesByState),
   },
   {
     name: 'hpcha_slurm_jobs',
-    help: 'Jobs by state, as slurmctld counts them.',
+    help: 'Jobs by state, as reported by slurmctld.',
     type: 'gauge',
     labels: ['state'],
-    samples: ({snapshot}) => byState(seenValue(snapshot.shared.slurmCluster)?.jobsByState),
+    samples: ({snapshot}) => byState(readingValue(snapshot.shared.slurmCluster)?.jobsByState),
   },
   {
     name: 'hpcha_live_clients',
-    help: 'Open WebSockets of this controller; kind="behind": those that read more slowly than things happen.',
+    help: 'Open WebSockets on this controller. kind="behind" counts clients that read too slowly.',
     type: 'gauge',
     labels: ['kind'],
     samples: ({live}) => [
@@ -225,14 +230,14 @@ export const metrics: readonly Metric[] = [
   },
   {
     name: 'hpcha_live_looks_total',
-    help: 'Questions of this controller to its look helper since the start; clients do not make them more.',
+    help: 'Requests to the local look helper. It does not grow with the number of clients.',
     type: 'counter',
     labels: [],
     samples: ({live}) => [{labels: none, value: live.looks}],
   },
   {
     name: 'hpcha_live_writes_events',
-    help: '1 where this controller writes the events; exactly one of them does.',
+    help: '1 if this controller publishes the events. Exactly one controller does.',
     type: 'gauge',
     labels: [],
     samples: ({live}) => [{labels: none, value: Number(live.writesEvents)}],

@@ -1,7 +1,7 @@
 // Converts verdicts, facts and readings of a snapshot to labeled samples.
 
-import type {CellLevel, Level} from '../../core/finding.ts';
-import {type Reading, seenValue} from '../../core/reading.ts';
+import type {CellLevel, Level} from '../../core/level.ts';
+import {type Reading, readingValue} from '../../core/reading.ts';
 import type {Cell} from '../../core/verdict.ts';
 import type {InternalSnapshot} from '../realtime/serve-internal.ts';
 
@@ -60,7 +60,7 @@ export function hosts(
 }
 
 function seenHost(reading: InternalSnapshot['snapshot']['hosts']['host'][string]) {
-  return seenValue(reading);
+  return readingValue(reading);
 }
 
 export const byState = (counts: Readonly<Record<string, number>> | undefined): readonly Sample[] =>

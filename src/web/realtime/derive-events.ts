@@ -2,14 +2,15 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {Finding, FindingLevel} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
 import {isAlarming} from '../../core/incident.ts';
+import type {FindingLevel} from '../../core/level.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import {auditTailCommand, operationLockCommand} from '../../probes/host/commands.ts';
 import {slurmBegunJobsCommand, slurmJobsCommand, slurmJobsWidths} from '../../probes/slurm/commands.ts';
 import {parseAuditLine} from '../../runner/audit/chain.ts';
-import {parseLock} from '../../runner/lock/see-locks.ts';
+import {parseLock} from '../../runner/lock/read-locks.ts';
 import {findingText} from '../../text/findings.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {type AlertEvent, type JobEvent, type LiveEvent, type RunLiveEvent, subjectOf} from './live-events.ts';

@@ -2,7 +2,7 @@
 
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Judgement} from '../../core/verdict.ts';
-import {pauseUnlessAborted} from '../../transport/errors.ts';
+import {pauseUnlessAborted} from '../../transport/deadlines.ts';
 import {
   alarmingFindings,
   alertEvents,

@@ -1,7 +1,7 @@
 // Merges peers' readings into the local snapshot, and marks missing or stale ones as lost.
 
 import type {HpchaError} from '../../core/error.ts';
-import {type Instant, type ReadError, type Reading, withLast} from '../../core/reading.ts';
+import {type Instant, type ReadError, type Reading, withLastGoodValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {
   clusterProbes,
@@ -73,7 +73,12 @@ export function foldUnresponsive(
   let folded = snapshot;
   for (const id of polledProbes) {
     if (!requested(id)) continue;
-    folded = withHostReading(folded, id, peer, withLast({kind: 'lost', error: why, at}, readingOf(folded, id, peer)));
+    folded = withHostReading(
+      folded,
+      id,
+      peer,
+      withLastGoodValue({kind: 'lost', error: why, at}, readingOf(folded, id, peer)),
+    );
   }
   return folded;
 }
@@ -103,7 +108,7 @@ function isStale(reading: Reading<unknown>, now: Instant): boolean {
 function outdated<T>(reading: Reading<T>, now: Instant): Reading<T> {
   const age = reading.kind === 'seen' ? Math.round((now - reading.at) / 1000) : 0;
   const error: ReadError = {code: 'timeout', what: t('last response {age} s ago', {age})};
-  return withLast({kind: 'lost', error, at: now}, reading);
+  return withLastGoodValue({kind: 'lost', error, at: now}, reading);
 }
 
 /** Reachability and round-trip time are measured locally. The account name comes from the peer. */
@@ -143,5 +148,7 @@ function withNewer<P extends PerClusterProbe>(
   const isOlder = known.kind === 'seen' && reading.kind !== 'none' && reading.at <= known.at;
   // A peer's failure does not replace a fresh reading from another controller. That reading expires by age.
   const isWorse = known.kind === 'seen' && reading.kind !== 'seen';
-  return isOlder || isWorse ? snapshot : {...snapshot, shared: {...snapshot.shared, [id]: withLast(reading, known)}};
+  return isOlder || isWorse
+    ? snapshot
+    : {...snapshot, shared: {...snapshot.shared, [id]: withLastGoodValue(reading, known)}};
 }

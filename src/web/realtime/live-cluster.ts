@@ -1,7 +1,7 @@
 // This controller's view of the cluster. It combines local probe readings with those of its peers and assesses them as
 // the console does.
 
-import {observersOf} from '../../config/order.ts';
+import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
@@ -9,9 +9,10 @@ import {type PerClusterProbe, readingOf, type Snapshot} from '../../core/snapsho
 import type {Judgement} from '../../core/verdict.ts';
 import {IncidentTracker} from '../../incidents/tracker.ts';
 import {judge} from '../../monitor/judge.ts';
-import {hostPollTasks, initialSnapshot, watchChanges} from '../../monitor/poll-tasks.ts';
+import {hostPollTasks, initialSnapshot} from '../../monitor/poll-tasks.ts';
 import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
-import {asksOn, perClusterProbes, probeDefinitions} from '../../probes/services.ts';
+import {watchChanges} from '../../monitor/watch-changes.ts';
+import {perClusterProbes, probeDefinitions, runsOnController} from '../../probes/services.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import type {Notifier} from '../alerts/notifier.ts';
 import {ageOut, foldUnresponsive, foldUpdate} from './fold-updates.ts';
@@ -131,8 +132,8 @@ function peerTask(peer: PeerClient, {config, now, notifier}: LiveClusterDeps, on
         return {answered: true, fold: (latest) => foldUpdate(latest, hostname, response)};
       } catch (thrown) {
         const error = toHpchaError(thrown, hostname);
-        const requested = (id: Parameters<typeof asksOn>[0]): boolean =>
-          controller !== undefined && asksOn(id, controller, config);
+        const requested = (id: Parameters<typeof runsOnController>[0]): boolean =>
+          controller !== undefined && runsOnController(id, controller, config);
         return {answered: false, fold: (latest) => foldUnresponsive(latest, hostname, error, now(), requested)};
       }
     },
@@ -152,7 +153,7 @@ function unresponsiveTask(controller: ControllerConfig, {config, now}: LiveClust
     read: async () => ({
       answered: false,
       fold: (latest) =>
-        foldUnresponsive(latest, controller.hostname, error, now(), (id) => asksOn(id, controller, config)),
+        foldUnresponsive(latest, controller.hostname, error, now(), (id) => runsOnController(id, controller, config)),
     }),
   };
 }

@@ -1,6 +1,6 @@
 // The events that web clients receive about jobs, runs and alerts, and who may receive each.
 
-import type {FindingLevel} from '../../core/finding.ts';
+import type {FindingLevel} from '../../core/level.ts';
 import type {Params, Text} from '../../core/message.ts';
 
 /** A job has changed its state. `was` is null for a new job. */

@@ -1,7 +1,7 @@
 // The realtime service. It probes its own controller, exchanges readings with its peers and pushes changes to clients.
 
 import {randomUUID} from 'node:crypto';
-import {observersOf} from '../../config/order.ts';
+import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Snapshot} from '../../core/snapshot.ts';

@@ -1,11 +1,11 @@
 // Runs each cluster-wide probe on one elected controller. The others use its readings.
 
 import type {ClusterConfig} from '../../config/schema.ts';
-import {type Instant, type Reading, withLast} from '../../core/reading.ts';
+import {type Instant, type Reading, withLastGoodValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {type PerClusterFacts, type PerClusterProbe, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {PollTask} from '../../monitor/poller.ts';
-import {attempt} from '../../probes/probe.ts';
+import {attemptRead} from '../../probes/attempt.ts';
 import {perClusterProbes} from '../../probes/services.ts';
 import type {HostReader} from '../../transport/host.ts';
 
@@ -51,7 +51,7 @@ export function sharedTask<P extends PerClusterProbe>(id: P, deps: SharedTaskDep
       if (!ours) return {answered: true, fold: (latest) => latest};
       const ownReports = async () => snapshot.hosts.glusterfs;
       const before = known.kind === 'seen' ? known.value : null;
-      const reading = await attempt<PerClusterFacts[P]>(
+      const reading = await attemptRead<PerClusterFacts[P]>(
         async (limit) => definition.read(reader, {config, ownReports, now, before}, limit),
         {where: node, timeoutMs: definition.timeoutMs, now, signal},
       );
@@ -59,7 +59,7 @@ export function sharedTask<P extends PerClusterProbe>(id: P, deps: SharedTaskDep
         answered: reading.kind !== 'lost',
         fold: (latest) => ({
           ...latest,
-          shared: {...latest.shared, [id]: withLast<PerClusterFacts[P]>(reading, latest.shared[id])},
+          shared: {...latest.shared, [id]: withLastGoodValue<PerClusterFacts[P]>(reading, latest.shared[id])},
         }),
       };
     },

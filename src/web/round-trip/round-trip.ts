@@ -39,7 +39,7 @@ export type RoundTripDeps = {
   readonly signal: AbortSignal;
 };
 
-/** Services cache a session's status for five seconds (docs/architecture.md#tokens). */
+/** Services cache a session's status for five seconds (docs/development/web-services.md#tokens). */
 const endsWithinMs = 8_000;
 const retryMs = 500;
 

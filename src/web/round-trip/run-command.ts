@@ -2,7 +2,7 @@
 
 import {spawn} from 'node:child_process';
 import {HpchaError} from '../../core/error.ts';
-import {BoundedBytes} from '../../transport/output.ts';
+import {BoundedBytes} from '../../transport/stream-buffers.ts';
 
 export type CommandOutput = {readonly code: number; readonly stdout: string; readonly stderr: string};
 

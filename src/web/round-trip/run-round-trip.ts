@@ -3,7 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import {readFile} from 'node:fs/promises';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
-import {testAccount, testJobName, testWorkPrefix} from '../../core/web/accounts.ts';
+import {testAccount, testJobName, testWorkPrefix} from '../../core/web/test-account.ts';
 import {t} from '../../text/phrases.ts';
 import {makeWebLog} from '../app/web-log.ts';
 import {type AdministratorIo, secretsFolder, withDatabase} from '../auth/admin-context.ts';

@@ -4,7 +4,7 @@ import {rmdir} from 'node:fs/promises';
 import path from 'node:path';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
-import {testAccount, testJobName, testWorkPrefix} from '../../core/web/accounts.ts';
+import {testAccount, testJobName, testWorkPrefix} from '../../core/web/test-account.ts';
 import {pathOf, rootsOf} from '../files/path-rules.ts';
 import {openMount} from '../helpers/as/files/walk.ts';
 import type {UnixAccount} from '../helpers/as/unix-account.ts';

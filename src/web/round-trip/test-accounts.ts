@@ -3,7 +3,7 @@
 import {readdir, readFile} from 'node:fs/promises';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {HpchaError} from '../../core/error.ts';
-import {testAccount} from '../../core/web/accounts.ts';
+import {testAccount} from '../../core/web/test-account.ts';
 import type {RunCommand} from './run-command.ts';
 
 const {name, uid, comment} = testAccount;

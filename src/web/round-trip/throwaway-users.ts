@@ -3,7 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import type {RowDataPacket} from 'mysql2/promise';
 import {Secret} from '../../core/secret.ts';
-import {testAccount} from '../../core/web/accounts.ts';
+import {testAccount} from '../../core/web/test-account.ts';
 import type {GaleraPool} from '../auth/database.ts';
 import {hashPassword} from '../auth/passwords.ts';
 import type {SessionStore} from '../auth/session-store.ts';

@@ -7,7 +7,7 @@ import {recoverySteps} from '../../../src/actions/mariadb/deploy-recovery.ts';
 import {mariadbDrain} from '../../../src/actions/mariadb/leave.ts';
 import {stopMariadb} from '../../../src/actions/mariadb/stop.ts';
 import {zeroUuid} from '../../../src/cluster/mariadb.ts';
-import type {PastOperation} from '../../../src/core/run-event.ts';
+import type {PastOperation} from '../../../src/core/past-operation.ts';
 import {codesOf, configOf, historyA, historyB, planOf, rested, stopped} from '../support/cluster.ts';
 import {crashed, failed, marked, type Node, primary, sceneOf, unseen, waiting, withUnit} from './recovery-scene.ts';
 
@@ -166,7 +166,7 @@ describe('a server that has failed', () => {
   });
 
   it('is marked as stopped on purpose by maintenance on', () => {
-    expect(mariadbDrain.out?.steps('server3', config, context.snapshot).at(-1)).toMatchObject(expected);
+    expect(mariadbDrain.leave?.steps('server3', config, context.snapshot).at(-1)).toMatchObject(expected);
   });
 });
 

@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {decideGalera, type GaleraDecision} from '../../../src/actions/mariadb/deploy-decide.ts';
 import type {GaleraEvidence} from '../../../src/cluster/galera-bootstrap/evidence.ts';
-import type {GaleraFacts} from '../../../src/core/facts/services.ts';
+import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
 import {historyA, historyB, rested, running, stopped, unit} from '../support/cluster.ts';
 
 const zero = '00000000-0000-0000-0000-000000000000';

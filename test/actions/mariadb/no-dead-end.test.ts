@@ -1,10 +1,10 @@
 // The command that status names for a Galera without a Primary component makes progress, and no refusal rests on unread data.
 
 import {describe, expect, it} from 'vitest';
-import {drainEffects} from '../../../src/actions/maintenance.ts';
+import {drainEffects} from '../../../src/actions/drain-effects.ts';
 import {planBootstrap} from '../../../src/actions/mariadb/bootstrap-galera.ts';
 import {decideGalera} from '../../../src/actions/mariadb/deploy-decide.ts';
-import {planResolve} from '../../../src/actions/mariadb/resolve-split-brain.ts';
+import {planResolveSplitBrain} from '../../../src/actions/mariadb/resolve-split-brain.ts';
 import {galeraEvidence} from '../../../src/cluster/galera-bootstrap/evidence.ts';
 import {remedyCommand} from '../../../src/core/finding.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
@@ -102,7 +102,7 @@ describe('with no controller reachable', () => {
   });
 
   it('resolve-split-brain does not say that there is no split', () => {
-    expect(codesOf(planResolve(context))).toEqual(onAll('GaleraSplitUnseen'));
+    expect(codesOf(planResolveSplitBrain(context))).toEqual(onAll('GaleraSplitUnseen'));
   });
 
   it('can-stop does not count unread sentinels as none', () => {

@@ -1,7 +1,7 @@
 // Database controllers in the states that a total outage leaves, as a snapshot for the planners and the judge.
 
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GaleraFacts, GaleraRecoveryFacts} from '../../../src/core/facts/services.ts';
+import type {GaleraFacts, GaleraRecoveryFacts} from '../../../src/core/facts/galera.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {bareSnapshot, historyA, lost, rested, running, seen, unit, withReadings} from '../support/cluster.ts';
 

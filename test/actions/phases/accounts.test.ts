@@ -4,11 +4,11 @@
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {AccountNumbers} from '../../../src/core/facts/host.ts';
+import type {AccountIds} from '../../../src/core/facts/survey.ts';
 import {bareSnapshot, codesOf, configOf, planOf, seen, survey, withReadings} from '../support/cluster.ts';
 import {expectWords, findingOf} from '../support/words.ts';
 
-type Accounts = Readonly<Record<string, AccountNumbers>>;
+type Accounts = Readonly<Record<string, AccountIds>>;
 
 function planned(config: ClusterConfig, found: Readonly<Record<string, Accounts>> = {}, phases = {from: 0, to: 4}) {
   const surveys = Object.fromEntries(

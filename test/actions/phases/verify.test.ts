@@ -1,7 +1,8 @@
 // What phase 7 promises: every enabled service is proven, nothing counts as a change, and every proof is taken away.
 
 import {expect, test} from 'vitest';
-import {keyInRange, keySlot, verifyPhase} from '../../../src/actions/verify.ts';
+import {keyInRange, keySlot} from '../../../src/actions/verify/redis-key-slot.ts';
+import {verifyPhase} from '../../../src/actions/verify.ts';
 import {bareSnapshot, configOf} from '../support/cluster.ts';
 import {partOf} from '../support/parts.ts';
 

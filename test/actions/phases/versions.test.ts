@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {planPhases} from '../../../src/actions/setup.ts';
-import type {SurveyFacts} from '../../../src/core/facts/host.ts';
+import type {SurveyFacts} from '../../../src/core/facts/survey.ts';
 import type {Plan} from '../../../src/core/plan.ts';
 import {bareSnapshot, configOf, planOf, seen, survey} from '../support/cluster.ts';
 

@@ -7,14 +7,14 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
-import {makeAuthority} from '../../../src/runner/certificate-authority.ts';
+import {createCertificateAuthority} from '../../../src/runner/certificate-authority.ts';
 
 const names = 'DNS:hpc.example.org,DNS:server1,IP:10.0.0.100';
 let directory = '';
 
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), 'hpcha-tls-'));
-  writeFileSync(join(directory, 'ca.pem'), await makeAuthority(Date.now()), {mode: 0o600});
+  writeFileSync(join(directory, 'ca.pem'), await createCertificateAuthority(Date.now()), {mode: 0o600});
   // nginx does not run here: there is nothing to reload.
   writeFileSync(join(directory, 'systemctl'), '#!/bin/sh\nexit 3\n');
   chmodSync(join(directory, 'systemctl'), 0o755);
@@ -95,7 +95,7 @@ describe.skipIf(!hasOpenssl)('a certificate of the cluster’s own authority', (
     foreignPair(5, 'server.crt', 'server.key');
     expect(web('check').status).not.toBe(0);
     web('renew');
-    writeFileSync(join(directory, 'ca.pem'), await makeAuthority(Date.now()));
+    writeFileSync(join(directory, 'ca.pem'), await createCertificateAuthority(Date.now()));
     expect(web('check').status).toBe(1);
     expect(web('renew').status).toBe(0);
     expect(web('check').status).toBe(0);

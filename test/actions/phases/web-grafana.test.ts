@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, test} from 'vitest';
 import {renderPlain} from '../../../src/actions/render.ts';
 import {webPhase} from '../../../src/actions/web/deploy.ts';
-import type {GrafanaStatus} from '../../../src/core/facts/host.ts';
+import type {GrafanaStatus} from '../../../src/core/facts/survey.ts';
 import {revealContent, Secret} from '../../../src/core/secret.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {findingText} from '../../../src/text/findings.ts';

@@ -2,8 +2,10 @@
 
 import {resolveConfig} from '../../../src/config/resolve.ts';
 import {type ClusterConfig, clusterSchema} from '../../../src/config/schema.ts';
-import type {SurveyFacts, UnitFacts} from '../../../src/core/facts/host.ts';
-import type {GaleraFacts, GlusterFacts} from '../../../src/core/facts/services.ts';
+import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
+import type {GlusterFacts} from '../../../src/core/facts/gluster.ts';
+import type {UnitFacts} from '../../../src/core/facts/host.ts';
+import type {SurveyFacts} from '../../../src/core/facts/survey.ts';
 import type {Plan, PlanResult, Step} from '../../../src/core/plan.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import {emptySnapshot, type Snapshot} from '../../../src/core/snapshot.ts';

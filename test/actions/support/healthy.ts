@@ -1,6 +1,8 @@
 // A healthy cluster of three controllers with every service, for tests of actions that move a role.
 
-import type {KeepalivedFacts, RedisFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
+import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
+import type {RedisFacts} from '../../../src/core/facts/redis.ts';
+import type {SlurmFacts} from '../../../src/core/facts/slurm.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {bareSnapshot, configOf, gluster, running, seen, unit, withReadings} from './cluster.ts';
 import {instance, slurm} from './parts.ts';

@@ -1,7 +1,8 @@
 // Helpers of the phase tests: the part of one phase, the text of a file that a plan writes, Redis and Slurm readings.
 
 import type {PhasePart} from '../../../src/actions/phase.ts';
-import type {RedisFacts, RedisInstanceFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
+import type {RedisFacts, RedisInstanceFacts} from '../../../src/core/facts/redis.ts';
+import type {SlurmFacts} from '../../../src/core/facts/slurm.ts';
 import type {ManagedFile} from '../../../src/core/operation.ts';
 import type {Step} from '../../../src/core/plan.ts';
 import {maskContent} from '../../../src/core/secret.ts';

@@ -7,13 +7,9 @@ import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {attachRun, cancelRun, listRuns} from '../../../src/cli/console/cluster-runs.ts';
 import type {HpchaError} from '../../../src/core/error.ts';
 import type {RunEvent} from '../../../src/core/run-event.ts';
-import {
-  cancelRequestedBy,
-  makeRunDirectory,
-  processStart,
-  stateDirectory,
-  writeMeta,
-} from '../../../src/runner/record/run-directory.ts';
+import {cancelRequestedBy} from '../../../src/runner/record/cancel-request.ts';
+import {makeRunDirectory, stateDirectory} from '../../../src/runner/record/run-directory.ts';
+import {processStart, writeMeta} from '../../../src/runner/record/run-meta.ts';
 import {buildPlan} from '../../state/builders/state.ts';
 
 let env: {readonly XDG_STATE_HOME: string};

@@ -1,8 +1,8 @@
 // The commands and output behind a reading are logged verbatim, including failures, and are bounded in size.
 
 import {describe, expect, it} from 'vitest';
-import type {ReadCommand} from '../../../src/core/argv.ts';
 import {HpchaError} from '../../../src/core/error.ts';
+import type {ReadCommand} from '../../../src/core/read-command.ts';
 import {ExchangeLog} from '../../../src/monitor/exchange-log.ts';
 import type {HostConnection, HostReader} from '../../../src/transport/host.ts';
 

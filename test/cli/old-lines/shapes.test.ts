@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {compactHealth, oldHealthJson} from '../../../src/cli/old-lines/health-shapes.ts';
 import {oldStatusJson, uptimeText} from '../../../src/cli/old-lines/json-shapes.ts';
-import type {WebFacts, WebServiceFacts} from '../../../src/core/facts/services.ts';
+import type {WebFacts, WebServiceFacts} from '../../../src/core/facts/web.ts';
 import {webServices} from '../../../src/core/web/services.ts';
 import {judge} from '../../../src/monitor/judge.ts';
 import {at, configOf, healthy, lost, seen, unit, unreachable, withHost} from '../../probes/support/readings.ts';

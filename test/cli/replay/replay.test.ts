@@ -8,7 +8,7 @@ import {afterAll, describe, expect, it} from 'vitest';
 import {recordingsDirectory, startFlightRecorder} from '../../../src/cli/console/flight-recorder.ts';
 import {readRecording} from '../../../src/cli/read-recording.ts';
 import type {Judgement} from '../../../src/core/verdict.ts';
-import type {ConsoleEvent} from '../../../src/state/console-state.ts';
+import type {ConsoleEvent} from '../../../src/state/console-event.ts';
 import {ReplayPlayer} from '../../../src/state/replay-player.ts';
 import {buildJudgement} from '../../state/builders/judgement.ts';
 import {buildSummary} from '../../state/builders/state.ts';

@@ -5,7 +5,7 @@ import {planPhases} from '../../../src/actions/setup.ts';
 import {importText} from '../../../src/config/legacy/import-text.ts';
 import {reviewConfig} from '../../../src/config/load.ts';
 import {secretValues} from '../../../src/config/public-config.ts';
-import {planHash} from '../../../src/core/plan.ts';
+import {planHash} from '../../../src/core/plan-hash.ts';
 import {bareSnapshot, planOf} from '../../actions/support/cluster.ts';
 import {oldSample} from './old-sample.ts';
 

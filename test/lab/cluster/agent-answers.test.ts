@@ -3,8 +3,8 @@
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {ReadCommand} from '../../../src/core/argv.ts';
-import {patterns} from '../../../src/probes/catalogue.ts';
+import type {ReadCommand} from '../../../src/core/read-command.ts';
+import {allReadCommands} from '../../../src/probes/catalogue.ts';
 import type {HostReader, ReadResult, Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
@@ -57,7 +57,9 @@ describe('the agent on a controller', () => {
       'nft',
       'systemctl',
     ]);
-    const looks = patterns(config).filter(({argv}) => own.has(argv[0]) && !(argv[0] === 'stat' && argv[1] === '-f'));
+    const looks = allReadCommands(config).filter(
+      ({argv}) => own.has(argv[0]) && !(argv[0] === 'stat' && argv[1] === '-f'),
+    );
     expect(looks.length).toBeGreaterThan(20);
     const differing: string[] = [];
     for (const look of looks) {

@@ -5,9 +5,10 @@ import {loadConfig} from '../../../src/config/load.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
 import type {SecretValues} from '../../../src/core/secret.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
-import {acquireLock, releaseOrphan} from '../../../src/runner/lock/cluster-lock.ts';
-import {holders, seeLocks} from '../../../src/runner/lock/see-locks.ts';
-import {runJob} from '../../../src/runner/operations/packages.ts';
+import {acquireLock} from '../../../src/runner/lock/cluster-lock.ts';
+import {lockHolders, readLocks} from '../../../src/runner/lock/read-locks.ts';
+import {releaseOrphan} from '../../../src/runner/lock/release-orphan.ts';
+import {runJob} from '../../../src/runner/operations/transient-unit.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import type {Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
@@ -61,8 +62,8 @@ describe('the lock', () => {
     expect(third.epoch).toBe(lock.epoch + 1);
     await third.release(soon());
     expect(
-      holders(
-        await seeLocks(
+      lockHolders(
+        await readLocks(
           connections().map(({inspector}) => inspector),
           soon(),
         ),
@@ -90,13 +91,13 @@ describe('the lock', () => {
     await acquireLock(first, permit, soon());
     await own.close();
     const inspectors = connections().map(({inspector}) => inspector);
-    const [alive] = holders(await seeLocks(inspectors, soon()));
+    const [alive] = lockHolders(await readLocks(inspectors, soon()));
     expect(alive).toMatchObject({orphaned: false, hosts: names});
     if (alive === undefined) return;
     await expect(releaseOrphan(alive, connections(), soon())).rejects.toMatchObject({code: 'refused'});
     // As if its Runner had been silent for a minute.
     for (const host of names) await lab.ssh(host, "touch -d '-60 seconds' /run/hpcha/op.beat");
-    const [orphan] = holders(await seeLocks(inspectors, soon()));
+    const [orphan] = lockHolders(await readLocks(inspectors, soon()));
     expect(orphan).toMatchObject({orphaned: true, lock: {unitActive: true}});
     await expect(acquireLock(request('cccc02'), permit, soon())).rejects.toMatchObject({
       hint: expect.stringContaining('runs release cccc01'),

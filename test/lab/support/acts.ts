@@ -4,7 +4,7 @@ import {expect} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
 import type {ActionInput} from '../../../src/core/action-form.ts';
 import type {SecretValues} from '../../../src/core/secret.ts';
-import {askAction} from '../../../src/operate/plan-action.ts';
+import {probeAndPlan} from '../../../src/operate/plan-action.ts';
 import {checks} from '../../../src/probes/checks.ts';
 import {systemClock} from '../../../src/runner/clock.ts';
 import {executePlan} from '../../../src/runner/execute-plan.ts';
@@ -73,7 +73,7 @@ export async function directActs(path: string) {
     close: () => transport.close(),
     async run(action: string, input: ActionInput): Promise<string> {
       const signal = AbortSignal.timeout(120_000);
-      const answer = await askAction(
+      const answer = await probeAndPlan(
         {action, input, overrides: []},
         {config, transport, state: stateDirectory(process.env)},
         signal,

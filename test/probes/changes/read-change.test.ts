@@ -1,7 +1,7 @@
 // Which probes run again after a controller reports a change. The lines come from real controllers.
 
 import {describe, expect, it} from 'vitest';
-import {tasksOf, wakeOfAddress, wakeOfJournal} from '../../../src/probes/change-events.ts';
+import {taskKeysToWake, wakeOfAddress, wakeOfJournal} from '../../../src/probes/change-events.ts';
 
 const hosts = ['server1', 'server2', 'server3'];
 const line = (fields: Readonly<Record<string, unknown>>): string =>
@@ -14,7 +14,7 @@ describe('a change reported by a controller', () => {
       UNIT: 'mariadb.service',
       _SYSTEMD_UNIT: 'init.scope',
     });
-    expect(tasksOf(wakeOfJournal(died), 'server2', hosts)).toEqual([
+    expect(taskKeysToWake(wakeOfJournal(died), 'server2', hosts)).toEqual([
       'host@server2',
       'mariadb@server1',
       'mariadb@server2',
@@ -37,7 +37,7 @@ describe('a change reported by a controller', () => {
 
   it('a change of another address triggers only its host, even if it starts like the VIP', () => {
     const other = '2: host0    inet 10.77.3.1001/24 scope global host0';
-    expect(tasksOf(wakeOfAddress(other, '10.77.3.100'), 'server1', hosts)).toEqual([
+    expect(taskKeysToWake(wakeOfAddress(other, '10.77.3.100'), 'server1', hosts)).toEqual([
       'host@server1',
       'keepalived@server1',
     ]);
@@ -50,6 +50,6 @@ describe('a change reported by a controller', () => {
 
   it('a binary message is still attributed to its unit', () => {
     const bytes = line({MESSAGE: [255, 254], UNIT: 'redis-sentinel.service'});
-    expect(tasksOf(wakeOfJournal(bytes), 'server1', hosts)).toContain('redis@server3');
+    expect(taskKeysToWake(wakeOfJournal(bytes), 'server1', hosts)).toContain('redis@server3');
   });
 });

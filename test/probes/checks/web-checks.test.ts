@@ -1,7 +1,7 @@
 // The checks of the site through nginx: which responses count, and that no response proves nothing.
 
 import {describe, expect, it} from 'vitest';
-import type {Check} from '../../../src/core/operation.ts';
+import type {Check} from '../../../src/core/check.ts';
 import {checks} from '../../../src/probes/checks.ts';
 import type {CheckContext, HostInspector} from '../../../src/transport/host.ts';
 

@@ -1,8 +1,8 @@
 // Collecting readings: probes run concurrently, each with its own timeout, and no response means `lost`.
 
 import {describe, expect, it} from 'vitest';
-import type {ReadCommand} from '../../../src/core/argv.ts';
 import {HpchaError} from '../../../src/core/error.ts';
+import type {ReadCommand} from '../../../src/core/read-command.ts';
 import {collect} from '../../../src/monitor/collect.ts';
 import {glusterCommands} from '../../../src/probes/glusterfs/commands.ts';
 import {hostCommands} from '../../../src/probes/host/commands.ts';

@@ -1,7 +1,7 @@
 // Concurrent unit queries become one systemctl command, and each caller gets its own units.
 
 import {describe, expect, it} from 'vitest';
-import type {ReadCommand} from '../../../src/core/argv.ts';
+import type {ReadCommand} from '../../../src/core/read-command.ts';
 import {defineCommand} from '../../../src/probes/read-kit.ts';
 import {gatherUnits} from '../../../src/probes/unit-batching.ts';
 import {parseUnitShow, unitShowCommand} from '../../../src/probes/units.ts';

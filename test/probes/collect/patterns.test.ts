@@ -1,7 +1,7 @@
 // The command catalogue for a restricted account: exact command lines, without wildcards.
 
 import {describe, expect, it} from 'vitest';
-import {patterns, sudoersFor} from '../../../src/probes/catalogue.ts';
+import {allReadCommands, sudoersFor} from '../../../src/probes/catalogue.ts';
 import {configOf} from '../support/readings.ts';
 
 const config = configOf();
@@ -9,7 +9,7 @@ const config = configOf();
 describe('the catalogue', () => {
   it('uses each name for exactly one argv', () => {
     const words = new Map<string, string>();
-    for (const {name, argv} of patterns(config)) {
+    for (const {name, argv} of allReadCommands(config)) {
       expect(words.get(name) ?? argv.join(' ')).toBe(argv.join(' '));
       words.set(name, argv.join(' '));
     }
@@ -17,7 +17,7 @@ describe('the catalogue', () => {
   });
 
   it('gives every command a timeout, and none a shell', () => {
-    for (const look of patterns(config)) {
+    for (const look of allReadCommands(config)) {
       expect(look.timeoutMs).toBeGreaterThan(0);
       expect(look.timeoutMs).toBeLessThanOrEqual(10_000);
       expect(['sh', 'bash', 'env', 'sudo', 'perl', 'python3']).not.toContain(look.argv[0]);

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GlusterFacts} from '../../../src/core/facts/services.ts';
+import type {GlusterFacts} from '../../../src/core/facts/gluster.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judge} from '../../../src/monitor/judge.ts';
 import {notDeployed} from '../../actions/support/cluster.ts';

@@ -2,7 +2,8 @@
 
 import {describe, expect, it} from 'vitest';
 import type {ErrorCode} from '../../../src/core/error.ts';
-import type {KeepalivedFacts, WebFacts, WebServiceFacts} from '../../../src/core/facts/services.ts';
+import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
+import type {WebFacts, WebServiceFacts} from '../../../src/core/facts/web.ts';
 import type {HostName} from '../../../src/core/service.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {members, verdict} from '../support/galera-members.ts';

@@ -1,8 +1,8 @@
 // The overall verdict: unread is never ok, unreachable is not down, and the tolerance is never overstated.
 
 import {describe, expect, it} from 'vitest';
-import {witnessOf} from '../../../src/cluster/presence.ts';
-import {type Reading, withLast} from '../../../src/core/reading.ts';
+import {presenceFromPeers} from '../../../src/cluster/presence.ts';
+import {type Reading, withLastGoodValue} from '../../../src/core/reading.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {emptySnapshot} from '../../../src/core/snapshot.ts';
 import {judge} from '../../../src/monitor/judge.ts';
@@ -149,7 +149,7 @@ describe('the peers as witnesses', () => {
   const galeraLost = withHost(dead, 'mariadb', {server1: seen(two), server2: seen(two)});
 
   it('a host that left Galera but is still connected to Gluster is not confirmed down', () => {
-    expect(witnessOf({snapshot: galeraLost, config}, 'server3').presence).toBe('alive');
+    expect(presenceFromPeers({snapshot: galeraLost, config}, 'server3').presence).toBe('alive');
   });
 
   it('a host that two services have lost is down, even before Gluster notices', () => {
@@ -169,14 +169,14 @@ describe('the peers as witnesses', () => {
       problems: [],
     });
     const snapshot = withHost(galeraLost, 'slurm', {server1: slurm});
-    expect(witnessOf({snapshot, config}, 'server3').presence).toBe('lost');
+    expect(presenceFromPeers({snapshot, config}, 'server3').presence).toBe('lost');
   });
 
   it('a failed ping from the peers counts as a witness, and a reply proves that the host is up', () => {
     const hears = (answered: boolean) =>
       withHost(galeraLost, 'reach', {server1: seen({user: 'root', root: true, rttMs: 1, hears: {server3: answered}})});
-    expect(witnessOf({snapshot: hears(false), config}, 'server3').presence).toBe('lost');
-    expect(witnessOf({snapshot: hears(true), config}, 'server3').presence).toBe('alive');
+    expect(presenceFromPeers({snapshot: hears(false), config}, 'server3').presence).toBe('lost');
+    expect(presenceFromPeers({snapshot: hears(true), config}, 'server3').presence).toBe('alive');
   });
 
   it('a service that no responding controller has is not expected on an unreachable one', () => {
@@ -209,12 +209,12 @@ describe('the peers as witnesses', () => {
       server2: lost(),
     });
     const quiet = withHost(before, 'glusterfs', {server1: lost(), server2: lost()});
-    expect(witnessOf({snapshot: quiet, config}, 'server3').presence).toBe('unwitnessed');
+    expect(presenceFromPeers({snapshot: quiet, config}, 'server3').presence).toBe('unwitnessed');
   });
 
   it('our own retries do not age a report, and a peer that still works with the host outweighs one that does not', () => {
     const retries = [at + 1000, at + 4500, at + 8000].map((when) => lost('no route', when));
-    const reach = retries.reduce((before, now) => withLast(now, before));
+    const reach = retries.reduce((before, now) => withLastGoodValue(now, before));
     const member = galera(config, galeraStatus(config, ['server1', 'server2', 'server3']));
     const said = (when: number) => {
       const quiet = withHost(dead, 'glusterfs', {server1: lost(), server2: lost()});
@@ -222,9 +222,9 @@ describe('the peers as witnesses', () => {
       const gone = {user: 'root', root: true, rttMs: 1, hears: {server3: false}};
       return withHost(there, 'reach', {server1: seen(gone, at + 8000), server3: reach});
     };
-    expect(witnessOf({snapshot: said(at + 3000), config}, 'server3').presence).toBe('alive');
+    expect(presenceFromPeers({snapshot: said(at + 3000), config}, 'server3').presence).toBe('alive');
     // A report from before the outage proves neither that the host is up nor, until the peer is read again, that it is
     // down.
-    expect(witnessOf({snapshot: said(at - 5000), config}, 'server3').presence).toBe('unwitnessed');
+    expect(presenceFromPeers({snapshot: said(at - 5000), config}, 'server3').presence).toBe('unwitnessed');
   });
 });

@@ -1,7 +1,7 @@
 // Every finding code has a message in both languages, and the compiler checks findings against it.
 
 import {expect, it} from 'vitest';
-import {objection} from '../../../src/actions/compose.ts';
+import {criticalFinding} from '../../../src/actions/common-findings.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import {catalogue, findingText} from '../../../src/text/findings.ts';
 
@@ -16,7 +16,7 @@ it('the compiler rejects a finding with a missing parameter or an unknown code',
     // @ts-expect-error: {state} has no value.
     {...rest, code: 'GaleraNodeDown', params: {}},
     // @ts-expect-error: nor has it by way of a maker.
-    objection('GaleraNodeDown', {}),
+    criticalFinding('GaleraNodeDown', {}),
     // @ts-expect-error: there is no such message.
     {...rest, code: 'NoSuchCode', params: {}},
   ];

@@ -1,7 +1,8 @@
 // X5: the active slurmctld cannot write its state, so a standby is about to take over.
 
 import {describe, expect, it} from 'vitest';
-import type {GlusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
+import type {GlusterFacts} from '../../../src/core/facts/gluster.ts';
+import type {SlurmFacts} from '../../../src/core/facts/slurm.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judge} from '../../../src/monitor/judge.ts';

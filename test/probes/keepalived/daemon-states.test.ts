@@ -1,7 +1,7 @@
 // The findings for each state that keepalived reports on one controller.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts} from '../../../src/core/facts/services.ts';
+import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeKeepalived} from '../../../src/probes/keepalived/judge.ts';
 import {saidBy, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';

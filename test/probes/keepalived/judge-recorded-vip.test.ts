@@ -1,7 +1,7 @@
 // The VIP verdicts for scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
-import type {KeepalivedFacts} from '../../../src/core/facts/services.ts';
+import type {KeepalivedFacts} from '../../../src/core/facts/keepalived.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeKeepalived} from '../../../src/probes/keepalived/judge.ts';
 import {type Said, saidBy, sceneOf, snapshotOf, transcriptOf} from '../../support/judged-scene.ts';

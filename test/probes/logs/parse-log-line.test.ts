@@ -1,7 +1,7 @@
 // Lines of journalctl -o json, as controllers wrote them.
 
 import {describe, expect, it} from 'vitest';
-import {newLines} from '../../../src/cli/logs.ts';
+import {createDuplicateFilter} from '../../../src/cli/follow-logs.ts';
 import {maxLogTextLength, parseLogLine} from '../../../src/probes/parse-log-line.ts';
 
 const told = (more: Readonly<Record<string, unknown>>): string =>
@@ -43,7 +43,7 @@ describe('a line of the journal', () => {
   });
 
   it('that is resent after a reconnect is taken once, and another with the same time is kept', () => {
-    const isNew = newLines();
+    const isNew = createDuplicateFilter();
     const seen = [
       {micros: 10, cursor: 'a'},
       {micros: 11, cursor: 'b'},

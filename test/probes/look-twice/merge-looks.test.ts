@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import type {ReachFacts} from '../../../src/core/facts/host.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import {emptySnapshot} from '../../../src/core/snapshot.ts';
-import {mergeReadings} from '../../../src/monitor/read-twice.ts';
+import {mergeReadings} from '../../../src/monitor/merge-readings.ts';
 import {at, configOf, galera, galeraStatus, healthy, lost, seen, withHost} from '../support/readings.ts';
 
 const config = configOf();

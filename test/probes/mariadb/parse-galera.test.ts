@@ -1,7 +1,7 @@
 // grastate.dat, option files and the data directory as they are met in the field.
 
 import {describe, expect, it} from 'vitest';
-import {option} from '../../../src/cluster/galera-figures.ts';
+import {providerOption} from '../../../src/cluster/galera-options.ts';
 import {addressMembers} from '../../../src/cluster/mariadb.ts';
 import {parseGaleraConfig} from '../../../src/probes/mariadb/conf.ts';
 import {parseDatadir, parseGrastate, savedViewState} from '../../../src/probes/mariadb/parse-datadir.ts';
@@ -80,7 +80,7 @@ describe('option files', () => {
   });
 
   it('one provider option of many', () => {
-    expect(option('base_port = 4567; pc.ignore_sb = true; evs.x = 1', 'pc.ignore_sb')).toBe('true');
+    expect(providerOption('base_port = 4567; pc.ignore_sb = true; evs.x = 1', 'pc.ignore_sb')).toBe('true');
   });
 });
 

@@ -2,7 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {decideGalera} from '../../../src/actions/mariadb/deploy-decide.ts';
-import type {GaleraFacts} from '../../../src/core/facts/services.ts';
+import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
 import {judge} from '../../../src/monitor/judge.ts';
 import {findingText} from '../../../src/text/findings.ts';
 import {configOf, galera, healthy, seen, uuidA, uuidB, withHost} from '../support/readings.ts';

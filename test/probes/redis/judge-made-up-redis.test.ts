@@ -1,7 +1,7 @@
 // Scenes that cannot be recorded on demand, made by changing one host's output in a recorded scene.
 
 import {describe, expect, it} from 'vitest';
-import type {RedisFacts} from '../../../src/core/facts/services.ts';
+import type {RedisFacts} from '../../../src/core/facts/redis.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeRedis} from '../../../src/probes/redis/judge.ts';

@@ -1,9 +1,9 @@
 // The findings when the active slurmctld, or the state that a standby would take over, is unknown (L06, L18).
 
 import {describe, expect, it} from 'vitest';
-import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/slurm.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
-import type {JudgePart} from '../../../src/probes/judge-types.ts';
+import type {ServiceJudgement} from '../../../src/probes/judge-types.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
 import {parseNodes} from '../../../src/probes/slurm/parse-cluster.ts';
 import {snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
@@ -34,8 +34,9 @@ function withSummary(over: Partial<SlurmClusterFacts>): Snapshot {
   return {...healthy, shared: {...healthy.shared, slurmCluster: {...reading, value: {...reading.value, ...over}}}};
 }
 
-const judged = (snapshot: Snapshot, given = config): JudgePart => judgeSlurm({snapshot, config: given, history: []});
-const found = ({findings}: JudgePart): readonly string[] =>
+const judged = (snapshot: Snapshot, given = config): ServiceJudgement =>
+  judgeSlurm({snapshot, config: given, history: []});
+const found = ({findings}: ServiceJudgement): readonly string[] =>
   findings.map(({level, code, where}) => `${level} ${code} ${where}`);
 
 it('a heartbeat that is being replaced is no sign of a different state directory, but an empty directory is', () => {

@@ -1,7 +1,7 @@
 // The Slurm verdicts for scenes recorded on real controllers.
 
 import {describe, expect, it} from 'vitest';
-import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/services.ts';
+import type {SlurmClusterFacts, SlurmFacts} from '../../../src/core/facts/slurm.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeSlurm} from '../../../src/probes/slurm/judge.ts';
 import {findingText} from '../../../src/text/findings.ts';

@@ -1,7 +1,7 @@
 // Test support for the Galera judges: three servers of one cluster that can be changed individually.
 
 import type {ClusterConfig} from '../../../src/config/schema.ts';
-import type {GaleraFacts} from '../../../src/core/facts/services.ts';
+import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
 import type {HostName} from '../../../src/core/service.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judge} from '../../../src/monitor/judge.ts';

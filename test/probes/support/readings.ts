@@ -2,8 +2,9 @@
 
 import {expect} from 'vitest';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
+import type {GaleraFacts} from '../../../src/core/facts/galera.ts';
+import type {GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts/gluster.ts';
 import type {HostFacts, UnitFacts} from '../../../src/core/facts/host.ts';
-import type {GaleraFacts, GlusterFacts, GlusterVolumeFacts} from '../../../src/core/facts/services.ts';
 import {languages} from '../../../src/core/message.ts';
 import type {Reading} from '../../../src/core/reading.ts';
 import type {HostName} from '../../../src/core/service.ts';

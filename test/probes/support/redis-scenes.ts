@@ -5,10 +5,10 @@ import type {
   RedisFacts,
   RedisInstanceFacts,
   SentinelFacts,
-} from '../../../src/core/facts/services.ts';
+} from '../../../src/core/facts/redis.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
-import type {JudgePart} from '../../../src/probes/judge-types.ts';
+import type {ServiceJudgement} from '../../../src/probes/judge-types.ts';
 import {judgeRedis} from '../../../src/probes/redis/judge.ts';
 import {snapshotOf, transcriptOf} from '../../support/judged-scene.ts';
 import {labConfig} from '../../support/lab-config.ts';
@@ -100,11 +100,11 @@ export function withCluster(
   }));
 }
 
-export function judgeSentinels(snapshot: Snapshot, history: readonly Snapshot[] = []): JudgePart {
+export function judgeSentinels(snapshot: Snapshot, history: readonly Snapshot[] = []): ServiceJudgement {
   return judgeRedis({snapshot, config: sentinelConfig, history});
 }
 
-export function judgeClustered(snapshot: Snapshot, history: readonly Snapshot[] = []): JudgePart {
+export function judgeClustered(snapshot: Snapshot, history: readonly Snapshot[] = []): ServiceJudgement {
   return judgeRedis({snapshot, config: clusterConfig, history});
 }
 

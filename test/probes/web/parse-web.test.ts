@@ -2,7 +2,7 @@
 
 import {expect, test} from 'vitest';
 import {parseCertificate, parseHealthReports, parseResponses} from '../../../src/probes/web/parse.ts';
-import {makeAuthority} from '../../../src/runner/certificate-authority.ts';
+import {createCertificateAuthority} from '../../../src/runner/certificate-authority.ts';
 
 const at = (port: number) => `http://127.0.0.1:${port}/healthz`;
 const word = (service: string, over: object = {}) =>
@@ -38,7 +38,7 @@ test('ignores a truncated body and a foreign page', () => {
 });
 
 test('reads a certificate’s names and expiry, and returns null for damaged text', async () => {
-  const pem = await makeAuthority(Date.UTC(2026, 0, 1));
+  const pem = await createCertificateAuthority(Date.UTC(2026, 0, 1));
   expect(parseCertificate(pem)).toMatchObject({notAfter: Date.UTC(2026, 0, 1) + 3650 * 24 * 3600 * 1000});
   expect(parseCertificate('-----BEGIN CERTIFICATE-----\nnonsense\n-----END CERTIFICATE-----')).toBeNull();
   expect(parseCertificate('')).toBeNull();

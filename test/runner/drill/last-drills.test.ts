@@ -5,7 +5,7 @@ import {mkdtemp, readdir, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {withHistory} from '../../../src/core/drill/last-drill.ts';
+import {withEarlierDrillFindings} from '../../../src/core/drill/last-drill.ts';
 import type {DrillReport} from '../../../src/core/drill/report.ts';
 import type {Finding} from '../../../src/core/finding.ts';
 import {judge} from '../../../src/monitor/judge.ts';
@@ -106,14 +106,14 @@ describe('a judgement with these findings', () => {
 
   it('keeps its level, which describes the current cluster', async () => {
     await writeReport(state(), report({findings: [slow]}));
-    const told = withHistory(judged, await standing());
+    const told = withEarlierDrillFindings(judged, await standing());
     expect(told.level).toBe(judged.level);
     expect(told.services).toEqual(judged.services);
     expect(told.findings.map(({code}) => code)).toContain('DrillRtoDisagrees');
   });
 
   it('is unchanged if there are none', () => {
-    expect(withHistory(judged, [])).toBe(judged);
+    expect(withEarlierDrillFindings(judged, [])).toBe(judged);
   });
 });
 

@@ -1,7 +1,7 @@
 // The Redis canary writes to every master of a cluster and follows redirections.
 
 import {describe, expect, it} from 'vitest';
-import {keySlot} from '../../../src/actions/verify.ts';
+import {keySlot} from '../../../src/actions/verify/redis-key-slot.ts';
 import {HpchaError} from '../../../src/core/error.ts';
 import {redisKey} from '../../../src/runner/drill/canary-data.ts';
 import {type RedisLocations, redisCanary, type SendRedisCommand} from '../../../src/runner/drill/redis-canary.ts';

@@ -2,8 +2,8 @@
 
 import {createServer, type Server} from 'node:https';
 import {afterEach, describe, expect, it} from 'vitest';
-import {runVisits} from '../../../src/runner/drill/network-canaries.ts';
-import type {Recorded} from '../../../src/runner/drill/stream.ts';
+import {runWebCanary} from '../../../src/runner/drill/network-canaries.ts';
+import type {RecordedAttempt} from '../../../src/runner/drill/stream.ts';
 import {makeCertificate} from '../../support/test-certificate.ts';
 
 const {key, cert} = makeCertificate('DNS:cluster.example');
@@ -33,20 +33,20 @@ async function serve(statusOf: (seq: number) => number | null, seen: string[] = 
 /** Until `isEnough` of the attempts that have ended. */
 async function watchUntil(
   port: number,
-  isEnough: (ended: readonly Recorded[]) => boolean,
+  isEnough: (ended: readonly RecordedAttempt[]) => boolean,
   timeoutMs = 10_000,
-): Promise<readonly Recorded[]> {
+): Promise<readonly RecordedAttempt[]> {
   const stop = new AbortController();
-  const ended: Recorded[] = [];
-  const record = (attempt: Recorded): void => {
+  const ended: RecordedAttempt[] = [];
+  const record = (attempt: RecordedAttempt): void => {
     ended.push(attempt);
     if (isEnough(ended)) stop.abort();
   };
-  await runVisits('127.0.0.1', {periodMs: 20, timeoutMs}, record, stop.signal, port);
+  await runWebCanary('127.0.0.1', {periodMs: 20, timeoutMs}, record, stop.signal, port);
   return ended;
 }
 
-async function watch(port: number, count: number): Promise<readonly Recorded[]> {
+async function watch(port: number, count: number): Promise<readonly RecordedAttempt[]> {
   return (await watchUntil(port, (ended) => ended.length >= count)).slice(0, count);
 }
 

@@ -1,8 +1,8 @@
 // A drill's run as its journal tells it: the power of a controller taken away, watched through thirteen streams.
 
-import {streamsOf} from '../../../src/actions/drill.ts';
+import {canaryStreams} from '../../../src/actions/drills/canaries.ts';
 import type {DrillSpec, DrillState} from '../../../src/core/drill/drill.ts';
-import type {StreamTick} from '../../../src/core/drill/timeline.ts';
+import type {StreamTick} from '../../../src/core/drill/live-drill.ts';
 import type {Plan} from '../../../src/core/plan.ts';
 import type {RunEvent} from '../../../src/core/run-event.ts';
 import type {ConsoleEvent} from '../../../src/state/console-event.ts';
@@ -17,7 +17,7 @@ export function buildDrillSpec(): DrillSpec {
   return {
     ...{drill: 'D14', class: 'L', title: 'power of a controller taken away', target},
     ...{vantage: hosts.at(-1) ?? null, injections: [{via: 'power', on: target}], restore: ''},
-    streams: streamsOf(config, target, hosts.at(-1) ?? null, false),
+    streams: canaryStreams(config, target, hosts.at(-1) ?? null, false),
     waits: {preflightMs: 0, baselineMs: 6_000, observeMs: 14_000, mostMs: 30_000, healMs: 60_000},
     ...{ttlSeconds: 150, predicted: {keepalived: 770, mariadb: 2_500, redis: 3_500, glusterfs: 5_000, slurm: 14_000}},
     ...{aims: {}, lossless: ['mariadb', 'glusterfs'], recover: [], mustSee: [], mustRefuse: []},

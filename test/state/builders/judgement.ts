@@ -1,6 +1,7 @@
 // Builds judgements for tests: a healthy cluster of any size, and faults put into it by name.
 
-import {asFinding, type CellLevel, type Finding, rollUp, sortFindings} from '../../../src/core/finding.ts';
+import {asFinding, type Finding, sortFindings} from '../../../src/core/finding.ts';
+import {type CellLevel, worstLevel} from '../../../src/core/level.ts';
 import {type HostName, type ServiceId, services} from '../../../src/core/service.ts';
 import type {Cell, Judgement, ServiceVerdict} from '../../../src/core/verdict.ts';
 import {verbatim} from '../../../src/text/cells.ts';
@@ -51,7 +52,10 @@ export function buildJudgement(options: JudgementOptions = {}): Judgement {
   ]);
   const byService = new Map(verdicts);
   const of = (service: ServiceId): ServiceVerdict => byService.get(service) ?? buildVerdict(service, hosts, options);
-  const level = rollUp([...verdicts.map(([, verdict]) => verdict.level), ...findings.map((finding) => finding.level)]);
+  const level = worstLevel([
+    ...verdicts.map(([, verdict]) => verdict.level),
+    ...findings.map((finding) => finding.level),
+  ]);
   return {
     cluster: 'my-cluster',
     at: options.at ?? startOfTest,
@@ -85,7 +89,7 @@ function buildVerdict(service: ServiceId, hosts: readonly HostName[], options: J
   const cells = hosts.map((host, index): [HostName, Cell] => [host, buildCell(service, host, index, options)]);
   const off = service === 'web';
   return {
-    level: off ? 'none' : rollUp(cells.map(([, cell]) => cell.level)),
+    level: off ? 'none' : worstLevel(cells.map(([, cell]) => cell.level)),
     line: verbatim(off ? '' : `${hosts.length} of ${hosts.length}`),
     tolerance: off || service === 'host' ? null : 1,
     controllers: Object.fromEntries(cells),

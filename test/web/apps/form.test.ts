@@ -4,8 +4,8 @@ import {execFileSync, spawnSync} from 'node:child_process';
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {programText} from '../../../src/assets.ts';
-import {appSchema, parseApp} from '../../../src/config/web-schema.ts';
-import {builtInApps} from '../../../src/core/web/services.ts';
+import {appSchema, parseApp} from '../../../src/config/app-schema.ts';
+import {builtInApps} from '../../../src/core/web/apps.ts';
 import {scriptOf, slurmOptionsOf, valuesOf} from '../../../src/web/apps/form.ts';
 import {imagesOf, placementsOf} from '../../../src/web/apps/launch.ts';
 

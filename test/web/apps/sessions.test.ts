@@ -9,8 +9,8 @@ import {json} from 'node:stream/consumers';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {WebSocket} from 'ws';
 import {programText} from '../../../src/assets.ts';
-import {appsSchema} from '../../../src/config/web-schema.ts';
-import {appFolders} from '../../../src/core/web/services.ts';
+import {appsSchema} from '../../../src/config/app-schema.ts';
+import {appDirectories} from '../../../src/core/web/apps.ts';
 import {openTunnel} from '../../../src/web/apps/tunnel.ts';
 import {makeRegisterJobs} from '../../../src/web/jobs/register-jobs.ts';
 import type {Claims} from '../../../src/web/session/verify-token.ts';
@@ -88,8 +88,8 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
         nodes: '',
       },
     });
-    for (const folder of Object.values(appFolders(site.mount))) mkdirSync(folder);
-    chmodSync(appFolders(site.mount).templates, 0o1777);
+    for (const folder of Object.values(appDirectories(site.mount))) mkdirSync(folder);
+    chmodSync(appDirectories(site.mount).templates, 0o1777);
     base = await site.service.app.listen({host: '127.0.0.1', port: 0});
   });
   afterAll(() => site.close());
@@ -185,7 +185,7 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
     const id = 'a'.repeat(16);
     const save = (who: Who, script: string, group: string | null = null) =>
       call(who, 'PUT', `templates/${id}`, {template: {title: '<b>', script, fields: {mesh: {type: 'file'}}}, group});
-    const folders = appFolders(site.mount);
+    const folders = appDirectories(site.mount);
     execFileSync('mkfifo', [`${folders.templates}/${'b'.repeat(16)}.json`]);
     symlinkSync(`${id}.json`, `${folders.templates}/${'c'.repeat(16)}.json`);
     writeFileSync(`${folders.apps}/typo.yaml`, 'title: a');

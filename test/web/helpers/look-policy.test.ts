@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {publicConfigText, readPublicConfig} from '../../../src/config/public-config.ts';
 import {resolveConfig} from '../../../src/config/resolve.ts';
 import {clusterSchema} from '../../../src/config/schema.ts';
-import {patterns} from '../../../src/probes/catalogue.ts';
+import {allReadCommands} from '../../../src/probes/catalogue.ts';
 import {galeraStatusQuery} from '../../../src/probes/mariadb/commands.ts';
 import {grepTargets} from '../../../src/probes/option-files.ts';
 import {slurmConfCommand} from '../../../src/probes/slurm/commands.ts';
@@ -27,7 +27,7 @@ const policy = readPolicy(config);
 
 describe('the look helper', () => {
   it('answers every look of the catalogue but the password of the monitoring account', () => {
-    const looks = patterns(config);
+    const looks = allReadCommands(config);
     const refused = looks.filter(({argv}) => {
       try {
         policy.look([...argv]);
@@ -58,7 +58,7 @@ describe('the look helper', () => {
   });
 
   it('refuses a word more than the catalogue has', () => {
-    const [first] = patterns(config);
+    const [first] = allReadCommands(config);
     expect(first).toBeDefined();
     expect(() => policy.look([...(first?.argv ?? ['x']), 'more'])).toThrow(/not an allowed read command/);
   });

@@ -1,7 +1,7 @@
 // The queue as job events are made of it: whole where one answer holds it, else without the jobs that wait, and less often.
 
 import {beforeEach, expect, it} from 'vitest';
-import type {ReadCommand} from '../../../src/core/argv.ts';
+import type {ReadCommand} from '../../../src/core/read-command.ts';
 import {watchJobs} from '../../../src/web/realtime/derive-events.ts';
 
 const row = (job: string, state: string): string => `${job}|${state.padStart(14)}|kim|${'train'.padStart(19)}\n`;

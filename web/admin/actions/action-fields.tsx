@@ -3,7 +3,7 @@
 import {Checkbox, NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {isAsked} from '../../../src/core/action-form.ts';
+import {isFieldShown} from '../../../src/core/action-form.ts';
 import type {ActionField, ActionInfo, ActionInput} from '../../shared/api/actions.ts';
 import {useLive} from '../../shared/live/use-live.tsx';
 import {capitalize} from '../../shared/words/capitalize.ts';
@@ -26,7 +26,7 @@ export function ActionFields({offer, given, missing}: ActionFieldsProps): ReactN
       onChange={({target}) => target instanceof HTMLSelectElement && target.name === 'mode' && setMode(target.value)}
     >
       {offer.fields
-        .filter((field) => isAsked(field, {mode}))
+        .filter((field) => isFieldShown(field, {mode}))
         .map((field) => (
           <OneField
             key={field.name}

@@ -1,6 +1,6 @@
 // Builds the CLI command for an action that cannot be run from the portal.
 
-import {flagOf} from '../../../src/core/action-form.ts';
+import {flagForField} from '../../../src/core/action-form.ts';
 import type {ActionInfo, ActionInput, ShownPlan} from '../../shared/api/actions.ts';
 
 /** The flags match those of the CLI. The reason is left for the operator to fill in. */
@@ -19,7 +19,7 @@ function flagsOf(offer: ActionInfo, input: ActionInput): readonly string[] {
   return offer.fields.flatMap((field) => {
     const value = input[field.name];
     if (value === undefined) return [];
-    const flag = flagOf(field);
+    const flag = flagForField(field);
     return value === true ? [flag] : [flag, quoted(String(value))];
   });
 }

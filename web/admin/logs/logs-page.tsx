@@ -3,7 +3,7 @@
 import {NativeSelect, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import {priorityNames} from '../../../src/core/facts/host.ts';
+import {priorityNames} from '../../../src/core/facts/log-line.ts';
 import type {LogLine, Logs} from '../../shared/api/logs.ts';
 import {getLogs, logSpans} from '../../shared/api/logs.ts';
 import {momentText} from '../../shared/jobs/job-table.tsx';

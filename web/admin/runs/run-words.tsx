@@ -1,7 +1,7 @@
 // Shows the state of a run or a step with a symbol, a color and the console's wording.
 
 import type {ReactNode} from 'react';
-import type {FindingLevel} from '../../../src/core/finding.ts';
+import type {FindingLevel} from '../../../src/core/level.ts';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {textIfAny} from '../../shared/words/catalogue.ts';
 import {useWords} from '../../shared/words/use-words.tsx';

@@ -1,6 +1,6 @@
 // Keeps a WebSocket to an interactive session, reconnecting through whichever controller holds the VIP.
 
-import {heartbeatMs} from '../../../src/core/web/services.ts';
+import {heartbeatMs} from '../../../src/core/web/apps.ts';
 import {renewSession} from '../../shared/api/call-api.ts';
 import {withAccount} from '../../shared/api/session-account.ts';
 

@@ -3,7 +3,7 @@
 import {Button, Group} from '@mantine/core';
 import {type ReactNode, useEffect, useState} from 'react';
 import {formatDuration, formatMoment} from '../../../src/core/quantity.ts';
-import {isOver} from '../../../src/core/web/services.ts';
+import {isSessionOver} from '../../../src/core/web/apps.ts';
 import {waitingReason} from '../../../src/text/job-reasons.ts';
 import {type App, type AppSession, endSession, extendSession, launchApp, listSessions} from '../../shared/api/apps.ts';
 import {type ApiRequest, renewSession} from '../../shared/api/call-api.ts';
@@ -87,7 +87,7 @@ export function SessionFacts({session, at}: Seen): ReactNode {
             say('apps.expected', {time: formatMoment(job.startedAt, Date.now(), localOffset(job.startedAt))}),
         ]
       : [host, job?.timeLimitSeconds && say('apps.left', {time: formatDuration(Math.max(0, leftMs))})];
-  return !isOver(session) && <span className="quiet">{facts.filter(Boolean).join(' · ')}</span>;
+  return !isSessionOver(session) && <span className="quiet">{facts.filter(Boolean).join(' · ')}</span>;
 }
 
 function SessionRow({
@@ -127,8 +127,8 @@ function SessionRow({
             </Button>
           )}
           {state === 'running' && job !== null && button('apps.extend', extendSession(id, 60))}
-          {isOver(session) && app !== undefined && button('apps.again', launchApp(app, session))}
-          {isOver(session) ? (
+          {isSessionOver(session) && app !== undefined && button('apps.again', launchApp(app, session))}
+          {isSessionOver(session) ? (
             button('apps.forget', endSession(id))
           ) : (
             <ConfirmButton

@@ -2,7 +2,7 @@
 
 import {Button, Group, NativeSelect, SimpleGrid, Stack, TextInput} from '@mantine/core';
 import {type FormEvent, type ReactNode, useState} from 'react';
-import {fieldTypes} from '../../../src/core/web/services.ts';
+import {fieldTypes} from '../../../src/core/web/apps.ts';
 import {
   type App,
   type Catalogue,

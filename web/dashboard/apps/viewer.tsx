@@ -2,7 +2,7 @@
 
 import {Button, Group} from '@mantine/core';
 import {lazy, type ReactNode, Suspense, useEffect, useState} from 'react';
-import {isOver} from '../../../src/core/web/services.ts';
+import {isSessionOver} from '../../../src/core/web/apps.ts';
 import {listSessions} from '../../shared/api/apps.ts';
 import {Note} from '../../shared/kit/failure-note.tsx';
 import {LevelMark} from '../../shared/kit/level-mark.tsx';
@@ -23,7 +23,7 @@ export function Viewer({id}: {readonly id: string}): ReactNode {
   // This polls rarely while connected, because each request keeps a helper running on the controller.
   const resource = useResource(listSessions(), link === 'refused' ? 3 : 600);
   const session = resource.value?.find((each) => each.id === id);
-  const goesOn = session !== undefined && !isOver(session);
+  const goesOn = session !== undefined && !isSessionOver(session);
   const Screen = session?.serve === 'vnc' ? Desktop : Shell;
   const title = session?.title[language] ?? '';
   if (!goesOn && link !== 'connecting') setLink('connecting');

@@ -24,7 +24,7 @@ export function FilesPage(): ReactNode {
   const path = query.get('path');
   const [isListed, setIsListed] = useState(false);
   // The roots load after the directory, because a user's first request starts a helper that only a few others can wait
-  // for (docs/architecture.md#acting-as-a-user).
+  // for (docs/development/web-services.md#acting-as-a-user).
   const roots = useResource((isListed || path === null) && account.unix !== null ? listRoots() : null);
   useRetry(path === null ? null : roots);
   if (account.unix === null) return <Note level="warning">{say('profile.no-unix')}</Note>;

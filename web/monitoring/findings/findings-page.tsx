@@ -3,7 +3,7 @@
 import {TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
-import type {FindingLevel} from '../../../src/core/finding.ts';
+import type {FindingLevel} from '../../../src/core/level.ts';
 import type {FindingStatus} from '../../shared/api/status.ts';
 import {FindingList} from '../../shared/findings/finding-list.tsx';
 import {LiveBody} from '../../shared/frame/live-body.tsx';

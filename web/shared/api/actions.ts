@@ -2,8 +2,8 @@
 
 import * as z from 'zod/mini';
 import type {FieldKind} from '../../../src/core/action-form.ts';
-import type {FindingLevel} from '../../../src/core/finding.ts';
 import {isRecord} from '../../../src/core/json.ts';
+import type {FindingLevel} from '../../../src/core/level.ts';
 import type {Danger} from '../../../src/core/plan.ts';
 import type {ApiRequest} from './call-api.ts';
 import {maybe, object, param, record, type Schema, string, text} from './schema.ts';

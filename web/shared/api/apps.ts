@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import type {Message} from '../../../src/core/message.ts';
-import {fieldTypes, sessionStates} from '../../../src/core/web/services.ts';
+import {fieldTypes, sessionStates} from '../../../src/core/web/apps.ts';
 import type {ApiRequest} from './call-api.ts';
 import {job} from './jobs.ts';
 import {fact, ignoredBody, maybe, object, record, type Schema, string} from './schema.ts';

@@ -4,7 +4,7 @@ import {isRecord} from '../../../src/core/json.ts';
 import type {TextId} from '../words/catalogue.ts';
 
 export type Failure =
-  /** An error reported by the service (docs/architecture.md#errors). */
+  /** An error reported by the service (docs/development/web-services.md#errors). */
   | {
       readonly kind: 'told';
       readonly status: number;

@@ -1,4 +1,4 @@
-// Parses the WebSocket frames (docs/architecture.md#live-view).
+// Parses the WebSocket frames (docs/development/web-services.md#live-view).
 
 import * as z from 'zod/mini';
 import type {Patch} from '../live/json-patch.ts';

@@ -1,7 +1,7 @@
 // The schema of the cluster status on the WebSocket. It is the same as that of `status --json` (schema 1).
 
 import * as z from 'zod/mini';
-import type {CellLevel, FindingLevel, Level} from '../../../src/core/finding.ts';
+import type {CellLevel, FindingLevel, Level} from '../../../src/core/level.ts';
 import {fact, maybe, object, param, record, type Schema, string, text, timestamp} from './schema.ts';
 
 const level = z.enum(['ok', 'warning', 'critical', 'unknown'] satisfies Level[]);

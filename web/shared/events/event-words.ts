@@ -1,6 +1,6 @@
 // Formats an event as a localized sentence and chooses its level.
 
-import type {FindingLevel} from '../../../src/core/finding.ts';
+import type {FindingLevel} from '../../../src/core/level.ts';
 import type {Language} from '../../../src/core/message.ts';
 import type {EventBody} from '../api/live-frames.ts';
 import {textIfAny} from '../words/catalogue.ts';

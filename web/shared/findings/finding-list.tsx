@@ -1,7 +1,7 @@
 // Lists findings, worst first. Each expands to show its rule, evidence, remedy and consequences.
 
 import type {ReactNode} from 'react';
-import {compareLevels, rollUp} from '../../../src/core/finding.ts';
+import {compareLevels, worstLevel} from '../../../src/core/level.ts';
 import {incidentText} from '../../../src/text/incidents.ts';
 import type {FindingStatus} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
@@ -24,7 +24,7 @@ export function FindingList({findings, limit = 500}: FindingListProps): ReactNod
     .map((finding) =>
       effectsOf(finding).length === 0
         ? finding
-        : {...finding, level: rollUp([finding, ...effectsOf(finding)].map(({level}) => level))},
+        : {...finding, level: worstLevel([finding, ...effectsOf(finding)].map(({level}) => level))},
     )
     .sort((a, b) => compareLevels(a.level, b.level));
   const left = causes.length - limit;

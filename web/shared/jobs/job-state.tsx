@@ -1,7 +1,7 @@
 // Shows a job's state with a symbol, a label and a color.
 
 import type {ReactNode} from 'react';
-import type {FindingLevel} from '../../../src/core/finding.ts';
+import type {FindingLevel} from '../../../src/core/level.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
 import {textIfAny} from '../words/catalogue.ts';
 import {useWords} from '../words/use-words.tsx';

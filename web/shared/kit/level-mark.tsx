@@ -1,7 +1,7 @@
 // Shows a level with a symbol, a label and a color together, so that it never depends on color alone.
 
 import type {ReactNode} from 'react';
-import type {CellLevel, FindingLevel} from '../../../src/core/finding.ts';
+import type {CellLevel, FindingLevel} from '../../../src/core/level.ts';
 import {useSay} from '../words/use-words.tsx';
 import style from './level-mark.module.css';
 

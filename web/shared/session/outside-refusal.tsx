@@ -1,18 +1,18 @@
 // Explains why signing in with the external identity provider failed.
 
 import {type ReactNode, useEffect, useState} from 'react';
-import {type OutsideReason, outsideReasonKey} from '../../../src/core/web/accounts.ts';
+import {type SignInFailure, signInFailureParameter} from '../../../src/core/web/sign-in-failure.ts';
 import {Note} from '../kit/failure-note.tsx';
 import {useSay} from '../words/use-words.tsx';
 
 const texts = {
   failed: 'login.oidc-failed',
   'no-user': 'login.oidc-no-user',
-} as const satisfies Readonly<Record<OutsideReason, string>>;
+} as const satisfies Readonly<Record<SignInFailure, string>>;
 
 /** Anyone can craft the URL, so only known reasons are accepted. */
-export function outsideReason(search: string): OutsideReason | null {
-  const given = new URLSearchParams(search).get(outsideReasonKey);
+export function outsideReason(search: string): SignInFailure | null {
+  const given = new URLSearchParams(search).get(signInFailureParameter);
   return given === 'failed' || given === 'no-user' ? given : null;
 }
 

@@ -1,6 +1,6 @@
 // The portal's message catalog. It extends the console's, so that both use the same terms.
 
-import {fill, type Language, type Messages, type Params} from '../../../src/core/message.ts';
+import {fillPlaceholders, type Language, type Messages, type Params} from '../../../src/core/message.ts';
 import {uiTexts} from '../../../src/text/console.ts';
 import {adminTexts} from './admin.ts';
 import {appTexts} from './apps.ts';
@@ -31,7 +31,7 @@ const texts = {...uiTexts, ...pageTexts};
 export type TextId = keyof typeof texts;
 
 export function textOf(language: Language, id: TextId, params: Params = {}): string {
-  return fill(texts[id], language, params);
+  return fillPlaceholders(texts[id], language, params);
 }
 
 /** Looks up an ID that may not exist, such as that of a new state or fact. Returns undefined if it does not. */

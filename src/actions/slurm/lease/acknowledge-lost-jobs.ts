@@ -6,15 +6,17 @@ import {timeText} from '../../../core/facts/slurm-lease.ts';
 import type {PlanResult} from '../../../core/plan.ts';
 import {t} from '../../../text/phrases.ts';
 import type {ActionContext} from '../../action.ts';
-import {everyTime, objection, part} from '../../compose.ts';
+import {runAlways} from '../../command-operations.ts';
+import {criticalFinding} from '../../common-findings.ts';
+import {stageFragment} from '../../plan-fragment.ts';
 import {leaseCommand} from './command.ts';
 
 export function planAcknowledgeLostJobs({snapshot, config}: ActionContext<unknown>): PlanResult {
   const {lease} = slurmView({snapshot, config});
-  if (lease === null) return {kind: 'refusal', findings: [objection('SlurmWithoutLease', {})]};
+  if (lease === null) return {kind: 'refusal', findings: [criticalFinding('SlurmWithoutLease', {})]};
   const on = lease.stores.find(({quorumError}) => quorumError === null)?.host;
-  if (on === undefined) return {kind: 'refusal', findings: [objection('SlurmLeaseNoQuorum', lease.votes)]};
-  if (lease.lostJobs.length === 0) return {kind: 'refusal', findings: [objection('SlurmNoLostJobs', {})]};
+  if (on === undefined) return {kind: 'refusal', findings: [criticalFinding('SlurmLeaseNoQuorum', lease.votes)]};
+  if (lease.lostJobs.length === 0) return {kind: 'refusal', findings: [criticalFinding('SlurmNoLostJobs', {})]};
   const until = Math.max(...lease.lostJobs.map(({at}) => at));
   const title = t('acknowledge {count} lost jobs', {count: lease.lostJobs.reduce((sum, {count}) => sum + count, 0)});
   const rows = lease.lostJobs.flatMap(({at, host, directory, count, jobs}) => [
@@ -34,8 +36,8 @@ export function planAcknowledgeLostJobs({snapshot, config}: ActionContext<unknow
       title,
       danger: 'safe',
       target: config.cluster.name,
-      ...part('slurm-acknowledge', title, [
-        {on, title, ...everyTime(leaseCommand('acknowledge-lost-jobs', `${until}`))},
+      ...stageFragment('slurm-acknowledge', title, [
+        {on, title, ...runAlways(leaseCommand('acknowledge-lost-jobs', `${until}`))},
       ]),
       mayLose: t('Nothing. The scripts of the lost jobs are kept.'),
       notes: [],

@@ -1,17 +1,17 @@
 // How plans call the supervisor's commands on a controller, and the checks that they wait for.
 
 import type {Argv} from '../../../core/argv.ts';
-import type {Check} from '../../../core/operation.ts';
+import type {Check} from '../../../core/check.ts';
 import type {HostName} from '../../../core/service.ts';
 import {supervisorCommand} from '../../../core/slurm-lease.ts';
 import {check} from '../../step.ts';
-import {program} from '../../web/paths.ts';
+import {executablePath} from '../../web/paths.ts';
 
 /** How long an import, export or restore of slurmctld's saved state may take. */
 export const stateCopyTimeoutMs = 900_000;
 
 export function leaseCommand(...args: readonly string[]): Argv {
-  return [program, supervisorCommand, ...args];
+  return [executablePath, supervisorCommand, ...args];
 }
 
 export function commandSucceeds(argv: Argv): Check {

@@ -1,19 +1,21 @@
 // Deploys what the Slurm lease needs on every voter: certificates, etcd and the state store (docs/slurm-failover.md).
 
-import {controllersOf, leaseVoters} from '../../../config/order.ts';
+import {controllersWith, leaseVoters} from '../../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../../config/schema.ts';
 import {script} from '../../../core/argv.ts';
 import type {Step} from '../../../core/plan.ts';
 import {leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../core/slurm-lease.ts';
 import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
-import {inOrder, type Part, part} from '../../compose.ts';
+import {exitsZero, idempotentProgram, shellProgram} from '../../command-operations.ts';
+import {directoryStep, filesStep} from '../../file-steps.ts';
+import {packageStep} from '../../package-step.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
 import {distributionOn} from '../../platform.ts';
 import {programStep} from '../../program-step.ts';
 import {render} from '../../render.ts';
-import {check, converge, packageStep, type StepSpec, shellProgram, step, succeeds} from '../../step.ts';
-import {directory, filesStep} from '../../web/deploy-files.ts';
-import {system} from '../../web/paths.ts';
+import {check, type StepSpec, step} from '../../step.ts';
+import {systemdDirectory} from '../../web/paths.ts';
 import {slurmPaths} from '../paths.ts';
 import {commandSucceeds, leaseCommand} from './command.ts';
 
@@ -51,7 +53,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
     const {hostname: on, ip_address: address} = voter;
     const readers = [marks.store, ...(voter.services.slurm ? ['slurmctld'] : [])];
     const unit = (name: string, template: string, mark: string) => ({
-      path: `${system}/${name}`,
+      path: `${systemdDirectory}/${name}`,
       content: render(template, {...leaseUnitData, host: on, address}),
       mode: '0644',
       marks: [mark],
@@ -60,7 +62,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
     return [
       packageStep(stage, on, [...(distributionOn(snapshot, on)?.packages.slurmLease ?? [])]),
       programStep(stage, on, config),
-      directory(stage, on, leasePaths.settingsDirectory, '0755'),
+      directoryStep(stage, on, leasePaths.settingsDirectory, '0755'),
       filesStep(stage, on, t('write the settings and units of the Slurm lease'), [
         {path: leasePaths.settings, content: [settings], mode: '0644', marks: readers},
         {path: leasePaths.nodeAddresses, content: [nodeAddresses], mode: '0644', marks: []},
@@ -73,7 +75,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
         on,
         title: t('issue the certificate for the Slurm lease'),
         operation: {
-          ...converge('slurm/lease-certificate', 'issue', leasePaths.settingsDirectory, address, caFile),
+          ...idempotentProgram('slurm/lease-certificate', 'issue', leasePaths.settingsDirectory, address, caFile),
           marks: [marks.etcd, ...readers],
         },
       }),
@@ -85,7 +87,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
  * Starts etcd and the stores on all voters. Members that have data start first, so that a new voter joins them instead
  * of creating a second cluster.
  */
-export function leaseServices(config: ClusterConfig): Part {
+export function leaseServices(config: ClusterConfig): PlanFragment {
   const voters = leaseVoters(config);
   const onEach = (spec: (voter: ControllerConfig) => Omit<StepSpec, 'stage' | 'on'>) =>
     voters.map((voter) => ({on: voter.hostname, ...spec(voter)}));
@@ -100,8 +102,8 @@ export function leaseServices(config: ClusterConfig): Part {
     {unit: leaseUnits.store, mark: marks.store},
   ];
   const isRunningOrNew = '[ ! -d "$1/data/member" ] || systemctl is-active --quiet "$2"';
-  return inOrder(
-    part(
+  return inSequence(
+    stageFragment(
       'slurm-lease-resume',
       t('Slurm: start the existing members of etcd'),
       onEach(() => ({
@@ -109,11 +111,11 @@ export function leaseServices(config: ClusterConfig): Part {
         operation: {
           kind: 'exec',
           argv: ['systemctl', 'start', leaseUnits.etcd],
-          unless: succeeds(script('hpcha-etcd', isRunningOrNew, leasePaths.etcdData, leaseUnits.etcd)),
+          unless: exitsZero(script('hpcha-etcd', isRunningOrNew, leasePaths.etcdData, leaseUnits.etcd)),
         },
       })),
     ),
-    part(
+    stageFragment(
       'slurm-lease-members',
       t('Slurm: update the etcd membership'),
       onEach((voter) => ({
@@ -121,14 +123,14 @@ export function leaseServices(config: ClusterConfig): Part {
         operation: {
           kind: 'exec',
           argv: shellProgram('slurm/etcd-member', 'join', ...membership(voter)),
-          unless: succeeds(shellProgram('slurm/etcd-member', 'check', ...membership(voter))),
+          unless: exitsZero(shellProgram('slurm/etcd-member', 'check', ...membership(voter))),
         },
         after: [commandSucceeds(['test', '-f', `${leasePaths.etcdData}/cluster.env`])],
         timeoutMs: 240_000,
       })),
       {mode: 'rolling'},
     ),
-    part(
+    stageFragment(
       'slurm-lease-start',
       t('Slurm: etcd and the state stores'),
       services.flatMap(({unit, mark}) =>
@@ -138,7 +140,7 @@ export function leaseServices(config: ClusterConfig): Part {
         })),
       ),
     ),
-    part(
+    stageFragment(
       'slurm-lease-restart',
       t('Slurm: restart etcd and the state stores if their files changed'),
       voters.flatMap(({hostname: on}) =>
@@ -156,6 +158,6 @@ export function leaseServices(config: ClusterConfig): Part {
 
 /** The rules are loaded whenever slurmd starts. */
 export function fenceRules(config: ClusterConfig): ReturnType<typeof render> {
-  const controllers = controllersOf(config, 'slurm').map(({ip_address}) => ip_address);
+  const controllers = controllersWith(config, 'slurm').map(({ip_address}) => ip_address);
   return render('slurm/fence.nft', {controllers, port: leasePorts.fence});
 }

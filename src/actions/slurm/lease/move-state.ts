@@ -1,18 +1,21 @@
 // Moves Slurm's state from the shared volume into the state stores, and back if a cluster no longer has three voters.
 
 import {slurmView} from '../../../cluster/slurm.ts';
-import {controllersOf, hasSlurmLease, leaseVoters} from '../../../config/order.ts';
+import {controllersWith, hasSlurmLease, leaseVoters} from '../../../config/hosts.ts';
 import type {ClusterConfig} from '../../../config/schema.ts';
 import {type Argv, script} from '../../../core/argv.ts';
-import {hostsAtOnce} from '../../../core/many.ts';
-import type {Check} from '../../../core/operation.ts';
+import type {Check} from '../../../core/check.ts';
+import {maxConcurrentHosts} from '../../../core/concurrency.ts';
 import {leasePaths, leaseUnits} from '../../../core/slurm-lease.ts';
 import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
-import {hostnames, inOrder, once, type Part, part} from '../../compose.ts';
+import {exitsZero, idempotentProgram} from '../../command-operations.ts';
+import {hostnames} from '../../hostnames.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
 import {plannedComputeNodes} from '../../platform.ts';
-import {checkOn, converge, succeeds} from '../../step.ts';
-import {unitStops} from '../../unit-steps.ts';
+import {runOnce} from '../../progress-markers.ts';
+import {checkOn} from '../../step.ts';
+import {stopUnitSteps} from '../../unit-steps.ts';
 import {slurmPaths} from '../paths.ts';
 import {commandSucceeds, leaseCommand, stateCopyTimeoutMs} from './command.ts';
 
@@ -27,12 +30,12 @@ function volumeIsMounted(config: ClusterConfig, on: string): Check {
  * saves its state when it stops, and running jobs are not affected. On a new cluster the shared directory does not
  * exist, and the first state is empty.
  */
-export function stateIntoStores(config: ClusterConfig): Part {
-  const hosts = hostnames(controllersOf(config, 'slurm'));
+export function stateIntoStores(config: ClusterConfig): PlanFragment {
+  const hosts = hostnames(controllersWith(config, 'slurm'));
   const hasState = leaseCommand('has-state');
   const isDone = script('hpcha-native-slurmctld', '! pgrep -x slurmctld || "$@"', ...hasState);
-  return inOrder(
-    part(
+  return inSequence(
+    stageFragment(
       'slurm-state-stop',
       t('Slurm: stop controllers that run without the lease'),
       hosts.toReversed().map((on) => ({
@@ -42,12 +45,12 @@ export function stateIntoStores(config: ClusterConfig): Part {
           kind: 'exec',
           // has-state exits with 70 if etcd does not respond. That does not prove that this slurmctld is a native one.
           argv: script('hpcha-native-slurmctld', '"$@"; [ $? -eq 1 ] && systemctl stop slurmctld.service', ...hasState),
-          unless: succeeds(isDone),
+          unless: exitsZero(isDone),
         },
       })),
       {mode: 'rolling'},
     ),
-    part(
+    stageFragment(
       'slurm-state',
       t('Slurm: initialize the state stores'),
       hosts.slice(0, 1).map((on) => ({
@@ -56,7 +59,7 @@ export function stateIntoStores(config: ClusterConfig): Part {
         operation: {
           kind: 'exec',
           argv: leaseCommand('initialize', slurmPaths(config).state),
-          unless: succeeds(hasState),
+          unless: exitsZero(hasState),
         },
         before: [volumeIsMounted(config, on)],
         timeoutMs: stateCopyTimeoutMs,
@@ -69,10 +72,10 @@ export function stateIntoStores(config: ClusterConfig): Part {
  * For an upgrade to a Slurm that cannot read the old state. `hosts` is the one host that does it, or empty if it is
  * done.
  */
-export function emptyStores(hosts: readonly string[]): Part {
+export function emptyStores(hosts: readonly string[]): PlanFragment {
   const title = t('start Slurm with an empty queue');
-  const operation = once('slurm-empty-queue', leaseCommand('empty-queue'));
-  return part(
+  const operation = runOnce('slurm-empty-queue', leaseCommand('empty-queue'));
+  return stageFragment(
     'upgrade-empty-stores',
     title,
     hosts.map((on) => ({on, title, operation})),
@@ -83,48 +86,48 @@ export function emptyStores(hosts: readonly string[]): Part {
  * Rebuilt controllers number their lease terms from the start again. Compute nodes that kept running would reject those
  * terms.
  */
-export function resetFenceTerms(snapshot: Snapshot, config: ClusterConfig): Part {
+export function resetFenceTerms(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
   const isNewLease = slurmView({snapshot, config}).lease === null;
   const hasNoTerms = script('hpcha-fence', '! nft list table inet hpcha_fence | grep -q elements');
-  return part(
+  return stageFragment(
     'slurm-state-fence',
     t('Slurm: reset the fence on compute nodes'),
     (isNewLease ? plannedComputeNodes(snapshot, config) : []).map(({hostname: on}) => ({
       on,
       title: t('clear the lease terms of earlier controllers'),
-      operation: {kind: 'exec', argv: ['nft', '-f', leasePaths.fenceRules], unless: succeeds(hasNoTerms)},
+      operation: {kind: 'exec', argv: ['nft', '-f', leasePaths.fenceRules], unless: exitsZero(hasNoTerms)},
     })),
-    {atOnce: hostsAtOnce},
+    {atOnce: maxConcurrentHosts},
   );
 }
 
 /** Runs before slurm.conf changes, so that a run which fails in between is planned again in the same way. */
-export function stateOutOfStores(snapshot: Snapshot, config: ClusterConfig): Part {
-  if (hasSlurmLease(config) || slurmView({snapshot, config}).lease === null) return inOrder();
-  const hosts = hostnames(controllersOf(config, 'slurm'));
+export function stateOutOfStores(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
+  if (hasSlurmLease(config) || slurmView({snapshot, config}).lease === null) return inSequence();
+  const hosts = hostnames(controllersWith(config, 'slurm'));
   const {state} = slurmPaths(config);
   const stage = {id: 'slurm-leave-stop', title: t('stop the Slurm controllers'), mode: 'rolling'} as const;
   const voters = hostnames(leaseVoters(config));
-  return inOrder(
-    {stages: [stage], steps: unitStops({stage, unit: 'slurmctld.service', hosts: voters.toReversed()})},
-    part(
+  return inSequence(
+    {stages: [stage], steps: stopUnitSteps({stage, unit: 'slurmctld.service', hosts: voters.toReversed()})},
+    stageFragment(
       'slurm-leave-export',
       t('Slurm: shared state'),
       hosts.slice(0, 1).map((on) => ({
         on,
         title: t('export the state to {path}', {path: state}),
-        operation: {kind: 'exec', argv: leaseCommand('export', state), unless: succeeds(['test', '-d', state])},
+        operation: {kind: 'exec', argv: leaseCommand('export', state), unless: exitsZero(['test', '-d', state])},
         before: [volumeIsMounted(config, on), commandSucceeds(hasNoSlurmctld)],
         timeoutMs: stateCopyTimeoutMs,
       })),
     ),
-    part(
+    stageFragment(
       'slurm-leave-lease',
       t('disable etcd and the state store'),
       voters.map((on) => ({
         on,
         title: t('disable etcd and the state store'),
-        operation: converge(
+        operation: idempotentProgram(
           'slurm/leave-lease',
           'leave',
           leasePaths.data,

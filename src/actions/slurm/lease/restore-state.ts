@@ -8,7 +8,9 @@ import type {Finding} from '../../../core/finding.ts';
 import type {PlanResult} from '../../../core/plan.ts';
 import {t} from '../../../text/phrases.ts';
 import type {ActionContext} from '../../action.ts';
-import {everyTime, objection, part} from '../../compose.ts';
+import {runAlways} from '../../command-operations.ts';
+import {criticalFinding} from '../../common-findings.ts';
+import {stageFragment} from '../../plan-fragment.ts';
 import {check} from '../../step.ts';
 import {slurmPaths} from '../paths.ts';
 import {leaseCommand, stateCopyTimeoutMs} from './command.ts';
@@ -18,7 +20,7 @@ export type RestoreStateInput = {readonly generation?: string};
 
 export function planRestoreState({snapshot, config, input}: ActionContext<RestoreStateInput>): PlanResult {
   const {lease, inControl} = slurmView({snapshot, config});
-  if (lease === null) return {kind: 'refusal', findings: [objection('SlurmWithoutLease', {})]};
+  if (lease === null) return {kind: 'refusal', findings: [criticalFinding('SlurmWithoutLease', {})]};
   const {head} = lease;
   // The empty state of a new cluster was never saved by a slurmctld, so it cannot be restored.
   const generations = generationsOnDisks(lease).filter(({savedAt}) => savedAt > 0);
@@ -37,9 +39,9 @@ export function planRestoreState({snapshot, config, input}: ActionContext<Restor
   const on = chosen?.hosts[0];
   const isGenerationNamed = input.generation !== undefined;
   const blockers: readonly Finding[] = [
-    ...(lease.hasQuorum ? [] : [objection('SlurmLeaseNoQuorum', lease.votes)]),
-    ...(inControl !== null && !isGenerationNamed ? [objection('SlurmStateInUse', {}, inControl.host)] : []),
-    ...(chosen === undefined ? [objection('SlurmNoSuchGeneration', {name: input.generation ?? '-'})] : []),
+    ...(lease.hasQuorum ? [] : [criticalFinding('SlurmLeaseNoQuorum', lease.votes)]),
+    ...(inControl !== null && !isGenerationNamed ? [criticalFinding('SlurmStateInUse', {}, inControl.host)] : []),
+    ...(chosen === undefined ? [criticalFinding('SlurmNoSuchGeneration', {name: input.generation ?? '-'})] : []),
   ];
   if (chosen === undefined || on === undefined || blockers.length > 0)
     return {kind: 'refusal', findings: blockers, evidence};
@@ -52,11 +54,11 @@ export function planRestoreState({snapshot, config, input}: ActionContext<Restor
       title,
       danger: 'destructive',
       target: config.cluster.name,
-      ...part('slurm-restore-state', title, [
+      ...stageFragment('slurm-restore-state', title, [
         {
           on,
           title,
-          ...everyTime(leaseCommand('restore', chosen.name)),
+          ...runAlways(leaseCommand('restore', chosen.name)),
           after: [check('slurm-in-control', {bin: slurmPaths(config).bin})],
           timeoutMs: stateCopyTimeoutMs,
         },

@@ -5,12 +5,13 @@ import type {Operation} from '../../../core/operation.ts';
 import type {Step} from '../../../core/plan.ts';
 import type {HostName} from '../../../core/service.ts';
 import {t} from '../../../text/phrases.ts';
-import {check, step, succeeds} from '../../step.ts';
+import {exitsZero} from '../../command-operations.ts';
+import {check, step} from '../../step.ts';
 import {slurmPaths} from '../paths.ts';
 import {leaseCommand, supervisorIsActive, supervisorIsReady} from './command.ts';
 
 function moveTo(host: HostName): Operation {
-  return {kind: 'exec', argv: leaseCommand('switchover', host), unless: succeeds(leaseCommand('is-holder', host))};
+  return {kind: 'exec', argv: leaseCommand('switchover', host), unless: exitsZero(leaseCommand('is-holder', host))};
 }
 
 /** The active slurmctld, on `from`, saves its state and stops before the lease moves, so no job is lost. */

@@ -6,7 +6,7 @@ import {type ErrorCode, HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {Finding} from '../../../core/finding.ts';
 import type {Text} from '../../../core/message.ts';
 import type {EvidenceTable, Plan} from '../../../core/plan.ts';
-import type {RunMeta} from '../../../runner/record/run-directory.ts';
+import type {RunMeta} from '../../../runner/record/run-meta.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
 
 export const actSocketPath = '/run/hpcha/act.sock';

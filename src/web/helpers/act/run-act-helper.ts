@@ -5,16 +5,20 @@ import type {Duplex} from 'node:stream';
 import type {ClusterConfig} from '../../../config/schema.ts';
 import {HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {Text} from '../../../core/message.ts';
-import {type PlanResult, planHash} from '../../../core/plan.ts';
-import {type Actor, foldRunEvent, noProgress, type RunProgress, runJson} from '../../../core/run-event.ts';
+import type {PlanResult} from '../../../core/plan.ts';
+import {planHash} from '../../../core/plan-hash.ts';
+import type {Actor} from '../../../core/run-event.ts';
+import {foldRunEvent, noProgress, type RunProgress, runJson} from '../../../core/run-progress.ts';
 import {Secret, type SecretValues} from '../../../core/secret.ts';
-import {askWithEvidence} from '../../../operate/plan-action.ts';
+import {probeAndPlanWithSnapshot} from '../../../operate/plan-action.ts';
 import {startRun} from '../../../operate/start-run.ts';
+import {actorText} from '../../../runner/actor.ts';
 import {systemClock} from '../../../runner/clock.ts';
-import {holders, seeLocks} from '../../../runner/lock/see-locks.ts';
-import {followJournal} from '../../../runner/record/journal.ts';
-import {findRun, listMetas, requestCancel, runState, stateDirectory} from '../../../runner/record/run-directory.ts';
-import {actorText} from '../../../runner/run-request.ts';
+import {lockHolders, readLocks} from '../../../runner/lock/read-locks.ts';
+import {requestCancel} from '../../../runner/record/cancel-request.ts';
+import {followJournal} from '../../../runner/record/follow-journal.ts';
+import {stateDirectory} from '../../../runner/record/run-directory.ts';
+import {findRun, listMetas, runState} from '../../../runner/record/run-meta.ts';
 import {t} from '../../../text/phrases.ts';
 import {openTransport} from '../../../transport/open-transport.ts';
 import {type Claims, verifyOperator} from '../../session/verify-token.ts';
@@ -129,10 +133,10 @@ async function planWithLocks(
     // The peer helpers take longer to start than the evidence timeouts allow, so they are started first.
     await Promise.allSettled(inspectors.map((each) => each.inspect(['true'], {timeoutMs: 15_000}, signal)));
     const [requested, locks] = await Promise.all([
-      askWithEvidence({action, input, overrides: []}, {config, transport, state: stateDirectory(env)}, signal),
-      seeLocks(inspectors, signal),
+      probeAndPlanWithSnapshot({action, input, overrides: []}, {config, transport, state: stateDirectory(env)}, signal),
+      readLocks(inspectors, signal),
     ]);
-    const lockedBy = holders(locks).map(({lock, hosts}) => ({
+    const lockedBy = lockHolders(locks).map(({lock, hosts}) => ({
       hosts,
       operator: lock.record?.operator ?? 'unknown operator',
       title: lock.record?.title ?? 'unknown operation',

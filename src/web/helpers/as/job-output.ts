@@ -1,10 +1,10 @@
 // Reads the end of a job's output as the user.
 
-import {begunLength, splitMotions, terminalText} from '../../../core/terminal-text.ts';
+import {incompleteSequenceLength, splitMotions, terminalText} from '../../../core/terminal-text.ts';
 import {cleanText} from '../../../transport/output.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {parsePath} from '../../files/path-rules.ts';
-import {queryOwnJob} from '../../jobs/ask-jobs.ts';
+import {queryOwnJob} from '../../jobs/query-jobs.ts';
 import type {SlurmRun} from '../../jobs/run-slurm.ts';
 import {openFile} from './files/read-file.ts';
 import {errnoOf} from './files/storage-errors.ts';
@@ -48,7 +48,7 @@ export async function tailOutput(
     const {bytesRead, buffer} = await handle.read(Buffer.alloc(wanted), 0, wanted, from);
     const whole = wholeCharacters(buffer.subarray(0, bytesRead), from + bytesRead < size || job.phase !== 'ended');
     const written = whole.toString('utf8');
-    const begun = job.phase === 'ended' ? 0 : begunLength(written);
+    const begun = job.phase === 'ended' ? 0 : incompleteSequenceLength(written);
     const text = withMotions(begun === 0 ? written : written.slice(0, -begun));
     const to = from + whole.length - begun;
     return {path, text: requested.motions ? text : terminalText(text), from, to, size, state: job.state};

@@ -1,9 +1,12 @@
 // Handles job requests as the user's Unix account: listing, submitting, controlling, and reading output.
 
 import {setTimeout as sleep} from 'node:timers/promises';
-import {isHeld, jobToOrder, parseJobId, type SlurmJobId, tasksToQuery} from '../../../core/slurm-job.ts';
+import {isHeld, jobToControl, parseJobId, type SlurmJobId, tasksToQuery} from '../../../core/slurm-job.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {pathOf} from '../../files/path-rules.ts';
+import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';
+import {type Job, maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
+import {statisticsOf} from '../../jobs/job-statistics.ts';
 import {
   jobsOf,
   listJobs,
@@ -12,10 +15,7 @@ import {
   queryJob,
   queryOwnJob,
   queryStatistics,
-} from '../../jobs/ask-jobs.ts';
-import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';
-import {type Job, maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
-import {statisticsOf} from '../../jobs/job-statistics.ts';
+} from '../../jobs/query-jobs.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
 import {checkScript, submitArgs, submittedId} from '../../jobs/sbatch-options.ts';
 import type {WebSettings} from '../../settings.ts';
@@ -91,7 +91,7 @@ async function changeJob(run: SlurmRun, request: AsRequestOf<'requeue' | 'limit'
   const requested = parseJobId(id);
   if (requested === null) throw new WebRefusal('job-foreign', {id});
   await queryOwnJob(run, id);
-  const target = jobToOrder(requested) ?? requested.job;
+  const target = jobToControl(requested) ?? requested.job;
   const args =
     request.kind === 'requeue'
       ? ['requeue', target.replace(/\+.*/, '')]
@@ -114,13 +114,13 @@ async function targetOf(run: SlurmRun, requested: SlurmJobId, before: Job, order
   // A pending heterogeneous job is one unit: Slurm refuses to cancel a component, and holding one holds all.
   const isOne = part.kind === 'component' && before.phase === 'waiting';
   const id: SlurmJobId = isOne ? {job, part: {kind: 'whole'}, step: null} : requested;
-  const words = jobToOrder(id);
+  const words = jobToControl(id);
   if (order === 'cancel') return {id, words: words === null ? ['--state=PENDING', job] : [words]};
   const isArray = before.id.includes('_');
   if (words !== null && (id.part.kind !== 'whole' || !isArray)) return {id, words: [words]};
   // For a whole array, name only the pending tasks, because scontrol reports an error for each finished one.
   const waiting = await waitingTasks(run, job);
-  return waiting === null ? {id, words: [job]} : {id: waiting, words: [jobToOrder(waiting) ?? job]};
+  return waiting === null ? {id, words: [job]} : {id: waiting, words: [jobToControl(waiting) ?? job]};
 }
 
 /** All pending tasks of an array, including those that squeue omits from a job list. Null if none is pending. */

@@ -1,4 +1,4 @@
-// The schemas of the user helper's requests and responses (docs/architecture.md#helpers).
+// The schemas of the user helper's requests and responses (docs/development/web-services.md#helpers).
 
 import * as z from 'zod';
 import {appRequests} from '../../apps/requests.ts';

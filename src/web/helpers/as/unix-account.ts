@@ -18,7 +18,7 @@ export type UnixAccount = {
   readonly shell: string;
 };
 
-/** Lower uids are system accounts (UID_MIN in login.defs(5); docs/architecture.md#web-services). */
+/** Lower uids are system accounts (UID_MIN in login.defs(5); docs/development/web-services.md). */
 export const lowestUid = 1000;
 /** The uid of `nobody`, which the kernel also shows for IDs that it cannot map. */
 const nobody = 65_534;

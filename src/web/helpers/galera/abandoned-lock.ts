@@ -2,10 +2,10 @@
 
 import {automaticRecoveryAction} from '../../../core/galera-recovery.ts';
 import type {HostName} from '../../../core/service.ts';
-import type {Holder} from '../../../runner/lock/see-locks.ts';
-import {readMeta, runState} from '../../../runner/record/run-directory.ts';
+import type {LockHolder} from '../../../runner/lock/read-locks.ts';
+import {readMeta, runState} from '../../../runner/record/run-meta.ts';
 
-export function isOwnLock({lock: {record}}: Holder, host: HostName): boolean {
+export function isOwnLock({lock: {record}}: LockHolder, host: HostName): boolean {
   return record?.action === automaticRecoveryAction && record.consoleHost === host;
 }
 
@@ -13,7 +13,7 @@ export function isOwnLock({lock: {record}}: Holder, host: HostName): boolean {
  * A lock is never released because of its age alone. Only the controller that started the Runner can prove that the
  * process no longer exists, so it is the only one that releases the lock without an operator.
  */
-export async function isAbandoned(holder: Holder, host: HostName, state: string): Promise<boolean> {
+export async function isAbandoned(holder: LockHolder, host: HostName, state: string): Promise<boolean> {
   const runId = holder.lock.record?.opId;
   if (runId === undefined || !isOwnLock(holder, host) || !holder.orphaned) return false;
   const meta = await readMeta(state, runId);

@@ -12,15 +12,15 @@ import {
   runInProgressFile,
 } from '../../../core/galera-recovery.ts';
 import type {Plan} from '../../../core/plan.ts';
-import {foldRunEvent, noProgress} from '../../../core/run-event.ts';
+import {foldRunEvent, noProgress} from '../../../core/run-progress.ts';
 import {Secret} from '../../../core/secret.ts';
 import type {HostName} from '../../../core/service.ts';
-import {askAction} from '../../../operate/plan-action.ts';
+import {probeAndPlan} from '../../../operate/plan-action.ts';
 import {startRun} from '../../../operate/start-run.ts';
 import {systemClock} from '../../../runner/clock.ts';
-import {recordOrphan, releaseOrphan} from '../../../runner/lock/cluster-lock.ts';
-import {holders, holderText, seeLocks} from '../../../runner/lock/see-locks.ts';
-import {followJournal} from '../../../runner/record/journal.ts';
+import {holderText, lockHolders, readLocks} from '../../../runner/lock/read-locks.ts';
+import {recordOrphan, releaseOrphan} from '../../../runner/lock/release-orphan.ts';
+import {followJournal} from '../../../runner/record/follow-journal.ts';
 import {stateDirectory} from '../../../runner/record/run-directory.ts';
 import {findingText} from '../../../text/findings.ts';
 import type {Transport} from '../../../transport/host.ts';
@@ -62,7 +62,7 @@ async function recover(recovery: Recovery): Promise<number> {
   for (let runs = 0; runs < maxRuns; runs += 1) {
     const signal = AbortSignal.timeout(planTimeoutMs);
     if (await isLocked(recovery, signal)) return 75;
-    const response = await askAction(request, {config, transport, state: stateDirectory(env)}, signal);
+    const response = await probeAndPlan(request, {config, transport, state: stateDirectory(env)}, signal);
     if (response.kind === 'refusal') {
       for (const finding of response.findings) log(`No automatic action (${finding.code}): ${findingText(finding)}`);
       return 77;
@@ -78,11 +78,11 @@ async function recover(recovery: Recovery): Promise<number> {
 async function isLocked({config, host, transport, env}: Recovery, signal: AbortSignal): Promise<boolean> {
   const state = stateDirectory(env);
   const connections = config.nodes.controllers.map(({hostname}) => transport.connection(hostname));
-  const sights = await seeLocks(
+  const sights = await readLocks(
     connections.map(({inspector}) => inspector),
     signal,
   );
-  const found = holders(sights);
+  const found = lockHolders(sights);
   const isClear = sights.every(({seen}) => seen.kind !== 'lost') && !found.some((holder) => isOwnLock(holder, host));
   if (isClear) await rm(runInProgressFile, {force: true});
   let locked = false;

@@ -1,12 +1,12 @@
 // The client of the look helper, which lets an unprivileged process probe the local controller.
 
 import {connect, type Socket} from 'node:net';
-import type {ReadCommand} from '../../../core/argv.ts';
 import {HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {Text} from '../../../core/message.ts';
+import type {ReadCommand} from '../../../core/read-command.ts';
 import type {HostName} from '../../../core/service.ts';
 import {t} from '../../../text/phrases.ts';
-import {pauseUnlessAborted} from '../../../transport/errors.ts';
+import {pauseUnlessAborted} from '../../../transport/deadlines.ts';
 import type {HostConnection, HostReader, Output, ReadResult, StreamSink} from '../../../transport/host.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
 import {maxResponseBytes, type ReadRequest, type ReadResponse} from './look-protocol.ts';

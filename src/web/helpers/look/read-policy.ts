@@ -1,9 +1,9 @@
 // Decides which commands and queries the look helper may run.
 
 import type {ClusterConfig} from '../../../config/schema.ts';
-import type {ReadCommand} from '../../../core/argv.ts';
 import {HpchaError} from '../../../core/error.ts';
-import {patterns} from '../../../probes/catalogue.ts';
+import type {ReadCommand} from '../../../core/read-command.ts';
+import {allReadCommands} from '../../../probes/catalogue.ts';
 import {peerPingCommand} from '../../../probes/host/commands.ts';
 import {galeraStatusQuery, galeraVariablesQuery} from '../../../probes/mariadb/commands.ts';
 import {
@@ -17,8 +17,9 @@ import {
   sentinelInfoQuery,
   sentinelPort,
   sentinelQuery,
-} from '../../../probes/redis/read.ts';
-import {unitShowCommand, unitsOf} from '../../../probes/units.ts';
+} from '../../../probes/redis/commands.ts';
+import {queriedUnits} from '../../../probes/unit-batching.ts';
+import {unitShowCommand} from '../../../probes/units.ts';
 
 /** The allowlist of the look helper: the exact commands, SQL queries and Redis commands of this cluster's probes. */
 export type ReadPolicy = {
@@ -35,9 +36,9 @@ const withheld = 'monitor-secret';
 /** The policy depends only on the configuration, so it is built once per process. */
 export function readPolicy(config: ClusterConfig): ReadPolicy {
   const peers = config.nodes.controllers.map(({ip_address}) => peerPingCommand(ip_address));
-  const readCommands = [...patterns(config), ...peers].filter(({name}) => name !== withheld);
+  const readCommands = [...allReadCommands(config), ...peers].filter(({name}) => name !== withheld);
   const byWords = new Map(readCommands.map((command) => [keyOf(command.argv), command]));
-  const units = new Set(readCommands.flatMap((command) => unitsOf(command) ?? []));
+  const units = new Set(readCommands.flatMap((command) => queriedUnits(command) ?? []));
   const queries = new Set([galeraStatusQuery, galeraVariablesQuery]);
   const commands = new Set(redisCommands(config).map(([port, command]) => keyOf([String(port), ...command])));
   return {
@@ -60,7 +61,7 @@ function batchedUnitsCommand(
   argv: readonly [string, ...string[]],
   known: ReadonlySet<string>,
 ): ReadCommand | undefined {
-  const requested = unitsOf({name: '', argv, privileged: false, timeoutMs: 0});
+  const requested = queriedUnits({name: '', argv, privileged: false, timeoutMs: 0});
   const [first, ...more] = requested ?? [];
   if (first === undefined || requested === undefined || !requested.every((unit) => known.has(unit))) return undefined;
   return unitShowCommand('units', [first, ...more]);

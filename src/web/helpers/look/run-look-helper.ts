@@ -4,9 +4,10 @@ import type {ClusterConfig} from '../../../config/schema.ts';
 import {HpchaError} from '../../../core/error.ts';
 import type {Secret} from '../../../core/secret.ts';
 import {t} from '../../../text/phrases.ts';
-import {openFaces} from '../../../transport/host-connection.ts';
+import {openHostConnection} from '../../../transport/host-connection.ts';
 import {LocalLink} from '../../../transport/local-link.ts';
-import {RootRights, SudoPasswords} from '../../../transport/root-rights.ts';
+import {RootAccess} from '../../../transport/root-rights.ts';
+import {SudoPasswords} from '../../../transport/sudo-passwords.ts';
 import {stdioStream} from '../json-lines.ts';
 import {localController, publicConfig, readRedisSecret, redisSecretPath} from '../this-controller.ts';
 import {readPolicy} from './read-policy.ts';
@@ -18,8 +19,8 @@ export async function runLookHelper(): Promise<number> {
   const {hostname, ip_address} = localController(config);
   const link = new LocalLink(hostname, ip_address, true);
   // The helper already runs as root and needs no sudo password.
-  const rights = new RootRights(link, 'none', new SudoPasswords(undefined));
-  const connection = openFaces(link, rights, await redisSecret(config));
+  const rights = new RootAccess(link, 'none', new SudoPasswords(undefined));
+  const connection = openHostConnection(link, rights, await redisSecret(config));
   try {
     await serveReads(stdioStream(), connection, readPolicy(config));
     return 0;

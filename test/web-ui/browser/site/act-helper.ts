@@ -1,8 +1,9 @@
 // The act helper of the browser tests' site: plans for the few actions that tests ask for, confirmed by the real rules, and runs that go on until the test ends them.
 
 import {HpchaError} from '../../../../src/core/error.ts';
-import {type Danger, type Plan, planHash} from '../../../../src/core/plan.ts';
-import type {RunMeta} from '../../../../src/runner/record/run-directory.ts';
+import type {Danger, Plan} from '../../../../src/core/plan.ts';
+import {planHash} from '../../../../src/core/plan-hash.ts';
+import type {RunMeta} from '../../../../src/runner/record/run-meta.ts';
 import type {
   ActRequest,
   ActResponse,

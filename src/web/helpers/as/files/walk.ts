@@ -24,7 +24,7 @@ export type Location = {
  * An open directory. Paths from `at` are resolved relative to its descriptor, even if the directory has been moved.
  *
  * The calls are synchronous. The process serves one request of one user, so it blocks no one else, and listing twenty
- * files takes a third of the CPU time and half the latency (docs/limits.md#speed).
+ * files takes a third of the CPU time and half the latency (docs/development/measurements.md#speed).
  */
 export class HeldFolder {
   readonly names: PathNames;

@@ -97,7 +97,7 @@ export type HostLockState = {
 /**
  * Reads the lock on the given controllers concurrently. One that does not respond is reported as `lost`, never as free.
  */
-export async function seeLocks(
+export async function readLocks(
   inspectors: readonly HostInspector[],
   signal: AbortSignal,
 ): Promise<readonly HostLockState[]> {
@@ -114,10 +114,10 @@ export async function seeLocks(
 }
 
 /** One operation that holds the lock on at least one controller. */
-export type Holder = {readonly lock: LockHeld; readonly hosts: readonly HostName[]; readonly orphaned: boolean};
+export type LockHolder = {readonly lock: LockHeld; readonly hosts: readonly HostName[]; readonly orphaned: boolean};
 
 /** Groups the locks by operation. An operation is orphaned only if its lock is orphaned on all of its controllers. */
-export function holders(states: readonly HostLockState[]): readonly Holder[] {
+export function lockHolders(states: readonly HostLockState[]): readonly LockHolder[] {
   const found = new Map<string, {lock: LockHeld; hosts: HostName[]; orphaned: boolean}>();
   for (const {host, seen} of states) {
     if (seen.kind !== 'held') continue;
@@ -134,7 +134,7 @@ export function holders(states: readonly HostLockState[]): readonly Holder[] {
 }
 
 /** Describes a holder in one line: the operator, the action, the run, its age, its controllers and its last status. */
-export function holderText({lock, hosts: holding}: Holder): Text {
+export function holderText({lock, hosts: holding}: LockHolder): Text {
   const {record, doing} = lock;
   const hosts = holding.join(', ');
   if (record === null) return t('an unidentified holder on {hosts} (its lock record cannot be read)', {hosts});
@@ -150,7 +150,7 @@ export function holderText({lock, hosts: holding}: Holder): Text {
 }
 
 /** The error for a run that finds the cluster locked. */
-export function lockedError(found: readonly Holder[]): HpchaError {
+export function lockedError(found: readonly LockHolder[]): HpchaError {
   const orphaned = found.length > 0 && found.every((holder) => holder.orphaned);
   const first = found[0]?.lock.record;
   const id = first?.opId ?? '';

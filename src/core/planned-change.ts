@@ -5,13 +5,13 @@ import type {Plan, Step} from './plan.ts';
 import {type ServiceId, services} from './service.ts';
 
 /** `service` is `host` if the whole controller is affected. */
-export type Order = {readonly service: ServiceId; readonly action: string};
+export type PlannedChange = {readonly service: ServiceId; readonly action: string};
 
 /**
  * Holds one empty file `SERVICE.ACTION` per planned change. The files are removed with the run's lock, except that
  * those of `stop` remain until the next start or boot.
  */
-export const ordersFolder = '/run/hpcha/ordered';
+export const plannedChangesDirectory = '/run/hpcha/ordered';
 
 const serviceNamePatterns: readonly (readonly [ServiceId, RegExp])[] = [
   ['glusterfs', /gluster|brick|\.mount\b/],
@@ -31,7 +31,10 @@ export function serviceNamedIn(name: string): ServiceId | undefined {
  * The change that a step announces if it has work to do, or undefined if no service can be affected. A drill announces
  * nothing, because its fault must be detected like a real one.
  */
-export function plannedChangeForStep({action}: Pick<Plan, 'action'>, {operation, stage}: Step): Order | undefined {
+export function plannedChangeForStep(
+  {action}: Pick<Plan, 'action'>,
+  {operation, stage}: Step,
+): PlannedChange | undefined {
   if (['drill', 'test', 'backup', 'slurm-job', 'slurm-reservation', 'silence', 'test-alerts'].includes(action))
     return undefined;
   if (action === 'node' || action === 'upgrade') return {service: 'host', action};
@@ -45,7 +48,7 @@ export function plannedChangeForStep({action}: Pick<Plan, 'action'>, {operation,
 }
 
 /** Parses the name of a marker file. Returns undefined for any other name. */
-export function parseOrder(name: string): Order | undefined {
+export function parsePlannedChange(name: string): PlannedChange | undefined {
   const [first, action] = name.split('.');
   const service = services.find((id) => id === first);
   return service === undefined || action === undefined ? undefined : {service, action};

@@ -1,6 +1,6 @@
 // Predicts whether a Galera server would rejoin by IST or by SST.
 
-import type {GaleraFacts} from '../core/facts/services.ts';
+import type {GaleraFacts} from '../core/facts/galera.ts';
 import type {HostName} from '../core/service.ts';
 import {inPrimary} from './mariadb.ts';
 
@@ -71,5 +71,3 @@ function positionOf({status, grastate}: GaleraFacts): {readonly uuid: string; re
 function seqnoOf(text: string | undefined): bigint | undefined {
   return text === undefined || !/^\d+$/.test(text) ? undefined : BigInt(text);
 }
-
-export {option, periodSeconds} from './galera-options.ts'; // FORWARD

@@ -1,11 +1,9 @@
 // Steps that load the nftables table which restricts the service ports to the cluster's own hosts.
 
-export {siteFirewallCommands} from './deploy-site-firewall.ts'; // FORWARD
-
-import {hostsOf} from '../../config/order.ts';
+import {allHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {recoveryPeerPort} from '../../core/galera-recovery.ts';
-import {memoized} from '../../core/many.ts';
+import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {leasePorts} from '../../core/slurm-lease.ts';
@@ -45,12 +43,12 @@ const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer
 /** NTP, Galera multicast, and Gluster management. */
 export const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
 
-const firewallRules = memoized((config: ClusterConfig) => {
+const firewallRules = memoizeByObject((config: ClusterConfig) => {
   const withVip = (hosts: readonly {readonly ip_address: string}[]): readonly string[] => [
     ...new Set([...hosts.map(({ip_address}) => ip_address), config.network.vip]),
   ];
   return render('prepare/firewall.nft', {
-    peers: withVip(hostsOf(config)),
+    peers: withVip(allHosts(config)),
     // Users' jobs run on the compute nodes, so those must not reach the helper that runs as root.
     ...{controllers: withVip(config.nodes.controllers), controllerPorts: controllerTcpPorts.join(', ')},
     ...{tcp: peerTcpPorts.join(', '), udp: peerUdpPorts.join(', ')},

@@ -2,7 +2,7 @@
 // probed again (docs/services.md#one-moment).
 
 import type {Finding, FindingCode} from '../core/finding.ts';
-import {keyOf} from '../core/finding.ts';
+import {findingKey} from '../core/finding.ts';
 import type {Instant, Reading} from '../core/reading.ts';
 import {services} from '../core/service.ts';
 import type {PerHostProbe, Snapshot} from '../core/snapshot.ts';
@@ -30,14 +30,14 @@ const confirmingProbe: Readonly<Partial<Record<FindingCode, PerHostProbe>>> = {
 };
 
 /** The keys of the poll tasks to run immediately, to confirm the findings that are new in `after`. */
-export function questionsBetween(before: Judgement | null, after: Judgement): readonly string[] {
+export function confirmationTasks(before: Judgement | null, after: Judgement): readonly string[] {
   if (before === null) return [];
   const hosts = Object.keys(after.controllers);
   const onAllHosts = (probe: string): readonly string[] => hosts.map((host) => `${probe}@${host}`);
-  const known = new Set(before.findings.map(keyOf));
+  const known = new Set(before.findings.map(findingKey));
   // The poller retries failed probes itself. More probes would only add to the load that made them fail.
   const fresh = after.findings.filter(
-    (each) => (each.level === 'warning' || each.level === 'critical') && !known.has(keyOf(each)),
+    (each) => (each.level === 'warning' || each.level === 'critical') && !known.has(findingKey(each)),
   );
   const confirmations = fresh.flatMap(({code}) => confirmingProbe[code] ?? []).flatMap(onAllHosts);
   // The host probe shows whether an operation announced the change, or the controller has just booted.
@@ -50,7 +50,7 @@ export function questionsBetween(before: Judgement | null, after: Judgement): re
  * Whether the finding still depends on a reading from before it first appeared at `since`. A controller that does not
  * respond produces a failed reading within the probe's timeout, so no finding is held back for longer.
  */
-export function isSuspicion({code, params}: Finding, since: Instant, snapshot: Snapshot): boolean {
+export function isUnconfirmed({code, params}: Finding, since: Instant, snapshot: Snapshot): boolean {
   const probe = confirmingProbe[code];
   if (probe === undefined) return false;
   const stale = Object.entries<Reading<unknown>>(snapshot.hosts[probe]).filter(
@@ -66,6 +66,6 @@ export function isSuspicion({code, params}: Finding, since: Instant, snapshot: S
 }
 
 /** Whether the finding with this key must be confirmed again each time it appears. */
-export function needsAllSides(key: string): boolean {
+export function isConfirmedEachTime(key: string): boolean {
   return key.slice(0, key.indexOf('@')) in confirmingProbe;
 }

@@ -1,57 +1,58 @@
 // The hosts of a cluster, their roles and their order. Screens and rolling changes all use this order.
 
-import {memoized} from '../core/many.ts';
+import {memoizeByObject} from '../core/memoize.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
-import {expandHosts, foldHosts, type Gpus, parseGpus, sameKey} from '../core/slurm-conf.ts';
+import {type Gpus, parseGpus, sameKey} from '../core/slurm-conf.ts';
+import {compressHostlist, expandHostlist} from '../core/slurm-hostlist.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from './schema.ts';
 
 /** Controllers on which a service is enabled, in column order (descending priority). */
-export function controllersOf(config: ClusterConfig, service: ManagedService): readonly ControllerConfig[] {
+export function controllersWith(config: ClusterConfig, service: ManagedService): readonly ControllerConfig[] {
   return config.nodes.controllers.filter((controller) => controller.services[service]);
 }
 
 type Host = {readonly hostname: HostName; readonly ip_address: string};
 
 /** A controller and a compute node with the same name and address are one host with two roles. */
-export function isSameMachine(a: Host, b: Host): boolean {
+export function isSameHost(a: Host, b: Host): boolean {
   return a.hostname === b.hostname && a.ip_address === b.ip_address;
 }
 
 export function isController({nodes}: ClusterConfig, node: Host): boolean {
-  return nodes.controllers.some((each) => isSameMachine(each, node));
+  return nodes.controllers.some((each) => isSameHost(each, node));
 }
 
 /** Whether a controller runs jobs as well. */
 export function isComputeNode({nodes}: ClusterConfig, host: HostName): boolean {
   return nodes.controllers.some(
-    (each) => each.hostname === host && nodes.compute_nodes.some((node) => isSameMachine(each, node)),
+    (each) => each.hostname === host && nodes.compute_nodes.some((node) => isSameHost(each, node)),
   );
 }
 
 /** Every host once: the controllers in column order, then the other compute nodes. */
-export const hostsOf = memoized((config: ClusterConfig): readonly (ControllerConfig | ComputeNodeConfig)[] => [
+export const allHosts = memoizeByObject((config: ClusterConfig): readonly (ControllerConfig | ComputeNodeConfig)[] => [
   ...config.nodes.controllers,
   ...config.nodes.compute_nodes.filter((node) => !isController(config, node)),
 ]);
 
-const hostsByName = memoized(
+const hostsByName = memoizeByObject(
   (config: ClusterConfig) =>
     new Map(
-      hostsOf(config)
+      allHosts(config)
         .toReversed()
         .map((host) => [host.hostname, host]),
     ),
 );
 
 /** The host of that name, controller or compute node. */
-export function hostOf(config: ClusterConfig, name: HostName): ControllerConfig | ComputeNodeConfig | undefined {
+export function hostNamed(config: ClusterConfig, name: HostName): ControllerConfig | ComputeNodeConfig | undefined {
   return hostsByName(config).get(name);
 }
 
 /** Hosts of the Gluster bricks: the first `replica_count` (and the arbiter's) by priority. */
 export function brickControllers(config: ClusterConfig): readonly ControllerConfig[] {
   const {replica_count, arbiter} = config.storage.gluster;
-  return controllersOf(config, 'glusterfs').slice(0, replica_count + (arbiter ? 1 : 0));
+  return controllersWith(config, 'glusterfs').slice(0, replica_count + (arbiter ? 1 : 0));
 }
 
 /** Finds a controller by any name or address that a service may use for it. */
@@ -65,7 +66,7 @@ export function controllerNamed(config: ClusterConfig, name: string): Controller
 /** The controllers that monitor the cluster for the portal and for alerts: those with web services, and the witness. */
 export function observersOf(config: ClusterConfig): readonly ControllerConfig[] {
   const {controllers, witness} = config.nodes;
-  return controllersOf(config, 'web').length === 0
+  return controllersWith(config, 'web').length === 0
     ? []
     : controllers.filter(({services, hostname}) => services.web || hostname === witness?.hostname);
 }
@@ -111,9 +112,9 @@ export function withoutHosts(config: ClusterConfig, hosts: readonly HostName[]):
 
 export function rangesWithout(ranges: readonly string[], removed: ReadonlySet<HostName>): string[] {
   return ranges.flatMap((range) => {
-    const names = expandHosts(range);
+    const names = expandHostlist(range);
     return names.some((name) => removed.has(name))
-      ? foldHosts(names.filter((name) => !removed.has(name)))
+      ? compressHostlist(names.filter((name) => !removed.has(name)))
           .split(',')
           .filter(Boolean)
       : [range];
@@ -135,5 +136,5 @@ export function leaseVoters(config: ClusterConfig): readonly ControllerConfig[] 
  * once one of them is down (docs/slurm-failover.md#two-controllers).
  */
 export function hasSlurmLease(config: ClusterConfig): boolean {
-  return controllersOf(config, 'slurm').length > 1 && leaseVoters(config).length > 2;
+  return controllersWith(config, 'slurm').length > 1 && leaseVoters(config).length > 2;
 }

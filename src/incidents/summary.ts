@@ -1,9 +1,9 @@
 // The one-line summary of an incident, for the status and for alerts.
 
 import type {Finding} from '../core/finding.ts';
-import {compareLevels} from '../core/finding.ts';
-import type {Incident, RoleMove} from '../core/incident.ts';
-import {currentStage, isOrdered} from '../core/incident.ts';
+import type {Incident, RoleFailover} from '../core/incident.ts';
+import {currentStage, isPlannedIncident} from '../core/incident.ts';
+import {compareLevels} from '../core/level.ts';
 import type {Language} from '../core/message.ts';
 import {formatClock, formatDuration} from '../core/quantity.ts';
 import type {Judgement} from '../core/verdict.ts';
@@ -12,7 +12,7 @@ import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
 import {interruptions} from './consequences.ts';
 
-export type Voice = {readonly language: Language; readonly zoneOffsetMinutes: number};
+export type ReportLocale = {readonly language: Language; readonly zoneOffsetMinutes: number};
 
 export function consequencesOf(id: string | undefined, {findings}: Pick<Judgement, 'findings'>): readonly Finding[] {
   return id === undefined ? [] : findings.filter(({follows}) => follows === id);
@@ -31,7 +31,7 @@ export function headlines(judgement: Judgement): readonly Finding[] {
 }
 
 /** What happened, what failed over, and what is still available. A finding without an incident is printed as it is. */
-export function storyLine(head: Finding, judgement: Judgement, voice: Voice): string {
+export function incidentSummary(head: Finding, judgement: Judgement, voice: ReportLocale): string {
   const {language} = voice;
   const incident = incidentOf(head, judgement);
   if (incident === undefined || incident.kind === 'finding') return findingText(head, language);
@@ -39,7 +39,7 @@ export function storyLine(head: Finding, judgement: Judgement, voice: Voice): st
   const criticalEffect = effects.find(({level}) => level === 'critical');
   const moves =
     currentStage(incident) === 'holds' ? incident.moves.filter(({service}) => service === 'keepalived') : [];
-  const relapses = isOrdered(incident) ? 0 : incident.course.filter(({stage}) => stage === 'holds').length - 1;
+  const relapses = isPlannedIncident(incident) ? 0 : incident.course.filter(({stage}) => stage === 'holds').length - 1;
   const sentences = [
     firstSentence(incident, head, effects, voice),
     ...(criticalEffect === undefined ? [] : [findingText(criticalEffect, language)]),
@@ -54,7 +54,7 @@ function firstSentence(
   incident: Incident,
   head: Finding,
   effects: readonly Finding[],
-  {language, zoneOffsetMinutes}: Voice,
+  {language, zoneOffsetMinutes}: ReportLocale,
 ): string {
   const what = findingText(head, language);
   const stage = currentStage(incident);
@@ -88,11 +88,9 @@ function availabilitySentences({findings, tolerance, services: all}: Judgement, 
   ];
 }
 
-export function moveText({withinMs, ...move}: RoleMove, language: Language): string {
+export function moveText({withinMs, ...move}: RoleFailover, language: Language): string {
   return incidentText(language, move.service === 'keepalived' ? 'moved.keepalived' : 'moved', {
     ...move,
     time: formatDuration(withinMs),
   });
 }
-
-export {incidentJson, incidentMarkdown, reportLines, reportSections, summaryLine} from './report.ts'; // FORWARD

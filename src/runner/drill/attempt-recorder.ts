@@ -5,7 +5,7 @@ import type {Attempt} from '../../core/drill/attempt.ts';
 import type {StreamSpec} from '../../core/drill/drill.ts';
 import type {StreamTick} from '../../core/drill/live-drill.ts';
 import {isStable} from '../../core/drill/measure.ts';
-import type {Recorded} from './stream.ts';
+import type {RecordedAttempt} from './stream.ts';
 
 /** Enough for ten streams at ten attempts a second for twenty minutes. Further attempts are dropped and counted. */
 const maxAttempts = 150_000;
@@ -34,7 +34,7 @@ export class AttemptRecorder {
    * The times in `recorded` must be on this process's clock. The attempt is written before the canary continues, and
    * `tick` syncs the file once a second.
    */
-  record(stream: string, recorded: Recorded): void {
+  record(stream: string, recorded: RecordedAttempt): void {
     if (this.attempts.length >= maxAttempts) {
       this.dropped += 1;
       return;

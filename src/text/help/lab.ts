@@ -1,6 +1,6 @@
 // The text of `lab --help`. The lab parses its own arguments, so it is not in the table of src/text/help/commands.ts.
 
-import {defineTexts} from '../core/message.ts';
+import {defineTexts} from '../../core/message-catalogue.ts';
 
 export const labText = defineTexts({
   help: {

@@ -12,7 +12,7 @@ const signsOfStage: readonly (readonly [IncidentStage, RegExp])[] = [
 ];
 
 /** The recovery stage after the cause has cleared, from the remaining findings. It never moves backwards. */
-export function wayBackStage(kind: CauseKind, remaining: readonly Finding[], before: IncidentStage): IncidentStage {
+export function stageOfRecovery(kind: CauseKind, remaining: readonly Finding[], before: IncidentStage): IncidentStage {
   const isUnread = remaining.some(({code, params}) => code === 'ReadingLost' && params['service'] === 'host');
   const stage =
     isUnread && kind === 'controller'
@@ -46,7 +46,7 @@ export function outagesAfter(
 }
 
 /** Appends a stage. A `settles` between two other stages is dropped, and so is an `over` unless the cause recurred. */
-export function courseWith({course, since}: Incident, stage: IncidentStage, at: Instant): Incident['course'] {
+export function timelineWith({course, since}: Incident, stage: IncidentStage, at: Instant): Incident['course'] {
   if (course.at(-1)?.stage === stage) return course;
   const stages = course.filter((each) =>
     each.stage === 'over' ? stage === 'holds' : each.stage !== 'settles' || stage === 'over',

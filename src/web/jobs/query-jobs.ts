@@ -1,6 +1,7 @@
 // Queries Slurm for jobs as the current process user, and merges the results of slurmctld and the accounting.
 
-import {belongsTo, jobToQuery, parseJobId, type SlurmJobId, type Usage, usageOf} from '../../core/slurm-job.ts';
+import {belongsTo, jobToQuery, parseJobId, type SlurmJobId} from '../../core/slurm-job.ts';
+import {type Usage, usageByUser} from '../../core/slurm-usage.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {activeJobsArgs, readActiveJobs} from './active-jobs.ts';
 import {endedJobsArgs, readEndedJobs} from './ended-jobs.ts';
@@ -70,7 +71,7 @@ export function queryUsage(run: SlurmRun): Promise<readonly Usage[]> {
     'squeue',
     (mark) => ['--noheader', '--states=RUNNING', `--Format=UserName:${mark},tres-alloc:${mark}`],
     (output, mark) =>
-      usageOf(
+      usageByUser(
         readMarkedRows(output, {mark, columns: 2, command: 'squeue'}).map(([user = '', tres = '']) => ({
           user: user.trim(),
           tres,
@@ -107,7 +108,7 @@ export type JobPage = {
   readonly days: number;
 };
 
-export type ListedWith = {
+export type ListDeps = {
   readonly run: SlurmRun;
   readonly kept: CachedEnded;
   /** Supplies the active jobs for the filter's user and partition. The default is to run squeue. */
@@ -115,7 +116,7 @@ export type ListedWith = {
 };
 
 /** Returns one page of jobs, newest first. For a job known to both sources, slurmctld's data wins. */
-export async function listJobs(filter: JobFilter, given: ListedWith): Promise<JobPage> {
+export async function listJobs(filter: JobFilter, given: ListDeps): Promise<JobPage> {
   const {run, kept} = given;
   let isCut = false;
   const listed = async (): Promise<readonly Job[]> => {

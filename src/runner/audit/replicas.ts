@@ -11,8 +11,6 @@ import type {HostConnection} from '../../transport/host.ts';
 import {type AuditBody, auditLine} from './chain.ts';
 import type {AuditReplica} from './verify.ts';
 
-export {asPast} from './past-operations.ts'; // FORWARD
-
 export const auditFile = '/var/log/hpcha/audit.jsonl';
 const timeoutMs = 10_000;
 

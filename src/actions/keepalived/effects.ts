@@ -4,17 +4,14 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import type {Make} from '../action.ts';
+import type {MakeFinding} from '../drain.ts';
 import {predictedWinner, vipView} from './candidates.ts';
 
-export {clearFlag, setFlag} from './maintenance-flag.ts'; // FORWARD
-export {stopKeepalived} from './stop.ts'; // FORWARD
-
-export function addressEffects(
+export function vipEffects(
   snapshot: Snapshot,
   config: ClusterConfig,
   host: HostName,
-  make: Make,
+  make: MakeFinding,
 ): readonly Finding[] {
   const view = vipView(snapshot, config);
   const eligible = view.candidates.filter((each) => each.host !== host && each.blockers.length === 0);
