@@ -1,5 +1,5 @@
-// Our words where they are data: titles and losses of plans, what a run saw, errors. They are made in one process and read in
-// another, so each carries both languages (docs/decisions/0025-plans-in-two-languages.md).
+// The catalogue of phrases: plan titles, loss warnings, check results and errors. They are created in one process and
+// read in another, so each carries both languages (docs/decisions/0025-plans-in-two-languages.md).
 
 import {Phrase} from '../core/message.ts';
 import {createPhraseMaker} from '../core/message-catalogue.ts';
@@ -16,6 +16,7 @@ import {configPhrases} from './phrases/config.ts';
 import {consolePhrases} from './phrases/console.ts';
 import {probesPhrases} from './phrases/probes.ts';
 import {runnerPhrases} from './phrases/runner.ts';
+import {sharedPhrases} from './phrases/shared.ts';
 import {statesPhrases} from './phrases/states.ts';
 import {transportPhrases} from './phrases/transport.ts';
 import {webPhrases} from './phrases/web.ts';
@@ -34,6 +35,7 @@ const allTexts = () => ({
   ...consolePhrases(),
   ...probesPhrases(),
   ...runnerPhrases(),
+  ...sharedPhrases(),
   ...statesPhrases(),
   ...transportPhrases(),
   ...webPhrases(),

@@ -1,5 +1,6 @@
-// Finds the Korean for sentences that arrive finished and in English only: what earlier versions stored, the audit and the lock's
-// line of progress (docs/decisions/0025-plans-in-two-languages.md), and the errors of the option parser.
+// Translates finished English sentences by matching them against the phrase templates. This is needed for records of
+// early versions, audit lines, the lock's progress line and the option parser's errors
+// (docs/decisions/0025-plans-in-two-languages.md).
 
 import {hasKorean, isRecord, parseStored} from '../core/json.ts';
 import {joinTexts, Phrase, type Text, translate} from '../core/message.ts';
@@ -9,19 +10,19 @@ import {retiredPhrases} from './retired-phrases.ts';
 
 const {phraseOf, phrases} = createPhraseMaker(() => ({...retiredPhrases(), ...currentPhrases()}));
 
-/** Members that held our sentences in journals, locks, reports of drills and recordings. */
+/** Fields that contain sentences in run logs, locks, drill reports and recordings. */
 const sentences = new Set('title mayLose line saw account what hint why vantageWhy error'.split(' '));
-/** Tables of evidence, in which single words are ours too. */
+/** Fields of evidence tables, in which single words are translated too. */
 const tables = new Set(['head', 'rows']);
-/** What is carried out or judged again, whatever its members are called. */
+/** Fields that are executed or evaluated again. Nothing inside them is translated. */
 const data = new Set('operation undo before after undoAfter decidedBy value facts'.split(' '));
 
-/** JSON that `storedJson` wrote, or that a version wrote which stored no Korean. Throws a SyntaxError for what is no JSON. */
+/** Parses stored JSON with or without Korean. Throws a SyntaxError for invalid JSON. */
 export function parseAnyStored(json: string): unknown {
   return hasKorean(json) ? parseStored(json) : withRecognized(JSON.parse(json));
 }
 
-/** A copy of parsed JSON with phrases where our sentences stand. `name`: the member that it is. */
+/** Returns parsed JSON with phrases in place of sentences. `name` is the field that contains `value`. */
 export function withRecognized(value: unknown, name = ''): unknown {
   if (data.has(name)) return value;
   if (typeof value === 'string')
@@ -31,7 +32,7 @@ export function withRecognized(value: unknown, name = ''): unknown {
   return Object.fromEntries(Object.entries(value).map(([inner, member]) => [inner, withRecognized(member, inner)]));
 }
 
-/** What no template fits stays as it was written. Line by line: what a run saw mixes our words with the output of programs. */
+/** Translates each line that matches a template. The other lines are program output, and stay unchanged. */
 export function recognized(english: string): Phrase {
   return new Phrase(english, () =>
     english
@@ -41,7 +42,7 @@ export function recognized(english: string): Phrase {
   );
 }
 
-/** An account names a step, what it saw, the drill in that and its figures: five deep. */
+/** A run's summary nests five phrases: the summary, a step, its result, a drill and the drill's measurements. */
 const mostNested = 6;
 /** Longer texts are the output of programs. */
 const longest = 2_000;
@@ -53,10 +54,10 @@ type Pattern = {
   readonly match: RegExp;
 };
 let patterns: readonly Pattern[] | undefined;
-/** Those that span several sentences, which are tried before a text is taken apart. */
+/** Templates with several sentences. They are tried before a text is split into sentences. */
 let ofSentences: readonly Pattern[] | undefined;
 
-/** The one that says the most itself comes first: `stop {unit} and mask it` before `stop {unit}`. */
+/** The most specific template comes first: `stop {unit} and mask it` before `stop {unit}`. */
 function sortedPatterns(): readonly Pattern[] {
   const literal = (id: string): string => id.replaceAll(/\{\w+\}/g, '');
   patterns ??= Object.keys(phrases())
@@ -83,16 +84,16 @@ function byPattern(candidates: readonly Pattern[], english: string, depth: numbe
   for (const {id, begins, holes, match} of candidates) {
     const values = english.startsWith(begins) ? match.exec(english)?.slice(1) : undefined;
     if (values === undefined) continue;
-    // A single word in a hole is a name, also where it is a word of ours.
+    // A single word in a placeholder is a name, even if it is also a phrase.
     const filled = values.map((value) => (value.includes(' ') ? phraseIn(value, depth - 1) : undefined) ?? value);
-    // `stop {unit}` fits too much: a few letters of ours do not make a program's sentence one of ours.
+    // A short template such as `stop {unit}` would also match sentences that other programs printed.
     const isForeign = id.length < 20 && filled.some((value) => typeof value === 'string' && /[a-z] [a-z]/.test(value));
     if (!isForeign) return phraseOf(id, Object.fromEntries(holes.map((name, index) => [name, filled[index] ?? ''])));
   }
   return undefined;
 }
 
-/** Two plans made into one: their sentences one after another, their titles with semicolons. */
+/** Splits the text of a combined plan, whose sentences are joined by spaces and whose titles by semicolons. */
 function severalIn(english: string, depth: number): Text | undefined {
   for (const [boundary, separator] of [
     [/; /, '; '],

@@ -166,7 +166,7 @@ export function predictedWinner(candidates: readonly VipCandidate[]): VipCandida
 /** One row per controller, with the codes of its blockers, so that the operator sees why it was not chosen. */
 export function vipTable({candidates}: VipView, chosen?: HostName): EvidenceTable {
   return {
-    head: ['', t('controller'), t('priority'), 'VRRP', 'VIP', t('blockers')],
+    head: ['', t('controller'), t('priority'), 'VRRP', t('holds VIP'), t('blockers')],
     rows: candidates.map(({host, priority, facts, unseen, owns, blockers}) => [
       host === chosen ? '▶' : '',
       host,

@@ -3,13 +3,9 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsKeepalivedPhrases = definePhrases(() => ({
-  controller: '컨트롤러',
+  'holds VIP': 'VIP 보유',
   priority: '우선순위',
-  blockers: '불가 사유',
-  'NOT READ: {why}': '조회 실패: {why}',
   '{state} (maintenance)': '{state} (유지보수)',
-  owner: '소유자',
-  none: '없음',
   'keepalived is not deployed on this host': '이 호스트에 keepalived가 배포되지 않음',
   '{fstype} is mounted instead of the volume': '볼륨 대신 {fstype}이(가) 마운트됨',
   'the volume is not mounted': '볼륨이 마운트되지 않음',
@@ -48,7 +44,6 @@ export const actionsKeepalivedPhrases = definePhrases(() => ({
   'verify that the VIP has exactly one owner': 'VIP 보유 서버가 한 대인지 확인',
   'its interface': '인터페이스',
   nobody: '(보유한 서버 없음)',
-  'write {path}': '파일 작성: {path}',
   'Keepalived: packages and configuration': 'Keepalived: 패키지와 설정',
   'Keepalived: start the first VIP owner': 'Keepalived: 첫 VIP 보유 서버 시작',
   'Keepalived: start the other controllers': 'Keepalived: 나머지 컨트롤러 시작',

@@ -3,7 +3,6 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsRedisPhrases = definePhrases(() => ({
-  controller: '컨트롤러',
   role: '역할',
   link: '연결',
   offset: '오프셋',
@@ -11,9 +10,7 @@ export const actionsRedisPhrases = definePhrases(() => ({
   port: '포트',
   slots: '슬롯',
   state: '상태',
-  'NOT READ: {why}': '조회 실패: {why}',
   connected: '연결됨',
-  'no response': '응답 없음',
   'Redis is not deployed on this host': '이 호스트에 Redis가 배포되지 않음',
   'port {port}: {why}': '포트 {port}: {why}',
   'Nothing. Writes pause for a few seconds until the new master has caught up, and clients reconnect.':
@@ -42,10 +39,6 @@ export const actionsRedisPhrases = definePhrases(() => ({
   'start Redis on the controller': '컨트롤러의 Redis 시작',
   'prevent promotion while its data is stale': '데이터가 오래된 동안 승격 차단',
   'wait until Redis is in sync': 'Redis 동기화 대기',
-  'create the directory {path}': '디렉터리 생성: {path}',
-  'write {path}': '파일 작성: {path}',
-  'start {unit}': '{unit} 시작',
-  'create the account {account}': '{account} 계정 생성',
   'restart {unit} if its unit has changed': '유닛이 바뀌었으면 {unit} 재시작',
   'Redis: packages and configuration': 'Redis: 패키지와 설정',
   'Redis: start the servers': 'Redis: 서버 시작',

@@ -3,12 +3,9 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsSlurmPhrases = definePhrases(() => ({
-  controller: '컨트롤러',
-  blockers: '불가 사유',
   index: '순번',
   heartbeat: '하트비트',
   'NOT READ': '조회 실패',
-  none: '없음',
   nothing: '없음',
   active: '활성',
   'index {index}, {seconds} s ago': '{index}번, {seconds}초 전',
@@ -22,7 +19,6 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   '--job {given}: expected a job ID as squeue prints it, such as 123, 123_4, 123_[5-9] or 123+1':
     '--job {given}: squeue에 나오는 작업 ID를 입력하십시오(123, 123_4, 123_[5-9], 123+1)',
   '--job {given}: a job step can only be cancelled': '--job {given}: 작업 스텝은 취소만 할 수 있습니다',
-  'Nothing.': '없음.',
   '--mode {given} is not valid. Use one of: {names}': '--mode {given}: 올바르지 않은 값입니다. 선택 가능: {names}',
   'No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.':
     '저장된 데이터는 잃지 않습니다. Slurm 명령이 몇 초간 지연되거나 실패하며 작업은 계속 실행됩니다.',
@@ -62,10 +58,6 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'stop Slurm on the controller': '컨트롤러의 Slurm 중지',
   'start accounting on the controller': '컨트롤러의 어카운팅 시작',
   'start Slurm on the controller': '컨트롤러의 Slurm 시작',
-  'create the directory {path}': '디렉터리 생성: {path}',
-  'write {path}': '파일 작성: {path}',
-  'start {unit}': '{unit} 시작',
-  'create the account {account}': '{account} 계정 생성',
   'restart {unit} if its configuration has changed': '설정이 바뀌었으면 {unit} 재시작',
   'Slurm: packages, accounts, files': 'Slurm: 패키지, 계정, 파일',
   'Slurm: munge': 'Slurm: munge',
@@ -86,11 +78,8 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'write the munge key of the cluster': '클러스터의 munge 키 작성',
   'start munge': 'munge 시작',
   'restart munge if its key has changed': '키가 바뀌었으면 munge 재시작',
-  'stop {unit}': '{unit} 중지',
-  'stop the Slurm controllers': 'Slurm 컨트롤러 중지',
   'stop slurmd on controllers that run jobs': '작업을 실행하는 컨트롤러의 slurmd 중지',
   'remove the permanent mask of {daemon}': '{daemon}의 영구 mask 해제',
-  'stop accounting': '어카운팅 중지',
   'Slurm: validate the settings': 'Slurm: 설정 사전 검증',
   'validate the new slurm.conf with Slurm': 'Slurm으로 새 slurm.conf 검증',
   'configure the QOS {name}': 'QOS {name} 설정',
@@ -115,7 +104,6 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'Slurm: stop controllers that run without the lease': 'Slurm: 리스 없이 실행 중인 컨트롤러 중지',
   'stop a slurmctld that runs without the lease': '리스 없이 실행 중인 slurmctld 중지',
   'Slurm: initialize the state stores': 'Slurm: 상태 저장소 초기화',
-  'import {path}': '{path} 가져오기',
   'export the state to {path}': '{path}(으)로 내보내기',
   'Slurm: reset the fence on compute nodes': 'Slurm: 계산 노드의 펜싱 초기화',
   'clear the lease terms of earlier controllers': '이전 컨트롤러의 리스 임기 번호 삭제',
@@ -132,10 +120,8 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'acknowledge {count} lost jobs': '유실 작업 {count}개 확인 처리',
   'Nothing. The scripts of the lost jobs are kept.': '없음. 유실된 작업의 스크립트는 그대로 보관됩니다.',
   'job ID': '작업 ID',
-  owner: '소유자',
   'job name': '작업 이름',
   'reported at': '보고 시각',
   'job script': '작업 스크립트',
   supervisor: '슈퍼바이저',
-  'the supervisor of slurmctld is {role}': 'slurmctld 슈퍼바이저 상태: {role}',
 }));

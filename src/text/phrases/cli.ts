@@ -53,7 +53,6 @@ export const cliPhrases = definePhrases(() => ({
   'use a duration such as 90s, 10min or 2h; the maximum is 1d': '90s, 10min, 2h와 같이 입력하십시오. 최대 1d입니다',
   'expected: maintenance on HOST, or maintenance off HOST':
     'maintenance on HOST 또는 maintenance off HOST로 입력하십시오',
-  'cannot be read: {why}': '읽을 수 없습니다: {why}',
   'cannot read the file: {why}': '파일을 읽을 수 없습니다: {why}',
   'cannot decompress the file: {why}': '압축을 풀 수 없습니다: {why}',
   'copy the file again from the host that recorded it': '녹화한 서버에서 다시 복사하십시오',
@@ -123,7 +122,6 @@ export const cliPhrases = definePhrases(() => ({
   'no incident matches {id}': '{id}에 해당하는 장애 기록이 없습니다',
   'more than one incident matches {id}': '{id}에 해당하는 장애 기록이 여러 건입니다',
   'the recording contains no readings to evaluate': '판정할 조회 결과가 들어 있지 않습니다',
-  'do: {hint}': '조치: {hint}',
   'restore SSH access to these hosts, then run the command again; nothing was changed':
     '해당 서버의 SSH 접속을 복구한 뒤 다시 실행하십시오. 바뀐 것은 없습니다',
   'cannot be reached': '접속할 수 없음',
@@ -136,8 +134,6 @@ export const cliPhrases = definePhrases(() => ({
     '확인을 입력할 터미널이 없습니다. 바뀐 것은 없습니다',
   'add {flags}, or use --dry-run to preview the changes':
     '{flags} 옵션을 추가하거나 --dry-run으로 변경 내용을 미리 확인하십시오',
-  'unknown service {service}': '알 수 없는 서비스입니다: {service}',
-  'unknown test {test}': '알 수 없는 테스트입니다: {test}',
   'unknown drill {drill}': '알 수 없는 훈련입니다: {drill}',
   'the package repositories do not provide {names}': '패키지 저장소에 {names}이(가) 없습니다',
   'correct the package names, or select a complete mirror with --mirror':

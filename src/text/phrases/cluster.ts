@@ -4,8 +4,6 @@ import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const clusterPhrases = definePhrases(() => ({
   'it was not queried': '조회하지 않음',
-  'state transfer': '상태 전송 중',
-  'no response': '응답 없음',
   'with an unknown seqno': 'seqno 확인 불가',
   empty: '비어 있음',
   'seqno {seqno}': 'seqno {seqno}',
@@ -18,8 +16,6 @@ export const clusterPhrases = definePhrases(() => ({
   'none of {hosts} could be queried': '어느 호스트도 조회할 수 없습니다: {hosts}',
   'the configuration of its services lists more than {count} hosts':
     '서비스 설정에 나오는 호스트가 {count}대를 넘습니다',
-  'MariaDB on {hosts} has just started and may still find a Primary component':
-    '{hosts}의 MariaDB가 방금 시작되어 아직 Primary 컴포넌트를 찾을 수 있음',
   'the recovery state of {host} could not be read': '{host}의 복구 상태를 읽을 수 없음',
   'an upgrade or a restore is not finished on {host}': '{host}에서 업그레이드 또는 복원이 끝나지 않음',
   '{hosts} are waiting for missing members of their last Primary component':

@@ -265,7 +265,6 @@ export const configPhrases = definePhrases(() => ({
   'an ascending range of at most 50,000 names': '오름차순 범위, 최대 50,000개',
   'set AccountingStorageEnforce: limits,qos under slurm.options':
     'slurm.options에 AccountingStorageEnforce: limits,qos를 적으십시오',
-  'do: {hint}': '조치: {hint}',
   '{key} is required because {cause} is set': '{cause} 설정에는 {key}이(가) 필요합니다',
   'add {key} to {section}': '{section}에 {key}을(를) 추가하십시오',
   'a witness requires exactly two controllers and database.arbitrator: true':

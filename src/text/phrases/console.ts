@@ -2,8 +2,4 @@
 
 import {definePhrases} from '../../core/message-catalogue.ts';
 
-export const consolePhrases = definePhrases(() => ({
-  failed: '실패',
-  'outcome unknown': '결과 확인 불가',
-  'do: {hint}': '조치: {hint}',
-}));
+export const consolePhrases = definePhrases(() => ({}));

@@ -3,7 +3,6 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const probesPhrases = definePhrases(() => ({
-  'no response': '응답 없음',
   'nothing is mounted': '마운트되지 않음',
   'no such file': '파일 없음',
   'empty response': '응답 내용 없음',
@@ -129,10 +128,8 @@ export const probesPhrases = definePhrases(() => ({
   'df listed no filesystem': 'df 출력에 파일 시스템이 없습니다',
   '{file} is missing from the output': '출력에 {file}이(가) 없습니다',
   '{name} is not a number: {said}': '{name}이(가) 숫자가 아닙니다: {said}',
-  '{path} does not exist': '{path} 파일 없음',
   '{path} has unexpected content': '{path}의 내용이 예상과 다릅니다',
   'the slurmctld supervisor publishes no status': 'slurmctld 슈퍼바이저가 상태를 게시하지 않습니다',
-  'the supervisor of slurmctld is {role}': 'slurmctld 슈퍼바이저 상태: {role}',
   'the slurmctld supervisor is {role}': 'slurmctld 슈퍼바이저 상태: {role}',
   'the state store publishes no status': '상태 저장소가 상태를 게시하지 않습니다',
   'the state store is ready': '상태 저장소가 준비되었습니다',

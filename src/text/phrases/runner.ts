@@ -3,11 +3,9 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const runnerPhrases = definePhrases(() => ({
-  failed: '실패',
   'the cluster status could not be read': '클러스터 상태를 읽지 못했습니다',
   'this version of hpcha-tui has no such check': '이 버전의 hpcha-tui에는 없는 점검 항목입니다',
   'cannot read the time of the last drill': '마지막 장애 훈련 시각을 읽을 수 없습니다',
-  'opening {name}': '{name} 열기',
   'cannot read this drill report': '장애 훈련 보고서를 읽을 수 없습니다',
   'the secret {name} differs between the controllers, so the value in use is unknown':
     '비밀 값 {name}이(가) 컨트롤러마다 달라 사용 중인 값을 알 수 없습니다',
@@ -60,7 +58,6 @@ export const runnerPhrases = definePhrases(() => ({
   'stopped before the next step: {why}': '다음 스텝을 시작하기 전에 중단됨: {why}',
   'steps: {changed} changed, {unchanged} unchanged, {skipped} not started':
     '스텝: 변경 {changed}개, 변경 없음 {unchanged}개, 시작 안 함 {skipped}개',
-  'outcome unknown': '결과 확인 불가',
   'the observer was not started': '관측 프로세스가 시작되지 않음',
   'unfinished stages: {titles}': '완료되지 않은 묶음: {titles}',
   'and {count} later stages': '그 뒤의 묶음 {count}개',
@@ -84,7 +81,6 @@ export const runnerPhrases = definePhrases(() => ({
     '변경이 아직 적용되지 않았습니다. 명령을 다시 실행해도 안전합니다',
   '{host} is still not responding, so it is unknown whether the change was applied':
     '{host}이(가) 계속 응답하지 않아 변경이 적용되었는지 알 수 없습니다',
-  'do: {hint}': '조치: {hint}',
   'uploading the hpcha-tui executable (once per build)': 'hpcha-tui 실행 파일 전송 중(빌드마다 한 번)',
   'checking the plan against the current cluster state': '계획을 현재 클러스터 상태와 대조하는 중',
   'reading generated secrets': '생성된 비밀 값을 읽는 중',

@@ -18,7 +18,6 @@ export const transportPhrases = definePhrases(() => ({
   '{path} is encrypted: load it into ssh-agent (ssh-add {path})':
     '{path}이(가) 암호화되어 있습니다. ssh-agent에 등록하십시오(ssh-add {path})',
   '{path} cannot be read as a private key: {why}': '{path}을(를) 개인 키로 읽을 수 없습니다: {why}',
-  'opening {name}': '{name} 열기',
   '{name} returned an error: {said}': '{name} 오류: {said}',
   'jump host: {why}': '점프 호스트: {why}',
   '{name} terminated without an exit code': '{name}이(가) 종료 코드 없이 종료됨',
@@ -39,7 +38,6 @@ export const transportPhrases = definePhrases(() => ({
   'MariaDB is not accepting connections: {said}': 'MariaDB에 연결할 수 없음: {said}',
   'MariaDB returned an error: {said}': 'MariaDB 오류: {said}',
   'is not a host of this cluster': '이 클러스터의 서버가 아닙니다',
-  'cannot be read: {why}': '읽을 수 없습니다: {why}',
   'the probe agent sent unreadable output; check that no login script prints to stdout':
     '조회 에이전트의 출력을 읽을 수 없습니다. 로그인 스크립트가 표준 출력에 무언가 쓰는지 확인하십시오',
   'the probe agent exited (code {how})': '조회 에이전트가 종료되었습니다(종료 코드 {how})',
@@ -132,7 +130,6 @@ export const transportPhrases = definePhrases(() => ({
   'permission denied for {user}@{address}: {tried}': '{address}이(가) {user}의 로그인을 거부했습니다: {tried}',
   'no SSH key is available': '사용할 SSH 키 없음',
   'tried {keys}': '시도한 키: {keys}',
-  '{path} does not exist': '{path} 파일 없음',
   'install your key ({command}) or set ssh.identity_file. In a terminal, hpcha-tui setup installs the key on all hosts':
     '키를 등록하거나({command}) ssh.identity_file을 지정하십시오. 터미널에서 hpcha-tui setup을 실행하면 모든 서버에 등록됩니다',
   'the host key is not in known_hosts: {key}': 'known_hosts에 없는 호스트 키입니다: {key}',

@@ -1,0 +1,41 @@
+// The Korean for phrases that several directories use.
+
+import {definePhrases} from '../../core/message-catalogue.ts';
+
+export const sharedPhrases = definePhrases(() => ({
+  'create the brick directory': '브릭 디렉터리 생성',
+  'create the directory {path}': '디렉터리 생성: {path}',
+  'install and start glusterd': 'glusterd 설치와 시작',
+  'form the trusted storage pool': '스토리지 풀 구성',
+  'unmount the volume': '볼륨 마운트 해제',
+  controller: '컨트롤러',
+  blockers: '불가 사유',
+  'NOT READ: {why}': '조회 실패: {why}',
+  owner: '소유자',
+  none: '없음',
+  'write {path}': '파일 작성: {path}',
+  'no response': '응답 없음',
+  'state transfer': '상태 전송 중',
+  'MariaDB on {hosts} has just started and may still find a Primary component':
+    '{hosts}의 MariaDB가 방금 시작되어 아직 Primary 컴포넌트를 찾을 수 있음',
+  'restore {database}': '{database} 복원',
+  'list all members in wsrep_cluster_address': 'wsrep_cluster_address에 모든 멤버 기록',
+  'drop the test database': '테스트 데이터베이스 삭제',
+  'start {unit}': '{unit} 시작',
+  'create the account {account}': '{account} 계정 생성',
+  'stop {unit}': '{unit} 중지',
+  'stop the arbitrator': '중재 노드 중지',
+  'Nothing.': '없음.',
+  'stop the Slurm controllers': 'Slurm 컨트롤러 중지',
+  'stop accounting': '어카운팅 중지',
+  'import {path}': '{path} 가져오기',
+  'the supervisor of slurmctld is {role}': 'slurmctld 슈퍼바이저 상태: {role}',
+  'unknown service {service}': '알 수 없는 서비스입니다: {service}',
+  'unknown test {test}': '알 수 없는 테스트입니다: {test}',
+  'cannot be read: {why}': '읽을 수 없습니다: {why}',
+  'do: {hint}': '조치: {hint}',
+  failed: '실패',
+  'outcome unknown': '결과 확인 불가',
+  '{path} does not exist': '{path} 파일 없음',
+  'opening {name}': '{name} 열기',
+}));
