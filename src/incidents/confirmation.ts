@@ -1,5 +1,5 @@
 // Holds back findings that may only result from readings of different age, until every controller involved has been
-// probed again (docs/services.md#one-moment).
+// probed again (docs/development/services.md#readings-of-different-ages).
 
 import type {Finding, FindingCode} from '../core/finding.ts';
 import {findingKey} from '../core/finding.ts';

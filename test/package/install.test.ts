@@ -75,7 +75,7 @@ describe('the npm package', () => {
         .replace(/^(compat|examples)\/.*/, '$1'),
     );
     expect([...new Set(places)].sort()).toEqual([
-      ...['README.md', 'bin/hpcha-tui', 'compat'],
+      ...['README.ko.md', 'README.md', 'bin/hpcha-tui', 'compat'],
       ...['dist/executable', 'dist/hpcha-tui-chunks', 'dist/hpcha-tui.mjs', 'dist/web', 'examples', 'package.json'],
     ]);
     expect(files.filter((file) => /\.(tsx?|map)$/.test(file))).toEqual([]);

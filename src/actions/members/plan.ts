@@ -1,6 +1,7 @@
 // Plans `node add`, `node replace` and `node remove`. Each is the plan of `setup` for the new list of hosts, plus the
 // stages that `setup` never runs on its own. The command (cli/node.ts) edits the configuration file, and passes
-// `node replace OLD --with NEW` as "add NEW, remove OLD".
+// `node replace OLD --with NEW` as "add NEW, remove OLD". It saves the file after the confirmation, or for `remove`
+// after the run has succeeded.
 //
 // `orderedStages` below is the whole order. It refers to three files:
 //   ../extension-points.ts   the phases of `setup`, and the positions in between
@@ -45,7 +46,8 @@ function orderedStages(change: MembershipChange, {maintenance, volumeChange, set
   return inSequence(
     // 1. Let the jobs on removed compute nodes finish.
     drainRemovedComputeNodes(change),
-    // 2. With more than three Galera members, give them more time to agree on a new membership.
+    // 2. With more than three Galera members, give them more time to agree on a new membership. `setup` writes
+    //    the same timeouts to the settings, so they stay.
     raiseGaleraTimeouts(change),
     // 3. If the removed controller still runs services: move the VIP, slurmctld and the Redis master away from it,
     //    and stop its services, exactly as `maintenance on` does. A dead controller is never contacted.
@@ -53,8 +55,9 @@ function orderedStages(change: MembershipChange, {maintenance, volumeChange, set
     // 4. Disable the services and the mount on every removed host that is reachable.
     disableRemovedHosts(change),
     // 5. Run `setup` for the new list of hosts. This installs the new host and joins it to every service.
+    //    MariaDB is not restarted for the new member list, which it reads only at startup.
     extendSetup(withoutGaleraRestart(change, setup), change.target, {
-      // 5a. Join the new host to the pool, add, replace or remove its brick, and wait for the heal.
+      // 5a. Start glusterd on the new host, join it to the pool, add, replace or remove a brick, and wait for the heal.
       beforeGlusterfsPhase: volumeChange,
       // 5b. Stop garbd on a controller that is no longer the arbitrator.
       beforeMariadbRestart: stopFormerArbitrator(change),

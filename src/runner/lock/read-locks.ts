@@ -36,7 +36,7 @@ export type LockState =
       readonly record: LockRecord | null;
       /**
        * The seconds since the lock was acquired and since the last heartbeat, by the controller's clock
-       * (docs/services.md#locks).
+       * (docs/development/services.md#locks).
        */
       readonly ageSeconds: number;
       readonly heartbeatSeconds: number;

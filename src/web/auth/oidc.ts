@@ -1,5 +1,5 @@
-// Sign-in through an OpenID Connect provider, using the authorization code flow with PKCE, state and nonce (RFC 9700
-// §2.1).
+// Sign-in through an OpenID Connect provider, using the authorization code flow with PKCE, state and nonce
+// (RFC 9700 §2.1).
 
 import type {FastifyRequest} from 'fastify';
 import {

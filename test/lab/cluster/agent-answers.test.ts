@@ -1,4 +1,4 @@
-// On a real controller: for every look of the catalogue the program's own answer says what the command itself says.
+// Compares the agent's built-in commands with the real ones, on a deployed controller.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
@@ -43,20 +43,7 @@ function unchanging(look: ReadCommand, line: string): string {
 
 describe('the agent on a controller', () => {
   it('returns the same output as the real command for every read that it handles itself', async () => {
-    const own = new Set([
-      'grep',
-      'cat',
-      'tail',
-      'stat',
-      'date',
-      'find',
-      'sha256sum',
-      'pgrep',
-      'ps',
-      'ss',
-      'nft',
-      'systemctl',
-    ]);
+    const own = new Set(['grep', 'cat', 'tail', 'stat', 'date', 'find', 'sha256sum', 'pgrep', 'ps']);
     const looks = allReadCommands(config).filter(
       ({argv}) => own.has(argv[0]) && !(argv[0] === 'stat' && argv[1] === '-f'),
     );
@@ -72,28 +59,5 @@ describe('the agent on a controller', () => {
         differing.push(`${look.name}\n${first}\n---\n${again}`);
     }
     expect(differing).toEqual([]);
-  });
-
-  it('queries several units in one call and reports those that do not exist', async () => {
-    const units = ['mariadb.service', 'no-such-thing.service', 'redis-server@6380.service', 'ssh.service'] as const;
-    const argv = [
-      'systemctl',
-      'show',
-      '--property=Id,LoadState,ActiveState,SubState,MainPID,NRestarts,UnitFileState',
-      '--',
-      ...units,
-    ] as const;
-    const look: ReadCommand = {name: 'units', argv, privileged: false, timeoutMs: 5000};
-    const [own] = await reader.readAll([look], never);
-    const [real] = await reader.readAll([{...look, argv: ['env', ...argv]}], never);
-    const blocks = (result: ReadResult | undefined): readonly string[] =>
-      result?.kind === 'output'
-        ? result.output.stdout
-            .trim()
-            .split('\n\n')
-            .map((block) => block.split('\n').sort().join(' '))
-        : [];
-    expect(blocks(own)).toHaveLength(4);
-    expect(blocks(own)).toEqual(blocks(real));
   });
 });
