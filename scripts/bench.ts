@@ -1,6 +1,6 @@
-// `npm run bench` measures the table in docs/development/measurements.md#speed, and exits with 1 if a target is missed. With `--name LAB`
-// of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load, and `--web` the
-// web services under load.
+// `npm run bench` measures the table in docs/development/measurements.md#speed, and exits with 1 if a target is missed.
+// With `--name LAB` of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load,
+// and `--web` the web services under load.
 
 import {mkdtempSync, rmSync} from 'node:fs';
 import {cpus} from 'node:os';

@@ -1,5 +1,6 @@
 // `npm run test:platforms [RELEASE...] [--keep]`: deploys a cluster on each Debian release and tests its recovery. It
-// updates the release's row in docs/development/measurements.md and the readings that test/platforms replays. A failed lab stays up.
+// updates the release's row in docs/development/measurements.md and the readings that test/platforms replays. A failed
+// lab stays up.
 
 import assert from 'node:assert/strict';
 import {readFileSync, writeFileSync} from 'node:fs';

@@ -30,8 +30,8 @@ class Output extends CellOutput {
 const expectedInOutput = ["this.operations.push({type:'write',x,y,text,transformers,})", 'this.height=', 'get(){'];
 
 /**
- * Returns the source of Ink's renderer.js with the subclass in place of Output. Throws if Ink has changed. The component
- * tests use it too (vitest.config.ts), so that they draw frames as the built program does.
+ * Returns the source of Ink's renderer.js with the subclass in place of Output. Throws if Ink has changed. The
+ * component tests use it too (vitest.config.ts), so that they draw frames as the built program does.
  */
 export function patchInkRenderer(rendererSource: string, outputSource: string): string {
   const outputImport = "import Output from './output.js';";

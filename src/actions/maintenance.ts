@@ -212,8 +212,8 @@ function redisRebalanceSteps(
 }
 
 /**
- * Without the lease, the first SlurmctldHost becomes active again when it starts (docs/development/services.md#slurm-takeover). The
- * plan announces this second short interruption.
+ * Without the lease, the first SlurmctldHost becomes active again when it starts
+ * (docs/development/services.md#slurm-takeover). The plan announces this second short interruption.
  */
 function slurmFailbackNotes({snapshot, config, input}: ActionContext<MaintenanceInput>): readonly Finding[] {
   const control = slurmControl(snapshot, config);

@@ -1,4 +1,5 @@
-// Classes of operations that block each other after a failure or during a cooldown (docs/development/services.md#cooldowns).
+// Classes of operations that block each other after a failure or during a cooldown
+// (docs/development/services.md#cooldowns).
 
 import type {ClusterConfig} from '../config/schema.ts';
 import type {ActionInput} from '../core/action-form.ts';

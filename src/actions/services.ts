@@ -35,8 +35,8 @@ import {stopWeb} from './web/leave.ts';
 export type OperatedService = {
   readonly deploy: Phase;
   /**
-   * The lowest number stops first (docs/development/services.md#start-and-stop-order). The VIP goes first, so that it never points
-   * to a service that is stopping. After that, each service stops before the services that it writes to.
+   * The lowest number stops first (docs/development/services.md#start-and-stop-order). The VIP goes first, so that it
+   * never points to a service that is stopping. After that, each service stops before the services that it writes to.
    */
   readonly stopOrder: number;
   stop(context: ActionContext<StopInput>): StopPart;

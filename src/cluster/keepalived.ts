@@ -43,7 +43,9 @@ export type VipView = {
   readonly backups: readonly VipHost[];
   /** Controllers that could not be read and are not confirmed down. Any of them may hold the VIP. */
   readonly unseen: readonly VipHost[];
-  /** The longest normal failover: three advertisements plus two seconds (docs/development/services.md#vip-ownership). */
+  /**
+   * The longest normal failover: three advertisements plus two seconds (docs/development/services.md#vip-ownership).
+   */
   readonly takeoverMs: number;
 };
 

@@ -100,7 +100,10 @@ export type Loss = {
   readonly alone: readonly ClusterNode[];
 };
 
-/** What remains if these locations fail in addition to those that are already down (docs/development/services.md#redis-cluster). */
+/**
+ * What remains if these locations fail in addition to those that are already down
+ * (docs/development/services.md#redis-cluster).
+ */
 export function lossOf(nodes: readonly ClusterNode[], failed: readonly string[]): Loss {
   const isUp = (node: ClusterNode): boolean => node.alive && !failed.includes(locationOf(node));
   const masters = mastersOf(nodes);

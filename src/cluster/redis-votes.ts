@@ -8,7 +8,10 @@ import {readingOf} from '../core/snapshot.ts';
 import type {Vote} from './peer-votes.ts';
 import type {Observed} from './service-hosts.ts';
 
-/** A replica acknowledges once a second, so this much delay means a failure (docs/development/services.md#redis-thresholds). */
+/**
+ * A replica acknowledges once a second, so this much delay means a failure
+ * (docs/development/services.md#redis-thresholds).
+ */
 const unresponsiveSeconds = 3;
 
 export function redisVotes(given: Observed, host: HostName): readonly Vote[] {

@@ -180,8 +180,8 @@ function lasting(seconds: number, codes: readonly FindingCode[]): readonly (read
 
 /**
  * The findings that appear during an automatic failover, and for how many seconds each is at most a warning. The times
- * are about twice what the drills measure (docs/development/measurements.md). A finding that lasts longer gets its own severity back and
- * is reported separately.
+ * are about twice what the drills measure (docs/development/measurements.md). A finding that lasts longer gets its own
+ * severity back and is reported separately.
  */
 export const failoverGraceSeconds: ReadonlyMap<FindingCode, number> = new Map([
   ...lasting(5, ['VipAbsent', 'VipOwnerUnseen', 'GaleraSqlSilent']),

@@ -40,8 +40,8 @@ export async function savedTags(context: LabContext): Promise<readonly string[]>
  * same tag is replaced only when the new one is complete.
  *
  * By default all hosts stop simultaneously without losing unsynced data. A healthy cluster then recovers automatically,
- * because Galera finds its Primary component in gvwstate.dat (docs/development/services.md#galera-facts). With `orderly` they shut
- * down instead, and the controllers need about a minute to recover Galera after each restore.
+ * because Galera finds its Primary component in gvwstate.dat (docs/development/services.md#galera-facts). With
+ * `orderly` they shut down instead, and the controllers need about a minute to recover Galera after each restore.
  */
 export async function saveLab(context: LabContext, tag: string, orderly: boolean, progress: Progress): Promise<void> {
   assertTag(tag);

@@ -1,4 +1,5 @@
-// Runs a cluster-wide probe on one controller, and on the next one if that fails (docs/development/services.md#principles).
+// Runs a cluster-wide probe on one controller, and on the next one if that fails
+// (docs/development/services.md#principles).
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';

@@ -181,7 +181,9 @@ function lacksQuorum({snapshot}: JudgeInput, {brickLinks}: GlusterFacts): boolea
   return brickSets(linked, volume).some((set) => !hasQuorum(set, volume));
 }
 
-/** A fault tolerance of 0 is a warning even if every service is healthy (docs/development/services.md#fault-tolerance). */
+/**
+ * A fault tolerance of 0 is a warning even if every service is healthy (docs/development/services.md#fault-tolerance).
+ */
 function toleranceFindings(services: Services): readonly Finding[] {
   if (clusterTolerance(services) !== 0) return [];
   const names = essentialServices.filter((id) => services[id].level !== 'none' && services[id].tolerance === 0);

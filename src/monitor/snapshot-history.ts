@@ -35,9 +35,9 @@ export function keepHistory(history: readonly Snapshot[], snapshot: Snapshot): r
  * The history for the judges: first a snapshot of each probe's preceding samples, then the older snapshots.
  *
  * Probes are polled independently, so consecutive snapshots share most readings. A judge that needs a second bad sample
- * (docs/development/services.md#second-sample) would otherwise find the first one again. For example, while a controller fails, one
- * member's view is slightly newer than another's, and that must not confirm itself. So each probe's readings are taken
- * from the newest snapshot that is older than all of its current readings.
+ * (docs/development/services.md#second-sample) would otherwise find the first one again. For example, while a
+ * controller fails, one member's view is slightly newer than another's, and that must not confirm itself. So each
+ * probe's readings are taken from the newest snapshot that is older than all of its current readings.
  */
 export function priorHistory(now: Snapshot, history: readonly Snapshot[]): readonly Snapshot[] {
   const chosen: Snapshot[] = [];

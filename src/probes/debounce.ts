@@ -1,4 +1,5 @@
-// Uses earlier snapshots to distinguish a lasting condition from a single bad sample (docs/development/services.md#second-sample).
+// Uses earlier snapshots to distinguish a lasting condition from a single bad sample
+// (docs/development/services.md#second-sample).
 
 import type {Snapshot} from '../core/snapshot.ts';
 import type {JudgeInput} from './judge-types.ts';

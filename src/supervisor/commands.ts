@@ -1,4 +1,5 @@
-// `hpcha-tui slurm-ha COMMAND`: what systemd and the steps of plans run on a controller (docs/slurm-failover.md#commands-on-a-controller).
+// `hpcha-tui slurm-ha COMMAND`: what systemd and the steps of plans run on a controller
+// (docs/slurm-failover.md#commands-on-a-controller).
 
 import {mkdir, rename, rm, stat} from 'node:fs/promises';
 import {dirname} from 'node:path';
@@ -63,7 +64,10 @@ async function switchOver({settings, etcd}: ClusterAccess, host: string): Promis
   }
 }
 
-/** Gives a new cluster its first state. A cluster that has had one is never initialized again, even where etcd has forgotten it. */
+/**
+ * Gives a new cluster its first state. A cluster that has had one is never initialized again, even where etcd has
+ * forgotten it.
+ */
 async function initialize(access: ClusterAccess, directory: string): Promise<undefined> {
   if ((await readControlRecords(access.etcd)).head !== null) return;
   const wasImported = (await unlessMissing(stat(directory)))?.isFile() === true;
@@ -88,7 +92,10 @@ async function markAsImported(directory: string): Promise<void> {
   await writeDurably(directory, `Slurm's state is in ${leasePaths.data} on each controller.\n`);
 }
 
-/** Writes the last saved generation as an ordinary StateSaveLocation. It replaces the marker of an import, and nothing else. */
+/**
+ * Writes the last saved generation as an ordinary StateSaveLocation. It replaces the marker of an import, and nothing
+ * else.
+ */
 async function exportDirectory({etcd, replicas}: ClusterAccess, directory: string): Promise<undefined> {
   const {head} = await readControlRecords(etcd);
   if (head === null) throw new Error('etcd names no saved state');

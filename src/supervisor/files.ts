@@ -4,7 +4,9 @@ import {randomUUID} from 'node:crypto';
 import {open, rename, rm, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 
-/** Resolves to null only for ENOENT. Every other error is passed on, because an unreadable state is not an absent one. */
+/**
+ * Resolves to null only for ENOENT. Every other error is passed on, because an unreadable state is not an absent one.
+ */
 export async function unlessMissing<T>(operation: Promise<T>): Promise<T | null> {
   try {
     return await operation;

@@ -1,4 +1,5 @@
-// Replaces the last saved generation on an operator's request: by an imported directory, by an older generation, or by an empty state.
+// Replaces the last saved generation on an operator's request: by an imported directory, by an older generation, or by
+// an empty state.
 
 import {randomUUID} from 'node:crypto';
 import {readdir, stat} from 'node:fs/promises';

@@ -1,4 +1,5 @@
-// The supervisor: the main process of slurmctld.service. It stands by, and runs slurmctld only while this host holds the lease.
+// The supervisor: the main process of slurmctld.service. It stands by, and runs slurmctld only while this host holds
+// the lease.
 
 import {execa} from 'execa';
 import type {SupervisorProblem, SupervisorStatus} from '../core/facts/slurm-lease.ts';
@@ -28,7 +29,8 @@ export async function runSupervisor(): Promise<number> {
   publishStatus(leasePaths.supervisorStatus, () => status);
 
   const logChange = createChangeLogger();
-  // The reason for a failed term stays visible until another host holds the lease for longer than a failing start takes.
+  // The reason for a failed term stays visible until another host holds the lease for longer than a failing start
+  // takes.
   let failure: SupervisorProblem | null = null;
   let freeAt = performance.now();
   while (!stop.aborted) {

@@ -1,4 +1,5 @@
-// What the supervisor and the state store need from their process: settings, log lines, signals, pauses and a status file.
+// What the supervisor and the state store need from their process: settings, log lines, signals, pauses and a status
+// file.
 
 import {mkdirSync, renameSync, writeFileSync} from 'node:fs';
 import {readFile} from 'node:fs/promises';
@@ -64,8 +65,9 @@ export function pause(ms: number, signal?: AbortSignal): Promise<void> {
 }
 
 /**
- * Publishes `current()` twice a second until the process exits. The uptime in it lets a reader recognize the status of a process that
- * hangs. The writes are synchronous because the file is in memory, while the thread pool may be waiting for a busy disk.
+ * Publishes `current()` twice a second until the process exits. The uptime in it lets a reader recognize the status of
+ * a process that hangs. The writes are synchronous because the file is in memory, while the thread pool may be waiting
+ * for a busy disk.
  */
 export function publishStatus(path: string, current: () => object): void {
   mkdirSync(dirname(path), {recursive: true, mode: 0o755});

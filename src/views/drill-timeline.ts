@@ -100,7 +100,8 @@ function downtimeText({longestMs}: LiveRow, style: Style): string {
 }
 
 /**
- * Critical if the downtime exceeds the prediction by the margin that the report uses (docs/development/services.md#failover-times).
+ * Critical if the downtime exceeds the prediction by the margin that the report uses
+ * (docs/development/services.md#failover-times).
  */
 function downtimeTone({longestMs}: LiveRow, predicted: number | null): Tone {
   if (longestMs === null || longestMs === 0) return 'plain';

@@ -37,7 +37,10 @@ function dot(style: Style): Span {
   return span(` ${style.glyphs.dot} `, 'dim');
 }
 
-/** A fault tolerance of 0 is highlighted even when every service is healthy (docs/development/services.md#fault-tolerance). */
+/**
+ * A fault tolerance of 0 is highlighted even when every service is healthy
+ * (docs/development/services.md#fault-tolerance).
+ */
 function toleranceSpan({tolerance}: Judgement, style: Style): Span {
   if (tolerance === null) return span(style.text('header.may-lose-unknown'), 'dim');
   if (tolerance <= 0) return span(style.text('header.may-lose-0'), 'warning');

@@ -10,9 +10,9 @@ import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 
 /**
- * At most 50 operations per second and service (docs/development/services.md#drill-engine). A job costs a process and a file, so
- * there is one per second. A knock costs two packets and measures a target of one second, so a period of 100 ms would
- * distort the result.
+ * At most 50 operations per second and service (docs/development/services.md#drill-engine). A job costs a process and a
+ * file, so there is one per second. A knock costs two packets and measures a target of one second, so a period of 100
+ * ms would distort the result.
  */
 const canaryTiming: Readonly<Record<CanaryRoute['kind'], {readonly periodMs: number; readonly timeoutMs: number}>> = {
   knock: {periodMs: 40, timeoutMs: 400},

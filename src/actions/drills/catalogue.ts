@@ -1,5 +1,5 @@
-// The catalogue of drills (docs/development/services.md#drill-classes): the fault, class, target and expected downtime of each.
-// `drill list` prints it.
+// The catalogue of drills (docs/development/services.md#drill-classes): the fault, class, target and expected downtime
+// of each. `drill list` prints it.
 
 import type {Predictions} from '../../core/drill/drill.ts';
 import {t} from '../../text/phrases.ts';

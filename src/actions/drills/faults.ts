@@ -64,8 +64,8 @@ export function combineFaults(...faults: readonly Fault[]): Fault {
 
 /**
  * Drops all traffic between a controller and its peers, except SSH. The console is not affected
- * (docs/development/services.md#drill-engine). The rules are in a table of their own, so deleting it restores the previous rule set
- * exactly.
+ * (docs/development/services.md#drill-engine). The rules are in a table of their own, so deleting it restores the
+ * previous rule set exactly.
  */
 export function partition(peers: readonly string[]): Fault {
   const set = peers.join(', ');

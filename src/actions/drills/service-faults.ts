@@ -36,8 +36,8 @@ export function switchOver({snapshot, config, roles, target}: DrillContext): Fau
 
 /**
  * A killed keepalived leaves the VIP on the interface, so the restore script removes it before it starts the daemon
- * (docs/development/services.md#vip-ownership). The unit is frozen first, because the VRRP process gets SIGTERM when its parent
- * dies, and could remove the VIP before its own SIGKILL arrives.
+ * (docs/development/services.md#vip-ownership). The unit is frozen first, because the VRRP process gets SIGTERM when
+ * its parent dies, and could remove the VIP before its own SIGKILL arrives.
  */
 export function killKeepalived({config}: DrillContext): Fault {
   const {vip, vip_prefix} = config.network;

@@ -62,8 +62,8 @@ export function mountPointStep(stage: string, on: HostName, path: string): Step 
 
 /**
  * The other controllers can also provide the volfile. At boot, the mount waits until the pool has quorum, and services
- * that keep state on it use RequiresMountsFor (docs/development/services.md#gluster-mount). Automount is not used, because it hides
- * failures.
+ * that keep state on it use RequiresMountsFor (docs/development/services.md#gluster-mount). Automount is not used,
+ * because it hides failures.
  */
 function mountOptions(on: HostName, config: ClusterConfig): string {
   const others = controllersWith(config, 'glusterfs')

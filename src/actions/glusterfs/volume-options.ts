@@ -6,7 +6,8 @@ import {addressPatterns} from '../../core/ipv4.ts';
 
 /**
  * Client quorum (a write needs 2 of 3 bricks) prevents replicas from diverging and slurmctld from running twice. Server
- * quorum protects the configuration. No policy resolves a split brain automatically (docs/development/services.md#gluster-quorum).
+ * quorum protects the configuration. No policy resolves a split brain automatically
+ * (docs/development/services.md#gluster-quorum).
  */
 export function volumeOptions(config: ClusterConfig): readonly (readonly [string, string])[] {
   const {replica_count, ping_timeout} = config.storage.gluster;

@@ -20,8 +20,9 @@ type TimeOptions = {
 const mark = 'chrony';
 
 /**
- * The slurmctld heartbeat and munge credentials need synchronized clocks (docs/development/services.md#hosts), so the controllers
- * serve time to each other and to the compute nodes. External servers are preferred because of their lower stratum.
+ * The slurmctld heartbeat and munge credentials need synchronized clocks (docs/development/services.md#hosts), so the
+ * controllers serve time to each other and to the compute nodes. External servers are preferred because of their lower
+ * stratum.
  */
 export function timeSteps(stage: string, on: HostName, config: ClusterConfig, options: TimeOptions): readonly Step[] {
   const {controller, container, unit} = options;

@@ -47,7 +47,9 @@ function belowMinimum(host: HostName, survey: SurveyFacts, level: FindingLevel):
     }));
 }
 
-/** With one or two controllers, no majority remains after a failure (L20, docs/development/services.md#posture-lints). */
+/**
+ * With one or two controllers, no majority remains after a failure (L20, docs/development/services.md#posture-lints).
+ */
 function fewControllers(config: ClusterConfig): readonly Finding[] {
   const count = config.nodes.controllers.length;
   if (count >= 3) return [];

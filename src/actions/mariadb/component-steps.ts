@@ -1,6 +1,6 @@
 // Steps that restore a Primary component without editing grastate.dat. Either a running component is made Primary with
-// pc.bootstrap (docs/development/services.md#galera-without-a-primary), or all nodes start together and pc.recovery restores the
-// saved one (row B10).
+// pc.bootstrap (docs/development/services.md#galera-without-a-primary), or all nodes start together and pc.recovery
+// restores the saved one (row B10).
 
 import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
 import type {ClusterConfig} from '../../config/schema.ts';

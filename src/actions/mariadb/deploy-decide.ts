@@ -58,7 +58,10 @@ export function decideGalera(evidence: readonly GaleraEvidence[], clusterName: s
   );
 }
 
-/** B2: two Primary components both accept writes. Only the operator may choose (docs/development/services.md#split-brain). */
+/**
+ * B2: two Primary components both accept writes. Only the operator may choose
+ * (docs/development/services.md#split-brain).
+ */
 function refuseSplitBrain(primary: readonly Seen[]): GaleraDecision | undefined {
   if (primarySides(primary).length < 2) return undefined;
   const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(reportedStateUuid(facts))}`).join(', ');

@@ -148,8 +148,8 @@ function stopStandaloneStep(stage: string, on: HostName): Step {
 }
 
 /**
- * Row B6a of docs/development/services.md#galera-bootstrap. Runtime leftovers of an aborted bootstrap would turn the next start
- * into a bootstrap.
+ * Row B6a of docs/development/services.md#galera-bootstrap. Runtime leftovers of an aborted bootstrap would turn the
+ * next start into a bootstrap.
  */
 function removeLeftoverSteps(stage: string, on: HostName, leftover: string): readonly Step[] {
   if (leftover.startsWith('/run/')) {

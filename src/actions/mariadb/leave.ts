@@ -16,8 +16,8 @@ import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 /**
  * Assumes a sudden failure: the remaining members must be a majority of the current component
- * (docs/development/services.md#fault-tolerance). An unresponsive database counts as a member, unless the responsive ones already
- * account for the component's size.
+ * (docs/development/services.md#fault-tolerance). An unresponsive database counts as a member, unless the responsive
+ * ones already account for the component's size.
  */
 function databaseEffects(
   snapshot: Snapshot,

@@ -1,5 +1,5 @@
-// The plan of `resolve-split-brain`, which never runs automatically (docs/development/services.md#split-brain). The operator names
-// the side to keep. The data of the other sides is moved aside, and their nodes rejoin by SST.
+// The plan of `resolve-split-brain`, which never runs automatically (docs/development/services.md#split-brain). The
+// operator names the side to keep. The data of the other sides is moved aside, and their nodes rejoin by SST.
 
 import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
 import {isPrimary, isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';

@@ -113,7 +113,8 @@ function knowsVolume(snapshot: Snapshot, host: HostName, volume: Volume): boolea
 
 /**
  * Starts glusterd on the hosts that do not know the volume, and probes them. A reinstalled host gets its old UUID back
- * first, because the pool would reject a known peer that has a new one (docs/development/services.md#replaced-controller).
+ * first, because the pool would reject a known peer that has a new one
+ * (docs/development/services.md#replaced-controller).
  */
 function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Pool): PlanFragment {
   const joiningHosts = hostnames(controllersWith(config, 'glusterfs')).filter(

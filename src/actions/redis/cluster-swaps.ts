@@ -30,7 +30,8 @@ export function swapsAwayFrom(nodes: readonly ControllerNode[], host: HostName):
 
 /**
  * Moves masters from controllers that have several to controllers that have none. Losing a controller with several
- * masters could cost the majority (docs/development/services.md#redis-cluster). `usable` selects the replicas that may be promoted.
+ * masters could cost the majority (docs/development/services.md#redis-cluster). `usable` selects the replicas that may
+ * be promoted.
  */
 export function swapsToSpread(
   nodes: readonly ControllerNode[],

@@ -98,8 +98,8 @@ function restartSteps(config: ClusterConfig, on: HostName, controllers: number):
 }
 
 /**
- * Fewer than three sentinels have no majority after losing one (L11, docs/development/services.md#posture-lints). This is only a
- * warning.
+ * Fewer than three sentinels have no majority after losing one (L11, docs/development/services.md#posture-lints). This
+ * is only a warning.
  */
 export function sentinelNotes(config: ClusterConfig): readonly Finding[] {
   const sentinels = controllersWith(config, 'redis').length;

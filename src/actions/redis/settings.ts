@@ -34,7 +34,8 @@ export function instanceSettings(config: ClusterConfig, controllers: number): re
     ...common,
     setting('cluster-node-timeout', config.redis.cluster.node_timeout),
     setting('cluster-require-full-coverage', 'yes'),
-    // Prevents replica migration, which could put a replica on the host of its master (docs/development/services.md#redis-cluster).
+    // Prevents replica migration, which could put a replica on the host of its master
+    // (docs/development/services.md#redis-cluster).
     setting('cluster-migration-barrier', 100),
   ];
 }

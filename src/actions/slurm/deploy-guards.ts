@@ -25,9 +25,9 @@ export function isGuarded(config: ClusterConfig): boolean {
 
 /**
  * The command that must succeed before slurmctld starts on this host, or empty if none is needed. Only the first
- * SlurmctldHost becomes active just by starting (docs/development/services.md#slurm-takeover). A standby that is taking over is
- * unresponsive for a few seconds. If the primary starts then, its request to step down is lost and both become active
- * (observed in the lab with 22.05.8; docs/decisions/0023).
+ * SlurmctldHost becomes active just by starting (docs/development/services.md#slurm-takeover). A standby that is taking
+ * over is unresponsive for a few seconds. If the primary starts then, its request to step down is lost and both become
+ * active (observed in the lab with 22.05.8; docs/decisions/0023).
  */
 export function gateCommand(on: HostName, config: ClusterConfig): readonly (string | number)[] {
   const [first, ...others] = controllersWith(config, 'slurm');

@@ -37,7 +37,8 @@ function controllerRefusals(snapshot: Snapshot, config: ClusterConfig, host: str
   const name = surveyOf(snapshot, host)?.slurmClusterName ?? (isLeased ? conf?.clusterName : null) ?? null;
   const wanted = slurmClusterName(config);
   if (name !== null && name.toLowerCase() !== wanted) {
-    // slurmctld itself refuses another cluster's state ("WILL CAUSE CORRUPTION", docs/development/services.md#slurm-control).
+    // slurmctld itself refuses another cluster's state ("WILL CAUSE CORRUPTION",
+    // docs/development/services.md#slurm-control).
     findings.push({...base, code: 'SlurmOtherCluster', params: {found: name, wanted}});
   }
   const {state, prefix} = slurmPaths(config);

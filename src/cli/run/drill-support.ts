@@ -35,7 +35,8 @@ export async function drillSupport(config: ClusterConfig, transport: Transport, 
 }
 
 /**
- * It takes this many snapshots to show that two slurmctld write the state alternately (docs/development/services.md#slurm-control).
+ * It takes this many snapshots to show that two slurmctld write the state alternately
+ * (docs/development/services.md#slurm-control).
  */
 const historyLength = 4;
 

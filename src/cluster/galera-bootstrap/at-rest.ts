@@ -1,5 +1,5 @@
-// Rows B5 to B14 of docs/development/services.md#galera-bootstrap: every reachable server is stopped, and one must be chosen to
-// bootstrap the cluster. A refusal lists all blockers together.
+// Rows B5 to B14 of docs/development/services.md#galera-bootstrap: every reachable server is stopped, and one must be
+// chosen to bootstrap the cluster. A refusal lists all blockers together.
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';

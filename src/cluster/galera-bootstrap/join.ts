@@ -1,4 +1,5 @@
-// Row B1 of docs/development/services.md#galera-bootstrap: a Primary component exists, so the stopped servers simply join it.
+// Row B1 of docs/development/services.md#galera-bootstrap: a Primary component exists, so the stopped servers simply
+// join it.
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import {settingsBlockers} from './at-rest.ts';

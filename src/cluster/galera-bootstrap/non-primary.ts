@@ -1,5 +1,5 @@
-// Row B4 of docs/development/services.md#galera-bootstrap: servers are running without a Primary component. A restart would
-// discard the cluster state that they hold in memory, so it is the last resort.
+// Row B4 of docs/development/services.md#galera-bootstrap: servers are running without a Primary component. A restart
+// would discard the cluster state that they hold in memory, so it is the last resort.
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';

@@ -1,4 +1,5 @@
-// What the supervisor and the state store of one controller publish about themselves (docs/development/formats.md#slurm-state).
+// What the supervisor and the state store of one controller publish about themselves
+// (docs/development/formats.md#slurm-state).
 
 import {formatDateTime} from '../quantity.ts';
 

@@ -18,7 +18,10 @@ export type LongJob = Pick<LongJobCheck, 'jobId' | 'node' | 'startedAt'>;
 const START_MS = 120_000;
 const EXIT_LOCKED = 75;
 
-/** The job's process holds a lock on this file. Unlike a PID, a lock cannot be inherited by another process after a boot. */
+/**
+ * The job's process holds a lock on this file. Unlike a PID, a lock cannot be inherited by another process after a
+ * boot.
+ */
 const lockOf = (jobId: number | string): string => `${LOCAL_DIRECTORY}/long-job-${jobId}`;
 
 async function processRuns(campaign: Campaign, {jobId, node}: LongJob): Promise<boolean> {

@@ -19,7 +19,9 @@ export function packetLossRules(host: string, peers: readonly string[], percent:
   return partitionRules(host, peers, 'both').map((rule) => `${rule} numgen random mod 100 < ${percent}`);
 }
 
-/** Drops the IP packets that match these rules and no others. ARP passes, or a one-way partition would become two-way. */
+/**
+ * Drops the IP packets that match these rules and no others. ARP passes, or a one-way partition would become two-way.
+ */
 export async function dropPackets(lab: LabContext, rules: readonly string[]): Promise<void> {
   const table = [
     `add table ${TABLE}`,

@@ -16,7 +16,10 @@ const STABLE_MS = 10_000;
 /** An operation's timeout plus the pause before the next one. A loop that is silent for longer hangs. */
 const LONGEST_SILENCE_MS = 20_000;
 
-/** What keeps the cluster from counting as recovered: findings, and users' operations that have not worked since `since`. */
+/**
+ * What keeps the cluster from counting as recovered: findings, and users' operations that have not worked since
+ * `since`.
+ */
 export function currentProblems(campaign: Campaign, watch: StatusWatch, since: number): readonly string[] {
   const {statuses, operations} = campaign.history;
   const status = watch.latest();

@@ -10,7 +10,9 @@ export function flappingLink(random: Random, host: Target): readonly Step[] {
   ]);
 }
 
-/** The kernel of a frozen lab machine still acknowledges packets. A paused virtual machine does not, so half lose them. */
+/**
+ * The kernel of a frozen lab machine still acknowledges packets. A paused virtual machine does not, so half lose them.
+ */
 export function freeze(random: Random, host: Target): readonly Step[] {
   const frozen: Step = {kind: 'freeze', host, during: [wait(random.between(15, 35))]};
   if (random.chance(50)) return [frozen];

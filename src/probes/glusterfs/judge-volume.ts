@@ -125,8 +125,8 @@ function layoutFindings(config: ClusterConfig, volume: Volume): readonly Finding
 }
 
 /**
- * Checks the options without which replicas can diverge (L15, docs/development/services.md#posture-lints). An unset option has
- * Gluster's default, which is quorum `auto` for replica 3.
+ * Checks the options without which replicas can diverge (L15, docs/development/services.md#posture-lints). An unset
+ * option has Gluster's default, which is quorum `auto` for replica 3.
  */
 function optionFindings(volume: Volume): readonly Finding[] {
   if (volume.replicaCount < 2) return [];

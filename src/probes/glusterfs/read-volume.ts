@@ -101,7 +101,8 @@ async function queryGlusterdWithRetry(
       return await queryGlusterd(reader, config, signal);
     } catch (thrown) {
       if (!isHpchaError(thrown) || thrown.code !== 'locked' || attempt === maxLockAttempts) throw thrown;
-      // Another client holds the pool-wide lock. Retry after a random delay (docs/development/services.md#gluster-thresholds).
+      // Another client holds the pool-wide lock. Retry after a random delay
+      // (docs/development/services.md#gluster-thresholds).
       await pause(60 + Math.random() * 140 * attempt, signal);
     }
   }

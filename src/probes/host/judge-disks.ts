@@ -1,4 +1,5 @@
-// Judges filesystems: used space, used inodes and read-only mounts (X8, docs/development/services.md#cross-service-rules).
+// Judges filesystems: used space, used inodes and read-only mounts (X8,
+// docs/development/services.md#cross-service-rules).
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {DiskFacts, HostFacts} from '../../core/facts/host.ts';

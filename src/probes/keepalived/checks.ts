@@ -46,7 +46,10 @@ async function ownedBy(context: CheckContext, args: Args, signal: AbortSignal): 
 
 const betweenSamplesMs = 300;
 
-/** Arguments: `owner`, `samples`. Holds if only `owner` has the VIP in all samples (docs/development/services.md#vip-move). */
+/**
+ * Arguments: `owner`, `samples`. Holds if only `owner` has the VIP in all samples
+ * (docs/development/services.md#vip-move).
+ */
 async function staysWithOwner(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const wanted = numberArg(args, 'samples');
   for (let sample = 1; sample <= wanted; sample += 1) {

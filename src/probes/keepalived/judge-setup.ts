@@ -1,4 +1,5 @@
-// Judges whether keepalived's configuration moves the VIP on a failure (L07–L09, docs/development/services.md#posture-lints).
+// Judges whether keepalived's configuration moves the VIP on a failure (L07–L09,
+// docs/development/services.md#posture-lints).
 
 import type {VipHost, VipView} from '../../cluster/keepalived.ts';
 import type {KeepalivedSetup} from '../../core/facts/keepalived.ts';

@@ -140,7 +140,9 @@ function summaryLine(view: VipView): Message {
   return joined([holder, word('vip.ready', {count: view.backups.length})]);
 }
 
-/** Counts the controllers in BACKUP, not FAULT (docs/development/services.md#fault-tolerance). Null if none was read. */
+/**
+ * Counts the controllers in BACKUP, not FAULT (docs/development/services.md#fault-tolerance). Null if none was read.
+ */
 function vipTolerance(view: VipView): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;
   return view.owners.length === 1 || view.unseen.length > 0 ? view.backups.length : 0;

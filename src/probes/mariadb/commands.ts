@@ -71,7 +71,10 @@ export function galeraCommands(): readonly ReadCommand[] {
   ];
 }
 
-/** Both queries work in a non-Primary component, where other statements are refused (docs/development/services.md#galera-facts). */
+/**
+ * Both queries work in a non-Primary component, where other statements are refused
+ * (docs/development/services.md#galera-facts).
+ */
 export const galeraStatusQuery =
   "SHOW GLOBAL STATUS WHERE Variable_name LIKE 'wsrep\\_%' OR Variable_name IN ('Threads_connected','Uptime')";
 

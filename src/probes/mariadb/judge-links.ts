@@ -1,4 +1,5 @@
-// Judges one member's group communication: an unsettled state, and delayed peers (docs/development/services.md#galera-thresholds).
+// Judges one member's group communication: an unsettled state, and delayed peers
+// (docs/development/services.md#galera-thresholds).
 
 import type {RespondingMember, Status} from '../../cluster/mariadb.ts';
 import type {Finding} from '../../core/finding.ts';

@@ -1,4 +1,5 @@
-// Judges one server by its own status variables, against the thresholds in docs/development/services.md#galera-thresholds.
+// Judges one server by its own status variables, against the thresholds in
+// docs/development/services.md#galera-thresholds.
 
 import type {GaleraView, RespondingMember, Status} from '../../cluster/mariadb.ts';
 import type {Finding, FindingStatement} from '../../core/finding.ts';

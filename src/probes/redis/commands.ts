@@ -6,7 +6,10 @@ import {unitShowCommand} from '../units.ts';
 
 export type RedisQuery = readonly [string, ...string[]];
 
-/** The settings that decide how much data a failure loses (docs/development/services.md#loss-windows). Passwords are never read. */
+/**
+ * The settings that decide how much data a failure loses (docs/development/services.md#loss-windows). Passwords are
+ * never read.
+ */
 export const redisSettings = [
   'maxmemory-policy',
   'min-replicas-to-write',

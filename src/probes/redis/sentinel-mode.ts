@@ -107,9 +107,9 @@ function sentinelModeLine(view: SentinelView): Message {
 }
 
 /**
- * Returns the smaller of the spare sentinels and the spare good replicas (docs/development/services.md#fault-tolerance). Replicas
- * required by `min-replicas-to-write` are not spare, because a master that refuses writes is an outage too. Returns 0
- * without a master, and null if nothing was read.
+ * Returns the smaller of the spare sentinels and the spare good replicas
+ * (docs/development/services.md#fault-tolerance). Replicas required by `min-replicas-to-write` are not spare, because a
+ * master that refuses writes is an outage too. Returns 0 without a master, and null if nothing was read.
  */
 function sentinelModeTolerance(view: SentinelView): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;

@@ -132,8 +132,8 @@ function recentHeartbeats(input: JudgeInput): readonly Heartbeat[] {
 
 /**
  * Whether the index changed and changed back faster than any failover could, which means that two controllers write
- * alternately (docs/development/services.md#slurm-control). At least one host must have read both indexes. If each host reads only
- * its own, the state directories differ instead.
+ * alternately (docs/development/services.md#slurm-control). At least one host must have read both indexes. If each host
+ * reads only its own, the state directories differ instead.
  */
 export function isDualControl(input: JudgeInput): boolean {
   const heartbeats = recentHeartbeats(input);

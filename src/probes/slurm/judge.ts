@@ -20,13 +20,14 @@ import {judgeNodes} from './judge-nodes.ts';
 import {judgeStateDir} from './judge-state-directory.ts';
 
 /**
- * Slurm's default is 120 s. With healthy shared state, 30 s or less is reasonable (docs/development/services.md#slurm-takeover).
+ * Slurm's default is 120 s. With healthy shared state, 30 s or less is reasonable
+ * (docs/development/services.md#slurm-takeover).
  */
 const slowFailoverSeconds = 60;
 
 /**
- * Reports a SlurmctldTimeout that makes a failover slow (L19, docs/development/services.md#posture-lints). There is one finding for
- * the cluster, because differences between the slurm.conf files have their own finding.
+ * Reports a SlurmctldTimeout that makes a failover slow (L19, docs/development/services.md#posture-lints). There is one
+ * finding for the cluster, because differences between the slurm.conf files have their own finding.
  */
 export function judgeFailoverTime(view: SlurmView): readonly Finding[] {
   const confs = view.hosts.flatMap(({facts}) => (facts?.conf == null ? [] : [facts.conf]));
@@ -131,8 +132,8 @@ function isReadyStandby(view: SlurmView, host: SlurmHost): boolean {
 }
 
 /**
- * Counts the standbys that could take over now (docs/development/services.md#fault-tolerance). Returns 0 unless exactly one
- * controller is active, and null if nothing was read.
+ * Counts the standbys that could take over now (docs/development/services.md#fault-tolerance). Returns 0 unless exactly
+ * one controller is active, and null if nothing was read.
  */
 function slurmTolerance(view: SlurmView, control: readonly Finding[]): number | null {
   if (view.hosts.every((host) => host.facts === null)) return null;

@@ -1,5 +1,5 @@
-// The drill engine: preflight, baseline, arm, inject, observe, restore, heal, verify (docs/development/services.md#drill-engine).
-// However a drill ends, the fault is undone first.
+// The drill engine: preflight, baseline, arm, inject, observe, restore, heal, verify
+// (docs/development/services.md#drill-engine). However a drill ends, the fault is undone first.
 
 import {availableParallelism, loadavg} from 'node:os';
 import type {DrillSpec, DrillState} from '../../core/drill/drill.ts';

@@ -6,7 +6,10 @@ import {type Incident, mergeIncidents} from '../../core/incident.ts';
 import {t} from '../../text/phrases.ts';
 import type {ClusterStatus, DrillDeps} from './drill-deps.ts';
 
-/** These findings mean that data is at risk, so they abort the drill immediately (docs/development/services.md#drill-engine). */
+/**
+ * These findings mean that data is at risk, so they abort the drill immediately
+ * (docs/development/services.md#drill-engine).
+ */
 const abortCodes = /SplitBrain|TwoPrimaries|DualControl|Diverged/;
 
 type ImpactDeps = Pick<DrillDeps, 'progress'> & {readonly support: Pick<DrillDeps['support'], 'read'>};
@@ -79,7 +82,8 @@ export class Impact {
       if (level === 'info' || code === 'DrillResidue' || this.#seen.has(`${code} ${where}`)) continue;
       this.#seen.set(`${code} ${where}`, {code, where, at: Math.round(this.#now())});
     }
-    // Such a finding becomes critical only when a second sample confirms it (docs/development/services.md#second-sample).
+    // Such a finding becomes critical only when a second sample confirms it
+    // (docs/development/services.md#second-sample).
     return findings.find(({code, level}) => level === 'critical' && abortCodes.test(code)) ?? null;
   }
 }

@@ -10,7 +10,10 @@ import {lastDrillAge} from './dead-man.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {pause} from './stream.ts';
 
-/** The minimum number of seconds between two drills (docs/development/services.md#cooldowns). A lab has no users to protect. */
+/**
+ * The minimum number of seconds between two drills (docs/development/services.md#cooldowns). A lab has no users to
+ * protect.
+ */
 const cooldownSeconds = {real: 900, lab: 5} as const;
 /** How much longer than `preflightMs` to wait for a healthy cluster. */
 const healthWaitMs = 90_000;

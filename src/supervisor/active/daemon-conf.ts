@@ -1,6 +1,7 @@
 // The slurm.conf that slurmctld itself reads: the cluster's file with this host as the only SlurmctldHost.
 //
-// On any host but the first of the list, slurmctld would start as a backup controller and wait. Clients and slurmd keep the whole list.
+// On any host but the first of the list, slurmctld would start as a backup controller and wait. Clients and slurmd keep
+// the whole list.
 
 import {readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';

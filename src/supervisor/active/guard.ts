@@ -1,4 +1,5 @@
-// Guards a slurmctld that has started: opens its gate while it may serve, saves its state, and stops it when the term ends.
+// Guards a slurmctld that has started: opens its gate while it may serve, saves its state, and stops it when the term
+// ends.
 
 import {stat} from 'node:fs/promises';
 import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
@@ -20,7 +21,10 @@ export type GuardContext = TermContext & {
 const saveEveryMs = 200;
 const gateRefreshMs = 700;
 
-/** slurmctld saves its state first when it stops. After that it may wait for slurmdbd, which is worth little time in a failover. */
+/**
+ * slurmctld saves its state first when it stops. After that it may wait for slurmdbd, which is worth little time in a
+ * failover.
+ */
 const stopPatienceMs = {orderly: 30_000, failover: 5000};
 
 /** Resolves to what ended the term, after slurmctld has stopped; null where an operator did. */

@@ -1,7 +1,8 @@
 // The nftables table that decides whether this host's slurmctld can talk to clients and compute nodes.
 //
-// The gate is a set element with a timeout, so the kernel closes it even if the supervisor hangs. A paused virtual machine has a paused
-// kernel too. For that case each connection to slurmd carries the term, and compute nodes drop a term lower than one they have seen.
+// The gate is a set element with a timeout, so the kernel closes it even if the supervisor hangs. A paused virtual
+// machine has a paused kernel too. For that case each connection to slurmd carries the term, and compute nodes drop a
+// term lower than one they have seen.
 
 import {readFile} from 'node:fs/promises';
 import {connect} from 'node:net';
@@ -17,7 +18,10 @@ const supervisorMark = '0x68706368';
 /** Compute nodes compare 15 bits. Beyond that all terms are equal, which fences nothing and blocks nothing. */
 const maxToken = 0x7fff;
 
-/** The supervisor's own queries run as root with Slurm's group. They pass a closed gate, so that it can inspect what was loaded. */
+/**
+ * The supervisor's own queries run as root with Slurm's group. They pass a closed gate, so that it can inspect what was
+ * loaded.
+ */
 function gateRules(term: number, {uid, gid}: SlurmAccount): string {
   const stamp = `tcp flags & (syn | ack) == syn tcp urgptr set ${Math.min(term, maxToken)}`;
   return `table ${table}
@@ -46,13 +50,17 @@ table ${table} {
 export type NetworkGate = {
   /** Zero or less closes it. */
   openFor(ms: number): Promise<void>;
-  /** Sends the term to every compute node. slurmctld itself contacts most nodes of a large cluster only through other nodes. */
+  /**
+   * Sends the term to every compute node. slurmctld itself contacts most nodes of a large cluster only through other
+   * nodes.
+   */
   announceTerm(): Promise<void>;
 };
 
 /**
- * Installs the gate, closed. `hidesAccounting` refuses connections to slurmdbd until the gate first opens. slurmctld then starts from
- * its cached associations, whereas it exits or waits where slurmdbd responds and its database does not.
+ * Installs the gate, closed. `hidesAccounting` refuses connections to slurmdbd until the gate first opens. slurmctld
+ * then starts from its cached associations, whereas it exits or waits where slurmdbd responds and its database does
+ * not.
  */
 export async function installGate(term: number, account: SlurmAccount, hidesAccounting: boolean): Promise<NetworkGate> {
   const rules = gateRules(term, account);
@@ -64,7 +72,8 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
       try {
         await nft(`flush chain ${table} starting\nflush set ${table} open\n${element}`);
       } catch {
-        // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, this fails as well.
+        // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, this fails
+        // as well.
         await nft(rules + element);
       }
     },
@@ -75,7 +84,10 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
   };
 }
 
-/** As an argument, because nft before 1.0 cannot read a standard input that is a socket. It is one transaction all the same. */
+/**
+ * As an argument, because nft before 1.0 cannot read a standard input that is a socket. It is one transaction all the
+ * same.
+ */
 async function nft(commands: string): Promise<void> {
   await execa('nft', [commands], {timeout: 10_000});
 }

@@ -1,7 +1,7 @@
 // Builds the state directory from which a new term starts.
 //
-// Invariant: slurmctld starts only in a directory that was just made from the verified packs of the last saved generation, or from
-// a newer tail of the same term. Whatever an earlier term left on this host is never used.
+// Invariant: slurmctld starts only in a directory that was just made from the verified packs of the last saved
+// generation, or from a newer tail of the same term. Whatever an earlier term left on this host is never used.
 
 import {readFile, rename, rm, stat, writeFile} from 'node:fs/promises';
 import {unlessMissing} from '../files.ts';
@@ -64,7 +64,8 @@ async function prepareFrom(
   const nextJobId = source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds);
   await writeFile(`${directory}/job_state`, withNextJobId(jobState, nextJobId));
 
-  // Where the generation's own next ID is higher than that of job_state, the jobs in between have been reported already.
+  // Where the generation's own next ID is higher than that of job_state, the jobs in between have been reported
+  // already.
   const isUnsaved = (id: number): boolean => id >= source.nextJobId && id < source.nextJobId + jobIds.skipped;
   const packs = jobPacks.filter(({jobs}) => jobs.some((job) => isUnsaved(jobIdOf(job) ?? -1))).map(({id}) => id);
   const unsavedJobs = await readJobs(packs, replicas.loadPack, isUnsaved);

@@ -39,8 +39,8 @@ export class StateSaver {
   }
 
   /**
-   * Commits the new term before slurmctld may serve. From then on a successor skips the job IDs of this term, and no tail of the
-   * previous term is used any more.
+   * Commits the new term before slurmctld may serve. From then on a successor skips the job IDs of this term, and no
+   * tail of the previous term is used any more.
    */
   async beginTerm(alongside: readonly Put[]): Promise<void> {
     await this.#commit(alongside);

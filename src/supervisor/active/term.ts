@@ -76,8 +76,9 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
 }
 
 /**
- * slurmctld treats a job_state that it cannot open as no state, and exits on one that it cannot read to the end. So if it responds
- * and continues with the job ID from that file, it has loaded the whole queue. Until then the gate is closed.
+ * slurmctld treats a job_state that it cannot open as no state, and exits on one that it cannot read to the end. So if
+ * it responds and continues with the job ID from that file, it has loaded the whole queue. Until then the gate is
+ * closed.
  */
 async function confirmLoadedState(
   {lease, stop}: TermContext,
@@ -103,8 +104,9 @@ async function confirmLoadedState(
 }
 
 /**
- * Without slurmdbd, slurmctld starts only if its state has a cache of the accounting. It writes that cache every five minutes, when it
- * stops and when it is reconfigured. A new state has none, so a successor could not start during a database outage.
+ * Without slurmdbd, slurmctld starts only if its state has a cache of the accounting. It writes that cache every five
+ * minutes, when it stops and when it is reconfigured. A new state has none, so a successor could not start during a
+ * database outage.
  */
 function ensureAccountingCache(daemon: Slurmctld): void {
   if (!existsSync(`${leasePaths.liveState}/last_tres`)) daemon.signal('SIGHUP');

@@ -44,7 +44,10 @@ function entriesOf({kvs = []}: RangeResponse): readonly Entry[] {
   }));
 }
 
-/** `addresses` in the order of preference. A request may reach several members, so all callers make theirs safe to repeat. */
+/**
+ * `addresses` in the order of preference. A request may reach several members, so all callers make theirs safe to
+ * repeat.
+ */
 export function connectEtcd(http: HttpClient, addresses: readonly string[]): Etcd {
   const apiPaths = new Map<string, string>();
   let preferred = addresses;

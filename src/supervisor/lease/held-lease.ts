@@ -1,7 +1,8 @@
 // The lease while this process holds it.
 //
-// Invariant: the head in etcd changes only in a transaction that checks the holder and the head's previous revision. A replaced holder
-// therefore cannot save anything, however long it was frozen and whatever its clock says. The timers here decide only how soon it stops.
+// Invariant: the head in etcd changes only in a transaction that checks the holder and the head's previous revision. A
+// replaced holder therefore cannot save anything, however long it was frozen and whatever its clock says. The timers
+// here decide only how soon it stops.
 
 import {randomUUID} from 'node:crypto';
 import {errorText, log, pause} from '../runtime.ts';

@@ -1,4 +1,5 @@
-// What the cluster keeps in etcd: the lease holder, the host that should follow it, the last saved generation, and lost jobs.
+// What the cluster keeps in etcd: the lease holder, the host that should follow it, the last saved generation, and lost
+// jobs.
 
 import type {LostJobsReport} from '../../core/facts/slurm-lease.ts';
 import {type Generation, parseGeneration} from '../state/generation.ts';
@@ -39,8 +40,8 @@ export async function readControlRecords(etcd: Etcd): Promise<ControlRecords> {
 }
 
 /**
- * Asks the holder to hand over, and keeps everyone but `successor` from taking the lease. The request expires, so that a successor
- * which fails cannot block the others. Returns a function that withdraws it earlier.
+ * Asks the holder to hand over, and keeps everyone but `successor` from taking the lease. The request expires, so that
+ * a successor which fails cannot block the others. Returns a function that withdraws it earlier.
  */
 export async function nameSuccessor(etcd: Etcd, successor: string, seconds: number): Promise<() => Promise<void>> {
   const leaseId = await etcd.grantLease(seconds);
@@ -57,7 +58,9 @@ export async function writeLostJobs(etcd: Etcd, termId: string, report: LostJobs
   await etcd.transact([], [lostJobsPut(termId, report)], leasePrefix);
 }
 
-/** The reports that no operator has acknowledged: those of restores before those of failovers, and then newest first. */
+/**
+ * The reports that no operator has acknowledged: those of restores before those of failovers, and then newest first.
+ */
 export async function readLostJobs(etcd: Etcd): Promise<readonly {key: string; report: LostJobsReport}[]> {
   return (await etcd.list(lostJobsPrefix))
     .map(({key, value}): {key: string; report: LostJobsReport} => ({key, report: JSON.parse(value)}))

@@ -1,7 +1,7 @@
 // Reads a state directory, also one in which slurmctld is working, and turns what changed into packs.
 //
-// Invariant: every job in a captured job_state has its complete directory in the same capture. slurmctld writes a job's directory
-// before the job can be saved, and job_state is always read before the directories.
+// Invariant: every job in a captured job_state has its complete directory in the same capture. slurmctld writes a job's
+// directory before the job can be saved, and job_state is always read before the directories.
 
 import {readdir, readFile, stat} from 'node:fs/promises';
 import {mapConcurrently, unlessMissing} from '../files.ts';
@@ -18,7 +18,9 @@ type Position = {
   readonly jobsSignature: string;
   readonly state: (JobStateHeader & {readonly statePack: string}) | null;
   readonly jobPacks: readonly JobPack[];
-  /** Jobs that slurmctld may still have been writing when they were read. They are read again with the next job_state. */
+  /**
+   * Jobs that slurmctld may still have been writing when they were read. They are read again with the next job_state.
+   */
   readonly unsaved: ReadonlySet<string>;
 };
 
@@ -34,8 +36,8 @@ export class StateCapture {
   #position: Position;
 
   /**
-   * `jobPacks`: the packs from which the directory was made, so that their jobs need not be read again. `startedEmpty`: slurmctld
-   * started without a state, so job_state is absent until its first save.
+   * `jobPacks`: the packs from which the directory was made, so that their jobs need not be read again. `startedEmpty`:
+   * slurmctld started without a state, so job_state is absent until its first save.
    */
   constructor(
     directory: string,
@@ -57,8 +59,9 @@ export class StateCapture {
   }
 
   /**
-   * Resolves to null where nothing changed, or where slurmctld is just replacing a file. `thorough` does not rely on the times of
-   * directories, which the kernel keeps only to a few milliseconds. After a rejection the next call captures the same changes again.
+   * Resolves to null where nothing changed, or where slurmctld is just replacing a file. `thorough` does not rely on
+   * the times of directories, which the kernel keeps only to a few milliseconds. After a rejection the next call
+   * captures the same changes again.
    */
   async capture(thorough = false): Promise<Captured | null> {
     const before = this.#position;
@@ -153,7 +156,10 @@ export class StateCapture {
   }
 }
 
-/** slurmctld replaces X by writing and syncing X.new, linking X to X.old, deleting X and linking X.new to X. Without X, X.new counts. */
+/**
+ * slurmctld replaces X by writing and syncing X.new, linking X to X.old, deleting X and linking X.new to X. Without X,
+ * X.new counts.
+ */
 function stateFileNames(names: readonly string[]): readonly string[] {
   const standsIn = (name: string): boolean => {
     const base = name.replace(/\.new$/, '');
@@ -162,7 +168,10 @@ function stateFileNames(names: readonly string[]): readonly string[] {
   return names.filter((name) => !/\.(old|new)$|^heartbeat$/.test(name) || standsIn(name)).toSorted();
 }
 
-/** The jobs of the other packs are packed again. That bounds both the number of packs and the share of deleted jobs in them. */
+/**
+ * The jobs of the other packs are packed again. That bounds both the number of packs and the share of deleted jobs in
+ * them.
+ */
 function packsToKeep(packs: readonly JobPack[], isCurrent: (job: string) => boolean): readonly JobPack[] {
   const wellUsed = packs.filter(({jobs}) => jobs.filter(isCurrent).length * 2 > jobs.length);
   const small = wellUsed.filter(({bytes}) => bytes < fullPackBytes).toSorted((a, b) => a.bytes - b.bytes);

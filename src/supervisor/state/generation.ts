@@ -49,7 +49,10 @@ export function newestFirst(generations: readonly Generation[]): readonly Genera
 const keptOfEachKind = 5;
 const retentionIntervalSeconds = 600;
 
-/** The newest generation of each of the last five saves, of the last five terms, and of the last five 10-minute intervals. */
+/**
+ * The newest generation of each of the last five saves, of the last five terms, and of the last five 10-minute
+ * intervals.
+ */
 export function generationsToKeep(generations: readonly Generation[]): readonly Generation[] {
   const sorted = newestFirst(generations);
   const newestBy = (keyOf: (generation: Generation) => unknown): readonly Generation[] =>

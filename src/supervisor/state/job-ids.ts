@@ -1,4 +1,5 @@
-// Which job ID a new slurmctld issues first, so that no ID of a job that was acknowledged and not saved is issued again.
+// Which job ID a new slurmctld issues first, so that no ID of a job that was acknowledged and not saved is issued
+// again.
 
 import {slurmLines} from '../../core/slurm-conf.ts';
 
@@ -7,7 +8,10 @@ export type JobIdRange = {readonly first: number; readonly max: number; readonly
 /** More than slurmctld can accept between two saves. */
 export const maxSkippedJobIds = 100_000;
 
-/** slurmctld holds at most MaxJobCount jobs, so it cannot issue more IDs than that between two saves. The defaults are Slurm's. */
+/**
+ * slurmctld holds at most MaxJobCount jobs, so it cannot issue more IDs than that between two saves. The defaults are
+ * Slurm's.
+ */
 export function jobIdRangeOf(slurmConf: string): JobIdRange {
   const settings = new Map(
     slurmLines(slurmConf).flatMap((line) => line.map(([key, value]) => [key.toLowerCase(), value])),

@@ -23,8 +23,8 @@ export function readJobStateHeader(content: Buffer): JobStateHeader {
 }
 
 /**
- * Raising FirstJobId would have the same effect at the start, but Slurm would also wrap around to it at MaxJobId. Slurm 20.11 continues
- * one ID later. That is left so, because after an upgrade a newer Slurm reads the same file.
+ * Raising FirstJobId would have the same effect at the start, but Slurm would also wrap around to it at MaxJobId. Slurm
+ * 20.11 continues one ID later. That is left so, because after an upgrade a newer Slurm reads the same file.
  */
 export function withNextJobId(content: Buffer, nextJobId: number): Buffer {
   const changed = Buffer.from(content);

@@ -1,4 +1,5 @@
-// A pack: files of Slurm's state in one compressed blob, named by its SHA-256 (docs/development/formats.md#slurm-state).
+// A pack: files of Slurm's state in one compressed blob, named by its SHA-256
+// (docs/development/formats.md#slurm-state).
 
 import {subtle} from 'node:crypto';
 import {promisify} from 'node:util';

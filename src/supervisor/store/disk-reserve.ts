@@ -1,7 +1,8 @@
 // Keeps disk space for Slurm's state in a file, and gives it back in slices when something else fills the file system.
 //
-// A brick on the same file system refuses users' writes below GlusterFS's storage.reserve (1 %). A slice is small enough to stay below
-// that limit, so the released space goes to Slurm and etcd and not to the user who filled the volume.
+// A brick on the same file system refuses users' writes below GlusterFS's storage.reserve (1 %). A slice is small
+// enough to stay below that limit, so the released space goes to Slurm and etcd and not to the user who filled the
+// volume.
 
 import {stat, statfs, truncate} from 'node:fs/promises';
 import {execa} from 'execa';

@@ -1,4 +1,5 @@
-// The replica of Slurm's state on this host's own disk: packs, the generations that name them, and the tails of its own terms.
+// The replica of Slurm's state on this host's own disk: packs, the generations that name them, and the tails of its own
+// terms.
 
 import {mkdir, readdir, readFile, rename, rm, stat} from 'node:fs/promises';
 import {unlessMissing, writeDurably} from '../files.ts';

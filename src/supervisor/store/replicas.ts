@@ -1,7 +1,7 @@
 // The replicas of Slurm's state on all voters, as one host uses them.
 //
-// Invariant: a pack is on the disks of a majority before any committed generation names it. Every majority can therefore supply
-// every pack of the last saved generation.
+// Invariant: a pack is on the disks of a majority before any committed generation names it. Every majority can
+// therefore supply every pack of the last saved generation.
 
 import {majorityOf} from '../../core/service.ts';
 import {leasePorts} from '../../core/slurm-lease.ts';
@@ -57,8 +57,9 @@ export class Replicas {
   }
 
   /**
-   * The newest generation of the head's own term that any reachable host has captured. No slurmctld has served from the head since,
-   * because each new term commits before it serves. So a tail is simply the same state with its last changes.
+   * The newest generation of the head's own term that any reachable host has captured. No slurmctld has served from the
+   * head since, because each new term commits before it serves. So a tail is simply the same state with its last
+   * changes.
    */
   async newestTail(head: Generation): Promise<Generation | undefined> {
     const own = (await this.local.tails()).map(({generation}) => generation);

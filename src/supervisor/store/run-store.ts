@@ -1,4 +1,5 @@
-// The state store: one service on every voter. It keeps a replica of Slurm's state, whether or not slurmctld may run there.
+// The state store: one service on every voter. It keeps a replica of Slurm's state, whether or not slurmctld may run
+// there.
 
 import {execa} from 'execa';
 import type {StoreStatus} from '../../core/facts/slurm-lease.ts';
@@ -90,7 +91,9 @@ export async function runStore(): Promise<number> {
   return 0;
 }
 
-/** When all controllers shut down together, the active one needs a majority for a moment longer to save its final state. */
+/**
+ * When all controllers shut down together, the active one needs a majority for a moment longer to save its final state.
+ */
 async function awaitFinalSave({etcd}: ClusterAccess): Promise<void> {
   const {stdout} = await execa('systemctl', ['is-system-running'], {reject: false, timeout: 2000});
   if (stdout !== 'stopping') return;

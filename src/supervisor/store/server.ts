@@ -1,4 +1,5 @@
-// Serves this host's replica to the other controllers. Only a client with a certificate of the cluster's CA can connect.
+// Serves this host's replica to the other controllers. Only a client with a certificate of the cluster's CA can
+// connect.
 
 import {once} from 'node:events';
 import {createServer, type Server} from 'node:https';

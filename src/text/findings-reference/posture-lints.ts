@@ -1,5 +1,5 @@
-// Common weaknesses that make a cluster less available than it appears (docs/development/services.md#posture-lints), with the
-// findings that report them and their fixes.
+// Common weaknesses that make a cluster less available than it appears (docs/development/services.md#posture-lints),
+// with the findings that report them and their fixes.
 
 import type {FindingCode} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';

@@ -6,40 +6,39 @@ export const labText = defineTexts({
   help: {
     en: `Usage: hpcha-tui lab COMMAND [--name NAME]
 
-Real controllers with their real services, in namespaces of this Linux machine. Needs root. The lab is called "lab" unless --name says otherwise.
+A lab is a cluster with real services, in namespaces of this Linux machine. It needs root. Its default name is "lab".
 
-  check [--install-host-packages]      whether this machine can run a lab, and what to install if not
-  up [--controllers N] [--compute M]   boot it, making what is missing (3 controllers, 1 compute node)
-     [--install-host-packages]         and install by apt-get what this machine lacks
-     [--release R]                     which Debian: {releases} ({release})
-     [--like legacy|by-hand]           with a running cluster that others built, to try discover and adopt on
-     [--traits ubuntu|T,T...]          machines that behave like an Ubuntu server, in all of these or in some:
+  check [--install-host-packages]      Check whether this machine can run a lab, and list what is missing.
+  up [--controllers N] [--compute M]   Create and boot the hosts (default: 3 controllers and 1 compute node).
+     [--install-host-packages]         Install missing packages on this machine with apt-get.
+     [--release R]                     The Debian release: {releases} (default: {release}).
+     [--like legacy|by-hand]           Include a cluster that other tools built, for trying discover and adopt.
+     [--traits ubuntu|T,T...]          Give the hosts the traits of an Ubuntu server, or only these:
 {traits}
-  status [--json]                      every machine: power, cable, ssh
-  config [--format legacy]             print the path of its my_multihead_cluster.yaml
-                                       (legacy: the same cluster as a file of the earlier scripts)
-  ssh HOST [COMMAND...]                log in as root, or run a command
-  poweroff HOST...                     power failure of these hosts at the same moment; unsynced data is lost
-  poweron HOST                         boot it again from its own disk
-  cut HOST | mend HOST                 pull its cable | plug it in again
-  save TAG [--orderly]                 copy all disks; running hosts are halted at the same moment, lose no data and boot again,
-                                       so that a green cluster comes back green by itself (--orderly: they shut down instead,
-                                       and after each restore the database cluster takes about a minute to recover)
-  restore TAG                          put the disks of a save back and boot
-  chaos [--seed N] [--minutes M]       inject random faults into the deployed cluster under load, and check that nothing is lost
-                                       and that it recovers (10 minutes; exit code 1 on a violation)
-     [--scenario NAME]                 run one fixed scenario instead:
+  status [--json]                      Show the power, link and ssh state of every host.
+  config [--format legacy]             Print the path of the lab's configuration file.
+                                       With legacy, the file has the format of the earlier shell scripts.
+  ssh HOST [COMMAND...]                Log in as root, or run a command.
+  poweroff HOST...                     Cut the power of these hosts at the same moment. Unsynced data is lost.
+  poweron HOST                         Boot the host from its own disk.
+  cut HOST | mend HOST                 Disconnect or reconnect the host's network link.
+  save TAG [--orderly]                 Save all disks. Running hosts are halted without data loss, and boot again.
+                                       With --orderly they shut down, and Galera needs a minute after each restore.
+  restore TAG                          Restore the saved disks and boot the hosts.
+  chaos [--seed N] [--minutes M]       Inject random faults under load, and check that nothing is lost and that the
+                                       cluster recovers (default: 10 minutes). A violation gives exit code 1.
+     [--scenario NAME]                 Run one fixed scenario instead:
 {scenarios}
-     [--only 2,5-7]                    replay only these episodes of the seed
-     [--program PATH]                  watch and operate the cluster with another version of hpcha-tui
-     [--dry-run]                       print the episodes and change nothing
-  down [--wipe]                        shut down and remove it from this machine; disks are kept unless --wipe
-  list [--json]                        the labs of this machine
+     [--only 2,5-7]                    Replay only these episodes of the seed.
+     [--program PATH]                  Monitor and operate the cluster with another version of hpcha-tui.
+     [--dry-run]                       Print the episodes and change nothing.
+  down [--wipe]                        Shut the lab down. Its disks are deleted only with --wipe.
+  list [--json]                        List the labs on this machine.
 
-Labs live in $HPCHA_LAB_DIR (default /var/lib/hpcha-lab). The Debian base and the packages there are shared and stay for the next lab;
-without labs (lab list) that directory can be deleted.
-Exit codes: 0 done, 1 failed (status: something is not as it should be), 64 usage, 65 unreadable state, 69 something missing,
-75 locked, 77 refused, 130 cancelled; lab ssh passes the remote command's on.`,
+Labs are stored in $HPCHA_LAB_DIR (default /var/lib/hpcha-lab), with base images and packages that all labs share.
+You can delete that directory when lab list shows no lab.
+Exit codes: 0 success, 1 failure (for status: a host has a problem), 64 usage error, 65 unreadable state,
+69 missing requirement, 75 locked, 77 refused, 130 cancelled. lab ssh returns the remote command's exit code.`,
     ko: `사용법: hpcha-tui lab COMMAND [--name NAME]
 
 실제 서비스를 실행하는 컨트롤러를 이 리눅스 서버의 네임스페이스에 만듭니다. root 권한이 필요합니다. --name이 없으면 이름은 "lab"입니다.

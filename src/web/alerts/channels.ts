@@ -6,7 +6,10 @@ import type {Secret} from '../../core/secret.ts';
 
 export type Channel = NonNullable<ClusterConfig['alerts']>['channels'][number];
 
-/** The payload of a webhook (docs/configure/alerts.md#slack-and-webhooks). `key` is the same for an incident and its resolution. */
+/**
+ * The payload of a webhook (docs/configure/alerts.md#slack-and-webhooks). `key` is the same for an incident and its
+ * resolution.
+ */
 export type Alert = {
   readonly cluster: string;
   readonly sender: string;

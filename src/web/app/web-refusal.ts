@@ -29,7 +29,8 @@ const kinds: Readonly<Record<RefusalStatus, ErrorCode>> = {
 };
 
 /**
- * Thrown by routes and hooks. The error handler converts it into the API's error body (docs/development/web-services.md#errors).
+ * Thrown by routes and hooks. The error handler converts it into the API's error body
+ * (docs/development/web-services.md#errors).
  */
 export class WebRefusal extends HpchaError {
   readonly refusal: RefusalCode;

@@ -50,7 +50,10 @@ function badSeed(what: string): HpchaError {
   });
 }
 
-/** Signed, so that only Auth can issue one, and numbered, so that reuse is detected (docs/development/web-services.md#tokens). */
+/**
+ * Signed, so that only Auth can issue one, and numbered, so that reuse is detected
+ * (docs/development/web-services.md#tokens).
+ */
 export type RefreshToken = {
   readonly sid: string;
   readonly userId: string;

@@ -123,7 +123,8 @@ async function identify(request: FastifyRequest, rules: GateRules): Promise<Call
 async function checkStatus(rules: GateRules, claims: Claims, changes: boolean): Promise<void> {
   const sessionStatus = await rules.sessionStatus(claims);
   if (sessionStatus === 'ended') throw new WebRefusal('session-ended');
-  // Reads continue until the token expires, so that a Redis failover signs no one out (docs/development/web-services.md#tokens).
+  // Reads continue until the token expires, so that a Redis failover signs no one out
+  // (docs/development/web-services.md#tokens).
   if (sessionStatus === 'unknown' && changes) throw new WebRefusal('sessions-unknown', {}, {retryAfterSeconds: 3});
 }
 

@@ -1,4 +1,5 @@
-// Verifies access tokens with the public key alone, for every web service and helper (docs/development/web-services.md#tokens).
+// Verifies access tokens with the public key alone, for every web service and helper
+// (docs/development/web-services.md#tokens).
 
 import {importJWK, errors as joseErrors, jwtVerify} from 'jose';
 import * as z from 'zod';

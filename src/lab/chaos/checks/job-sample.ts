@@ -5,7 +5,9 @@ import {acknowledged, type History, type QueuedJob} from '../history.ts';
 const NEAR_FAULTS = 10;
 const SPREAD = 4;
 
-/** The jobs acknowledged closest before a fault are the most likely to lack their script. A few more span the whole run. */
+/**
+ * The jobs acknowledged closest before a fault are the most likely to lack their script. A few more span the whole run.
+ */
 export function jobSample(history: History, queue: readonly QueuedJob[]): readonly QueuedJob[] {
   const pending = new Map(
     queue.filter(({state}) => state === 'PENDING').map((job) => [`${job.jobId} ${job.key}`, job]),

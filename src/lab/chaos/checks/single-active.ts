@@ -9,7 +9,9 @@ const LONGEST_PROBE_GAP_MS = 3000;
 /** A period in which every probe found the host active. */
 export type ActiveSpan = {readonly host: string; readonly from: number; readonly until: number};
 
-/** A response was given at some moment of its probe, so a span lasts from the first probe's end to the last one's start. */
+/**
+ * A response was given at some moment of its probe, so a span lasts from the first probe's end to the last one's start.
+ */
 export function activeSpans(history: History): readonly ActiveSpan[] {
   const spans: {host: string; from: number; until: number}[] = [];
   const open = new Map<string, (typeof spans)[number]>();

@@ -9,7 +9,10 @@ import {SoonFree} from './soon-free.ts';
 import {Turns} from './turns.ts';
 import {Wire} from './wire.ts';
 
-/** Starting a helper takes as long as twenty requests to a running one (docs/development/web-services.md#acting-as-a-user). */
+/**
+ * Starting a helper takes as long as twenty requests to a running one
+ * (docs/development/web-services.md#acting-as-a-user).
+ */
 const keepIdleMs = 20_000;
 /**
  * A helper exits after ten minutes, so that changed groups and locks take effect. That must not happen during a

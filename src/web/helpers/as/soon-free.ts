@@ -2,8 +2,9 @@
 
 /**
  * How long to wait for a connection that is in use. Starting a helper takes about 400 ms of CPU time
- * (docs/development/web-services.md#acting-as-a-user), and more on a busy host: for the six requests of one page, six new helpers
- * were slower than one helper for all six. A connection that has been held for longer than this is not waited for.
+ * (docs/development/web-services.md#acting-as-a-user), and more on a busy host: for the six requests of one page, six
+ * new helpers were slower than one helper for all six. A connection that has been held for longer than this is not
+ * waited for.
  */
 const soonMs = 1500;
 
