@@ -38,7 +38,7 @@ const portUses: Readonly<Record<string, PortUse>> = {
   [leasePorts.etcdClient]: ['etcd clients, for the slurmctld lease', voters],
   [leasePorts.etcdPeer]: ['etcd peers', voters],
   [leasePorts.store]: ['Replication of the Slurm state', voters],
-  [recoveryPeerPort]: ['Automatic Galera recovery', on('mariadb')],
+  [recoveryPeerPort]: ['Automatic Galera recovery', voters],
   '5173-5175': [webServicesBetween(5173, 5175), on('web')],
   '6379-6380': ['Redis (6380 only in cluster mode)', on('redis')],
   '6817-6819': ['slurmctld (6817), slurmd (6818) and slurmdbd (6819)', `${on('slurm')}; slurmd on compute nodes`],

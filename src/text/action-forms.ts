@@ -195,7 +195,10 @@ export const backupForms = [
       {
         name: 'from',
         kind: 'text',
-        title: {en: 'backup or snapshot (default: the latest)', ko: '백업 또는 스냅샷(기본: 최신)'},
+        title: {
+          en: 'dump name, snapshot ID or latest (default: the newest dump for databases, else the newest snapshot)',
+          ko: '덤프 이름, 스냅샷 ID 또는 latest(기본: 데이터베이스는 최신 덤프, 그 밖에는 최신 스냅샷)',
+        },
         required: false,
       },
       {name: 'database', kind: 'text', title: {en: 'only this database', ko: '이 데이터베이스만'}, required: false},

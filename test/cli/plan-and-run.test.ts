@@ -79,7 +79,7 @@ describe('the confirmation prompt', () => {
   it.each([true, false])('is preceded by the plan, json %s', async (json) => {
     const io = fakeIo({stdinIsTty: true, answers: ['power failure', 'no']});
     const asked = planInSession(sessionOf(io, {kind: 'plan', plan}), invocation(json, false), runPlan);
-    await expect(asked).rejects.toThrow('the name you entered does not match test; nothing was changed');
+    await expect(asked).rejects.toThrow('the name does not match test; nothing was changed');
     expect(io.err()).toContain('Commits after 9 that only server3 may hold.');
     expect(io.out()).toBe('');
   });

@@ -33,9 +33,7 @@ export async function confirmPlan(io: CliIo, plan: Plan, flags: ConfirmFlags): P
   if (tier === 'destructive' && reason === '') throw notConfirmedError(t('a reason is required; nothing was changed'));
   const typed = await io.ask(runText(language, 'type', {name: plan.target}));
   if (typed.trim() !== plan.target)
-    throw notConfirmedError(
-      t('the name you entered does not match {target}; nothing was changed', {target: plan.target}),
-    );
+    throw notConfirmedError(t('the name does not match {target}; nothing was changed', {target: plan.target}));
   return reason;
 }
 

@@ -127,8 +127,7 @@ export const cliPhrases = definePhrases(() => ({
   'cannot be reached': '접속할 수 없음',
   'nothing was changed': '바뀐 것은 없습니다',
   'a reason is required; nothing was changed': '이유가 필요합니다. 바뀐 것은 없습니다',
-  'the name you entered does not match {target}; nothing was changed':
-    '입력한 이름이 {target}와(과) 다릅니다. 바뀐 것은 없습니다',
+  'the name does not match {target}; nothing was changed': '입력한 이름이 {target}와(과) 다릅니다. 바뀐 것은 없습니다',
   '--confirm {given} does not match the target, {target}': '--confirm 값({given})이 대상 이름({target})과 다릅니다',
   'confirmation is required, but no terminal is attached; nothing was changed':
     '확인을 입력할 터미널이 없습니다. 바뀐 것은 없습니다',
