@@ -64,7 +64,7 @@ await withConsole(['--config', lab.config], async (ui) => {
   // On an up-to-date cluster no step would change anything, so show all steps.
   if (/ 0 would change/.test(ui.screen())) ui.press('a');
   await settled(ui, /\d+ steps · /);
-  take(ui, 'plan', 'A plan: what each step would do now, before anything is done');
+  take(ui, 'plan', 'A plan shows what each step would change before it runs');
   ui.press('\x1b');
   await new Promise((resolve) => setTimeout(resolve, 300));
   ui.press('\x1b');
@@ -88,7 +88,7 @@ await withConsole(['--watch', '--config', lab.config], async (ui) => {
         /services are available/i.test(screen) &&
         /▲ warning/.test(screen.split('\n')[0] ?? ''),
     );
-    take(ui, 'controller-off', 'The holder of the VIP has lost its power; the others have taken over');
+    take(ui, 'controller-off', 'The VIP owner has lost power, and the services have failed over');
   } finally {
     await lab.poweron(owner);
   }

@@ -28,7 +28,7 @@ export const wordTexts = {
   'gluster.mount': {en: 'mounted', ko: '마운트됨'},
   'gluster.no-mount': {en: 'not mounted', ko: '마운트 안 됨'},
   'gluster.bricks': {en: '{online} of {total} bricks', ko: '브릭 {online}/{total}'},
-  'gluster.no-volume': {en: 'no volume found', ko: '볼륨을 찾지 못함'},
+  'gluster.no-volume': {en: 'volume not read', ko: '볼륨 정보를 읽지 못함'},
   'gluster.bricks-blind': {
     en: '{online} of {total} bricks (volume not read)',
     ko: '브릭 {online}/{total} (볼륨 확인 안 됨)',
