@@ -50,7 +50,7 @@ describe('under load', () => {
   it('refuses to remove one of three controllers', async () => {
     expect(await life.attempt('node remove server3')).toMatchObject({
       exitCode: 77,
-      stderr: expect.stringContaining('Add another controller'),
+      stderr: expect.stringContaining('add a controller'),
     });
   });
   it('adds a fourth controller', () => life.run(`node add server4 --address ${life.net}.104 --like server3`));
