@@ -33,7 +33,7 @@ describe.runIf(canBrowse)('the pages of jobs', () => {
     await page.getByRole('button', {name: 'Hold'}).waitFor();
     await page.getByRole('button', {name: 'Cancel', exact: true}).click();
     await confirm(page);
-    await page.getByText('cancelled').waitFor();
+    await page.getByText('cancelled', {exact: true}).waitFor();
     expect(at.site.slurm.jobs().find(({name}) => name === 'sweep')?.state).toBe('CANCELLED');
   });
 
