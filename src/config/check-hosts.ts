@@ -1,18 +1,15 @@
 // Checks the hosts together: unique names and addresses, the VIP and its owner, priorities, and the number of
 // controllers.
 
+import {addressToNumber, numberToAddress} from '../core/ipv4.ts';
 import {allOf, t} from '../text/phrases.ts';
 import {controllersWith, isController} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
 import {defaultPriority} from './resolve.ts';
 import type {ClusterConfig} from './schema.ts';
 
-function toNumber(address: string): number {
-  return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-}
-
 function networkNumber(address: string, prefix: number): number {
-  return Math.floor(toNumber(address) / 2 ** (32 - prefix));
+  return Math.floor(addressToNumber(address) / 2 ** (32 - prefix));
 }
 
 export function sameNetwork(a: string, b: string, prefix: number): boolean {
@@ -21,7 +18,7 @@ export function sameNetwork(a: string, b: string, prefix: number): boolean {
 
 export function networkOf(address: string, prefix: number): string {
   const first = networkNumber(address, prefix) * 2 ** (32 - prefix);
-  return [24, 16, 8, 0].map((shift) => Math.floor(first / 2 ** shift) % 256).join('.');
+  return numberToAddress(first);
 }
 
 export function checkHosts(config: ClusterConfig, locations: Locations, report: Report): void {

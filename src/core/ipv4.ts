@@ -35,10 +35,10 @@ export function addressAfter(address: string, count: number): string {
   return numberToAddress(addressToNumber(address) + count);
 }
 
-function addressToNumber(address: string): number {
+export function addressToNumber(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-function numberToAddress(number: number): string {
+export function numberToAddress(number: number): string {
   return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
 }
