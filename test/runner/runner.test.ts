@@ -19,7 +19,6 @@ import {buildDrillSpec} from '../state/builders/drill.ts';
 import {labConfig} from '../support/lab-config.ts';
 import {FakeCluster, file, never, plan, stage, step} from './fake-cluster.ts';
 import type {FakeHost} from './fake-host.ts';
-import {useFakeTimers, useRealTimers} from './fake-timers.ts';
 
 let state: string;
 const names = ['a', 'b', 'c'];
@@ -370,11 +369,11 @@ describe('secrets', () => {
 
 describe('a drill that stops the cluster', () => {
   afterEach(() => {
-    useRealTimers();
+    vi.useRealTimers();
   });
 
   it('restarts it with secrets that only the recovery plan refers to', async () => {
-    useFakeTimers();
+    vi.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance', 'Date']});
     const cluster = new FakeCluster(...names);
     const key = {mode: '0600', owner: 'root', group: 'root', content: 'k'.repeat(64)};
     for (const name of names) cluster.host(name).files.set('/etc/hpcha/secrets/munge', key);

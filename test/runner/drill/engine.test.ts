@@ -16,17 +16,16 @@ import type {HostConnection, Output} from '../../../src/transport/host.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 import {labConfig} from '../../support/lab-config.ts';
 import {FakeHost} from '../fake-host.ts';
-import {useFakeTimers, useRealTimers} from '../fake-timers.ts';
 
 let state: string;
 
 beforeEach(() => {
   state = mkdtempSync(join(tmpdir(), 'hpcha-drill-'));
-  useFakeTimers();
+  vi.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance', 'Date']});
 });
 
 afterEach(() => {
-  useRealTimers();
+  vi.useRealTimers();
   rmSync(state, {recursive: true, force: true});
 });
 
