@@ -17,8 +17,15 @@ const secondReadMs = 1_500;
  * The default timeout of each probe in the first collection. A timely result for the rest is worth more than waiting.
  */
 const firstReadMs = 6_000;
-/** The timeout of the second collection while a controller is unreachable. Both together must finish within 6 s. */
+/** The longest timeout of the second collection while a controller is unreachable. */
 const secondReadAfterLossMs = 1_000;
+/**
+ * The deadline of both collections while a controller is unreachable. `status` must finish within 6 s, and a failover
+ * keeps the CPUs busy, so a second remains for judging, printing and disconnecting.
+ */
+const bothAfterLossUntilMs = 5_000;
+/** The second collection always gets this long, because only a second sample confirms a problem. */
+const shortestSecondReadMs = 250;
 /**
  * The deadline of the first collection while a controller is unreachable. Its failure blocks commands on the others for
  * a while, such as a mount until Gluster's ping-timeout, or a ping of slurmctld.
@@ -36,9 +43,11 @@ export async function readTwice(
   deps: CollectDeps,
   signal: AbortSignal,
 ): Promise<JudgedSnapshot> {
+  const startedAt = performance.now() - startUpMs();
+  const elapsedMs = (): number => performance.now() - startedAt;
   const first = await collect(
     probes,
-    {timeoutMs: firstReadMs, ...deps, afterLossUntilMs: afterLossUntilMs - startUpMs()},
+    {timeoutMs: firstReadMs, ...deps, afterLossUntilMs: afterLossUntilMs - elapsedMs()},
     signal,
   );
   const judged = judge({snapshot: first, config: deps.config, history: []});
@@ -47,15 +56,22 @@ export async function readTwice(
     return {judgement: judged, snapshot: first};
   }
   if (again.length === 0 || signal.aborted) return {judgement: judged, snapshot: first};
-  const limit = Object.values(judged.controllers).some((each) => each.reach === 'lost')
-    ? secondReadAfterLossMs
-    : secondReadMs;
+  const limit = isAnyUnreachable(judged) ? timeoutAfterLossMs(elapsedMs()) : secondReadMs;
   const timeoutMs = Math.min(limit, deps.timeoutMs ?? limit);
   const second = mergeReadings(
     first,
     await collect(again, {...deps, previous: first, timeoutMs, askPeers: false}, signal),
   );
   return {judgement: judge({snapshot: second, config: deps.config, history: [first]}), snapshot: second};
+}
+
+/** The second collection gets the time that is left, so a late first one does not delay the result further. */
+export function timeoutAfterLossMs(elapsedMs: number): number {
+  return Math.max(shortestSecondReadMs, Math.min(secondReadAfterLossMs, bothAfterLossUntilMs - elapsedMs));
+}
+
+function isAnyUnreachable({controllers}: Judgement): boolean {
+  return Object.values(controllers).some((controller) => controller.reach === 'lost');
 }
 
 /** The 6 s include the program's start-up, which can take a second under load. Returns 0 in a long-running process. */
@@ -86,7 +102,6 @@ function probesToRepeat(probes: readonly ProbeId[], judged: Judgement): readonly
   );
   const wanted = new Set<ProbeId>([...affectedServices].flatMap((service) => probesForService(service)));
   // The peers must be probed again, because their first readings may be from before they noticed the failure.
-  const isAnyUnreachable = Object.values(judged.controllers).some((controller) => controller.reach === 'lost');
-  if (isAnyUnreachable) for (const id of peerEvidenceProbes) wanted.add(id);
+  if (isAnyUnreachable(judged)) for (const id of peerEvidenceProbes) wanted.add(id);
   return probes.filter((id) => wanted.has(id));
 }
