@@ -114,9 +114,8 @@ const packaged = (words: readonly string[], niceness = 0): Promise<boolean> =>
   ]);
 
 /**
- * CPU time is the bottleneck, and the deployed cluster uses a third of a CPU while it runs, so its lifetime is kept
- * short. The tests on bare hosts run during its deployment. Tests without deadlines start afterwards and use the idle
- * time.
+ * CPU time is the bottleneck, so the tests on bare hosts run while the cluster is deployed. Tests without deadlines
+ * start afterwards and use the idle time.
  */
 async function inLanes(): Promise<void> {
   const needsLab = labProjects.some(isSelected);
@@ -131,8 +130,6 @@ async function inLanes(): Promise<void> {
     if (!(await labs)) return;
     await wipe(labName);
     await Promise.all([project('cluster'), screens]);
-    await project('deadlines');
-    if (!isSelected('chaos') && !onDeployedLab.some((name) => toRetry.has(name))) await wipe(labName);
   };
   const packages = async (): Promise<void> => {
     await screens;
@@ -140,6 +137,8 @@ async function inLanes(): Promise<void> {
       await project('package');
   };
   await Promise.all([onCluster(), onMachines.then(() => project('pure', ['--maxWorkers=100%'])), packages()]);
+  // These two assert short times, so nothing runs beside them.
+  await onLab('deadlines');
   await onLab('chaos');
 }
 
