@@ -6,6 +6,7 @@
 import {readFile, rename, rm, stat, writeFile} from 'node:fs/promises';
 import {unlessMissing} from '../files.ts';
 import {errorText, log} from '../runtime.ts';
+import {withoutWaitingMarks} from '../state/accounting-index.ts';
 import type {JobPack} from '../state/capture.ts';
 import {type Generation, generationName} from '../state/generation.ts';
 import {type JobIdRange, skipJobIds} from '../state/job-ids.ts';
@@ -62,7 +63,10 @@ async function prepareFrom(
   const jobState = await readFile(`${directory}/job_state`);
   const saved = readJobStateHeader(jobState).nextJobId;
   const nextJobId = source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds);
-  await writeFile(`${directory}/job_state`, withNextJobId(jobState, nextJobId));
+  const batchJobs = new Set(jobPacks.flatMap(({jobs}) => jobs.flatMap((job) => jobIdOf(job) ?? [])));
+  const cleared = withoutWaitingMarks(jobState, batchJobs);
+  if (cleared.jobs.length > 0) log(`jobs whose accounting index is requested again: ${cleared.jobs.join(', ')}`);
+  await writeFile(`${directory}/job_state`, withNextJobId(cleared.content, nextJobId));
 
   // Where the generation's own next ID is higher than that of job_state, the jobs in between have been reported
   // already.

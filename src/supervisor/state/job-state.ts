@@ -12,10 +12,15 @@ const firstProtocolWithNextId = 37 << 8;
 
 export type JobStateHeader = {readonly savedAt: number; readonly nextJobId: number};
 
+/** The caller has validated the header. */
+export function protocolVersionOf(content: Buffer): number {
+  return content.readUInt16BE(signature.length);
+}
+
 export function readJobStateHeader(content: Buffer): JobStateHeader {
   if (content.length < nextJobIdOffset + 4 || !content.subarray(0, signature.length).equals(signature))
     throw new DamagedStateError(`job_state has no valid header (${content.length} bytes)`);
-  const holdsLastId = content.readUInt16BE(signature.length) < firstProtocolWithNextId;
+  const holdsLastId = protocolVersionOf(content) < firstProtocolWithNextId;
   return {
     savedAt: Number(content.readBigUInt64BE(timeOffset)),
     nextJobId: content.readUInt32BE(nextJobIdOffset) + (holdsLastId ? 1 : 0),

@@ -74,6 +74,35 @@ it('slurmctld starts while slurmdbd responds and its database refuses every quer
   );
 });
 
+it('a job that waited for slurmdbd when slurmctld crashed can be released, and is accounted', async () => {
+  const signalSlurmdbd = (signal: string) =>
+    Promise.all(
+      controllers.map((host) =>
+        slurm.on(host, `! systemctl is-active -q slurmdbd || systemctl kill --signal=${signal} slurmdbd`),
+      ),
+    );
+  const before = await slurm.active();
+  // slurmctld makes one request at a time, so no earlier job may still be waiting.
+  await slurm.untilSucceeds(before, `sacct -nX -j ${(await slurm.submitHeld(name, 1))[0]} | grep -q PENDING`);
+  await signalSlurmdbd('STOP');
+  let id: string | undefined;
+  try {
+    [id] = await slurm.submitHeld(name, 1);
+    await slurm.untilSucceeds(
+      before,
+      `scontrol update job=${id} partition=absent 2>&1 | grep -q 'DB index is being set'`,
+    );
+    await slurm.untilSaved((await slurm.submitHeld(name, 1))[0]);
+    await slurm.on(before, 'kill -KILL $(pgrep -x slurmctld)');
+  } finally {
+    await signalSlurmdbd('CONT');
+  }
+  const after = await slurm.active(controllers.filter((host) => host !== before));
+  await slurm.untilSucceeds(after, `scontrol update job=${id} comment=y`);
+  await slurm.expectRuns(id);
+  await slurm.untilSucceeds(after, `sacct -nX -j ${id} -o state | grep -q COMPLETED`);
+});
+
 it('a compute node drops connections that carry a lower term, and no others', async () => {
   const active = await slurm.active();
   const standby = controllers.find((host) => host !== active);
