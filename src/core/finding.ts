@@ -67,12 +67,26 @@ type FindingContext = {
   readonly follows?: string;
 };
 
+type UncheckedFinding = {readonly code: string; readonly params: Params} & FindingContext;
+
 /**
  * Skips the type check of the parameters. Use it only for stored findings, and in helpers whose own arguments are
  * already checked against the code.
  */
-export function asFinding(finding: {readonly code: string; readonly params: Params} & FindingContext): Finding {
+export function asFinding(finding: UncheckedFinding): Finding {
   return finding as Finding;
+}
+
+/** Use this instead of a spread, for which the compiler would build and compare one new type per finding code. */
+export function amendFinding(finding: Finding, changes: Partial<FindingContext>): Finding {
+  const plain: UncheckedFinding = finding;
+  return asFinding({...plain, ...changes});
+}
+
+export function withoutField(finding: Finding, field: 'evidence' | 'remedy'): Finding {
+  const plain: UncheckedFinding = finding;
+  const {[field]: _removed, ...rest} = plain;
+  return asFinding(rest);
 }
 
 /** Sorts by severity, then by code and host, so that the same state always gives the same order. */

@@ -3,7 +3,7 @@
 
 import type {Observed} from '../cluster/service-hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
-import {type Finding, findingKey} from '../core/finding.ts';
+import {amendFinding, type Finding, findingKey, withoutField} from '../core/finding.ts';
 import {
   type CauseKind,
   causeKinds,
@@ -93,7 +93,9 @@ export class IncidentTracker {
     const remaining = new Set(raw.findings.filter((each) => each.level !== 'info' && !suspected.includes(each)));
     const explained = this.#explainFindings(remaining, raw, observed);
     this.#tracked = explained.map(({tracked}) => tracked);
-    const rest = [...remaining].map((each) => ({...each, level: levelOverTime(each, raw, this.#isPassing(each))}));
+    const rest = [...remaining].map((each) =>
+      amendFinding(each, {level: levelOverTime(each, raw, this.#isPassing(each))}),
+    );
     const findings = [
       ...explained.flatMap((each) => each.findings),
       ...rest,
@@ -174,7 +176,7 @@ export class IncidentTracker {
   #openOrContinue(old: Tracked | undefined, cause: Cause | undefined, observed: Observed): Tracked | undefined {
     const at = this.#at;
     if (cause === undefined || (old !== undefined && cause.finding.code === 'ControllerReturning')) return old;
-    const {evidence: _evidence, ...finding} = cause.finding;
+    const finding = withoutField(cause.finding, 'evidence');
     if (old !== undefined) {
       // The peers reach a returning controller before we do. That is not a new management path failure.
       if (cause.kind === 'path' && old.incident.cause.code === 'ControllerLost' && old.incident.confirmed)
@@ -283,11 +285,12 @@ export class IncidentTracker {
         ? stageOfRecovery(kind, effects, before)
         : 'holds';
     const head = found ?? (kind === 'controller' ? controllerReturning(old.cause.where) : recovering(old));
-    const marked = isOver ? [] : [{...head, heads: old.id}, ...effects.map((each) => ({...each, follows: old.id}))];
-    const findings = marked.map((each) => ({
-      ...each,
-      level: levelOverTime(each, raw, this.#isPassing(each) || isStillStarting(old, stage, each)),
-    }));
+    const marked = isOver
+      ? []
+      : [amendFinding(head, {heads: old.id}), ...effects.map((each) => amendFinding(each, {follows: old.id}))];
+    const findings = marked.map((each) =>
+      amendFinding(each, {level: levelOverTime(each, raw, this.#isPassing(each) || isStillStarting(old, stage, each))}),
+    );
     const level = worstLevel(findings.map((each) => each.level));
     const delayMs =
       level === 'critical'

@@ -1,6 +1,6 @@
 // Replaces the remedy of a finding where `start` is wrong: in maintenance, and on a cluster that is not adopted yet.
 
-import type {Finding} from '../core/finding.ts';
+import {amendFinding, type Finding, withoutField} from '../core/finding.ts';
 import {readingValue} from '../core/reading.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 
@@ -10,7 +10,7 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
     const {where, remedy, code} = finding;
     if (where === 'cluster' || (remedy !== 'start' && code !== 'VipMaintenance')) return finding;
     const flag = readingValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
-    return flag === null ? finding : {...finding, remedy: `maintenance off ${where}`};
+    return flag === null ? finding : amendFinding(finding, {remedy: `maintenance off ${where}`});
   });
 }
 
@@ -19,10 +19,12 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
  * recovers its database.
  */
 export function withAdoptionRemedy(finding: Finding): Finding {
-  const {remedy, ...rest} = finding;
-  if (finding.code === 'RedisMasterWithoutReplica') return {...rest, remedy: 'adopt'};
+  const {remedy} = finding;
+  if (finding.code === 'RedisMasterWithoutReplica') return amendFinding(finding, {remedy: 'adopt'});
   if (!/^(start|setup)/.test(remedy ?? '')) return finding;
   if (!/(Down|Missing|Absent|Stopped|Failed|Masked|NoController|NoMaster)$/.test(finding.code))
-    return {...rest, remedy: 'adopt'};
-  return finding.service === 'mariadb' ? {...rest, remedy: 'bootstrap-galera'} : rest;
+    return amendFinding(finding, {remedy: 'adopt'});
+  return finding.service === 'mariadb'
+    ? amendFinding(finding, {remedy: 'bootstrap-galera'})
+    : withoutField(finding, 'remedy');
 }

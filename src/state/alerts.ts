@@ -1,7 +1,7 @@
 // Console alerts. An alert is raised when the health of the cluster or of a service gets worse, and stays open until an
 // operator acknowledges it with a comment. This file also decides when the terminal bell rings.
 
-import {asFinding, type Finding} from '../core/finding.ts';
+import {type Finding, withoutField} from '../core/finding.ts';
 import {alarmsBetween} from '../core/incident.ts';
 import {type CellLevel, compareLevels, type Level} from '../core/level.ts';
 import type {Instant} from '../core/reading.ts';
@@ -71,7 +71,6 @@ function isWorse(from: Level, level: Level): boolean {
 
 function createAlert(subject: AlertSubject, from: Level, level: Level, {at, findings}: Judgement): Alert {
   const about = findings.find((finding) => subject === 'cluster' || finding.service === subject);
-  const {evidence: _raw, ...finding} = about ?? {evidence: undefined, ...noFinding};
   return {
     id: `${at}-${subject}`,
     subject,
@@ -80,12 +79,10 @@ function createAlert(subject: AlertSubject, from: Level, level: Level, {at, find
     times: 1,
     from,
     level,
-    finding: about === undefined ? null : finding,
+    finding: about === undefined ? null : withoutField(about, 'evidence'),
     acknowledged: null,
   };
 }
-
-const noFinding = asFinding({code: '', level: 'info', where: 'cluster', params: {}});
 
 /** Adds an alert. A recurrence of an unacknowledged alert increments its counter instead. */
 export function withAlert(alerts: readonly Alert[], alert: Alert): readonly Alert[] {

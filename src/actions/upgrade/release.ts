@@ -3,7 +3,7 @@
 
 import {controllerNamed} from '../../config/hosts.ts';
 import {releaseBefore} from '../../core/distribution.ts';
-import type {Finding} from '../../core/finding.ts';
+import {amendFinding, type Finding} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
@@ -164,6 +164,6 @@ function releaseNotes(context: ReleaseContext, hosts: readonly HostName[]): read
   return [
     ...platformNotes(snapshot, config),
     ...(hasUbuntu ? [notTriedYet] : []),
-    ...(input.emptyQueue ? [{...historyIsLost, level: 'warning' as const}] : []),
+    ...(input.emptyQueue ? [amendFinding(historyIsLost, {level: 'warning'})] : []),
   ];
 }

@@ -6,7 +6,7 @@ import {presenceFromPeers} from '../../cluster/presence.ts';
 import {brickControllers, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Evidence, Finding, FindingCode, FindingParams} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
+import {amendFinding, asFinding} from '../../core/finding.ts';
 import type {FindingLevel} from '../../core/level.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -22,10 +22,9 @@ export function volumeFindings(input: JudgeInput, {volume, unseen}: ReportedVolu
   return [
     ...brickFindings(volume, unseen),
     ...healFindings(input, volume),
-    ...[...layoutFindings(input.config, volume), ...optionFindings(volume)].map((finding) => ({
-      ...finding,
-      evidence: optionsEvidence(volume),
-    })),
+    ...[...layoutFindings(input.config, volume), ...optionFindings(volume)].map((finding) =>
+      amendFinding(finding, {evidence: optionsEvidence(volume)}),
+    ),
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
-import type {Finding} from '../../core/finding.ts';
+import {amendFinding, type Finding} from '../../core/finding.ts';
 import {isAlarming} from '../../core/incident.ts';
 import type {FindingLevel} from '../../core/level.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
@@ -246,5 +246,5 @@ export async function readRuns(reader: HostReader, signal: AbortSignal): Promise
 /** Returns one finding per incident, at its worst level, and the findings that belong to no incident. */
 export function alarmingFindings({findings, incidents = []}: Judgement): readonly Finding[] {
   const status = findings.filter(({heads, follows}) => heads === undefined && follows === undefined);
-  return [...incidents.filter(isAlarming).map(({cause, worst}) => ({...cause, level: worst})), ...status];
+  return [...incidents.filter(isAlarming).map(({cause, worst}) => amendFinding(cause, {level: worst})), ...status];
 }
