@@ -7,6 +7,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {promisify} from 'node:util';
 import {afterEach, beforeEach, expect, it} from 'vitest';
+import {backupPrograms} from '../../src/actions/mariadb/backup-files.ts';
 import {renderPlain} from '../../src/actions/render.ts';
 
 const run = promisify(execFile);
@@ -23,7 +24,11 @@ beforeEach(async () => {
     keep: 2,
     settings: ['etc/hostname'],
     state: 'etc/hostname',
-    exportState: '',
+    exportState: [],
+    clusterHasSlurm: true,
+    hostHasSlurmState: true,
+    ownAccounts: ['root'],
+    ...backupPrograms(),
   };
   await program('backup', renderPlain('backup/backup.sh', data));
   await program(
@@ -34,6 +39,7 @@ case "$*" in
   *DATA_LENGTH*) echo "\${BYTES:-1000}" ;;
   *SCHEMATA*) printf 'auth_db\\nslurm_acct_db\\n' ;;
   *datadir*) echo / ;;
+  *@@GLOBAL*) echo 1024 ;;
   *' -e '*) ;;
   *hpcha_new) cat >'${place}/aside'; [ -n "$CUT" ] || echo 1 ;;
   *) cat >>'${place}/restored' ;;
@@ -45,7 +51,7 @@ esac
     `#!/bin/sh
 for last; do :; done
 printf 'DROP TABLE t;\\nINSERT INTO t VALUES\\n(%s);\\n' "$last"
-[ -n "$CUT" ] || echo '-- Dump completed on 2026-12-18'
+[ -n "$CUT" ] || [ "$last" = "$BROKEN" ] || echo '-- Dump completed on 2026-12-18'
 `,
   );
 });
@@ -59,7 +65,7 @@ async function program(name: string, text: string): Promise<void> {
 
 function backup(words: readonly string[], env: Readonly<Record<string, string>> = {}) {
   const path = `${place}:${process.env['PATH'] ?? ''}`;
-  return run(join(place, 'backup'), [...words], {env: {CUT: '', ...env, PATH: path}});
+  return run(join(place, 'backup'), [...words], {env: {CUT: '', BROKEN: '', ...env, PATH: path}});
 }
 
 const copies = async (): Promise<readonly string[]> =>
@@ -75,8 +81,15 @@ it('makes a complete backup named after its time, and prints that name', async (
   const [name = ''] = await copies();
   expect(name).toMatch(/^\d{8}T\d{6}Z$/);
   expect(stdout).toContain('databases: auth_db slurm_acct_db');
-  expect(await readdir(join(place, 'index'))).toEqual([name]);
-  const files = ['SHA256SUMS', 'auth_db.sql.gz', 'settings.tar.gz', 'slurm-state.tar.gz', 'slurm_acct_db.sql.gz'];
+  expect(await readdir(join(place, 'index'))).toEqual([expect.stringMatching(/^\.dump\.content\.ok\./), name]);
+  const files = [
+    'SHA256SUMS',
+    'accounts.sql',
+    'auth_db.sql.gz',
+    'settings.tar.gz',
+    'slurm-state.tar.gz',
+    'slurm_acct_db.sql.gz',
+  ];
   expect(await readdir(join(place, copiesName, name))).toEqual(files);
 });
 
@@ -90,21 +103,35 @@ it('rotates out old backups, but keeps the one being restored and unrelated file
 
 it.each([
   ['a database that receives a copy itself', {STATE: 'Joining'}, 'is Joining, not Synced'],
-  ['a disk on which there is no room', {BYTES: String(2 ** 60)}, 'a copy is only made where'],
-  ['a dump that broke off', {CUT: 'yes'}, 'the copy of auth_db is not complete'],
+  ['a disk on which there is no room', {BYTES: String(2 ** 60)}, 'MiB are needed'],
+  ['a server whose dumps all break off', {CUT: 'yes'}, 'no database could be dumped'],
 ])('makes no backup of %s, and deletes no old one', async (_what, env, why) => {
   await older('20260101T000000Z', '20260102T000000Z');
   await expect(backup(['take'], env)).rejects.toMatchObject({stderr: expect.stringContaining(why)});
   expect(await copies()).toEqual(['20260101T000000Z', '20260102T000000Z']);
 });
 
+it('saves the other databases if one cannot be dumped, and keeps the last backup that has all of them', async () => {
+  await older('20260101T000000Z', '20260102T000000Z');
+  await writeFile(join(place, copiesName, '20260102T000000Z', 'PROBLEMS'), 'missing: the database auth_db\n');
+  const {stdout} = await backup(['take'], {BROKEN: 'auth_db'});
+  expect(stdout).toMatch(/missing: the database auth_db: the dump ended early\n.*databases: slurm_acct_db\n$/);
+  expect(await copies()).toEqual(['20260101T000000Z', '20260102T000000Z', expect.any(String)]);
+  expect(await readdir(join(place, 'index'))).toContainEqual(expect.stringMatching(/^\.dump\.content\.failed\./));
+  await expect(backup(['problems'])).rejects.toThrow('missing: the database auth_db');
+});
+
+it('fails the backup before a restore if a database cannot be dumped', async () => {
+  await expect(backup(['take', '20260101T000000Z'], {BROKEN: 'auth_db'})).rejects.toThrow('so nothing is restored');
+});
+
 it('restores only what was requested, and nothing from a damaged backup', async () => {
   await backup(['take']);
   const [name = ''] = await copies();
   await expect(backup(['restore', name, 'auth'])).rejects.toMatchObject({
-    stderr: expect.stringContaining('has no database auth, but: auth_db slurm_acct_db'),
+    stderr: expect.stringContaining('has no database auth, only: auth_db slurm_acct_db'),
   });
-  await expect(backup(['restore', name], {CUT: 'yes'})).rejects.toThrow('stays as it is');
+  await expect(backup(['restore', name], {CUT: 'yes'})).rejects.toThrow('is unchanged');
   expect(existsSync(join(place, 'restored'))).toBe(false);
   await backup(['restore', name, 'auth_db']);
   expect((await run('cat', [join(place, 'aside')])).stdout).toMatch(/^INSERT INTO t VALUES\n\(auth_db\);/);

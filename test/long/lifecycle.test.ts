@@ -121,7 +121,7 @@ describe('with a repository', () => {
 CREATE TRIGGER copies AFTER INSERT ON a FOR EACH ROW\nINSERT INTO b VALUES (NEW.id); CREATE FUNCTION twice (n INT) RETURNS INT DETERMINISTIC RETURN 2 * n;
 CREATE VIEW doubled AS SELECT twice(id), t FROM a JOIN b USING (id); INSERT INTO a VALUES (1, 'x;\\nDROP TABLE a;'), (2, '책'); GRANT SELECT ON books.* TO reader IDENTIFIED BY 'reads'`);
     await life.run('backup');
-    expect(await life.run('backup verify')).toMatch(/tables came back.*books/);
+    expect(await life.run('backup verify')).toMatch(/tables were restored.*books/);
   });
   it('restores a file, a database, Redis and Slurm separately', async () => {
     const before = await everything();

@@ -4,6 +4,7 @@
 import type {ActionInput} from '../../core/action-form.ts';
 import {script} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -12,7 +13,8 @@ import {runAlways, verifyCommand} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {inputError} from '../input-validation.ts';
 import {planBackup} from '../mariadb/backup.ts';
-import {syncedControllers} from '../mariadb/backup-steps.ts';
+import {backupsOn, syncedControllers} from '../mariadb/backup-steps.ts';
+import {checkBackupsComplete, verifyNewestBackups} from '../mariadb/verify-backups.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
 import {inSequence, stageFragment} from '../plan-fragment.ts';
 import {timeouts} from '../timeouts.ts';
@@ -31,43 +33,48 @@ export function chooseSnapshotHost({snapshot, config}: ActionContext<object>): H
 }
 
 export function planClusterBackup(context: ActionContext<ActionInput>): PlanResult {
-  const {
-    config,
-    input: {mode},
-  } = context;
+  const {snapshot, config, input} = context;
+  const {mode} = input;
   if (mode !== undefined && mode !== 'verify' && mode !== 'list')
     throw inputError('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
-  const databaseBackups = planBackup(context);
+  const dumps = planBackup(context);
+  if (dumps.kind !== 'plan') return dumps;
   const on = chooseSnapshotHost(context);
-  if (databaseBackups.kind !== 'plan') return databaseBackups;
-  if (typeof on !== 'string') return mode === undefined ? databaseBackups : {kind: 'refusal', findings: [on]};
-  const title =
-    mode === undefined
-      ? t('take a snapshot of the cluster')
-      : mode === 'list'
-        ? t('list the latest snapshots')
-        : t('verify the latest snapshot');
-  const snapshotStage = stageFragment('archive-work', title, [
-    {
-      on,
-      title,
-      timeoutMs: snapshotTimeoutMs,
-      ...(mode === undefined
-        ? runAlways([archiveProgram, 'take'])
-        : {operation: verifyCommand([archiveProgram, mode, 'latest'])}),
-    },
-  ]);
-  return {
+  const synced = syncedControllers(snapshot, config);
+  const planOf = (title: Text, ...fragments: readonly PlanFragment[]): PlanResult => ({
     kind: 'plan',
     plan: {
-      ...databaseBackups.plan,
+      ...dumps.plan,
       title,
-      ...(mode === undefined
-        ? inSequence(databaseBackups.plan, checkRepository(on), snapshotStage)
-        : inSequence(checkRepository(on), snapshotStage)),
-      decidedBy: {repository: config.backup.repository ?? ''},
+      ...inSequence(...fragments),
+      ...(typeof on === 'string' && {decidedBy: {repository: config.backup.repository ?? ''}}),
     },
-  };
+  });
+  if (mode === undefined) {
+    if (typeof on !== 'string') return planOf(dumps.plan.title, dumps.plan, checkBackupsComplete(synced));
+    const title = t('take a snapshot of the cluster');
+    return planOf(title, dumps.plan, snapshotStages(on, title, 'take'), checkBackupsComplete(synced));
+  }
+  const hostsWithDumps = synced.filter((host) => backupsOn(snapshot, host).length > 0);
+  const verifyDumps = verifyNewestBackups(hostsWithDumps, config);
+  if (mode === 'verify' && config.backup.repository === undefined) {
+    if (hostsWithDumps.length > 0) return planOf(t('verify the newest backups'), verifyDumps);
+    return {kind: 'refusal', findings: [criticalFinding('BackupNoneToVerify', {})]};
+  }
+  if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
+  if (mode === 'list')
+    return planOf(t('list the latest snapshots'), snapshotStages(on, t('list the latest snapshots'), 'list'));
+  const verifySnapshot = snapshotStages(on, t('verify the latest snapshot'), 'verify');
+  return planOf(t('verify the newest backups'), verifyDumps, verifySnapshot);
+}
+
+function snapshotStages(on: HostName, title: Text, verb: 'take' | 'list' | 'verify'): PlanFragment {
+  const work =
+    verb === 'take' ? runAlways([archiveProgram, verb]) : {operation: verifyCommand([archiveProgram, verb, 'latest'])};
+  return inSequence(
+    checkRepository(on),
+    stageFragment('archive-work', title, [{on, title, timeoutMs: snapshotTimeoutMs, ...work}]),
+  );
 }
 
 /**

@@ -9,8 +9,7 @@ import {inProgressDirectory} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import {exitsZero} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
-import {backupScript} from '../mariadb/backup-files.ts';
-import {databaseAccounts} from '../mariadb/deploy-accounts.ts';
+import {backupFunctions, backupIndex, backupScript} from '../mariadb/backup-files.ts';
 import {packageStep} from '../package-step.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
 import {inSequence, stageFragment, unassignedStage} from '../plan-fragment.ts';
@@ -99,8 +98,9 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     ),
     keep: `--keep-last ${isHourly ? 24 : 3} --keep-daily ${backup.keep} --keep-weekly ${backup.keep_weekly ?? 4} --keep-monthly ${backup.keep_monthly ?? 12}`,
     calendar: isHourly ? 'hourly' : `*-*-* ${backup.at || '02:30'}:00`,
-    isDue: runsOnVipOwner ? `ip -o address | grep -qF ' ${network.vip}/'` : String(on === hosts[0]),
-    ourAccounts: ['root', 'mysql', 'mariadb.sys', ...databaseAccounts(config).map(({user}) => user)].join('|'),
+    isDue: runsOnVipOwner ? `[[ $(ip -o address) == *' ${network.vip}/'* ]]` : String(on === hosts[0]),
+    index: backupIndex,
+    functions: backupFunctions('repository', 'snapshot', 'restore-parts'),
   };
   const file = (path: string, content: Content, mode: string) => ({
     path,

@@ -44,11 +44,10 @@ export function planClusterRestore(context: Context): PlanResult {
   if (hosts.every((host) => progressMarkers(snapshot, host).includes(restoreMarker))) {
     const data = stageFragment('restore-data', t('restore the data'), [
       restoreStep(first, 'files'),
-      restoreStep(first, 'mariadb', [backupScript, 'restore', 'fetched']),
-      restoreStep(first, 'accounts'),
+      restoreStep(first, 'databases', [backupScript, 'restore-with-accounts', 'fetched']),
       ...(['redis', 'slurm'] as const)
         .filter((service) => controllersWith(config, service).length > 0)
-        .map((service) => restoreStep(first, service)),
+        .map((service) => restoreStep(first, service, [archiveProgram, service, '--if-present'])),
     ]);
     return {
       kind: 'plan',

@@ -1,10 +1,12 @@
 // Paths and names of the backup script, its units and the backups that it makes.
 
+import {programText} from '../../assets.ts';
+
 export const backupScript = '/usr/local/lib/hpcha/backup';
 export const backupService = 'hpcha-backup.service';
 export const backupTimer = 'hpcha-backup.timer';
 
-/** Holds one empty file per complete backup, with the name of that backup. The host probe reads it. */
+/** Holds one empty file per backup, and one per recorded result (`src/core/backup-results.ts`). The host probe reads it. */
 export const backupIndex = '/var/lib/hpcha/backups';
 
 /** The database that the backup test creates, restores and drops. */
@@ -12,3 +14,13 @@ export const backupTestDatabase = 'hpcha_backup_proof';
 
 /** A backup is named after its UTC time, such as 20261218T023000Z, so names sort by age. */
 export const backupNamePattern = /^\d{8}T\d{6}Z$/;
+
+/** The shell functions of these files in `programs/backup/`, after the shared ones. */
+export function backupFunctions(...names: readonly string[]): string {
+  return ['common', ...names].map((name) => programText(`backup/${name}.sh`)).join('\n\n');
+}
+
+/** The program text that the template of the backup script needs. */
+export function backupPrograms(): {readonly functions: string; readonly splitDump: string} {
+  return {functions: backupFunctions('dump', 'load', 'verify'), splitDump: programText('backup/split-dump.pl')};
+}

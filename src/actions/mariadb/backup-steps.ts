@@ -5,8 +5,9 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {neverSkip} from '../command-operations.ts';
 import {check, step} from '../step.ts';
 import {backupIndex, backupScript} from './backup-files.ts';
@@ -19,6 +20,10 @@ export function syncedControllers(snapshot: Snapshot, config: ClusterConfig): re
   return galeraEvidence(snapshot, config).flatMap((each) =>
     each.kind === 'seen' && isSynced(each.facts) ? [each.host] : [],
   );
+}
+
+export function backupsOn(snapshot: Snapshot, host: HostName): readonly string[] {
+  return readingValue(readingOf(snapshot, 'host', host))?.backups ?? [];
 }
 
 /** `protectedBackup` names a backup that is not rotated out, even if it is the oldest one. */

@@ -1,11 +1,14 @@
 // The plan of `backup`: each Synced controller backs up its databases and settings to its own disk.
 
 import {controllersWith} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {PlanResult, Stage} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {unreadControllerFindings} from '../common-findings.ts';
+import type {PlanFragment} from '../plan-fragment.ts';
 import {backupFinding, syncedControllers, takeBackupStep} from './backup-steps.ts';
 import {backupScriptSteps} from './deploy-backup.ts';
 
@@ -13,6 +16,10 @@ export const backupNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb'];
 
 const scriptStage: Stage = {id: 'backup-program', title: t('install the backup script'), mode: 'parallel'};
 const backupStage: Stage = {id: 'backup-take', title: t('back up databases and settings'), mode: 'rolling'};
+
+export function installBackupScript(hosts: readonly HostName[], config: ClusterConfig): PlanFragment {
+  return {stages: [scriptStage], steps: hosts.flatMap((on) => backupScriptSteps(scriptStage.id, on, config))};
+}
 
 /**
  * Each controller makes its own complete backup, so losing one controller loses no backup. The plan is refused if no
@@ -36,7 +43,7 @@ export function planBackup({snapshot, config}: ActionContext<object>): PlanResul
       target: config.cluster.name,
       stages: [scriptStage, backupStage],
       steps: [
-        ...hosts.flatMap((on) => backupScriptSteps(scriptStage.id, on, config)),
+        ...installBackupScript(hosts, config).steps,
         ...hosts.map((on) => takeBackupStep(backupStage.id, on, t('back up databases and settings'))),
       ],
       mayLose: t('Nothing. Each controller keeps its newest {keep} backups.', {keep: config.backup.keep}),

@@ -1,6 +1,6 @@
 // Installs the backup script and the timer that runs it every night.
 
-import {hasSlurmLease} from '../../config/hosts.ts';
+import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -9,11 +9,20 @@ import {render} from '../render.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {step} from '../step.ts';
-import {backupIndex, backupScript, backupService, backupTestDatabase, backupTimer} from './backup-files.ts';
+import {
+  backupIndex,
+  backupPrograms,
+  backupScript,
+  backupService,
+  backupTestDatabase,
+  backupTimer,
+} from './backup-files.ts';
+import {databaseAccounts} from './deploy-accounts.ts';
 
 /** A plain script and a local timer, so that the nightly backup needs neither a console nor hpcha-tui. */
 export function backupScriptSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const {path, keep, at} = config.backup;
+  const slurmHosts = controllersWith(config, 'slurm');
   const data = {
     // The path may be a shared mount, so each controller uses its own subdirectory.
     path: `${path}/${on}`,
@@ -24,7 +33,11 @@ export function backupScriptSteps(stage: string, on: HostName, config: ClusterCo
     at: at === false ? '02:30' : at,
     settings: backedUpDirectories(config),
     state: withoutLeadingSlash(slurmPaths(config).state),
-    exportState: hasSlurmLease(config) ? leaseCommand('export').join(' ') : '',
+    clusterHasSlurm: slurmHosts.length > 0,
+    hostHasSlurmState: slurmHosts.some(({hostname}) => hostname === on),
+    exportState: hasSlurmLease(config) ? leaseCommand('export') : [],
+    ownAccounts: ['root', 'mysql', 'mariadb.sys', ...databaseAccounts(config).map(({user}) => user)],
+    ...backupPrograms(),
   };
   const file = (location: string, template: string, mode: string) => ({
     path: location,

@@ -13,7 +13,7 @@ import {neverSkip} from '../command-operations.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check, checkOn, step} from '../step.ts';
 import {backupScript} from './backup-files.ts';
-import {backupFinding, backupTimeoutMs, syncedControllers, takeBackupStep} from './backup-steps.ts';
+import {backupFinding, backupsOn, backupTimeoutMs, syncedControllers, takeBackupStep} from './backup-steps.ts';
 import {backupScriptSteps} from './deploy-backup.ts';
 
 export type RestoreInput = {
@@ -93,10 +93,6 @@ function chooseBackup(
     .filter(({name}) => from === undefined || name === from)
     .sort((a, b) => b.name.localeCompare(a.name));
   return found[0] ?? blocker('RestoreNoCopy', {name: from ?? '*', hosts: eligibleHosts.join(', ')});
-}
-
-function backupsOn(snapshot: Snapshot, host: HostName): readonly string[] {
-  return readingValue(readingOf(snapshot, 'host', host))?.backups ?? [];
 }
 
 function backupsTable(snapshot: Snapshot, config: ClusterConfig): EvidenceTable {

@@ -1,5 +1,6 @@
 // What the probes read about a host itself: its reachability, its operating system, its disks and its systemd units.
 
+import type {BackupResult} from '../backup-results.ts';
 import type {PlannedChange} from '../planned-change.ts';
 import type {HostName} from '../service.ts';
 
@@ -58,6 +59,8 @@ export type HostFacts = {
    * recordings.
    */
   readonly backups?: readonly string[];
+  /** What the backup scripts recorded here. It is absent in older recordings. */
+  readonly backupResults?: readonly BackupResult[];
   /** The unit of hpcha-tui's firewall is active, but its nftables table is not loaded. */
   readonly firewallFlushed?: true;
 };

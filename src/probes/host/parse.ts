@@ -1,5 +1,6 @@
 // Parses the output of df, systemctl, chronyc, find, nft and tc on a host.
 
+import {type BackupResult, parseBackupResult} from '../../core/backup-results.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {DiskFacts} from '../../core/facts/host.ts';
 import type {PlannedChange} from '../../core/planned-change.ts';
@@ -54,6 +55,7 @@ export function parseMarkerFiles(text: string): {
   readonly locked: boolean;
   readonly orders: readonly PlannedChange[];
   readonly backups: readonly string[];
+  readonly backupResults: readonly BackupResult[];
 } {
   const paths = text.split('\n').filter((line) => line !== '');
   const below = (directory: string): readonly string[] =>
@@ -62,7 +64,8 @@ export function parseMarkerFiles(text: string): {
     pending: below(pendingDirectory),
     flags: paths.filter((path) => path.startsWith(runDirectory) && isFlag(path.slice(runDirectory.length))),
     locked: paths.includes(`${runDirectory}op.json`),
-    backups: below(backupDirectory),
+    backups: below(backupDirectory).filter((name) => !name.startsWith('.')),
+    backupResults: below(backupDirectory).flatMap((name) => parseBackupResult(name) ?? []),
     orders: below(`${plannedChangesDirectory}/`).flatMap((name) => parsePlannedChange(name) ?? []),
   };
 }

@@ -57,6 +57,7 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
       locked: markers.locked,
       ...(markers.orders.length === 0 ? {} : {orders: markers.orders}),
       backups: markers.backups,
+      backupResults: markers.backupResults,
       ...((await isFirewallFlushed(results, reader, signal)) ? {firewallFlushed: true as const} : {}),
       leftovers: [...markers.flags, ...(await leftovers(results, reader, signal))],
     };

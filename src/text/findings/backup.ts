@@ -24,6 +24,10 @@ export const backupMessages = defineMessages({
       'hpcha-tui status로 원인을 확인하십시오.',
     ],
   }),
+  BackupNoneToVerify: refusal({
+    en: ['No controller whose database is Synced has a backup to verify.', 'Run hpcha-tui backup first.'],
+    ko: ['데이터베이스가 Synced인 컨트롤러에 검증할 백업이 없습니다.', '먼저 hpcha-tui backup을 실행하십시오.'],
+  }),
   BackupNoRepository: refusal({
     en: [
       'restic snapshots need backup.repository and backup.password.',

@@ -95,6 +95,36 @@ export const hostMessages = defineMessages({
       '컨트롤러에서 systemctl status hpcha-backup을 확인하십시오.',
     ],
   }),
+  BackupIncomplete: withAdvice({
+    en: [
+      'The last run of {unit} on {host} did not save everything.',
+      'Read the reason in journalctl -u {unit} there, remove the cause, and take a new backup.',
+    ],
+    ko: [
+      '{host}에서 마지막으로 실행한 {unit}이(가) 일부를 저장하지 못했습니다.',
+      '해당 호스트의 journalctl -u {unit}에서 원인을 확인해 해결한 뒤 다시 백업하십시오.',
+    ],
+  }),
+  BackupVerifyFailed: withAdvice({
+    en: [
+      'The last test restore of a backup by {unit} on {host} failed.',
+      'Repeat the verification to see the reason. Do not rely on this backup until it passes.',
+    ],
+    ko: [
+      '{host}에서 {unit} 백업의 마지막 시험 복원이 실패했습니다.',
+      '검증을 다시 실행해 원인을 확인하십시오. 통과하기 전에는 이 백업에 의존하지 마십시오.',
+    ],
+  }),
+  BackupUnverified: withAdvice({
+    en: [
+      'No backup by {unit} has had a test restore in the last {days} days.',
+      'Verify one now. After an upgrade of hpcha-tui, run setup to enable the weekly verification.',
+    ],
+    ko: [
+      '최근 {days}일 동안 {unit} 백업을 시험 복원한 적이 없습니다.',
+      '지금 검증하십시오. hpcha-tui를 업그레이드했다면 setup을 실행해 주간 검증을 활성화하십시오.',
+    ],
+  }),
   OperationLockHeld: {
     en: 'An operation holds the cluster lock on {hosts}',
     ko: '운영 작업이 {hosts}에서 클러스터 잠금을 보유 중입니다',

@@ -447,8 +447,8 @@ const operations: HelpTable = {
     summary: {en: 'make, list or verify backups', ko: '백업 실행, 목록 표시, 검증'},
     inputs: {
       'verify|list': {
-        en: 'verify the latest snapshot in backup.repository, or list the snapshots; omit it to make a backup',
-        ko: 'backup.repository의 최신 스냅샷 검증(verify) 또는 목록 표시(list). 생략하면 백업 실행',
+        en: 'verify the newest dumps and snapshot by a test restore, or list the snapshots; omit it to make a backup',
+        ko: '최신 덤프와 스냅샷을 시험 복원으로 검증(verify) 또는 스냅샷 목록 표시(list). 생략하면 백업 실행',
       },
     },
     examples: ['backup', 'backup list', 'backup verify'],

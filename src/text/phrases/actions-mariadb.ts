@@ -46,6 +46,8 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'back up databases and settings': '데이터베이스와 설정 백업',
   'Nothing. Each controller keeps its newest {keep} backups.': '없음. 컨트롤러마다 최신 백업 {keep}개를 보관합니다.',
   'restore {database} from backup {name}': '백업 {name}에서 {database} 복원',
+  'check that nothing was skipped': '빠진 항목이 없는지 확인',
+  'restore the newest dump into a temporary server': '최신 덤프를 임시 서버에 복원',
   'verify the backup': '백업 검증',
   'back up the current data': '현재 데이터 백업',
   'pause accounting': '어카운팅 일시 중지',

@@ -126,6 +126,7 @@ export const actionsPhrases = definePhrases(() => ({
   // src/actions/archive/
   'take a snapshot of the cluster': '클러스터 스냅샷 생성',
   'list the latest snapshots': '최근 스냅샷 목록',
+  'verify the newest backups': '최신 백업 검증',
   'verify the latest snapshot': '최신 스냅샷 검증',
   'open the restic repository': 'restic 저장소 열기',
   'install restic': 'restic 설치',

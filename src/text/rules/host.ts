@@ -88,6 +88,18 @@ export const hostRules = {
     en: 'Warning if nightly backups are configured and the newest one in /var/lib/hpcha/backups on the reachable controllers is more than 50 h old.',
     ko: '경고: 야간 백업이 설정되어 있는데 접속 가능한 컨트롤러의 /var/lib/hpcha/backups에 있는 최신 백업이 50시간보다 오래된 경우.',
   },
+  BackupIncomplete: {
+    en: 'Warning if the last dump of a controller skipped or lacks a part, or if the last snapshot failed or lacks a part.',
+    ko: '경고: 컨트롤러의 마지막 덤프에서 일부가 빠졌거나, 마지막 스냅샷이 실패했거나 일부가 빠진 경우.',
+  },
+  BackupVerifyFailed: {
+    en: "Warning if the last verification of a controller's dump, or the last verification of a snapshot, failed.",
+    ko: '경고: 컨트롤러 덤프의 마지막 검증이나 스냅샷의 마지막 검증이 실패한 경우.',
+  },
+  BackupUnverified: {
+    en: 'Warning if scheduled backups have existed for more than 50 h, and no controller has verified a dump, or a snapshot, for 9 days.',
+    ko: '경고: 예약 백업이 생긴 지 50시간이 넘었는데 9일 동안 어느 컨트롤러도 덤프나 스냅샷을 검증하지 않은 경우.',
+  },
   OperationLockHeld: {en: 'Info if /run/hpcha/op.json exists.', ko: '정보: /run/hpcha/op.json이 있는 경우.'},
   RestartPending: {
     en: 'Warning if a marker file in /var/lib/hpcha/pending records a configuration change that needs a restart.',

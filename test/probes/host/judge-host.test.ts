@@ -6,6 +6,7 @@ import type {HostFacts} from '../../../src/core/facts/host.ts';
 import {collect} from '../../../src/monitor/collect.ts';
 import {judge} from '../../../src/monitor/judge.ts';
 import {backupFindings} from '../../../src/probes/host/judge-backups.ts';
+import {parseMarkerFiles} from '../../../src/probes/host/parse.ts';
 import {type HostTranscript, replay, type Transcript} from '../../support/transcript.ts';
 import {codesOf, configOf, healthy, hostFacts, seen, unit, withHost} from '../support/readings.ts';
 
@@ -106,6 +107,50 @@ describe('database backups', () => {
     expect(told({server1: [], server2: []})).toEqual([]);
     const byHand = {...config, backup: {...config.backup, at: false as const}};
     expect(told({server1: ['20261001T023000Z']}, byHand)).toEqual([]);
+  });
+});
+
+describe('the results that the backup scripts record', () => {
+  const withRepository = {...config, backup: {...config.backup, repository: '/mnt/backup'}};
+  const weekOfBackups = ['20261212T023000Z', '20261218T023000Z'];
+  const findingsFor = (
+    markers: Readonly<Record<string, readonly string[]>>,
+    given = config,
+    backups = weekOfBackups,
+  ) => {
+    const snapshot = given.nodes.controllers.reduce(
+      (so, {hostname}) => {
+        const files = [...backups, ...(markers[hostname] ?? [])].map((name) => `/var/lib/hpcha/backups/${name}\n`);
+        const parsed = parseMarkerFiles(files.join(''));
+        const facts = hostFacts(hostname, {backups: parsed.backups, backupResults: parsed.backupResults});
+        return withHost(so, 'host', {[hostname]: seen(facts)});
+      },
+      {...healthy(given), at: Date.parse('2026-12-18T12:00:00Z')},
+    );
+    return backupFindings({snapshot, config: given, history: []}).map(({code, where}) => `${code} ${where}`);
+  };
+  const verified = '.dump.restore.ok.20261214T030000Z';
+
+  it('make backups unverified after nine days without a test restore, but not in a new cluster', () => {
+    expect(findingsFor({server2: [verified]})).toEqual([]);
+    expect(findingsFor({})).toEqual(['BackupUnverified cluster']);
+    expect(findingsFor({server2: ['.dump.restore.ok.20261208T030000Z']})).toEqual(['BackupUnverified cluster']);
+    expect(findingsFor({server2: [verified]}, withRepository)).toEqual(['BackupUnverified cluster']);
+    expect(findingsFor({}, config, ['20261218T023000Z'])).toEqual([]);
+  });
+
+  it('report the dumps of each controller separately', () => {
+    const server1 = ['.dump.restore.failed.20261213T030000Z', '.dump.content.failed.20261218T023000Z'];
+    expect(findingsFor({server1, server2: [verified]})).toEqual([
+      'BackupVerifyFailed server1',
+      'BackupIncomplete server1',
+    ]);
+  });
+
+  it('report a failed snapshot only until another controller has a newer result', () => {
+    const server1 = [verified, '.snapshot.restore.failed.20261216T030000Z'];
+    expect(findingsFor({server1}, withRepository)).toEqual(['BackupVerifyFailed server1']);
+    expect(findingsFor({server1, server2: ['.snapshot.restore.ok.20261217T030000Z']}, withRepository)).toEqual([]);
   });
 });
 

@@ -1,0 +1,95 @@
+# Takes and verifies snapshots.
+# shellcheck shell=bash
+require_mounted() { findmnt --types fuse.glusterfs --mountpoint "$mount" >/dev/null || fail "$mount is not mounted"; }
+
+# An instance that does not respond is not a master.
+redis_masters() {
+  for instance in "${redis_instances[@]}"; do
+    role=$(timeout 3 redis-cli -h "${instance%:*}" -p "${instance#*:}" role 2>/dev/null) || continue
+    [[ $role != master* ]] || echo "$instance"
+  done
+}
+
+save_redis() {
+  masters=$(redis_masters)
+  [ -n "$masters" ] || fail "it has no master"
+  for master in $masters; do
+    output=$(redis-cli -h "${master%:*}" -p "${master#*:}" --rdb "cluster/$master.rdb" 2>&1) || fail "$output"
+  done
+}
+
+# A mistyped password in the configuration must cost neither the right one nor tonight's snapshot.
+choose_password() {
+  if (open) 2>/dev/null; then
+    cmp -s "$keys/password" "$keys/password.good" || cp "$keys/password" "$keys/password.good"
+  else
+    [ ! -f "$keys/password.good" ] || export RESTIC_PASSWORD_FILE=$keys/password.good
+    open
+  fi
+}
+
+# restic exits with 3 if it could not read some files. Those that were deleted meanwhile do not count.
+only_deleted_files_were_missed() { [ "$1" -eq 3 ] && ! grep -qvE 'no such file|[Ss]tale|^Warning' "$errors"; }
+
+take_snapshot() {
+  require_mounted
+  choose_password
+  trap 'rm -rf "$path/cluster"' EXIT
+  cd "$path" || exit
+  : >missing
+  "$backup" hand-out || [ $? -eq 3 ]
+  [ ! -e cluster/PROBLEMS ] || sed -n '/^missing: /p' cluster/PROBLEMS >missing
+  if [ ${#redis_instances[@]} -gt 0 ]; then
+    attempt save_redis 2>"$errors"
+    if [ "$status" != 0 ]; then
+      rm -f cluster/*.rdb
+      echo "missing: Redis: $(tail -n 1 "$errors")" >>missing
+    fi
+  fi
+  # restic would look for a parent with the same paths, and ours contain the name of the controller.
+  parent=$(list | tail -n 1)
+  output=$(with_lock backup --host "$cluster" ${parent:+--parent "${parent%% *}"} \
+    --exclude "$mount/.hpcha-restore" --exclude "$state" cluster "$mount") || only_deleted_files_were_missed $? || restic_failed backup
+  require_mounted
+  id=$(sed -n 's/^snapshot \(.*\) saved/\1/p' <<<"$output")
+  # Without an ID, restic would tag every snapshot.
+  [ -n "$id" ] || fail "restic did not print the ID of the new snapshot"
+  if [ -s missing ]; then tag=partial; else tag=whole; fi
+  with_lock --quiet tag --add "$tag" "$id" >/dev/null || restic_failed tag
+  # Each tag has its own retention, so partial snapshots never displace whole ones.
+  with_lock --quiet forget --host "$cluster" --group-by host,tags "${retention[@]}" --prune >/dev/null || restic_failed prune
+  grep -E '^(Files|Added|processed)' <<<"$output"
+  list | tail -n 1
+  [ ! -s missing ] || fail "the snapshot has everything except this:"$'\n'"$(cat missing)"
+}
+
+take() {
+  [ ! -e "$restoring" ] || fail "the cluster is being restored"
+  attempt take_snapshot
+  record snapshot content "$status"
+  exit "$status"
+}
+
+# usage: verify_snapshot SNAPSHOT CHECK-OPTION
+verify_snapshot() {
+  fetch "$1"
+  trap 'rm -rf "$fetched" "$place"' EXIT
+  with_lock check "$2" >/dev/null || restic_failed check
+  echo "restic check $2 found no errors"
+  for archive in "$fetched"/*.tar.gz; do tar -tzf "$archive" >/dev/null; done
+  for file in "$fetched"/*.rdb; do
+    [ ! -e "$file" ] || output=$(redis-check-rdb "$file") || fail "${file##*/} is damaged: $(tail -n 3 <<<"$output")"
+  done
+  "$backup" rehearse fetched
+}
+
+verify() {
+  attempt verify_snapshot "$1" "${2:---read-data}"
+  record snapshot restore "$status"
+  exit "$status"
+}
+
+# Each week reads another 52nd of the repository, because reading all of it can take days and cost money.
+verify_if_due() {
+  if verification_is_due snapshot; then verify latest "--read-data-subset=$(($(date +%s) / 604800 % 52 + 1))/52"; fi
+}

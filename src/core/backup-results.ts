@@ -1,0 +1,20 @@
+// The results that the backup scripts record as empty files named `.KIND.ASPECT.RESULT.TIME` (programs/backup/common.sh).
+
+export type BackupKind = 'dump' | 'snapshot';
+
+export type BackupResult = {
+  readonly kind: BackupKind;
+  /** `content`: whether everything was saved. `restore`: whether it could be restored into a temporary server. */
+  readonly aspect: 'content' | 'restore';
+  readonly passed: boolean;
+  /** A UTC time such as 20261218T023000Z, so that times sort as text. */
+  readonly time: string;
+};
+
+/** Returns undefined for any other file name. */
+export function parseBackupResult(name: string): BackupResult | undefined {
+  const [, kind, aspect, result, time] = /^\.(\w+)\.(\w+)\.(ok|failed)\.(\d{8}T\d{6}Z)$/.exec(name) ?? [];
+  if (kind !== 'dump' && kind !== 'snapshot') return undefined;
+  if ((aspect !== 'content' && aspect !== 'restore') || time === undefined) return undefined;
+  return {kind, aspect, passed: result === 'ok', time};
+}
