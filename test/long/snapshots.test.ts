@@ -6,8 +6,9 @@ import {parseDocument} from 'yaml';
 import type {Lab} from '../../src/lab/handle.ts';
 import {acted} from '../lab/support/acts.ts';
 import {statusOf} from '../lab/support/cli.ts';
-import {createDemandingData, describeDemandingData, dropDemandingData, on} from '../lab/support/demanding-data.ts';
+import {createDemandingData, describeDemandingData, dropDemandingData} from '../lab/support/demanding-data.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
+import {on} from '../lab/support/run-on.ts';
 import {controllers} from '../lab/support/slurm-lease.ts';
 
 const archive = '/usr/local/lib/hpcha/archive';

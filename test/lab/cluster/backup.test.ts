@@ -10,10 +10,10 @@ import {
   createDemandingData,
   describeDemandingData,
   dropDemandingData,
-  on,
   onlyDemandingData,
 } from '../support/demanding-data.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
+import {on} from '../support/run-on.ts';
 
 const hosts = ['server1', 'server2', 'server3'] as const;
 let lab: Lab;

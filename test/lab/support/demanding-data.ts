@@ -1,13 +1,7 @@
 // Databases and accounts with everything that makes a restore difficult, and a description by which to compare them.
 
-import {expect} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
-
-export async function on(lab: Lab, host: string, command: string, input = ''): Promise<string> {
-  const {exitCode, stdout, stderr} = await lab.ssh(host, command, {input, timeoutMs: 300_000});
-  expect(exitCode, `${host}: ${command}\n${stdout}${stderr}`).toBe(0);
-  return stdout.trim();
-}
+import {on} from './run-on.ts';
 
 const sql = (lab: Lab, host: string, statements: string) =>
   on(lab, host, 'mariadb --default-character-set=utf8mb4 -NB', `SET wsrep_sync_wait = 15; ${statements}`);

@@ -3,15 +3,12 @@
 import {expect} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {untilHolds} from './drills.ts';
+import {on as runOn} from './run-on.ts';
 
 export const controllers = ['server1', 'server2', 'server3'];
 
 export function slurmOn(lab: Lab) {
-  async function on(host: string, command: string) {
-    const {exitCode, stdout, stderr} = await lab.ssh(host, command, {timeoutMs: 600_000});
-    expect(exitCode, `${host}: ${command}\n${stdout}${stderr}`).toBe(0);
-    return stdout.trim();
-  }
+  const on = (host: string, command: string) => runOn(lab, host, command);
 
   /** Waits until exactly one of the hosts is active. */
   async function active(hosts = controllers) {
