@@ -11,7 +11,13 @@ ours=no
 if [ ! -e /usr/sbin/policy-rc.d ]; then : > /usr/sbin/policy-rc.d; fi
 if [ ! -s /usr/sbin/policy-rc.d ]; then ours=yes; fi
 set +e
-unshare --mount --propagation slave sh -c 'mount --bind /run/hpcha/policy-rc.d /usr/sbin/policy-rc.d && mount --bind /run/hpcha/install-units /etc/systemd/system && . /run/hpcha/install.sh' hpcha-install @names@
+# Servers mount /run with noexec, and a bind mount inherits that. Packages ignore a policy that cannot be executed.
+unshare --mount --propagation slave sh -c '
+  mount --bind /run/hpcha/policy-rc.d /usr/sbin/policy-rc.d && mount -o remount,bind,exec /usr/sbin/policy-rc.d &&
+    mount --bind /run/hpcha/install-units /etc/systemd/system || exit
+  /usr/sbin/policy-rc.d
+  [ $? -eq 101 ] || { echo "policy-rc.d cannot be executed, so packages would start their services" >&2; exit 1; }
+  . /run/hpcha/install.sh' hpcha-install @names@
 code=$?
 if [ "$ours" = yes ] && [ ! -s /usr/sbin/policy-rc.d ]; then rm -f /usr/sbin/policy-rc.d; fi
 (cd "$units" && find . \( -type f -o -type l ! -name '*.service' \) -exec cp -an --parents -t /etc/systemd/system {} +)

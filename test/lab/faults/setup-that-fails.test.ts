@@ -233,6 +233,8 @@ describe('packages', () => {
   const units = 'mariadb redis-server slurmctld munge keepalived glusterd chrony nginx';
 
   it('are installed without starting or enabling their services, and no policy-rc.d remains', async () => {
+    // Debian's initramfs mounts /run like this.
+    expect((await lab.ssh('server1', 'mount -o remount,bind,noexec /run')).exitCode).toBe(0);
     await applyOperation(wanted, acting('server1'), AbortSignal.timeout(300_000));
     const states = await lab.ssh('server1', `systemctl is-active ${units}`);
     expect(states.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'inactive'));
