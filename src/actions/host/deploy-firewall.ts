@@ -1,6 +1,6 @@
 // Steps that load the nftables table which restricts the service ports to the cluster's own hosts.
 
-import {allHosts} from '../../config/hosts.ts';
+import {allHosts, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {recoveryPeerPort} from '../../core/galera-recovery.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
@@ -17,27 +17,29 @@ const unit = 'hpcha-firewall.service';
 const mark = 'hpcha-firewall';
 
 /**
- * The ports of MariaDB and Galera, Redis (with cluster bus and sentinels), Gluster (with bricks), Slurm, the keepalived
+ * The ports of MariaDB and Galera, Redis (with cluster bus and sentinels), glusterd, Slurm, the keepalived
  * witness, and the web services behind nginx with their helpers. No rule mentions the ports of SSH or nginx.
  */
-export const peerTcpPorts: readonly string[] = [
-  ...[
-    '3306',
-    '4444',
-    '4567-4568',
-    '6379-6380',
-    '16379-16380',
-    '26379',
-    '24007-24008',
-    '49152-60999',
-    '6817-6819',
-    '7979',
-    '5000-5003',
-    '5010-5014',
-    '5016',
-    '5173-5175',
-  ],
+const peerTcpPorts: readonly string[] = [
+  '3306',
+  '4444',
+  '4567-4568',
+  '6379-6380',
+  '16379-16380',
+  '26379',
+  '24007-24008',
+  '6817-6819',
+  '7979',
+  '5000-5003',
+  '5010-5014',
+  '5016',
+  '5173-5175',
 ];
+/**
+ * GlusterFS gives a brick any port in this range, which is also where Linux puts the listeners of MPI and NCCL. Those
+ * connect from a node's second address, so the range is guarded only on the controllers that run GlusterFS.
+ */
+const brickPorts = '49152-60999';
 /** Open to controllers only: the helper that runs as root, etcd, the Slurm state store, and Galera recovery. */
 const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer, leasePorts.store, recoveryPeerPort];
 /** NTP, Galera multicast, and Gluster management. */
@@ -47,12 +49,14 @@ const firewallRules = memoizeByObject((config: ClusterConfig) => {
   const withVip = (hosts: readonly {readonly ip_address: string}[]): readonly string[] => [
     ...new Set([...hosts.map(({ip_address}) => ip_address), config.network.vip]),
   ];
-  return render('prepare/firewall.nft', {
-    peers: withVip(allHosts(config)),
-    // Users' jobs run on the compute nodes, so those must not reach the helper that runs as root.
-    ...{controllers: withVip(config.nodes.controllers), controllerPorts: controllerTcpPorts.join(', ')},
-    ...{tcp: peerTcpPorts.join(', '), udp: peerUdpPorts.join(', ')},
-  });
+  const rulesFor = (tcpPorts: readonly string[]) =>
+    render('prepare/firewall.nft', {
+      peers: withVip(allHosts(config)),
+      // Users' jobs run on the compute nodes, so those must not reach the helper that runs as root.
+      ...{controllers: withVip(config.nodes.controllers), controllerPorts: controllerTcpPorts.join(', ')},
+      ...{tcp: tcpPorts.join(', '), udp: peerUdpPorts.join(', ')},
+    });
+  return {withBricks: rulesFor([...peerTcpPorts, brickPorts]), withoutBricks: rulesFor(peerTcpPorts)};
 });
 
 /** Loads or replaces only our own table, in one transaction. Other rules are never touched. */
@@ -63,7 +67,9 @@ export function firewallSteps(
   {cloudInit}: {readonly cloudInit: boolean},
 ): readonly Step[] {
   if (config.network.firewall === 'off') return [unloadStep(stage, on)];
-  const rules = firewallRules(config);
+  const {withBricks, withoutBricks} = firewallRules(config);
+  const runsGluster = controllersWith(config, 'glusterfs').some(({hostname}) => hostname === on);
+  const rules = runsGluster ? withBricks : withoutBricks;
   const owned = {owner: 'root', group: 'root', marks: [mark]};
   return [
     step({

@@ -14,16 +14,24 @@ const hostsText = memoizeByObject((config: ClusterConfig) => [
     .join(''),
 ]);
 
-export function hostsFileSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  return [
+/** With `manage_etc_hosts: true`, cloud-init rebuilds /etc/hosts from this file at every boot, on Ubuntu too. */
+const cloudInitTemplate = '/etc/cloud/templates/hosts.debian.tmpl';
+
+export function hostsFileSteps(
+  stage: string,
+  on: HostName,
+  config: ClusterConfig,
+  {cloudInit}: {readonly cloudInit: boolean},
+): readonly Step[] {
+  return ['/etc/hosts', ...(cloudInit ? [cloudInitTemplate] : [])].flatMap((path) => [
     step({
       stage,
       on,
-      title: t('list all hosts in /etc/hosts'),
-      operation: {kind: 'block', path: '/etc/hosts', name: 'cluster', content: hostsText(config)},
+      title: t('list all hosts in {path}', {path}),
+      operation: {kind: 'block', path, name: 'cluster', content: hostsText(config)},
     }),
-    loopbackNameStep(stage, on),
-  ];
+    loopbackNameStep(stage, on, path),
+  ]);
 }
 
 /** A fully qualified name also gets its short name as an alias. */
@@ -36,16 +44,16 @@ function nameAndAlias(hostname: HostName): string {
  * The Debian installer maps the host's own name to 127.0.1.1, and the first matching line wins. Gluster and Slurm would
  * then announce an address that no other host can reach.
  */
-function loopbackNameStep(stage: string, on: HostName): Step {
+function loopbackNameStep(stage: string, on: HostName, path: string): Step {
   return step({
     stage,
     on,
-    title: t('disable the 127.0.1.1 entry in /etc/hosts'),
+    title: t('disable the 127.0.1.1 entry in {path}', {path}),
     operation: {
       kind: 'exec',
-      argv: ['sed', '-i', '-E', 's/^[[:space:]]*127\\.0\\.1\\.1[[:space:]]/# hpcha: &/', '/etc/hosts'],
+      argv: ['sed', '-i', '-E', 's/^[[:space:]]*127\\.0\\.1\\.1[[:space:]]/# hpcha: &/', path],
       unless: {
-        argv: ['grep', '-qE', '^[[:space:]]*127\\.0\\.1\\.1[[:space:]]', '/etc/hosts'],
+        argv: ['grep', '-qE', '^[[:space:]]*127\\.0\\.1\\.1[[:space:]]', path],
         expect: {kind: 'exit', codes: [1]},
       },
     },

@@ -14,6 +14,7 @@ import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {accountStep, accountsBeforePackages} from '../slurm/deploy-accounts.ts';
 import {mungeHosts} from '../slurm/deploy-munge.ts';
+import {automaticUpdateSteps} from './deploy-automatic-updates.ts';
 import {directorySteps, logSteps} from './deploy-directories.ts';
 import {firewallSteps} from './deploy-firewall.ts';
 import {hostsFileSteps} from './deploy-hosts-file.ts';
@@ -64,17 +65,17 @@ function hostSteps(host: HostName, snapshot: Snapshot, config: ClusterConfig): r
   if (distribution === undefined) return [];
   const controller = config.nodes.controllers.some(({hostname}) => hostname === host);
   const container = inContainer(snapshot, config, host);
+  const cloudInit = surveyOf(snapshot, host)?.packages['cloud-init'] !== undefined;
   const {base, computeBase} = distribution.packages;
   return [
     ...directorySteps(stage.id, host, controller),
-    ...hostsFileSteps(stage.id, host, config),
+    ...hostsFileSteps(stage.id, host, config, {cloudInit}),
     ...siteFirewallSteps(stage.id, host, config, surveyOf(snapshot, host)?.firewall),
     packageStep(stage.id, host, controller ? base : computeBase),
     ...timeSteps(stage.id, host, config, {controller, container, unit: distribution.units.chrony}),
     ...timezoneSteps(stage.id, host, config),
-    ...firewallSteps(stage.id, host, config, {
-      cloudInit: surveyOf(snapshot, host)?.packages['cloud-init'] !== undefined,
-    }),
+    ...firewallSteps(stage.id, host, config, {cloudInit}),
+    ...automaticUpdateSteps(stage.id, host),
     ...limitSteps(stage.id, host, container),
     ...(controller ? logSteps(stage.id, host) : []),
   ];

@@ -181,8 +181,8 @@ export const actionsPhrases = definePhrases(() => ({
   // src/actions/host/
   'create /run/hpcha at every boot': '부팅할 때마다 /run/hpcha 생성',
   'configure log rotation': '로그 순환 설정',
-  'list all hosts in /etc/hosts': '/etc/hosts에 모든 호스트 등록',
-  'disable the 127.0.1.1 entry in /etc/hosts': '/etc/hosts의 127.0.1.1 항목 비활성화',
+  'list all hosts in {path}': '{path}에 모든 호스트 등록',
+  'disable the 127.0.1.1 entry in {path}': '{path}의 127.0.1.1 항목 비활성화',
   'raise the resource limits of login sessions': '로그인 세션의 자원 한도 상향',
   'write the sysctl settings': 'sysctl 설정 파일 생성',
   'apply the sysctl settings': 'sysctl 설정 적용',

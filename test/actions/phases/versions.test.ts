@@ -87,6 +87,20 @@ describe('Slurm', () => {
   });
 });
 
+describe('the names of the hosts', () => {
+  it('are also written to the template from which cloud-init rebuilds /etc/hosts', () => {
+    const paths = ({steps}: Plan) =>
+      steps.flatMap(({on, operation}) =>
+        on === 'server1' && operation.kind === 'block' && operation.name === 'cluster' ? [operation.path] : [],
+      );
+    expect(paths(planOn(bookworm))).toEqual(['/etc/hosts']);
+    expect(paths(planOn({...jammy, packages: {'cloud-init': '22.1'}}))).toEqual([
+      '/etc/hosts',
+      '/etc/cloud/templates/hosts.debian.tmpl',
+    ]);
+  });
+});
+
 describe('the firewall', () => {
   it('creates no dependency cycle with cloud-init, which runs before sysinit.target and after the network', () => {
     const unit = '/etc/systemd/system/hpcha-firewall.service';
