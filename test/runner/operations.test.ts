@@ -315,6 +315,16 @@ describe('mount', () => {
     expect(host.files.get('/etc/fstab')?.content).toBe('localhost:/v /mnt/my\\040data\\0431 glusterfs defaults 0 0\n');
   });
 
+  it('keeps the options that the site added, but not those that decide when the volume is mounted', async () => {
+    const {cluster, host} = one();
+    const content =
+      'server1:/v /m glusterfs noauto,acl,x-systemd.automount,backupvolfile-server=old,log-level=ERROR 0 0\n';
+    host.files.set('/etc/fstab', {content, ...owner});
+    host.commands.set('findmnt', () => ({exitCode: 0, stdout: 'localhost:/v fuse.glusterfs\n'}));
+    await converge(cluster, wanted);
+    expect(host.files.get('/etc/fstab')?.content).toBe('localhost:/v /m glusterfs defaults,acl,log-level=ERROR 0 0\n');
+  });
+
   it('replaces the line of its mount point even if that has a trailing slash', async () => {
     const {cluster, host} = one();
     host.files.set('/etc/fstab', {content: 'localhost:/v /m/ glusterfs defaults 0 0\n', ...owner});

@@ -121,13 +121,27 @@ function parseSource(source: string): {readonly server: string; readonly name: s
   return {server: source.slice(0, Math.max(0, cut)), name: source.slice(cut + 1).replace(/^\//, '')};
 }
 
+/** These options decide when and from which server the volume is mounted, which `setup` must control. */
+const managedOption = /^(defaults|_netdev|nofail|(no)?auto|comment|x-systemd\..*|backup-?volfile-servers?)$/;
+
+/** The options that the site has added to an existing line, such as `acl`. Without them, permissions would change. */
+function siteOptions(line: string, mount: MountOperation): readonly string[] {
+  const [, , fstype, options = ''] = line.trim().split(/\s+/).map(readFstabField);
+  if (fstype !== mount.fstype) return [];
+  const nameOf = (option: string): string => option.replace(/=.*/, '');
+  const ours = mount.options.split(',').map(nameOf);
+  return options
+    .split(',')
+    .filter((option) => option !== '' && !managedOption.test(nameOf(option)) && !ours.includes(nameOf(option)));
+}
+
 function withEntry(before: string, mount: MountOperation): string {
-  const fields = [mount.source, mount.path, mount.fstype, mount.options].map(quote.fstab);
-  const entry = `${fields.join(' ')} 0 0`;
   const lines = before.split('\n');
   // A trailing slash names the same mount point, and must not lead to a second line.
   const mountPointIn = (line: string) => readFstabField(line.trim().split(/\s+/)[1] ?? '').replace(/\/+$/, '');
   const at = lines.findIndex((line) => !line.trimStart().startsWith('#') && mountPointIn(line) === mount.path);
+  const options = [mount.options, ...siteOptions(lines[at] ?? '', mount)].join(',');
+  const entry = `${[mount.source, mount.path, mount.fstype, options].map(quote.fstab).join(' ')} 0 0`;
   if (at !== -1) return lines.with(at, entry).join('\n');
   return before === '' || before.endsWith('\n') ? `${before}${entry}\n` : `${before}\n${entry}\n`;
 }
