@@ -1,5 +1,6 @@
 // The hosts of a cluster, their roles and their order. Screens and rolling changes all use this order.
 
+import {isIpv4} from '../core/ipv4.ts';
 import {memoizeByObject} from '../core/memoize.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {type Gpus, parseGpus, sameKey} from '../core/slurm-conf.ts';
@@ -137,4 +138,11 @@ export function leaseVoters(config: ClusterConfig): readonly ControllerConfig[] 
  */
 export function hasSlurmLease(config: ClusterConfig): boolean {
   return controllersWith(config, 'slurm').length > 1 && leaseVoters(config).length > 2;
+}
+
+/** Every address from which these hosts may connect, such as a controller's address in a storage network. */
+export function addressesOf(hosts: readonly (ControllerConfig | ComputeNodeConfig)[]): readonly string[] {
+  const aliasesOf = (host: ControllerConfig | ComputeNodeConfig): readonly string[] =>
+    'aliases' in host ? (host.aliases ?? []) : [];
+  return [...new Set(hosts.flatMap((host) => [host.ip_address, ...aliasesOf(host).filter(isIpv4)]))];
 }

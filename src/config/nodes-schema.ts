@@ -24,7 +24,7 @@ const controllerSchema = z.strictObject({
     .array(z.string().regex(/^[\w.:-]{1,253}$/, 'a host name or an IP address'))
     .optional()
     .describe(
-      'Other names or addresses under which the services of an existing cluster know this controller. Used for monitoring only: setup does not move any traffic to these addresses.',
+      'Other names or addresses under which the services of an existing cluster know this controller. The firewall and the volume accept connections from those that are IPv4 addresses, but setup does not move any traffic to them.',
     ),
   services: servicesSchema.prefault({}).describe('Services that run on this controller.'),
   vip_owner: z

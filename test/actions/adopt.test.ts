@@ -113,4 +113,12 @@ describe('adopt', () => {
       acceptable ? {plan: {danger: 'destructive'}} : refusal(code),
     );
   });
+
+  it('does not take a controller’s address in a storage network for another client', async () => {
+    const context = await legacyContext(({first, file}) => [
+      first.connections.push({port: 24007, peer: '10.9.0.2'}),
+      set(file.nodes.controllers[1], {aliases: ['10.9.0.2']}),
+    ]);
+    expect(planAdopt(context).kind).toBe('plan');
+  });
 });

@@ -1,6 +1,6 @@
 // The options that are set on the volume: quorum, self-heal, timeouts and allowed clients.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {addressesOf, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {addressPatterns} from '../../core/ipv4.ts';
 
@@ -13,7 +13,7 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
   const {replica_count, ping_timeout} = config.storage.gluster;
   const controllers = controllersWith(config, 'glusterfs');
   // Jobs run in directories on the volume, so compute nodes mount it too.
-  const allowed = [...new Set([...controllers, ...config.nodes.compute_nodes].map(({ip_address}) => ip_address))];
+  const allowed = addressesOf([...controllers, ...config.nodes.compute_nodes]);
   const replicated: readonly (readonly [string, string])[] = [
     ['cluster.quorum-type', 'auto'],
     // With two members, server quorum needs both, so losing either one would stop the other's brick.

@@ -1,7 +1,7 @@
 // Steps that load the nftables table which restricts the service ports to the cluster's own hosts.
 
-import {allHosts, controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
+import {addressesOf, allHosts, controllersWith} from '../../config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import {recoveryPeerPort} from '../../core/galera-recovery.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
@@ -46,8 +46,8 @@ const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer
 export const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
 
 const firewallRules = memoizeByObject((config: ClusterConfig) => {
-  const withVip = (hosts: readonly {readonly ip_address: string}[]): readonly string[] => [
-    ...new Set([...hosts.map(({ip_address}) => ip_address), config.network.vip]),
+  const withVip = (hosts: readonly (ControllerConfig | ComputeNodeConfig)[]): readonly string[] => [
+    ...new Set([...addressesOf(hosts), config.network.vip]),
   ];
   const rulesFor = (tcpPorts: readonly string[]) =>
     render('prepare/firewall.nft', {

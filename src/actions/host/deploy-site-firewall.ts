@@ -1,6 +1,6 @@
 // Opens the site's own firewall (ufw or firewalld) for the cluster's traffic.
 
-import {allHosts, controllersWith} from '../../config/hosts.ts';
+import {addressesOf, allHosts, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {SurveyFacts} from '../../core/facts/survey.ts';
 import {addressBlocks} from '../../core/ipv4.ts';
@@ -12,7 +12,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
 
 const clusterAddressBlocks = memoizeByObject((config: ClusterConfig) =>
-  addressBlocks([...allHosts(config).map(({ip_address}) => ip_address), config.network.vip]),
+  addressBlocks([...addressesOf(allHosts(config)), config.network.vip]),
 );
 
 type SiteFirewall = NonNullable<SurveyFacts['firewall']>;

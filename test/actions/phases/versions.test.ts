@@ -1,6 +1,7 @@
 // What the phases write for each version: Ubuntu 22.04 gets only settings that its programs support.
 
 import {describe, expect, it} from 'vitest';
+import {volumeOptions} from '../../../src/actions/glusterfs/volume-options.ts';
 import {planPhases} from '../../../src/actions/setup.ts';
 import type {SurveyFacts} from '../../../src/core/facts/survey.ts';
 import type {Plan} from '../../../src/core/plan.ts';
@@ -102,6 +103,21 @@ describe('the names of the hosts', () => {
 });
 
 describe('the firewall', () => {
+  it('and the volume accept the addresses that controllers have in a storage network', () => {
+    const plain = configOf();
+    const controllers = plain.nodes.controllers.map((each, index) => ({
+      ...each,
+      aliases: [`10.9.0.${index + 1}`, 'st'],
+    }));
+    const config = {...plain, nodes: {...plain.nodes, controllers}};
+    expect(fileOn(planOn(bookworm, config), 'server1', '/etc/hpcha-firewall.nft')).toMatch(
+      /set peers \{[^}]*10\.9\.0\.3/,
+    );
+    const allowed = Object.fromEntries(volumeOptions(config))['auth.allow'];
+    expect(allowed.split(',')).toContain('10.9.0.3');
+    expect(allowed).not.toContain('st');
+  });
+
   it('creates no dependency cycle with cloud-init, which runs before sysinit.target and after the network', () => {
     const unit = '/etc/systemd/system/hpcha-firewall.service';
     expect(fileOn(planOn({...jammy, packages: {'cloud-init': '22.1'}}), 'server1', unit)).not.toMatch(
