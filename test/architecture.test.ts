@@ -379,6 +379,7 @@ describe('the layout', () => {
         'web/helpers/as/wire.ts',
         'transport/known-hosts.ts',
         'supervisor/state/job-state.ts',
+        'supervisor/state/accounting-index.ts',
       ],
     ],
     ['which sentence a string was made from', /\bphrases\b[^'\n]*from '/, ['text/stored.ts']],

@@ -1,4 +1,5 @@
 # Functions that the backup script and the snapshot script share.
+# It needs bash.
 # shellcheck shell=bash
 fail() {
   echo "$*" >&2

@@ -1,4 +1,5 @@
 # Makes a backup. A part that cannot be saved is listed in the file PROBLEMS, and everything else is saved.
+# It needs bash.
 # shellcheck shell=bash
 client=(mariadb --default-character-set=utf8mb4 --max-allowed-packet=1G)
 

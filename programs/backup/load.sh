@@ -1,4 +1,5 @@
 # Loads a backup into the server that $client connects to. Restores and verifications both use these functions.
+# It needs bash.
 # shellcheck shell=bash
 # In fragments, because an old dump may hold a whole table as one transaction.
 load_options=("--init-command=SET wsrep_trx_fragment_unit = 'bytes', wsrep_trx_fragment_size = 16777216")

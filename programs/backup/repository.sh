@@ -1,4 +1,5 @@
 # Access to the restic repository. Reading takes no lock, so that the lock of a dead process cannot prevent a restore.
+# It needs bash.
 # shellcheck shell=bash
 # restic 0.11 ignores --no-lock for `cat`, so the password is tested by listing the snapshots.
 open() {

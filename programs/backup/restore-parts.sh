@@ -1,4 +1,5 @@
 # Restores files, secrets, Slurm's state and Redis from the snapshot that was fetched.
+# It needs bash.
 # shellcheck shell=bash
 # An existing file is kept under another name. Its directory may belong to a user, who could redirect root with a link.
 put() (

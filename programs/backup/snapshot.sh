@@ -1,4 +1,5 @@
 # Takes and verifies snapshots.
+# It needs bash.
 # shellcheck shell=bash
 require_mounted() { findmnt --types fuse.glusterfs --mountpoint "$mount" >/dev/null || fail "$mount is not mounted"; }
 

@@ -1,4 +1,5 @@
 # Verifies a backup by restoring it, accounts included, into a temporary server without a network port.
+# It needs bash.
 # shellcheck shell=bash
 start_temporary_server() {
   # The options of the real server are not read, but its accounts may need its authentication plugins.

@@ -47,6 +47,21 @@ describe('backup', () => {
   });
 });
 
+describe('backup verify', () => {
+  it('verifies the newest dump of each controller that has one, also without a repository', () => {
+    const plan = planOf(ask('backup', {mode: 'verify'}, withCopies({server1: [older], server3: [newer]})));
+    expect(plan.steps.filter(({stage}) => stage === 'backup-verify').map(({on}) => on)).toEqual(['server1', 'server3']);
+    expect(plan.stages.map(({id}) => id)).not.toContain('backup-take');
+  });
+
+  it('is refused if there is no backup', () => {
+    expectWords(findingOf(ask('backup', {mode: 'verify'}), 'BackupNoneToVerify'), {
+      en: [/has a backup to verify/, /hpcha-tui backup/],
+      ko: [/검증할 백업이 없습니다/, /hpcha-tui backup/],
+    });
+  });
+});
+
 describe('restore', () => {
   it('verifies the backup and backs up the current data before it restores', () => {
     const plan = planOf(ask('restore', {}, withCopies({server1: [older], server3: [newer, older]})));

@@ -55,10 +55,10 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     ${lease} ${stateImport} adopt-slurm-accounting slurm-accounting slurm-cluster ${slurmDaemons} ${verify}
     adopt-accounts adopt-end`,
   'upgrade, the first controller': `
-    upgrade-fetch backup-program backup-take leave-vip leave-slurm leave-redis leave-mariadb leave-gluster
+    upgrade-fetch backup-program backup-take backup-problems leave-vip leave-slurm leave-redis leave-mariadb leave-gluster
     upgrade-packages`,
   'upgrade --to, installation': `
-    upgrade-fetch backup-program backup-take upgrade-healed upgrade-queue upgrade-nodes stop-keepalived
+    upgrade-fetch backup-program backup-take backup-problems upgrade-healed upgrade-queue upgrade-nodes stop-keepalived
     stop-web-front stop-web-services stop-slurmctld stop-slurmdbd stop-mariadb stop-mariadb-record stop-sentinels
     stop-redis-replicas stop-redis-masters stop-gluster-mounts stop-gluster-volume stop-glusterd upgrade-hold
     upgrade-packages`,
