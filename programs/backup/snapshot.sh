@@ -79,7 +79,9 @@ verify_snapshot() {
   echo "restic check $2 found no errors"
   for archive in "$fetched"/*.tar.gz; do tar -tzf "$archive" >/dev/null; done
   for file in "$fetched"/*.rdb; do
-    [ ! -e "$file" ] || output=$(redis-check-rdb "$file") || fail "${file##*/} is damaged: $(tail -n 3 <<<"$output")"
+    [ -e "$file" ] || continue
+    checker=$(command -v valkey-check-rdb || echo redis-check-rdb)
+    output=$("$checker" "$file") || fail "${file##*/} is damaged: $(tail -n 3 <<<"$output")"
   done
   "$backup" rehearse fetched
 }
