@@ -60,8 +60,6 @@ it('restores 5,000 queued jobs, the demanding database and files, after a power 
 
   expect(await everything()).toEqual(before);
   await site.on('node001', 'scontrol release $(squeue -h -n job4321 -o %i)');
-  await expect
-    .poll(async () => (await site.lab.ssh('node001', 'cat /tmp/ran')).stdout, {timeout: 90_000})
-    .toBe('4321\n');
+  await expect.poll(async () => (await site.lab.ssh('node001', 'cat /tmp/ran')).stdout, {timeout: 90_000}).toBe('4321');
   await site.calm();
 });
