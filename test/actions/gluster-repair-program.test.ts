@@ -98,7 +98,8 @@ describe('a file whose GFIDs differ', () => {
 describe('what cannot be repaired automatically', () => {
   it('leaves directories alone, stops waiting and names the command', () => {
     for (const brick of [0, 1, 2]) mkdirSync(join(root, `brick${brick}`, 'work'));
-    const {status, source, output} = run('heal', '1');
+    // An entry is examined only in the second round, and the limit must not end the first one.
+    const {status, source, output} = run('heal', '5');
     expect({status, source}).toEqual({status: 1, source: undefined});
     expect(output).toContain('settle-gluster-entry --path /work --keep HOST');
   });

@@ -135,7 +135,19 @@ it('a state that is damaged everywhere keeps Slurm down until restore-slurm-stat
     const pack = `/var/lib/hpcha-slurm/packs/${statePack}`;
     await expect.poll(async () => (await lab.ssh(host, `test -e ${pack}`)).exitCode, {timeout: 10_000}).toBe(0);
   }
-  for (const host of controllers) await slurm.on(host, `echo damaged >/var/lib/hpcha-slurm/packs/${statePack}`);
+  // Slurm may also have saved the job before its final save, so every state that has the job is damaged.
+  const printGenerations = `cd /var/lib/hpcha-slurm; for f in generations/*.json tails/*.json; do tr -d '\\n' <$f; echo; done`;
+  const printed = await Promise.all(controllers.map((host) => slurm.on(host, printGenerations)));
+  const packsWithJob = printed
+    .flatMap((lines) => lines.split('\n').filter(Boolean))
+    .map((line) => JSON.parse(line))
+    .filter(({nextJobId}) => nextJobId > Number(dropped))
+    .map((each) => each.statePack);
+  for (const host of controllers)
+    await slurm.on(
+      host,
+      `cd /var/lib/hpcha-slurm/packs; echo damaged | tee ${[...new Set([statePack, ...packsWithJob])].join(' ')}`,
+    );
   for (const host of controllers) await slurm.on(host, 'systemctl start slurmctld');
   await expect.poll(async () => (await finding('SlurmStateDamaged'))?.level, {timeout: 60_000}).toBe('critical');
 
