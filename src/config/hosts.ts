@@ -1,11 +1,11 @@
 // The hosts of a cluster, their roles and their order. Screens and rolling changes all use this order.
 
-import {isIpv4} from '../core/ipv4.ts';
 import {memoizeByObject} from '../core/memoize.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {type Gpus, parseGpus, sameKey} from '../core/slurm-conf.ts';
 import {compressHostlist, expandHostlist} from '../core/slurm-hostlist.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from './schema.ts';
+import {ipv4} from './value-schemas.ts';
 
 /** Controllers on which a service is enabled, in column order (descending priority). */
 export function controllersWith(config: ClusterConfig, service: ManagedService): readonly ControllerConfig[] {
@@ -144,5 +144,6 @@ export function hasSlurmLease(config: ClusterConfig): boolean {
 export function addressesOf(hosts: readonly (ControllerConfig | ComputeNodeConfig)[]): readonly string[] {
   const aliasesOf = (host: ControllerConfig | ComputeNodeConfig): readonly string[] =>
     'aliases' in host ? (host.aliases ?? []) : [];
-  return [...new Set(hosts.flatMap((host) => [host.ip_address, ...aliasesOf(host).filter(isIpv4)]))];
+  const isAddress = (alias: string): boolean => ipv4.safeParse(alias).success;
+  return [...new Set(hosts.flatMap((host) => [host.ip_address, ...aliasesOf(host).filter(isAddress)]))];
 }

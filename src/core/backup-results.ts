@@ -1,4 +1,4 @@
-// The results that the backup scripts record as empty files named `.KIND.ASPECT.RESULT.TIME` (programs/backup/common.sh).
+// The results that programs/backup/common.sh records as empty files named `.KIND.ASPECT.RESULT.TIME`.
 
 export type BackupKind = 'dump' | 'snapshot';
 

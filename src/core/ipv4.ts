@@ -42,7 +42,3 @@ export function addressToNumber(address: string): number {
 export function numberToAddress(number: number): string {
   return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
 }
-
-export function isIpv4(text: string): boolean {
-  return /^\d{1,3}(\.\d{1,3}){3}$/.test(text) && numberToAddress(addressToNumber(text)) === text;
-}

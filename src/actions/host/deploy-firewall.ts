@@ -43,7 +43,7 @@ const brickPorts = '49152-60999';
 /** Open to controllers only: the helper that runs as root, etcd, the Slurm state store, and Galera recovery. */
 const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer, leasePorts.store, recoveryPeerPort];
 /** NTP, Galera multicast, and Gluster management. */
-export const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
+const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
 
 const firewallRules = memoizeByObject((config: ClusterConfig) => {
   const withVip = (hosts: readonly (ControllerConfig | ComputeNodeConfig)[]): readonly string[] => [

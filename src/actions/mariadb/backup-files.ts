@@ -6,7 +6,7 @@ export const backupScript = '/usr/local/lib/hpcha/backup';
 export const backupService = 'hpcha-backup.service';
 export const backupTimer = 'hpcha-backup.timer';
 
-/** Holds one empty file per backup, and one per recorded result (`src/core/backup-results.ts`). The host probe reads it. */
+/** The host probe reads this. It has an empty file per backup, and per result (`src/core/backup-results.ts`). */
 export const backupIndex = '/var/lib/hpcha/backups';
 
 /** The database that the backup test creates, restores and drops. */
