@@ -1,4 +1,5 @@
 # The load of a chaos campaign on one machine. Runs under bash, for $EPOCHREALTIME.
+# shellcheck shell=bash
 # usage: PREFIX DIRECTORY JOB-LOG USER OWN-SLURMCTLD KIND...
 # Prints one line per operation: KIND KEY START END EXIT-CODE OUTPUT.
 prefix=$1 directory=$2 job_log=$3 user=$4 own_slurmctld=$5; shift 5

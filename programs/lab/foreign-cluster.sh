@@ -109,6 +109,7 @@ END
   ! legacy || [ "$count" = 1 ] || bricks="replica $count $(echo "$members" | sed "s|\$|:$brick|")"
   within_a_minute gluster --mode=script volume create data_volume $bricks force
   gluster volume start data_volume
+  # shellcheck disable=SC2046 # Each member is an argument.
   ! clustered || REDISCLI_AUTH=$REDIS_PASSWORD redis-cli --cluster create $(echo "$members" | sed 's/$/:6379/') --cluster-yes
 }
 

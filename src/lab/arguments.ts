@@ -52,6 +52,7 @@ const VALUES = [
   'compute',
   'release',
   'traits',
+  'vm',
   'like',
   'format',
   'lang',
@@ -64,7 +65,7 @@ type Format = (typeof FORMATS)[number];
 /** The flags that each command accepts in addition to --name. */
 const ALLOWED: Readonly<Record<Command, readonly string[]>> = {
   check: ['install-host-packages'],
-  up: ['controllers', 'compute', 'release', 'traits', 'like', 'install-host-packages'],
+  up: ['controllers', 'compute', 'release', 'traits', 'vm', 'like', 'install-host-packages'],
   status: ['json'],
   config: ['format'],
   ssh: [],
@@ -200,7 +201,7 @@ function usage(what: string): HpchaError {
 /** The text of `hpcha-tui lab --help`. */
 export function labHelp(language: Language): string {
   const traits = (Object.keys(TRAITS) as Trait[])
-    .map((name) => `${' '.repeat(41)}${name.padEnd(11)} ${labText(language, `trait.${name}`)}`)
+    .map((name) => `${' '.repeat(41)}${name.padEnd(12)} ${labText(language, `trait.${name}`)}`)
     .join('\n');
   const scenarios = SCENARIO_NAMES.map((name) => `${' '.repeat(41)}${name}`).join('\n');
   return labText(language, 'help', {releases: RELEASES.join(', '), release: DEFAULT_RELEASE, traits, scenarios});

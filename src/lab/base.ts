@@ -5,11 +5,13 @@ import {dirname, join} from 'node:path';
 import {archiveKeyring, type Mirrors} from '../bundle/apt-sources.ts';
 import {debianArch} from '../core/distribution.ts';
 import {baseName, baseRecipe, type Kind, OPERATORS, type Recipe} from './base-recipe.ts';
+import {downloadPackages} from './download.ts';
 import {fileExists, isMissing} from './missing.ts';
 import {removeTree} from './mounts.ts';
 import type {LabRoot} from './paths.ts';
 import type {Progress} from './progress.ts';
 import {CONFINED, run} from './run-program.ts';
+import {NEWER_RELEASE, recipeOf} from './traits.ts';
 
 export type BuildContext = {
   readonly root: LabRoot;
@@ -36,6 +38,7 @@ export async function ensureBase(context: BuildContext): Promise<string> {
   await chmod(partial, 0o755);
   const recipe = baseRecipe(kind);
   await debootstrap(context, recipe.packages, partial);
+  await installNewerPackages(context, partial);
   await applyRecipe(recipe, partial);
   await rename(partial, join(root.base, stamp));
   progress(`base: ready (${stamp})`);
@@ -72,6 +75,22 @@ async function debootstrap(context: BuildContext, packages: readonly string[], t
     // An interrupted build is discarded, so dpkg does not need to sync.
     env: {...(await aptProxy()), DPKG_FORCE: 'unsafe-io'},
   });
+}
+
+async function installNewerPackages(context: BuildContext, tree: string): Promise<void> {
+  const {installed} = recipeOf(context.kind.traits).newer;
+  if (installed.length === 0) return;
+  const folder = join(tree, 'srv/newer');
+  await downloadPackages(context, {release: NEWER_RELEASE, groups: [installed], tree, folder});
+  await run(
+    [...CONFINED, 'chroot', tree, 'sh', '-c', 'apt-get -q -y --no-install-recommends install /srv/newer/*.deb'],
+    {
+      timeoutMs: DEBOOTSTRAP_MS,
+      signal: context.signal,
+      env: {DEBIAN_FRONTEND: 'noninteractive', DPKG_FORCE: 'unsafe-io'},
+    },
+  );
+  await removeTree(folder);
 }
 
 /** debootstrap downloads with wget, which does not read apt's proxy setting. */

@@ -10,18 +10,21 @@ import {checkDisk, makeDisk} from './disk.ts';
 import {findLeader, identifyProcess, isRunning} from './host-process.ts';
 import {makeIdentity} from './identity.ts';
 import {dataOf, launcherArgv, launcherEnv} from './launcher.ts';
+import {fileExists} from './missing.ts';
 import {currentMounts} from './mounts.ts';
 import type {HostPaths} from './naming.ts';
-import {plugIn} from './network.ts';
+import {plugIn, plugInVm} from './network.ts';
 import {syncDisk} from './page-cache.ts';
 import {releaseResources} from './power-off.ts';
 import {attempt, lastLines, searchPath} from './run-program.ts';
 import {sshBanner} from './ssh-banner.ts';
-import type {HostState} from './state.ts';
+import {qemuArgv} from './vm.ts';
+import {makeVmImage} from './vm-image.ts';
 import {waitUntil} from './wait-until.ts';
 
 /** This is generous, because several labs may boot concurrently on two busy CPUs. */
 const BOOT_MS = 180_000;
+const VM_BOOT_MS = 600_000;
 /** The limit of one attempt. Under load, a shorter one would expire just before sshd responds. */
 const BANNER_MS = 5000;
 
@@ -37,22 +40,26 @@ export async function powerOn(context: LabContext, name: string, {awaitsUnits = 
   const mounted = hierarchies(await currentMounts());
   const groups = hostCgroups(mounted, `${context.store.get().index}-${context.store.get().name}`, name);
   await context.store.changeHost(name, (old) => ({...withoutProcesses(old), power: 'on', groups}));
-  const isFirstBoot = await prepareDisk(context, host, paths);
   const {index, traits = []} = context.store.get();
-  await plugIn(index, host, paths, {up: host.link === 'up', address: !traits.includes('networkd')});
+  await makeIdentity(context.paths, host, paths, traits);
   await makeCgroups(mounted, groups);
-  await launch(context, name, paths, groups);
+  if (host.vm === true) {
+    if (!(await fileExists(paths.image))) await makeVmImage(context, host, paths);
+    await plugInVm(index, paths, {up: host.link === 'up'});
+    return launch(context, name, paths, qemuArgv(index, host, paths, groups));
+  }
+  const isFirstBoot = await prepareDisk(context, paths);
+  await plugIn(index, host, paths, {up: host.link === 'up', address: !traits.includes('networkd')});
+  await launch(context, name, paths, containerArgv(context, name, paths, groups));
   if (awaitsUnits && host.link === 'up') await awaitUnits(context, name);
   // The first boot writes the machine ID and firewall rules, which must survive a power failure.
   if (isFirstBoot) await syncDisk(hostOf(context, name), paths);
 }
 
 /** Returns whether the disk is new. */
-async function prepareDisk(context: LabContext, host: HostState, locations: HostPaths): Promise<boolean> {
-  const {paths, signal} = context;
+async function prepareDisk({signal}: LabContext, locations: HostPaths): Promise<boolean> {
   const isNew = await makeDisk(locations, signal);
   await checkDisk(locations, signal);
-  await makeIdentity(paths, host, locations, context.store.get().traits ?? []);
   await Promise.all([locations.disk, locations.root].map((dir) => mkdir(dir, {recursive: true})));
   return isNew;
 }
@@ -68,21 +75,24 @@ function nspawnArgv(context: LabContext, name: string, paths: HostPaths): readon
   ];
 }
 
-async function launch(
+function containerArgv(
   context: LabContext,
   name: string,
   locations: HostPaths,
   groups: readonly string[],
-): Promise<void> {
+): readonly string[] {
   const {paths, store} = context;
-  const log = await open(locations.console, 'w', 0o600);
-  const argv = launcherArgv({
+  return launcherArgv({
     places: locations,
     base: join(paths.root.base, store.get().base),
     operatorPassword: paths.operatorPassword,
     groups,
     nspawn: nspawnArgv(context, name, locations),
   });
+}
+
+async function launch(context: LabContext, name: string, locations: HostPaths, argv: readonly string[]): Promise<void> {
+  const log = await open(locations.console, 'w', 0o600);
   const [file = 'unshare', ...args] = argv;
   const child = spawn(file, args, {
     detached: true,
@@ -107,10 +117,16 @@ async function awaitBoot(context: LabContext, name: string, paths: HostPaths, ns
   const alive = async (): Promise<void> => {
     if (!(await isRunning(hostOf(context, name).nspawn))) throw await bootFailure(name, paths);
   };
-  const wait = {where: name, timeoutMs: BOOT_MS, signal: context.signal, hint: `see the console log: ${paths.console}`};
+  const isVm = hostOf(context, name).vm === true;
+  const wait = {
+    where: name,
+    timeoutMs: isVm ? VM_BOOT_MS : BOOT_MS,
+    signal: context.signal,
+    hint: `see the console log: ${paths.console}`,
+  };
   const hasLeader = async (): Promise<boolean> => {
     await alive();
-    const leader = await findLeader(nspawn);
+    const leader = await (isVm ? identifyProcess(nspawn) : findLeader(nspawn));
     if (leader !== undefined) await context.store.changeHost(name, (old) => ({...old, leader}));
     return leader !== undefined;
   };
@@ -145,7 +161,7 @@ async function bootFailure(name: string, paths: HostPaths): Promise<HpchaError> 
   return new HpchaError({
     code: 'command',
     where: name,
-    what: `systemd-nspawn exited during boot: ${lastLines(text, 5)}`,
+    what: `exited during boot: ${lastLines(text, 5)}`,
     hint: `read ${paths.console}`,
   });
 }

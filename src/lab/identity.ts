@@ -1,14 +1,15 @@
 // Creates the files that are specific to one host: its name, ssh host keys and authorized keys.
 
 import {randomBytes} from 'node:crypto';
-import {chmod, mkdir, readdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
+import {chmod, mkdir, readdir, readFile, rename, rm, symlink, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import {BASE_HOSTS, OPERATORS} from './base-recipe.ts';
+import {bootUnits} from './host-units.ts';
 import {fileExists} from './missing.ts';
 import {HOST_INTERFACE, type HostPaths, type HostSpec, hostPaths} from './naming.ts';
 import type {LabPaths} from './paths.ts';
 import {run} from './run-program.ts';
-import type {LabState} from './state.ts';
+import type {HostState, LabState} from './state.ts';
 import type {Trait} from './traits.ts';
 
 /** Creates the lab's key pair and the password of operator2 unless they exist. */
@@ -27,13 +28,14 @@ export async function makeLabKeys(paths: LabPaths): Promise<void> {
  */
 export async function makeIdentity(
   paths: LabPaths,
-  spec: HostSpec,
+  spec: HostState,
   locations: HostPaths,
   traits: readonly Trait[],
 ): Promise<void> {
   if (await fileExists(locations.identity)) return;
   const partial = `${locations.identity}.part`;
   await rm(partial, {recursive: true, force: true});
+  await mkdir(dirname(partial), {recursive: true});
   await directory(partial, 0o755);
   for (const dir of ['etc', 'etc/ssh', 'home']) await directory(join(partial, dir), 0o755);
   await writeFile(join(partial, 'etc/hostname'), `${spec.name}\n`);
@@ -41,6 +43,9 @@ export async function makeIdentity(
   if (traits.includes('networkd')) await addressByNetplan(partial, spec);
   if (traits.includes('no-sources')) await addFile(partial, 'etc/apt/sources.list', '');
   if (traits.includes('ufw-on')) await addFile(partial, 'etc/systemd/system/ssh.service.d/lab-ufw.conf', enableUfw);
+  if (traits.includes('cloud-hosts'))
+    await addFile(partial, 'etc/cloud/cloud.cfg.d/96-lab.cfg', 'manage_etc_hosts: true\n');
+  for (const [name, text] of Object.entries(bootUnits(spec, traits))) await addBootUnit(partial, name, text);
   // The 3072-bit key that -A would generate costs a second of CPU time per host.
   await run(['ssh-keygen', '-q', '-t', 'rsa', '-b', '2048', '-N', '', '-f', join(partial, 'etc/ssh/ssh_host_rsa_key')]);
   await run(['ssh-keygen', '-A', '-f', partial]);
@@ -58,6 +63,13 @@ ExecStartPre=/bin/sh -c '[ -e /etc/ufw/lab ] || { ufw logging off; ufw allow 22/
 async function addFile(root: string, path: string, content: string): Promise<void> {
   await run(['install', '-d', '-m', '0755', dirname(join(root, path))]);
   await writeFile(join(root, path), content, {mode: 0o644});
+}
+
+async function addBootUnit(root: string, name: string, text: string): Promise<void> {
+  const wants = join(root, 'etc/systemd/system/sysinit.target.wants');
+  await addFile(root, `etc/systemd/system/${name}`, text);
+  await run(['install', '-d', '-m', '0755', wants]);
+  await symlink(`../${name}`, join(wants, name));
 }
 
 /** A static address as Ubuntu's installer writes it. */

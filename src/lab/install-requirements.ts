@@ -11,6 +11,7 @@ const MARK = '# hpcha-tui lab: no service starts while the lab installs its tool
 
 export type PrepareOptions = {
   readonly installHostPackages?: boolean;
+  readonly vm?: readonly string[] | undefined;
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;
 };
@@ -18,10 +19,10 @@ export type PrepareOptions = {
 /** Throws `refused` without root or Linux, and `missing` if requirements are unmet after the optional installation. */
 export async function prepareLocalMachine(options: PrepareOptions): Promise<void> {
   assertRootOnLinux();
-  let missing = await missingRequirements(process.env);
+  let missing = await missingRequirements(process.env, options.vm !== undefined);
   if (options.installHostPackages === true && missing.length > 0) {
     await installHostPackages(missing, options.progress, options.signal);
-    missing = await missingRequirements(process.env);
+    missing = await missingRequirements(process.env, options.vm !== undefined);
   }
   assertNothingMissing(missing);
 }

@@ -16,6 +16,15 @@ export const MAX_COMPUTE = 50;
 
 /** The name of the network interface inside every host. */
 export const HOST_INTERFACE = 'eth0';
+/** A network that the configuration does not mention, like InfiniBand on a real cluster. Only the hosts are on it. */
+export const SECOND_INTERFACE = 'eth1';
+
+export function secondAddress({address}: HostSpec): string {
+  return address.replace(/^10\.77\./, '10.78.');
+}
+export function secondMac({mac}: HostSpec): string {
+  return mac.replace(/^02:77:/, '02:78:');
+}
 
 /** Throws a usage error unless the name can be part of a path, a cluster name and a host name. */
 export function assertLabName(name: string): void {
@@ -71,6 +80,7 @@ export type HostPaths = {
   readonly netns: string;
   /** Its port on the lab's bridge, inside the switch namespace. */
   readonly port: string;
+  readonly secondPort: string;
   readonly image: string;
   /** The directory with the host-specific files that are installed at the first boot. */
   readonly identity: string;
@@ -80,6 +90,10 @@ export type HostPaths = {
   readonly console: string;
   /** The nspawn machine name, which is unique across all labs. */
   readonly unit: string;
+  /** Only a virtual machine has these files. `monitor` is QEMU's control socket. */
+  readonly kernel: string;
+  readonly initramfs: string;
+  readonly monitor: string;
 };
 
 export function hostPaths(paths: LabPaths, index: number, host: string): HostPaths {
@@ -87,11 +101,15 @@ export function hostPaths(paths: LabPaths, index: number, host: string): HostPat
   return {
     netns: hostNamespace(index, host),
     port: host,
+    secondPort: `${host}-2`,
     image: join(dir, 'disk.img'),
     identity: join(dir, 'identity'),
     disk: join(dir, 'disk'),
     root: join(dir, 'root'),
     console: join(dir, 'console.log'),
     unit: hostNamespace(index, host),
+    kernel: join(dir, 'vmlinuz'),
+    initramfs: join(dir, 'initrd.img'),
+    monitor: join(dir, 'monitor'),
   };
 }

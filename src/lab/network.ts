@@ -1,12 +1,23 @@
-// The lab's network: a bridge in its own namespace, with one veth pair for each host and one for the local machine.
-// There is no route to the outside.
+// The lab's network: two bridges in their own namespace. Each host has a port on both, and the local machine
+// on the first. There is no route to the outside.
 
-import {HOST_INTERFACE, type HostPaths, type HostSpec, localAddress, localLink, switchNamespace} from './naming.ts';
+import {
+  HOST_INTERFACE,
+  type HostPaths,
+  type HostSpec,
+  localAddress,
+  localLink,
+  SECOND_INTERFACE,
+  secondAddress,
+  secondMac,
+  switchNamespace,
+} from './naming.ts';
 import {attempt, run} from './run-program.ts';
 import type {LocalNetworks} from './subnet.ts';
 import {waitUntil} from './wait-until.ts';
 
 const BRIDGE = 'bridge0';
+const SECOND_BRIDGE = 'bridge1';
 const UPLINK = 'uplink';
 
 type IpLink = {readonly ifname?: string; readonly operstate?: string; readonly flags?: readonly string[]};
@@ -49,32 +60,23 @@ export async function makeSwitch(index: number): Promise<void> {
   const names = await namespaceNames();
   const space = switchNamespace(index);
   const link = localLink(index);
-  if (names.includes(space) && (await linkExists(link))) return;
+  if (names.includes(space) && (await linkExists(link))) return addBridge(space, SECOND_BRIDGE);
   await removeSwitch(index);
   await run(['ip', 'netns', 'add', space]);
-  await run([
-    'ip',
-    '-n',
-    space,
-    'link',
-    'add',
-    BRIDGE,
-    'type',
-    'bridge',
-    'stp_state',
-    '0',
-    'forward_delay',
-    '0',
-    'mcast_snooping',
-    '0',
-  ]);
+  for (const bridge of [BRIDGE, SECOND_BRIDGE]) await addBridge(space, bridge);
   await run(['ip', 'link', 'add', link, 'type', 'veth', 'peer', 'name', UPLINK, 'netns', space]);
   await run(['ip', '-n', space, 'link', 'set', UPLINK, 'master', BRIDGE, 'up']);
-  await run(['ip', '-n', space, 'link', 'set', BRIDGE, 'up']);
   // Only IPv4 is needed, so the interface gets no link-local IPv6 address.
   await run(['ip', 'link', 'set', link, 'addrgenmode', 'none']);
   await run(['ip', 'address', 'add', `${localAddress(index)}/24`, 'dev', link]);
   await run(['ip', 'link', 'set', link, 'up']);
+}
+
+/** Does nothing if the bridge exists. */
+async function addBridge(space: string, name: string): Promise<void> {
+  if (await linkExists(name, ['-n', space])) return;
+  const settings = ['stp_state', '0', 'forward_delay', '0', 'mcast_snooping', '0'];
+  await run(['ip', '-n', space, 'link', 'add', name, 'up', 'type', 'bridge', ...settings]);
 }
 
 /** Whether any lab is up on the local machine, in any lab directory. */
@@ -123,20 +125,41 @@ export async function plugIn(
     await run(['ip', '-n', paths.netns, 'address', 'add', `${spec.address}/24`, 'dev', HOST_INTERFACE]);
     await run(['ip', '-n', paths.netns, 'link', 'set', HOST_INTERFACE, 'up']);
   }
+  await run([
+    ...['ip', '-n', space, 'link', 'add', paths.secondPort, 'master', SECOND_BRIDGE, 'type', 'veth'],
+    ...['peer', 'name', SECOND_INTERFACE, 'address', secondMac(spec), 'netns', paths.netns],
+  ]);
+  await run(['ip', '-n', paths.netns, 'address', 'add', `${secondAddress(spec)}/24`, 'dev', SECOND_INTERFACE]);
+  await run(['ip', '-n', paths.netns, 'link', 'set', SECOND_INTERFACE, 'up']);
+  if (up) await setPort(index, paths, 'up');
+}
+
+/** Creates the switch ports of a virtual machine, which are tap devices. */
+export async function plugInVm(index: number, paths: HostPaths, {up}: {readonly up: boolean}): Promise<void> {
+  const space = switchNamespace(index);
+  await unplug(index, paths);
+  for (const [bridge, port] of Object.entries({[BRIDGE]: paths.port, [SECOND_BRIDGE]: paths.secondPort})) {
+    await run(['ip', '-n', space, 'tuntap', 'add', port, 'mode', 'tap']);
+    await run(['ip', '-n', space, 'link', 'set', port, 'master', bridge]);
+  }
   if (up) await setPort(index, paths, 'up');
 }
 
 /** Removes a host's port and namespace, so that no VIP, firewall table or connection survives a reboot. */
 export async function unplug(index: number, paths: HostPaths): Promise<void> {
   const space = switchNamespace(index);
-  if ((await namespaceNames()).includes(space)) await removeLink(['-n', space], paths.port);
+  if ((await namespaceNames()).includes(space))
+    for (const port of [paths.port, paths.secondPort]) await removeLink(['-n', space], port);
   await removeNamespace(paths.netns);
 }
 
-/** Sets the switch side of a host's link down or up, and waits until the kernel reports that state. */
+/** Sets the switch side of a host's links down or up, and waits until the kernel reports that state. */
 export async function setPort(index: number, paths: HostPaths, to: 'up' | 'down'): Promise<void> {
   const space = switchNamespace(index);
   await run(['ip', '-n', space, 'link', 'set', paths.port, to]);
+  // A host that an older version booted has no second port.
+  if (await linkExists(paths.secondPort, ['-n', space]))
+    await run(['ip', '-n', space, 'link', 'set', paths.secondPort, to]);
   await waitUntil(async () => (await portState(index, paths)) === to, {
     what: `port ${paths.port} to be ${to}`,
     where: space,

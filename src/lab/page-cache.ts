@@ -39,6 +39,8 @@ export async function syncDisk(host: HostState, paths: HostPaths): Promise<void>
 }
 
 /** The disk is mounted in the mount namespace of the host's nspawn process, which is reachable through /proc. */
-async function mountedDisk({nspawn}: HostState, paths: HostPaths): Promise<string | undefined> {
+async function mountedDisk({nspawn, vm}: HostState, paths: HostPaths): Promise<string | undefined> {
+  // The page cache of a virtual machine is in its own memory, and is lost with its process.
+  if (vm === true) return undefined;
   return nspawn !== undefined && (await isRunning(nspawn)) ? `/proc/${nspawn.pid}/root${paths.disk}` : undefined;
 }

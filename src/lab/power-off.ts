@@ -9,6 +9,7 @@ import {findByArgument, findLeader, findNsenterProcesses, isRunning, signalProce
 import {portState, setPort, unplug} from './network.ts';
 import {dropPageCache} from './page-cache.ts';
 import type {HostState} from './state.ts';
+import {pressPowerButton} from './vm.ts';
 import {waitUntil} from './wait-until.ts';
 
 /** systemd's "power off" in a container (SIGRTMIN+4, systemd(1)); glibc's SIGRTMIN is 34. */
@@ -62,7 +63,7 @@ export async function shutDown(context: LabContext, name: string, timeoutMs: num
   const host = hostOf(context, name);
   await context.store.changeHost(name, (old) => ({...old, power: 'off'}));
   let orderly = true;
-  if (await signalProcess(host.leader, SIGNAL_POWEROFF)) {
+  if (await requestShutdown(context, host)) {
     try {
       await waitUntil(() => hasStopped(host), {
         what: 'the shutdown',
@@ -78,6 +79,14 @@ export async function shutDown(context: LabContext, name: string, timeoutMs: num
   }
   await haltAll(context, [name]);
   return orderly;
+}
+
+/** Returns false if the host is not running. */
+async function requestShutdown(context: LabContext, host: HostState): Promise<boolean> {
+  if (host.vm !== true) return signalProcess(host.leader, SIGNAL_POWEROFF);
+  if (!(await isRunning(host.leader))) return false;
+  await pressPowerButton(pathsOfHost(context, host));
+  return true;
 }
 
 /**

@@ -37,19 +37,43 @@ async function recordState(options: UpOptions, paths: LabPaths, shared: Shared):
       name: options.name,
       index,
       ...shared,
-      machines: machines.map(poweredOffHost),
+      machines: withVms(machines.map(poweredOffHost), [], options),
       configHash: '',
     };
     await writeState(paths.state, state);
     return state;
   }
-  const state = {...existing, ...shared, machines: withAddedHosts(existing, options)};
+  const state = {
+    ...existing,
+    ...shared,
+    machines: withVms(withAddedHosts(existing, options), existing.machines, options),
+  };
   await writeState(paths.state, state);
   return state;
 }
 
 function poweredOffHost(spec: ReturnType<typeof hostSpecs>[number]): HostState {
   return {...spec, power: 'off', link: 'up', groups: []};
+}
+
+/** An existing container cannot become a virtual machine, because their disks differ. */
+function withVms(
+  hosts: readonly HostState[],
+  existing: readonly HostState[],
+  {vm = []}: UpOptions,
+): readonly HostState[] {
+  const eligible = hosts.filter((host) => host.vm === true || !existing.includes(host)).map(({name}) => name);
+  const wrong = vm.find((name) => !eligible.includes(name));
+  if (wrong !== undefined) {
+    throw new HpchaError({
+      code: 'usage',
+      where: '--vm',
+      what: `"${wrong}" is not a new host of this lab`,
+      hint:
+        eligible.length > 0 ? `use any of: ${eligible.join(', ')}` : 'add a host with --compute, or wipe the lab first',
+    });
+  }
+  return hosts.map((host) => (vm.includes(host.name) ? {...host, vm: true} : host));
 }
 
 /** The hosts of an existing lab plus the requested new ones. A lab cannot shrink. */

@@ -4,14 +4,13 @@
 import {mkdir, mkdtemp, rename} from 'node:fs/promises';
 import {join} from 'node:path';
 import {programText} from '../assets.ts';
-import {debianSources} from '../bundle/apt-sources.ts';
-import {collectPackages} from '../bundle/collect.ts';
-import {debianArch, findDistribution} from '../core/distribution.ts';
 import {type BuildContext, DEBOOTSTRAP_MS, sweepPartial} from './base.ts';
 import {type Kind, sharedName} from './base-recipe.ts';
+import {downloadPackages} from './download.ts';
 import {fileExists} from './missing.ts';
 import {STACK_PACKAGES} from './packages.ts';
 import {run} from './run-program.ts';
+import {NEWER_RELEASE, recipeOf} from './traits.ts';
 
 const REPO_VERSION = 1;
 
@@ -29,15 +28,11 @@ export async function ensureRepo(context: BuildContext, base: string): Promise<s
   if (await fileExists(join(root.repo, stamp))) return stamp;
   progress('packages: downloading the cluster packages and their dependencies (once)');
   const partial = await mkdtemp(join(root.repo, 'partial-'));
-  const {packages} = await collectPackages({
-    folder: partial,
-    system: findDistribution(kind.release)?.id ?? kind.release,
-    architecture: debianArch(process.arch),
-    sources: debianSources(context.mirrors, kind.release),
-    groups: STACK_PACKAGES,
-    installed: join(root.base, base, 'var/lib/dpkg/status'),
-    signal: context.signal,
-  });
+  const tree = join(root.base, base);
+  const count = await downloadPackages(context, {release: kind.release, groups: STACK_PACKAGES, tree, folder: partial});
+  const {offered} = recipeOf(kind.traits).newer;
+  if (offered.length > 0)
+    await downloadPackages(context, {release: NEWER_RELEASE, groups: [offered], tree, folder: join(partial, 'newer')});
   if (kind.traits.includes('quick'))
     await run(['sh', '-c', programText('lab/uncompress.sh'), 'sh', partial], {
       timeoutMs: DEBOOTSTRAP_MS,
@@ -45,6 +40,6 @@ export async function ensureRepo(context: BuildContext, base: string): Promise<s
     });
   await run(['chmod', '-R', 'a+rX', partial]);
   await rename(partial, join(root.repo, stamp));
-  progress(`packages: ${Object.keys(packages).length} ready (${stamp})`);
+  progress(`packages: ${count} ready (${stamp})`);
   return stamp;
 }

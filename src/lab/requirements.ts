@@ -30,17 +30,21 @@ const COMMANDS: Readonly<Record<string, string>> = {
   perl: 'perl-base',
 };
 
+const VM_COMMANDS = {'qemu-system-x86_64': 'qemu-system-x86'};
+
 export type MissingRequirement = {readonly what: string; readonly package?: string};
 
 /** Returns the requirements that the local machine does not meet. */
 export async function missingRequirements(
   env: Readonly<Record<string, string | undefined>>,
+  withVms = false,
 ): Promise<readonly MissingRequirement[]> {
   const missing: MissingRequirement[] = [];
   const path = searchPath(env).split(delimiter);
-  for (const [command, name] of Object.entries(COMMANDS)) {
+  for (const [command, name] of Object.entries({...COMMANDS, ...(withVms && VM_COMMANDS)})) {
     if (!(await isCommand(command, path))) missing.push({what: `the command ${command}`, package: name});
   }
+  if (withVms && process.arch !== 'x64') missing.push({what: 'an x86-64 CPU, which --vm needs'});
   if (!(await fileExists(KEYRING)))
     missing.push({what: `Debian's archive keys (${KEYRING})`, package: 'debian-archive-keyring'});
   if (!(await fileExists('/dev/fuse'))) missing.push({what: '/dev/fuse (kernel module fuse: modprobe fuse)'});

@@ -4,7 +4,7 @@ import {mkdir, readdir, readFile, rename, stat, writeFile} from 'node:fs/promise
 import {dirname, join} from 'node:path';
 import {HpchaError} from '../core/error.ts';
 import {powerOn} from './boot.ts';
-import {isOn, type LabContext, pathsOfHost} from './context.ts';
+import {hostOf, isOn, type LabContext, pathsOfHost} from './context.ts';
 import {assertRoomFor} from './disk-space.ts';
 import {fileExists, isMissing} from './missing.ts';
 import {removeTree} from './mounts.ts';
@@ -46,7 +46,10 @@ export async function savedTags(context: LabContext): Promise<readonly string[]>
 export async function saveLab(context: LabContext, tag: string, orderly: boolean, progress: Progress): Promise<void> {
   assertTag(tag);
   const running = await runningNames(context);
-  await (orderly ? shutDownAll(context, running, progress) : haltAll(context, running));
+  // A virtual machine cannot be halted without losing its unsynced data.
+  const shuttingDown = running.filter((name) => orderly || hostOf(context, name).vm === true);
+  await shutDownAll(context, shuttingDown, progress);
+  await haltAll(context, running);
   try {
     await saveDisks(context, tag);
     progress(`saved as ${tag}`);

@@ -41,6 +41,8 @@ export async function buildShared(options: UpOptions): Promise<Shared> {
 /** The release and traits of an existing lab cannot change, because its overlays depend on the base image. */
 function wantedKind({name, release, traits}: UpOptions, existing: LabState | undefined): Kind {
   const kind = kindOf({...existing, ...(release && {release}), ...(traits && {traits})});
+  if (kind.traits.includes('ubuntu-26.04') && kind.release !== 'trixie')
+    throw new HpchaError({code: 'usage', where: '--traits', what: 'ubuntu-26.04 needs --release trixie'});
   const title = (one: Kind): string => [one.release, ...one.traits].join(', ');
   if (existing === undefined || title(kindOf(existing)) === title(kind)) return kind;
   throw new HpchaError({

@@ -17,6 +17,8 @@ export type HostState = HostSpec & {
   readonly link: 'up' | 'cut';
   /** The cgroups of the current boot, including those that are about to be created. */
   readonly groups: readonly string[];
+  /** The host is a virtual machine. `nspawn` and `leader` are then both its QEMU process. */
+  readonly vm?: true;
   readonly nspawn?: ProcessIdentity;
   readonly leader?: ProcessIdentity;
 };

@@ -62,6 +62,7 @@ async function up(call: LabCall): Promise<number> {
     compute: call.compute,
     release: call.release,
     traits: call.traits,
+    vm: call.values.get('vm')?.split(','),
     installHostPackages: call.flags.has('install-host-packages'),
     progress: progressOf(call),
     signal: call.signal,

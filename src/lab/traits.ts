@@ -1,5 +1,6 @@
 // Traits are the ways in which a lab host can differ from plain Debian. `ubuntu` selects most of them.
 
+import {programText} from '../assets.ts';
 import {HpchaError} from '../core/error.ts';
 
 export type RecipeFile = {readonly path: string; readonly content: string; readonly mode: number};
@@ -12,9 +13,14 @@ type TraitRecipe = {
   readonly unmasks: readonly string[];
   /** Shell commands, run as root in the finished tree. */
   readonly commands: readonly string[];
+  /** Packages from `NEWER_RELEASE` that are installed in the base image, and those that its hosts are offered. */
+  readonly newer: {readonly installed: readonly string[]; readonly offered: readonly string[]};
 };
 
-const nothing = {packages: [], files: [], unmasks: [], commands: []};
+/** The Debian release whose packages are closest to those of Ubuntu 26.04. */
+export const NEWER_RELEASE = 'forky';
+
+const nothing = {newer: {installed: [], offered: []}, packages: [], files: [], unmasks: [], commands: []};
 
 /** The fields of Ubuntu 22.04. Only the name changes: the packages are still those of the Debian release. */
 const osRelease = `PRETTY_NAME="Ubuntu 22.04.5 LTS"
@@ -101,6 +107,29 @@ export const TRAITS = {
   user: nothing,
   'ufw-on': nothing,
   'no-sources': nothing,
+  'cloud-hosts': nothing,
+  'tmp-noexec': nothing,
+  'umask-077': {
+    ...nothing,
+    commands: ["echo 'session optional pam_umask.so umask=0077' | tee -a /etc/pam.d/sshd /etc/pam.d/sudo"],
+  },
+  'auto-updates': {
+    ...nothing,
+    packages: ['unattended-upgrades', 'needrestart'],
+    files: [
+      {path: '/etc/needrestart/conf.d/10-lab.conf', mode: 0o644, content: "$nrconf{restart} = 'a';\n"},
+      // The lab's repositories have no Release file, so they have no origin that the default patterns would match.
+      {path: '/etc/apt/apt.conf.d/52lab', mode: 0o644, content: 'Unattended-Upgrade::Origins-Pattern {"site=";};\n'},
+    ],
+  },
+  'ubuntu-26.04': {
+    ...nothing,
+    newer: {installed: ['rust-coreutils', 'sudo-rs'], offered: ['mariadb-server', 'mariadb-backup', 'galera-4']},
+    files: [
+      {path: '/etc/apt/sources.list.d/newer.list', mode: 0o644, content: 'deb [trusted=yes] file:/srv/apt/newer ./\n'},
+    ],
+    commands: [programText('lab/rust-tools.sh')],
+  },
   // Speeds up the tests, which install all services six times. The repository is uncompressed too (repository.ts).
   quick: {
     ...nothing,
@@ -123,11 +152,13 @@ export type Trait = keyof typeof TRAITS;
 
 const names = Object.keys(TRAITS).filter((name): name is Trait => name in TRAITS);
 
-/**
- * The traits of a fresh Ubuntu installation. `ufw-on` and `no-sources` are choices of a site, and are applied to each
- * host (identity.ts) instead of the base image.
- */
-const ubuntu: readonly Trait[] = names.filter((name) => !['ufw-on', 'no-sources', 'quick'].includes(name));
+/** The traits of a fresh installation of Ubuntu 22.04. */
+const ubuntu: readonly Trait[] = ['os-release', 'networkd', 'cloud-init', 'usr-local', 'ufw', 'user'];
+
+/** These are applied to each host (identity.ts), and leave the base image unchanged. */
+const perHost: readonly Trait[] = ['ufw-on', 'no-sources', 'cloud-hosts', 'tmp-noexec'];
+
+const implied: Readonly<Record<string, readonly Trait[]>> = {ubuntu, 'ufw-on': ['ufw'], 'cloud-hosts': ['cloud-init']};
 
 export function isTrait(name: string): name is Trait {
   return names.some((one) => one === name);
@@ -145,7 +176,7 @@ export function parseTraits(text: string): readonly Trait[] {
       hint: `use ubuntu or any of: ${names.join(', ')}`,
     });
   }
-  const meant = [...words, ...(words.includes('ubuntu') ? ubuntu : []), ...(words.includes('ufw-on') ? ['ufw'] : [])];
+  const meant = words.flatMap((word) => [word, ...(implied[word] ?? [])]);
   return names.filter((name) => meant.includes(name));
 }
 
@@ -157,6 +188,10 @@ export function recipeOf(traits: readonly Trait[]): TraitRecipe {
     files: parts.flatMap((part) => part.files),
     unmasks: parts.flatMap((part) => part.unmasks),
     commands: parts.flatMap((part) => part.commands),
+    newer: {
+      installed: parts.flatMap((part) => part.newer.installed),
+      offered: parts.flatMap((part) => part.newer.offered),
+    },
   };
 }
 
@@ -170,6 +205,6 @@ export function traitsTitle(traits: readonly Trait[]): string {
   const inBase = traits.filter((trait) => ubuntu.includes(trait));
   return [
     ...(inBase.length === ubuntu.length ? ['ubuntu'] : inBase),
-    ...traits.filter((trait) => trait === 'quick'),
+    ...traits.filter((trait) => !ubuntu.includes(trait) && !perHost.includes(trait)),
   ].join('+');
 }

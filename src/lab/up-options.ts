@@ -14,6 +14,8 @@ export type UpOptions = {
   /** If undefined, an existing lab keeps its kind, and a new one gets Debian 12 without traits. */
   readonly release?: Release | undefined;
   readonly traits?: readonly Trait[] | undefined;
+  /** The new hosts that run as virtual machines. */
+  readonly vm?: readonly string[] | undefined;
   readonly installHostPackages?: boolean;
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;

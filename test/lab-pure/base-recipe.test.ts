@@ -31,7 +31,10 @@ describe('the base of a lab', () => {
   });
 
   it('has all that its traits ask for, and masks no unit that one of them needs', () => {
-    const {packages, masked, files} = baseRecipe({release: 'bullseye', traits: parseTraits('ubuntu,quick')});
+    const {packages, masked, files} = baseRecipe({
+      release: 'bullseye',
+      traits: parseTraits(Object.keys(TRAITS).join()),
+    });
     for (const trait of Object.values(TRAITS)) {
       for (const name of trait.packages) expect(packages).toContain(name);
       for (const unit of trait.unmasks) expect(masked).not.toContain(unit);
@@ -40,9 +43,7 @@ describe('the base of a lab', () => {
   });
 
   it('knows "ubuntu" as all traits, and lists them in one order however they were typed', () => {
-    expect(parseTraits('ubuntu')).toEqual(
-      Object.keys(TRAITS).filter((name) => !['ufw-on', 'no-sources', 'quick'].includes(name)),
-    );
+    expect(parseTraits('ubuntu')).toEqual(['os-release', 'networkd', 'cloud-init', 'usr-local', 'ufw', 'user']);
     expect(parseTraits('ufw, os-release')).toEqual(parseTraits('os-release,ufw'));
   });
 });

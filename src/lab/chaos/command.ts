@@ -33,7 +33,13 @@ export async function chaos(call: LabCall): Promise<number> {
   }
   assertRootOnLinux();
   const root = labRoot(process.env);
-  const {paths} = await labContext(root, call.name);
+  const {paths, store} = await labContext(root, call.name);
+  if (store.get().machines.some(({vm}) => vm === true))
+    throw new HpchaError({
+      code: 'refused',
+      where: `lab ${call.name}`,
+      what: 'has a virtual machine, but lab chaos needs containers',
+    });
   // The lock is held throughout: a fault from another command would not be in the history.
   return withLock(paths.lock, async () => {
     const campaign = await openCampaign(await labContext(root, call.name, call.signal), options, call);

@@ -13,6 +13,7 @@ A lab is a cluster with real services, in namespaces of this Linux machine. It n
      [--install-host-packages]         Install missing packages on this machine with apt-get.
      [--release R]                     The Debian release: {releases} (default: {release}).
      [--like legacy|by-hand]           Include a cluster that other tools built, for trying discover and adopt.
+     [--vm HOST,HOST...]               Run these new hosts under QEMU, with their own kernel. They are very slow.
      [--traits ubuntu|T,T...]          Give the hosts the traits of an Ubuntu server, or only these:
 {traits}
   status [--json]                      Show the power, link and ssh state of every host.
@@ -48,6 +49,7 @@ Exit codes: 0 success, 1 failure (for status: a host has a problem), 64 usage er
      [--install-host-packages]         이 서버에 없는 패키지를 apt-get으로 설치
      [--release R]                     Debian 릴리스: {releases} ({release})
      [--like legacy|by-hand]           다른 방법으로 구성한 클러스터 포함(discover와 adopt 시험용)
+     [--vm HOST,HOST...]               이 새 호스트를 자체 커널이 있는 QEMU 가상 머신으로 실행(매우 느림)
      [--traits ubuntu|T,T...]          다음 특성의 전부 또는 일부에서 Ubuntu 서버처럼 동작:
 {traits}
   status [--json]                      서버별 전원, 케이블, ssh 상태
@@ -89,6 +91,26 @@ lab이 하나도 없으면(lab list) 이 디렉터리를 지워도 됩니다.
   'trait.no-sources': {
     en: 'apt has no package source (not part of ubuntu)',
     ko: 'apt 패키지 소스 없음(ubuntu에 포함되지 않음)',
+  },
+  'trait.cloud-hosts': {
+    en: 'cloud-init rewrites /etc/hosts at every boot (not part of ubuntu)',
+    ko: 'cloud-init이 부팅마다 /etc/hosts를 다시 씀(ubuntu에 포함되지 않음)',
+  },
+  'trait.tmp-noexec': {
+    en: '/tmp is mounted with noexec (not part of ubuntu)',
+    ko: '/tmp를 noexec로 마운트(ubuntu에 포함되지 않음)',
+  },
+  'trait.umask-077': {
+    en: 'ssh and sudo set umask 077 (not part of ubuntu)',
+    ko: 'ssh와 sudo가 umask 077을 설정(ubuntu에 포함되지 않음)',
+  },
+  'trait.auto-updates': {
+    en: 'has unattended-upgrades and needrestart (not part of ubuntu)',
+    ko: 'unattended-upgrades와 needrestart 설치(ubuntu에 포함되지 않음)',
+  },
+  'trait.ubuntu-26.04': {
+    en: 'uutils, sudo-rs and a newer MariaDB; needs --release trixie',
+    ko: 'uutils, sudo-rs, 최신 MariaDB. --release trixie 필요',
   },
   'trait.quick': {
     en: 'packages install in half the time (not part of ubuntu)',
