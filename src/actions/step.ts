@@ -6,6 +6,7 @@ import type {Operation} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
 import {isDeepEqual} from '../core/plan-equality.ts';
 import type {HostName} from '../core/service.ts';
+import type {CheckName} from '../probes/check-name.ts';
 import {stepName} from './step-id.ts';
 import {timeouts} from './timeouts.ts';
 
@@ -59,12 +60,12 @@ function reuseEqualParts({title, operation, after = noChecks}: StepSpec): Shared
 }
 
 /** A check on the step's own host. */
-export function check(name: string, args: Check['args'] = {}): Check {
+export function check(name: CheckName, args: Check['args'] = {}): Check {
   return {name, args};
 }
 
 /** A check on another host. */
-export function checkOn(on: HostName, name: string, args: Check['args'] = {}): Check {
+export function checkOn(on: HostName, name: CheckName, args: Check['args'] = {}): Check {
   return {name, on, args};
 }
 

@@ -123,11 +123,11 @@ async function ownsKey(
   }
 }
 
-export const verifyChecks: CheckGroup = {
+export const verifyChecks = {
   'verify-same-file': sameFile,
   'verify-no-file': noFile,
   'verify-no-database': noDatabase,
   'verify-same-row': sameRow,
   'verify-same-value': sameValue,
   'verify-one-owner': oneOwner,
-};
+} satisfies CheckGroup;

@@ -28,7 +28,7 @@ async function volumeNamed(context: CheckContext, name: string, signal: AbortSig
   return volumes.find((volume) => volume.name === name);
 }
 
-export const glusterChecks: CheckGroup = {
+export const glusterChecks = {
   /** Argument: `count`. Holds if at least that many peers are connected and none is disconnected. */
   'gluster-peers-connected': async (context, args, signal) => {
     const {peers} = parsePool(await glusterXml(context, ['pool', 'list'], signal), context.host);
@@ -156,7 +156,7 @@ export const glusterChecks: CheckGroup = {
     const found = output.stdout.trim();
     return found === '' ? yes(`${path} is empty`) : no(`${path} contains ${found}`);
   },
-};
+} satisfies CheckGroup;
 
 async function brickState(context: CheckContext, path: string, signal: AbortSignal): Promise<string> {
   return (await inspect(context, ['sh', '-c', brickStateScript, 'hpcha-brick', path], signal)).stdout.trim();

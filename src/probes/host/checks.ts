@@ -38,7 +38,7 @@ async function unitState(context: CheckContext, unit: string, signal: AbortSigna
   });
 }
 
-export const hostChecks: CheckGroup = {
+export const hostChecks = {
   /** Argument: `unit`. */
   'unit-active': async (context, args, signal) => {
     const state = await unitState(context, textArg(args, 'unit'), signal);
@@ -127,7 +127,7 @@ export const hostChecks: CheckGroup = {
         : t('nftables table inet hpcha is not loaded: {output}', {output: output.stderr.trim().slice(0, 200)}),
     );
   },
-};
+} satisfies CheckGroup;
 
 async function mountedTypes(context: CheckContext, path: string, signal: AbortSignal): Promise<readonly string[]> {
   const output = await inspect(context, ['cat', '/proc/mounts'], signal);

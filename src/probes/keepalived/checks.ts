@@ -150,7 +150,7 @@ async function vipResponds(context: CheckContext, args: Args, signal: AbortSigna
   );
 }
 
-export const keepalivedChecks: CheckGroup = {
+export const keepalivedChecks = {
   'vip-owned-once': ownedOnce,
   'vip-owned-by': ownedBy,
   'vip-stays': staysWithOwner,
@@ -160,4 +160,4 @@ export const keepalivedChecks: CheckGroup = {
   'vip-not-foreign': notUsedByForeignHost,
   'vip-answers': vipResponds,
   'vrrp-takes-part': participatesInVrrp,
-};
+} satisfies CheckGroup;

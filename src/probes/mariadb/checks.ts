@@ -34,7 +34,7 @@ function describe(status: Status): string {
   return `${status['wsrep_cluster_status'] || 'no component'}, size ${status['wsrep_cluster_size'] || '?'}, ${state}`;
 }
 
-export const galeraChecks: CheckGroup = {
+export const galeraChecks = {
   'galera-primary': async (context, _args, signal) => {
     const status = await statusOf(context, signal);
     return holds(inPrimary(status), describe(status));
@@ -150,7 +150,7 @@ export const galeraChecks: CheckGroup = {
     const safe = grastate.safeToBootstrap === true && grastate.uuid !== zeroUuid && grastate.seqno >= 0n;
     return holds(safe, `seqno ${grastate.seqno}, safe_to_bootstrap ${grastate.safeToBootstrap === true ? 1 : 0}`);
   },
-};
+} satisfies CheckGroup;
 
 async function positionRecorded(context: CheckContext, signal: AbortSignal): Promise<CheckResult> {
   const [records, times] = await Promise.all([

@@ -232,7 +232,7 @@ async function clusterHealthy(context: CheckContext, args: Args, signal: AbortSi
   );
 }
 
-export const redisChecks: CheckGroup = {
+export const redisChecks = {
   'redis-answers': responds,
   'redis-settled': settled,
   'redis-role': role,
@@ -245,4 +245,4 @@ export const redisChecks: CheckGroup = {
   'redis-knows': knows,
   'redis-knows-all': knowsAll,
   'redis-cluster-healthy': clusterHealthy,
-};
+} satisfies CheckGroup;

@@ -152,7 +152,7 @@ async function queueHas(context: CheckContext, args: Args, signal: AbortSignal):
   );
 }
 
-export const slurmChecks: CheckGroup = {
+export const slurmChecks = {
   ...slurmLeaseChecks,
   'munge-works': mungeWorks,
   'munge-key-is-ours': mungeKeyIsOurs,
@@ -162,4 +162,4 @@ export const slurmChecks: CheckGroup = {
   'slurm-heartbeat-by': heartbeatBy,
   'slurm-nodes-usable': nodesUsable,
   'slurm-queue-has': queueHas,
-};
+} satisfies CheckGroup;

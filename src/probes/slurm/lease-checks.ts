@@ -12,7 +12,7 @@ async function readLease(context: CheckContext, signal: AbortSignal): Promise<Sl
   return parseLeaseStatus(stdout, context.host);
 }
 
-export const slurmLeaseChecks: CheckGroup = {
+export const slurmLeaseChecks = {
   /** Argument: `roles`. Holds if the supervisor has one of these roles and reports no problem. */
   async 'slurm-supervisor-is'(context, args, signal) {
     const {supervisor} = await readLease(context, signal);
@@ -32,4 +32,4 @@ export const slurmLeaseChecks: CheckGroup = {
       ? yes(t('the state store is ready'))
       : no(t('etcd on this host is not part of a majority'));
   },
-};
+} satisfies CheckGroup;

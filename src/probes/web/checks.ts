@@ -9,7 +9,7 @@ import {parseHealthReports, parseResponses} from './parse.ts';
 
 const timeoutMs = 10_000;
 
-export const webChecks: CheckGroup = {
+export const webChecks = {
   /** Argument: `services`, each as `name:port`. Holds if all return HTTP 200 and report their own name. */
   'web-answers': async (context, args, signal) => {
     const wanted = listArg(args, 'services').map((text) => {
@@ -77,4 +77,4 @@ export const webChecks: CheckGroup = {
       output.exitCode === 0 ? t('the nginx configuration test passed') : output.stderr.trim().slice(-600),
     );
   },
-};
+} satisfies CheckGroup;
