@@ -7,5 +7,5 @@ while :; do
   [ "$(date +%s)" -lt "$end" ] || break
   sleep 5
 done
-echo "these jobs are still running: "$left"; wait for them or cancel them, then run the command again" >&2
+echo "these jobs are still running: $(echo "$left" | paste -sd' '); wait for them or cancel them, then run the command again" >&2
 exit 1

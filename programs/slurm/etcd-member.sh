@@ -4,7 +4,7 @@ set -eu
 verb=$1 data=$2 keys=$3 client_port=$4 peer_port=$5 own=$6
 shift 6
 own_url=https://$own:$peer_port
-wanted= others= endpoints=
+wanted='' others='' endpoints=''
 for voter; do
   address=${voter#*=}
   wanted="$wanted,${voter%=*}=https://$address:$peer_port"

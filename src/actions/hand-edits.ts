@@ -100,7 +100,9 @@ function differingSettings(
 ): readonly Setting[] {
   return found.flatMap(([key, value], index) => {
     const ours = wanted.filter(([name]) => sameKey(name, key));
-    const isRetained = ours.some(([, each]) => !isCompared || slurmMeaning(key, each) === slurmMeaning(key, value));
+    // The versions that kept no reference copy never chose a DefMemPerCPU, so the value there is the site's.
+    const mayBeOurs = !isCompared && !sameKey(key, 'DefMemPerCPU');
+    const isRetained = ours.some(([, each]) => mayBeOurs || slurmMeaning(key, each) === slurmMeaning(key, value));
     return isRetained || slurmValue(found.slice(index + 1), key) !== undefined
       ? []
       : [{text: of + slurmSetting(key, value), key: [...section, key], value}];

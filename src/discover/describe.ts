@@ -173,7 +173,7 @@ function slurmOf({conf, prefix, accountingConf}: InventoryFacts['slurm'], nodes:
     lines: sets.length === 0 ? undefined : sets,
     cluster_name: slurmValue(settings, 'ClusterName'),
     accounting: slurmValue(settings, 'AccountingStorageType')?.endsWith('slurmdbd') === true,
-    options: optionsOf([...presetSlurmSettings.map((key) => [key, ''] as const), ...settings]),
+    options: optionsOf([...[...presetSlurmSettings, 'DefMemPerCPU'].map((key) => [key, ''] as const), ...settings]),
     partitions: partitions.length === 0 ? undefined : partitions,
   };
 }

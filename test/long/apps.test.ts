@@ -72,7 +72,7 @@ beforeAll(async () => {
         'nodes.compute_nodes.0.node_type': 'viz',
         'nodes.compute_nodes.0.cpus': 96,
         'nodes.compute_nodes.0.memory': 16_000,
-        slurm: {options: {Licenses: 'solver:2', DefMemPerCPU: 100}},
+        slurm: {options: {Licenses: 'solver:2'}},
         users: [
           {name: 'kim', uid: 2001, groups: ['cfd']},
           {name: 'lee', uid: 2002, groups: ['cfd']},

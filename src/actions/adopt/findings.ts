@@ -19,7 +19,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {slurmMeaning} from '../hand-edits.ts';
-import {jobScriptOptions, processTracking, slurmConf} from '../slurm/conf.ts';
+import {derivedOptions, processTracking, slurmConf} from '../slurm/conf.ts';
 import {type Adoption, hostHasFile, hostsWith, oldWebUnitsOn} from './adoption.ts';
 
 /**
@@ -189,7 +189,7 @@ function unsupportedSettings(adoption: Adoption): readonly string[] {
  */
 function changedSettings(conf: string, {snapshot, config}: Adoption): readonly string[] {
   if (conf === '') return [];
-  const ours = slurmConf(config, processTracking(snapshot, config), jobScriptOptions(snapshot, config)).join('');
+  const ours = slurmConf(config, processTracking(snapshot, config), derivedOptions(snapshot, config)).join('');
   const changedOptions = (existing: SlurmLine, wanted: SlurmLine): readonly string[] =>
     existing.flatMap(([key]) => {
       const value = slurmValue(existing, key) ?? '';

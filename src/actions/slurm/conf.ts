@@ -11,6 +11,7 @@ import {includedPath} from '../../core/written-files.ts';
 import {hostnames} from '../hostnames.ts';
 import {allHostsSupport, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
+import {defaultMemoryPerCpu} from './default-memory.ts';
 import {accountingHosts, slurmPaths, stateSaveLocation} from './paths.ts';
 
 export type Tracking = 'cgroup' | 'linuxproc';
@@ -49,16 +50,20 @@ const plugins = {
   linuxproc: {proctrack: 'proctrack/linuxproc', task: 'task/none', gather: 'jobacct_gather/linux'},
 } as const;
 
-/** Stores job scripts in accounting, so that the portal can use a job as a template long after it has finished. */
-export function jobScriptOptions(snapshot: Snapshot, config: ClusterConfig): Options {
+/** The settings that depend on what was read from the hosts and from the site's files. */
+export function derivedOptions(snapshot: Snapshot, config: ClusterConfig): Options {
+  // With the scripts in accounting, the portal can use a job as a template long after it has finished.
   const storesScripts =
     config.web.apps !== undefined &&
     accountingHosts(config).length > 0 &&
     allHostsSupport(snapshot, jobHosts(snapshot, config), 'keepsJobScripts');
-  return {AccountingStoreFlags: storesScripts ? 'job_script' : undefined};
+  return {
+    AccountingStoreFlags: storesScripts ? 'job_script' : undefined,
+    DefMemPerCPU: defaultMemoryPerCpu(snapshot, config),
+  };
 }
 
-export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: Options = {}): Content {
+export function slurmConf(config: ClusterConfig, tracking: Tracking, derived: Options = {}): Content {
   const {lines = [], include = [], options} = config.slurm;
   const rendered = renderPlain('slurm/slurm.conf', {
     clusterName: slurmClusterName(config),
@@ -107,7 +112,7 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, byVersion: 
     ...include.map((path) => `Include ${includedPath(config, path)}`),
   ];
   return [
-    `${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), byVersion, options), ...trailingLines].join('\n')}\n`,
+    `${[withOptions(rendered.trimEnd(), '\n', impliedOptions(config), derived, options), ...trailingLines].join('\n')}\n`,
   ];
 }
 

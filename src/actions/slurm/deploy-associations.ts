@@ -8,32 +8,46 @@ import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
-/** These run before slurmctld starts, because it exits if a partition's QOS does not exist. */
+type Entity = {
+  readonly title: Text;
+  readonly identity: readonly [kind: 'qos' | 'account' | 'user', name: string, account: string];
+  /** Arguments for sacctmgr, such as `Priority=10`. */
+  readonly settings: readonly string[];
+};
+
+/**
+ * These run before slurmctld starts. It exits if a partition's QOS does not exist, and with AccountingStorageEnforce it
+ * rejects the queued jobs of users who have no association.
+ */
 export function associationSteps(stage: string, config: ClusterConfig): readonly Step[] {
+  return entitiesOf(config).flatMap((each) =>
+    convergeStep(stage, config, each.settings.some(limitsResource) ? {...each, settings: []} : each),
+  );
+}
+
+/**
+ * These run after slurmctld has started with the new slurm.conf. Only then has it registered resources such as
+ * gres/gpu, and sacctmgr rejects a limit on an unregistered resource.
+ */
+export function resourceLimitSteps(stage: string, config: ClusterConfig): readonly Step[] {
+  return entitiesOf(config)
+    .filter(({settings}) => settings.some(limitsResource))
+    .flatMap((each) => convergeStep(stage, config, each));
+}
+
+function limitsResource(setting: string): boolean {
+  return /\b(bb|fs|gres|ic|license)\//i.test(setting);
+}
+
+function convergeStep(stage: string, config: ClusterConfig, {title, identity, settings}: Entity): readonly Step[] {
   const on = accountingHosts(config)[0]?.hostname;
   if (on === undefined) return [];
-  const {slurm, users = []} = config;
-  const entity = (
-    title: Text,
-    identity: readonly [kind: string, name: string, account: string],
-    settings: object = {},
-  ): Step => {
-    const assignments = Object.entries(settings).flatMap(([key, value]) =>
-      value === undefined ? [] : `${key}=${value}`,
-    );
-    return step({
-      stage,
-      on,
-      title,
-      operation: idempotentProgram(
-        'slurm/converge-entity',
-        'set',
-        `${slurmPaths(config).bin}sacctmgr`,
-        ...identity,
-        ...assignments,
-      ),
-    });
-  };
+  const sacctmgr = `${slurmPaths(config).bin}sacctmgr`;
+  const operation = idempotentProgram('slurm/converge-entity', 'set', sacctmgr, ...identity, ...settings);
+  return [step({stage, on, title, operation})];
+}
+
+function entitiesOf({slurm, users = []}: ClusterConfig): readonly Entity[] {
   const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
   const accounts = [...new Set([...Object.keys(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])])];
   return [
@@ -58,4 +72,9 @@ export function associationSteps(stage: string, config: ClusterConfig): readonly
       ];
     }),
   ];
+}
+
+function entity(title: Text, identity: Entity['identity'], values: object = {}): Entity {
+  const settings = Object.entries(values).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`));
+  return {title, identity, settings};
 }

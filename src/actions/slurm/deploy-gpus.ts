@@ -7,10 +7,11 @@ import type {Step} from '../../core/plan.ts';
 import {compressHostlist, expandHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {idempotentProgram} from '../command-operations.ts';
+import {idempotentProgram, shellProgram} from '../command-operations.ts';
 import {writeStep} from '../file-steps.ts';
 import {surveyOf} from '../platform.ts';
 import {step} from '../step.ts';
+import {timeouts} from '../timeouts.ts';
 import type {Tracking} from './conf.ts';
 import {slurmPaths} from './paths.ts';
 
@@ -43,22 +44,14 @@ export function gpuSteps(
   config: ClusterConfig,
   nodes: readonly ComputeNodeConfig[],
 ): readonly Step[] {
-  const {etc, bin} = slurmPaths(config);
+  const {bin} = slurmPaths(config);
   const gpuNodes = nodes.filter((node) => hasGpus(node) && !lacksGpus(snapshot, node));
   const on = controllersWith(config, 'slurm')[0]?.hostname;
   if (gpuNodes.length === 0 || on === undefined) return [];
   return [
     ...gpuNodes
       .filter((node) => !hasSiteGresConf(snapshot, node))
-      .map((node) =>
-        writeStep(
-          'slurm-ground',
-          node.hostname,
-          `${etc}/gres.conf`,
-          [`# Written by hpcha-tui (phase 4).\n${gresLines(snapshot, node)?.join('\n')}\n`],
-          ['slurmd'],
-        ),
-      ),
+      .flatMap((node) => gresConfSteps(snapshot, config, node)),
     step({
       stage: 'slurm-nodes-ready',
       on,
@@ -71,6 +64,19 @@ export function gpuSteps(
       ),
     }),
   ];
+}
+
+/** Device files that the survey found need no validation, but the value of `gpu_devices` does. */
+function gresConfSteps(snapshot: Snapshot, config: ClusterConfig, node: ComputeNodeConfig): readonly Step[] {
+  const {etc, sbin} = slurmPaths(config);
+  const [stage, on] = ['slurm-ground', node.hostname];
+  const text = `# Written by hpcha-tui (phase 4).\n${gresLines(snapshot, node)?.join('\n')}\n`;
+  const write = writeStep(stage, on, `${etc}/gres.conf`, [text], ['slurmd']);
+  if (node.gpu_devices === undefined) return [write];
+  const gpus = gpusOf(node).map(({type, count}) => ['gpu', ...(type === undefined ? [] : [type]), count].join(':'));
+  const argv = shellProgram('slurm/try-gres', `${sbin}slurmd`, gpus.join());
+  const operation = {kind: 'verify', act: {via: 'exec', argv, stdin: text}} as const;
+  return [step({stage, on, title: t('validate gres.conf with slurmd'), operation, timeoutMs: timeouts.unit}), write];
 }
 
 export function gpuNotes(

@@ -14,10 +14,11 @@ import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {inSequence, type PlanFragment} from '../plan-fragment.ts';
 import {distributionOn, plannedComputeNodes} from '../platform.ts';
-import {cannotUseCgroups, cgroupConf, jobScriptOptions, processTracking, slurmConf} from './conf.ts';
+import {cannotUseCgroups, cgroupConf, derivedOptions, processTracking, slurmConf} from './conf.ts';
+import {defaultMemoryPerCpu, runsWithoutDefaultMemory} from './default-memory.ts';
 import {accountingWatchSteps} from './deploy-accounting-watch.ts';
 import {accountStep, accountsBeforePackages, defaultSlurmAccount} from './deploy-accounts.ts';
-import {associationSteps} from './deploy-associations.ts';
+import {associationSteps, resourceLimitSteps} from './deploy-associations.ts';
 import {
   accountingSteps,
   controllerSteps,
@@ -38,11 +39,12 @@ import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
 import {isGuarded, removeGuardsStep} from './deploy-guards.ts';
 import {mungeHosts, mungeSituation, mungeSteps} from './deploy-munge.ts';
 import {slurmRefusals} from './deploy-refusals.ts';
-import {siteFileSteps, validateConfSteps} from './deploy-site.ts';
+import {siteFileSteps} from './deploy-site.ts';
 import {firstController, primaryStaysMaskedNotes} from './first-controller.ts';
 import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
 import {resetFenceTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
+import {validationSteps} from './validate-settings.ts';
 
 const validationStage: Stage = {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'};
 
@@ -66,6 +68,7 @@ const daemonStages: readonly Stage[] = [
     mode: 'parallel',
     atOnce: maxConcurrentHosts,
   },
+  {id: 'slurm-limits', title: t('Slurm: limits on GPUs and other resources'), mode: 'parallel'},
   {id: 'slurm-nodes-ready', title: t('Slurm: wait for the compute nodes'), mode: 'parallel'},
 ];
 
@@ -96,6 +99,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...mungeSteps('slurm-munge', munge, mungeHosts(snapshot, config)),
       ...accountingSteps(snapshot, config),
       ...associationSteps('slurm-cluster', config),
+      ...resourceLimitSteps('slurm-limits', config),
       ...gpuSteps(snapshot, config, nodes),
       ...idleSupervisorRestarts(snapshot, config),
       ...controllerSteps(config, first),
@@ -131,7 +135,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
   const stage = 'slurm-ground';
   const tracking = processTracking(snapshot, config);
   const texts = {
-    slurm: slurmConf(config, tracking, jobScriptOptions(snapshot, config)),
+    slurm: slurmConf(config, tracking, derivedOptions(snapshot, config)),
     cgroup: cgroupConf(config, tracking),
   };
   const paths = slurmPaths(config);
@@ -154,7 +158,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     ...names.flatMap((name) => unitSteps(stage, host, snapshot, config, name)),
   ];
   return [
-    ...validateConfSteps('slurm-try', texts.slurm, snapshot, config),
+    ...validationSteps('slurm-try', texts, snapshot, config),
     // These come before the units that run the supervisor.
     ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
     ...controllers.flatMap((controller) => {
@@ -191,6 +195,9 @@ function notes(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   const found: Finding[] = [];
   const slurmdbdCount = accountingHosts(config).length;
   if (config.slurm.accounting && slurmdbdCount === 0) found.push({...base, code: 'SlurmNoAccounting'});
+  const megabytes = defaultMemoryPerCpu(snapshot, config);
+  if (megabytes !== undefined && runsWithoutDefaultMemory(snapshot, config))
+    found.push({...base, code: 'SlurmDefaultMemoryAdded', params: {megabytes}});
   if (isGuarded(config)) found.push({...base, code: 'SlurmTwoControllers'});
   if (slurmdbdCount === 1) found.push({...base, code: 'SlurmOneAccountingHost'});
   if (config.slurm.process_tracking === 'cgroup' && cannotUseCgroups(snapshot, config))

@@ -25,6 +25,8 @@ export type SlurmConfFacts = {
   /** MaxDBDMsgs and MaxJobCount, if set. They limit how many accounting messages slurmctld queues. */
   readonly maxDbdMessages: number | null;
   readonly maxJobCount: number | null;
+  /** DefMemPerCPU or DefMemPerNode is set for the whole cluster. */
+  readonly hasDefaultMemory?: true;
   /** RebootProgram is set. */
   readonly reboots?: true;
   /** `AuthType=auth/slurm` is set. `mungeKeyDigest` is then the digest of Slurm's own key. */

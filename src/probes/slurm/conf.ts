@@ -5,7 +5,7 @@ import {posix} from 'node:path';
 import {unquoted, withoutComment} from '../../core/config-syntax.ts';
 import type {SlurmConfFacts} from '../../core/facts/slurm.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
-import {slurmLines} from '../../core/slurm-conf.ts';
+import {slurmGlobals, slurmLines} from '../../core/slurm-conf.ts';
 import type {HostReader} from '../../transport/host.ts';
 import type {IncludeOf} from '../option-files.ts';
 import {inReadingOrder, withIncludes} from '../option-files.ts';
@@ -64,6 +64,7 @@ export function parseSlurmConf(text: string): SlurmConfFacts {
     accountingBackupHost: last('accountingstoragebackuphost'),
     maxDbdMessages: wholeNumber(last('maxdbdmsgs')),
     maxJobCount: wholeNumber(last('maxjobcount')),
+    ...(slurmGlobals(text).some(([key]) => /^DefMemPer(CPU|Node)$/i.test(key)) ? {hasDefaultMemory: true} : {}),
     ...(last('rebootprogram') ? {reboots: true} : {}),
     ...(/^(auth\/)?slurm$/i.test(last('authtype') ?? '') ? {withoutMunge: true} : {}),
   };

@@ -64,6 +64,16 @@ export const slurmSetupMessages = defineMessages({
       '제한하려면 Slurm 22.05 이상을 사용하십시오.',
     ],
   }),
+  SlurmDefaultMemoryAdded: notice({
+    en: [
+      'New jobs that request no memory will get {megabytes} MB per CPU (DefMemPerCPU) instead of a whole node. A job that uses more can be killed.',
+      "Tell users to request memory with --mem. To keep the current behaviour, set DefMemPerCPU: '' under slurm.options.",
+    ],
+    ko: [
+      '메모리를 요청하지 않은 새 작업은 노드 전체 대신 CPU당 {megabytes} MB(DefMemPerCPU)를 받게 됩니다. 이보다 많이 쓰는 작업은 강제 종료될 수 있습니다.',
+      "사용자에게 --mem으로 메모리를 요청하도록 안내하십시오. 지금 동작을 유지하려면 slurm.options에 DefMemPerCPU: ''를 설정하십시오.",
+    ],
+  }),
   SlurmOneAccountingHost: notice({
     en: [
       'Only one controller can run slurmdbd. While it is down, slurmctld queues the accounting records.',

@@ -223,7 +223,7 @@ describe('the primary controller, masked after a switchover until failback', () 
   test('stays away while another has control, and the plan says how to call it back', () => {
     const part = partOf(slurmPhase.plan(after('active'), two));
     expect(daemons(part.steps)).toEqual(['unit server2', 'restart server2']);
-    expect(part.notes.slice(1)).toEqual([
+    expect(part.notes.filter(({where}) => where !== 'cluster')).toEqual([
       {code: 'SlurmFirstStaysAway', level: 'warning', where: 'server1', service: 'slurm', params: {to: 'server2'}},
     ]);
   });
@@ -241,6 +241,6 @@ describe('the primary controller, masked after a switchover until failback', () 
   test('is unmasked and started when all are stopped: nobody else would begin', () => {
     const part = partOf(slurmPhase.plan(after('inactive'), config));
     expect(daemons(part.steps).slice(0, 3)).toEqual(['unit server1 unmasked', 'unit server2', 'unit server3']);
-    expect(part.notes).toEqual([]);
+    expect(part.notes.filter(({where}) => where !== 'cluster')).toEqual([]);
   });
 });
