@@ -5,7 +5,7 @@
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 APT_LISTCHANGES_FRONTEND=none LC_ALL=C.UTF-8
 wait="-o DPkg::Lock::Timeout=300 $source"
 keep='-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold'
-install() { apt-get $wait $keep $verb -y -q --no-install-recommends "$@" 2>&1; }
+install() { apt-get $wait $keep $verb -y -q $recommends "$@" 2>&1; }
 update() { apt-get $wait -o Acquire::Retries=2 update -q 2>&1; }
 if [ -n "$(dpkg --audit 2>&1)" ] || [ -n "$(ls -A /var/lib/dpkg/updates 2>/dev/null)" ]; then
   # A package whose unpacking was interrupted (dpkg flag reinstreq) cannot be configured, and apt does not reinstall it.

@@ -20,7 +20,7 @@ unshare --mount --propagation slave sh -c '
   . /run/hpcha/install.sh' hpcha-install @names@
 code=$?
 if [ "$ours" = yes ] && [ ! -s /usr/sbin/policy-rc.d ]; then rm -f /usr/sbin/policy-rc.d; fi
-(cd "$units" && find . \( -type f -o -type l ! -name '*.service' \) -exec cp -an --parents -t /etc/systemd/system {} +)
+(cd "$units" && find . -regextype posix-extended \( -type f -o -type l ! -regex '.*/@notEnabled@\.service' \) -exec cp -an --parents -t /etc/systemd/system {} +)
 rm -rf "$units" "$policy" /run/hpcha/install.sh
 systemctl daemon-reload
 # dpkg syncs what it unpacks, but not what maintainer scripts write. After a power failure those files would be empty

@@ -7,9 +7,16 @@ shift 3
 export LC_ALL=C.UTF-8
 . /etc/os-release
 fail() { echo "$*" >&2; exit 1; }
-rename() { find "$1"/sources.list* -type f \( -name '*.list' -o -name '*.sources' \) -exec sed -i "s/\b$from\b/$to/g" {} +; }
+edit() { find "$1"/sources.list* -type f \( -name '*.list' -o -name '*.sources' \) -exec sed -i -E "$2" {} +; }
+rename() {
+  edit "$1" "s/\b$from\b/$to/g"
+  # Debian 12 moved firmware and microcode from non-free into a component of their own.
+  [ "$to" != bookworm ] || edit "$1" '/non-free-firmware/! s/^((deb|Components:)[^#]*[[:space:]]non-free)([[:space:]]|$)/\1 non-free-firmware\3/'
+}
 apt='apt-get -q -o APT::Update::Error-Mode=any'
 own=
+recommends=
+[ "$from" != "$to" ] || recommends=--no-install-recommends
 
 # Ubuntu's do-release-upgrade does more than change the sources.
 if [ "$ID" = ubuntu ] && [ "$VERSION_CODENAME" != "$to" ]; then
@@ -31,7 +38,7 @@ if [ "$from" != "$to" ]; then
   own="-o Dir::Etc::SourceList=$work/sources.list -o Dir::Etc::SourceParts=$work/sources.list.d -o Dir::State::lists=$work/lists -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache="
 fi
 $apt $own update >/dev/null
-changes=$($apt $own --simulate --no-install-recommends dist-upgrade)
+changes=$($apt $own --simulate $recommends dist-upgrade)
 new() { echo "$changes" | sed -nE "s/^Inst $1 \[([0-9]+:)?([0-9]+(\.[0-9]+)?)[^ ]* \(([0-9]+:)?([0-9]+(\.[0-9]+)?).*/\2 \5/p"; }
 system=$(new base-files | sed 's/\.[0-9]*//g')
 if [ "${system% *}" = "${system#* }" ]; then
@@ -45,5 +52,5 @@ database=$(new mariadb-server)
 [ "$from" != "$to" ] || [ "${database% *}" = "${database#* }" ] || fail "the APT sources offer MariaDB ${database#* }, but this host runs ${database% *}: pin the series in /etc/apt/preferences.d"
 gone=$(echo "$changes" | sed -nE 's/^Remv (slurm(ctld|dbd|d)|(mariadb|glusterfs|redis|valkey|openssh)-server|keepalived|nginx|munge) .*/\1/p')
 [ -z "$gone" ] || fail "the upgrade would remove" $gone
-$apt $own --download-only --no-install-recommends -y dist-upgrade >/dev/null
+$apt $own --download-only $recommends -y dist-upgrade >/dev/null
 echo "$(echo "$changes" | grep -c ^Inst) packages are ready"

@@ -23,7 +23,9 @@
 //                   beforeSlurmDaemons
 //                 start slurmdbd,
 //                   beforeSlurmctld
-//                 start slurmctld and slurmd, restart daemons whose files changed
+//                 start slurmctld,
+//                   beforeSlurmd
+//                 start slurmd, restart daemons whose files changed
 //   5 keepalived  write the settings, reload running instances,
 //                   beforeKeepalivedStart
 //                 start keepalived
@@ -63,6 +65,8 @@ export const extensionPoints = {
   ],
   beforeSlurmDaemons: [{service: 'slurm', stages: ['slurm-accounting', ...slurmctldStages]}],
   beforeSlurmctld: [{service: 'slurm', stages: slurmctldStages}],
+  /** Slurm accepts commands, but a stopped cluster cannot start jobs yet. */
+  beforeSlurmd: [{service: 'slurm', stages: ['slurm-nodes', 'slurm-restart-accounting', 'slurm-restart']}],
   beforeKeepalivedStart: [{service: 'keepalived', stages: ['vip-first']}],
   beforeWebPhase: [{service: 'web', stages: ['web-files']}],
 } as const satisfies Readonly<Record<string, readonly Anchor[]>>;

@@ -92,6 +92,8 @@ export type PackageOperation = {
   readonly bundle?: string;
   /** Upgrades all installed packages instead of installing `names`. */
   readonly upgrade?: true;
+  /** With `upgrade`, the host's own apt settings decide whether newly recommended packages are installed. */
+  readonly recommends?: true;
 };
 
 export type UnitOperation = {

@@ -65,8 +65,9 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
   'upgrade --to, start': `
     upgrade-release prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart slurm-ground slurm-munge ${lease} upgrade-tables upgrade-empty ${stateImport} upgrade-empty-stores
-    slurm-accounting slurm-cluster upgrade-import ${slurmDaemons} vip-files vip-first vip-others vip-reload
-    web-files ${web} ${verify} finished`,
+    slurm-accounting slurm-cluster upgrade-name-qos slurm-primary slurm-standbys upgrade-import slurm-nodes
+    slurm-restart-accounting slurm-restart slurm-restart-nodes slurm-nodes-ready vip-files vip-first vip-others
+    vip-reload web-files ${web} ${verify} finished upgrade-compare`,
   'upgrade --to, start without Slurm': `
     upgrade-release prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart vip-files vip-first vip-others vip-reload web-files ${web} ${verify} upgrade-tables finished`,

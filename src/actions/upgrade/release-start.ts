@@ -6,7 +6,7 @@ import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {shellProgram} from '../command-operations.ts';
+import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {extendSetup} from '../extension-points.ts';
 import {hostnames} from '../hostnames.ts';
 import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
@@ -32,7 +32,7 @@ export function planStartOnNewRelease(context: ReleaseContext, hosts: readonly H
       title: t('start {cluster} on {to}', {cluster: config.cluster.name, to: input.to}),
       danger: 'destructive',
       mayLose: t(
-        'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time.',
+        'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time. Reboot the compute nodes too: GPU jobs fail until a new driver is loaded.',
       ),
     },
   };
@@ -42,7 +42,8 @@ function orderedStages(context: ReleaseContext, upgradedHosts: readonly HostName
   const {config, input} = context;
   // With --empty-queue, one host discards the old Slurm state and database, and imports the exported accounts.
   const resetHosts = upgradedHosts.filter((host) => input.emptyQueue && host === slurmAdminHost(config));
-  const accountingStage = (verb: 'empty' | 'import', title: Text): PlanFragment =>
+  const hasAccounting = accountingHosts(config).length > 0;
+  const accountingStage = (verb: 'empty' | 'name-qos' | 'import', title: Text): PlanFragment =>
     stageFragment(
       `upgrade-${verb}`,
       title,
@@ -61,12 +62,22 @@ function orderedStages(context: ReleaseContext, upgradedHosts: readonly HostName
         accountingStage('empty', t('archive the old Slurm state and accounting database')),
       ),
       beforeSlurmDaemons: hasSlurmLease(config) ? emptyStores(resetHosts) : noStages,
-      beforeSlurmctld:
-        accountingHosts(config).length > 0
-          ? accountingStage('import', t('import the Slurm accounts and QOS'))
-          : noStages,
+      beforeSlurmctld: hasAccounting ? accountingStage('name-qos', t('create the QOS')) : noStages,
+      beforeSlurmd: hasAccounting ? accountingStage('import', t('import the Slurm accounts and QOS')) : noStages,
     }),
     removeProgressMarkers(upgradedHosts),
+    // This comes last, so that a difference is reported without leaving the cluster stopped or the upgrade unfinished.
+    compareImportedQos(context, hasAccounting ? resetHosts : []),
+  );
+}
+
+function compareImportedQos(context: ReleaseContext, hosts: readonly HostName[]): PlanFragment {
+  const title = t('compare the QOS with the export');
+  const operation = verifyCommand(accountingCommand(context, 'compare'));
+  return stageFragment(
+    'upgrade-compare',
+    title,
+    hosts.map((on) => ({on, title, operation})),
   );
 }
 

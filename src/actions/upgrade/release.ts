@@ -24,7 +24,7 @@ import {currentVersions, exportDirectory, slurmAdminHost, versionsTable} from '.
 import {prepareForRelease} from './release-preparation.ts';
 import {releaseBlockers} from './release-refusals.ts';
 import {planStartOnNewRelease} from './release-start.ts';
-import {downloadStep, upgradeStep} from './steps.ts';
+import {downloadStep, releaseUpgradeStep} from './steps.ts';
 
 const blockedUnits = [
   'glusterd',
@@ -147,7 +147,7 @@ function installPackages(from: string, to: string, hosts: readonly HostName[]): 
         operation: runOnce('switched', shellProgram('upgrade/sources', 'switch', from, to)),
         timeoutMs: timeouts.packages,
       },
-      upgradeStep(on),
+      releaseUpgradeStep(on),
       {
         on,
         title: t('restart services that still run the old version'),

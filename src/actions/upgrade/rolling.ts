@@ -12,7 +12,7 @@ import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import type {UpgradeInput} from './plan.ts';
-import {backUpCluster, downloadStep, upgradeStep} from './steps.ts';
+import {backUpCluster, downloadStep, liveUpgradeSteps} from './steps.ts';
 
 /**
  * Each controller takes two runs: one for maintenance and the upgrade, and one for its return. No data format changes,
@@ -44,7 +44,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
           stageFragment(
             'upgrade-nodes',
             t('upgrade the packages'),
-            nodes.flatMap((on) => [upgradeStep(on), restartStep(on, 'slurmd', 'chrony')]),
+            nodes.flatMap((on) => [...liveUpgradeSteps(on), restartStep(on, 'slurmd', 'chrony')]),
           ),
           removeProgressMarkers(hosts),
         ),
@@ -70,7 +70,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
         host === controllers[0] ? backUpCluster(context) : noStages,
         maintenance.plan,
         stageFragment('upgrade-packages', t('upgrade the packages'), [
-          upgradeStep(host),
+          ...liveUpgradeSteps(host),
           restartStep(host, 'keepalived', 'nginx', 'munge', 'chrony', 'garb'),
         ]),
       );

@@ -1,10 +1,11 @@
 // Steps that package upgrades and release upgrades share.
 
+import type {PackageOperation} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {planClusterBackup} from '../archive/backup.ts';
-import {shellProgram, verifyCommand} from '../command-operations.ts';
+import {runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
 import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
 import {noStages, type PlanFragment} from '../plan-fragment.ts';
 import type {StepSpec} from '../step.ts';
@@ -25,13 +26,23 @@ export function downloadStep(on: HostName, from: string, to: string, slurm: read
   };
 }
 
-export function upgradeStep(on: HostName): UpgradeStep {
-  return {
-    on,
-    title: t('upgrade the packages'),
-    operation: {kind: 'package', names: [], upgrade: true},
-    timeoutMs: backupTimeoutMs,
-  };
+/** A new release moves functions into packages that it only recommends, such as systemd-cryptsetup in Debian 13. */
+export function releaseUpgradeStep(on: HostName): UpgradeStep {
+  return upgradeStep(on, {kind: 'package', names: [], upgrade: true, recommends: true});
+}
+
+/** The host is not rebooted, so the driver of its GPUs must not change. */
+export function liveUpgradeSteps(on: HostName): readonly UpgradeStep[] {
+  const gpuDriver = (verb: string) => runAlways(shellProgram('upgrade/gpu-driver', verb));
+  return [
+    {on, title: t('hold an NVIDIA driver that is in use'), ...gpuDriver('hold'), timeoutMs: timeouts.unit},
+    upgradeStep(on, {kind: 'package', names: [], upgrade: true}),
+    {on, title: t('release the held packages'), ...gpuDriver('release')},
+  ];
+}
+
+function upgradeStep(on: HostName, operation: PackageOperation): UpgradeStep {
+  return {on, title: t('upgrade the packages'), operation, timeoutMs: backupTimeoutMs};
 }
 
 export function backUpCluster(context: ActionContext<object>): PlanFragment {

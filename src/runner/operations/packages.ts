@@ -15,7 +15,7 @@ export const packageKind: OperationKind<PackageOperation> = {
   async inspect(wanted, {inspector}, signal) {
     if (wanted.upgrade) {
       const {stdout, exitCode} = await inspector.inspect(
-        ['apt-get', '--simulate', '--no-install-recommends', 'dist-upgrade'],
+        ['apt-get', '--simulate', ...(wanted.recommends ? [] : ['--no-install-recommends']), 'dist-upgrade'],
         {timeoutMs: 60_000},
         signal,
       );
@@ -35,7 +35,7 @@ export const packageKind: OperationKind<PackageOperation> = {
     if (missing.length === 0 && !wanted.upgrade) return {};
     const {bundle} = wanted;
     if (bundle !== undefined) await uploadBundlePackages(bundle, missing, context, signal);
-    const result = await runJob(installScript(missing, bundle !== undefined), context, signal);
+    const result = await runJob(installScript(missing, wanted), context, signal);
     if (result.exitCode !== 0)
       throw new HpchaError({code: 'command', where: context.writer.host, ...aptFailure(String(result.tail))});
     if (bundle !== undefined) await runOrThrow(context, ['rm', '-rf', bundlePath], signal);

@@ -289,9 +289,15 @@ export const actionsPhrases = definePhrases(() => ({
   'prevent new jobs from starting': '새 작업 시작 차단',
   'export the Slurm accounts and job history': 'Slurm 계정과 작업 이력 내보내기',
   'start {cluster} on {to}': '{to}에서 {cluster} 시작',
-  'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time.':
-    '서비스가 데이터를 새 형식으로 변환합니다. 끝나면 새 커널을 적용하도록 컨트롤러를 한 대씩 유지보수 상태로 전환해 재부팅하십시오.',
+  'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time. Reboot the compute nodes too: GPU jobs fail until a new driver is loaded.':
+    '서비스가 데이터를 새 형식으로 변환합니다. 끝나면 새 커널을 적용하도록 컨트롤러를 한 대씩 유지보수 상태로 전환해 재부팅하십시오. 계산 노드도 재부팅하십시오. 새 드라이버를 적재하기 전에는 GPU 작업이 실패합니다.',
   'archive the old Slurm state and accounting database': '이전 Slurm 상태와 어카운팅 DB 보관',
+  'keep the databases in /var/lib/mysql': '데이터베이스 위치를 /var/lib/mysql로 고정',
+  'allow backup verification in AppArmor': 'AppArmor에서 백업 검증 허용',
+  'hold an NVIDIA driver that is in use': '사용 중인 NVIDIA 드라이버 고정(hold)',
+  'release the held packages': '고정한 패키지 해제',
+  'create the QOS': 'QOS 생성',
+  'compare the QOS with the export': '내보낸 QOS와 비교',
   'import the Slurm accounts and QOS': 'Slurm 계정과 QOS 가져오기',
   'allow the services to start again': '서비스 시작 차단 해제',
   'upgrade the MariaDB system tables': 'MariaDB 시스템 테이블 업그레이드',
