@@ -29,7 +29,12 @@ import {keepalivedCommands} from './keepalived/commands.ts';
 import {judgeKeepalived} from './keepalived/judge.ts';
 import {keepalivedProbe} from './keepalived/read.ts';
 import {galeraChecks} from './mariadb/checks.ts';
-import {galeraCommands, galeraRecoveryCommands, galeraStateCommand} from './mariadb/commands.ts';
+import {
+  galeraCommands,
+  galeraNewDefaultFilesCommand,
+  galeraRecoveryCommands,
+  galeraStateCommand,
+} from './mariadb/commands.ts';
 import {judgeGalera} from './mariadb/judge.ts';
 import {galeraProbe} from './mariadb/read.ts';
 import {galeraRecoveryProbe} from './mariadb/read-recovery.ts';
@@ -65,7 +70,12 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
     probe: galeraProbe,
     judge: judgeGalera,
     checks: galeraChecks,
-    commands: (config) => [...galeraCommands(), galeraStateCommand(), ...galeraRecoveryCommands(config)],
+    commands: (config) => [
+      ...galeraCommands(),
+      galeraNewDefaultFilesCommand(),
+      galeraStateCommand(),
+      ...galeraRecoveryCommands(config),
+    ],
   },
   redis: {probe: redisProbe, judge: judgeRedis, checks: redisChecks, commands: (config) => [redisUnitsCommand(config)]},
   slurm: {probe: slurmProbe, judge: judgeSlurm, checks: slurmChecks, commands: slurmCommands},

@@ -184,7 +184,8 @@ export class RootAccess {
     const output = await this.#link.exec(request, new AbortController().signal);
     const {user, host} = this.#link;
     // sudo checks the password first, and only then reports that the account has no rules.
-    if (/may not run sudo|not in the sudoers file/i.test(cleanBytes(output.stderr))) {
+    // sudo-rs gives the same refusal to an account that may run only other commands.
+    if (/may not run sudo|not in the sudoers file|I can't do that/i.test(cleanBytes(output.stderr))) {
       throw new HpchaError({
         code: 'auth',
         where: host,
@@ -228,7 +229,7 @@ export function sudoRefusal(output: RawOutput): SudoRefusal | undefined {
     return {kind: 'password', output: lastOutput(printed)};
   }
   const denied =
-    /^(Sorry, (user|try again)|sudo: .*(not allowed|may not run|no valid sudoers|incorrect password|unable to initialize)|\S+ is not (in the sudoers file|allowed to))/im;
+    /^(Sorry, (user|try again)|sudo: .*(not allowed|may not run|no valid sudoers|incorrect password|unable to initialize|I can't do that|Authentication failed)|\S+ is not (in the sudoers file|allowed to))/im;
   return denied.test(printed) ? {kind: 'denied', output: lastOutput(printed)} : undefined;
 }
 

@@ -144,6 +144,7 @@ const newer: ReadonlySet<string> = new Set([
   'keepalived-conf',
   'vrrp-journal',
   'galera-options',
+  'galera-new-default-files',
   'resolve-name',
   'slurmctld-files',
   'survey-site-files',

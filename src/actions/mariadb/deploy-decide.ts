@@ -47,6 +47,7 @@ export function decideGalera(evidence: readonly GaleraEvidence[], clusterName: s
   const primary = seen.filter(({facts}) => isPrimary(facts));
   return (
     refuseSplitBrain(primary) ??
+    refuseOtherDatadir(seen) ??
     refuseForeignData(seen, clusterName) ??
     refuseUnreadNodes(evidence) ??
     refuseBootstrapSettings(seen) ??
@@ -66,6 +67,16 @@ function refuseSplitBrain(primary: readonly Seen[]): GaleraDecision | undefined 
   if (primarySides(primary).length < 2) return undefined;
   const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(reportedStateUuid(facts))}`).join(', ');
   return refuse('B2', [finding('GaleraStartSplitBrain', 'cluster', {sides})]);
+}
+
+/** A stopped server whose data is elsewhere would look empty, and a state transfer could overwrite that data. */
+function refuseOtherDatadir(seen: readonly Seen[]): GaleraDecision | undefined {
+  const findings = seen.flatMap(({host, facts}) =>
+    facts.otherDatadir === undefined || isPrimary(facts)
+      ? []
+      : [finding('GaleraDatadirElsewhere', host, {path: facts.otherDatadir})],
+  );
+  return findings.length === 0 ? undefined : refuse('B6a', findings);
 }
 
 /** A server of another cluster, or a standalone one with databases, is never joined to this cluster. */

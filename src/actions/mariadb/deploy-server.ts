@@ -10,7 +10,7 @@ import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
-import {shellProgram} from '../command-operations.ts';
+import {idempotentProgram, shellProgram} from '../command-operations.ts';
 import {packageStep} from '../package-step.ts';
 import {allHostsSupport, distributionOn, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
@@ -37,6 +37,18 @@ export function serverSteps(
     ...validateOptionsSteps(stage, on, config),
     markerDirectoryStep(stage, on),
     ...(facts !== undefined && isStandalone(facts) ? [stopStandaloneStep(stage, on)] : []),
+    step({
+      stage,
+      on,
+      title: t('keep the databases in /var/lib/mysql'),
+      operation: idempotentProgram('mariadb/pin-datadir', 'pin'),
+    }),
+    step({
+      stage,
+      on,
+      title: t('allow backup verification in AppArmor'),
+      operation: idempotentProgram('mariadb/apparmor', 'allow', `${config.backup.path}/${on}`),
+    }),
     ...(facts === undefined
       ? []
       : facts.bootstrapLeftovers.flatMap((leftover) => removeLeftoverSteps(stage, on, leftover))),

@@ -9,6 +9,8 @@ import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
 
 export const datadir = '/var/lib/mysql';
+/** The compiled default of Debian's packages from 11.8.6-5. No option file shows it. */
+export const newDefaultDatadir = '/var/lib/mariadb';
 export const bootstrapFlag = '/run/mariadb-wsrep-new-cluster';
 
 export const serverUnit = 'mariadb.service';
@@ -30,6 +32,12 @@ export function galeraProcessesCommand(): ReadCommand {
 export function galeraFilesCommand(): ReadCommand {
   const argv = ['find', datadir, bootstrapFlag, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
   return defineCommand('galera-files', argv, {privileged: true, answers: [0, 1]});
+}
+
+/** Runs only if /var/lib/mysql is empty and no option file names a data directory. */
+export function galeraNewDefaultFilesCommand(): ReadCommand {
+  const argv = ['find', newDefaultDatadir, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
+  return defineCommand('galera-new-default-files', argv, {privileged: true, answers: [0, 1]});
 }
 
 /** Reads grastate.dat and selected lines of the option files. Their other lines may contain secrets. */

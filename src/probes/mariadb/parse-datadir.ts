@@ -17,7 +17,7 @@ export type DatadirListing = {
 const systemDatabases = new Set(['mysql', 'sys', 'performance_schema', 'information_schema', 'lost+found']);
 
 /** Parses `find … -printf '%y %s %p\n'`. A permission error throws; it is never treated as an empty directory. */
-export function parseDatadir(output: Output, where: string): DatadirListing {
+export function parseDatadir(output: Output, where: string, directory = datadir): DatadirListing {
   const denied = output.stderr.split('\n').find((line) => line !== '' && !/No such file or directory/.test(line));
   if (denied !== undefined) throw new HpchaError({code: 'command', where, what: denied.trim()});
   const files = new Map<string, number>();
@@ -29,9 +29,9 @@ export function parseDatadir(output: Output, where: string): DatadirListing {
     if (match === null) continue;
     const [, kind, size = '0', path = ''] = match;
     if (path === bootstrapFlag) flag = true;
-    else if (path === datadir) present = true;
-    else if (kind === 'd') databases.push(decodeDatabase(path.slice(datadir.length + 1)));
-    else files.set(path.slice(datadir.length + 1), Number(size));
+    else if (path === directory) present = true;
+    else if (kind === 'd') databases.push(decodeDatabase(path.slice(directory.length + 1)));
+    else files.set(path.slice(directory.length + 1), Number(size));
   }
   const own = databases.filter((name) => !systemDatabases.has(name) && !/^[.#]/.test(name));
   return {present, files, databases: own.sort(), bootstrapFlag: flag};

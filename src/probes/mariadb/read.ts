@@ -71,9 +71,27 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
       sqlError: sql.error,
       ...fileFacts(answers, listing, reader, options, sql.variables?.['version']),
     };
-    return withCanonicalAddresses(facts, reader, config, signal);
+    const usesDefault = options === null || galeraSettings(options).datadir === undefined;
+    const isElsewhere =
+      facts.datadir === 'absent' &&
+      unit.active !== 'not-found' &&
+      usesDefault &&
+      (await hasDataInNewDefault(reader, signal));
+    return withCanonicalAddresses(
+      isElsewhere ? {...facts, otherDatadir: catalogue.newDefaultDatadir} : facts,
+      reader,
+      config,
+      signal,
+    );
   },
 };
+
+/** A new installation has only system tables there, and phase 2 moves it to /var/lib/mysql. */
+async function hasDataInNewDefault(reader: HostReader, signal: AbortSignal): Promise<boolean> {
+  const output = await reader.read(catalogue.galeraNewDefaultFilesCommand(), signal);
+  const {files, databases} = parseDatadir(output, reader.host, catalogue.newDefaultDatadir);
+  return files.has('grastate.dat') || databases.length > 0;
+}
 
 /** Rewrites the controllers in both member lists to their configured addresses. */
 async function withCanonicalAddresses(

@@ -225,12 +225,12 @@ export const galeraRecoveryMessages = defineMessages({
   }),
   GaleraDatadirElsewhere: refusal({
     en: [
-      'The data directory on {host} is {path}. hpcha-tui reads seqnos only from /var/lib/mysql, so it cannot choose a node.',
-      'Compare the output of galera_recovery on all nodes by hand.',
+      'The data directory on {host} is {path}. hpcha-tui reads only /var/lib/mysql, so it cannot tell which data this node has.',
+      'Stop MariaDB there, move {path} to /var/lib/mysql, and set datadir = /var/lib/mysql. Then repeat the command.',
     ],
     ko: [
-      '{host}의 데이터 디렉터리는 {path}입니다. hpcha-tui는 /var/lib/mysql에서만 seqno를 읽으므로 노드를 선택할 수 없습니다.',
-      '모든 노드의 galera_recovery 출력을 직접 비교하십시오.',
+      '{host}의 데이터 디렉터리는 {path}입니다. hpcha-tui는 /var/lib/mysql만 읽으므로 이 노드에 어떤 데이터가 있는지 알 수 없습니다.',
+      '그 호스트에서 MariaDB를 중지하고 {path}을(를) /var/lib/mysql로 옮긴 뒤 datadir = /var/lib/mysql을 설정하십시오. 그런 다음 명령을 다시 실행하십시오.',
     ],
   }),
   GaleraRestartGate: refusal({
