@@ -69,7 +69,7 @@ const rooms: Readonly<Record<string, Room>> = {
   },
   actions: {
     rooms: ['core', 'text', 'cluster'],
-    types: ['config'],
+    types: ['config', 'probes'],
     packages: ['eta'],
     noNode: io.filter((name) => name !== 'fs'),
     banned: [clock, timers, asynchronous],
@@ -88,6 +88,7 @@ const rooms: Readonly<Record<string, Room>> = {
     noNode: io,
   },
   discover: {rooms: ['core', 'text', 'config', 'cluster', 'probes', 'transport'], packages: ['yaml']},
+  doctor: {rooms: ['core', 'text', 'config', 'probes', 'actions'], types: ['transport'], packages: []},
   bundle: {rooms: ['core', 'text'], packages: ['execa', 'zod']},
   operate: {rooms: ['bundle', 'core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
   runner: {
@@ -123,6 +124,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'state',
       'keys',
       'discover',
+      'doctor',
       'lab',
       'version.ts',
     ],

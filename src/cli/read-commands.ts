@@ -1,4 +1,5 @@
-// Defines `status`, `health` and the default command, which opens the console or, without a terminal, runs `status`.
+// Defines `status`, `health`, `doctor` and the default command, which opens the console or, without a terminal, runs
+// `status`.
 
 import {setTimeout as sleep} from 'node:timers/promises';
 import type {Command} from 'commander';
@@ -35,6 +36,7 @@ export function addReadCommands(program: Command, bind: Bind): void {
       .addOption(new Option('--format <format>').choices(['table', 'compact', 'json']).hideHelp()),
     readHealth,
   );
+  bind(program.command('doctor'), async (io, options) => (await import('./doctor.ts')).runDoctor(io, options));
 }
 
 async function openConsole(io: CliIo, options: CommandOptions): Promise<number> {

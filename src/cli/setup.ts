@@ -18,6 +18,7 @@ export async function runSetup(io: CliIo, options: CommandOptions): Promise<numb
     options,
     flags,
     rolling: true,
+    planned: async (...given) => (await import('./doctor.ts')).printProblemsBeforeSetup(...given),
   });
 }
 

@@ -4,6 +4,7 @@ import type {Finding} from '../core/finding.ts';
 import {fillPlaceholders, type Language, type Message, type Params, Phrase} from '../core/message.ts';
 import {adoptMessages} from './findings/adopt.ts';
 import {backupMessages} from './findings/backup.ts';
+import {doctorMessages} from './findings/doctor.ts';
 import {drillMessages} from './findings/drills.ts';
 import {galeraMessages} from './findings/galera.ts';
 import {galeraRecoveryMessages} from './findings/galera-recovery.ts';
@@ -45,6 +46,7 @@ const messages = {
   ...vipOperationMessages,
   ...webOperationMessages,
   ...hostSetupMessages,
+  ...doctorMessages,
   ...maintenanceMessages,
   ...lifecycleMessages,
   ...adoptMessages,

@@ -14,6 +14,7 @@ import {clusterPhrases} from './phrases/cluster.ts';
 import {commandLineTexts} from './phrases/command-line.ts';
 import {configPhrases} from './phrases/config.ts';
 import {consolePhrases} from './phrases/console.ts';
+import {doctorPhrases} from './phrases/doctor.ts';
 import {probesPhrases} from './phrases/probes.ts';
 import {runnerPhrases} from './phrases/runner.ts';
 import {sharedPhrases} from './phrases/shared.ts';
@@ -33,6 +34,7 @@ const allTexts = () => ({
   ...clusterPhrases(),
   ...configPhrases(),
   ...consolePhrases(),
+  ...doctorPhrases(),
   ...probesPhrases(),
   ...runnerPhrases(),
   ...sharedPhrases(),

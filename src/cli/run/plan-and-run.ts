@@ -5,6 +5,7 @@ import type {Language} from '../../core/message.ts';
 import {translate} from '../../core/message.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
 import type {RunProgress} from '../../core/run-progress.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import type {ActionRequest} from '../../operate/plan-action.ts';
 import {startRun} from '../../operate/start-run.ts';
 import {lockedError} from '../../runner/lock/read-locks.ts';
@@ -34,6 +35,8 @@ export type Invocation = {
   readonly rolling: boolean;
   /** Another run follows this one. If this one succeeds, it prints no JSON. */
   readonly prelude?: true;
+  /** Runs when there is a plan, before it is shown. */
+  readonly planned?: (session: Session, snapshot: Snapshot, language: Language) => Promise<void>;
   /** Local work to do after the plan is confirmed and before it starts. */
   readonly confirmed?: () => Promise<void>;
   /** Additional output for the finished run. */
@@ -64,6 +67,7 @@ export async function planInSession(session: Session, invocation: Invocation, ru
       if (answer.evidence === undefined) refuseUnreachable(answer.findings, snapshot);
       return refused(io, answer, invocation, language);
     }
+    if (answer.kind === 'plan') await invocation.planned?.(session, snapshot, language);
     if (invocation.flags.dryRun) return dryRun(session, answer, invocation, language);
     if (answer.kind === 'needs-evidence' && collected === maxEvidenceRuns)
       return undecided(io, answer, invocation, language);

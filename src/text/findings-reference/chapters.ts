@@ -3,6 +3,7 @@
 import type {Message} from '../../core/message.ts';
 import {adoptMessages} from '../findings/adopt.ts';
 import {backupMessages} from '../findings/backup.ts';
+import {doctorMessages} from '../findings/doctor.ts';
 import {drillMessages} from '../findings/drills.ts';
 import {galeraMessages} from '../findings/galera.ts';
 import {galeraRecoveryMessages} from '../findings/galera-recovery.ts';
@@ -45,6 +46,7 @@ export const chapters: readonly Chapter[] = [
     messages: {...keepalivedMessages, ...vipOperationMessages},
   },
   {title: {en: 'Web services', ko: '웹 서비스'}, messages: {...webMessages, ...webOperationMessages}},
+  {title: {en: 'Results of doctor', ko: 'doctor 점검 결과'}, messages: doctorMessages},
   {title: {en: 'Setup of hosts and packages', ko: '호스트와 패키지 설치'}, messages: hostSetupMessages},
   {title: {en: 'Maintenance', ko: '유지보수'}, messages: maintenanceMessages},
   {title: {en: 'Node changes and upgrades', ko: '노드 변경과 업그레이드'}, messages: lifecycleMessages},

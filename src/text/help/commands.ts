@@ -249,6 +249,15 @@ const monitoring: HelpTable = {
     exitCodes: exitCodeHelp.health,
     examples: ['status', 'status --service mariadb --all', 'status --json --keep'],
   },
+  doctor: {
+    summary: {en: 'check the hosts for common problems', ko: '호스트의 흔한 문제 점검'},
+    description: {
+      en: 'Check disks, names, clocks, the network, ports and packages on every host, before or after setup. Nothing is changed. Each problem is printed with its fix.',
+      ko: 'setup 전후에 모든 호스트의 디스크, 이름, 시계, 네트워크, 포트, 패키지를 점검합니다. 아무것도 변경하지 않으며, 문제마다 해결 방법을 함께 표시합니다.',
+    },
+    exitCodes: exitCodeHelp.health,
+    examples: ['doctor', 'doctor --json'],
+  },
   health: {
     summary: {en: 'check the web services on every controller', ko: '컨트롤러별 웹 서비스 점검'},
     inputs: {
