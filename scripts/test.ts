@@ -11,6 +11,10 @@ import {type Report, type Timed, vitest} from './test/vitest.ts';
 const long = process.argv.includes('long');
 const inCi = process.env['CI'] === 'true';
 const only = process.argv.filter((word) => word.startsWith('--only=')).map((word) => word.slice('--only='.length));
+/** Each file in test/long sets up its own lab, so it is a shard that can run alone. */
+const shards = process.argv
+  .flatMap((word) => /^--shard=(.+)/.exec(word)?.slice(1) ?? [])
+  .map((name) => `test/long/${name}.test.ts`);
 const tally: Tally = {passed: 0, failed: 0};
 const unsteady: string[] = [];
 const times: Timed[] = [];
@@ -23,7 +27,7 @@ const busySeconds = (): number =>
   cpus().reduce((sum, {times}) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1000;
 const busyBefore = busySeconds();
 
-const onDeployedLab = ['cluster', 'deadlines', 'chaos'];
+const onDeployedLab = ['cluster', 'deadlines', 'chaos', 'lifecycle'];
 const labProjects = long ? ['long'] : [...onDeployedLab, 'machines', 'faults'];
 const isSelected = (name: string): boolean =>
   only.length === 0 || only.includes(name) || (only.includes('lab') && labProjects.includes(name));
@@ -34,7 +38,7 @@ const maxRetriedFiles = 6;
 /** Each lane has its own state directory, because `runs list` and the limit of 50 runs apply to a whole directory. */
 const states = mkdtempSync(join(tmpdir(), 'hpcha-test-state-'));
 
-/** Three projects share one deployed lab, so this script takes it down instead of the projects. */
+/** Four projects share one deployed lab, so this script takes it down instead of the projects. */
 function environmentOf(name: string): NodeJS.ProcessEnv {
   if (onDeployedLab.includes(name)) return {HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: join(states, 'cluster')};
   return name === 'machines' || name === 'faults' ? {XDG_STATE_HOME: join(states, name)} : {};
@@ -49,8 +53,9 @@ async function project(name: string, more: readonly string[] = []): Promise<void
   const report = await vitest(name, [], more, environmentOf(name));
   tally.passed += report.passed;
   times.push(...report.times);
-  // A campaign that lost data once has found a defect, even if a second run would pass.
-  const mayRetry = name !== 'chaos' && !report.failedFiles.includes('test/long/chaos.test.ts');
+  // A test without deadlines, or one that lost data, has found a defect even if a second run would pass.
+  const mayRetry =
+    !['pure', 'chaos', 'lifecycle'].includes(name) && !report.failedFiles.some((file) => file.includes('/chaos'));
   if (mayRetry && report.failedFiles.length > 0 && report.failedFiles.length <= maxRetriedFiles)
     toRetry.set(name, report);
   else tally.failed += report.failed;
@@ -69,6 +74,7 @@ async function retryFailedFiles(): Promise<void> {
     tally.failed += second.failed;
     if (second.failed === 0) unsteady.push(...failedFiles);
   }
+  toRetry.clear();
 }
 
 /** The lab needs root on Linux. Elsewhere its tests are skipped with a warning, which is a failure in CI. */
@@ -86,11 +92,9 @@ async function labIsPossible(): Promise<boolean> {
   return false;
 }
 
-/**
- * The browser tests need Debian's Chromium, which only root can install. They take a minute and 300 MiB of packages, so
- * they run only in the long run or when `browser` is selected.
- */
+/** The browser tests need Debian's Chromium, which only root can install. */
 async function browserProject(): Promise<void> {
+  if (!isSelected('browser')) return;
   if (existsSync('/usr/bin/chromium') || process.getuid?.() === 0) return project('browser');
   process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: Chromium is missing, and only root can install it. !!!\n');
 }
@@ -99,6 +103,7 @@ async function browserProject(): Promise<void> {
 async function checks(): Promise<void> {
   if (!isSelected('check')) return;
   await check(tally, 'lint', 'lint and format', 'biome', ['ci', '--colors=off', '--max-diagnostics=30']);
+  await check(tally, 'shell', 'ShellCheck', 'node', ['scripts/check-shell.ts']);
   await check(tally, 'types', 'types', 'tsc', ['--noEmit', '--singleThreaded']);
   await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '--singleThreaded', '-p', 'web']);
 }
@@ -140,16 +145,18 @@ async function inLanes(): Promise<void> {
   // These two assert short times, so nothing runs beside them.
   await onLab('deadlines');
   await onLab('chaos');
+  await retryFailedFiles();
+  // This deletes the controllers of the shared lab, so the retries come first.
+  await Promise.all([onLab('lifecycle'), browserProject()]);
 }
 
 async function longRun(): Promise<void> {
-  await checks();
-  if (isSelected('long') && (await packaged(['executable'])) && (await labIsPossible())) await project('long');
+  if (shards.length === 0) await checks();
+  if (isSelected('long') && (await packaged(['executable'])) && (await labIsPossible())) await project('long', shards);
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {
   await (long ? longRun() : inLanes());
-  if (only.includes('browser') || (long && only.length === 0)) await browserProject();
   await retryFailedFiles();
 }
 if (!long && process.getuid?.() === 0 && labProjects.some(isSelected)) await wipe(labName);

@@ -1,5 +1,6 @@
 # Repairs what Gluster's self-heal daemon leaves behind, and keeps every version that it discards
 # (docs/volume-repair.md). It needs bash, and runs as root on a controller that has the volume mounted.
+# shellcheck shell=bash
 #
 # usage: VERB VOLUME MOUNT_POINT BRICK_PATH STATE_DIRECTORY RUN_DIRECTORY [ARGUMENT...]
 #   check               One pass, if anything gives a reason for it. Writes the report that `status` reads.
