@@ -24,6 +24,7 @@ import {perHostProbes, runsOnController} from '../probes/services.ts';
 import {gatherUnits, withUnitNames} from '../probes/unit-batching.ts';
 import type {HostReader, Transport} from '../transport/host.ts';
 import {collectShared} from './collect-shared.ts';
+import {awaitLogin} from './slow-logins.ts';
 
 export type CollectDeps = {
   readonly config: ClusterConfig;
@@ -90,6 +91,12 @@ async function collectFrom(
   deps: CollectDeps,
   signal: AbortSignal,
 ): Promise<Snapshot> {
+  if (probes.includes('survey'))
+    await Promise.all(
+      targets.map(({host}) =>
+        awaitLogin(deps.transport.connection(host.hostname).reader, host.ssh.connect_timeout * 1000, signal),
+      ),
+    );
   const run = new Collection(targets, new Set(probes), deps, signal);
   try {
     return await run.snapshot();

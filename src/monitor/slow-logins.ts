@@ -1,0 +1,26 @@
+// Gives a login all of `ssh.connect_timeout` before a survey. A probe waits only a few seconds for one, so a deployment
+// would skip every host whose PAM or DNS setup is slow.
+
+import {setTimeout as sleep} from 'node:timers/promises';
+import {isHpchaError} from '../core/error.ts';
+import type {HostReader} from '../transport/host.ts';
+
+/** A login that fails sooner than this was refused, and is not merely slow. */
+const slowAfterMs = 3500;
+const retryMs = 250;
+
+/** Returns when the host has responded, has failed, or the time is up. The probes that follow report any failure. */
+export async function awaitLogin(reader: HostReader, connectTimeoutMs: number, signal: AbortSignal): Promise<void> {
+  const startedAt = performance.now();
+  const limit = AbortSignal.any([signal, AbortSignal.timeout(Math.ceil(connectTimeoutMs))]);
+  while (!limit.aborted) {
+    try {
+      await reader.ping(limit);
+      return;
+    } catch (error) {
+      if (!isHpchaError(error)) throw error;
+      if (!['unreachable', 'timeout'].includes(error.code) || performance.now() - startedAt < slowAfterMs) return;
+    }
+    await sleep(retryMs);
+  }
+}
