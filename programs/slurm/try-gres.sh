@@ -16,4 +16,5 @@ if ! printf '%s\n' "$said" | grep -q 'fatal:'; then
 fi
 echo "$("$1" -V) rejects this gres.conf, so it was not written:"
 printf '%s\n' "$said" | grep -E 'error:|fatal:' | sed "s|$work/||g"
+sed -nE 's/^AutoDetect=(nvml|rsmi)$/Install the package slurm-wlm-\1-plugin on this node, or set gpu_devices to device files./p' "$work/gres.conf"
 exit 1

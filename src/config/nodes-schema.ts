@@ -68,10 +68,10 @@ const computeNodeSchema = z.strictObject({
     .describe('viz marks a node for interactive portal apps (see web.apps). Default: compute.'),
   gpu_devices: z
     .string()
-    .regex(/^(nvml|rsmi|\/[\w/,[\]-]+)$/, 'device files such as /dev/nvidia[0-3], or nvml or rsmi')
+    .regex(/^(nvidia|nvml|rsmi|\/[\w/,[\]-]+)$/, 'device files such as /dev/nvidia[0-3], or nvidia, nvml or rsmi')
     .optional()
     .describe(
-      'GPU device files for gres.conf, such as /dev/nvidia[0-3], or nvml or rsmi to let the driver detect them (including MIG). Default: the devices found in /dev.',
+      'GPU device files for gres.conf, such as /dev/nvidia[0-3], or the value of AutoDetect: nvidia, nvml or rsmi. Default: the devices found in /dev.',
     ),
   threads_per_core: z.int().min(1).optional().describe('Hardware threads per core (ThreadsPerCore).'),
   gres: z
