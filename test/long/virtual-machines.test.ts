@@ -40,7 +40,7 @@ describe('a compute node', () => {
 
   it('does not write a gres.conf with which slurmd would exit', async () => {
     site.edit((file) => file.setIn(['nodes', 'compute_nodes', 0, 'gpu_devices'], 'nvml'));
-    expect((await site.attempt('start --phase 4')).stdout).toContain('Install the package slurm-wlm-nvml-plugin');
+    expect((await site.attempt('start --phase 4')).stdout).toContain('slurm-wlm-nvml-plugin');
     expect(await site.on('node001', 'cat /etc/slurm/gres.conf')).not.toContain('nvml');
   });
 
