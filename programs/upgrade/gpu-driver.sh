@@ -16,6 +16,7 @@ fi
 [ -e /dev/nvidiactl ] || exit 0
 changes=$(apt-get --simulate --no-install-recommends dist-upgrade)
 echo "$changes" | sed -nE 's/^(Inst|Remv) ([^ :]+).*/\2/p' | grep -qE "$driver" || exit 0
+mkdir -p "${held%/*}"
 dpkg-query -W -f '${db:Status-Abbrev} ${binary:Package}\n' | sed -n 's/^ii  *//p' | grep -E "$driver|^linux-(image|modules|headers|generic)" >>$held
 sync $held
 xargs -r apt-mark hold <$held >/dev/null
