@@ -86,14 +86,14 @@ export function redisEventStore(redis: WebRedis): EventStore {
       const rows = await redis.xrange(streamKey, id === '0-0' ? '-' : id, '+', 'COUNT', count + 1);
       // The stream was empty when the caller last read it. If it has been trimmed since, events are missing.
       if (id === '0-0')
-        return rows.length > 0 && (await redis.xlen(streamKey)) >= streamLength ? null : rows.map(stored);
-      return rows[0]?.[0] === id ? rows.slice(1).map(stored) : null;
+        return rows.length > 0 && (await redis.xlen(streamKey)) >= streamLength ? null : rows.map(storedEvent);
+      return rows[0]?.[0] === id ? rows.slice(1).map(storedEvent) : null;
     },
   };
 }
 
 /** Only this program writes the stream. */
-function stored([id, fields]: readonly [string, readonly string[]]): StoredEvent {
+export function storedEvent([id, fields]: readonly [string, readonly string[]]): StoredEvent {
   const event: LiveEvent = JSON.parse(fields[1] ?? 'null');
   return {id, event};
 }

@@ -1,5 +1,6 @@
 // The live view: what may be believed, and when it may not be believed any more.
 
+import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {statusOf} from '../../../src/web/realtime/status-channel.ts';
 import {applyPatch} from '../../../web/shared/live/json-patch.ts';
@@ -66,6 +67,14 @@ describe('the live view', () => {
     expect(view.events).toHaveLength(1);
     expect(view.lastEvent).toBe('6-0');
     expect(opened().lastEvent).toBe('5-0');
+  });
+
+  it('skips an event that it cannot read, stays live and resumes after it', () => {
+    const property = fc.property(fc.jsonValue(), (event) => {
+      const view = withFrame(opened(), JSON.stringify({type: 'event', id: '6-0', event}), 30);
+      expect(view).toMatchObject({link: 'live', events: [], lastEvent: '6-0', skippedEvent: {id: '6-0'}});
+    });
+    fc.assert(property, {seed: 36, examples: [[{kind: 'newer'}], [{kind: 'alert', params: {error: {}}}]]});
   });
 
   it('says a gap until the page is loaded anew', () => {

@@ -52,6 +52,8 @@ export type Frame =
   | {readonly type: 'snapshot'; readonly seq: number; readonly status: unknown}
   | {readonly type: 'delta'; readonly seq: number; readonly from: number; readonly patch: Patch}
   | ({readonly type: 'event'} & LiveEvent)
+  /** An event of a newer service, or an invalid one. A new connection would only receive it again. */
+  | {readonly type: 'unreadable-event'; readonly id: string; readonly why: string}
   /** `last` is the newest event, from which the client continues. */
   | {readonly type: 'gap'; readonly reason: string; readonly last: string | null}
   | {readonly type: 'error'; readonly what: string}
@@ -64,11 +66,21 @@ const operation = z.discriminatedUnion('op', [
   z.object({op: z.enum(['move', 'copy']), path: z.string(), from: z.string()}),
 ]);
 
+const eventFrame: Schema<Frame> = z.pipe(
+  z.object({id: z.string(), event: z.optional(z.unknown())}),
+  z.transform(({id, event}): Frame => {
+    const result = eventBody.safeParse(event);
+    return result.success
+      ? {type: 'event', id, event: result.data}
+      : {type: 'unreadable-event', id, why: result.error.message};
+  }),
+);
+
 const frameSchemas = new Map<string, Schema<Frame>>([
   ['hello', object({type: z.literal('hello'), node: string, cluster: string, last: maybe(string)})],
   ['snapshot', object({type: z.literal('snapshot'), seq: z.number(), at: maybe(timestamp), status: z.unknown()})],
   ['delta', object({type: z.literal('delta'), seq: z.number(), from: z.number(), patch: z.array(operation)})],
-  ['event', object({type: z.literal('event'), id: string, event: eventBody})],
+  ['event', eventFrame],
   ['gap', object({type: z.literal('gap'), reason: string, last: maybe(string)})],
   [
     'error',

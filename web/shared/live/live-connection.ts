@@ -16,6 +16,8 @@ export type LiveConnection = {
 
 const firstPauseMs = 400;
 const maxPauseMs = 8_000;
+/** Only a connection that worked for this long resets the backoff. A greeting alone does not prove that it works. */
+const stableMs = 10_000;
 
 export function openLive(): LiveConnection {
   const kept = new ReconnectingSocket();
@@ -36,6 +38,8 @@ class ReconnectingSocket {
   #socket: WebSocket | null = null;
   /** When this socket was opened. Each socket gets the full timeout, however long earlier ones were silent. */
   #openedAt = 0;
+  /** The connections that were dropped since the last stable one. */
+  #failures = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
   readonly #watch = setInterval(() => this.#checkSilence(), 1000);
@@ -78,7 +82,10 @@ class ReconnectingSocket {
     this.#forget();
     if (this.#closed) return;
     this.#set(withLink(this.view, 'lost', performance.now()));
-    const pause = Math.min(maxPauseMs, firstPauseMs * 2 ** Math.min(this.view.attempts, 6));
+    const wasStable = (this.view.heardAt ?? 0) - this.#openedAt >= stableMs;
+    if (wasStable) this.#failures = 0;
+    const pause = Math.min(maxPauseMs, firstPauseMs * 2 ** this.#failures);
+    this.#failures += 1;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#connect(), pause * (0.7 + Math.random() * 0.6));
   }
@@ -109,7 +116,9 @@ class ReconnectingSocket {
 
   #onMessage(text: string): void {
     try {
-      this.#set(withFrame(this.view, text, performance.now()));
+      const next = withFrame(this.view, text, performance.now());
+      if (next.skippedEvent !== this.view.skippedEvent) console.warn('skipped an unreadable event', next.skippedEvent);
+      this.#set(next);
     } catch (thrown) {
       // An invalid frame means that something was missed. A new connection starts with a full snapshot.
       console.warn('the live view begins anew', thrown);

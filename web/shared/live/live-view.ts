@@ -26,6 +26,8 @@ export type LiveView = {
   /** Newest first, limited to `eventLimit`. */
   readonly events: readonly LiveEvent[];
   readonly lastEvent: string | null;
+  /** The newest event that the page could not read. */
+  readonly skippedEvent: {readonly id: string; readonly why: string} | null;
   readonly gap: string | null;
   /** The number of gaps so far. Each one makes the pages reload their data. */
   readonly gaps: number;
@@ -52,6 +54,7 @@ export function initialView(now: PageTime): LiveView {
     heardAt: null,
     events: [],
     lastEvent: null,
+    skippedEvent: null,
     gap: null,
     gaps: 0,
   };
@@ -86,6 +89,8 @@ function fold(view: LiveView, frame: Frame, now: PageTime): LiveView {
       return withStatus(view, applyPatch(view.raw, frame.patch), frame.seq, now);
     case 'event':
       return withEvent(view, {id: frame.id, event: frame.event});
+    case 'unreadable-event':
+      return {...view, lastEvent: frame.id, skippedEvent: {id: frame.id, why: frame.why}};
     case 'gap':
       // The ID advances, because resuming from the old one would report the same gap again.
       return {...view, gap: frame.reason, gaps: view.gaps + 1, lastEvent: frame.last ?? view.lastEvent};
