@@ -4,7 +4,8 @@ import {once} from 'node:events';
 import {connect, type Socket} from 'node:net';
 import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import * as z from 'zod';
-import {headersMs} from '../../src/web/app/listen.ts';
+import {headersMs, limitsOf} from '../../src/web/app/listen.ts';
+import {boundSlowBodies} from '../../src/web/app/slow-bodies.ts';
 import type {RegisterService} from '../../src/web/app/web-app.ts';
 import type {Presence} from '../../src/web/session/verify-token.ts';
 import {makeTestService, type TestService} from './support/test-service.ts';
@@ -92,6 +93,28 @@ describe.concurrent('a client that', () => {
     const headers = `Authorization: ${(await files.bearer())['authorization']}\r\nContent-Length: 60000\r\n`;
     const dripping = await slow(ports.files, post('/api/files/echo', headers), ' ');
     expect(await dripping.ended).toBeLessThan(20_000);
+  });
+
+  it('uploads slowly to an app is served after a slow form for the same service has been closed', async () => {
+    const jobs = await makeTestService(
+      async (app) => {
+        boundSlowBodies(app, {...limitsOf('jobs'), bodyMs: 200});
+        app.post('/form', async () => 'read');
+        app.post('/app', {config: {streamsBody: true}}, async () => 'read');
+      },
+      {name: 'jobs'},
+    );
+    const port = Number(new URL(await jobs.app.listen({host: '127.0.0.1', port: 0})).port);
+    const headers = 'Connection: close\r\nContent-Length: 2\r\n';
+    const arrived = once(jobs.app.server, 'request');
+    const upload = await slow(port, `${post('/api/jobs/app', headers)}{`);
+    await arrived;
+    const form = await slow(port, `${post('/api/jobs/form', headers)}{`);
+    await form.ended;
+    upload.socket.write('}');
+    await upload.ended;
+    await jobs.app.close();
+    expect([form.said(), upload.said().slice(0, 12), jobs.app.server.requestTimeout]).toEqual(['', 'HTTP/1.1 200', 0]);
   });
 
   it('sends more header than there is room for is refused with 431', async () => {

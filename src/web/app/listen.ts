@@ -15,16 +15,24 @@ export type ServiceLimits = {
    * applies.
    */
   readonly requestMs: number;
+  /** If `requestMs` is 0, the time limit for a body that is not a stream. Such a body is at most `bodyBytes`. */
+  readonly bodyMs: number;
   /** An idle connection is closed after this time. 0 means never, for sockets that have their own pings. */
   readonly silentMs: number;
   /** Requests per client address in ten seconds. nginx has a lower limit, so this one is for clients that bypass it. */
   readonly perTenSeconds: number;
 };
 
-const defaultLimits: Omit<ServiceLimits, 'bodyBytes'> = {requestMs: 10_000, silentMs: 120_000, perTenSeconds: 3000};
+const defaultLimits: Omit<ServiceLimits, 'bodyBytes'> = {
+  requestMs: 10_000,
+  bodyMs: 10_000,
+  silentMs: 120_000,
+  perTenSeconds: 3000,
+};
 
 const limitOverrides: Readonly<Partial<Record<WebServiceName, Partial<typeof defaultLimits>>>> = {
-  jobs: {requestMs: 30_000},
+  // nginx passes an upload to an app on as slowly as the browser sends it.
+  jobs: {requestMs: 0, bodyMs: 30_000},
   files: {requestMs: 0},
   realtime: {silentMs: 0},
 };

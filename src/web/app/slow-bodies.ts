@@ -5,10 +5,15 @@ import type {FastifyRequest} from 'fastify';
 import type {ServiceLimits} from './listen.ts';
 import type {WebApp} from './web-app.ts';
 
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** Every body of this route is treated as an upload. */
+    readonly streamsBody?: true;
+  }
+}
+
 /** The time a client has to read a refusal. If it is still sending its body after that, it is disconnected. */
 const refusedMs = 1000;
-/** The time limit for a body that is not an upload, which is only a few kilobytes. */
-const bodyTimeoutMs = 10_000;
 /**
  * An upload slower than `uploadBytes` per window is closed, or it could hold its helper process forever. tus can resume
  * it later.
@@ -25,8 +30,8 @@ const uploadType = 'application/offset+octet-stream';
 export function boundSlowBodies(app: WebApp, limits: ServiceLimits): void {
   app.addHook('onRequest', async (request) => {
     if (limits.requestMs !== 0 || !hasBody(request)) return;
-    if (request.headers['content-type'] === uploadType) watchUpload(request);
-    else closeIfIncomplete(request, bodyTimeoutMs);
+    if (request.headers['content-type'] === uploadType || request.routeOptions.config.streamsBody) watchUpload(request);
+    else closeIfIncomplete(request, limits.bodyMs);
   });
   app.addHook('onResponse', async (request) => {
     if (hasBody(request) && !request.raw.complete) closeIfIncomplete(request, refusedMs);

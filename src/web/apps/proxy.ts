@@ -78,7 +78,11 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: AsH
     proxyRequest(request, reply.hijack(), tunnel);
   };
   for (const path of ['/app/:id', '/app/:id/*'])
-    app.all(path, {onRequest: [context.gate.requireAppUser(port), forward], schema: {hide: true}}, () => undefined);
+    app.all(
+      path,
+      {onRequest: [context.gate.requireAppUser(port), forward], config: {streamsBody: true}, schema: {hide: true}},
+      () => undefined,
+    );
 }
 
 /** A shell is not read-only access, so during a Redis failover it waits until the session is confirmed to be valid. */
