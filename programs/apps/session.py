@@ -22,6 +22,7 @@ from pathlib import Path
 GREETING = b"hpcha-session-1\n"
 SCROLLBACK_BYTES = 256 * 1024
 PR_SET_CHILD_SUBREAPER = 36
+CANCEL_GRACE_SECONDS = 2
 # Shown again, a question to the terminal would be answered again, into the shell.
 QUESTIONS = re.compile(rb"\x1b\[[>=?]?[0-9;]*(?:[cnt]|\$p)|\x1b\][0-9;]+\?(?:\x07|\x1b\\)")
 
@@ -184,6 +185,24 @@ def watch_idleness(limit):
     end("idle")
 
 
+def failure_of(status, is_terminal):
+    """Returns the signal or the exit status with which the app failed, or None."""
+    if os.WIFSIGNALED(status):
+        number = os.WTERMSIG(status)
+        return next((each.name for each in signal.Signals if each == number), "signal %d" % number)
+    # A shell exits with the status of its last command.
+    return None if is_terminal or os.WEXITSTATUS(status) == 0 else "exit %d" % os.WEXITSTATUS(status)
+
+
+def fail(cause):
+    # Slurm signals every process of a cancelled job, and the app may exit before this process gets its SIGTERM. In that
+    # case, and if `end` sent the signal, the session ends normally during this pause.
+    time.sleep(CANCEL_GRACE_SECONDS)
+    with suppress(OSError):  # A full volume must not keep the session from ending.
+        os.write(2, ("hpcha-tui: the app failed (앱이 비정상 종료되었습니다): %s\n" % cause).encode("utf-8"))
+    end("failed")
+
+
 def main():
     # What detaches itself stays below this process, where Slurm and `end` find it.
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
@@ -199,8 +218,10 @@ def main():
     while True:
         pid, status = os.wait()
         if pid == app:
-            # A shell leaves with the status of its last command.
-            end("failed" if fd is None and 0 < os.WEXITSTATUS(status) < 128 else "ended")
+            cause = failure_of(status, fd is not None)
+            if cause is not None:
+                fail(cause)
+            end("ended")
 
 
 main()
