@@ -92,14 +92,28 @@ export const appsSchema = z.strictObject({
     .describe('Directory on the nodes whose .sif container images are offered.'),
 });
 
-/** Returns the app, or the first error in its file. */
+const maxFaultLength = 300;
+
+/** Returns the app, or the first error in its YAML file. */
 export function parseApp(bytes: Buffer): App | {readonly fault: string} {
-  const document = parseDocument(unixText(bytes));
-  try {
+  return validateApp(() => {
+    const document = parseDocument(unixText(bytes));
     if (document.errors[0] !== undefined) throw document.errors[0];
-    const {data, error} = appSchema.safeParse(document.toJS());
-    return data ?? {fault: [error.issues[0]?.path.join('.'), error.issues[0]?.message].filter(Boolean).join(': ')};
+    return document.toJS();
+  });
+}
+
+/** Returns the app, or the first error. That includes whatever `parse` throws, such as a stack overflow. */
+export function validateApp(parse: () => unknown): App | {readonly fault: string} {
+  try {
+    const {data, error} = appSchema.safeParse(parse());
+    const fault = [error?.issues[0]?.path.join('.'), error?.issues[0]?.message].filter(Boolean).join(': ');
+    return data ?? {fault: fault.slice(0, maxFaultLength)};
   } catch (thrown) {
-    return {fault: String(thrown).replace(/^\w+: |:?\n.*/gs, '')};
+    return {
+      fault: String(thrown)
+        .replace(/^\w+: |:?\n.*/gs, '')
+        .slice(0, maxFaultLength),
+    };
   }
 }

@@ -62,6 +62,14 @@ export const fieldRules = {
   /** The fallback for a check that names no rule. */
   form: {en: 'the format is not valid', ko: '형식이 올바르지 않습니다'},
   number: {en: 'a number is expected, for example 4', ko: '숫자를 입력하십시오. 예: 4'},
+  'own-variable': {
+    en: 'other programs obey a variable of this name, so choose another name',
+    ko: '다른 프로그램의 동작을 바꾸는 변수 이름입니다. 다른 이름을 사용하십시오',
+  },
+  visible: {
+    en: 'remove the control characters and the characters that change the text direction',
+    ko: '제어 문자와 글자 방향을 바꾸는 문자를 제거하십시오',
+  },
   readable: {en: 'the file does not exist, or you have no permission to read it', ko: '읽을 수 있는 파일이 아닙니다'},
 } as const satisfies Readonly<Record<string, Message>>;
 

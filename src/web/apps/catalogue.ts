@@ -3,8 +3,7 @@
 
 import {execFile, spawnSync} from 'node:child_process';
 import {hash, randomUUID} from 'node:crypto';
-import {constants} from 'node:fs';
-import {chmod, chown, lstat, open, readdir, rename, rm, writeFile} from 'node:fs/promises';
+import {chmod, chown, lstat, rename, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {promisify} from 'node:util';
 import {programText} from '../../assets.ts';
@@ -14,12 +13,14 @@ import {includesRole} from '../../core/web/accounts.ts';
 import {appDirectories} from '../../core/web/apps.ts';
 import {cleanText} from '../../transport/output.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {errnoOf} from '../helpers/as/files/storage-errors.ts';
 import type {AsRequestOf} from '../helpers/as/protocol.ts';
 import {queryOwnJob} from '../jobs/query-jobs.ts';
 import {runSlurm, type SlurmCommand} from '../jobs/run-slurm.ts';
 import {isShellScript, scriptOf, slurmOptionsOf} from './form.ts';
+import {maxAppBytes, readTemplates, type SkippedFile, tooLarge} from './read-templates.ts';
 import type {AppUser} from './requests.ts';
+import {disguiseFault, shapeFault} from './template-rules.ts';
+import {ifAbsent, listUserDirectory, readUserFile} from './user-files.ts';
 
 export type OfferedTemplate = {
   readonly id: string;
@@ -31,61 +32,39 @@ export type OfferedTemplate = {
   readonly gid: number | null;
 };
 
-type InvalidTemplate = {readonly file: string; readonly fault: string};
-
-const maxFileBytes = 64 * 1024;
+const maxSiteFiles = 1000;
 const execute = promisify(execFile);
-
-/** For `catch`: returns null if the file does not exist or this account cannot access it. */
-export function ifAbsent(thrown: unknown): null {
-  if (['ENOENT', 'ESTALE', 'EACCES', 'ELOOP', 'ENXIO'].includes(errnoOf(thrown) ?? '')) return null;
-  throw thrown;
-}
 
 function offered(id: string, app: App, owner: number | null = null, gid: number | null = null): OfferedTemplate {
   return {id, app, owner, gid, version: hash('sha256', JSON.stringify([owner, app])).slice(0, 32)};
 }
 
-/** Any user can create files among the templates, so symbolic links and pipes are skipped. */
-async function filesIn(folder: string, named: RegExp) {
+async function siteAppsIn(folder: string) {
   const found = [];
-  for (const name of ((await readdir(folder).catch(ifAbsent)) ?? []).sort()) {
-    const [file, id] = [join(folder, name), named.exec(name)?.[1]];
+  for (const name of (await listUserDirectory(folder, maxSiteFiles)).names) {
+    const [file, id] = [join(folder, name), /^([^.].*)\.ya?ml$/i.exec(name)?.[1]];
     if (id === undefined) continue;
-    const handle = await open(file, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK).catch(ifAbsent);
-    if (handle === null) continue;
-    try {
-      const facts = await handle.stat();
-      if (facts.isFile())
-        found.push({
-          id,
-          file,
-          facts,
-          app: facts.size > maxFileBytes ? {fault: '> 64 KiB'} : parseApp(await handle.readFile()),
-        });
-    } finally {
-      await handle.close();
-    }
+    const read = await readUserFile(file, maxAppBytes);
+    if (read !== null) found.push({id, file, app: read.bytes === null ? {fault: tooLarge} : parseApp(read.bytes)});
   }
   return found;
 }
 
 /**
  * If two apps have the same name, one in the apps directory overrides `web.apps.own`, which overrides a built-in one.
+ * With `onlyId`, no other template is read.
  */
-export async function readCatalogue({
-  apps,
-  settings,
-  role,
-  account,
-}: AppUser): Promise<{readonly offers: readonly OfferedTemplate[]; readonly broken: readonly InvalidTemplate[]}> {
+export async function readCatalogue(
+  {apps, settings, role, account}: AppUser,
+  onlyId?: string,
+): Promise<{readonly offers: readonly OfferedTemplate[]; readonly broken: readonly SkippedFile[]}> {
   const folders = appDirectories(settings.files.mount);
   const offers = new Map<string, OfferedTemplate>();
-  const broken: InvalidTemplate[] = [];
+  const broken: SkippedFile[] = [];
   for (const {id, file, app} of [
     ...apps.built_in.map((id) => ({id, file: id, app: parseApp(Buffer.from(programText(`apps/${id}.yaml`)))})),
     ...Object.entries(apps.own).map(([id, app]) => ({id, file: id, app})),
-    ...(await filesIn(folders.apps, /^([^.].*)\.ya?ml$/i)),
+    ...(await siteAppsIn(folders.apps)),
   ]) {
     if (!appNameSchema.safeParse(id).success) broken.push({file, fault: 'name: A-Z a-z 0-9 _ . -'});
     else if ('fault' in app) {
@@ -93,17 +72,12 @@ export async function readCatalogue({
       offers.delete(id);
     } else offers.set(id, offered(id, app));
   }
-  for (const {
-    id,
-    file,
-    facts: {uid, gid, mode},
-    app,
-  } of await filesIn(folders.templates, /^([0-9a-f]{16})\.json$/)) {
-    if (offers.has(id) || (uid !== account.uid && !process.getgroups?.().includes(gid))) continue;
+  const {templates, skipped} = await readTemplates(folders.templates, account.uid, onlyId);
+  broken.push(...skipped);
+  for (const {id, facts, app} of templates) {
+    const sharedWith = facts.mode & 0o040 ? facts.gid : null;
     // A template is always a batch job, whatever its file says.
-    if (!('fault' in app))
-      offers.set(id, offered(id, {...app, serve: undefined, on: 'node'}, uid, mode & 0o040 ? gid : null));
-    else if (uid === account.uid) broken.push({file, ...app});
+    if (!offers.has(id)) offers.set(id, offered(id, {...app, serve: undefined, on: 'node'}, facts.uid, sharedWith));
   }
   return {offers: [...offers.values()].filter(({app}) => includesRole(role, app.role)), broken};
 }
@@ -139,6 +113,8 @@ async function ownTemplate({settings, account}: AppUser, id: string): Promise<st
 
 /** Throws `script-syntax`, `template-not-shell`, `template-foreign`, `input-invalid`. */
 export async function saveTemplate(user: AppUser, {id, template, group}: AsRequestOf<'template-save'>): Promise<null> {
+  const fault = shapeFault(template) ?? disguiseFault(template);
+  if (fault !== undefined) throw new WebRefusal('input-invalid', fault);
   const blank = Object.fromEntries(Object.keys(template.fields).map((name) => [name, '']));
   slurmOptionsOf(template, blank);
   if (isShellScript(scriptOf(template, blank))) {

@@ -2,12 +2,11 @@
 
 import * as z from 'zod';
 import type {App, AppField} from '../../config/app-schema.ts';
+import {optionsWithValues, placeholdersIn, scriptWithValues, type Values} from '../../core/web/app-script.ts';
 import {expects} from '../../text/web/field-rules.ts';
 import {inputFault} from '../app/input-fault.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type SubmitOptions, submitOptionsSchema} from '../jobs/job.ts';
-
-export type Values = Readonly<Record<string, string>>;
 
 function schemaOf({type, min = -1e15, max = 1e15, choices = []}: AppField): z.ZodType {
   if (type === 'number')
@@ -41,23 +40,12 @@ function faultAt({issues}: z.ZodError, name: string): WebRefusal {
   return inputFault({issues: issues.map((issue) => ({...issue, path: [name]}))});
 }
 
-const placeholder = /\{(\w+)\}/g;
-
-function placeholdersIn(text: string | number | undefined): readonly string[] {
-  return [...String(text).matchAll(placeholder)].map(([, name = '']) => name);
-}
-
-/**
- * An option that refers to an empty field is omitted, so Slurm's default applies. Throws `input-invalid`, naming the
- * form field if one caused the error.
- */
+/** Throws `input-invalid`, naming the form field if one caused the error. */
 export function slurmOptionsOf({slurm}: Pick<App, 'slurm'>, values: Values): SubmitOptions {
-  const filled = Object.entries(slurm)
-    .filter(([, text]) => placeholdersIn(text).every((name) => values[name] !== ''))
-    .map(([key, text]) => {
-      const value = String(text).replaceAll(placeholder, (whole, name: string) => values[name] ?? whole);
-      return [key, ['tasks', 'cpusPerTask', 'gpus'].includes(key) ? Number(value) : value];
-    });
+  const filled = optionsWithValues(slurm, values).map(([key, value]) => [
+    key,
+    ['tasks', 'cpusPerTask', 'gpus'].includes(key) ? Number(value) : value,
+  ]);
   const {data, error} = submitOptionsSchema.safeParse(Object.fromEntries(filled), {reportInput: true});
   if (error === undefined) return data;
   const key = String(error.issues[0]?.path[0] ?? 'slurm');
@@ -68,21 +56,10 @@ export function isShellScript(script: string): boolean {
   return !script.startsWith('#!') || /^#!.*\b(ba|da)?sh\b/.test(script);
 }
 
-/**
- * Values are exported as variables and never become part of a command. They are inserted below the `#SBATCH` lines,
- * which sbatch reads only up to the first command.
- */
+/** Throws `template-not-shell`. */
 export function scriptOf({script}: Pick<App, 'script'>, values: Values): string {
-  const variables = Object.entries(values).map(([name, value]) => `export ${name}='${value.replaceAll("'", `'\\''`)}'`);
-  if (variables.length > 0 && !isShellScript(script)) throw new WebRefusal('template-not-shell');
-  const lines = [...(script.startsWith('#!') ? [] : ['#!/bin/bash -l']), ...script.split(/\r?\n/), ''];
-  return lines
-    .toSpliced(
-      lines.findIndex((line) => /^\s*[^\s#]/.test(line)),
-      0,
-      ...variables,
-    )
-    .join('\n');
+  if (Object.keys(values).length > 0 && !isShellScript(script)) throw new WebRefusal('template-not-shell');
+  return scriptWithValues(script, values);
 }
 
 export function titleOf({title}: Pick<App, 'title'>): string {

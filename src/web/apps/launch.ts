@@ -3,8 +3,10 @@
 import {access, constants, readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import type {App} from '../../config/app-schema.ts';
+import {withKorean} from '../../core/json.ts';
 import type {HostName} from '../../core/service.ts';
 import {compressHostlist, expandHostlist} from '../../core/slurm-hostlist.ts';
+import type {Values} from '../../core/web/app-script.ts';
 import {appDirectories} from '../../core/web/apps.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {pathOf} from '../files/path-rules.ts';
@@ -14,10 +16,11 @@ import type {AsRequestOf} from '../helpers/as/protocol.ts';
 import type {SubmitOptions} from '../jobs/job.ts';
 import {runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
 import {submitArgs} from '../jobs/sbatch-options.ts';
-import {ifAbsent, namesOf, ownGroups, readCatalogue, removeTemplate, saveTemplate, templateOfJob} from './catalogue.ts';
-import {scriptOf, slurmOptionsOf, titleOf, type Values, valuesOf} from './form.ts';
+import {namesOf, ownGroups, readCatalogue, removeTemplate, saveTemplate, templateOfJob} from './catalogue.ts';
+import {scriptOf, slurmOptionsOf, titleOf, valuesOf} from './form.ts';
 import type {AppRequest, AppUser} from './requests.ts';
 import {endSession, extendSession, listSessions, routeOf, startSession, unlessSlurmIsDown} from './sessions.ts';
+import {ifAbsent} from './user-files.ts';
 
 type AppsDeps = Pick<AppUser, 'account' | 'role' | 'settings'> & {
   readonly place: Location;
@@ -85,7 +88,7 @@ async function describeApps(user: AppUser): Promise<object> {
           ? []
           : placementsOf(app, {}, inventory).map(({partition, lacks}) => ({name: partition, lacks})),
     })),
-    broken,
+    broken: broken.map(withKorean),
     images: inventory === null ? [] : imagesOf(inventory),
     groups: [...groups.values()],
     home: user.home,
@@ -95,7 +98,7 @@ async function describeApps(user: AppUser): Promise<object> {
 type Launched = {readonly session?: string; readonly job?: string};
 
 async function launch(user: AppUser, requested: AsRequestOf<'app-launch'>): Promise<Launched> {
-  const {app, version} = (await readCatalogue(user)).offers.find(({id}) => id === requested.id) ?? {};
+  const {app, version} = (await readCatalogue(user, requested.id)).offers.find(({id}) => id === requested.id) ?? {};
   if (app === undefined) throw new WebRefusal('app-unknown', {id: requested.id});
   if (version !== requested.version) throw new WebRefusal('app-changed');
   const values = valuesOf(app, requested.values);
@@ -192,8 +195,17 @@ export function placementsOf(app: App, values: Values, {nodes, partitions}: Node
     app.fields[name]?.type === 'image' && value !== '' ? ['apptainer', value] : [],
   );
   const needs = [...(app.serve === undefined ? [] : ['python3']), ...app.needs, ...images];
-  const lackedBy = (host: HostName) =>
-    needs.filter((need) => !need.split('|').some((each) => nodes.get(host)?.has(each)));
+  // Identical nodes share one inventory, so a template's needs are checked once per kind of node.
+  const lacksByInventory = new Map(
+    [...new Set(nodes.values())].map((has) => [
+      has,
+      needs.filter((need) => !need.split('|').some((each) => has.has(each))),
+    ]),
+  );
+  const lackedBy = (host: HostName): readonly string[] => {
+    const has = nodes.get(host);
+    return (has && lacksByInventory.get(has)) ?? needs;
+  };
   return [...partitions].map(([partition, hosts]) => ({
     partition,
     lacks: hosts.map(lackedBy).reduce((best, each) => (each.length < best.length ? each : best), needs),

@@ -4,7 +4,7 @@
 import {spawn} from 'node:child_process';
 import {randomBytes} from 'node:crypto';
 import {once} from 'node:events';
-import {lstat, mkdir, open, readdir, readFile, rm, writeFile} from 'node:fs/promises';
+import {lstat, mkdir, open, rm, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import * as z from 'zod';
 import {programText} from '../../assets.ts';
@@ -18,10 +18,10 @@ import {controlJob, sbatch} from '../helpers/as/jobs.ts';
 import type {Job, SubmitOptions} from '../jobs/job.ts';
 import {queryActiveJobs} from '../jobs/query-jobs.ts';
 import {environmentOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
-import {ifAbsent} from './catalogue.ts';
 import {scriptOf} from './form.ts';
 import {type AppUser, randomIdSchema} from './requests.ts';
 import {openTunnel, type SessionRoute} from './tunnel.ts';
+import {ifAbsent, listUserDirectory, readUserFile} from './user-files.ts';
 
 const recordSchema = z.object({
   format: z.literal(1),
@@ -55,6 +55,10 @@ export type AppSession = SessionRecord & {
 };
 
 const endedRetained = 5;
+/** Well above the highest `max_sessions` plus the ended sessions that are retained. */
+const maxSessionEntries = 256;
+const maxRecordBytes = 128 * 1024;
+const maxSecretBytes = 1024;
 /** The time allowed between creating the directory and the start of its job or process. */
 const startupMs = 30_000;
 const slurmTimeoutMs = 4000;
@@ -72,7 +76,8 @@ async function sessionsFolder({home, account}: AppUser): Promise<string> {
 
 /** The user can edit these files, so a damaged one is treated as missing. */
 async function readJson<T>(file: string, schema: z.ZodType<T>): Promise<T | undefined> {
-  return schema.safeParse(jsonOrUndefined((await readFile(file, 'utf8').catch(ifAbsent)) ?? '')).data;
+  const read = await readUserFile(file, maxRecordBytes);
+  return schema.safeParse(jsonOrUndefined(read?.bytes?.toString('utf8') ?? '')).data;
 }
 
 function readSession(folder: string) {
@@ -98,7 +103,8 @@ async function ownJobs({run}: AppUser): Promise<ReadonlyMap<string | null, Job>>
 /** Active sessions come first. Within each group, the newest is first. */
 export async function listSessions(user: AppUser): Promise<readonly AppSession[]> {
   const root = await sessionsFolder(user);
-  const ids = ((await readdir(root).catch(ifAbsent)) ?? []).filter((id) => randomIdSchema.safeParse(id).success);
+  const {names} = await listUserDirectory(root, maxSessionEntries);
+  const ids = names.filter((id) => randomIdSchema.safeParse(id).success);
   const jobs = ids.length === 0 ? null : await unlessSlurmIsDown(user, ownJobs);
   const found = await Promise.all(
     ids.map(async (id): Promise<readonly AppSession[]> => {
@@ -153,13 +159,9 @@ export async function routeOf(user: AppUser, id: string): Promise<SessionRoute> 
     expandHostlist(user.apps.nodes).find((each) => each === name);
   if (record === undefined || host === undefined || port === undefined || !includesRole(user.role, record.role))
     throw new WebRefusal('session-unknown');
-  return {
-    host,
-    port,
-    serve: record.serve,
-    stripPath: record.stripPath,
-    secret: await readFile(join(folder, 'secret'), 'utf8'),
-  };
+  const secret = (await readUserFile(join(folder, 'secret'), maxSecretBytes))?.bytes?.toString('utf8');
+  if (secret === undefined) throw new WebRefusal('session-unknown');
+  return {host, port, serve: record.serve, stripPath: record.stripPath, secret};
 }
 
 /**

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import {expect, it} from 'vitest';
 import {programText} from '../../../src/assets.ts';
 import {appSchema, parseApp} from '../../../src/config/app-schema.ts';
+import {previewOf} from '../../../src/core/web/app-script.ts';
 import {builtInApps} from '../../../src/core/web/apps.ts';
 import {scriptOf, slurmOptionsOf, valuesOf} from '../../../src/web/apps/form.ts';
 import {imagesOf, placementsOf} from '../../../src/web/apps/launch.ts';
@@ -49,6 +50,18 @@ it('hands any text to the script as text, below its options', () => {
       const script = scriptOf(app, valuesOf(app, {note}));
       expect(script).toMatch(/^#!\/bin\/sh\n#SBATCH/);
       expect(execFileSync('sh', ['-c', script], {encoding: 'utf8'})).toBe(note.trim());
+    }),
+    seeded,
+  );
+});
+
+it('previews exactly the script that is submitted, including its exports', () => {
+  fc.assert(
+    fc.property(fc.string(), (note) => {
+      const typed = {note, cores: ' 3', mode: 'a', memory: '', image: ''};
+      const preview = previewOf({script: app.script, slurm: {cpusPerTask: '{cores}', memory: '{memory}'}}, typed);
+      expect(preview).toEqual({options: 'cpusPerTask: 3', script: scriptOf(app, valuesOf(app, typed))});
+      expect(preview.script).toContain("\nexport cores='3'\n");
     }),
     seeded,
   );

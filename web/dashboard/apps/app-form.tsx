@@ -3,6 +3,7 @@
 import {Button, FileButton, Group, NativeSelect, Progress, SimpleGrid, Stack, TextInput} from '@mantine/core';
 import type {FormEvent, ReactNode} from 'react';
 import {useState} from 'react';
+import {previewOf} from '../../../src/core/web/app-script.ts';
 import type {App, Catalogue, Field} from '../../shared/api/apps.ts';
 import {launchApp} from '../../shared/api/apps.ts';
 import {callApi} from '../../shared/api/call-api.ts';
@@ -37,6 +38,7 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
   const [checked, setChecked] = useState(false);
   const faults = fieldFaults(failure, Object.keys(values));
   const lacks = lacksOf(app, partition);
+  const preview = previewOf(app, values);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     void order(launchApp(app, {values, partition}), ({job}) => go(job === null ? 'apps' : `jobs/${job}`));
@@ -100,11 +102,10 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
           {app.owner !== null && app.owner !== account.unix && (
             <Note level="info">{say('apps.foreign', {owner: app.owner})}</Note>
           )}
-          <RawText
-            title={app.id}
-            text={[...Object.entries(app.slurm).map(([key, value]) => `# ${key}: ${value}`), app.script].join('\n')}
-            tall
-          />
+          <Stack gap="xs">
+            {preview.options !== '' && <RawText title={say('submit.options')} text={preview.options} />}
+            <RawText title={app.id} text={preview.script} tall />
+          </Stack>
         </Panel>
       )}
     </SimpleGrid>

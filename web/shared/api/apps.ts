@@ -5,7 +5,7 @@ import type {Message} from '../../../src/core/message.ts';
 import {fieldTypes, sessionStates} from '../../../src/core/web/apps.ts';
 import type {ApiRequest} from './call-api.ts';
 import {job} from './jobs.ts';
-import {fact, ignoredBody, maybe, object, record, type Schema, string} from './schema.ts';
+import {fact, ignoredBody, maybe, object, record, type Schema, string, text} from './schema.ts';
 
 const message: Schema<Message> = z.union([
   z.pipe(
@@ -45,7 +45,7 @@ const app = object({
 });
 const catalogue = object({
   apps: z.array(app),
-  broken: z.array(object({file: string, fault: string})),
+  broken: z.array(object({file: string, fault: text})),
   images: z.array(string),
   groups: z.array(string),
   home: string,
