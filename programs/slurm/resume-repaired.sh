@@ -1,7 +1,13 @@
 #!/bin/sh
 # Resumes nodes that slurmctld drained because their GPUs were missing. Nodes that an operator drained stay drained.
+# Since Slurm 23.02 an invalid registration overwrites the operator's reason, but not the open event in the accounting.
 # usage: check|resume BIN NODES
-drained() { "${2}sinfo" --noheader --Node --nodes="$3" --format='%N|%E' | sed -n 's/|.*gres\/gpu count.*//p' | sort -u | paste -s -d ,; }
+lacked_gpus() { "${2}sinfo" --noheader --Node --nodes="$3" --format='%N|%E' | sed -n 's/|.*gres\/gpu count.*//p' | sort -u; }
+[ -n "$(lacked_gpus "$@")" ] || exit 0
+# Without accounting this finds nothing, and the reason is the only evidence.
+by_hand=$(timeout 5 "${2}sacctmgr" --noheader --parsable2 show event "Nodes=$3" Format=NodeName,End,User,Reason |
+  awk -F '|' '$2 !~ /^[0-9]/ && $3 != "" && $3 !~ /^slurm\(/ && $4 !~ /gres\/gpu count/ { print $1 }')
+drained() { lacked_gpus "$@" | grep -vxF -e "$by_hand" | paste -s -d ,; }
 nodes=$(drained "$@")
 [ -n "$nodes" ] || exit 0
 [ "$1" = resume ] || exit 1

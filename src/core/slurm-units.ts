@@ -36,3 +36,19 @@ export function toSlurmTime(text: string): string {
   const hours = (total % secondsPerUnit.d) / secondsPerUnit.h;
   return days === 0 ? `${Math.floor(hours)}:${rest}` : `${days}-${two(hours)}:${rest}`;
 }
+
+/** Slurm accepts only whole words as the unit of an offset (scontrol(1), StartTime). */
+const offsetUnits = [
+  ['seconds', /^(s|secs?|seconds?|초)$/],
+  ['minutes', /^(m|mins?|minutes?|분)$/],
+  ['hours', /^(h|hrs?|hours?|시간)$/],
+  ['days', /^(d|days?|일)$/],
+  ['weeks', /^(w|weeks?|주)$/],
+] as const;
+
+/** `now+2h` → `now+2hours`, `2027-01-09 08:00` → `2027-01-09T08:00`. Other text is left for validation to reject. */
+export function toSlurmStart(text: string): string {
+  const [, count, unit = ''] = /^now\+(\d+)(\D*)$/.exec(text.replaceAll(/\s/g, '')) ?? [];
+  if (count === undefined) return text.replace(' ', 'T');
+  return `now+${count}${offsetUnits.find(([, spelling]) => spelling.test(unit))?.[0] ?? unit}`;
+}

@@ -46,7 +46,7 @@ export function nodeOperation(config: ClusterConfig, nodes: string, mode: NodeIn
   };
 }
 
-/** Each node reboots when its jobs have finished. It is drained until then, and resumed afterwards. */
+/** Each node reboots when its jobs have finished. Only the nodes that were in service are resumed afterwards. */
 function planReboot(context: ActionContext<NodeInput>): PlanResult {
   const {
     config,
@@ -69,11 +69,10 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
     title: t('reboot {nodes} after running jobs finish', {nodes}),
     danger: 'disruptive',
     target: nodes,
-    ...alwaysRun(
-      [`${slurmPaths(config).bin}scontrol`, 'reboot', 'ASAP', 'nextstate=RESUME', `reason=${why}`, nodes],
-      config,
+    ...alwaysRun(shellProgram('slurm/reboot-nodes', `${slurmPaths(config).bin}scontrol`, nodes, why), config),
+    mayLose: t(
+      'Nothing. Running jobs finish normally. Nodes that are already drained or down stay so after the reboot.',
     ),
-    mayLose: t('Nothing. Running jobs finish normally, and no new jobs start on these nodes.'),
   });
 }
 

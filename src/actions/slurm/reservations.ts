@@ -2,7 +2,7 @@
 
 import type {ActionInput} from '../../core/action-form.ts';
 import type {PlanResult} from '../../core/plan.ts';
-import {toSlurmTime} from '../../core/slurm-units.ts';
+import {toSlurmStart, toSlurmTime} from '../../core/slurm-units.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {inputError, requiredText} from '../input-validation.ts';
@@ -49,9 +49,9 @@ export function readReservationInput(input: ActionInput): ReservationInput {
     [
       'start',
       'StartTime',
-      /^(now(\+\d+[a-z]*)?|\d{4}-\d\d-\d\d(T\d\d:\d\d)?)$/,
+      /^(now(\+\d+(seconds|minutes|hours|days|weeks)?)?|\d{4}-\d\d-\d\d(T\d\d:\d\d)?)$/,
       '2027-01-09T08:00',
-      (text) => text.replace(' ', 'T'),
+      toSlurmStart,
     ],
     ['time', 'Duration', timePattern, '2h', toSlurmTime],
     ['users', 'Users', nameListPattern, 'kim,lee'],

@@ -22,6 +22,8 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   '--mode {given} is not valid. Use one of: {names}': '--mode {given}: 올바르지 않은 값입니다. 선택 가능: {names}',
   'No stored data. Slurm commands wait or fail for a few seconds; jobs keep running.':
     '저장된 데이터는 잃지 않습니다. Slurm 명령이 몇 초간 지연되거나 실패하며 작업은 계속 실행됩니다.',
+  'Nothing. Running jobs finish normally. Nodes that are already drained or down stay so after the reboot.':
+    '없음. 실행 중인 작업은 끝까지 실행됩니다. 이미 drain 또는 down 상태인 노드는 재부팅 뒤에도 그 상태로 남습니다.',
   'Nothing. Running jobs finish normally, and no new jobs start on these nodes.':
     '없음. 실행 중인 작업은 끝까지 실행되고, 해당 노드에서 새 작업은 시작되지 않습니다.',
   'Nothing. A running job keeps running, and is held if it is requeued.':

@@ -1,0 +1,114 @@
+// Reboots, resumes and reservations, run against stand-ins for Slurm's commands.
+
+import {spawnSync} from 'node:child_process';
+import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import fc from 'fast-check';
+import {describe, expect, it, onTestFinished} from 'vitest';
+import {shellProgram} from '../../src/actions/command-operations.ts';
+import {readReservationInput} from '../../src/actions/slurm/reservations.ts';
+
+/** Runs a program whose arguments start with `args(bin)`, and returns the changes that it asked scontrol for. */
+function runWith(commands: Record<string, string>, name: string, args: (bin: string) => readonly string[]) {
+  const bin = mkdtempSync(`${tmpdir()}/hpcha-slurm-`);
+  onTestFinished(() => rmSync(bin, {recursive: true}));
+  writeFileSync(`${bin}/calls`, '');
+  for (const [command, body] of Object.entries(commands))
+    writeFileSync(`${bin}/${command}`, `#!/bin/sh\ncd ${bin}\n${body}\n`, {mode: 0o755});
+  const [program = '', ...words] = shellProgram(name, ...args(`${bin}/`));
+  const {status, stdout} = spawnSync(program, words, {encoding: 'utf8'});
+  return {status, stdout, calls: readFileSync(`${bin}/calls`, 'utf8').split('\n').filter(Boolean)};
+}
+
+describe('a reboot', () => {
+  const reboot = (states: readonly string[], nodes = 'n[1-9]') => {
+    const shown = states.map((state, at) => `NodeName=n${at + 1} CPUTot=2 State=${state} NextState=RESUME Reason=DOWN`);
+    const scontrol = `case "$*" in
+      '--oneliner show node' | '--oneliner show node n[1-9]') echo '${shown.join('\n')}';;
+      reboot*) echo "$*" >>calls;;
+      *) exit 1;; esac`;
+    return runWith({scontrol}, 'slurm/reboot-nodes', (bin) => [`${bin}scontrol`, nodes, 'new kernel']);
+  };
+
+  it('resumes only the nodes that were in service, and keeps the reasons of the others', () => {
+    const states = [
+      'IDLE',
+      'IDLE+DRAIN',
+      'MIXED',
+      'DOWN',
+      'ALLOCATED+FAIL',
+      'DOWN+DRAIN',
+      'MIXED+DRAIN+REBOOT_REQUESTED',
+    ];
+    expect(reboot(states)).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/n2,n5,n6.*n4.*n7/s),
+      calls: ['reboot ASAP nextstate=RESUME reason=new kernel n1,n3', 'reboot n2,n5,n6', 'reboot nextstate=DOWN n4'],
+    });
+  });
+
+  it('never sends an empty node list, which would reboot every node', () => {
+    expect(reboot(['IDLE+DRAIN'], 'ALL')).toMatchObject({status: 0, calls: ['reboot n1']});
+    expect(reboot([])).toMatchObject({status: 1, calls: []});
+    expect(reboot(['IDLE'], 'unknown')).toMatchObject({status: 1, calls: []});
+  });
+});
+
+describe('nodes whose reason says that GPUs were missing', () => {
+  const reason = 'gres/gpu count reported lower than configured (0 < 2)';
+  const run = (verb: string, sacctmgr: string) =>
+    runWith(
+      {
+        sinfo: `for node in n1 n2 n3; do grep -q $node calls || echo "$node|${reason}"; done`,
+        scontrol: 'echo "$*" >>calls',
+        sacctmgr,
+      },
+      'slurm/resume-repaired',
+      (bin) => [verb, bin, 'n[1-3]'],
+    );
+  const events = (...lines: readonly string[]): string => `echo '${lines.join('\n')}'`;
+
+  it('stay drained if the accounting shows that a person drained them', () => {
+    const sacctmgr = events(
+      'n1|2026-12-01T10:00:00|root(0)|an earlier repair',
+      `n1|Unknown|root(0)|${reason}`,
+      'n2|Unknown|root(0)|bad fan',
+      'n3|Unknown|slurm(64030)|Not responding',
+    );
+    expect(run('resume', sacctmgr)).toMatchObject({status: 0, calls: ['update NodeName=n1,n3 State=RESUME']});
+  });
+
+  it('need no step if a person drained all of them', () => {
+    expect(run('check', events(...[1, 2, 3].map((node) => `n${node}|Unknown|kim(2001)|bad fan`))).status).toBe(0);
+  });
+
+  it('are resumed on a cluster without accounting', () => {
+    expect(run('resume', 'exit 1')).toMatchObject({status: 0, calls: ['update NodeName=n1,n2,n3 State=RESUME']});
+  });
+});
+
+describe('the start of a reservation', () => {
+  const startOf = (start: string) =>
+    readReservationInput({name: 'a', nodes: 'n1', time: '1h', start}).settings.find((each) => each.startsWith('Start'));
+
+  it.each([
+    ['now+2h', 'now+2hours'],
+    ['now+30m', 'now+30minutes'],
+    ['now + 5 min', 'now+5minutes'],
+    ['now+1d', 'now+1days'],
+    ['now+2w', 'now+2weeks'],
+    ['now+1hour', 'now+1hours'],
+    ['now+60', 'now+60'],
+    ['2027-01-09 08:00', '2027-01-09T08:00'],
+  ])('%s is sent as %s', (typed, sent) => {
+    expect(startOf(typed)).toBe(`StartTime=${sent}`);
+  });
+
+  it('is refused with any unit that Slurm does not know', () => {
+    const unit = fc.stringMatching(/^[a-z]{1,8}$/).map((letters) => `${letters}x`);
+    const property = fc.property(unit, (word) => {
+      expect(() => startOf(`now+2${word}`)).toThrow('--start');
+    });
+    fc.assert(property, {seed: 26, examples: [['months'], ['constructor']]});
+  });
+});
