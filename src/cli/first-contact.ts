@@ -19,6 +19,7 @@ import {ownKey} from '../transport/own-key.ts';
 import {isPasswordLoginDisabled} from '../transport/ssh-errors.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
+import {printWarnings} from './loaded-config.ts';
 import {findLoginRefusals, stillRefusing} from './login-refusals.ts';
 import type {CommandOptions} from './options.ts';
 import type {Invocation} from './run/plan-and-run.ts';
@@ -39,7 +40,13 @@ export async function runWithFirstContact(
   known: SessionPresets = {},
 ): Promise<number> {
   const contact = new FirstContact(io, invocation);
-  const done = await withSession(io, invocation.options, (session) => contact.runOrFindNewHosts(session), known);
+  const begin = (session: Session): Promise<number | NewHosts> => {
+    // `setup` and `start` both run this action.
+    if (invocation.request.action === 'phases')
+      printWarnings(io, session.loaded.setupWarnings, languageOf(invocation.options, io.env));
+    return contact.runOrFindNewHosts(session);
+  };
+  const done = await withSession(io, invocation.options, begin, known);
   return typeof done === 'number' ? done : contact.installKeyAndRun(done);
 }
 

@@ -3,8 +3,8 @@
 
 import {basename} from 'node:path';
 import type {Text} from '../core/message.ts';
-import {sameKey} from '../core/slurm-conf.ts';
 import {t} from '../text/phrases.ts';
+import {checkSlurmAccountEffects} from './check-slurm-accounts.ts';
 import {allHosts, observersOf} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
 import {keyName} from './message.ts';
@@ -48,7 +48,12 @@ export function checkSite(config: ClusterConfig, report: Report): void {
         reportMissing(['web', 'saml', key], t('{key} is required unless {other} is set', {key, other: 'metadata_url'}));
   if (backup.repository !== undefined) requireKey(['backup', 'password'], backup.password, 'backup.repository');
   if (`${backup.repository}/`.startsWith(`${config.storage.gluster.mount_point}/`))
-    report('error', ['backup', 'repository'], t('the repository must not be on the Gluster volume that it backs up'));
+    report(
+      'error',
+      ['backup', 'repository'],
+      t('the repository must not be on the Gluster volume that it backs up'),
+      t('use a shared mount outside the volume, or a repository that starts with sftp: or s3:'),
+    );
   const known = new Set(allHosts(config).map(({hostname}) => hostname));
   for (const [index, rule] of files.entries())
     for (const name of typeof rule.nodes === 'string' ? [] : rule.nodes)
@@ -60,7 +65,8 @@ export function checkSite(config: ClusterConfig, report: Report): void {
   checkUsersAndAccounts(config, report);
 }
 
-function checkUsersAndAccounts({users = [], slurm}: ClusterConfig, report: Report): void {
+function checkUsersAndAccounts(config: ClusterConfig, report: Report): void {
+  const {users = [], slurm} = config;
   const taken = new Set<string | number>();
   for (const [index, {name, uid}] of users.entries())
     for (const each of uid === undefined ? [name] : [name, uid]) {
@@ -77,16 +83,6 @@ function checkUsersAndAccounts({users = [], slurm}: ClusterConfig, report: Repor
         t('the parent account {parent} must be listed before {name}', {parent: String(parent), name}),
       );
   if (accounts.length === 0 && slurm.qos === undefined) return;
-  const isEnforced =
-    slurm.include !== undefined ||
-    Object.keys(slurm.options ?? {}).some((key) => sameKey(key, 'AccountingStorageEnforce'));
-  if (!slurm.accounting)
-    report('error', ['slurm', 'accounting'], t('slurm.accounts and slurm.qos require accounting: true'));
-  else if (!isEnforced)
-    report(
-      'warning',
-      ['slurm'],
-      t('Slurm will record accounts and QOS but will not enforce their limits'),
-      t('set AccountingStorageEnforce: limits,qos under slurm.options'),
-    );
+  if (slurm.accounting) checkSlurmAccountEffects(config, report);
+  else report('error', ['slurm', 'accounting'], t('slurm.accounts and slurm.qos require accounting: true'));
 }

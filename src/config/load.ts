@@ -10,6 +10,7 @@ import type {Secret, SecretValues} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {acceptForms} from './accepted-forms.ts';
 import {checkCluster} from './check-cluster.ts';
+import {isAboutSlurmAccounts} from './check-slurm-accounts.ts';
 import {shapeMessages} from './fault-messages.ts';
 import type {FileText} from './file-text.ts';
 import {decodeFile} from './file-text.ts';
@@ -35,6 +36,8 @@ export type LoadedConfig = {
   readonly config: ClusterConfig;
   readonly secrets: SecretValues;
   readonly warnings: readonly ConfigMessage[];
+  /** Warnings that only `setup` and `start` print. */
+  readonly setupWarnings: readonly ConfigMessage[];
   /** Only legacy files have it. Read it through `sshPasswordOf`. */
   readonly sshPassword?: Secret;
 };
@@ -60,12 +63,13 @@ export type ValidReview = ConfigReview & {readonly config: ClusterConfig; readon
 export async function loadConfig(path: string, env: Variables, edited?: string): Promise<LoadedConfig> {
   const {config, messages, source, translation, sshPassword} = await reviewFile(path, env, false, edited);
   const decisions = translation?.messages ?? [];
-  const others = messages.filter((inputMessages) => !decisions.includes(inputMessages));
+  const others = messages.filter((message) => !decisions.includes(message) && !isAboutSlurmAccounts(message));
   return {
     path,
     config,
     secrets: secretValues(config),
     warnings: [...decisionsSummary(path, groupMessages(decisions, source)), ...groupMessages(others, source)],
+    setupWarnings: messages.filter(isAboutSlurmAccounts),
     ...(sshPassword === undefined ? {} : {sshPassword}),
   };
 }

@@ -112,3 +112,14 @@ describe('setup on a host that accepts no key yet', () => {
     expect(server.passwords()).toBe(0);
   });
 });
+
+it('prints the warnings about Slurm accounts in setup, but not in status', async () => {
+  const {dir, run} = await site();
+  const file = join(dir, 'c.yaml');
+  writeFileSync(file, 'slurm: {accounts: {physics: {limits: {MaxJobs: 9}}}}\n', {flag: 'a'});
+  const [setup, status] = [fakeIo({env: state()}), fakeIo({env: state()})];
+  await run(setup, '--dry-run');
+  await runProgram(['status', '--config', file], status);
+  expect(setup.err()).toContain('AccountingStorageEnforce');
+  expect(status.err() + status.out()).not.toContain('AccountingStorageEnforce');
+});

@@ -47,7 +47,7 @@ function sessionOf(io: FakeIo, ...answers: readonly PlanResult[]): Session {
   return {
     io,
     transport,
-    loaded: {path: 'c.yaml', config: configOf(3), secrets: new Map(), warnings: []},
+    loaded: {path: 'c.yaml', config: configOf(3), secrets: new Map(), warnings: [], setupWarnings: []},
     answers: new Map(),
     plan: async () => ({answer: answer(), snapshot: emptySnapshot('test', 0), holders: []}),
   };

@@ -263,8 +263,15 @@ export const configPhrases = definePhrases(() => ({
   'no permission to read the file': '파일을 읽을 권한이 없습니다',
   'run hpcha-tui start --phase 6 to regenerate it': 'hpcha-tui start --phase 6을 실행하면 다시 생성됩니다',
   'an ascending range of at most 50,000 names': '오름차순 범위, 최대 50,000개',
-  'set AccountingStorageEnforce: limits,qos under slurm.options':
-    'slurm.options에 AccountingStorageEnforce: limits,qos를 적으십시오',
+  'set AccountingStorageEnforce: limits,qos under slurm.options. Slurm then rejects the jobs of every user without a Slurm account, including users who come through bind_unix':
+    'slurm.options에 AccountingStorageEnforce: limits,qos를 적으십시오. 그러면 Slurm 계정이 없는 모든 사용자의 작업이 거부되며, bind_unix로 들어온 사용자도 마찬가지입니다',
+  '{hint}. These users have no account: {users}': '{hint}. 계정이 없는 사용자: {users}',
+  '{setting} does not change the priority of jobs, because {weight} is 0':
+    '{weight} 값이 0이므로 {setting} 설정은 작업 우선순위에 영향을 주지 않습니다',
+  'set PriorityType: priority/multifactor and {weight}: 1000 under slurm.options':
+    'slurm.options에 PriorityType: priority/multifactor와 {weight}: 1000을 적으십시오',
+  'use a shared mount outside the volume, or a repository that starts with sftp: or s3:':
+    '볼륨 밖의 공유 마운트를 쓰거나 sftp: 또는 s3:으로 시작하는 저장소를 쓰십시오',
   '{key} is required because {cause} is set': '{cause} 설정에는 {key}이(가) 필요합니다',
   'add {key} to {section}': '{section}에 {key}을(를) 추가하십시오',
   'a witness requires exactly two controllers and database.arbitrator: true':
