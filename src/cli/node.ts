@@ -1,6 +1,7 @@
 // `node add`, `node replace` and `node remove`: change the hosts of the cluster and of the configuration file together.
 
 import {inputError, knownHosts, requiredText} from '../actions/input-validation.ts';
+import {minimumForQuorum} from '../actions/members/refusals.ts';
 import {addHostToText, removeHostsFromText, replaceHostInText} from '../config/edit.ts';
 import {findConfig} from '../config/find-config.ts';
 import {controllerNamed, hostNamed} from '../config/hosts.ts';
@@ -42,6 +43,8 @@ export async function runNode(
   const text = file && edit?.(file.text);
   const next = await loadConfig(now.path, io.env, text).catch((cause: unknown) => {
     if (!isHpchaError(cause)) throw cause;
+    // The validator would advise settings for a smaller cluster, which cannot be applied to an existing volume.
+    if (verb === 'remove' && removesRequiredController(now.config, hosts)) throw tooFewControllers(hosts, cause);
     throw new HpchaError({
       code: 'refused',
       where: 'node',
@@ -66,6 +69,24 @@ export async function runNode(
   const exitCode = await planAndRun(io, {...invocation, rolling: false});
   if (exitCode === 0 && !flags.dryRun) await write();
   return exitCode;
+}
+
+function removesRequiredController(config: ClusterConfig, hosts: string): boolean {
+  const isController = expandHostlist(hosts).some((host) => controllerNamed(config, host) !== undefined);
+  return isController && config.nodes.controllers.length <= minimumForQuorum;
+}
+
+function tooFewControllers(host: HostName, cause: HpchaError): HpchaError {
+  return new HpchaError({
+    code: 'refused',
+    where: 'node',
+    what: t('{host} was not removed, because the cluster needs three controllers to tolerate a failure', {host}),
+    hint: t(
+      'use hpcha-tui node replace {host} for a failed controller, or add a controller first with hpcha-tui node add',
+      {host},
+    ),
+    cause,
+  });
 }
 
 function add(config: ClusterConfig, hostname: string, options: CommandOptions): Change {

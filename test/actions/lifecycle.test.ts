@@ -47,7 +47,8 @@ describe('node', () => {
     expect(codes('node', swap, withVolume(withThirdDead(), {bricks: [{}, {online: false}]}), configWith(4))).toEqual([
       'MembersVolumeUnfit',
     ]);
-    expect(codes('node', {goes: 'server3'}, servingCluster())).toContain('MembersTooFew');
+    expect(codes('node', {goes: 'server3'}, servingCluster())).toEqual(['MembersTooFew']);
+    expect(codes('node', {goes: 'server3'}, withThirdDead(true))).toEqual(['MembersTooFew']);
     expect(codes('node', {comes: 'server3'}, bareSnapshot(configWith(3)))).toContain('MembersNotServing');
     expect(codes('node', {comes: 'server4'}, servingCluster(), configWith(4, {redis: {mode: 'cluster'}}))).toContain(
       'MembersRedisCluster',

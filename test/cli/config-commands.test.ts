@@ -4,7 +4,9 @@ import {chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} f
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
+import {parseDocument} from 'yaml';
 import {runProgram} from '../../src/cli/program.ts';
+import {loadConfig} from '../../src/config/load.ts';
 import {referenceSample} from '../config/reference-sample.ts';
 import {fakeIo} from './fake-io.ts';
 
@@ -22,6 +24,27 @@ async function run(...argv: string[]): Promise<{code: number; out: string; err: 
   const code = await runProgram(argv, io);
   return {code, out: io.out(), err: io.err()};
 }
+
+describe('a new file with edits', () => {
+  it('refuses to remove one of three controllers with one message that names the alternatives', async () => {
+    await run('config', 'init', file);
+    const {config} = await loadConfig(file, {});
+    const last = config.nodes.controllers.at(-1)?.hostname ?? '';
+    const {code, err} = await run('node', 'remove', last, '--dry-run', '--config', file);
+    expect(code).toBe(77);
+    expect(err).toMatch(/three controllers.*node replace.*node add/s);
+    expect(err).not.toContain('replica_count');
+  });
+
+  it('warns about Slurm accounts in config check, and keeps that warning from everyday commands', async () => {
+    await run('config', 'init', file);
+    const document = parseDocument(readFileSync(file, 'utf8'));
+    document.setIn(['slurm', 'accounts'], {physics: {limits: {MaxJobs: 9}}});
+    writeFileSync(file, String(document));
+    expect((await run('config', 'check', '--config', file)).err).toContain('AccountingStorageEnforce');
+    expect(await loadConfig(file, {})).toMatchObject({warnings: [], setupWarnings: [{key: 'slurm.accounts'}]});
+  });
+});
 
 describe('config init', () => {
   it('writes a file of mode 0600 that config check accepts', async () => {

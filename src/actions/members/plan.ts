@@ -75,7 +75,9 @@ export function planMembershipChange(context: ActionContext<MembershipInput>): P
   const {snapshot, config, input, target, removedController} = change;
   const volume = planVolumeChange(change);
   const {blockers, accepted} = applyOverrides([...volume.blockers, ...membershipBlockers(change)], context.overrides);
-  if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
+  // Fixing the other blockers would not help while too few controllers are left, so that refusal stands alone.
+  const tooFew = blockers.find(({code}) => code === 'MembersTooFew');
+  if (blockers.length > 0) return {kind: 'refusal', findings: tooFew === undefined ? blockers : [tooFew]};
   const maintenance = planMaintenanceOfRemovedController(change);
   if (maintenance?.kind === 'refusal') return maintenance;
   const setup = planSetup({...context, snapshot: volume.snapshot, config: target, input: allPhases});

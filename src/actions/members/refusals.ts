@@ -10,7 +10,7 @@ import {surveyOf} from '../platform.ts';
 import {agreedMaster, redisNodes} from '../redis/masters.ts';
 import type {MembershipChange} from './change.ts';
 
-const minimumForQuorum = 3;
+export const minimumForQuorum = 3;
 
 /** Changes that concern only compute nodes have no blockers. */
 export function membershipBlockers(change: MembershipChange): readonly Finding[] {

@@ -104,11 +104,11 @@ export const glusterOperationMessages = defineMessages({
   GlusterVolumeNotRead: refusal({
     en: [
       'The state of the volume could not be read ({why}).',
-      'Run hpcha-tui status to find the cause. If glusterd is stopped or the volume is not deployed, run hpcha-tui start --phase 1.',
+      'If another transaction is in progress, wait a minute and try again. Otherwise run hpcha-tui status to find the cause. If glusterd is stopped or the volume is not deployed, run hpcha-tui start --phase 1.',
     ],
     ko: [
       '볼륨 상태를 읽을 수 없습니다({why}).',
-      'hpcha-tui status로 원인을 확인하십시오. glusterd가 중지되었거나 볼륨이 배포되지 않았다면 hpcha-tui start --phase 1을 실행하십시오.',
+      '다른 트랜잭션이 진행 중이면 1분 뒤에 다시 시도하십시오. 그 밖에는 hpcha-tui status로 원인을 확인하십시오. glusterd가 중지되었거나 볼륨이 배포되지 않았다면 hpcha-tui start --phase 1을 실행하십시오.',
     ],
   }),
   GlusterControllersUnreachable: refusal({

@@ -45,9 +45,12 @@ export const lifecycleMessages = defineMessages({
   MembersTooFew: refusal({
     en: [
       '{service} would be left with {left} members, and one more failure would cost its quorum.',
-      'Add another controller first.',
+      'Use hpcha-tui node replace for a failed controller, or add another one first with hpcha-tui node add.',
     ],
-    ko: ['{service} 멤버가 {left}대만 남아 한 대만 멈춰도 쿼럼을 잃습니다.', '먼저 다른 컨트롤러를 추가하십시오.'],
+    ko: [
+      '{service} 멤버가 {left}대만 남아 한 대만 멈춰도 쿼럼을 잃습니다.',
+      '고장 난 컨트롤러는 hpcha-tui node replace로 교체하거나, 먼저 hpcha-tui node add로 다른 컨트롤러를 추가하십시오.',
+    ],
   }),
   MembersKeepOff: notice({
     en: [

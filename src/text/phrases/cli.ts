@@ -96,6 +96,10 @@ export const cliPhrases = definePhrases(() => ({
   'edit {path} manually': '{path} 파일을 직접 수정하십시오',
   'controllers can only be added or removed one at a time':
     '컨트롤러는 한 번에 한 대씩만 추가하거나 제거할 수 있습니다',
+  '{host} was not removed, because the cluster needs three controllers to tolerate a failure':
+    '장애를 견디려면 컨트롤러가 3대 필요하므로 {host}을(를) 제거하지 않았습니다',
+  'use hpcha-tui node replace {host} for a failed controller, or add a controller first with hpcha-tui node add':
+    '고장 난 컨트롤러는 hpcha-tui node replace {host} 명령으로 교체하거나, 먼저 hpcha-tui node add로 컨트롤러를 추가하십시오',
   'a replacement with a new IP address also needs a new host name': 'IP 주소를 바꾸려면 호스트 이름도 바꿔야 합니다',
   '{host} is not a controller': '{host}은(는) 컨트롤러가 아닙니다',
   'checked {done} of {total} nodes': '노드 {total}대 중 {done}대 확인',
