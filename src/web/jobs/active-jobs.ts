@@ -4,7 +4,7 @@ import {cleanText} from '../../transport/output.ts';
 import type {Job} from './job.ts';
 import {markedRows} from './marked-rows.ts';
 import {outputsNamed} from './output-path.ts';
-import {exitOf, instantOf, phaseOf, secondsOf, textOrNull} from './slurm-values.ts';
+import {exitOf, instantOf, phaseOf, secondsOf, textOrNull, timeLimitOf} from './slurm-values.ts';
 
 /**
  * These columns are stable since Slurm 20.02. `squeue --json` is not used, because in Slurm 22.05 it ignores --user and
@@ -101,7 +101,7 @@ function jobOf(row: readonly string[]): Job {
     cpus: numberOf(field('NumCPUs')),
     memory: field('MinMemory') === '0' ? null : textOrNull(field('MinMemory')),
     nodeList,
-    timeLimitSeconds: secondsOf(field('TimeLimit')),
+    timeLimitSeconds: timeLimitOf(field('TimeLimit')),
     elapsedSeconds: secondsOf(field('TimeUsed')),
     submittedAt: instantOf(field('SubmitTime')),
     startedAt: instantOf(field('StartTime')),

@@ -4,7 +4,7 @@ import {cleanText} from '../../transport/output.ts';
 import type {Job} from './job.ts';
 import {readMarkedRows} from './marked-rows.ts';
 import {outputsNamed, outputsOfLine} from './output-path.ts';
-import {exitOf, instantOf, phaseOf, secondsOf, stateOf, textOrNull} from './slurm-values.ts';
+import {exitOf, instantOf, phaseOf, stateOf, textOrNull, timeLimitOf} from './slurm-values.ts';
 
 const columns = [
   'JobID',
@@ -94,7 +94,7 @@ function jobOf(row: readonly string[]): Job {
     cpus: numberOf(field('NCPUS')),
     memory: textOrNull(field('ReqMem')),
     nodeList,
-    timeLimitSeconds: secondsOf(field('Timelimit')),
+    timeLimitSeconds: timeLimitOf(field('Timelimit')),
     elapsedSeconds: numberOf(field('ElapsedRaw')),
     submittedAt: instantOf(field('Submit')),
     startedAt: instantOf(field('Start')),

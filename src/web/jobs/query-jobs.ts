@@ -9,6 +9,7 @@ import type {ActiveAndEnded, CachedEnded, EndedJobs} from './ended-jobs-cache.ts
 import type {Job, JobFilter} from './job.ts';
 import {countJobs, type JobCounts, statisticsArgs} from './job-statistics.ts';
 import {makeMark, readMarkedRows} from './marked-rows.ts';
+import {type NodeState, nodeStateArgs, readNodeStates} from './nodes.ts';
 import {type Partition, partitionArgs, readPartitions} from './partitions.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
 
@@ -84,6 +85,10 @@ export function queryPartitions(run: SlurmRun): Promise<readonly Partition[]> {
   return queryRows(run, 'sinfo', partitionArgs, readPartitions);
 }
 
+export function queryNodeStates(run: SlurmRun): Promise<readonly NodeState[]> {
+  return queryRows(run, 'sinfo', nodeStateArgs, readNodeStates);
+}
+
 async function queryRows<T>(
   run: SlurmRun,
   command: 'squeue' | 'sinfo',
@@ -126,7 +131,8 @@ export async function listJobs(filter: JobFilter, given: ListDeps): Promise<JobP
   };
   const wantsEnded = filter.phase === null || filter.phase === 'ended';
   const none: EndedJobs = {jobs: [], days: filter.days};
-  const [active, ended] = wantsEnded ? await queryActiveAndEnded(run, filter, kept, listed) : [await listed(), none];
+  const [queued, ended] = wantsEnded ? await queryActiveAndEnded(run, filter, kept, listed) : [await listed(), none];
+  const active = withoutCancelledArrays(queued, ended?.jobs ?? []);
   const onlyEnded = new Set(ended?.jobs.map((job) => job.id));
   for (const job of active) onlyEnded.delete(job.id);
   const others = (ended?.jobs ?? []).filter((job) => onlyEnded.has(job.id));
@@ -144,6 +150,12 @@ export async function listJobs(filter: JobFilter, given: ListDeps): Promise<JobP
     missing: ended === null ? 'accounting' : isCut ? 'queue' : null,
     days: ended?.days ?? filter.days,
   };
+}
+
+/** squeue names the cancelled pending tasks of an array `7`, and sacct names them `7_[1-20]`. The latter says more. */
+function withoutCancelledArrays(queued: readonly Job[], ended: readonly Job[]): readonly Job[] {
+  const arrays = new Set(ended.flatMap(({id}) => /^(\d+)_\[/.exec(id)?.[1] ?? []));
+  return arrays.size === 0 ? queued : queued.filter(({id, phase}) => phase !== 'ended' || !arrays.has(id));
 }
 
 /** Runs squeue, and sacct if the cache requires it. */

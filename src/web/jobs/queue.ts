@@ -8,6 +8,7 @@ import type {WebSettings} from '../settings.ts';
 import {CachedEnded} from './ended-jobs-cache.ts';
 import type {Job, JobFilter} from './job.ts';
 import {type JobCounts, type JobStatistics, statisticsOf} from './job-statistics.ts';
+import type {NodeState} from './nodes.ts';
 import type {Partition} from './partitions.ts';
 import {
   type ActiveJobs,
@@ -16,6 +17,7 @@ import {
   pickJob,
   queryActiveJobs,
   queryJob,
+  queryNodeStates,
   queryPartitions,
   queryStatistics,
   queryUsage,
@@ -101,6 +103,10 @@ export class Queue {
 
   usage(): Promise<readonly Usage[]> {
     return queryUsage(this.#run());
+  }
+
+  nodes(): Promise<readonly NodeState[]> {
+    return queryNodeStates(this.#run());
   }
 
   partitions(): Promise<readonly Partition[]> {

@@ -13,6 +13,7 @@ import {isSafeMethod} from '../session/cookies.ts';
 import {callerOf} from '../session/gate.ts';
 import {jobIdSchema, jobPhases, jobSchema, limitSchema, maxDays, maxScriptBytes} from './job.ts';
 import {statisticsSchema} from './job-statistics.ts';
+import {nodeStateSchema} from './nodes.ts';
 import {partitionSchema} from './partitions.ts';
 import {Queue} from './queue.ts';
 import {addSubmitRoute} from './submit-route.ts';
@@ -101,6 +102,14 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
     '/usage',
     {onRequest: context.gate.requireRole('operator'), schema: {summary: 'Who uses what', tags: ['jobs']}},
     async () => ((await queue.hidesJobs()) ? null : queue.usage()),
+  );
+  app.get(
+    '/nodes',
+    {
+      onRequest: context.gate.requireRole('operator'),
+      schema: {summary: 'The state of each compute node', tags: ['jobs'], response: {200: z.array(nodeStateSchema)}},
+    },
+    async () => [...(await queue.nodes())],
   );
   app.get(
     '/partitions',

@@ -20,6 +20,15 @@ export function secondsOf(word: string): number | null {
   return ((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds);
 }
 
+/** In a partition without a limit, the backfill scheduler gives a job without a limit one of 365 days. */
+const standInForUnlimitedSeconds = 365 * 86_400;
+
+/** Returns null for a job without a time limit. */
+export function timeLimitOf(word: string): number | null {
+  const seconds = secondsOf(word);
+  return seconds === standInForUnlimitedSeconds ? null : seconds;
+}
+
 const running = new Set([
   'RUNNING',
   'COMPLETING',

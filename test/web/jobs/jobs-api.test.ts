@@ -244,6 +244,7 @@ describe.runIf(asRoot)('statistics and partitions', () => {
     expect(answers.every(({status}) => status === 200)).toBe(true);
     expect(calls().split('\n').length - before).toBe(1);
     expect((await ask('alice', 'GET', '/partitions')).status).toBe(200);
+    expect((await ask('alice', 'GET', '/nodes')).status).toBe(403);
   });
 });
 
@@ -259,6 +260,7 @@ describe.runIf(asRoot)('the OpenAPI document', () => {
       '/api/jobs/{id}/output',
       '/api/jobs/stats',
       '/api/jobs/partitions',
+      '/api/jobs/nodes',
     ]) {
       expect(Object.keys(paths)).toContain(path);
     }

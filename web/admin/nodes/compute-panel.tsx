@@ -4,9 +4,11 @@ import {Button, TextInput} from '@mantine/core';
 import type {ReactNode} from 'react';
 import {useState} from 'react';
 import {type ComputeNode, computeNodes, getConfig} from '../../shared/api/config.ts';
+import {listNodeStates, type NodeState} from '../../shared/api/jobs.ts';
 import {hasRole} from '../../shared/api/session.ts';
 import type {Status} from '../../shared/api/status.ts';
 import {type Column, DataTable} from '../../shared/kit/data-table.tsx';
+import {LevelMark} from '../../shared/kit/level-mark.tsx';
 import {EmptyState, Panel} from '../../shared/kit/panel.tsx';
 import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useResource} from '../../shared/resource/use-resource.ts';
@@ -15,6 +17,7 @@ import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay} from '../../shared/words/use-words.tsx';
 import {ActionButton} from './action-button.tsx';
 import style from './compute-panel.module.css';
+import {nodeLevel, nodeModes} from './offered-actions.ts';
 
 export function ComputePanel({status}: {readonly status: Status}): ReactNode {
   const say = useSay();
@@ -37,10 +40,18 @@ export function ComputePanel({status}: {readonly status: Status}): ReactNode {
 function NamedNodes(): ReactNode {
   const say = useSay();
   const resource = useResource(getConfig());
+  const {value, failure} = useResource(listNodeStates(), 5);
+  // A state that could not be refreshed is shown as unknown.
+  const states = new Map((failure === null ? value : null)?.map((node) => [node.name, node]));
   const columns: readonly Column<ComputeNode>[] = [
     {title: say('nodes.name'), cell: ({hostname}) => <b>{hostname}</b>},
     {title: say('nodes.address'), cell: ({address}) => address},
-    {title: say('actions.title'), buttons: true, cell: ({hostname}) => <NodeButtons name={hostname} />},
+    {title: say('job.state'), cell: ({hostname}) => <State node={states.get(hostname)} />},
+    {
+      title: say('actions.title'),
+      buttons: true,
+      cell: ({hostname}) => <NodeButtons name={hostname} state={states.get(hostname)?.state} />,
+    },
   ];
   return (
     <ResourceView resource={resource} lines={2}>
@@ -53,9 +64,19 @@ function NamedNodes(): ReactNode {
   );
 }
 
-function NodeButtons({name}: {readonly name: string}): ReactNode {
+function State({node}: {readonly node: NodeState | undefined}): ReactNode {
   const say = useSay();
-  return (['drain', 'resume', 'reboot'] as const).map((mode) => (
+  return (
+    <>
+      <LevelMark level={nodeLevel(node?.state)} word={node?.state ?? say('level.unknown')} />
+      {node?.reason && <span className="quiet"> {node.reason}</span>}
+    </>
+  );
+}
+
+function NodeButtons({name, state}: {readonly name: string; readonly state: string | undefined}): ReactNode {
+  const say = useSay();
+  return nodeModes(state).map((mode) => (
     <ActionButton key={mode} action="slurm-node" input={{nodes: name, mode}} label={say(`nodes.${mode}-of`, {name})}>
       {say(`nodes.${mode}`)}
     </ActionButton>

@@ -11,6 +11,7 @@ import {Panel} from '../../shared/kit/panel.tsx';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import {ActionButton} from './action-button.tsx';
 import {ComputePanel} from './compute-panel.tsx';
+import {maintenanceModes} from './offered-actions.ts';
 
 export function NodesPage(): ReactNode {
   const say = useSay();
@@ -46,7 +47,7 @@ function Controllers({status}: {readonly status: Status}): ReactNode {
     {title: say('nodes.address'), cell: ({address}) => address},
     {title: say('job.state'), cell: (controller) => <Reach controller={controller} />},
     {title: say('nodes.services'), cell: ({host}) => <HostServices host={host} status={status} />},
-    {title: say('actions.title'), buttons: true, cell: ({host}) => <Maintenance host={host} />},
+    {title: say('actions.title'), buttons: true, cell: ({host}) => <Maintenance host={host} status={status} />},
   ];
   const rows = Object.entries(status.controllers).map(([host, controller]) => ({host, ...controller}));
   return <DataTable columns={columns} rows={rows} keyOf={({host}) => host} />;
@@ -61,18 +62,20 @@ function Reach({controller: {reach, confirmed_lost}}: {readonly controller: Cont
   return <LevelMark level={confirmed_lost ? 'critical' : 'unknown'} word={word} />;
 }
 
-function Maintenance({host}: {readonly host: string}): ReactNode {
+const maintenanceWords = {on: 'nodes.out', off: 'nodes.back'} as const;
+
+function Maintenance({host, status}: {readonly host: string; readonly status: Status}): ReactNode {
   const say = useSay();
-  return (
-    <>
-      <ActionButton action="maintenance" input={{host, mode: 'on'}} label={say('nodes.out-of', {name: host})}>
-        {say('nodes.out')}
-      </ActionButton>
-      <ActionButton action="maintenance" input={{host, mode: 'off'}} label={say('nodes.back-of', {name: host})}>
-        {say('nodes.back')}
-      </ActionButton>
-    </>
-  );
+  return maintenanceModes(status, host).map((mode) => (
+    <ActionButton
+      key={mode}
+      action="maintenance"
+      input={{host, mode}}
+      label={say(`${maintenanceWords[mode]}-of`, {name: host})}
+    >
+      {say(maintenanceWords[mode])}
+    </ActionButton>
+  ));
 }
 
 /** Lists only the unhealthy services. The matrix shows all of them. */

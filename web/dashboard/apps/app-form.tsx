@@ -103,7 +103,7 @@ export function AppForm({app, catalogue}: {readonly app: App; readonly catalogue
             <Note level="info">{say('apps.foreign', {owner: app.owner})}</Note>
           )}
           <Stack gap="xs">
-            {preview.options !== '' && <RawText title={say('submit.options')} text={preview.options} />}
+            {preview.options !== '' && <RawText title={`${app.id}: ${say('submit.options')}`} text={preview.options} />}
             <RawText title={app.id} text={preview.script} tall />
           </Stack>
         </Panel>

@@ -8,6 +8,7 @@ import {waitingReason} from '../../../src/text/job-reasons.ts';
 import {type App, type AppSession, endSession, extendSession, launchApp, listSessions} from '../../shared/api/apps.ts';
 import {type ApiRequest, renewSession} from '../../shared/api/call-api.ts';
 import {contentHref} from '../../shared/api/files.ts';
+import {hasRole} from '../../shared/api/session.ts';
 import {localOffset} from '../../shared/events/local-time.ts';
 import {ConfirmButton} from '../../shared/kit/confirm-button.tsx';
 import {FailureNote} from '../../shared/kit/failure-note.tsx';
@@ -17,6 +18,7 @@ import {ResourceView} from '../../shared/kit/resource-view.tsx';
 import {useSecond} from '../../shared/live/use-live.tsx';
 import {useMutation} from '../../shared/resource/use-mutation.ts';
 import {useResource} from '../../shared/resource/use-resource.ts';
+import {useSession} from '../../shared/session/use-session.tsx';
 import type {TextId} from '../../shared/words/catalogue.ts';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './apps.module.css';
@@ -100,6 +102,9 @@ function SessionRow({
   const {language} = useWords();
   const {busy, failure, order} = useMutation();
   const {id, state, serve, job} = session;
+  const {account} = useSession();
+  // Slurm lets only its operators raise a time limit.
+  const canExtend = state === 'running' && Boolean(job?.timeLimitSeconds) && hasRole(account.role, 'operator');
   const hasPages = state === 'running' && serve === 'http';
   useEffect(() => {
     if (hasPages) keepSignedIn();
@@ -126,7 +131,7 @@ function SessionRow({
               {say('apps.open')}
             </Button>
           )}
-          {state === 'running' && job !== null && button('apps.extend', extendSession(id, 60))}
+          {canExtend && button('apps.extend', extendSession(id, 60))}
           {isSessionOver(session) && app !== undefined && button('apps.again', launchApp(app, session))}
           {isSessionOver(session) ? (
             button('apps.forget', endSession(id))

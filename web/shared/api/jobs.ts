@@ -122,6 +122,14 @@ export function listPartitions(): ApiRequest<readonly z.infer<typeof partition>[
   return {path: '/api/jobs/partitions', schema: z.array(partition)};
 }
 
+const nodeState = object({name: string, state: string, reason: maybe(string)});
+
+export type NodeState = z.infer<typeof nodeState>;
+
+export function listNodeStates(): ApiRequest<readonly NodeState[]> {
+  return {path: '/api/jobs/nodes', schema: z.array(nodeState)};
+}
+
 export type JobControl = 'cancel' | 'hold' | 'release' | 'requeue' | 'limit';
 
 export function controlJob(id: string, order: JobControl, body: object = {}): ApiRequest<null> {

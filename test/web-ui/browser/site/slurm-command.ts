@@ -203,12 +203,15 @@ function scontrol(): void {
   else fail(`the tests' Slurm does not know ${words.join(' ')}`);
 }
 
+const node: Readonly<Record<string, string>> = {NodeList: 'node001', StateLong: 'idle', Reason: 'none'};
+
 const commands: Readonly<Record<string, () => void>> = {
   squeue,
   sacct,
   sbatch,
   scontrol,
-  sinfo: () => void process.stdout.write(`${marked((column) => partition[column])}\n`),
+  sinfo: () =>
+    void process.stdout.write(`${marked((column) => (words.includes('--Node') ? node : partition)[column])}\n`),
   scancel: () =>
     order(words.at(-1) ?? '', () => ({
       state: 'CANCELLED',
