@@ -2,6 +2,7 @@
 
 import type {ActionInput, ActionValue} from '../core/action-form.ts';
 import {services} from '../core/service.ts';
+import {unixNamePattern} from '../core/unix-name.ts';
 import {t} from '../text/phrases.ts';
 import type {DrillInput} from './drill.ts';
 import {inputError, requiredText} from './input-validation.ts';
@@ -68,7 +69,7 @@ export function readTest({test, webUser, skip = ''}: ActionInput): TestInput {
   const input = skipped.length === 0 ? {test: found} : {test: found, skip: skipped};
   if (webUser === undefined || webUser === '') return input;
   // The name is used in commands and as a directory name, so it must follow the rules of useradd(8).
-  if (typeof webUser === 'string' && /^[a-z_][a-z0-9_-]{0,31}$/.test(webUser)) return {...input, webUser};
+  if (typeof webUser === 'string' && unixNamePattern.test(webUser)) return {...input, webUser};
   throw inputError(
     'test',
     t('{account} is not a valid Unix account name', {account: String(webUser)}),

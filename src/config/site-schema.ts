@@ -2,6 +2,7 @@
 // alerts.
 
 import * as z from 'zod';
+import {unixNamePattern} from '../core/unix-name.ts';
 import {isAccountingOption} from './slurm-options.ts';
 import {
   absolutePath,
@@ -14,7 +15,7 @@ import {
   secret,
 } from './value-schemas.ts';
 
-const unixName = z.string().regex(/^[a-z_][a-z0-9_.-]{0,31}$/, 'a Unix user or group name');
+const unixName = z.string().regex(unixNamePattern, 'a Unix user or group name');
 
 const limits = ownSettings((key) => !/^(name|where|set|cluster)$/i.test(key)).describe(
   'Limits by their sacctmgr names, such as Priority, MaxWall or GrpTRES.',

@@ -3,6 +3,7 @@
 import {findConfig} from '../../config/find-config.ts';
 import {loadConfig} from '../../config/load.ts';
 import {HpchaError} from '../../core/error.ts';
+import {unixNamePattern} from '../../core/unix-name.ts';
 import {t} from '../../text/phrases.ts';
 import type {CliIo} from '../io.ts';
 
@@ -15,7 +16,7 @@ export async function runConfigSudoers(
   user: string = defaultUser,
 ): Promise<number> {
   // Only names that useradd(8) accepts are allowed. Anything else could inject a line into the sudoers file.
-  if (!/^[a-z_][a-z0-9_-]{0,31}$/.test(user)) {
+  if (!unixNamePattern.test(user)) {
     throw new HpchaError({
       code: 'usage',
       where: 'config sudoers',

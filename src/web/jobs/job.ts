@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import {parseJobId} from '../../core/slurm-job.ts';
 import {toSlurmMemory, toSlurmTime} from '../../core/slurm-units.ts';
+import {unixNamePattern} from '../../core/unix-name.ts';
 import {expects} from '../../text/web/field-rules.ts';
 
 /** Accepts any ID that Slurm prints: `123`, `123_7`, `123_[1-9%2]`, `126+1`, `123.0`. */
@@ -33,10 +34,7 @@ export const jobFilterSchema = z.strictObject({
   /** Null selects all phases. */
   phase: z.enum(jobPhases).nullable(),
   /** Null selects all users, which requires the operator role. */
-  user: z
-    .string()
-    .regex(/^[a-z_][a-z0-9_-]{0,31}$/)
-    .nullable(),
+  user: z.string().regex(unixNamePattern).nullable(),
   partition: word.nullable(),
   /** A case-insensitive substring of the name. */
   name: z.string().max(256).nullable(),

@@ -4,6 +4,7 @@
 import multipart from '@fastify/multipart';
 import type {FastifyRequest} from 'fastify';
 import * as z from 'zod';
+import {unixNamePattern} from '../../core/unix-name.ts';
 import {includesRole} from '../../core/web/accounts.ts';
 import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
@@ -45,10 +46,7 @@ type Sources = {readonly ask: AsHelper; readonly queue: Queue};
 const listQuery = z.object({
   phase: z.enum(jobPhases).optional(),
   /** A Unix account, `me` (the default) or `all`. Other users' jobs require the operator role. */
-  user: z
-    .string()
-    .regex(/^[a-z_][a-z0-9_-]{0,31}$/)
-    .default('me'),
+  user: z.string().regex(unixNamePattern).default('me'),
   partition: z
     .string()
     .regex(/^[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,63}$/)

@@ -4,6 +4,7 @@
 import {importJWK, errors as joseErrors, jwtVerify} from 'jose';
 import * as z from 'zod';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
+import {unixNamePattern} from '../../core/unix-name.ts';
 import {includesRole, roles} from '../../core/web/accounts.ts';
 import {t} from '../../text/phrases.ts';
 import {expects} from '../../text/web/field-rules.ts';
@@ -12,7 +13,7 @@ import type {WebRedis} from '../redis.ts';
 import {loadWebSettings, settingsPath} from '../settings.ts';
 
 /** A Unix account name as useradd(8) accepts it. Nothing else may reach a helper or an argv. */
-export const unixNameSchema = z.string().regex(/^[a-z_][a-z0-9_-]{0,31}$/, expects('unix-account'));
+export const unixNameSchema = z.string().regex(unixNamePattern, expects('unix-account'));
 
 export const claimsSchema = z.object({
   /** User id. */

@@ -1,6 +1,7 @@
 // Keeps the job list's filter in the URL, so that the back button, new tabs and bookmarks restore it.
 
 import {useEffect, useRef, useState} from 'react';
+import {unixNamePattern} from '../../../src/core/unix-name.ts';
 import type {JobFilter, JobPhase} from '../api/jobs.ts';
 import {phases} from '../api/jobs.ts';
 import {useRoute} from '../route/router.tsx';
@@ -47,7 +48,7 @@ export function formatListView(shown: JobListView): string {
 
 /** Checks the syntax of a Unix account name, as the service does. */
 export function isAccount(text: string): boolean {
-  return /^[a-z_][a-z0-9_-]{0,31}$/.test(text);
+  return unixNamePattern.test(text);
 }
 
 export function filterOf({phase, name, user, days, page}: JobListView, whose: 'mine' | 'all'): JobFilter {
