@@ -46,6 +46,17 @@ export function checkSite(config: ClusterConfig, report: Report): void {
     for (const key of ['sso_url', 'certificate'] as const)
       if (web.saml[key] === undefined)
         reportMissing(['web', 'saml', key], t('{key} is required unless {other} is set', {key, other: 'metadata_url'}));
+  if (web.saml?.encryption_key !== undefined)
+    requireKey(['web', 'saml', 'encryption_certificate'], web.saml.encryption_certificate, 'encryption_key');
+  if (web.saml?.encryption_certificate !== undefined)
+    requireKey(['web', 'saml', 'encryption_key'], web.saml.encryption_key, 'encryption_certificate');
+  if (web.oidc?.claim === 'email')
+    report(
+      'warning',
+      ['web', 'oidc', 'claim'],
+      t('with the claim email, a new user can sign in only if the provider marks the address as verified'),
+      t('prefer a claim that users cannot change at the provider'),
+    );
   if (backup.repository !== undefined) requireKey(['backup', 'password'], backup.password, 'backup.repository');
   if (`${backup.repository}/`.startsWith(`${config.storage.gluster.mount_point}/`))
     report(

@@ -38,7 +38,7 @@ export function formatMessage({file, line, column, key, what, hint}: ConfigMessa
 
 /** Whether the key may hold a secret. Its value is then never shown. */
 export function holdsSecret(path: KeyPath): boolean {
-  return path[0] === 'environment' || /password|secret|webhook/.test(String(path.at(-1)));
+  return path[0] === 'environment' || /password|secret|webhook|encryption_key/.test(String(path.at(-1)));
 }
 
 /** Receives the messages of a check. The position in the file is derived from the path. */

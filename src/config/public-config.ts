@@ -76,6 +76,7 @@ export function secretValues(config: ClusterConfig): SecretValues {
     ['web.jwt_secret', config.web.jwt_secret],
     ['web.grafana_password', config.web.grafana_password],
     ['web.oidc.client_secret', config.web.oidc?.client_secret],
+    ['web.saml.encryption_key', config.web.saml?.encryption_key],
     ...(['password', 'access_key', 'secret_key'] as const).map((key) => [`backup.${key}`, config.backup[key]] as const),
     ...(config.alerts?.channels ?? []).map(({url, password}, index) => [`alerts.${index}`, url ?? password] as const),
   ];

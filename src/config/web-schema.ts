@@ -15,6 +15,12 @@ const domainName = z
 /** A relative path that may contain {user}, without `.` or `..` components. */
 const rootPattern = /^(?!.*(^|\/)\.{1,2}(\/|$))([A-Za-z0-9_]|\{user\})([A-Za-z0-9_./-]|\{user\})*$/;
 const httpsUrl = z.url({protocol: /^https$/, message: 'an https:// URL'});
+const sessionHours = z
+  .int()
+  .min(1)
+  .max(168)
+  .optional()
+  .describe('Hours after which a user must sign in at the provider again. Default: 8.');
 
 const acmeSchema = z.strictObject({
   email: z.email().optional().describe('Contact address for notices from the CA.'),
@@ -117,6 +123,11 @@ export const webSchema = z.strictObject({
       client_secret: secret.optional().describe('Client secret. Omit it for a public client.'),
       claim: z.string().min(1).default('preferred_username').describe('Claim that contains the user name.'),
       scopes: z.array(z.string()).optional().describe('Scopes to request. Default: openid, profile and email.'),
+      client_auth: z
+        .enum(['basic', 'post'])
+        .optional()
+        .describe('How the client secret is sent. Default: post if the provider offers it, otherwise basic.'),
+      session_hours: sessionHours,
     })
     .optional()
     .describe('Single sign-on with OpenID Connect. It cannot be combined with saml.'),
@@ -125,20 +136,40 @@ export const webSchema = z.strictObject({
       metadata_url: httpsUrl
         .optional()
         .describe('Metadata URL of the identity provider. Without it, sso_url and certificate are required.'),
+      idp_entity_id: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('Entity ID of the provider. It is required if the metadata lists several providers.'),
       sso_url: httpsUrl.optional().describe('Single sign-on URL of the provider.'),
-      certificate: z.string().min(1).optional().describe('Signing certificate of the provider, in PEM format.'),
+      certificate: z.string().min(1).optional().describe('Signing certificates of the provider, in PEM format.'),
       entity_id: z
         .string()
         .min(1)
         .optional()
         .describe('Entity ID of the portal. Default: the URL of its /api/auth/saml/metadata.'),
-      attribute: z.string().min(1).default('uid').describe('Attribute that contains the user name.'),
+      attribute: z
+        .string()
+        .min(1)
+        .default('uid')
+        .describe('Name or FriendlyName of the attribute that contains the user name.'),
+      encryption_key: secret.optional().describe('RSA private key for encrypted assertions, in PEM format.'),
+      encryption_certificate: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('Certificate of encryption_key, in PEM format. The portal publishes it in its metadata.'),
+      session_hours: sessionHours,
     })
     .optional()
     .describe('Single sign-on with SAML. It cannot be combined with oidc.'),
   groups: z
     .strictObject({
-      claim: z.string().min(1).default('groups').describe('OIDC claim or SAML attribute that lists the groups.'),
+      claim: z
+        .string()
+        .min(1)
+        .default('groups')
+        .describe('OIDC claim or SAML attribute that lists the groups. Dots select a nested claim.'),
       roles: z
         .record(z.string(), z.enum(roles))
         .default({})
@@ -149,6 +180,9 @@ export const webSchema = z.strictObject({
         .describe(
           'Let a new portal user act as the Unix account of the same name. Enable it only if users cannot choose their own name at the provider; otherwise they could act as another Unix user.',
         ),
+      strip_domain: domainName
+        .optional()
+        .describe('With bind_unix, bind the user NAME@DOMAIN of this domain to the Unix account NAME.'),
     })
     .optional()
     .describe('Assign portal roles from the groups that the identity provider reports at each sign-in.'),

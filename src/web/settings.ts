@@ -50,6 +50,8 @@ export const webSettingsSchema = z.strictObject({
       clientId: z.string(),
       claim: z.string().default('preferred_username'),
       scopes: z.array(z.string()).optional(),
+      clientAuth: z.enum(['basic', 'post']).optional(),
+      sessionHours: z.number().positive().optional(),
     })
     .nullable()
     .default(null),

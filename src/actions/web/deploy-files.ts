@@ -66,6 +66,9 @@ function secretFiles(config: ClusterConfig): readonly RootFile[] {
     ...(config.web.oidc?.client_secret === undefined
       ? []
       : ([['oidc_secret', {secret: 'web.oidc.client_secret'}]] as const)),
+    ...(config.web.saml?.encryption_key === undefined
+      ? []
+      : ([['saml_key', {secret: 'web.saml.encryption_key'}]] as const)),
   ];
   return all.map(([name, value]) => ({
     ...{path: `${secretsDirectory}/${name}`, content: textWithSecrets`${value}`, mode: '0600'},

@@ -49,9 +49,10 @@ const helpersMark = 'hpcha-helpers';
 
 export function unitFiles(config: ClusterConfig, controller: ControllerConfig): readonly RootFile[] {
   const oidc: readonly CredentialName[] = config.web.oidc?.client_secret === undefined ? [] : ['oidc_secret'];
+  const saml: readonly CredentialName[] = config.web.saml?.encryption_key === undefined ? [] : ['saml_key'];
   const credentialsOf = (name: WebServiceName) => [
     ...credentials[name],
-    ...(name === 'auth' ? oidc : []),
+    ...(name === 'auth' ? [...oidc, ...saml] : []),
     ...(name === 'realtime' ? alertSecrets(config).map(([each]) => each) : []),
   ];
   const names = servicesOn(controller);

@@ -52,8 +52,15 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
     oidc:
       oidc === undefined
         ? null
-        : {issuer: oidc.issuer, clientId: oidc.client_id, claim: oidc.claim, scopes: oidc.scopes},
-    saml: web.saml,
+        : {
+            issuer: oidc.issuer,
+            clientId: oidc.client_id,
+            claim: oidc.claim,
+            scopes: oidc.scopes,
+            clientAuth: oidc.client_auth,
+            sessionHours: oidc.session_hours,
+          },
+    saml: web.saml && {...web.saml, encryption_key: undefined},
     groups: web.groups,
     apps: web.apps && {...web.apps, nodes: compressHostlist(config.nodes.compute_nodes.map(({hostname}) => hostname))},
   };

@@ -27,11 +27,15 @@ const defaultBodyBytes = 64 * 1024;
 /** slurmctld accepts job scripts of up to 4 MiB (max_script_size), and the request also carries the job's options. */
 const jobsBodyBytes = 4 * 1024 * 1024 + 256 * 1024;
 
+/** A SAML response lists all groups of the person, in base64. */
+const authBodyBytes = 256 * 1024;
+
 /**
  * The size limit for a parsed request body. nginx enforces it too, because the service's own refusal would be lost when
  * the connection closes. Uploads have a separate limit in the settings.
  */
 export function maxBodyBytes(service: WebServiceName): number {
+  if (service === 'auth') return authBodyBytes;
   return service === 'jobs' ? jobsBodyBytes : defaultBodyBytes;
 }
 
@@ -50,6 +54,7 @@ export type CredentialName =
   | 'redis'
   | 'cluster_key'
   | 'oidc_secret'
+  | 'saml_key'
   | `alert_${number}`;
 
 /**

@@ -281,6 +281,9 @@ export const configPhrases = definePhrases(() => ({
   'alerts are sent by the web services, but no controller has web enabled':
     '알림은 웹 서비스가 보내는데 web이 켜진 컨트롤러가 없습니다',
   'only one identity provider can be configured: oidc or saml': '로그인 제공자는 oidc와 saml 중 하나만 쓸 수 있습니다',
+  'with the claim email, a new user can sign in only if the provider marks the address as verified':
+    'email 클레임을 쓰면 제공자가 주소를 확인된 것으로 표시한 경우에만 새 사용자가 로그인할 수 있습니다',
+  'prefer a claim that users cannot change at the provider': '사용자가 제공자에서 바꿀 수 없는 클레임을 사용하십시오',
   'the repository must not be on the Gluster volume that it backs up':
     '백업 저장소를 백업 대상인 Gluster 볼륨 안에 둘 수 없습니다',
   'two of these files have the same name': '이름이 같은 파일이 둘 있습니다',

@@ -63,6 +63,14 @@ export const authRefusals = {
       ko: '{length}자 이상, 이름이나 이전 비밀번호와 달라야 합니다',
     },
   },
+  'password-not-allowed': {
+    status: 409,
+    what: {
+      en: 'this user signs in through the identity provider and cannot be given a password',
+      ko: '이 사용자는 외부 인증 제공자로 로그인하므로 비밀번호를 발급할 수 없습니다',
+    },
+    hint: {en: 'reset the password at the identity provider', ko: '외부 인증 제공자에서 비밀번호를 재설정하십시오'},
+  },
   'user-unknown': {
     status: 404,
     what: {en: 'user not found', ko: '해당 사용자가 없습니다'},
@@ -97,13 +105,5 @@ export const authRefusals = {
       en: 'try again, or sign in with your user name and password',
       ko: '다시 시도하거나 이름과 비밀번호로 로그인하십시오',
     },
-  },
-  'oidc-no-user': {
-    status: 403,
-    what: {
-      en: 'the identity provider authenticated you, but the portal has no user with that name',
-      ko: '외부 제공자의 계정과 같은 이름의 사용자가 없습니다',
-    },
-    hint: {en: 'ask an administrator to create the user', ko: '관리자에게 사용자 생성을 요청하십시오'},
   },
 } as const satisfies RefusalTable;

@@ -60,7 +60,20 @@ export async function continueSession(
     throw new WebRefusal('refresh-invalid');
   }
   const session = await inRedis(() => advance(parts, token, agentOf(request)));
+  if (parts.context.now() - session.createdAt > providerSessionMs(parts, user)) {
+    await inRedis(() => parts.sessions.end(token.sid));
+    throw new WebRefusal('refresh-invalid');
+  }
   return issueTokens(parts, user, session, reply);
+}
+
+const defaultProviderSessionHours = 8;
+
+/** The portal learns that the provider has withdrawn a person's access only at a sign-in, so it demands one regularly. */
+function providerSessionMs({context}: AuthDeps, user: User): number {
+  const {oidc, saml} = context.settings;
+  if (user.oidcSubject === null || (oidc === null && saml === undefined)) return Number.POSITIVE_INFINITY;
+  return (oidc?.sessionHours ?? saml?.session_hours ?? defaultProviderSessionHours) * 3_600_000;
 }
 
 /** Tries at most twice: if a concurrent request rotated the token, the decision is made again. */

@@ -3,18 +3,23 @@
 
 import type {FastifyRequest} from 'fastify';
 import {
+  AuthorizationResponseError,
   allowInsecureRequests,
   authorizationCodeGrant,
   buildAuthorizationUrl,
+  type ClientAuth,
+  ClientSecretBasic,
   ClientSecretPost,
   type Configuration,
   calculatePKCECodeChallenge,
   discovery,
   fetchUserInfo,
   None,
+  ResponseBodyError,
   randomNonce,
   randomPKCECodeVerifier,
   randomState,
+  WWWAuthenticateChallengeError,
 } from 'openid-client';
 import * as z from 'zod';
 import type {Secret} from '../../core/secret.ts';
@@ -24,7 +29,9 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import {cookieAttributes, cookieNames} from '../session/cookies.ts';
 import {ifGiven, type WebSettings} from '../settings.ts';
 import type {AuthDeps} from './browser-session.ts';
-import {attemptSeconds, type Identity, reasonOf, signInExternally, signInPage, targetSchema} from './outside-user.ts';
+import type {Identity} from './identity.ts';
+import {identityOf, needsUserInfo} from './oidc-claims.ts';
+import {attemptSeconds, reasonOf, signInExternally, signInPage, targetSchema} from './outside-user.ts';
 
 /** What the browser keeps in a cookie between the redirect to the provider and the callback. */
 export type OidcAttempt = {readonly state: string; readonly nonce: string; readonly verifier: string};
@@ -78,20 +85,43 @@ export function makeOidcClient(
         });
         const claims = tokens.claims();
         if (claims === undefined) throw new Error('there is no ID token');
-        // The standard puts these claims at the UserInfo endpoint, but many providers also put them into the token.
-        const isWhole =
-          [oidc.claim, groupsClaim ?? oidc.claim].every((claim) => claim in claims) ||
-          configuration.serverMetadata().userinfo_endpoint === undefined;
-        const all: Record<string, unknown> = isWhole
-          ? claims
-          : {...(await fetchUserInfo(configuration, tokens.access_token, claims.sub)), ...claims};
-        const name = all[oidc.claim];
-        if (typeof name !== 'string') throw new Error(`the ID token has no ${oidc.claim}`);
-        return {subject: `${claims.iss} ${claims.sub}`, name, groups: all[groupsClaim ?? '']};
-      } catch (cause) {
-        throw new WebRefusal('oidc-failed', {}, {cause});
+        const wanted = {name: oidc.claim, groups: groupsClaim};
+        const userInfo =
+          needsUserInfo(claims, wanted) && configuration.serverMetadata().userinfo_endpoint !== undefined
+            ? await fetchUserInfo(configuration, tokens.access_token, claims.sub)
+            : {};
+        return identityOf(claims, userInfo, wanted);
+      } catch (thrown) {
+        throw new WebRefusal('oidc-failed', {}, {cause: await withErrorCode(thrown)});
       }
     },
+  };
+}
+
+const maxErrorLength = 300;
+
+/** The library's messages omit the provider's own error code, such as `invalid_client`. */
+async function withErrorCode(thrown: unknown): Promise<unknown> {
+  const described = (text: string): Error =>
+    new Error(`the provider responded: ${text.trim().slice(0, maxErrorLength)}`, {cause: thrown});
+  if (thrown instanceof ResponseBodyError || thrown instanceof AuthorizationResponseError)
+    return described(`${thrown.error} ${thrown.error_description ?? ''}`);
+  if (!(thrown instanceof WWWAuthenticateChallengeError)) return thrown;
+  // A refused HTTP Basic credential comes with a challenge, and then the library does not read the body.
+  const body = await thrown.response.text().catch((error: unknown) => `unreadable body (${String(error)})`);
+  return described(`HTTP ${thrown.status} ${thrown.cause[0]?.parameters.error ?? ''} ${body}`);
+}
+
+/**
+ * Discovery lists what the provider supports, but not what this client is registered for, so the setting takes
+ * precedence. A provider that lists nothing supports HTTP Basic (OpenID Connect Discovery 1.0, section 3).
+ */
+function clientAuthentication(secret: Secret | undefined, configured: 'basic' | 'post' | undefined): ClientAuth {
+  if (secret === undefined) return None();
+  return (server, ...request) => {
+    const offersPost = server.token_endpoint_auth_methods_supported?.includes('client_secret_post') === true;
+    const method = configured ?? (offersPost ? 'post' : 'basic');
+    return (method === 'post' ? ClientSecretPost : ClientSecretBasic)(secret.reveal())(server, ...request);
   };
 }
 
@@ -99,13 +129,10 @@ async function discover(oidc: NonNullable<WebSettings['oidc']>, secret: Secret |
   const issuer = new URL(oidc.issuer);
   // Plain HTTP is allowed only on the loopback address, for the provider in tests.
   const local = issuer.protocol === 'http:' && issuer.hostname === '127.0.0.1';
-  return discovery(
-    issuer,
-    oidc.clientId,
-    undefined,
-    secret === undefined ? None() : ClientSecretPost(secret.reveal()),
-    {timeout: discoverySeconds, ...(local ? {execute: [allowInsecureRequests]} : {})},
-  );
+  return discovery(issuer, oidc.clientId, undefined, clientAuthentication(secret, oidc.clientAuth), {
+    timeout: discoverySeconds,
+    ...(local ? {execute: [allowInsecureRequests]} : {}),
+  });
 }
 
 /** `ready` is false if a provider is configured but cannot be used now. */

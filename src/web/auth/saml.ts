@@ -1,30 +1,30 @@
 // Sign-in through a SAML 2.0 provider, with the redirect and POST bindings. A response is accepted only once, and only
 // for a request that this same browser started.
 
-import {randomBytes} from 'node:crypto';
+import {createPrivateKey, randomBytes, X509Certificate} from 'node:crypto';
 import {generateServiceProviderMetadata, SAML, ValidateInResponseTo} from '@node-saml/node-saml';
-import {XMLParser} from 'fast-xml-parser';
-import * as z from 'zod';
 import type {WebApp} from '../app/web-app.ts';
+import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {cookieAttributes, cookieNames} from '../session/cookies.ts';
-import type {WebSettings} from '../settings.ts';
 import type {AuthDeps} from './browser-session.ts';
-import {attemptSeconds, type Identity, reasonOf, signInExternally, signInPage, targetSchema} from './outside-user.ts';
-
-type Settings = NonNullable<WebSettings['saml']>;
-type Provider = {readonly entryPoint: string; readonly idpCert: string[]};
+import type {Identity} from './identity.ts';
+import {attemptSeconds, reasonOf, signInExternally, signInPage, targetSchema} from './outside-user.ts';
+import {identityOf} from './saml-attributes.ts';
+import {providerOf, type SamlSettings} from './saml-provider.ts';
 
 const pending = (id: string): string => `hpcha:web:saml:${id}`;
 
 /** The sign-in page uses the /oidc routes for either kind of provider. */
-export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: Settings): Promise<void> {
+export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: SamlSettings): Promise<void> {
   const {settings, redis, now} = parts.context;
   const home = new URL(settings.origins[0] ?? '').origin;
+  const encryption = await readEncryptionKeys(parts, saml);
   const ours = {
     issuer: saml.entity_id ?? `${home}/api/auth/saml/metadata`,
     callbackUrl: `${home}/api/auth/saml/callback`,
     identifierFormat: null,
+    ...(encryption && {decryptionPvk: encryption.key}),
   };
   const client = async (id: string): Promise<SAML> =>
     new SAML({
@@ -50,14 +50,13 @@ export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: Settings
     // The response around a signed assertion may be forged, so check the assertion itself.
     if (profile?.getAssertionXml?.().includes(`InResponseTo="${id}"`) !== true)
       throw new Error('the assertion belongs to another request');
-    const name = profile[saml.attribute];
-    if (typeof name !== 'string') throw new Error(`the assertion has no ${saml.attribute}`);
-    const lasting = profile.nameIDFormat?.endsWith(':persistent') ? profile.nameID : name;
-    return {subject: `${profile.issuer} ${lasting}`, name, groups: profile[settings.groups?.claim ?? '']};
+    return identityOf(profile, {name: saml.attribute, groups: settings.groups?.claim ?? 'groups'});
   };
   app.get('/oidc', async () => ({enabled: true, ready: true}));
   app.get('/saml/metadata', async (_request, reply) =>
-    reply.type('application/xml').send(generateServiceProviderMetadata(ours)),
+    reply
+      .type('application/xml')
+      .send(generateServiceProviderMetadata({...ours, decryptionCert: encryption?.certificate ?? null})),
   );
   app.get('/oidc/start', {schema: {querystring: targetSchema}}, async (request, reply) => {
     const {to} = request.query;
@@ -92,33 +91,20 @@ export async function addSamlRoutes(app: WebApp, parts: AuthDeps, saml: Settings
   });
 }
 
-const metadataSchema = z.object({
-  EntityDescriptor: z.object({
-    IDPSSODescriptor: z.object({
-      KeyDescriptor: z.array(
-        z.object({use: z.string().optional(), KeyInfo: z.object({X509Data: z.object({X509Certificate: z.string()})})}),
-      ),
-      SingleSignOnService: z.array(z.object({Binding: z.string(), Location: z.string()})),
-    }),
-  }),
-});
-
-/** Metadata is fetched for each sign-in, so that a new certificate takes effect immediately. */
-async function providerOf({metadata_url, sso_url = '', certificate = ''}: Settings): Promise<Provider> {
-  if (metadata_url === undefined) return {entryPoint: sso_url, idpCert: [certificate.trim()]};
-  const text = await (await fetch(metadata_url, {signal: AbortSignal.timeout(5_000), redirect: 'error'})).text();
-  const parser = new XMLParser({
-    removeNSPrefix: true,
-    ignoreAttributes: false,
-    attributeNamePrefix: '',
-    isArray: (name) => ['KeyDescriptor', 'SingleSignOnService'].includes(name),
-  });
-  const {KeyDescriptor, SingleSignOnService} = metadataSchema.parse(parser.parse(text)).EntityDescriptor
-    .IDPSSODescriptor;
-  return {
-    entryPoint: SingleSignOnService.find(({Binding}) => Binding.endsWith('HTTP-Redirect'))?.Location ?? '',
-    idpCert: KeyDescriptor.filter(({use}) => use !== 'encryption').map(({KeyInfo}) =>
-      KeyInfo.X509Data.X509Certificate.replaceAll(/\s/g, ''),
-    ),
-  };
+/**
+ * Resolves to the key pair for encrypted assertions, if one is configured. An unusable key is reported in the health
+ * check and the log, and does not stop the service, so that sign-in by password still works.
+ */
+async function readEncryptionKeys({context}: AuthDeps, {encryption_certificate: certificate}: SamlSettings) {
+  if (certificate === undefined) return undefined;
+  try {
+    const key = (await context.credential('saml_key')).reveal();
+    if (!new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key)))
+      throw new Error('web.saml.encryption_key does not belong to web.saml.encryption_certificate');
+    return {key, certificate};
+  } catch (thrown) {
+    context.log('error', 'saml-key-unusable', errorFields(thrown));
+    context.health.add('saml', {essential: false, check: () => Promise.reject(thrown)});
+    return undefined;
+  }
 }

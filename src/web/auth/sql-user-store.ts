@@ -48,9 +48,10 @@ export function sqlUserStore(galera: GaleraPool): UserStore {
   return {
     byName: (name) => read((sql) => oneUser(sql, 'name = ?', name)),
     byId: (id) => read((sql) => oneUser(sql, 'id = ?', id)),
+    bySubject: (subject) => read((sql) => oneUser(sql, 'oidc_subject = ?', subject)),
     shownById: (id) => read((sql) => oneUser(sql, 'id = ?', id, selectAtOnce)),
     list: ({after, query, limit}) => read((sql) => listUsers(sql, after, query, limit)),
-    add: (user, hash, mustChange) => transaction((sql) => addUser(sql, user, hash, mustChange)),
+    add: (user, hash, mustChange, subject) => transaction((sql) => addUser(sql, user, hash, mustChange, subject)),
     change: (id, change) => transaction((sql) => changeUser(sql, id, change)),
     remove: (id) => transaction((sql) => removeUser(sql, id)),
     setPassword: (id, hash, mustChange) =>
@@ -73,7 +74,12 @@ export function sqlUserStore(galera: GaleraPool): UserStore {
       }),
     bindOutside: (id, subject) =>
       transaction(async (sql) => {
-        await sql.execute('UPDATE users SET oidc_subject = ? WHERE id = ? AND oidc_subject IS NULL', [subject, id]);
+        await unlessTaken(
+          sql.execute(
+            'UPDATE users SET oidc_subject = ? WHERE id = ? AND oidc_subject IS NULL AND password_hash IS NULL',
+            [subject, id],
+          ),
+        );
       }),
     signedIn: (id, at) =>
       transaction(async (sql) => {
@@ -104,11 +110,17 @@ async function listUsers(sql: PoolConnection, after: string, query: string, limi
   return rows.map((row) => rowSchema.parse(row));
 }
 
-async function addUser(sql: PoolConnection, user: NewUser, hash: string | null, mustChange: boolean): Promise<string> {
+async function addUser(
+  sql: PoolConnection,
+  user: NewUser,
+  hash: string | null,
+  mustChange: boolean,
+  subject: string | undefined,
+): Promise<string> {
   const [done] = await unlessTaken(
     sql.execute<ResultSetHeader>(
-      'INSERT INTO users (name, display_name, unix, role, password_hash, must_change) VALUES (?, ?, ?, ?, ?, ?)',
-      [user.name, user.displayName, user.unix, user.role, hash, mustChange ? 1 : 0],
+      'INSERT INTO users (name, display_name, unix, role, password_hash, must_change, oidc_subject) VALUES (?, ?, ?, ?, ?, ?, ?)',
+      [user.name, user.displayName, user.unix, user.role, hash, mustChange ? 1 : 0, subject ?? null],
     ),
   );
   return String(done.insertId);

@@ -82,7 +82,10 @@ function addChangeRoutes(app: WebApp, parts: AuthDeps): void {
     return reply.status(204).send();
   });
   app.post('/users/:id/password', {onRequest, schema: {params, response: {200: createdSchema}}}, async (request) => {
-    const {id} = await existing(parts, request.params.id);
+    const {id, oidcSubject} = await existing(parts, request.params.id);
+    const {oidc, saml} = parts.context.settings;
+    // A password would keep working after the provider has withdrawn the person's access.
+    if (oidcSubject !== null && (oidc !== null || saml !== undefined)) throw new WebRefusal('password-not-allowed');
     const password = makeOneTimePassword();
     const epoch = await parts.users.setPassword(id, await parts.passwords.hash(password), true);
     await inRedis(() => parts.sessions.raiseEpoch(id, epoch));

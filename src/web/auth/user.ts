@@ -88,6 +88,8 @@ export type UserChange = z.output<typeof userChangeSchema>;
 export type UserStore = {
   readonly byName: (name: string) => Promise<User | undefined>;
   readonly byId: (id: string) => Promise<User | undefined>;
+  /** The user who is linked to this subject of the identity provider. */
+  readonly bySubject: (subject: string) => Promise<User | undefined>;
   /** For display only. It reads the local node without waiting, and may be a few milliseconds behind the others. */
   readonly shownById: (id: string) => Promise<User | undefined>;
   /** The users after `after`, sorted by name, whose name or display name contains `query`. */
@@ -96,19 +98,20 @@ export type UserStore = {
     readonly query: string;
     readonly limit: number;
   }) => Promise<readonly User[]>;
-  /** Resolves to the new id. */
-  readonly add: (user: NewUser, passwordHash: string | null, mustChange: boolean) => Promise<string>;
+  /** Resolves to the new id. `subject` links the user to the identity provider. */
+  readonly add: (user: NewUser, passwordHash: string | null, mustChange: boolean, subject?: string) => Promise<string>;
   /**
    * A change of role, Unix account or enabled state raises the epoch. Resolves to the updated user, or undefined if
    * there is none.
    */
   readonly change: (id: string, change: UserChange) => Promise<User | undefined>;
   readonly remove: (id: string) => Promise<User | undefined>;
-  /** Raises the epoch. Resolves to the new one. */
-  readonly setPassword: (id: string, hash: string, mustChange: boolean) => Promise<number>;
+  /** Raises the epoch, and resolves to the new one. A null hash removes the password. */
+  readonly setPassword: (id: string, hash: string | null, mustChange: boolean) => Promise<number>;
   /** Stores a hash of the same password with other cost parameters. Nothing else changes. */
   readonly rehash: (id: string, from: string, to: string) => Promise<void>;
   readonly signOut: (id: string) => Promise<number>;
+  /** Does nothing if the user is already linked or has a password. */
   readonly bindOutside: (id: string, subject: string) => Promise<void>;
   readonly signedIn: (id: string, at: number) => Promise<void>;
   readonly ping: () => Promise<void>;

@@ -87,7 +87,11 @@ export function memoryUsers(first: readonly User[]): UserStore & {readonly all: 
   const put = (user: User): User => {
     if (
       [...all.values()].some(
-        ({id, name, unix}) => id !== user.id && (name === user.name || (unix !== null && unix === user.unix)),
+        ({id, name, unix, oidcSubject}) =>
+          id !== user.id &&
+          (name === user.name ||
+            (unix !== null && unix === user.unix) ||
+            (oidcSubject !== null && oidcSubject === user.oidcSubject)),
       )
     ) {
       throw new WebRefusal('user-exists');
@@ -107,6 +111,10 @@ export function memoryUsers(first: readonly User[]): UserStore & {readonly all: 
       if (store.away) throw new WebRefusal('user-store-down');
       return [...all.values()].find((user) => user.name === name);
     },
+    bySubject: async (subject) => {
+      if (store.away) throw new WebRefusal('user-store-down');
+      return [...all.values()].find((user) => user.oidcSubject === subject);
+    },
     shownById: async (id) => store.byId(id),
     byId: async (id) => {
       if (store.away) throw new WebRefusal('user-store-down');
@@ -117,9 +125,9 @@ export function memoryUsers(first: readonly User[]): UserStore & {readonly all: 
         .filter(({name}) => name > after && name.includes(query))
         .sort((a, b) => a.name.localeCompare(b.name))
         .slice(0, limit),
-    add: async (user, passwordHash, mustChange) => {
+    add: async (user, passwordHash, mustChange, oidcSubject = null) => {
       const id = String(all.size + 100);
-      put({...newUser(id, user.name), ...user, passwordHash, mustChange});
+      put({...newUser(id, user.name), ...user, passwordHash, mustChange, oidcSubject});
       return id;
     },
     change: async (id, change) => {
@@ -158,7 +166,10 @@ export function memoryUsers(first: readonly User[]): UserStore & {readonly all: 
       all.set(id, {...user, epoch: user.epoch + 1});
       return user.epoch + 1;
     },
-    bindOutside: async (id, oidcSubject) => void all.set(id, {...find(id), oidcSubject}),
+    bindOutside: async (id, oidcSubject) => {
+      const user = find(id);
+      if (user.oidcSubject === null && user.passwordHash === null) put({...user, oidcSubject});
+    },
     signedIn: async (id, lastLoginAt) => void all.set(id, {...find(id), lastLoginAt}),
     ping: async () => undefined,
   };

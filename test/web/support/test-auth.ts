@@ -19,6 +19,7 @@ export async function makeTestAuth(
     readonly accounts?: (name: string) => string | undefined;
     readonly settings?: Partial<WebSettings>;
     readonly oidcSecret?: string;
+    readonly samlKey?: string;
     readonly redis?: () => never;
   } = {},
 ) {
@@ -51,6 +52,7 @@ export async function makeTestAuth(
       jwt_seed: String(key.privateKey.export({format: 'jwk'}).d),
       session_key: 'a session key of this test',
       ...(changed.oidcSecret === undefined ? {} : {oidc_secret: changed.oidcSecret}),
+      ...(changed.samlKey === undefined ? {} : {saml_key: changed.samlKey}),
     },
     sessionStatus: ({sid, sub, epoch}) =>
       sessions.away

@@ -10,7 +10,13 @@ type Grant = {readonly challenge: string; readonly nonce: string; readonly redir
 export type TestProvider = {
   readonly issuer: string;
   /** What the provider says about the one who signs in. */
-  person: {sub: string; preferred_username: string};
+  person: {sub: string} & Record<string, unknown>;
+  /** The claims of the UserInfo endpoint. Without them, discovery lists no such endpoint. */
+  userInfo?: Record<string, unknown>;
+  /** The client authentication methods that discovery lists. */
+  offeredMethods?: readonly string[];
+  /** The method that the token endpoint enforces. */
+  registeredMethod?: 'basic' | 'post';
   /** Set to make the provider answer with another nonce. */
   wrongNonce: boolean;
   /** The person agrees: what the browser is sent to next. */
@@ -57,6 +63,8 @@ export async function startProvider(): Promise<TestProvider> {
         id_token_signing_alg_values_supported: ['EdDSA'],
         subject_types_supported: ['public'],
         code_challenge_methods_supported: ['S256'],
+        token_endpoint_auth_methods_supported: provider.offeredMethods,
+        userinfo_endpoint: provider.userInfo && `${issuer}/userinfo`,
       });
     }
     if (request.url === '/jwks') {
@@ -64,7 +72,13 @@ export async function startProvider(): Promise<TestProvider> {
         keys: [{...publicKey.export({format: 'jwk'}), kid: 'one', use: 'sig', alg: 'EdDSA'}],
       });
     }
+    if (request.url === '/userinfo') return json(response, 200, {sub: provider.person.sub, ...provider.userInfo});
     const sent = new URLSearchParams(await bodyOf(request));
+    const method = request.headers.authorization?.startsWith('Basic ') ? 'basic' : sent.has('client_secret') && 'post';
+    if (provider.registeredMethod !== undefined && method !== provider.registeredMethod) {
+      if (method === 'basic') response.setHeader('www-authenticate', 'Basic realm="provider"');
+      return json(response, 401, {error: 'invalid_client'});
+    }
     const grant = grants.get(sent.get('code') ?? '');
     grants.delete(sent.get('code') ?? '');
     const challenge = createHash('sha256')

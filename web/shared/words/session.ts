@@ -21,6 +21,26 @@ export const sessionTexts = {
     en: 'Your organisation authenticated you, but the portal has no user with that name. Ask an administrator to create it.',
     ko: '소속 기관 계정과 같은 이름의 사용자가 여기에 없습니다. 관리자에게 생성을 요청하세요.',
   },
+  'login.oidc-no-group': {
+    en: 'You are not in a group that may use this portal. Ask an administrator for access.',
+    ko: '이 포털을 사용할 수 있는 그룹에 속해 있지 않습니다. 관리자에게 권한을 요청하세요.',
+  },
+  'login.oidc-too-many-groups': {
+    en: 'Your organisation did not send your groups, because you are in too many. Contact an administrator.',
+    ko: '속한 그룹이 너무 많아 소속 기관이 그룹 목록을 보내지 않았습니다. 관리자에게 문의하세요.',
+  },
+  'login.oidc-unverified': {
+    en: 'Your organisation has not verified your email address. Verify it there, or contact an administrator.',
+    ko: '소속 기관에서 이메일 주소가 확인되지 않았습니다. 소속 기관에서 주소를 확인하거나 관리자에게 문의하세요.',
+  },
+  'login.oidc-last-admin': {
+    en: 'Your organisation removed your administrator role, but the portal has no other administrator. You can sign in again after a new administrator has signed in.',
+    ko: '소속 기관에서 관리자 역할이 해제되었지만 포털에 다른 관리자가 없습니다. 새 관리자가 로그인한 뒤에 다시 로그인할 수 있습니다.',
+  },
+  'login.oidc-unavailable': {
+    en: 'The portal cannot reach its database or session store. Try again in a moment.',
+    ko: '포털이 데이터베이스 또는 세션 저장소에 연결할 수 없습니다. 잠시 후 다시 시도하세요.',
+  },
   'login.wrong': {en: 'Incorrect user name or password.', ko: '사용자 이름 또는 비밀번호가 맞지 않습니다.'},
   'login.locked': {
     en: 'Too many failed attempts. This account is locked for {wait}. An administrator can unlock it.',

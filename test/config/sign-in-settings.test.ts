@@ -1,0 +1,51 @@
+// The keys of single sign-on: their checks, and their way to the Auth service.
+
+import {expect, it} from 'vitest';
+import {webPhase} from '../../src/actions/web/deploy.ts';
+import {checkSite} from '../../src/config/check-site.ts';
+import {publicConfigText, secretValues} from '../../src/config/public-config.ts';
+import {webSettingsSchema} from '../../src/web/settings.ts';
+import {bareSnapshot, configOf} from '../actions/support/cluster.ts';
+import {fileOn, filesOf, partOf} from '../actions/support/parts.ts';
+
+const oidc = {issuer: 'https://idp.example', client_id: 'hpcha'};
+const saml = {metadata_url: 'https://idp.example/metadata'};
+
+function messagesOf(web: object): readonly string[] {
+  const messages: string[] = [];
+  checkSite(configOf(3, {web}), (level, path) => messages.push(`${level} ${path.join('.')}`));
+  return messages;
+}
+
+function deploy(web: object) {
+  const config = configOf(3, {web});
+  const {steps} = partOf(webPhase.plan(bareSnapshot(config), config));
+  const text = fileOn(steps, 'server1', '/etc/hpcha/web/web.json');
+  const settings = webSettingsSchema.parse({...JSON.parse(text), tokenKey: 'k'.repeat(43)});
+  return {config, settings, files: steps.filter(({on}) => on === 'server1').flatMap(filesOf)};
+}
+
+it('warns about the claim email, and not about the default', () => {
+  expect(messagesOf({oidc: {...oidc, claim: 'email'}})).toEqual(['warning web.oidc.claim']);
+  expect(messagesOf({oidc})).toEqual([]);
+});
+
+it('requires the encryption key and its certificate together', () => {
+  expect(messagesOf({saml: {...saml, encryption_key: 'k'}})).toEqual(['error web.saml.encryption_certificate']);
+  expect(messagesOf({saml: {...saml, encryption_certificate: 'c'}})).toEqual(['error web.saml.encryption_key']);
+});
+
+it('passes the OIDC and group keys to the service', () => {
+  const {settings} = deploy({oidc: {...oidc, client_auth: 'basic', session_hours: 2}, groups: {strip_domain: 'a.org'}});
+  expect(settings).toMatchObject({oidc: {clientAuth: 'basic', sessionHours: 2}, groups: {strip_domain: 'a.org'}});
+});
+
+it('gives the encryption key only to Auth, as a credential', () => {
+  const {config, settings, files} = deploy({saml: {...saml, encryption_key: 'hidden', encryption_certificate: 'c'}});
+  expect(settings.saml).toEqual({...saml, attribute: 'uid', encryption_certificate: 'c'});
+  expect(publicConfigText(config) + JSON.stringify(files)).not.toContain('hidden');
+  expect(secretValues(config).get('web.saml.encryption_key')?.reveal()).toBe('hidden');
+  expect(files.find(({path}) => path.endsWith('/saml_key'))).toMatchObject({mode: '0600'});
+  const units = files.filter(({content}) => JSON.stringify(content).includes('LoadCredential=saml_key'));
+  expect(units.map(({path}) => path)).toEqual([expect.stringContaining('@auth')]);
+});
