@@ -57,8 +57,7 @@ async function visit(who: Person, path: string, looks: Reads = {}): Promise<Page
 async function askFrom(page: Page, method: 'GET' | 'POST', path: string): Promise<number> {
   const body = JSON.stringify({input: {nodes: 'node001', mode: 'drain', why: 'x'}, planHash: '0'.repeat(64)});
   const asking = `(async () => {
-    const csrf = document.cookie.split('; ').find((pair) => pair.startsWith('__Host-hpcha_csrf='));
-    const headers = {'X-Hpcha-Csrf': csrf.slice(csrf.indexOf('=') + 1), 'Content-Type': 'application/json'};
+    const headers = {'X-Hpcha-Csrf': localStorage.getItem('hpcha:csrf'), 'Content-Type': 'application/json'};
     const [method, body] = ${JSON.stringify([method, body])};
     return (await fetch(${JSON.stringify(path)}, method === 'GET' ? {} : {method, headers, body})).status;
   })()`;

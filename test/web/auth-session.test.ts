@@ -11,7 +11,7 @@ beforeEach(async () => {
 const accessOf = (browser: {readonly cookies: Map<string, string>}): string =>
   browser.cookies.get('__Host-hpcha_access') ?? '';
 const refreshOf = (browser: {readonly cookies: Map<string, string>}): string =>
-  browser.cookies.get('__Secure-hpcha_refresh') ?? '';
+  browser.cookies.get('__Host-hpcha_access_refresh') ?? '';
 const sidOf = (browser: {readonly cookies: Map<string, string>}): string =>
   String(JSON.parse(Buffer.from(accessOf(browser).split('.')[1] ?? '', 'base64url').toString()).sid);
 
@@ -150,7 +150,7 @@ describe('refreshing', () => {
     const browser = auth.newBrowser();
     await browser.login('kim', kimsPassword);
     const forged = refreshOf(browser).replace(/\.(\d+)\.(\d+)\.([\w-]+)$/, '.99.$2.$3');
-    browser.cookies.set('__Secure-hpcha_refresh', forged);
+    browser.cookies.set('__Host-hpcha_access_refresh', forged);
     expect(await browser.ask('POST', '/refresh')).toMatchObject({status: 401, code: 'refresh-invalid'});
   });
 

@@ -146,7 +146,7 @@ describe('while Redis does not answer', () => {
 });
 
 describe('requests that change something', () => {
-  it('need the CSRF token in header and cookie', async () => {
+  it('need the CSRF token in the header', async () => {
     const {'x-hpcha-csrf': csrf = '', ...without} = await service.browser();
     expect(await ask('POST', '/change', {...without, 'x-hpcha-csrf': csrf})).toMatchObject({status: 200});
     expect(await ask('POST', '/change', without)).toMatchObject({status: 403, code: 'csrf-missing'});

@@ -2,11 +2,13 @@
 
 import {createHash, randomBytes} from 'node:crypto';
 import type {FastifyReply, FastifyRequest} from 'fastify';
+import {csrfStoredHeader} from '../../core/web/csrf-storage.ts';
 import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {type CookieName, cookieAttributes, cookieNames, csrfTokenOf} from '../session/cookies.ts';
+import {type CookieName, cookieAttributes, cookieNames, cookieValues, csrfTokenOf} from '../session/cookies.ts';
 import type {AttemptStore} from './attempts.ts';
 import type {Passwords} from './passwords.ts';
+import {allRefreshTokens} from './refresh-cookies.ts';
 import {decideRefresh, idleMs, type Session, type SessionStore} from './session-store.ts';
 import {accessSeconds, type RefreshToken, type RefreshTokens, type SignToken} from './tokens.ts';
 import type {UnixAccounts} from './unix-accounts.ts';
@@ -17,7 +19,7 @@ export type SessionResponse = {
   readonly user: ShownUser;
   /** When the access token expires, in ISO 8601. */
   readonly expiresAt: string;
-  /** The value for the `X-Hpcha-Csrf` header. The cookie has the same value. */
+  /** The value for the `X-Hpcha-Csrf` header. */
   readonly csrf: string;
 };
 
@@ -27,6 +29,7 @@ export async function beginSession(
   user: User,
   request: FastifyRequest,
   reply: FastifyReply,
+  isCsrfStored = storesCsrf(request),
 ): Promise<SessionResponse> {
   const now = parts.context.now();
   const session: Session = {
@@ -39,7 +42,7 @@ export async function beginSession(
   };
   await endPresentedSession(parts, request);
   await inRedis(() => parts.sessions.write(session));
-  return issueTokens(parts, user, session, reply);
+  return issueTokens(parts, user, session, reply, isCsrfStored);
 }
 
 export function newSid(): string {
@@ -64,7 +67,7 @@ export async function continueSession(
     await inRedis(() => parts.sessions.end(token.sid));
     throw new WebRefusal('refresh-invalid');
   }
-  return issueTokens(parts, user, session, reply);
+  return issueTokens(parts, user, session, reply, storesCsrf(request));
 }
 
 const defaultProviderSessionHours = 8;
@@ -99,15 +102,17 @@ async function advance(parts: AuthDeps, token: RefreshToken, agent: string, agai
   }
 }
 
-/** Revokes the session whose refresh token the browser still holds, if any. */
+/** Revokes the sessions whose refresh tokens the browser still holds, if any. */
 async function endPresentedSession(parts: AuthDeps, request: FastifyRequest): Promise<void> {
-  const brought = refreshTokenIn(parts, request);
-  if (brought !== undefined) await inRedis(() => parts.sessions.end(brought.sid));
+  await endSessions(parts, allRefreshTokens(parts.refresh, request));
 }
 
-export function refreshTokenIn(parts: AuthDeps, request: FastifyRequest): RefreshToken | undefined {
-  const text = request.cookies[cookieNames.refresh];
-  return text === undefined ? undefined : parts.refresh.read(text);
+export async function endSessions(parts: AuthDeps, tokens: readonly RefreshToken[]): Promise<void> {
+  for (const sid of new Set(tokens.map((token) => token.sid))) await inRedis(() => parts.sessions.end(sid));
+}
+
+function storesCsrf(request: FastifyRequest): boolean {
+  return request.headers[csrfStoredHeader] !== undefined;
 }
 
 /** The claims of a user for one session. */
@@ -121,6 +126,7 @@ async function issueTokens(
   user: User,
   session: Session,
   reply: FastifyReply,
+  isCsrfStored: boolean,
 ): Promise<SessionResponse> {
   const {sid, generation, rotatedAt} = session;
   const {token, expiresAt} = await parts.sign(claimsOf(user, sid));
@@ -128,9 +134,11 @@ async function issueTokens(
   const refresh = parts.refresh.write({sid, userId: user.id, epoch: user.epoch, generation, issuedAt});
   const csrf = csrfTokenOf(sid);
   const idleSeconds = idleMs / 1000;
+  deleteDuplicates(reply);
   setCookie(reply, 'access', token, accessSeconds);
+  setCookie(reply, 'oldRefresh', refresh, idleSeconds);
+  void reply.setCookie(cookieNames.csrf, csrf, {...cookieAttributes('csrf', idleSeconds), httpOnly: isCsrfStored});
   setCookie(reply, 'refresh', refresh, idleSeconds);
-  setCookie(reply, 'csrf', csrf, idleSeconds);
   return {user: shownUser(user), expiresAt: new Date(expiresAt).toISOString(), csrf};
 }
 
@@ -138,8 +146,20 @@ function setCookie(reply: FastifyReply, name: CookieName, value: string, seconds
   void reply.setCookie(cookieNames[name], value, cookieAttributes(name, seconds));
 }
 
+/**
+ * A `__Host-` cookie can exist twice only if one of the two is partitioned, which ours never are. The header is written
+ * directly, because `setCookie` keeps only one cookie for each name and path.
+ */
+function deleteDuplicates(reply: FastifyReply): void {
+  for (const name of ['access', 'refresh'] as const) {
+    if (cookieValues(reply.request, name).length > 1)
+      void reply.header('set-cookie', `${cookieNames[name]}=; Max-Age=0; Path=/; Secure; Partitioned`);
+  }
+}
+
 export function clearCookies(reply: FastifyReply): void {
-  for (const name of ['access', 'refresh', 'csrf'] as const) {
+  deleteDuplicates(reply);
+  for (const name of ['access', 'refresh', 'oldRefresh', 'csrf'] as const) {
     void reply.clearCookie(cookieNames[name], cookieAttributes(name, 0));
   }
 }

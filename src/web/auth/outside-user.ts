@@ -9,6 +9,7 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import type {AuthDeps} from './browser-session.ts';
 import {beginSession} from './browser-session.ts';
 import {type Identity, IdentityRefused} from './identity.ts';
+import {sendOnwardPage} from './onward-page.ts';
 import {userOf} from './provider-user.ts';
 import {logSignIn} from './session-routes.ts';
 
@@ -26,12 +27,11 @@ export async function signInExternally(
   try {
     const user = await userOf(parts, await identify());
     logSignIn(parts, user, request, parts.context.settings.saml ? 'saml' : 'oidc');
-    await beginSession(parts, user, request, reply);
+    const {csrf} = await beginSession(parts, user, request, reply, true);
+    return sendOnwardPage(reply, to, csrf);
   } catch (thrown) {
     return reply.redirect(signInPage(to, reasonOf(parts, request, thrown)), 302);
   }
-  // A redirect would count as cross-site, and SameSite=Strict cookies would not be sent. So a page does the navigation.
-  return reply.type('text/html; charset=utf-8').send(onwardPage(to));
 }
 
 export const attemptSeconds = 600;
@@ -71,8 +71,4 @@ export function reasonOf({context}: AuthDeps, request: FastifyRequest, thrown: u
   const cause = refusal?.refusal === 'oidc-failed' ? (refusal.cause ?? thrown) : thrown;
   context.log(refusal === undefined ? 'error' : 'warning', 'oidc-failed', {from, ...errorFields(cause)});
   return refusal?.status === 503 ? 'unavailable' : 'failed';
-}
-
-function onwardPage(to: string): string {
-  return `<!doctype html><meta charset="utf-8"><meta http-equiv="refresh" content="0;url=${to}"><a href="${to}">${to}</a>\n`;
 }

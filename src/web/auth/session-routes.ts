@@ -6,7 +6,7 @@ import {Secret} from '../../core/secret.ts';
 import type {WebApp} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {checkCsrf, checkOrigin, checkPageAccount, cookieNames, csrfHeader} from '../session/cookies.ts';
+import {checkCsrf, checkOrigin, checkPageAccount, isPageAccount} from '../session/cookies.ts';
 import {callerOf} from '../session/gate.ts';
 import {
   type AuthDeps,
@@ -14,12 +14,13 @@ import {
   claimsOf,
   clearCookies,
   continueSession,
+  endSessions,
   inRedis,
   newSid,
-  refreshTokenIn,
 } from './browser-session.ts';
 import {checkPassword} from './check-password.ts';
 import {checkNewPassword, maxPasswordLength} from './passwords.ts';
+import {allRefreshTokens, refreshTokenIn} from './refresh-cookies.ts';
 import {shownUser, shownUserSchema, type User, userNameSchema} from './user.ts';
 
 const password = z
@@ -99,10 +100,10 @@ function addOwnRoutes(app: WebApp, parts: AuthDeps): void {
 }
 
 async function refresh(parts: AuthDeps, request: FastifyRequest, reply: FastifyReply) {
-  const token = refreshTokenIn(parts, request);
+  const token = refreshTokenIn(parts.refresh, request);
   if (token === undefined) throw new WebRefusal('refresh-invalid');
   checkPageAccount(request, token.userId);
-  checkOwnCsrf(request, token.sid);
+  checkCsrf(request, token.sid);
   try {
     return await continueSession(parts, token, request, reply);
   } catch (error) {
@@ -114,11 +115,13 @@ async function refresh(parts: AuthDeps, request: FastifyRequest, reply: FastifyR
 
 /** Works with whatever is left of the session, so that a user with an expired access token can still sign out. */
 async function logout(parts: AuthDeps, request: FastifyRequest, reply: FastifyReply) {
-  const token = refreshTokenIn(parts, request);
-  if (token !== undefined) {
-    checkPageAccount(request, token.userId);
-    checkOwnCsrf(request, token.sid);
-    await inRedis(() => parts.sessions.end(token.sid));
+  const tokens = allRefreshTokens(parts.refresh, request);
+  if (tokens.length > 0) {
+    const own = tokens.filter(({userId}) => isPageAccount(request, userId));
+    if (own.length === 0) throw new WebRefusal('account-changed');
+    // An `Origin` was already checked and proves enough, so a page that has lost its CSRF token can still sign out.
+    if (request.headers.origin === undefined) for (const {sid} of own) checkCsrf(request, sid);
+    await endSessions(parts, own);
   } else if (request.headers.authorization !== undefined) {
     await parts.context.gate.requireAnyUser(request);
     const {sid} = callerOf(request).claims;
@@ -126,11 +129,6 @@ async function logout(parts: AuthDeps, request: FastifyRequest, reply: FastifyRe
   }
   clearCookies(reply);
   return reply.status(204).send();
-}
-
-function checkOwnCsrf(request: FastifyRequest, sid: string): void {
-  const header = request.headers[csrfHeader];
-  checkCsrf(sid, request.cookies[cookieNames.csrf], typeof header === 'string' ? header : undefined);
 }
 
 async function ownUser(parts: AuthDeps, request: FastifyRequest): Promise<User> {

@@ -7,7 +7,10 @@ import {WebRefusal} from '../app/web-refusal.ts';
 
 export const cookieNames = {
   access: '__Host-hpcha_access',
-  refresh: '__Secure-hpcha_refresh',
+  /** The apps proxy of older versions hides a cookie from apps only if its name contains one that they know. */
+  refresh: '__Host-hpcha_access_refresh',
+  /** The same token for controllers with an older version. A script can shadow it by a cookie with a longer path. */
+  oldRefresh: '__Secure-hpcha_refresh',
   csrf: '__Host-hpcha_csrf',
   /** Binds a sign-in at the identity provider to the browser that started it. */
   oidc: '__Host-hpcha_oidc',
@@ -20,9 +23,10 @@ const host = {path: '/', secure: true, sameSite: 'strict'} as const;
 
 const attributes: Readonly<Record<CookieName, CookieSerializeOptions>> = {
   access: {...host, httpOnly: true},
-  refresh: {...host, path: '/api/auth', httpOnly: true},
-  // The page reads this cookie and repeats it in a header, which another site cannot do.
-  csrf: {...host, httpOnly: false},
+  refresh: {...host, httpOnly: true},
+  oldRefresh: {...host, path: '/api/auth', httpOnly: true},
+  // Only pages and services of older versions read this cookie (src/core/web/csrf-storage.ts).
+  csrf: {...host, httpOnly: true},
   // The provider's redirect is cross-site, so a strict cookie would not be sent.
   oidc: {...host, httpOnly: true, sameSite: 'lax'},
   // SAML returns with a cross-site POST, with which not even a lax cookie would be sent.
@@ -31,6 +35,15 @@ const attributes: Readonly<Record<CookieName, CookieSerializeOptions>> = {
 
 export function cookieAttributes(name: CookieName, maxAgeSeconds: number): CookieSerializeOptions {
   return {...attributes[name], maxAge: maxAgeSeconds};
+}
+
+/** All values of a cookie. `request.cookies` has only the first, which may be one that a script has planted. */
+export function cookieValues(request: FastifyRequest, name: CookieName): readonly string[] {
+  const start = `${cookieNames[name]}=`;
+  return (request.headers.cookie ?? '')
+    .split(/; */)
+    .filter((pair) => pair.startsWith(start))
+    .map((pair) => pair.slice(start.length));
 }
 
 export const csrfHeader = 'x-hpcha-csrf';
@@ -51,10 +64,10 @@ export function csrfTokenOf(sid: string): string {
   return createHmac('sha256', 'hpcha csrf').update(sid).digest('base64url');
 }
 
-/** Throws `csrf-missing` unless both the cookie and the header contain this session's token. */
-export function checkCsrf(sid: string, cookie: string | undefined, header: string | undefined): void {
-  const expected = csrfTokenOf(sid);
-  if (!same(expected, cookie) || !same(expected, header)) throw new WebRefusal('csrf-missing');
+/** Throws `csrf-missing` unless the header contains this session's token. */
+export function checkCsrf(request: FastifyRequest, sid: string): void {
+  const header = request.headers[csrfHeader];
+  if (typeof header !== 'string' || !same(csrfTokenOf(sid), header)) throw new WebRefusal('csrf-missing');
 }
 
 /** Throws `origin-foreign` if an `Origin` was sent that does not belong to this site. */
@@ -63,8 +76,7 @@ export function checkOrigin(origin: string | undefined, own: readonly string[]):
   if (!own.some((one) => new URL(one).origin === origin)) throw new WebRefusal('origin-foreign');
 }
 
-function same(expected: string, given: string | undefined): boolean {
-  if (given === undefined) return false;
+function same(expected: string, given: string): boolean {
   const left = Buffer.from(expected);
   const right = Buffer.from(given);
   return left.length === right.length && timingSafeEqual(left, right);
@@ -80,8 +92,13 @@ export const accountParameter = 'hpcha-account';
  * signs in with the same browser, because all tabs share their cookies.
  */
 export function checkPageAccount(request: FastifyRequest, userId: string): void {
+  if (!isPageAccount(request, userId)) throw new WebRefusal('account-changed');
+}
+
+/** Whether the page belongs to this user, or names no user. */
+export function isPageAccount(request: FastifyRequest, userId: string): boolean {
   const named = request.headers[accountHeader] ?? parameterOf(request);
-  if (named !== undefined && named !== userId) throw new WebRefusal('account-changed');
+  return named === undefined || named === userId;
 }
 
 /** Reads the raw URL, because a route's schema drops the parameters that it does not know. */

@@ -3,7 +3,7 @@
 import type {FastifyInstance, FastifyRequest} from 'fastify';
 import {includesRole, type Role} from '../../core/web/accounts.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {checkCsrf, checkOrigin, checkPageAccount, cookieNames, csrfHeader, isSafeMethod} from './cookies.ts';
+import {checkCsrf, checkOrigin, checkPageAccount, cookieValues, isSafeMethod} from './cookies.ts';
 import {type Claims, requirePasswordChanged, type SessionStatusReader, type VerifyToken} from './verify-token.ts';
 
 /** The authenticated caller. `token` is passed only to the helpers, which verify it again. */
@@ -113,8 +113,7 @@ async function identify(request: FastifyRequest, rules: GateRules): Promise<Call
   if (via === 'cookie') checkPageAccount(request, claims.sub);
   if (via === 'cookie' && !isSafeMethod(request.method)) {
     checkOrigin(request.headers.origin, rules.origins);
-    const header = request.headers[csrfHeader];
-    checkCsrf(claims.sid, request.cookies[cookieNames.csrf], typeof header === 'string' ? header : undefined);
+    checkCsrf(request, claims.sid);
   }
   await checkStatus(rules, claims, !isSafeMethod(request.method));
   return {claims, token, via};
@@ -134,7 +133,9 @@ async function checkStatus(rules: GateRules, claims: Claims, changes: boolean): 
 function tokenIn(request: FastifyRequest): {readonly token: string; readonly via: Caller['via']} {
   const bearer = /^Bearer ([\w.-]+)$/i.exec(request.headers.authorization ?? '')?.[1];
   if (bearer !== undefined) return {token: bearer, via: 'bearer'};
-  const cookie = request.cookies[cookieNames.access];
+  const [cookie, ...duplicates] = cookieValues(request, 'access');
   if (cookie === undefined) throw new WebRefusal('not-signed-in');
+  // Nothing tells which of them a script on another port has planted. The next refresh deletes that one.
+  if (duplicates.length > 0) throw new WebRefusal('token-invalid');
   return {token: cookie, via: 'cookie'};
 }

@@ -92,7 +92,7 @@ describe.runIf(canBrowse)('uploads', () => {
 async function beginUpload(page: Page, path: string, size: number, received: number): Promise<void> {
   const status = await page.evaluate(
     async ([to, length, piece]) => {
-      const csrf = /__Host-hpcha_csrf=([^;]+)/.exec(document.cookie)?.[1] ?? '';
+      const csrf = localStorage.getItem('hpcha:csrf') ?? '';
       const common = {'tus-resumable': '1.0.0', 'x-hpcha-csrf': csrf};
       const encoded = btoa(String.fromCharCode(...new TextEncoder().encode(to)));
       const made = await fetch('/api/files/uploads', {

@@ -125,9 +125,9 @@ export function memoryUsers(first: readonly User[]): UserStore & {readonly all: 
         .filter(({name}) => name > after && name.includes(query))
         .sort((a, b) => a.name.localeCompare(b.name))
         .slice(0, limit),
-    add: async (user, passwordHash, mustChange, oidcSubject = null) => {
+    add: async (user, passwordHash, mustChange, subject) => {
       const id = String(all.size + 100);
-      put({...newUser(id, user.name), ...user, passwordHash, mustChange, oidcSubject});
+      put({...newUser(id, user.name), ...user, passwordHash, mustChange, oidcSubject: subject ?? null});
       return id;
     },
     change: async (id, change) => {

@@ -1,10 +1,11 @@
 // Sends API requests with the CSRF header, the language and a timeout. It renews the session once if necessary, and
 // validates the response.
 
+import {csrfStoredHeader} from '../../../src/core/web/csrf-storage.ts';
 import type {ApiResult, Failure} from './failure.ts';
 import {codeOf, serviceFailure, statusOf} from './failure.ts';
 import {ignoredBody, parseResponse, type Schema, UnexpectedResponse} from './schema.ts';
-import {accountHeaders, sessionMark} from './session-account.ts';
+import {accountHeaders, sessionMark, storeSessionMark} from './session-account.ts';
 
 export type ApiRequest<T> = {
   readonly path: string;
@@ -83,7 +84,7 @@ export function changeHeaders(): Record<string, string> {
 
 function csrfHeaders(): Record<string, string> {
   const csrf = sessionMark();
-  return csrf === null ? {} : {'X-Hpcha-Csrf': csrf};
+  return {[csrfStoredHeader]: '1', ...(csrf === null ? {} : {'X-Hpcha-Csrf': csrf})};
 }
 
 async function send<T>(request: ApiRequest<T>): Promise<ApiResult<T>> {
@@ -91,7 +92,8 @@ async function send<T>(request: ApiRequest<T>): Promise<ApiResult<T>> {
   const deadline = AbortSignal.timeout(seconds * 1000);
   const signal = request.signal === undefined ? deadline : AbortSignal.any([request.signal, deadline]);
   try {
-    return await read(request, await fetch(request.path, requestOf(request, signal)));
+    const sentMark = sessionMark();
+    return await read(request, await fetch(request.path, requestOf(request, signal)), sentMark);
   } catch (thrown) {
     if (request.signal?.aborted === true) throw thrown;
     return {kind: 'failed', failure: failureOf(thrown, deadline.aborted, seconds)};
@@ -117,15 +119,32 @@ function requestOf({method = 'GET', body, headers, asAnybody}: ApiRequest<unknow
   };
 }
 
-async function read<T>({path, schema}: ApiRequest<T>, response: Response): Promise<ApiResult<T>> {
+async function read<T>(
+  {path, schema}: ApiRequest<T>,
+  response: Response,
+  sentMark: string | null,
+): Promise<ApiResult<T>> {
   const text = await response.text();
   const body = text === '' ? null : parsed(text);
+  followSession(path, response, body, sentMark);
   if (!response.ok) {
     const failure = serviceFailure(response.status, body, response.headers.get('Retry-After'));
     if (codeOf(failure) === 'account-changed') notifySessionEnd('changed');
+    // The cookies belong to a session that no page of this browser started. Only a new sign-in gives a valid token.
+    if (codeOf(failure) === 'csrf-missing' && sentMark === sessionMark()) notifySessionEnd('over');
     return {kind: 'failed', failure};
   }
   return {kind: 'ok', value: parseResponse(schema, body, path)};
+}
+
+/** Stores the CSRF token when a session starts or is renewed, and removes it when the session is over. */
+function followSession(path: string, response: Response, body: unknown, sentMark: string | null): void {
+  if (!path.startsWith('/api/auth/')) return;
+  const csrf = typeof body === 'object' && body !== null && 'csrf' in body ? body.csrf : undefined;
+  const isOver = path === '/api/auth/logout' ? response.ok : path === '/api/auth/refresh' && response.status === 401;
+  if (response.ok && typeof csrf === 'string') storeSessionMark(csrf);
+  // Another tab may have signed in while this request was under way.
+  else if (isOver && sentMark === sessionMark()) storeSessionMark(null);
 }
 
 function parsed(text: string): unknown {

@@ -1,6 +1,8 @@
 // Tracks which user owns this tab. Every request names that user, so that nothing runs as another user who has since
 // signed in from another tab.
 
+import {csrfStorageKey} from '../../../src/core/web/csrf-storage.ts';
+
 let owner: string | null = null;
 
 /** Sets the ID of the tab's owner. Null means that there is none yet. */
@@ -19,9 +21,22 @@ export function withAccount(path: string): string {
   return `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({'hpcha-account': owner})}`;
 }
 
-/** Returns a value that identifies the browser's session and is shared by all tabs, or null if signed out. */
+/**
+ * Returns the session's CSRF token, which also identifies the session for all tabs, or null if signed out. A script in
+ * an app can set cookies, so the cookie counts only until this version has stored a value for the first time.
+ */
 export function sessionMark(): string | null {
+  const stored = window.localStorage.getItem(csrfStorageKey) ?? readableCsrfCookie();
+  return stored === '' ? null : stored;
+}
+
+export function storeSessionMark(csrf: string | null): void {
+  window.localStorage.setItem(csrfStorageKey, csrf ?? '');
+}
+
+/** Scripts can read this cookie only if a page of an older version has started or renewed the session. */
+export function readableCsrfCookie(): string | null {
   const name = '__Host-hpcha_csrf=';
   const found = document.cookie.split('; ').find((pair) => pair.startsWith(name));
-  return found === undefined ? null : decodeURIComponent(found.slice(name.length));
+  return found === undefined ? null : found.slice(name.length);
 }
