@@ -82,7 +82,8 @@ describe('phase 6', () => {
   test('has nginx refuse a body that the service behind would refuse: that one’s answer is lost while the body comes', () => {
     const text = fileOn(stepsOf(configOf()), 'server2', site);
     const limitAt = (path: string): number => {
-      const at = text.indexOf(`location ${path} {`);
+      // The server for port 80 also has a `location /`, so the search starts at the first service.
+      const at = text.indexOf(`location ${path} {`, text.indexOf('location /api/auth {'));
       return Number(/client_max_body_size (\d+);/.exec(text.slice(at, text.indexOf('proxy_pass', at)))?.[1]);
     };
     for (const {name, path} of webServices) {
