@@ -60,6 +60,7 @@ describe('a controller with the MariaDB of Ubuntu 26.04', () => {
     site.edit((file) => {
       for (const service of ['glusterfs', 'redis', 'slurm', 'web', 'keepalived'])
         file.setIn(['nodes', 'controllers', 0, 'services', service], false);
+      file.deleteIn(['nodes', 'controllers', 0, 'vip_owner']);
     });
     await site.run('start --end-phase 2');
   });
