@@ -10,7 +10,7 @@ import type {Bind, CommandOptions} from './options.ts';
 
 export function addServeCommand(program: Command, bind: Bind): void {
   bind(program.command('send-test-alert', {hidden: true}), async (io) =>
-    (await import('../web/alerts/notifier.ts')).sendTestAlerts(io.stdout),
+    (await import('../web/alerts/test-alerts.ts')).sendTestAlerts(io.stdout),
   );
   bind(
     program

@@ -3,6 +3,7 @@
 
 import {basename} from 'node:path';
 import type {Text} from '../core/message.ts';
+import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {checkSlurmAccountEffects} from './check-slurm-accounts.ts';
 import {allHosts, observersOf} from './hosts.ts';
@@ -23,6 +24,10 @@ export function checkSite(config: ClusterConfig, report: Report): void {
     if (value === undefined)
       reportMissing(path, t('{key} is required because {cause} is set', {key: String(path.at(-1)), cause}));
   };
+  const requireHttpUrl = (path: KeyPath, url: Secret | undefined): void => {
+    if (url !== undefined && !/^https?:$/.test(URL.parse(url.reveal())?.protocol ?? ''))
+      report('error', path, t('expected an http:// or https:// URL'));
+  };
   if (nodes.witness !== undefined && (nodes.controllers.length !== 3 || !config.database.arbitrator))
     report(
       'error',
@@ -35,11 +40,11 @@ export function checkSite(config: ClusterConfig, report: Report): void {
     for (const key of channel.type === 'email' ? (['to', 'smtp_host'] as const) : (['url'] as const))
       requireKey([...path, key], channel[key], `type: ${channel.type}`);
     if (channel.user !== undefined) requireKey([...path, 'password'], channel.password, 'user');
-    if (channel.url !== undefined && !/^https?:$/.test(URL.parse(channel.url.reveal())?.protocol ?? ''))
-      report('error', [...path, 'url'], t('expected an http:// or https:// URL'));
+    requireHttpUrl([...path, 'url'], channel.url);
     if (observersOf(config).length === 0)
       report('error', path, t('alerts are sent by the web services, but no controller has web enabled'));
   }
+  requireHttpUrl(['alerts', 'heartbeat_url'], config.alerts?.heartbeat_url);
   if (web.saml !== undefined && web.oidc !== undefined)
     report('error', ['web', 'saml'], t('only one identity provider can be configured: oidc or saml'));
   if (web.saml !== undefined && web.saml.metadata_url === undefined)

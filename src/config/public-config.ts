@@ -79,6 +79,7 @@ export function secretValues(config: ClusterConfig): SecretValues {
     ['web.saml.encryption_key', config.web.saml?.encryption_key],
     ...(['password', 'access_key', 'secret_key'] as const).map((key) => [`backup.${key}`, config.backup[key]] as const),
     ...(config.alerts?.channels ?? []).map(({url, password}, index) => [`alerts.${index}`, url ?? password] as const),
+    ['alerts.heartbeat_url', config.alerts?.heartbeat_url],
   ];
   return new Map(named.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])));
 }

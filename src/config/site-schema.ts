@@ -83,7 +83,9 @@ const channelSchema = z.strictObject({
   from: z
     .string()
     .optional()
-    .describe('Sender of the email. Default: hpcha@ followed by the name of the sending controller.'),
+    .describe(
+      'Sender of the email. Default: user if that is a mail address, or else hpcha@ followed by the name of the sending controller.',
+    ),
   smtp_host: z.string().optional().describe('SMTP server. Required for email.'),
   smtp_port: port
     .optional()
@@ -141,6 +143,11 @@ export const siteKeys = {
         .array(channelSchema)
         .default([])
         .describe('Where alerts are sent. Try them with hpcha-tui test-alerts.'),
+      heartbeat_url: secret
+        .optional()
+        .describe(
+          'URL that every controller requests once a minute, so that an outside service can report when all are down. It is treated as a secret.',
+        ),
       language: z.enum(['en', 'ko']).default('en').describe('Language of the alerts.'),
       quiet_hours: z
         .string()

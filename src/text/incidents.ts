@@ -101,6 +101,14 @@ export const incidentText = defineTexts({
 export const alertText = defineTexts({
   over: {en: 'resolved', ko: '해소'},
   ended: {en: 'Resolved after {time}: {what}', ko: '{time} 만에 해소: {what}'},
+  late: {
+    en: 'This alert was delayed. The incident began at {since}.',
+    ko: '이 알림은 지연되었습니다. 장애는 {since}에 시작되었습니다.',
+  },
+  'late-ended': {
+    en: 'This alert was delayed. The incident began at {since} and ended at {until}.',
+    ko: '이 알림은 지연되었습니다. 장애는 {since}에 시작되어 {until}에 끝났습니다.',
+  },
   remedy: {en: 'do: {command}', ko: '조치: {command}'},
   from: {
     en: 'Sent by {host}. To mute alerts for two hours: hpcha-tui silence --hours 2',

@@ -30,9 +30,12 @@ async function sent({alerts = {}, silenced = false, broken = '', kind = 'control
         zoneOffsetMinutes: () => 0,
         isSilenced: () => silenced,
         failed: () => undefined,
+        stored: [],
+        store: () => undefined,
         send: async (_channel, {state}) => {
           if (node === broken) throw new Error('no route');
           messages.push(`${node} ${state}`);
+          return {};
         },
       }),
   );
@@ -40,7 +43,9 @@ async function sent({alerts = {}, silenced = false, broken = '', kind = 'control
     for (const each of notifiers)
       each.follow(second >= 70 && second < 130 ? {...told, findings, incidents} : well.judgement, hosts);
     await Promise.resolve();
-    for (const each of notifiers) each.hear(notifiers.flatMap((other) => other.notices()));
+    for (const each of notifiers)
+      for (const [index, other] of notifiers.entries())
+        if (other !== each) each.hear(`server${index + 1}`, other.offer());
   }
   return messages;
 }

@@ -48,9 +48,11 @@ export function baseFiles(config: ClusterConfig, controller: ControllerConfig): 
 }
 
 export function alertSecrets({alerts}: ClusterConfig): readonly (readonly [CredentialName, SecretRef])[] {
-  return (alerts?.channels ?? []).flatMap(({type, user}, index) =>
+  const ofChannels = (alerts?.channels ?? []).flatMap(({type, user}, index) =>
     type === 'email' && user === undefined ? [] : [[`alert_${index}`, {secret: `alerts.${index}`}] as const],
   );
+  if (alerts?.heartbeat_url === undefined) return ofChannels;
+  return [...ofChannels, ['alert_heartbeat', {secret: 'alerts.heartbeat_url'}]];
 }
 
 function secretFiles(config: ClusterConfig): readonly RootFile[] {

@@ -55,7 +55,11 @@ export type CredentialName =
   | 'cluster_key'
   | 'oidc_secret'
   | 'saml_key'
+  | 'alert_heartbeat'
   | `alert_${number}`;
+
+/** The realtime service has one health check per alert channel. Its name is this prefix and the channel's index. */
+export const alertChannelCheck = 'alert-channel-';
 
 /**
  * Holds one empty file for each controller whose alerts are silenced, or the file `all`. Its modification time is the

@@ -11,6 +11,7 @@ import {notAsked} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
+import {alertChannelCheck} from '../../core/web/services.ts';
 import {word} from '../../text/cells.ts';
 import {t} from '../../text/phrases.ts';
 import type {CellFacts} from '../cells.ts';
@@ -39,7 +40,7 @@ export function judgeWeb(input: JudgeInput): ServiceJudgement {
   const own = hosts.flatMap(({host, reading}) =>
     reading.kind === 'seen' ? judgeController(input, host, reading.value) : [],
   );
-  const seen = [...own, ...judgeAcrossControllers(input, hosts)];
+  const seen = [...own, ...judgeAcrossControllers(input, hosts), ...judgeAlertChannels(hosts)];
   const {cells, lost} = serviceCells<WebFacts, WebHost>(input, {
     service: 'web',
     hosts,
@@ -75,12 +76,25 @@ function judgeService(host: HostName, service: string, facts: WebServiceFacts): 
   if (facts.http === null) {
     return [finding('WebServiceSilent', 'warning', host, {name: service, why: facts.error ?? t('empty response')})];
   }
-  const failing = facts.failing.join(', ') || '?';
+  const dependencies = facts.failing.filter((check) => !check.startsWith(alertChannelCheck));
+  const failing = dependencies.join(', ') || '?';
   if (facts.http !== 200 || facts.status === 'failed') {
     return [finding('WebServiceFailed', 'warning', host, {name: service, http: facts.http, checks: failing})];
   }
-  if (facts.status !== 'ok') return [finding('WebServiceDegraded', 'warning', host, {name: service, checks: failing})];
-  return [];
+  const onlyAlertChannelsFail = dependencies.length === 0 && facts.failing.length > 0;
+  if (facts.status === 'ok' || onlyAlertChannelsFail) return [];
+  return [finding('WebServiceDegraded', 'warning', host, {name: service, checks: failing})];
+}
+
+/** The controllers share one outbox, so a failing channel is one finding for the cluster. */
+function judgeAlertChannels(hosts: readonly WebHost[]): readonly Finding[] {
+  const failing = [...factsByHost(hosts).values()]
+    .flatMap(({services}) => services['realtime']?.failing ?? [])
+    .filter((check) => check.startsWith(alertChannelCheck))
+    .map((check) => check.slice(alertChannelCheck.length));
+  if (failing.length === 0) return [];
+  const channels = [...new Set(failing)].sort().join(', ');
+  return [finding('AlertChannelFailing', 'warning', 'cluster', {channels}, 'test-alerts')];
 }
 
 function judgeProxy(host: HostName, {proxy}: WebFacts): readonly Finding[] {

@@ -24,6 +24,10 @@ export const webMessages = defineMessages({
     en: 'The web service {name} on {host} is degraded: {checks}',
     ko: '{host}의 웹 서비스 {name}이(가) 일부 기능 없이 동작합니다: {checks}',
   },
+  AlertChannelFailing: {
+    en: 'Alerts are not being delivered through alerts.channels[{channels}]',
+    ko: 'alerts.channels[{channels}] 채널로 알림이 전달되지 않습니다',
+  },
   WebServiceNowhere: {
     en: 'The web service {name} is not available on any controller',
     ko: '웹 서비스 {name}이(가) 어느 컨트롤러에서도 동작하지 않습니다',

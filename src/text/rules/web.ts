@@ -20,6 +20,10 @@ export const webRules = {
     en: 'Warning if the health endpoint returns 200 and reports neither "ok" nor "failed".',
     ko: '경고: 상태 엔드포인트가 200을 반환하지만 ok도 failed도 아닌 상태를 보고하는 경우.',
   },
+  AlertChannelFailing: {
+    en: 'Warning if an alert has been failing on a channel for five minutes, or if the mail server refused a recipient of the last mail. Channels are numbered from 0.',
+    ko: '경고: 한 채널에서 알림 전송이 5분 동안 계속 실패하거나, 메일 서버가 마지막 메일의 수신자 일부를 거부한 경우. 채널 번호는 0부터 시작합니다.',
+  },
   WebServiceNowhere: {
     en: 'Critical if the service, or nginx in front of it, works on no controller that was read. Warning while a controller is neither read nor confirmed down.',
     ko: '심각: 조회한 컨트롤러 중 서비스나 그 앞의 nginx가 동작하는 곳이 없는 경우. 경고: 조회하지 못했고 다운도 확인되지 않은 컨트롤러가 있는 경우.',

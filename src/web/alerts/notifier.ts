@@ -1,60 +1,49 @@
-// Sends one alert when an incident starts and one when it is resolved, from whichever controller is still up. It
-// depends on neither Redis nor the shared volume, because they may be what failed.
-//
-// Controllers share the list of sent alerts along with their readings. The first controller sends immediately. Each
-// further one waits one more turn, and then sends whatever has still not been sent.
+// Records incidents in the outbox and decides which of its entries may be sent now. It depends on neither Redis nor the
+// database nor the shared volume, because they may be what failed (docs/development/web-services.md#alerts).
 
-import {statSync} from 'node:fs';
-import {join} from 'node:path';
-import {secretsDirectory} from '../../actions/web/paths.ts';
+import * as z from 'zod';
+import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {HpchaError} from '../../core/error.ts';
-import {remedyCommand} from '../../core/finding.ts';
 import {currentStage, type Incident, isAlarming, isPlannedIncident} from '../../core/incident.ts';
-import {formatClock, formatDuration} from '../../core/quantity.ts';
+import {formatClock} from '../../core/quantity.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Judgement} from '../../core/verdict.ts';
-import {silencesDirectory} from '../../core/web/services.ts';
-import {incidentJson} from '../../incidents/report.ts';
-import {consequencesOf, incidentSummary, type ReportLocale} from '../../incidents/summary.ts';
-import {uiText} from '../../text/console.ts';
-import {findingText} from '../../text/findings.ts';
-import {alertText} from '../../text/incidents.ts';
-import type {WebContext} from '../app/web-app.ts';
-import {errorFields} from '../app/web-log.ts';
-import {localController, publicConfig} from '../helpers/this-controller.ts';
-import {ifGiven, readCredentialsFrom} from '../settings.ts';
-import {type Alert, sendAlert} from './channels.ts';
+import {alertOf, describeIncident, type Letterhead} from './compose.ts';
+import {claimSchema, Dispatcher, type DispatcherDeps} from './dispatcher.ts';
+import {mergeNotice, type Notice, noticesOf} from './notices.ts';
+import {type Entry, entrySchema, nextMessage, Outbox, progress} from './outbox.ts';
+import {turnMs, WaitingTimes} from './turns.ts';
 
-/** The record of a sent alert. `at` is when a controller last saw the incident, or sent its resolution. */
-export type Notice = {
-  readonly channel: number;
-  readonly key: string;
-  readonly what: string;
-  readonly since: Instant;
-  readonly at: Instant;
-  readonly state: 'told' | 'told-critical' | 'over';
-};
-
-export type NotifierDeps = {
+export type NotifierDeps = DispatcherDeps & {
   readonly config: ClusterConfig;
-  readonly node: HostName;
-  readonly now: () => Instant;
   readonly zoneOffsetMinutes: () => number;
   readonly isSilenced: (about: string) => boolean;
-  readonly send: (channel: number, alert: Alert) => Promise<void>;
-  readonly failed: (channel: number, thrown: unknown) => void;
+  /** The entries from before the last restart. */
+  readonly stored: readonly Entry[];
+  /** Receives all entries about once a second. */
+  readonly store: (entries: readonly Entry[]) => void;
 };
 
-/** Longer than the timeout of a channel. */
-const turnMs = 10_000;
+const replicaSchema = z.object({
+  format: z.literal(1),
+  entries: z.array(entrySchema).readonly(),
+  claims: z.array(claimSchema).readonly(),
+  /** Since when the controller has reached a majority without interruption. */
+  majoritySince: z.number().nullable(),
+});
+
+/** What controllers exchange along with their readings. Earlier versions know only `notices`. */
+export type AlertOffer = {readonly notices: readonly Notice[]; readonly outbox: z.output<typeof replicaSchema>};
+
 /** A controller that has just booted would otherwise alert about peers that are still booting. */
 const warmUpMs = 60_000;
 /** An unknown state raises an alert only if it lasts this long. */
 const unseenMs = 300_000;
-const retryMs = 30_000;
-const retainedMs = 24 * 3_600_000;
+/** An incident that recurs within this time continues its entry, unless its resolution has been sent. */
+const recurrenceMs = 60_000;
+/** A flapping service must not cause a flood when its channel recovers. Further recurrences extend the last entry. */
+const maxEntriesPerKey = 5;
 
 /** Identifies an incident in the same way on all controllers, which its ID does not. */
 function keyOf({kind, cause}: Incident): string {
@@ -66,151 +55,152 @@ function keyOf({kind, cause}: Incident): string {
   return `${kind === 'service' ? cause.service : cause.code}@${cause.where}`;
 }
 
+function entriesAbout(entries: readonly Entry[], {channel, key}: Pick<Entry, 'channel' | 'key'>): readonly Entry[] {
+  return entries.filter((each) => each.channel === channel && each.key === key);
+}
+
 export class Notifier {
   readonly #deps: NotifierDeps;
   readonly #startedAt: Instant;
-  readonly #notices = new Map<string, Notice>();
-  /** The time since which each unsent alert has been due. */
-  #owed = new Map<string, Instant>();
-  readonly #notBefore = new Map<number, Instant>();
+  readonly #outbox = new Outbox();
+  readonly #dispatcher: Dispatcher;
+  readonly #unrecorded = new WaitingTimes();
+  #majority: {readonly since: Instant; readonly until: Instant} | undefined;
 
   constructor(deps: NotifierDeps) {
     this.#deps = deps;
     this.#startedAt = deps.now();
+    this.#dispatcher = new Dispatcher(deps, this.#outbox);
+    for (const entry of deps.stored) this.#outbox.merge(entry);
   }
 
-  notices(): readonly Notice[] {
-    return [...this.#notices.values()];
+  offer(): AlertOffer {
+    const entries = this.#outbox.all();
+    const outbox = {entries, claims: this.#dispatcher.claims(), majoritySince: this.#majoritySince()};
+    return {notices: noticesOf(entries), outbox: {format: 1, ...outbox}};
   }
 
-  hear(notices: readonly Notice[]): void {
-    for (const notice of notices) {
-      const id = `${notice.channel} ${notice.key}`;
-      const own = this.#notices.get(id) ?? notice;
-      const newer = own.at > notice.at ? own : notice;
-      const isCritical =
-        newer.state === 'told' &&
-        own.since === notice.since &&
-        [own, notice].some(({state}) => state === 'told-critical');
-      if (this.#deps.now() - newer.at > retainedMs) this.#notices.delete(id);
-      else this.#notices.set(id, isCritical ? {...newer, state: 'told-critical'} : newer);
-    }
+  hear(
+    peer: HostName,
+    {notices = [], outbox}: {readonly notices?: readonly Notice[]; readonly outbox?: unknown},
+  ): void {
+    // A peer of another version has no outbox, or one in another format.
+    const replica = replicaSchema.safeParse(outbox).data;
+    this.#dispatcher.hear(peer, replica?.claims ?? []);
+    if (replica === undefined) for (const notice of notices) mergeNotice(this.#outbox, peer, notice);
+    else for (const entry of replica.entries) this.#outbox.merge(entry);
+    for (const since of [replica?.majoritySince, this.#majoritySince()])
+      if (typeof since === 'number') this.#outbox.discardMinorityView(since);
+  }
+
+  isFailing(channel: number): boolean {
+    return this.#dispatcher.isFailing(channel);
   }
 
   /** Called about once a second. `reached` lists the reachable observers in priority order. */
   follow(judgement: Judgement, reached: readonly HostName[]): void {
-    const {now, node, config} = this.#deps;
-    const open = (judgement.incidents ?? []).filter(
+    const {node, config, store, failed} = this.#deps;
+    const now = this.#deps.now();
+    this.#noteMajority(reached.length * 2 > observersOf(config).length);
+    const isWarm = now - this.#startedAt >= warmUpMs;
+    const incidents = (judgement.incidents ?? []).filter(
       (each) => currentStage(each) !== 'over' && !isPlannedIncident(each),
     );
-    const current = this.notices().filter(({state}) => state !== 'over');
-    this.hear(
-      current.filter(({key}) => open.some((each) => keyOf(each) === key)).map((notice) => ({...notice, at: now()})),
+    this.#noteSightings(new Set(incidents.map(keyOf)), isWarm);
+    // A recovering controller does not alert: it sees problems whose cause only the others know.
+    const recovering = this.#outbox.open().filter(({seenAt}) => now - seenAt < turnMs);
+    const healthy = reached.filter((host) => !recovering.some(({key}) => key === host));
+    const senders = healthy.length === 0 ? [node] : healthy;
+    const isActive = isWarm && senders.includes(node);
+    this.#record(isActive ? incidents.filter(isAlarming) : [], judgement, senders.indexOf(node));
+    this.#dispatcher.dispatch(isActive ? this.#sendable() : [], senders, (entry, message) =>
+      alertOf(entry, message, this.#letterhead(), now),
     );
-    // A recovering controller does not send: it sees problems whose cause only the others know.
-    const speakers = reached.filter((host) => !current.some(({key, at}) => key === host && now() - at < turnMs));
-    const turn = speakers.length === 0 ? 0 : speakers.indexOf(node);
-    const channels = turn < 0 || now() - this.#startedAt < warmUpMs ? [] : (config.alerts?.channels ?? []);
-    const owed = new Map<string, Instant>();
-    for (const [notice, alert] of channels.flatMap((_, channel) => [
-      ...this.#beginnings(channel, open, judgement),
-      ...this.#ends(channel),
-    ])) {
-      const id = `${notice.channel} ${notice.key} ${notice.state}`;
-      const since = this.#owed.get(id) ?? now();
-      owed.set(id, since);
-      const patience = notice.key === 'unseen' && notice.state === 'told' ? unseenMs : 0;
-      if (now() - since >= turn * turnMs + patience) this.#send(notice, alert);
-    }
-    this.#owed = owed;
+    for (const {channel, what} of this.#outbox.prune(now)) failed(channel, `the alert has expired: ${what}`);
+    store(this.#outbox.all());
   }
 
-  #beginnings(channel: number, open: readonly Incident[], judgement: Judgement): readonly (readonly [Notice, Alert])[] {
-    const voice = this.#voice();
-    return open.filter(isAlarming).flatMap((incident) => {
-      const {cause, level} = incident;
-      const key = keyOf(incident);
-      const known = this.#notices.get(`${channel} ${key}`);
-      const before = known?.state === 'over' ? undefined : known;
-      const state = level === 'critical' ? 'told-critical' : 'told';
-      const isNews =
-        before === undefined
-          ? currentStage(incident) === 'holds' || level === 'critical'
-          : before.state === 'told' && level === 'critical';
-      if (!isNews || this.#deps.isSilenced(cause.where) || (level !== 'critical' && this.#isQuiet())) return [];
-      const what = findingText(cause, voice.language);
-      const head = judgement.findings.find(({heads}) => heads === incident.id) ?? cause;
-      // A slow response soon after a controller failure reopens that incident, although no controller is down.
-      if (before === undefined && head.code === 'ManagementPathLost' && key !== 'unseen') return [];
-      const remedy =
-        consequencesOf(incident.id, judgement).find((each) => each.level === 'critical')?.remedy ??
-        cause.remedy ??
-        'status';
-      const text = `${incidentSummary(head, judgement, voice)}\n${alertText(voice.language, 'remedy', {command: remedyCommand(remedy)})}`;
-      const notice: Notice = {channel, key, what, state, since: before?.since ?? incident.since, at: 0};
-      return [
-        [
-          notice,
-          {...this.#alert(notice, uiText(voice.language, `level.${level}`), text), incident: incidentJson(incident)},
-        ] as const,
-      ];
+  #noteMajority(hasMajority: boolean): void {
+    const now = this.#deps.now();
+    this.#majority = hasMajority ? {since: this.#majoritySince() ?? now, until: now} : undefined;
+    if (hasMajority) return;
+    // Local services may notice a partition a few seconds before the requests to the peers time out.
+    for (const entry of this.#outbox.open())
+      if (entry.author === this.#deps.node && now - entry.recordedAt < turnMs)
+        this.#outbox.merge({...entry, inMinority: true});
+  }
+
+  /** A process that was suspended cannot vouch for that time. */
+  #majoritySince(): Instant | null {
+    const majority = this.#majority;
+    return majority !== undefined && this.#deps.now() - majority.until < turnMs ? majority.since : null;
+  }
+
+  /** An incident has ended when no controller has seen it for one turn. */
+  #noteSightings(keys: ReadonlySet<string>, isWarm: boolean): void {
+    const now = this.#deps.now();
+    const open = this.#outbox.open();
+    for (const entry of open) {
+      const same = entriesAbout(open, entry);
+      const canContinue = !entry.ended || now - entry.seenAt < recurrenceMs || same.length >= maxEntriesPerKey;
+      if (keys.has(entry.key) && entry === same.at(-1) && canContinue)
+        this.#outbox.merge({...entry, seenAt: now, ended: false});
+      else if (isWarm && now - entry.seenAt > turnMs) this.#outbox.merge({...entry, ended: true});
+    }
+  }
+
+  #record(incidents: readonly Incident[], judgement: Judgement, turn: number): void {
+    const ongoing = this.#outbox.open().filter(({ended}) => !ended);
+    const unrecorded = (this.#deps.config.alerts?.channels ?? []).flatMap((_, channel) =>
+      incidents.flatMap((incident) => {
+        const known = entriesAbout(ongoing, {channel, key: keyOf(incident)}).at(-1);
+        const entry = this.#entryFor(channel, incident, known, judgement);
+        if (entry === undefined) return [];
+        const patienceMs = entry.key === 'unseen' && entry.level === progress.warning ? unseenMs : 0;
+        return [{id: `${channel} ${entry.key} ${entry.level}`, waitMs: turn * turnMs + patienceMs, entry, incident}];
+      }),
+    );
+    for (const {entry, incident} of this.#unrecorded.due(unrecorded, this.#deps.now()))
+      this.#outbox.merge({...entry, ...describeIncident(incident, judgement, this.#letterhead())});
+  }
+
+  /** The entry, still without its texts, if the incident is new or has become critical. */
+  #entryFor(channel: number, incident: Incident, known: Entry | undefined, judgement: Judgement): Entry | undefined {
+    const {cause, since} = incident;
+    const key = keyOf(incident);
+    const level = incident.level === 'critical' ? progress.critical : progress.warning;
+    const isNews =
+      known === undefined ? currentStage(incident) === 'holds' || level === progress.critical : level > known.level;
+    const isAboutThisChannel =
+      cause.code === 'AlertChannelFailing' && String(cause.params.channels).split(', ').includes(String(channel));
+    if (!isNews || isAboutThisChannel || this.#deps.isSilenced(cause.where)) return undefined;
+    if (known !== undefined) return {...known, level};
+    // A slow response soon after a controller failure reopens that incident, although no controller is down.
+    const head = judgement.findings.find(({heads}) => heads === incident.id);
+    if (head?.code === 'ManagementPathLost' && key !== 'unseen') return undefined;
+    const now = this.#deps.now();
+    const recorded = {author: this.#deps.node, recordedAt: now, inMinority: this.#majority === undefined};
+    const state = {seenAt: now, ended: false, level, delivered: progress.none};
+    return {channel, key, where: cause.where, what: '', since, ...recorded, ...state};
+  }
+
+  /** Incidents with one key are sent in order. A critical one therefore releases the postponed warnings before it. */
+  #sendable(): readonly Entry[] {
+    const {config, isSilenced} = this.#deps;
+    const open = this.#outbox.open().filter(({channel}) => config.alerts?.channels[channel] !== undefined);
+    return open.filter((entry) => {
+      const same = entriesAbout(open, entry);
+      const message = nextMessage(entry);
+      if (message === undefined || entry !== same[0]) return false;
+      if (message !== progress.resolved && isSilenced(entry.where)) return false;
+      return !this.#isQuiet() || same.some(({level}) => level === progress.critical);
     });
   }
 
-  /** An incident is resolved when no controller has seen it for one turn. */
-  #ends(channel: number): readonly (readonly [Notice, Alert])[] {
-    const {language} = this.#voice();
-    return this.notices()
-      .filter(
-        (each) =>
-          each.channel === channel &&
-          each.state !== 'over' &&
-          this.#deps.now() - each.at > turnMs &&
-          !(each.state === 'told' && this.#isQuiet()),
-      )
-      .map((each) => {
-        const notice: Notice = {...each, state: 'over'};
-        return [
-          notice,
-          this.#alert(
-            notice,
-            alertText(language, 'over'),
-            alertText(language, 'ended', {what: each.what, time: formatDuration(each.at - each.since)}),
-          ),
-        ];
-      });
-  }
-
-  #alert({key, what, state}: Notice, word: string, text: string): Alert {
-    const {
-      config: {cluster},
-      node,
-    } = this.#deps;
-    return {
-      cluster: cluster.name,
-      sender: node,
-      key,
-      state: state === 'over' ? 'resolved' : 'firing',
-      subject: `[${cluster.name}] ${word}: ${what}`.slice(0, 160),
-      text: `${text}\n\n${alertText(this.#voice().language, 'from', {host: node})}`,
-    };
-  }
-
-  #send(notice: Notice, alert: Alert): void {
-    const {now, send, failed} = this.#deps;
-    if (now() < (this.#notBefore.get(notice.channel) ?? 0)) return;
-    this.#notBefore.set(notice.channel, now() + retryMs);
-    send(notice.channel, alert).then(
-      () => {
-        this.hear([{...notice, at: now()}]);
-        this.#notBefore.delete(notice.channel);
-      },
-      (thrown: unknown) => failed(notice.channel, thrown),
-    );
-  }
-
-  #voice(): ReportLocale {
-    return {language: this.#deps.config.alerts?.language ?? 'en', zoneOffsetMinutes: this.#deps.zoneOffsetMinutes()};
+  #letterhead(): Letterhead {
+    const {config, node, zoneOffsetMinutes} = this.#deps;
+    const language = config.alerts?.language ?? 'en';
+    return {cluster: config.cluster.name, sender: node, language, zoneOffsetMinutes: zoneOffsetMinutes()};
   }
 
   #isQuiet(): boolean {
@@ -219,57 +209,4 @@ export class Notifier {
     const clock = formatClock(this.#deps.now(), this.#deps.zoneOffsetMinutes());
     return from <= to ? clock >= from && clock < to : clock >= from || clock < to;
   }
-}
-
-function sender(config: ClusterConfig, credential: WebContext['credential']): NotifierDeps['send'] {
-  return async (index, alert) => {
-    const channel = config.alerts?.channels[index];
-    if (channel !== undefined) await sendAlert(channel, await ifGiven(credential(`alert_${index}`)), alert);
-  };
-}
-
-export function openNotifier(config: ClusterConfig, {settings, now, log, credential}: WebContext): Notifier {
-  return new Notifier({
-    config,
-    node: settings.node,
-    now,
-    send: sender(config, credential),
-    zoneOffsetMinutes: () => -new Date().getTimezoneOffset(),
-    isSilenced: (about) =>
-      ['all', about].some(
-        (name) => (statSync(join(silencesDirectory, name), {throwIfNoEntry: false})?.mtimeMs ?? 0) > now(),
-      ),
-    failed: (channel, thrown) => log('error', 'alert-not-sent', {channel, ...errorFields(thrown)}),
-  });
-}
-
-/** Runs as root. Reports one line per channel, and resolves to 1 if any channel failed. */
-export async function sendTestAlerts(report: (line: string) => void): Promise<number> {
-  const config = await publicConfig();
-  const {hostname: host} = localController(config);
-  const {channels = [], language = 'en'} = config.alerts ?? {};
-  if (channels.length === 0)
-    throw new HpchaError({
-      code: 'config',
-      where: host,
-      what: 'no alert channel is deployed on this controller',
-      hint: 'hpcha-tui start --phase 6',
-    });
-  const text = alertText(language, 'test', {host});
-  const alert: Alert = {
-    cluster: config.cluster.name,
-    sender: host,
-    state: 'test',
-    key: 'test',
-    subject: `[${config.cluster.name}] ${text}`,
-    text,
-  };
-  const results = await Promise.allSettled(
-    channels.map((_, index) => sender(config, readCredentialsFrom(secretsDirectory))(index, alert)),
-  );
-  for (const [index, result] of results.entries())
-    report(
-      `alerts.channels[${index}] ${channels[index]?.type}: ${result.status === 'fulfilled' ? 'ok' : String(result.reason)}\n`,
-    );
-  return results.every(({status}) => status === 'fulfilled') ? 0 : 1;
 }

@@ -14,7 +14,7 @@ import {type Poller, type PollTask, startPoller} from '../../monitor/poller.ts';
 import {watchChanges} from '../../monitor/watch-changes.ts';
 import {perClusterProbes, probeDefinitions, runsOnController} from '../../probes/services.ts';
 import type {HostConnection} from '../../transport/host.ts';
-import type {Notifier} from '../alerts/notifier.ts';
+import type {Alerting} from '../alerts/open-notifier.ts';
 import {ageOut, foldUnresponsive, foldUpdate} from './fold-updates.ts';
 import type {PeerClient} from './peer-client.ts';
 import {OfferedReadings, type PeerUpdate} from './peer-updates.ts';
@@ -26,7 +26,7 @@ export type LiveClusterDeps = {
   readonly connection: Pick<HostConnection, 'reader' | 'follow'>;
   /** The other controllers that run web services. */
   readonly peers: readonly PeerClient[];
-  readonly notifier?: Notifier;
+  readonly notifier?: Alerting;
   readonly boot: string;
   readonly now: () => number;
   readonly listener: (judgement: Judgement, snapshot: Snapshot) => void;
@@ -98,7 +98,7 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
   return {
     offer: (boot, after) => ({
       ...offered.since(boot, after, now(), changes),
-      ...(deps.notifier && {notices: deps.notifier.notices()}),
+      ...deps.notifier?.offer(),
     }),
     stop: () => {
       watch.stop();
@@ -127,7 +127,7 @@ function peerTask(peer: PeerClient, {config, now, notifier}: LiveClusterDeps, on
       try {
         const response = await peer.ask(signal);
         if (changes !== undefined && response.offer.changes !== changes) onChange();
-        notifier?.hear(response.offer.notices ?? []);
+        notifier?.hear(hostname, response.offer);
         changes = response.offer.changes;
         return {answered: true, fold: (latest) => foldUpdate(latest, hostname, response)};
       } catch (thrown) {

@@ -12,7 +12,7 @@ import {
   type Snapshot,
 } from '../../core/snapshot.ts';
 import {decodeValue, encodeValue} from '../../state/json-codec.ts';
-import type {Notice} from '../alerts/notifier.ts';
+import type {Notice} from '../alerts/notices.ts';
 
 export type OwnReadings = {readonly [P in PerHostProbe]?: Reading<PerHostFacts[P]>};
 export type SharedReadings = {readonly [P in PerClusterProbe]?: Reading<PerClusterFacts[P]>};
@@ -31,6 +31,8 @@ export type PeerUpdate = {
   readonly shared: SharedReadings;
   /** The alerts that any controller has sent. */
   readonly notices?: readonly Notice[];
+  /** The sender's replica of the alert outbox, which the notifier validates. */
+  readonly outbox?: unknown;
 };
 
 /** Tracks the revision at which each of a controller's readings last changed. */

@@ -48,7 +48,7 @@ export const registerRealtime: RegisterService = async (app, context) => {
     throw new HpchaError({code: 'config', where: 'realtime', what});
   }
   const key = await context.credential('cluster_key');
-  const notifier = config.alerts && (await import('../alerts/notifier.ts')).openNotifier(config, context);
+  const notifier = config.alerts && (await (await import('../alerts/open-notifier.ts')).openNotifier(config, context));
   const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
   const watch: RealtimeSources['watch'] = (listener) =>
     startLiveCluster({

@@ -286,3 +286,12 @@ test('a controller without web services does not affect the verdict', () => {
   });
   expect(part.verdict.level).toBe('none');
 });
+
+test('a failing alert channel is one finding for the cluster, and does not degrade the service', () => {
+  const realtime = (...failing: string[]) => seen(web({services: {realtime: service({status: 'degraded', failing})}}));
+  const {findings} = judged([realtime('alert-channel-1'), realtime('alert-channel-1', 'alert-channel-0', 'redis')]);
+  expect(findings.map(({code, where, params}) => [code, where, params])).toEqual([
+    ['WebServiceDegraded', 'server2', {name: 'realtime', checks: 'redis'}],
+    ['AlertChannelFailing', 'cluster', {channels: '0, 1'}],
+  ]);
+});

@@ -24,6 +24,10 @@ export const webAdvice = {
     en: 'Repair the listed dependencies. Until then some functions are unavailable.',
     ko: '표시된 의존 서비스를 복구하십시오. 그때까지 일부 기능을 쓸 수 없습니다.',
   },
+  AlertChannelFailing: {
+    en: 'Run `hpcha-tui test-alerts` to see the error, and repair the channel. Waiting alerts are then sent automatically.',
+    ko: '`hpcha-tui test-alerts`로 오류를 확인하고 채널을 복구하십시오. 대기 중인 알림은 그 뒤 자동으로 전송됩니다.',
+  },
   WebServiceNowhere: {
     en: 'Run `hpcha-tui health` to see what fails. Repair MariaDB, Redis and GlusterFS first, then run `hpcha-tui start --phase 6`.',
     ko: '`hpcha-tui health`로 실패 항목을 확인하십시오. MariaDB, Redis, GlusterFS를 먼저 복구한 뒤 `hpcha-tui start --phase 6`을 실행하십시오.',

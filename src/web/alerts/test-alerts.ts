@@ -1,0 +1,58 @@
+// Sends a test alert through every channel of this controller, for `test-alerts`.
+
+import {randomBytes} from 'node:crypto';
+import {secretsDirectory} from '../../actions/web/paths.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {HpchaError} from '../../core/error.ts';
+import {alertText} from '../../text/incidents.ts';
+import type {AppDeps} from '../app/web-app.ts';
+import {localController, publicConfig} from '../helpers/this-controller.ts';
+import {readCredentialsFrom} from '../settings.ts';
+import type {Alert} from './alert.ts';
+import {sendAlert} from './channels.ts';
+
+/** An operator is waiting, and the step of `test-alerts` has a time limit. */
+const responseTimeoutMs = 60_000;
+
+/** Runs as root. Reports one line per channel, and resolves to 1 if any channel failed. */
+export async function sendTestAlerts(report: (line: string) => void): Promise<number> {
+  const config = await publicConfig();
+  const credential = readCredentialsFrom(secretsDirectory);
+  return testChannels(config, {host: localController(config).hostname, credential, report});
+}
+
+export async function testChannels(
+  {alerts, cluster}: ClusterConfig,
+  {host, credential, report}: Pick<AppDeps, 'credential'> & {readonly host: string; report(line: string): void},
+): Promise<number> {
+  const {channels = [], language = 'en'} = alerts ?? {};
+  if (channels.length === 0)
+    throw new HpchaError({
+      code: 'config',
+      where: host,
+      what: 'no alert channel is deployed on this controller',
+      hint: 'hpcha-tui start --phase 6',
+    });
+  const text = alertText(language, 'test', {host});
+  const alert: Omit<Alert, 'id'> = {
+    cluster: cluster.name,
+    sender: host,
+    state: 'test',
+    level: 'info',
+    key: 'test',
+    subject: `[${cluster.name}] ${text}`,
+    text,
+  };
+  const failures = await Promise.all(
+    channels.map((_, index) =>
+      sendAlert(
+        {channels, index, credential},
+        {...alert, id: randomBytes(16).toString('hex')},
+        {responseTimeoutMs},
+      ).then(({refused}) => refused?.reason, String),
+    ),
+  );
+  for (const [index, failure] of failures.entries())
+    report(`alerts.channels[${index}] ${channels[index]?.type}: ${failure ?? 'ok'}\n`);
+  return failures.every((failure) => failure === undefined) ? 0 : 1;
+}
