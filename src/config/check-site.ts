@@ -45,6 +45,7 @@ export function checkSite(config: ClusterConfig, report: Report): void {
       report('error', path, t('alerts are sent by the web services, but no controller has web enabled'));
   }
   requireHttpUrl(['alerts', 'heartbeat_url'], config.alerts?.heartbeat_url);
+  requireHttpUrl(['web', 'proxy'], web.proxy);
   if (web.saml !== undefined && web.oidc !== undefined)
     report('error', ['web', 'saml'], t('only one identity provider can be configured: oidc or saml'));
   if (web.saml !== undefined && web.saml.metadata_url === undefined)

@@ -70,6 +70,20 @@ export const webSchema = z.strictObject({
       'Grafana administrator password. Grafana is deployed only if this is set and its package is available. Default: the variable GRAFANA_PASSWORD.',
     ),
   tls: tlsSchema.prefault({}).describe('The HTTPS certificate.'),
+  ca_file: absolutePath
+    .optional()
+    .describe(
+      'Path on every controller of a PEM file with CAs that alerts and single sign-on trust, in addition to the system trust store.',
+    ),
+  proxy: secret
+    .optional()
+    .describe(
+      'URL of the HTTP proxy for alerts and single sign-on. It is treated as a secret. Default: the proxy in /etc/environment on each controller.',
+    ),
+  no_proxy: z
+    .array(z.string().regex(/^(\*|[\w.:[\]-]+)$/, 'a host name, a domain such as .example.org, an IP address or *'))
+    .optional()
+    .describe('Hosts and domains that are reached without the proxy, in addition to localhost and the controllers.'),
   hsts: z
     .int()
     .min(0)

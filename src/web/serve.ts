@@ -7,6 +7,7 @@ import {buildApp} from './app/build-app.ts';
 import {listenOn} from './app/listen.ts';
 import type {AppDeps, RegisterService} from './app/web-app.ts';
 import {errorFields, makeWebLog} from './app/web-log.ts';
+import {configureOutgoing} from './outgoing.ts';
 import {serviceRedis} from './redis.ts';
 import {loadWebSettings, readCredentialsFrom} from './settings.ts';
 
@@ -41,6 +42,10 @@ export async function serve(name: string, settingsFile: string, io: ServeIo): Pr
   const now = (): number => Date.now();
   const log = makeWebLog(io.stdout, {service: service.name, node: settings.node, now});
   const credential = readCredentialsFrom(io.env['CREDENTIALS_DIRECTORY']);
+  // The services that only serve pages open no outgoing connections.
+  if (service.kind !== 'pages')
+    for (const error of await configureOutgoing(settings, credential))
+      log('error', 'outgoing-setting-ignored', errorFields(error));
   const redis = await serviceRedis(settings.redis, credential, log);
   const deps: AppDeps = {now, write: io.stdout, redis: redis.open, credential, signal: io.signal};
   // An uncaught exception is a bug. It is logged, and systemd restarts the service.

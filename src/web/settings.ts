@@ -43,6 +43,10 @@ export const webSettingsSchema = z.strictObject({
     /** The directory of sbatch, squeue and the other commands. */
     bin: z.string(),
   }),
+  /** The URL of the proxy is the credential `proxy`. */
+  outgoing: z
+    .strictObject({caFile: z.string().optional(), hasProxy: z.boolean(), noProxy: z.array(z.string()).optional()})
+    .optional(),
   prometheus: z.strictObject({url: z.string().url()}).nullable(),
   oidc: z
     .strictObject({

@@ -64,6 +64,7 @@ function secretFiles(config: ClusterConfig): readonly RootFile[] {
     ['cluster_key', {secret: 'generated.web_cluster'}],
     ['peer_key', {secret: 'generated.web_peer'}],
     ...alertSecrets(config),
+    ...(config.web.proxy === undefined ? [] : ([['proxy', {secret: 'web.proxy'}]] as const)),
     ...(redis ? ([['redis', redisPassword(config)]] as const) : []),
     ...(config.web.oidc?.client_secret === undefined
       ? []

@@ -50,9 +50,11 @@ const helpersMark = 'hpcha-helpers';
 export function unitFiles(config: ClusterConfig, controller: ControllerConfig): readonly RootFile[] {
   const oidc: readonly CredentialName[] = config.web.oidc?.client_secret === undefined ? [] : ['oidc_secret'];
   const saml: readonly CredentialName[] = config.web.saml?.encryption_key === undefined ? [] : ['saml_key'];
+  const proxy: readonly CredentialName[] = config.web.proxy === undefined ? [] : ['proxy'];
   const credentialsOf = (name: WebServiceName) => [
     ...credentials[name],
     ...(name === 'auth' ? [...oidc, ...saml] : []),
+    ...(webServices.some((each) => each.name === name && each.kind !== 'pages') ? proxy : []),
     ...(name === 'realtime' ? alertSecrets(config).map(([each]) => each) : []),
   ];
   const names = servicesOn(controller);

@@ -48,6 +48,7 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
       enabled: controller.services.slurm,
       bin: config.slurm.prefix === undefined ? '/usr/bin' : slurmPaths(config).bin.replace(/\/$/, ''),
     },
+    outgoing: outgoingOf(config),
     prometheus: web.metrics.prometheus ? {url: `http://${prometheus.address}`} : null,
     oidc:
       oidc === undefined
@@ -64,6 +65,12 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
     groups: web.groups,
     apps: web.apps && {...web.apps, nodes: compressHostlist(config.nodes.compute_nodes.map(({hostname}) => hostname))},
   };
+}
+
+/** It is omitted unless it is needed, because earlier versions reject unknown settings. */
+function outgoingOf({web: {ca_file, proxy, no_proxy}}: ClusterConfig): object | undefined {
+  if ((ca_file ?? proxy ?? no_proxy) === undefined) return undefined;
+  return {caFile: ca_file, hasProxy: proxy !== undefined, noProxy: no_proxy};
 }
 
 /** The names for the certificate and the site. The domain comes first, because that is what users type. */

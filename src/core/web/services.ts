@@ -55,6 +55,7 @@ export type CredentialName =
   | 'cluster_key'
   | 'oidc_secret'
   | 'saml_key'
+  | 'proxy'
   | 'alert_heartbeat'
   | `alert_${number}`;
 

@@ -277,6 +277,7 @@ export const configPhrases = definePhrases(() => ({
   'a witness requires exactly two controllers and database.arbitrator: true':
     'witness를 쓰려면 컨트롤러가 정확히 2대이고 database.arbitrator: true여야 합니다',
   'with three or more controllers, remove nodes.witness': '컨트롤러가 3대 이상이면 nodes.witness를 지우십시오',
+  'web.ca_file is not a readable PEM certificate: {why}': 'web.ca_file을 PEM 인증서로 읽을 수 없습니다: {why}',
   'expected an http:// or https:// URL': 'http:// 또는 https:// URL이어야 합니다',
   'alerts are sent by the web services, but no controller has web enabled':
     '알림은 웹 서비스가 보내는데 web이 켜진 컨트롤러가 없습니다',

@@ -7,7 +7,8 @@ import {HpchaError} from '../../core/error.ts';
 import {alertText} from '../../text/incidents.ts';
 import type {AppDeps} from '../app/web-app.ts';
 import {localController, publicConfig} from '../helpers/this-controller.ts';
-import {readCredentialsFrom} from '../settings.ts';
+import {configureOutgoing} from '../outgoing.ts';
+import {loadWebSettings, readCredentialsFrom, settingsPath} from '../settings.ts';
 import type {Alert} from './alert.ts';
 import {sendAlert} from './channels.ts';
 
@@ -18,7 +19,10 @@ const responseTimeoutMs = 60_000;
 export async function sendTestAlerts(report: (line: string) => void): Promise<number> {
   const config = await publicConfig();
   const credential = readCredentialsFrom(secretsDirectory);
-  return testChannels(config, {host: localController(config).hostname, credential, report});
+  const errors = await configureOutgoing(await loadWebSettings(settingsPath), credential);
+  for (const error of errors) report(`${String(error)}\n`);
+  const exitCode = await testChannels(config, {host: localController(config).hostname, credential, report});
+  return errors.length > 0 ? 1 : exitCode;
 }
 
 export async function testChannels(
