@@ -4,12 +4,25 @@
 import {basename} from 'node:path';
 import type {Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
+import {placeholderNames, unknownPlaceholders} from '../core/web/alert-template.ts';
 import {t} from '../text/phrases.ts';
 import {checkSlurmAccountEffects} from './check-slurm-accounts.ts';
 import {allHosts, observersOf} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
 import {keyName} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
+
+const requiredChannelKeys = {
+  email: ['to', 'smtp_host'],
+  slack: ['url'],
+  webhook: ['url'],
+  command: ['command'],
+} as const;
+const typeOfChannelKey = [
+  ['headers', 'webhook'],
+  ['body', 'webhook'],
+  ['command', 'command'],
+] as const;
 
 export function checkSite(config: ClusterConfig, report: Report): void {
   const {nodes, web, backup, files = [], slurm} = config;
@@ -37,10 +50,20 @@ export function checkSite(config: ClusterConfig, report: Report): void {
     );
   for (const [index, channel] of (config.alerts?.channels ?? []).entries()) {
     const path = ['alerts', 'channels', index];
-    for (const key of channel.type === 'email' ? (['to', 'smtp_host'] as const) : (['url'] as const))
+    for (const key of requiredChannelKeys[channel.type])
       requireKey([...path, key], channel[key], `type: ${channel.type}`);
     if (channel.user !== undefined) requireKey([...path, 'password'], channel.password, 'user');
     requireHttpUrl([...path, 'url'], channel.url);
+    for (const [key, type] of typeOfChannelKey)
+      if (channel[key] !== undefined && channel.type !== type)
+        report('error', [...path, key], t('{key} can only be used with type: {type}', {key, type}));
+    for (const name of unknownPlaceholders(channel.body?.reveal() ?? '{}'))
+      report(
+        'error',
+        [...path, 'body'],
+        t('unknown placeholder {name}', {name}),
+        t('one of {names}', {names: placeholderNames.join(', ')}),
+      );
     if (observersOf(config).length === 0)
       report('error', path, t('alerts are sent by the web services, but no controller has web enabled'));
   }

@@ -185,7 +185,10 @@ const placeholder = /^[^#]*(\{\{\s+[\w.]+\s+\}\}|:\s*["']?\{\{\s*[\w.]+\s*\}\}["
 
 /** Reports unfilled `{{ NAME }}` placeholders with one message instead of one error per line. */
 function unfilledTemplate(file: string, text: string): ConfigMessage | undefined {
-  const lines = text.split(/\r\n|\r|\n/);
+  // The body of a webhook has placeholders of its own, in lower case, which are filled in for each alert.
+  const lines = text
+    .replace(/^alerts:.*(?:[\r\n]+[ #].*)*/m, (section) => section.replaceAll(/\{\{ *[a-z_]+ *\}\}/g, ''))
+    .split(/\r\n|\r|\n/);
   const line = lines.findIndex((each) => placeholder.test(each));
   if (line < 0) return undefined;
   const what = t('this file is a template: its {holes} placeholders have not been filled in', {holes: '{{ NAME }}'});

@@ -79,7 +79,11 @@ export function secretValues(config: ClusterConfig): SecretValues {
     ['web.oidc.client_secret', config.web.oidc?.client_secret],
     ['web.saml.encryption_key', config.web.saml?.encryption_key],
     ...(['password', 'access_key', 'secret_key'] as const).map((key) => [`backup.${key}`, config.backup[key]] as const),
-    ...(config.alerts?.channels ?? []).map(({url, password}, index) => [`alerts.${index}`, url ?? password] as const),
+    ...(config.alerts?.channels ?? []).flatMap(({url, password, headers, body}, index) => [
+      [`alerts.${index}`, url ?? password] as const,
+      [`alerts.${index}.headers`, headers] as const,
+      [`alerts.${index}.body`, body] as const,
+    ]),
     ['alerts.heartbeat_url', config.alerts?.heartbeat_url],
   ];
   return new Map(named.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])));

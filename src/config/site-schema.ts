@@ -3,6 +3,7 @@
 
 import * as z from 'zod';
 import {unixNamePattern} from '../core/unix-name.ts';
+import {Secret} from '../core/secret.ts';
 import {isAccountingOption} from './slurm-options.ts';
 import {
   absolutePath,
@@ -71,11 +72,36 @@ export const redisOptions = ownSettings((key) => !replicationSettings.test(key))
   'Additional Redis settings that CONFIG SET accepts. Write each value as CONFIG GET prints it. Settings that hpcha-tui manages are rejected.',
 );
 
+/** Headers and bodies often contain tokens, so each is kept as one secret. */
+const asSecretJson = (value: unknown): Secret => new Secret(JSON.stringify(value));
+
 const channelSchema = z.strictObject({
-  type: z.enum(['email', 'slack', 'webhook']).describe('Kind of channel.'),
+  type: z.enum(['email', 'slack', 'webhook', 'command']).describe('Kind of channel.'),
   url: secret
     .optional()
     .describe('URL that alerts are posted to. Required for slack and webhook, and treated as a secret.'),
+  headers: z
+    .record(
+      z.string().regex(/^[\w-]+$/, 'a header name of letters, digits, _ and -'),
+      z.string().regex(/^[ -~]*$/, 'one line of ASCII characters'),
+    )
+    .transform(asSecretJson)
+    .optional()
+    .describe('Additional HTTP headers of a webhook, by name. They are treated as a secret.'),
+  body: z
+    .record(z.string(), z.unknown())
+    .transform(asSecretJson)
+    .optional()
+    .describe(
+      'Template of the JSON body of a webhook, with placeholders such as {{subject}} in its strings. It is treated as a secret. Default: the standard fields.',
+    ),
+  command: z
+    .array(z.string())
+    .refine(([program]) => program?.startsWith('/'), 'a list that starts with the absolute path of a program')
+    .optional()
+    .describe(
+      'Program on the controllers that is run for each alert, followed by its arguments. Required for command.',
+    ),
   to: z
     .union([z.string(), z.array(z.string())])
     .optional()

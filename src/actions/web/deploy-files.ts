@@ -6,7 +6,7 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {SecretRef} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import type {CredentialName} from '../../core/web/services.ts';
+import {type CredentialName, unsetCredential} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
 import type {RootFile} from '../file-steps.ts';
 import {directoryStep} from '../file-steps.ts';
@@ -44,15 +44,36 @@ export function baseFiles(config: ClusterConfig, controller: ControllerConfig): 
     {path: `${settingsDirectory}/web.json`, content: settingsText(config, controller), mode: '0644', marks},
     {path: publicConfigPath, content: [publicConfigText(config)], mode: '0644', marks},
     ...secretFiles(config),
+    ...unsetWebhookFiles(config),
   ];
 }
 
 export function alertSecrets({alerts}: ClusterConfig): readonly (readonly [CredentialName, SecretRef])[] {
-  const ofChannels = (alerts?.channels ?? []).flatMap(({type, user}, index) =>
-    type === 'email' && user === undefined ? [] : [[`alert_${index}`, {secret: `alerts.${index}`}] as const],
-  );
+  const ofChannels = (alerts?.channels ?? []).flatMap((channel, index) => {
+    const hasUrlOrPassword = channel.type === 'email' ? channel.user !== undefined : channel.type !== 'command';
+    return [
+      ...(hasUrlOrPassword ? [[`alert_${index}`, {secret: `alerts.${index}`}] as const] : []),
+      ...(['headers', 'body'] as const)
+        .filter((key) => channel[key] !== undefined)
+        .map((key) => [`alert_${index}_${key}`, {secret: `alerts.${index}.${key}`}] as const),
+    ];
+  });
   if (alerts?.heartbeat_url === undefined) return ofChannels;
   return [...ofChannels, ['alert_heartbeat', {secret: 'alerts.heartbeat_url'}]];
+}
+
+/** `test-alerts` reads the directory itself, and would otherwise send the token of a channel that was removed. */
+function unsetWebhookFiles({alerts}: ClusterConfig): readonly RootFile[] {
+  return (alerts?.channels ?? []).flatMap((channel, index) =>
+    (['headers', 'body'] as const)
+      .filter((key) => channel.type === 'webhook' && channel[key] === undefined)
+      .map((key) => ({
+        path: `${secretsDirectory}/alert_${index}_${key}`,
+        content: [unsetCredential],
+        mode: '0600',
+        marks: [],
+      })),
+  );
 }
 
 function secretFiles(config: ClusterConfig): readonly RootFile[] {

@@ -57,7 +57,11 @@ export type CredentialName =
   | 'saml_key'
   | 'proxy'
   | 'alert_heartbeat'
-  | `alert_${number}`;
+  | `alert_${number}`
+  | `alert_${number}_${'headers' | 'body'}`;
+
+/** The content of the file for the headers or the body of a webhook that has none. */
+export const unsetCredential = 'null';
 
 /** The realtime service has one health check per alert channel. Its name is this prefix and the channel's index. */
 export const alertChannelCheck = 'alert-channel-';

@@ -278,6 +278,8 @@ export const configPhrases = definePhrases(() => ({
     'witness를 쓰려면 컨트롤러가 정확히 2대이고 database.arbitrator: true여야 합니다',
   'with three or more controllers, remove nodes.witness': '컨트롤러가 3대 이상이면 nodes.witness를 지우십시오',
   'web.ca_file is not a readable PEM certificate: {why}': 'web.ca_file을 PEM 인증서로 읽을 수 없습니다: {why}',
+  '{key} can only be used with type: {type}': '{key}은(는) type: {type}에서만 쓸 수 있습니다',
+  'unknown placeholder {name}': '알 수 없는 자리 표시자 {name}',
   'expected an http:// or https:// URL': 'http:// 또는 https:// URL이어야 합니다',
   'alerts are sent by the web services, but no controller has web enabled':
     '알림은 웹 서비스가 보내는데 web이 켜진 컨트롤러가 없습니다',

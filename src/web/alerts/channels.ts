@@ -1,7 +1,11 @@
 // Sends one alert through a configured channel, with that channel's credentials.
 
+import type {Secret} from '../../core/secret.ts';
+import {unsetCredential} from '../../core/web/services.ts';
 import type {AppDeps} from '../app/web-app.ts';
+import {ifGiven} from '../settings.ts';
 import type {Alert, Channel, Delivery} from './alert.ts';
+import {type CommandOptions, runCommand} from './command.ts';
 import {type MailOptions, sendMail} from './mail.ts';
 import {postToSlack, postToWebhook} from './webhook.ts';
 
@@ -11,7 +15,7 @@ export type Destination = Pick<AppDeps, 'credential'> & {readonly channels: read
 export async function sendAlert(
   {channels, index, credential}: Destination,
   alert: Alert,
-  options: MailOptions = {},
+  options: MailOptions & CommandOptions = {},
 ): Promise<Delivery> {
   const channel = channels[index];
   if (channel === undefined) throw new Error(`alerts.channels[${index}] does not exist`);
@@ -22,8 +26,20 @@ export async function sendAlert(
     case 'slack':
       await postToSlack(await credential(name), alert);
       return {};
-    case 'webhook':
-      await postToWebhook(await credential(name), alert);
+    case 'webhook': {
+      const optional = async (key: 'headers' | 'body'): Promise<Secret | undefined> => {
+        const secret = await ifGiven(credential(`${name}_${key}`));
+        return secret?.reveal() === unsetCredential ? undefined : secret;
+      };
+      await postToWebhook(
+        await credential(name),
+        {headers: await optional('headers'), body: await optional('body')},
+        alert,
+      );
+      return {};
+    }
+    case 'command':
+      await runCommand(channel.command ?? [], alert, options);
       return {};
   }
 }

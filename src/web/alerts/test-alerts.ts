@@ -1,7 +1,8 @@
 // Sends a test alert through every channel of this controller, for `test-alerts`.
 
 import {randomBytes} from 'node:crypto';
-import {secretsDirectory} from '../../actions/web/paths.ts';
+import {execa} from 'execa';
+import {secretsDirectory, account as serviceAccount} from '../../actions/web/paths.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import {alertText} from '../../text/incidents.ts';
@@ -11,6 +12,7 @@ import {configureOutgoing} from '../outgoing.ts';
 import {loadWebSettings, readCredentialsFrom, settingsPath} from '../settings.ts';
 import type {Alert} from './alert.ts';
 import {sendAlert} from './channels.ts';
+import type {CommandOptions} from './command.ts';
 
 /** An operator is waiting, and the step of `test-alerts` has a time limit. */
 const responseTimeoutMs = 60_000;
@@ -21,13 +23,22 @@ export async function sendTestAlerts(report: (line: string) => void): Promise<nu
   const credential = readCredentialsFrom(secretsDirectory);
   const errors = await configureOutgoing(await loadWebSettings(settingsPath), credential);
   for (const error of errors) report(`${String(error)}\n`);
-  const exitCode = await testChannels(config, {host: localController(config).hostname, credential, report});
+  const account = {uid: await serviceId('-u'), gid: await serviceId('-g')};
+  const exitCode = await testChannels(config, {host: localController(config).hostname, credential, report, account});
   return errors.length > 0 ? 1 : exitCode;
 }
 
+/** A command must not pass the test as root and then fail in the service. */
+async function serviceId(option: '-u' | '-g'): Promise<number> {
+  return Number((await execa('id', [option, serviceAccount])).stdout);
+}
+
+type TestDeps = Pick<AppDeps, 'credential'> &
+  Pick<CommandOptions, 'account'> & {readonly host: string; readonly report: (line: string) => void};
+
 export async function testChannels(
   {alerts, cluster}: ClusterConfig,
-  {host, credential, report}: Pick<AppDeps, 'credential'> & {readonly host: string; report(line: string): void},
+  {host, credential, report, account}: TestDeps,
 ): Promise<number> {
   const {channels = [], language = 'en'} = alerts ?? {};
   if (channels.length === 0)
@@ -52,7 +63,7 @@ export async function testChannels(
       sendAlert(
         {channels, index, credential},
         {...alert, id: randomBytes(16).toString('hex')},
-        {responseTimeoutMs},
+        {responseTimeoutMs, ...(account && {account})},
       ).then(({refused}) => refused?.reason, String),
     ),
   );

@@ -2,11 +2,12 @@
 // results. It is separate because the settings affect the whole process.
 
 import {Secret} from '../../../../src/core/secret.ts';
+import {unsetCredential} from '../../../../src/core/web/services.ts';
 import {sendAlert} from '../../../../src/web/alerts/channels.ts';
 import {configureOutgoing} from '../../../../src/web/outgoing.ts';
 
 const {settings, secrets, environmentFile, channels, alert} = JSON.parse(process.argv[2] ?? '');
-const credential = async (name: string): Promise<Secret> => new Secret(secrets[name]);
+const credential = async (name: string): Promise<Secret> => new Secret(secrets[name] ?? unsetCredential);
 const errors = (await configureOutgoing(settings, credential, environmentFile)).map(String);
 const results: string[] = [];
 for (const index of channels.keys())

@@ -2,9 +2,9 @@
 
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
-import {join} from 'node:path';
+import {basename, join} from 'node:path';
 import {onTestFinished} from 'vitest';
-import {alertSecrets} from '../../../../src/actions/web/deploy-files.ts';
+import {baseFiles} from '../../../../src/actions/web/deploy-files.ts';
 import {publicConfigText, readPublicConfig, secretValues} from '../../../../src/config/public-config.ts';
 import type {ClusterConfig} from '../../../../src/config/schema.ts';
 import {revealContent} from '../../../../src/core/secret.ts';
@@ -19,10 +19,10 @@ export function temporaryDirectory(): string {
   return directory;
 }
 
-export function deployed(source: ClusterConfig) {
-  const directory = temporaryDirectory();
-  for (const [name, reference] of alertSecrets(source))
-    writeFileSync(join(directory, name), revealContent([reference], secretValues(source)));
+export function deployed(source: ClusterConfig, directory = temporaryDirectory()) {
+  const files = source.nodes.controllers.slice(0, 1).flatMap((controller) => baseFiles(source, controller));
+  for (const {path, content} of files.filter((each) => each.path.includes('/secrets/alert_')))
+    writeFileSync(join(directory, basename(path)), revealContent(content, secretValues(source)));
   return {config: readPublicConfig(publicConfigText(source)), credential: readCredentialsFrom(directory)};
 }
 
