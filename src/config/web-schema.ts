@@ -127,6 +127,17 @@ export const webSchema = z.strictObject({
         .max(10_000)
         .default(10)
         .describe('Maximum size of the history on each controller, in GB.'),
+      alertmanagers: z
+        .array(
+          z
+            .string()
+            .refine(
+              (url) => /^https?:\/\/[^@?#\s]+$/.test(url) && URL.canParse(url),
+              'an http:// or https:// URL without a password or a query',
+            ),
+        )
+        .optional()
+        .describe('URLs of the Alertmanagers to which Prometheus sends the alerts of its rules.'),
     })
     .prefault({})
     .describe('History of metrics.'),

@@ -25,6 +25,7 @@ export function prometheusFiles(on: HostName, config: ClusterConfig): readonly R
     ...prometheus,
     days: retention_days,
     gigabytes: retention_gb,
+    alertmanagers: (config.web.metrics.alertmanagers ?? []).map(alertmanagerOf),
   };
   const file = (path: string, template: string): RootFile => ({
     ...{path, content: render(template, data), mode: '0644', marks: [mark]},
@@ -34,6 +35,12 @@ export function prometheusFiles(on: HostName, config: ClusterConfig): readonly R
     file(`${settingsDirectory}/prometheus/rules.yml`, 'web/prometheus-rules.yml'),
     file(`${systemdDirectory}/${prometheus.unit}`, 'web/prometheus.service'),
   ];
+}
+
+function alertmanagerOf(url: string): object {
+  const {protocol, hostname, port, pathname} = new URL(url);
+  const defaultPort = protocol === 'https:' ? 443 : 80;
+  return {scheme: protocol.slice(0, -1), target: `${hostname}:${port || defaultPort}`, path: pathname};
 }
 
 export function prometheusSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
