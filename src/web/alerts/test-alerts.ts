@@ -1,7 +1,8 @@
 // Sends a test alert through every channel of this controller, for `test-alerts`.
 
+import {execFile} from 'node:child_process';
 import {randomBytes} from 'node:crypto';
-import {execa} from 'execa';
+import {promisify} from 'node:util';
 import {secretsDirectory, account as serviceAccount} from '../../actions/web/paths.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
@@ -30,7 +31,7 @@ export async function sendTestAlerts(report: (line: string) => void): Promise<nu
 
 /** A command must not pass the test as root and then fail in the service. */
 async function serviceId(option: '-u' | '-g'): Promise<number> {
-  return Number((await execa('id', [option, serviceAccount])).stdout);
+  return Number((await promisify(execFile)('id', [option, serviceAccount])).stdout);
 }
 
 type TestDeps = Pick<AppDeps, 'credential'> &
