@@ -31,6 +31,12 @@ const failingMs = 5 * 60_000;
 /** This outlasts greylisting. A recipient that is deferred for longer must not hold back the mails to the others. */
 const maxDeferrals = 7;
 
+/**
+ * A controller without a majority pauses the whole channel after a failure. It is probably cut off, and an attempt that
+ * is still connecting when the network returns would deliver its false view.
+ */
+const minorityPauseMs = 120_000;
+
 /** Doubles from 10 s to 5 minutes. After about 80 minutes of failures it is one hour. */
 function pauseMs(failures: number): number {
   return failures >= 20 ? 3_600_000 : Math.min(10_000 * 2 ** (failures - 1), 300_000);
@@ -43,6 +49,8 @@ export class Dispatcher {
   readonly #waiting = new WaitingTimes();
   readonly #claims = new Map<number, {readonly at: Instant; readonly sending: boolean}>();
   readonly #peerClaims = new Map<HostName, {readonly at: Instant; readonly claims: readonly Claim[]}>();
+  /** When this controller's last attempt on each channel failed. */
+  readonly #failedAt = new Map<number, Instant>();
   /** The channels whose last mail did not reach all recipients. */
   readonly #incomplete = new Set<number>();
 
@@ -71,13 +79,16 @@ export class Dispatcher {
   /** `entries` are the open entries that may be sent now, and `senders` the controllers that take turns. */
   dispatch(
     entries: readonly Entry[],
-    senders: readonly HostName[],
+    {senders, hasMajority}: {readonly senders: readonly HostName[]; readonly hasMajority: boolean},
     compose: (entry: Entry, message: number) => Alert,
   ): void {
     const now = this.#deps.now();
+    const ready = entries.filter(
+      ({channel}) => hasMajority || now - (this.#failedAt.get(channel) ?? -Infinity) >= minorityPauseMs,
+    );
     const due = this.#waiting
       .due(
-        entries.flatMap((entry) => this.#workOf(entry, senders) ?? []),
+        ready.flatMap((entry) => this.#workOf(entry, senders) ?? []),
         now,
       )
       .sort((a, b) => b.entry.level - a.entry.level);
@@ -137,6 +148,7 @@ export class Dispatcher {
       else this.#outbox.merge({...entry, delivered: message});
     } catch (thrown) {
       failed(channel, thrown);
+      this.#failedAt.set(channel, now());
       // The server rejects the whole mail if it rejects all of the remaining recipients.
       if (before?.recipients !== undefined && failures >= maxDeferrals)
         this.#outbox.merge({...entry, delivered: message});

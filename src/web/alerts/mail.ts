@@ -11,7 +11,7 @@ export type MailOptions = {
   readonly responseTimeoutMs?: number;
 };
 
-const connectMs = 20_000;
+const connectMs = 10_000;
 // RFC 5321, section 4.5.3.2. A client that waits less for the confirmation resends mail that was delivered.
 const greetingMs = 5 * 60_000;
 const confirmationMs = 10 * 60_000;

@@ -101,7 +101,8 @@ export class Notifier {
   follow(judgement: Judgement, reached: readonly HostName[]): void {
     const {node, config, store, failed} = this.#deps;
     const now = this.#deps.now();
-    this.#noteMajority(reached.length * 2 > observersOf(config).length);
+    const hasMajority = reached.length * 2 > observersOf(config).length;
+    this.#noteMajority(hasMajority);
     const isWarm = now - this.#startedAt >= warmUpMs;
     const incidents = (judgement.incidents ?? []).filter(
       (each) => currentStage(each) !== 'over' && !isPlannedIncident(each),
@@ -113,7 +114,7 @@ export class Notifier {
     const senders = healthy.length === 0 ? [node] : healthy;
     const isActive = isWarm && senders.includes(node);
     this.#record(isActive ? incidents.filter(isAlarming) : [], judgement, senders.indexOf(node));
-    this.#dispatcher.dispatch(isActive ? this.#sendable() : [], senders, (entry, message) =>
+    this.#dispatcher.dispatch(isActive ? this.#sendable() : [], {senders, hasMajority}, (entry, message) =>
       alertOf(entry, message, this.#letterhead(), now),
     );
     for (const {channel, what} of this.#outbox.prune(now)) failed(channel, `the alert has expired: ${what}`);

@@ -126,6 +126,11 @@ it('does not deliver what a controller saw while it alone was cut off', async ()
   expect(statesOf(arrived)).toEqual({server1: once});
 });
 
+it('rarely retries while it is cut off, so that no false alert is in flight when the network returns', async () => {
+  const {attempts} = await simulate({seconds: 400, cut: {server1: [[100, 400]]}});
+  expect(attempts.filter(({sender}) => sender === 'server1')).toHaveLength(3);
+});
+
 it('delivers once what several controllers recorded while none reached another', async () => {
   const cut = Object.fromEntries(hosts.map((host) => [host, [[100, 300] as const]]));
   const {arrived} = await simulate({seconds: 900, cut, incidents: faultDuring('critical', [120, 200])});
