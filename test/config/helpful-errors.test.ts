@@ -31,7 +31,9 @@ describe('the suggestion for a mistyped name', () => {
 
 describe('an unknown key', () => {
   it('lists the valid keys together with the suggestion', () => {
-    expect(messages(withChannel('smtp_user: kim'))).toContain('did you mean "user"? (valid keys here: type, url, headers,');
+    expect(messages(withChannel('smtp_user: kim'))).toContain(
+      'did you mean "user"? (valid keys here: type, url, headers,',
+    );
   });
 
   it('lists only the valid keys if none is close', () => {
