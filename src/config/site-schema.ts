@@ -2,8 +2,8 @@
 // alerts.
 
 import * as z from 'zod';
-import {unixNamePattern} from '../core/unix-name.ts';
 import {Secret} from '../core/secret.ts';
+import {unixNamePattern} from '../core/unix-name.ts';
 import {isAccountingOption} from './slurm-options.ts';
 import {
   absolutePath,
