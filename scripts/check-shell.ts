@@ -33,7 +33,9 @@ function passes(scripts: ReadonlyMap<string, string>, excluded: string): boolean
 function programs(): ReadonlyMap<string, string> {
   return new Map(
     globSync(['programs/*/*.sh', 'scripts/*.sh']).map((path) => {
-      const text = readFileSync(path, 'utf8').replaceAll(/@\w+@/g, (name) => (/File/.test(name) ? '/file' : '10'));
+      const text = readFileSync(path, 'utf8')
+        .replaceAll(/(?<=> )@\w+@/g, '/file')
+        .replaceAll(/@\w+@/g, '10');
       return [path, /^#!|shellcheck shell=/m.test(text) ? text : text.replace(/.*/, '#!/bin/sh')];
     }),
   );
