@@ -21,10 +21,10 @@ import {PeerPings, withPings} from '../probes/peer-pings.ts';
 import type {OwnReports} from '../probes/probe.ts';
 import {ReachGate} from '../probes/reach-gate.ts';
 import {perHostProbes, runsOnController} from '../probes/services.ts';
+import {awaitLogin} from '../probes/slow-logins.ts';
 import {gatherUnits, withUnitNames} from '../probes/unit-batching.ts';
 import type {HostReader, Transport} from '../transport/host.ts';
 import {collectShared} from './collect-shared.ts';
-import {awaitLogin} from './slow-logins.ts';
 
 export type CollectDeps = {
   readonly config: ClusterConfig;

@@ -2,7 +2,7 @@
 
 import {afterEach, beforeEach, expect, it, vi} from 'vitest';
 import {HpchaError} from '../../src/core/error.ts';
-import {awaitLogin} from '../../src/monitor/slow-logins.ts';
+import {awaitLogin} from '../../src/probes/slow-logins.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
