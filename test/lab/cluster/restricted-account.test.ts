@@ -2,7 +2,7 @@
 
 import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
-import {dirname, join} from 'node:path';
+import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {openScreen} from '../../screen/terminal.ts';
 import {cli, program, statusOf} from '../support/cli.ts';
@@ -11,7 +11,8 @@ import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
 const account = 'hpcha-watch';
 const controllers = ['server1', 'server2', 'server3'] as const;
 let world: DeployedLab;
-let config = '';
+const directory = mkdtempSync(join(tmpdir(), 'restricted-'));
+const config = join(directory, 'watch.yaml');
 
 beforeAll(async () => {
   world = await deployedLab();
@@ -24,13 +25,12 @@ beforeAll(async () => {
     await sh(host, `install -m 600 -o ${account} /root/.ssh/authorized_keys ~${account}/.ssh/authorized_keys`);
     await sh(host, `echo ${encoded} | base64 -d > /etc/sudoers.d/${account} && chmod 440 /etc/sudoers.d/${account}`);
   }
-  config = join(mkdtempSync(join(tmpdir(), 'restricted-')), 'watch.yaml');
   writeFileSync(config, readFileSync(world.config, 'utf8').replace(/^ {2}user: root$/m, `  user: ${account}`));
   chmodSync(config, 0o600);
 }, 1_200_000);
 
 afterAll(async () => {
-  rmSync(dirname(config), {recursive: true, force: true});
+  rmSync(directory, {recursive: true, force: true});
   for (const host of controllers) await sh(host, `rm -f /etc/sudoers.d/${account}; userdel -r ${account} || true`);
 });
 
