@@ -302,7 +302,12 @@ export const configPhrases = definePhrases(() => ({
   'one word': '한 단어',
   'a mode such as 0644': '0644 같은 권한',
   'a time range such as 22:00-07:00': '22:00-07:00 같은 시간 범위',
-  'device files such as /dev/nvidia[0-3], or nvml or rsmi': '/dev/nvidia[0-3] 같은 장치 파일, nvml 또는 rsmi',
+  'device files such as /dev/nvidia[0-3], or nvidia, nvml or rsmi':
+    '/dev/nvidia[0-3] 같은 장치 파일, nvidia, nvml 또는 rsmi',
+  'a header name of letters, digits, _ and -': '영문자, 숫자, _, -로 된 헤더 이름',
+  'one line of ASCII characters': 'ASCII 문자로 된 한 줄',
+  'a host name, a domain such as .example.org, an IP address or *':
+    '호스트 이름, .example.org 같은 도메인, IP 주소 또는 *',
   'a package name': '패키지 이름',
   'a path, sftp:USER@HOST:/PATH or s3:HOST/BUCKET': '경로, sftp:USER@HOST:/PATH 또는 s3:HOST/BUCKET',
   'the legacy scripts ignored this key, but it now takes effect: a node with a smaller /tmp receives no jobs':
