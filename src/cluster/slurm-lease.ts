@@ -49,6 +49,10 @@ export function generationsOnDisks({
 }: LeaseView): readonly (GenerationSummary & {readonly hosts: readonly HostName[]})[] {
   const all = stores.flatMap(({host, generations}) => generations.map((generation) => ({host, generation})));
   return [...Map.groupBy(all, ({generation}) => generation.name).values()]
-    .flatMap((same) => same.slice(0, 1).map(({generation}) => ({...generation, hosts: same.map(({host}) => host)})))
+    .flatMap((same) => {
+      const complete = same.filter(({generation}) => generation.isIncomplete !== true);
+      const best = complete.length > 0 ? complete : same;
+      return best.slice(0, 1).map(({generation}) => ({...generation, hosts: best.map(({host}) => host)}));
+    })
     .toSorted(byNewest);
 }

@@ -6,7 +6,7 @@ import {planAcknowledgeLostJobs} from '../../src/actions/slurm/lease/acknowledge
 import {planRestoreState} from '../../src/actions/slurm/lease/restore-state.ts';
 import {stopSlurm} from '../../src/actions/slurm/stop.ts';
 import {planTakeover} from '../../src/actions/slurm/takeover-slurm.ts';
-import {leased, lostJobs} from '../support/slurm-lease.ts';
+import {generations, leased, lostJobs} from '../support/slurm-lease.ts';
 import {bareSnapshot, codesOf, configOf, planOf} from './support/cluster.ts';
 import {config, healthy} from './support/healthy.ts';
 import {fileOn, partOf} from './support/parts.ts';
@@ -91,6 +91,15 @@ describe('restore-slurm-state', () => {
     expect(commandsOf(plan)).toEqual(['server1: restore 3-4']);
     expect(`${plan.mayLose}`).toContain('after 2027-01-15 08:00:05 UTC (ID 40 and higher)');
     expect(plan.danger).toBe('destructive');
+  });
+
+  test('skips an older generation that is damaged on every controller, but not one that a single host has', () => {
+    const between = {name: '3-7', savedAt: 1_800_000_008, nextJobId: 45};
+    const listing = (isIncomplete) => ({generations: generations.toSpliced(2, 0, {...between, isIncomplete})});
+    const restored = (on) =>
+      commandsOf(planOf(planRestoreState(context(leased({supervisor: down, store: listing(true), on})))));
+    expect(restored({})).toEqual(['server1: restore 3-4']);
+    expect(restored({server3: {store: listing(undefined)}})).toEqual(['server3: restore 3-7']);
   });
 
   test('uses the newest generation where etcd has forgotten the head', () => {

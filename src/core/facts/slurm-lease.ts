@@ -21,6 +21,8 @@ export type GenerationSummary = {
   /** When slurmctld wrote its job_state, in seconds since 1970. */
   readonly savedAt: number;
   readonly nextJobId: number;
+  /** One of its packs is missing or damaged on the host that lists it. */
+  readonly isIncomplete?: true;
 };
 
 export type LostJob = {

@@ -11,7 +11,12 @@ import {linesByFile} from '../read-kit.ts';
 const maxStatusAgeSeconds = 5;
 
 const published = {format: z.literal(1), uptime: z.number()};
-const generation = z.object({name: z.string(), savedAt: z.int().min(0).max(1e11), nextJobId: z.int()});
+const generation = z.object({
+  name: z.string(),
+  savedAt: z.int().min(0).max(1e11),
+  nextJobId: z.int(),
+  isIncomplete: z.literal(true).exactOptional(),
+});
 
 const supervisorSchema = z.object({
   ...published,

@@ -1,9 +1,10 @@
 // Keeps this host's replica complete and small, and reports jobs that only this host knew of when it was replaced.
 
+import type {GenerationSummary} from '../../core/facts/slurm-lease.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
 import {writeLostJobs} from '../lease/records.ts';
 import {log} from '../runtime.ts';
-import {type Generation, generationName, packsOf} from '../state/generation.ts';
+import {type Generation, generationName, packsOf, summaryOf} from '../state/generation.ts';
 import {maxSkippedJobIds} from '../state/job-ids.ts';
 import {keepLostJobs, readJobs} from '../state/lost-jobs.ts';
 
@@ -25,6 +26,21 @@ export async function replicateHead({replicas}: ClusterAccess, head: Generation)
 /** Reads every pack of the head, which replaces a damaged one from a peer. */
 export async function scrubHead({replicas}: ClusterAccess, head: Generation): Promise<void> {
   for (const id of packsOf(head)) await replicas.loadPack(id);
+}
+
+/** Reads the packs of every generation on this host. A damaged one is moved away, and so counts as missing. */
+export async function verifyGenerations({replicas: {local}}: ClusterAccess): Promise<void> {
+  for (const id of new Set((await local.generations()).flatMap(packsOf))) await local.readPack(id);
+}
+
+export async function summarizeGenerations({replicas: {local}}: ClusterAccess): Promise<readonly GenerationSummary[]> {
+  // A generation is recorded after its packs, so the generations must be listed first.
+  const generations = await local.generations();
+  const present = await local.packIds();
+  return generations.map((generation) => ({
+    ...summaryOf(generation),
+    ...(packsOf(generation).every((id) => present.has(id)) ? {} : {isIncomplete: true}),
+  }));
 }
 
 export async function settleTails({settings, etcd, replicas}: ClusterAccess, head: Generation): Promise<void> {

@@ -10,7 +10,7 @@ import {readControlRecords, readLeaseRecords, readLostJobs} from '../lease/recor
 import {createChangeLogger, errorText, pause, publishStatus, terminationSignal} from '../runtime.ts';
 import {type Generation, summaryOf} from '../state/generation.ts';
 import {adjustReserve} from './disk-reserve.ts';
-import {replicateHead, scrubHead, settleTails} from './follow-head.ts';
+import {replicateHead, scrubHead, settleTails, summarizeGenerations, verifyGenerations} from './follow-head.ts';
 import {serveStore} from './server.ts';
 
 /** Older reports of lost jobs are dropped. Their scripts stay on disk. */
@@ -63,8 +63,12 @@ export async function runStore(): Promise<number> {
   async function completeReplica(): Promise<void> {
     try {
       if (known !== null) await replicateHead(access, known.head);
+    } catch (thrown) {
+      // `restore-slurm-state` may be needed now, and must not choose an older generation that is damaged too.
+      if (status.replicaError === null) await verifyGenerations(access);
+      throw thrown;
     } finally {
-      update({generations: (await replicas.local.generations()).map(summaryOf)});
+      update({generations: await summarizeGenerations(access)});
     }
   }
 

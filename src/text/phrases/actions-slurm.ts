@@ -84,6 +84,7 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'remove the permanent mask of {daemon}': '{daemon}의 영구 mask 해제',
   'Slurm: validate the settings': 'Slurm: 설정 사전 검증',
   'start a scratch slurmctld with the new settings': '새 설정으로 임시 slurmctld 시작',
+  'damaged on every controller': '모든 컨트롤러에서 손상됨',
   'validate gres.conf with slurmd': 'slurmd로 gres.conf 검증',
   'Slurm: limits on GPUs and other resources': 'Slurm: GPU 등 자원의 한도',
   'validate the new slurm.conf with Slurm': 'Slurm으로 새 slurm.conf 검증',

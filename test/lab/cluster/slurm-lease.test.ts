@@ -127,6 +127,8 @@ it('a state that is damaged everywhere keeps Slurm down until restore-slurm-stat
   const recorded = () => slurm.on('server1', 'ls /var/lib/hpcha-slurm/generations');
   await expect.poll(recorded, {timeout: 10_000}).toContain(generation);
   const [dropped] = await slurm.submitHeld(name, 1);
+  // Two generations then have this job: this save and the final one.
+  await slurm.untilSaved(dropped);
   const active = await slurm.active();
   for (const host of controllers.toSorted((a, b) => Number(a === active) - Number(b === active)))
     await slurm.on(host, 'systemctl stop slurmctld');
@@ -135,7 +137,6 @@ it('a state that is damaged everywhere keeps Slurm down until restore-slurm-stat
     const pack = `/var/lib/hpcha-slurm/packs/${statePack}`;
     await expect.poll(async () => (await lab.ssh(host, `test -e ${pack}`)).exitCode, {timeout: 10_000}).toBe(0);
   }
-  // Slurm may also have saved the job before its final save, so every state that has the job is damaged.
   const printGenerations = `cd /var/lib/hpcha-slurm; for f in generations/*.json tails/*.json; do tr -d '\\n' <$f; echo; done`;
   const printed = await Promise.all(controllers.map((host) => slurm.on(host, printGenerations)));
   const packsWithJob = printed

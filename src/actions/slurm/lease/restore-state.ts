@@ -15,7 +15,7 @@ import {check} from '../../step.ts';
 import {slurmPaths} from '../paths.ts';
 import {leaseCommand, stateCopyTimeoutMs} from './command.ts';
 
-/** Without a name, the newest generation other than the current, failing one is restored. */
+/** Without a name, the newest intact generation other than the current, failing one is restored. */
 export type RestoreStateInput = {readonly generation?: string};
 
 export function planRestoreState({snapshot, config, input}: ActionContext<RestoreStateInput>): PlanResult {
@@ -26,15 +26,15 @@ export function planRestoreState({snapshot, config, input}: ActionContext<Restor
   const generations = generationsOnDisks(lease).filter(({savedAt}) => savedAt > 0);
   const evidence = {
     head: [t('generation'), t('saved at'), t('next job ID'), t('stored on')],
-    rows: generations.map(({name, savedAt, nextJobId, hosts}) => [
+    rows: generations.map(({name, savedAt, nextJobId, hosts, isIncomplete}) => [
       name,
       timeText(savedAt),
       `${nextJobId}`,
-      hosts.join(', '),
+      isIncomplete ? t('damaged on every controller') : hosts.join(', '),
     ]),
   };
-  const chosen = generations.find(({name, savedAt}) =>
-    input.generation === undefined ? savedAt !== head?.savedAt : name === input.generation,
+  const chosen = generations.find(({name, savedAt, isIncomplete}) =>
+    input.generation === undefined ? savedAt !== head?.savedAt && !isIncomplete : name === input.generation,
   );
   const on = chosen?.hosts[0];
   const isGenerationNamed = input.generation !== undefined;
