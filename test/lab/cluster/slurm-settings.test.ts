@@ -35,7 +35,8 @@ it.each([
 
 it('a job that requests no memory gets its share of the node', async () => {
   const [memory, cpus] = (await on(lab, 'server1', "sinfo -h -o '%m %c'")).split(' ').map(Number);
-  expect(await on(lab, 'server1', 'srun -n 1 printenv SLURM_MEM_PER_CPU')).toBe(String(Math.floor(memory / cpus)));
+  const job = await on(lab, 'server1', `srun -n 1 sh -c 'scontrol show job $SLURM_JOB_ID'`);
+  expect(job).toContain(`MinMemoryCPU=${Math.floor(memory / cpus)}M`);
 });
 
 it('every setting of a QOS survives the export and import of --empty-queue, and a difference is reported', async () => {
