@@ -145,9 +145,10 @@ async function inLanes(): Promise<void> {
   // These two assert short times, so nothing runs beside them.
   await onLab('deadlines');
   await onLab('chaos');
+  await browserProject();
   await retryFailedFiles();
   // This deletes the controllers of the shared lab, so the retries come first.
-  await Promise.all([onLab('lifecycle'), browserProject()]);
+  await onLab('lifecycle');
 }
 
 async function longRun(): Promise<void> {
