@@ -72,7 +72,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     upgrade-release prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart vip-files vip-first vip-others vip-reload web-files ${web} ${verify} upgrade-tables finished`,
   'restore --all, secrets': `
-    archive-tools archive-fetch restore-secrets`,
+    archive-tools archive-fetch restore-unmount restore-secrets`,
   'restore --all, data': `
     prepare ${glusterfs} mariadb-server mariadb-bootstrap mariadb-accounts mariadb-join archive-tools archive-open
     redis-files redis-start redis-sentinels redis-settings redis-restart web-files mariadb-recovery slurm-ground

@@ -1,6 +1,6 @@
 // Plans `restore --all`, which rebuilds the whole cluster on new hosts from a snapshot.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {controllersWith, isController} from '../../config/hosts.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -11,7 +11,8 @@ import {extendSetup} from '../extension-points.ts';
 import {knownVolume} from '../glusterfs/volume-shape.ts';
 import {backupScript} from '../mariadb/backup-files.ts';
 import {withOfflineBundle} from '../offline-bundle.ts';
-import {inSequence, stageFragment} from '../plan-fragment.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {plannedComputeNodes} from '../platform.ts';
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {snapshotTimeoutMs} from './backup.ts';
@@ -76,6 +77,7 @@ export function planClusterRestore(context: Context): PlanResult {
             timeoutMs: snapshotTimeoutMs,
           })),
         ),
+        detachLostVolume(context),
         stageFragment(
           'restore-secrets',
           t('restore {database}', {database: 'secrets'}),
@@ -88,5 +90,25 @@ export function planClusterRestore(context: Context): PlanResult {
     },
     snapshot,
     config,
+  );
+}
+
+/**
+ * A compute node that survived still has the lost volume mounted. Its client rejects the new volume, whose ID differs,
+ * so jobs would start there without their files. The unmount is lazy, because old jobs may have files open.
+ */
+function detachLostVolume({snapshot, config}: Context): PlanFragment {
+  const path = config.storage.gluster.mount_point;
+  const title = t('unmount the volume');
+  const operation = {
+    kind: 'exec',
+    argv: ['umount', '--lazy', '--no-canonicalize', path],
+    unless: {argv: ['grep', '-qF', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [1]}},
+  } as const;
+  const nodes = plannedComputeNodes(snapshot, config).filter((node) => !isController(config, node));
+  return stageFragment(
+    'restore-unmount',
+    title,
+    nodes.map(({hostname}) => ({on: hostname, title, operation})),
   );
 }
