@@ -100,12 +100,14 @@ async function browserProject(): Promise<void> {
 }
 
 /** tsc runs single-threaded, because each thread would compute the same types and double the CPU time. */
-async function checks(): Promise<void> {
+async function checks(labPackagesInstalled?: Promise<unknown>): Promise<void> {
   if (!isSelected('check')) return;
   await check(tally, 'lint', 'lint and format', 'biome', ['ci', '--colors=off', '--max-diagnostics=30']);
-  await check(tally, 'shell', 'ShellCheck', 'node', ['scripts/check-shell.ts']);
   await check(tally, 'types', 'types', 'tsc', ['--noEmit', '--singleThreaded']);
   await check(tally, 'types', 'types of the pages', 'tsc', ['--noEmit', '--singleThreaded', '-p', 'web']);
+  // This may install ShellCheck, and only one apt can run at a time.
+  await labPackagesInstalled;
+  await check(tally, 'shell', 'ShellCheck', 'node', ['scripts/check-shell.ts']);
 }
 
 /** Deployments and packages both need the single executable, so it is built once here. */
@@ -129,7 +131,7 @@ async function inLanes(): Promise<void> {
   const onLab = async (name: string): Promise<void> => {
     if (await labs) await project(name);
   };
-  const onMachines = Promise.all([onLab('machines'), onLab('faults'), checks()]);
+  const onMachines = Promise.all([onLab('machines'), onLab('faults'), checks(labs)]);
   const screens = onMachines.then(() => project('screen'));
   const onCluster = async (): Promise<void> => {
     if (!(await labs)) return;
