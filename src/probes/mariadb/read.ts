@@ -71,11 +71,10 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
       sqlError: sql.error,
       ...fileFacts(answers, listing, reader, options, sql.variables?.['version']),
     };
-    const usesDefault = options === null || galeraSettings(options).datadir === undefined;
     const isElsewhere =
       facts.datadir === 'absent' &&
       unit.active !== 'not-found' &&
-      usesDefault &&
+      (options === null || galeraSettings(options).datadir === undefined) &&
       (await hasDataInNewDefault(reader, signal));
     return withCanonicalAddresses(
       isElsewhere ? {...facts, otherDatadir: catalogue.newDefaultDatadir} : facts,
