@@ -1,7 +1,7 @@
 // A controller loses its power: `status` judges the rest, the console shows it in time and lives on, and all is green again without help.
 
 import {type ChildProcess, spawn} from 'node:child_process';
-import {afterAll, beforeAll, describe, expect, it} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import {openScreen, type ScreenTest} from '../../screen/terminal.ts';
 import {cli, program, statusOf, untilGreen} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
@@ -36,6 +36,22 @@ async function lossOnScreen(): Promise<{readonly tookMs: number; readonly firstL
   return {tookMs: performance.now() - since, firstLine: lines[0] ?? ''};
 }
 
+function expectServer3Down({code, status}: Awaited<ReturnType<typeof statusOf>>): void {
+  expect([1, 2]).toContain(code);
+  expect(['warning', 'critical']).toContain(status.verdict);
+  const about = status.findings.filter((finding) => finding.where === 'server3' || finding.what.includes('server3'));
+  for (const service of services) {
+    expect(
+      about.some((finding) => finding.service === service),
+      `${service}: ${about.map((finding) => finding.code).join(', ')}`,
+    ).toBe(true);
+    expect(isLoss(status.services[service]?.verdict), service).toBe(true);
+  }
+  expect(status.controllers['server3']?.reach).toBe('lost');
+  expect(status.tolerance['cluster']).toBe(0);
+  expect(status.vip.owners).toEqual([expect.stringMatching(/^server[12]$/)]);
+}
+
 it('status --keep returns a cached status with its age, but queries again after a fault', async () => {
   await expect
     .poll(keptStatus, {timeout: 90_000, interval: 1000})
@@ -62,26 +78,8 @@ describe('after lab poweroff server3', () => {
     expect(screen.tookMs).toBeLessThan(6000);
     expect(screen.firstLine).not.toMatch(/✔ ok/);
     expect(first.tookMs).toBeLessThan(6000);
-    // The peers need their own time-outs (Gluster's is the longest, 3 s) before they can confirm the loss.
-    const end = performance.now() + 15_000;
-    let seen = first;
-    const isJudged = (): boolean => services.every((id) => isLoss(seen.status.services[id]?.verdict));
-    while (performance.now() < end && !isJudged()) seen = await statusOf(world.config);
-    expect([1, 2]).toContain(seen.code);
-    expect(['warning', 'critical']).toContain(seen.status.verdict);
-    const about = seen.status.findings.filter(
-      (finding) => finding.where === 'server3' || finding.what.includes('server3'),
-    );
-    for (const service of services) {
-      expect(
-        about.some((finding) => finding.service === service),
-        `${service}: ${about.map((finding) => finding.code).join(', ')}`,
-      ).toBe(true);
-      expect(isLoss(seen.status.services[service]?.verdict), service).toBe(true);
-    }
-    expect(seen.status.controllers['server3']?.reach).toBe('lost');
-    expect(seen.status.tolerance['cluster']).toBe(0);
-    expect(seen.status.vip.owners).toEqual([expect.stringMatching(/^server[12]$/)]);
+    // The peers need their own timeouts to confirm the loss. They get 15 s, plus the 6 s of the last `status`.
+    await vi.waitFor(async () => expectServer3Down(await statusOf(world.config)), {timeout: 21_000, interval: 100});
   });
 
   it('the console keeps running and opens the page of a degraded service', async () => {
