@@ -1,49 +1,22 @@
-// Drills at length: every one of class P and W with its console killed and with ssh cut, D14 five times, and Slurm under load.
+// Every drill of the catalogue, and those of class P and W also with their console killed and with SSH cut.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {drills} from '../../src/actions/drills/catalogue.ts';
-import {type DrillReport, worstRto} from '../../src/core/drill/report.ts';
-import {acted} from '../lab/support/acts.ts';
-import {cli, startCli, statusOf} from '../lab/support/cli.ts';
+import {cli, startCli} from '../lab/support/cli.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 import {runnerPid, untilHolds} from '../lab/support/drills.ts';
+import {drillsOn} from './support/drill-runs.ts';
 
 let world: DeployedLab;
+const {untilWell, confirmOf, run} = drillsOn(() => world.config);
 
 beforeAll(async () => {
   world = await deployedLab();
-  await world.lab.save('before-drills');
 }, 1_200_000);
 
 afterAll(async () => {
   for (const machine of await world.lab.status()) if (machine.power !== 'on') await world.lab.poweron(machine.name);
 });
-
-/** Green, but for an address that these drills move more often than usual. */
-async function untilWell(): Promise<void> {
-  await untilHolds(
-    'everything to be green',
-    async () => {
-      const {status} = await statusOf(world.config);
-      const against = status.findings.filter(({level, code}) => level !== 'info' && code !== 'VipFlapping');
-      return status.verdict !== 'unknown' && against.length === 0;
-    },
-    300_000,
-  );
-}
-
-async function confirmOf(id: string): Promise<readonly string[]> {
-  const plan = await cli(['drill', 'run', id, '--dry-run', '--json', '--config', world.config]);
-  const {target}: {readonly target: string} = JSON.parse(plan.stdout);
-  return ['--yes', '--confirm', target, '--reason', 'long test', '--config', world.config];
-}
-
-async function run(id: string): Promise<DrillReport> {
-  const {stdout, stderr} = await cli(['drill', 'run', id, '--json', ...(await confirmOf(id))], {timeoutMs: 900_000});
-  const {report}: {readonly report: DrillReport | null} = JSON.parse(stdout);
-  if (report === null) throw new Error(`${id} left no report\n${stdout}\n${stderr}`);
-  return report;
-}
 
 /** On its target: the script of the drill went through, and its mark is gone. */
 const restored = (runId: string): string =>
@@ -140,51 +113,6 @@ describe('a drill whose own ssh to its target is cut in the middle', () => {
     await untilWell();
   });
 });
-
-/** Wherever their start has put them: the address, Redis' master and the control of Slurm are brought onto the first controller. */
-async function allOnFirst(): Promise<void> {
-  const first = 'server1';
-  const {status} = await statusOf(world.config);
-  expect(status.services['slurm']?.facts?.['inControl']).toBe(first);
-  if (!status.vip.owners.includes(first)) await acted(world.config, first, 'failover-vip', '--to', first);
-  if (status.services['redis']?.facts?.['master'] !== first)
-    await acted(world.config, first, 'switch-redis', '--to', first);
-  await untilWell();
-}
-
-describe('D14 of the controller with all active roles, five times in a row', () => {
-  it('meets the targets, loses no acknowledged Galera or Gluster write, and recovers automatically', async () => {
-    const reports: DrillReport[] = [];
-    for (let turn = 0; turn < 5; turn += 1) {
-      await world.lab.restore('before-drills');
-      await untilWell();
-      await allOnFirst();
-      reports.push(await run('D14'));
-    }
-    const medians = Object.fromEntries(
-      ['keepalived', 'mariadb', 'redis', 'glusterfs', 'slurm'].map((service) => [service, medianOf(reports, service)]),
-    );
-    for (const report of reports) {
-      expect(report.healMs).not.toBeNull();
-      for (const {service, loss} of report.services)
-        if (service === 'mariadb' || service === 'glusterfs') expect(loss?.lost).toBe(0);
-    }
-    console.log(
-      `D14 medians in ms: ${JSON.stringify(medians)}, load ${reports.map(({conditions}) => conditions['load of this machine']).join('; ')}`,
-    );
-    expect(medians['keepalived']).toBeLessThanOrEqual(1_000);
-    expect(medians['mariadb']).toBeLessThanOrEqual(3_000);
-    expect(medians['redis']).toBeLessThanOrEqual(4_000);
-    expect(medians['glusterfs']).toBeLessThanOrEqual(5_000);
-    expect(medians['slurm']).toBeLessThanOrEqual(15_000);
-  }, 3_600_000);
-});
-
-function medianOf(reports: readonly DrillReport[], name: string): number {
-  const values = reports.flatMap(({services}) => services.filter(({service}) => service === name).map(worstRto));
-  const sorted = values.map((value) => value ?? Number.POSITIVE_INFINITY).sort((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)] ?? Number.POSITIVE_INFINITY;
-}
 
 describe('a power-off while jobs are being submitted', () => {
   it('leaves exactly one active slurmctld', async () => {

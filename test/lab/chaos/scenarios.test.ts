@@ -1,4 +1,4 @@
-// The faults that once lost the job queue or left the cluster down. test/long/chaos.test.ts has the others.
+// The faults that once lost the job queue or left the cluster down. test/long/chaos-scenarios.test.ts has the others.
 
 import {beforeAll, it} from 'vitest';
 import {expectCampaignToPass, prepareChaosLab} from '../support/chaos.ts';
