@@ -17,6 +17,7 @@ import type {CommandOptions} from './options.ts';
 import {makePaint, type Paint} from './paint.ts';
 import {noteText} from './run/plan-text.ts';
 import {type Session, withSession} from './run/session.ts';
+import {glyphs} from './status-text.ts';
 
 export function runDoctor(io: CliIo, options: CommandOptions): Promise<number> {
   return withSession(io, options, async ({loaded: {config}, transport}) => {
@@ -55,8 +56,6 @@ export function doctorJson(results: readonly CheckResult[], language: Language):
   }));
   return `${JSON.stringify({schema: 1, level: worstLevel(results.map(({level}) => level)), checks})}\n`;
 }
-
-const glyphs: Readonly<Record<FindingLevel, string>> = {ok: '✔', info: 'i', warning: '▲', critical: '✖', unknown: '?'};
 
 export function doctorText(results: readonly CheckResult[], language: Language, paint: Paint): string {
   const mark = (level: FindingLevel): string => paint.level(level, glyphs[level]);
