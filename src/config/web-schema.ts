@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import {roles} from '../core/web/accounts.ts';
 import {appsSchema} from './app-schema.ts';
+import {pamSchema, secondFactorSchema} from './sign-in-schema.ts';
 import {ipv4, localPath, secret} from './value-schemas.ts';
 
 const absolutePath = z.string().regex(/^\/[A-Za-z0-9_./-]*$/, 'an absolute path of letters, digits, _ . - and /');
@@ -211,4 +212,8 @@ export const webSchema = z.strictObject({
     })
     .optional()
     .describe('Assign portal roles from the groups that the identity provider reports at each sign-in.'),
+  pam: pamSchema.optional().describe("Sign-in with the controllers' Unix accounts through PAM. It is off by default."),
+  second_factor: secondFactorSchema
+    .optional()
+    .describe('Codes from an authenticator app (TOTP), for users who sign in with a password or through PAM.'),
 });

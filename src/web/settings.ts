@@ -61,6 +61,8 @@ export const webSettingsSchema = z.strictObject({
     .default(null),
   saml: webSchema.shape.saml,
   groups: webSchema.shape.groups,
+  pam: webSchema.shape.pam,
+  secondFactor: webSchema.shape.second_factor,
   /** `nodes` lists all compute nodes as a Slurm hostlist. */
   apps: appsSchema.extend({nodes: z.string()}).optional(),
 });

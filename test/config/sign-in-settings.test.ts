@@ -49,3 +49,36 @@ it('gives the encryption key only to Auth, as a credential', () => {
   const units = files.filter(({content}) => JSON.stringify(content).includes('LoadCredential=saml_key'));
   expect(units.map(({path}) => path)).toEqual([expect.stringContaining('@auth')]);
 });
+
+it('installs nothing for PAM by default, and writes no setting that an older version would reject', () => {
+  const {settings, files} = deploy({});
+  expect(files.filter(({path, content}) => /pam/.test(path) || JSON.stringify(content).includes('hpcha-pam'))).toEqual(
+    [],
+  );
+  expect(Object.keys(settings).filter((key) => ['pam', 'secondFactor'].includes(key))).toEqual([]);
+});
+
+it('installs the PAM helper with its socket and service file, and passes the roles to it', () => {
+  const {settings, files} = deploy({pam: {roles: {hpc: 'user'}}, second_factor: {required_roles: ['admin']}});
+  const text = (name: string) => files.find(({path}) => path.endsWith(name))?.content.join('');
+  expect(settings).toMatchObject({
+    pam: {roles: {hpc: 'user'}, session_hours: 8},
+    secondFactor: {required_roles: ['admin']},
+  });
+  expect(text('/hpcha-helpers.target')).toContain('Wants=hpcha-pam.socket');
+  expect(text('/hpcha-pam.socket')).toMatch(
+    /ListenStream=\/run\/hpcha\/pam.sock.*SocketGroup=hpcha-web\nSocketMode=0660/s,
+  );
+  expect(text('/hpcha-pam@.service')).toContain(
+    'python3 -I /usr/local/lib/hpcha/pam-helper.py /etc/hpcha/web/web.json',
+  );
+  expect(text('/usr/local/lib/hpcha/pam-helper.py')).toContain('pam_acct_mgmt');
+  expect(text('/etc/pam.d/hpcha')).toContain('@include common-auth\n@include common-account\n');
+});
+
+it('gives the key of the second factors only to Auth', () => {
+  const units = deploy({}).files.filter(({content}) =>
+    JSON.stringify(content).includes('Credential=second_factor_key'),
+  );
+  expect(units.map(({path}) => path)).toEqual([expect.stringContaining('@auth')]);
+});

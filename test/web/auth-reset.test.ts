@@ -9,8 +9,12 @@ import {kimsPassword, makeTestAuth, type TestAuth} from './support/test-auth.ts'
 const passwords = makePasswords({memory: 64, passes: 1, parallelism: 1});
 const once = 'abcde-fghij-kmnop-qrstu';
 
-function reset({users, sessions, attempts}: TestAuth, name: string) {
-  return resetPassword({users, sessions, attempts, hash: (one) => passwords.hash(one)}, name, new Secret(once));
+function reset({users, sessions, attempts, secondFactors}: TestAuth, name: string) {
+  return resetPassword(
+    {users, sessions, attempts, secondFactors, hash: (one) => passwords.hash(one)},
+    name,
+    new Secret(once),
+  );
 }
 
 describe('a reset', () => {

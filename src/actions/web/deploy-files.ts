@@ -81,6 +81,7 @@ function secretFiles(config: ClusterConfig): readonly RootFile[] {
   const all: readonly (readonly [CredentialName | 'peer_key', SecretRef])[] = [
     ['jwt_seed', tokenSecret(config, `token-seed/${config.cluster.name}`)],
     ['session_key', sessionSecret(config)],
+    ['second_factor_key', {secret: 'generated.web_second_factor'}],
     ['db_auth', authPassword(config)],
     ['cluster_key', {secret: 'generated.web_cluster'}],
     ['peer_key', {secret: 'generated.web_peer'}],

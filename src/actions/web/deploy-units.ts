@@ -3,13 +3,13 @@
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
 import {type CredentialName, type WebServiceName, webServices} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
 import type {RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {alertSecrets, servicesMark} from './deploy-files.ts';
+import {offersPam, pamFiles} from './deploy-pam.ts';
 import {
   executablePath,
   type HelperName,
@@ -23,7 +23,7 @@ import {
 
 /** Each service gets only its own secrets. Only Auth has the private key of the tokens and the database password. */
 const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> = {
-  auth: ['jwt_seed', 'session_key', 'db_auth', 'redis'],
+  auth: ['jwt_seed', 'session_key', 'second_factor_key', 'db_auth', 'redis'],
   jobs: ['redis'],
   files: ['redis'],
   metrics: ['redis', 'cluster_key'],
@@ -38,6 +38,11 @@ const credentials: Readonly<Record<WebServiceName, readonly CredentialName[]>> =
  * (docs/development/web-services.md).
  */
 export const helpers: readonly HelperName[] = ['act', 'as', 'look', 'peer'];
+
+/** The helper `pam` serves Auth, and is installed only where it is needed. */
+function socketsOn(config: ClusterConfig, controller: ControllerConfig): readonly HelperName[] {
+  return offersPam(config, controller) ? [...helpers, 'pam'] : helpers;
+}
 
 /** A witness runs only the service that monitors the cluster and sends alerts. */
 function servicesOn({services}: ControllerConfig): readonly WebServiceName[] {
@@ -61,6 +66,7 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
   const unit = (name: string, template: string, data: object, marks: readonly string[]): RootFile => ({
     ...{path: `${systemdDirectory}/${name}`, content: render(template, data), mode: '0644', marks},
   });
+  const sockets = socketsOn(config, controller);
   const mount = config.storage.gluster.mount_point;
   return [
     unit('hpcha-web@.service', 'web/service.service', {program: executablePath}, [servicesMark]),
@@ -71,12 +77,13 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
         return unit(`${unitOf(name)}.d/credentials.conf`, 'web/service-credentials.conf', data, [servicesMark]);
       }),
     unit(webTarget, 'web/web.target', {services: names}, [servicesMark]),
-    ...helpers.map((name) => unit(socketUnit(name), 'web/helper.socket', socketOf(name, controller), [helpersMark])),
-    unit(helpersTarget, 'web/helpers.target', {helpers}, [helpersMark]),
+    ...sockets.map((name) => unit(socketUnit(name), 'web/helper.socket', socketOf(name, controller), [helpersMark])),
+    unit(helpersTarget, 'web/helpers.target', {helpers: sockets}, [helpersMark]),
     // Each connection starts a new helper process, so a changed unit needs no restart.
     ...helpers.map((name) =>
       unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program: executablePath, mount}, []),
     ),
+    ...(offersPam(config, controller) ? pamFiles() : []),
   ];
 }
 
@@ -91,9 +98,9 @@ function socketUnit(name: HelperName): string {
 }
 
 /** Starts and enables the helper sockets. */
-export function helperSteps(stage: string, on: HostName): readonly Step[] {
-  const unit = helpersTarget;
-  const members = helpers.map(socketUnit);
+export function helperSteps(stage: string, config: ClusterConfig, controller: ControllerConfig): readonly Step[] {
+  const [on, unit] = [controller.hostname, helpersTarget];
+  const members = socketsOn(config, controller).map(socketUnit);
   return [
     step({
       stage,

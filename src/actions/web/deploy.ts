@@ -19,6 +19,7 @@ import {appStages, appSteps} from './deploy-apps.ts';
 import {acmeSteps, certificateFiles, certificateSteps} from './deploy-certificate.ts';
 import {baseFiles, baseSteps} from './deploy-files.ts';
 import {deploysGrafana, grafanaNotes, grafanaSteps} from './deploy-grafana.ts';
+import {pamPackages} from './deploy-pam.ts';
 import {prometheusFiles, prometheusSteps} from './deploy-prometheus.ts';
 import {nginxDefaultsSteps, proxyFiles, proxyRestarts, proxyStart} from './deploy-proxy.ts';
 import {helperSteps, restartSteps, servicesRespond, startSteps, unitFiles} from './deploy-units.ts';
@@ -55,7 +56,7 @@ function planWeb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     steps: [
       ...observers.flatMap((controller) => fileSteps(snapshot, config, controller)),
       ...administratorSteps('web-administrator', config),
-      ...observers.flatMap((each) => [...helperSteps('web-start', each.hostname), ...startSteps('web-start', each)]),
+      ...observers.flatMap((each) => [...helperSteps('web-start', config, each), ...startSteps('web-start', each)]),
       ...observers.flatMap((each) => restartSteps('web-restart', each)),
       ...hosts.flatMap((on) => proxyStart('web-proxy', on)),
       ...hosts.flatMap((on) => proxyRestarts('web-proxy-reload', on)),
@@ -88,6 +89,7 @@ function fileSteps(
   const packages = [
     ...(sets?.web ?? []),
     ...(config.web.apps ? sessionPackages : []),
+    ...(config.web.pam ? pamPackages : []),
     ...(config.web.tls.mode === 'acme' ? (sets?.acme ?? []) : []),
     ...(prometheusSteps(stage, on, config).length > 0 ? (sets?.history ?? []) : []),
     ...(withGrafana ? (sets?.grafana ?? []) : []),

@@ -38,6 +38,7 @@ export function stopWeb(context: ActionContext<StopInput>): StopPart {
           hosts: unit === prometheus.unit ? hosts : hostnames(observersOf(context.config)),
         }),
       ),
+      ...(context.config.web.pam ? stopUnitSteps({stage: services, unit: 'hpcha-pam.socket', hosts}) : []),
     ],
     blockers: [],
     decidedBy: everywhere ? {web: 'nowhere in service'} : {},

@@ -36,7 +36,7 @@ export const grafana = {
 /** The port on which the helpers of different controllers talk to each other. */
 export const peerPort = 5011;
 
-export type HelperName = 'act' | 'as' | 'look' | 'peer';
+export type HelperName = 'act' | 'as' | 'look' | 'peer' | 'pam';
 
 export function unitOf(name: WebServiceName): string {
   return `hpcha-web@${name}.service`;

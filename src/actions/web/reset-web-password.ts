@@ -62,7 +62,7 @@ export function planResetPassword({snapshot, config, input: {user}}: ActionConte
         }),
       ],
       mayLose: t(
-        'Unsaved work of {user} in the portal. All sessions of this user are signed out, and the old password stops working.',
+        'Unsaved work of {user} in the portal. All sessions of this user are signed out, and the old password and the second factor stop working.',
         {user},
       ),
       notes: [],

@@ -63,6 +63,8 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
           },
     saml: web.saml && {...web.saml, encryption_key: undefined},
     groups: web.groups,
+    pam: web.pam,
+    secondFactor: web.second_factor,
     apps: web.apps && {...web.apps, nodes: compressHostlist(config.nodes.compute_nodes.map(({hostname}) => hostname))},
   };
 }

@@ -32,7 +32,16 @@ export const authSchema: readonly string[] = [
     changes BIGINT UNSIGNED NOT NULL DEFAULT 0
   ) ENGINE=InnoDB`,
   'INSERT IGNORE INTO admin_guard (id, changes) VALUES (1, 0)',
+  // This is a table of its own, so that `users` stays as older controllers know it.
+  `CREATE TABLE IF NOT EXISTS second_factors (
+    user_id BIGINT UNSIGNED NOT NULL PRIMARY KEY,
+    format TINYINT UNSIGNED NOT NULL,
+    encrypted_key VARCHAR(512) NOT NULL,
+    last_step BIGINT UNSIGNED NOT NULL,
+    recovery_hashes VARCHAR(1024) NOT NULL,
+    failures INT UNSIGNED NOT NULL
+  ) ENGINE=InnoDB DEFAULT CHARSET=ascii COLLATE=ascii_bin`,
 ];
 
 /** The sorted table names, as `SHOW TABLES` lists them once the schema exists. */
-export const authTables: readonly string[] = ['admin_guard', 'users'];
+export const authTables: readonly string[] = ['admin_guard', 'second_factors', 'users'];

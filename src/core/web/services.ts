@@ -50,6 +50,7 @@ export function maxBodyBytesByService(): Readonly<Record<string, number>> {
 export type CredentialName =
   | 'jwt_seed'
   | 'session_key'
+  | 'second_factor_key'
   | 'db_auth'
   | 'redis'
   | 'cluster_key'

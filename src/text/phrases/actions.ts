@@ -377,6 +377,6 @@ export const actionsPhrases = definePhrases(() => ({
   'issue a one-time password for {user}': '{user}의 일회용 비밀번호 발급',
   'reset the portal password of {user}': '포털 사용자 {user}의 비밀번호 재설정',
   'set the one-time password of {user}': '{user}의 일회용 비밀번호 설정',
-  'Unsaved work of {user} in the portal. All sessions of this user are signed out, and the old password stops working.':
-    '{user}이(가) 포털에서 저장하지 않은 내용. 이 사용자의 모든 세션이 로그아웃되며 이전 비밀번호는 더 이상 쓸 수 없습니다.',
+  'Unsaved work of {user} in the portal. All sessions of this user are signed out, and the old password and the second factor stop working.':
+    '{user}이(가) 포털에서 저장하지 않은 내용. 이 사용자의 모든 세션이 로그아웃되며 이전 비밀번호와 2단계 인증은 더 이상 쓸 수 없습니다.',
 }));

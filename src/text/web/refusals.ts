@@ -9,6 +9,7 @@ import {workRefusals} from './job-refusals.ts';
 import {liveRefusals} from './live-refusals.ts';
 import type {RefusalStatus, RefusalText} from './refusal-table.ts';
 import {sessionRefusals} from './session-refusals.ts';
+import {signInRefusals} from './sign-in-refusals.ts';
 
 /** The Korean for the reasons that fill `{why}`. Services pass them in English, which is how they are logged. */
 const inKorean: Readonly<Record<string, string>> = {
@@ -34,6 +35,7 @@ export const refusals = {
   ...sessionRefusals,
   ...appRefusals,
   ...authRefusals,
+  ...signInRefusals,
   ...fileRefusals,
   ...workRefusals,
   ...liveRefusals,

@@ -12,6 +12,7 @@ import {databaseAddress, ensureSchema, type GaleraPool, openGalera} from './data
 import {anyAdmin, anyAdminQuery, firstAdministratorName, makeFirstAdmin} from './first-administrator.ts';
 import {checkNewPassword, hashPassword} from './passwords.ts';
 import {type Reset, resetPassword} from './reset-password.ts';
+import {sqlSecondFactors} from './second-factor/sql-store.ts';
 import {redisSessionStore} from './session-store.ts';
 import {sqlUserStore} from './sql-user-store.ts';
 import {userNameSchema} from './user.ts';
@@ -109,7 +110,8 @@ export async function resetFromStdin(settingsFile: string, name: string, io: Adm
     await waitForRedis(redis.open);
     return await withDatabase(settingsFile, io, async (galera) => {
       const sessions = redisSessionStore(redis.open);
-      const parts = {users: sqlUserStore(galera), sessions, attempts: redisAttempts(redis.open), hash: hashPassword};
+      const stores = {users: sqlUserStore(galera), secondFactors: sqlSecondFactors(galera)};
+      const parts = {...stores, sessions, attempts: redisAttempts(redis.open), hash: hashPassword};
       return printReset(await resetPassword(parts, name, password), name, settings, io);
     });
   } finally {

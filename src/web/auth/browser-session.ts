@@ -7,12 +7,15 @@ import type {WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type CookieName, cookieAttributes, cookieNames, cookieValues, csrfTokenOf} from '../session/cookies.ts';
 import type {AttemptStore} from './attempts.ts';
+import type {Pam} from './pam/helper-client.ts';
 import type {Passwords} from './passwords.ts';
 import {allRefreshTokens} from './refresh-cookies.ts';
+import {renewalObjection} from './renewal-objection.ts';
+import type {SecondFactorStore} from './second-factor/factor.ts';
 import {decideRefresh, idleMs, type Session, type SessionStore} from './session-store.ts';
 import {accessSeconds, type RefreshToken, type RefreshTokens, type SignToken} from './tokens.ts';
 import type {UnixAccounts} from './unix-accounts.ts';
-import {type ShownUser, shownUser, type User, type UserStore} from './user.ts';
+import {hasProvider, isPamUser, type ShownUser, shownUser, type User, type UserStore} from './user.ts';
 
 /** The response when a session starts or is refreshed. */
 export type SessionResponse = {
@@ -62,6 +65,12 @@ export async function continueSession(
     await inRedis(() => parts.sessions.end(token.sid));
     throw new WebRefusal('refresh-invalid');
   }
+  const objection = await renewalObjection(parts, user, request.ip);
+  if (objection !== undefined) {
+    parts.context.log('info', 'session-not-renewed', {user: user.name, why: objection});
+    await inRedis(() => parts.sessions.end(token.sid));
+    throw new WebRefusal('refresh-invalid');
+  }
   const session = await inRedis(() => advance(parts, token, agentOf(request)));
   if (parts.context.now() - session.createdAt > providerSessionMs(parts, user)) {
     await inRedis(() => parts.sessions.end(token.sid));
@@ -74,8 +83,10 @@ const defaultProviderSessionHours = 8;
 
 /** The portal learns that the provider has withdrawn a person's access only at a sign-in, so it demands one regularly. */
 function providerSessionMs({context}: AuthDeps, user: User): number {
-  const {oidc, saml} = context.settings;
-  if (user.oidcSubject === null || (oidc === null && saml === undefined)) return Number.POSITIVE_INFINITY;
+  const {oidc, saml, pam} = context.settings;
+  // PAM's account check does not notice a password that was changed or locked in the directory.
+  if (pam !== undefined && isPamUser(user)) return pam.session_hours * 3_600_000;
+  if (!hasProvider(user) || (oidc === null && saml === undefined)) return Number.POSITIVE_INFINITY;
   return (oidc?.sessionHours ?? saml?.session_hours ?? defaultProviderSessionHours) * 3_600_000;
 }
 
@@ -187,6 +198,8 @@ export type AuthDeps = {
   readonly sessions: SessionStore;
   readonly attempts: AttemptStore;
   readonly accounts: UnixAccounts;
+  readonly pam: Pam;
+  readonly secondFactors: SecondFactorStore;
   readonly sign: SignToken;
   readonly refresh: RefreshTokens;
   readonly passwords: Passwords;

@@ -2,10 +2,11 @@
 
 import {createHash} from 'node:crypto';
 import {unixNamePattern} from '../../core/unix-name.ts';
-import {includesRole, type Role} from '../../core/web/accounts.ts';
+import type {Role} from '../../core/web/accounts.ts';
 import type {RefusalCode} from '../../text/web/refusals.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {type AuthDeps, inRedis} from './browser-session.ts';
+import {highestRole} from './group-roles.ts';
 import {type Identity, IdentityRefused} from './identity.ts';
 import {type User, userNameSchema} from './user.ts';
 
@@ -38,14 +39,6 @@ export async function userOf(parts: AuthDeps, identity: Identity): Promise<User>
   if (changed !== 'last-admin') return changed;
   await revokeAccess(parts, user);
   throw new IdentityRefused('last-admin', identity, `the last administrator cannot get the role ${role}`);
-}
-
-/** Keycloak sends the top-level group `staff` as `/staff` by default. A subgroup matches only by its whole path. */
-function highestRole(groupRoles: Readonly<Record<string, Role>>, groups: readonly string[]): Role | undefined {
-  const given = Object.entries(groupRoles).flatMap(([group, role]) =>
-    groups.includes(group) || groups.includes(`/${group}`) ? [role] : [],
-  );
-  return given.find((one) => given.every((other) => includesRole(one, other)));
 }
 
 function storedSubject({issuer, subject, name}: Identity): string {
@@ -122,7 +115,7 @@ async function addUser({users, accounts, context}: AuthDeps, {name, role, subjec
     context.log('warning', 'unix-not-bound', {user: name, account, why: fault ?? 'another portal user is bound to it'});
 }
 
-async function changeRole(parts: AuthDeps, user: User, role: Role): Promise<User | 'last-admin'> {
+export async function changeRole(parts: AuthDeps, user: User, role: Role): Promise<User | 'last-admin'> {
   if (user.role === role) return user;
   const changing = parts.users.change(user.id, {role});
   if (!(await succeeds(changing, 'last-admin'))) return 'last-admin';
@@ -145,7 +138,7 @@ async function revokeAccess(parts: AuthDeps, user: User): Promise<void> {
 }
 
 /** Resolves to false if the work is refused with the expected code. Any other error is rethrown. */
-async function succeeds(work: Promise<unknown>, expected: RefusalCode): Promise<boolean> {
+export async function succeeds(work: Promise<unknown>, expected: RefusalCode): Promise<boolean> {
   try {
     await work;
     return true;

@@ -8,7 +8,10 @@ import {redisAttempts} from './attempts.ts';
 import type {AuthDeps} from './browser-session.ts';
 import {databaseAddress, ensureSchema, openGalera} from './database.ts';
 import {addOidcRoutes} from './oidc.ts';
+import {pamHelper} from './pam/helper-client.ts';
 import {makePasswords} from './passwords.ts';
+import {addSecondFactorRoutes} from './second-factor/routes.ts';
+import {sqlSecondFactors} from './second-factor/sql-store.ts';
 import {addSessionRoutes} from './session-routes.ts';
 import {redisSessionStore} from './session-store.ts';
 import {sqlUserStore} from './sql-user-store.ts';
@@ -17,7 +20,10 @@ import {unixAccounts} from './unix-accounts.ts';
 import {addUserRoutes} from './user-routes.ts';
 
 /** Everything outside this process, which tests replace. */
-export type AuthStores = Pick<AuthDeps, 'users' | 'sessions' | 'attempts' | 'accounts' | 'passwords'>;
+export type AuthStores = Pick<
+  AuthDeps,
+  'users' | 'sessions' | 'attempts' | 'accounts' | 'passwords' | 'pam' | 'secondFactors'
+>;
 
 export const registerAuth: RegisterService = async (app, context) => {
   const {stores, end} = await openStores(context);
@@ -42,6 +48,7 @@ export function registerAuthWith(stores: AuthStores): RegisterService {
     health.add('database', {essential: true, check: stores.users.ping});
     health.add('redis', {essential: true, check: stores.sessions.ping});
     addSessionRoutes(app, parts);
+    addSecondFactorRoutes(app, parts);
     addUserRoutes(app, parts);
     if (settings.saml === undefined) await addOidcRoutes(app, parts);
     else await (await import('./saml.ts')).addSamlRoutes(app, parts, settings.saml);
@@ -64,6 +71,8 @@ async function openStores(
       attempts: redisAttempts(redis),
       accounts: unixAccounts,
       passwords: makePasswords(),
+      pam: pamHelper(),
+      secondFactors: sqlSecondFactors(galera),
     },
     end: galera.end,
   };

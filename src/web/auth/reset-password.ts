@@ -1,13 +1,15 @@
-// Gives a user a one-time password and revokes the user's sessions.
+// Gives a user a one-time password, removes the second factor and revokes the user's sessions.
 
 import {type HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Secret} from '../../core/secret.ts';
 import type {AttemptStore} from './attempts.ts';
+import type {SecondFactorStore} from './second-factor/factor.ts';
 import type {SessionStore} from './session-store.ts';
 import type {UserStore} from './user.ts';
 
 export type ResetDeps = {
   readonly users: Pick<UserStore, 'byName' | 'setPassword'>;
+  readonly secondFactors: Pick<SecondFactorStore, 'remove'>;
   readonly sessions: Pick<SessionStore, 'raiseEpoch'>;
   readonly attempts: Pick<AttemptStore, 'lift'>;
   readonly hash: (password: Secret) => Promise<string>;
@@ -29,6 +31,8 @@ export async function resetPassword(parts: ResetDeps, name: string, password: Se
   if (user === undefined) return {kind: 'unknown'};
   if (user.disabled) return {kind: 'disabled'};
   const epoch = await parts.users.setPassword(user.id, await parts.hash(password), true);
+  // This comes second, so that the old password never works without the second factor.
+  await parts.secondFactors.remove(user.id);
   try {
     await parts.sessions.raiseEpoch(user.id, epoch);
     await parts.attempts.lift(user.name);

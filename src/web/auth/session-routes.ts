@@ -18,10 +18,11 @@ import {
   inRedis,
   newSid,
 } from './browser-session.ts';
-import {checkPassword} from './check-password.ts';
+import {asConfirmation, checkCredentials, checkPassword} from './check-password.ts';
 import {checkNewPassword, maxPasswordLength} from './passwords.ts';
 import {allRefreshTokens, refreshTokenIn} from './refresh-cookies.ts';
-import {shownUser, shownUserSchema, type User, userNameSchema} from './user.ts';
+import {requiresSecondFactor} from './second-factor/factor.ts';
+import {isPamUser, shownUser, shownUserSchema, type User, userNameSchema} from './user.ts';
 
 const password = z
   .string()
@@ -29,13 +30,24 @@ const password = z
   .max(maxPasswordLength)
   .transform((value) => new Secret(value));
 
-const sessionSchema = z.object({user: shownUserSchema, expiresAt: z.string(), csrf: z.string()});
+export const sessionSchema = z.object({user: shownUserSchema, expiresAt: z.string(), csrf: z.string()});
 const tokenSchema = z.object({token: z.string(), expiresAt: z.string(), user: shownUserSchema});
 
-const loginSchema = z.strictObject({
+export const codeSchema = z
+  .string()
+  .min(1)
+  .max(64)
+  .transform((value) => new Secret(value));
+
+export const credentialsSchema = z.strictObject({
   // An invalid name is treated like an unknown one, so that the response is the same.
-  name: z.string().min(1).max(200),
+  name: z.string().min(1).max(200).transform(nameOf),
   password,
+  /** Required only if the user has a second factor. */
+  code: codeSchema.optional(),
+});
+
+const loginSchema = credentialsSchema.extend({
   /**
    * `token` is for scripts, which send it as `Authorization: Bearer`. It comes without cookies and cannot be refreshed.
    */
@@ -43,7 +55,7 @@ const loginSchema = z.strictObject({
 });
 
 /** The rate limit per address for routes that compute an argon2 hash. Failed attempts are counted separately. */
-const costly = {rateLimit: {max: 100, timeWindow: 10_000}};
+export const costly = {rateLimit: {max: 100, timeWindow: 10_000}};
 
 export function addSessionRoutes(app: WebApp, parts: AuthDeps): void {
   const {context} = parts;
@@ -57,9 +69,11 @@ export function addSessionRoutes(app: WebApp, parts: AuthDeps): void {
       schema: {body: loginSchema, response: {200: z.union([sessionSchema, tokenSchema])}},
     },
     async (request, reply) => {
-      const {name, password, as} = request.body;
-      const user = await checkPassword(parts, {name: nameOf(name), password, address: request.ip});
-      logSignIn(parts, user, request, 'password');
+      const {as, ...credentials} = request.body;
+      const {user, hasSecondFactor} = await checkCredentials(parts, {...credentials, address: request.ip});
+      if (!hasSecondFactor && requiresSecondFactor(context.settings, user.role))
+        throw new WebRefusal('second-factor-setup-needed', {role: user.role});
+      logSignIn(parts, user, request, isPamUser(user) ? 'pam' : 'password');
       return as === 'token' ? tokenFor(parts, user) : beginSession(parts, user, request, reply);
     },
   );
@@ -87,7 +101,11 @@ function addOwnRoutes(app: WebApp, parts: AuthDeps): void {
     async (request, reply) => {
       const {current, next} = request.body;
       const {claims} = callerOf(request);
-      const user = await confirmOwn(parts, claims.name, current, request.ip);
+      // The current password is required, because the browser may have been left unattended.
+      const given = {name: claims.name, password: current, address: request.ip};
+      const user = await asConfirmation(checkPassword(parts, given));
+      // A password of the portal would keep working after the Unix account is disabled.
+      if (isPamUser(user)) throw new WebRefusal('pam-password');
       checkNewPassword(next, {name: user.name, old: current});
       const hash = await parts.passwords.hash(next);
       const epoch = await parts.users.setPassword(user.id, hash, false);
@@ -139,19 +157,6 @@ async function ownUser(parts: AuthDeps, request: FastifyRequest): Promise<User> 
   return user;
 }
 
-/**
- * Asks for the current password, because the browser may have been left unattended. Login rate limiting applies here
- * too.
- */
-async function confirmOwn(parts: AuthDeps, name: string, current: Secret, address: string): Promise<User> {
-  try {
-    return await checkPassword(parts, {name, password: current, address});
-  } catch (error) {
-    if (error instanceof WebRefusal && error.refusal === 'sign-in-failed') throw new WebRefusal('password-wrong');
-    throw error;
-  }
-}
-
 async function tokenFor(parts: AuthDeps, user: User) {
   const {token, expiresAt} = await parts.sign(claimsOf(user, newSid()));
   return {token, expiresAt: new Date(expiresAt).toISOString(), user: shownUser(user)};
@@ -167,7 +172,7 @@ export function logSignIn(
   parts: AuthDeps,
   user: User,
   request: FastifyRequest,
-  by: 'password' | 'oidc' | 'saml',
+  by: 'password' | 'pam' | 'oidc' | 'saml',
 ): void {
   const {log, now} = parts.context;
   log('info', 'signed-in', {user: user.name, from: request.ip, by});

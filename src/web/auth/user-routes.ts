@@ -7,7 +7,15 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import {callerOf} from '../session/gate.ts';
 import {type AuthDeps, inRedis} from './browser-session.ts';
 import {makeOneTimePassword} from './passwords.ts';
-import {newUserSchema, shownUser, shownUserSchema, type User, userChangeSchema} from './user.ts';
+import {
+  hasProvider,
+  isPamUser,
+  newUserSchema,
+  shownUser,
+  shownUserSchema,
+  type User,
+  userChangeSchema,
+} from './user.ts';
 
 const idSchema = z.object({id: z.string().regex(/^[1-9]\d{0,18}$/)});
 const listSchema = z.object({
@@ -57,6 +65,7 @@ export function addUserRoutes(app: WebApp, parts: AuthDeps): void {
     shownUser(await existing(parts, request.params.id)),
   );
   addChangeRoutes(app, parts);
+  addSignInRoutes(app, parts);
 }
 
 function addChangeRoutes(app: WebApp, parts: AuthDeps): void {
@@ -79,13 +88,21 @@ function addChangeRoutes(app: WebApp, parts: AuthDeps): void {
     if (user === undefined) throw new WebRefusal('user-unknown');
     await inRedis(() => parts.sessions.raiseEpoch(user.id, user.epoch + 1));
     audit(parts, request, 'user-removed', user);
+    await parts.secondFactors.remove(user.id);
     return reply.status(204).send();
   });
+}
+
+function addSignInRoutes(app: WebApp, parts: AuthDeps): void {
+  const onRequest = parts.context.gate.requireRole('admin');
+  const params = idSchema;
   app.post('/users/:id/password', {onRequest, schema: {params, response: {200: createdSchema}}}, async (request) => {
-    const {id, oidcSubject} = await existing(parts, request.params.id);
-    const {oidc, saml} = parts.context.settings;
+    const before = await existing(parts, request.params.id);
+    const {id} = before;
+    const {oidc, saml, pam} = parts.context.settings;
     // A password would keep working after the provider has withdrawn the person's access.
-    if (oidcSubject !== null && (oidc !== null || saml !== undefined)) throw new WebRefusal('password-not-allowed');
+    if (hasProvider(before) && (oidc !== null || saml !== undefined)) throw new WebRefusal('password-not-allowed');
+    if (isPamUser(before) && pam !== undefined) throw new WebRefusal('pam-password');
     const password = makeOneTimePassword();
     const epoch = await parts.users.setPassword(id, await parts.passwords.hash(password), true);
     await inRedis(() => parts.sessions.raiseEpoch(id, epoch));
@@ -103,9 +120,23 @@ function addChangeRoutes(app: WebApp, parts: AuthDeps): void {
   app.post('/users/:id/unlock', {onRequest, schema: {params, response: {204: z.null()}}}, async (request, reply) => {
     const user = await existing(parts, request.params.id);
     await inRedis(() => parts.attempts.lift(user.name));
+    await parts.secondFactors.update(user.id, async (factor) => ({next: {...factor, failures: 0}}));
     audit(parts, request, 'user-unlocked', user);
     return reply.status(204).send();
   });
+  app.post(
+    '/users/:id/reset-second-factor',
+    {onRequest, schema: {params, response: {204: z.null()}}},
+    async (request, reply) => {
+      const user = await existing(parts, request.params.id);
+      await parts.secondFactors.remove(user.id);
+      audit(parts, request, 'second-factor-reset', user);
+      // The lost device may still have a session.
+      const epoch = await parts.users.signOut(user.id);
+      await inRedis(() => parts.sessions.raiseEpoch(user.id, epoch));
+      return reply.status(204).send();
+    },
+  );
 }
 
 async function existing(parts: AuthDeps, id: string): Promise<User> {

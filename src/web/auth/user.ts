@@ -22,16 +22,32 @@ export type User = {
   readonly displayName: string;
   readonly unix: string | null;
   readonly role: Role;
-  /** Null if the user signs in only through the identity provider. */
+  /** Null if the user signs in only through the identity provider or PAM. */
   readonly passwordHash: string | null;
   readonly mustChange: boolean;
   readonly disabled: boolean;
   readonly epoch: number;
+  /** Links the user to a person at the identity provider, or to a Unix account (`pamSubject`). */
   readonly oidcSubject: string | null;
   /** Milliseconds since 1970. */
   readonly createdAt: number;
   readonly lastLoginAt: number | null;
 };
+
+/** The subject of a provider contains a space or begins with `sha256:`, so it never has this form. */
+export function pamSubject(name: string): string {
+  return `pam:${name}`;
+}
+
+/** A password from `reset-web-password` makes the user a local one, who can sign in while the directory is down. */
+export function isPamUser({name, oidcSubject, passwordHash}: User): boolean {
+  return oidcSubject === pamSubject(name) && passwordHash === null;
+}
+
+/** Whether the user has signed in through the identity provider. */
+export function hasProvider({name, oidcSubject}: User): boolean {
+  return oidcSubject !== null && oidcSubject !== pamSubject(name);
+}
 
 /** A user as the API returns it, without the password hash, the epoch and the provider's subject. */
 export const shownUserSchema = z.object({
@@ -44,6 +60,8 @@ export const shownUserSchema = z.object({
   disabled: z.boolean(),
   /** Has signed in through the identity provider at least once. */
   outside: z.boolean(),
+  /** Signs in with the password of the Unix account. */
+  pam: z.boolean(),
   createdAt: z.string(),
   lastLoginAt: z.string().nullable(),
 });
@@ -59,7 +77,8 @@ export function shownUser(user: User): ShownUser {
     role: user.role,
     mustChange: user.mustChange,
     disabled: user.disabled,
-    outside: user.oidcSubject !== null,
+    outside: hasProvider(user),
+    pam: isPamUser(user),
     createdAt: new Date(user.createdAt).toISOString(),
     lastLoginAt: user.lastLoginAt === null ? null : new Date(user.lastLoginAt).toISOString(),
   };

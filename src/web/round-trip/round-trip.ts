@@ -103,7 +103,7 @@ async function sessionParts(deps: RoundTripDeps): Promise<readonly PartResult[]>
   let cookies: Cookies = new Map();
   const signIn = await part('sign in', async () => {
     const made = await user();
-    const json = {name: made.name, password: made.password.reveal()};
+    const json = {name: made.name, password: made.password.reveal(), code: made.code?.reveal()};
     const response = await requestSite(site, '/api/auth/login', {method: 'POST', json}, signal);
     expectStatus(response, 200, 'sign in');
     cookies = cookiesOf(response);

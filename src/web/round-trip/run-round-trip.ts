@@ -136,7 +136,7 @@ async function withUsers(
   try {
     await waitForRedis(redis.open);
     const sessions = redisSessionStore(redis.open);
-    return await withDatabase(settingsFile, io, (galera) => work(throwawayUsers(galera, sessions, settings.node)));
+    return await withDatabase(settingsFile, io, (galera) => work(throwawayUsers(galera, sessions, settings)));
   } finally {
     redis.end();
   }

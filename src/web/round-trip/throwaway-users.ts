@@ -6,11 +6,21 @@ import {Secret} from '../../core/secret.ts';
 import {testAccount} from '../../core/web/test-account.ts';
 import type {GaleraPool} from '../auth/database.ts';
 import {hashPassword} from '../auth/passwords.ts';
+import {requiresSecondFactor} from '../auth/second-factor/factor.ts';
+import {newRecoveryCode, recoveryHash} from '../auth/second-factor/recovery-codes.ts';
+import {sqlSecondFactors} from '../auth/second-factor/sql-store.ts';
 import type {SessionStore} from '../auth/session-store.ts';
 import {sqlUserStore} from '../auth/sql-user-store.ts';
+import type {WebSettings} from '../settings.ts';
 
 /** A portal user for one test. Its password never leaves this process. */
-export type ThrowawayUser = {readonly id: string; readonly name: string; readonly password: Secret};
+export type ThrowawayUser = {
+  readonly id: string;
+  readonly name: string;
+  readonly password: Secret;
+  /** A recovery code, if the role `user` requires a second factor. */
+  readonly code?: Secret;
+};
 
 export type ThrowawayUsers = {
   /** Creates a user with the role `user`. It is refused if another user is already linked to the Unix account. */
@@ -32,9 +42,10 @@ export function throwawayPrefix(node: string): string {
 
 const own = "role = 'user' AND display_name = ?";
 
-export function throwawayUsers(galera: GaleraPool, sessions: Sessions, node: string): ThrowawayUsers {
+export function throwawayUsers(galera: GaleraPool, sessions: Sessions, settings: WebSettings): ThrowawayUsers {
   const users = sqlUserStore(galera);
-  const prefix = throwawayPrefix(node);
+  const secondFactors = sqlSecondFactors(galera);
+  const prefix = throwawayPrefix(settings.node);
   const ids = async (where: string, values: readonly (string | number)[]): Promise<readonly string[]> =>
     galera.transaction(async (sql) => {
       const text = `SELECT id FROM users WHERE ${own} AND ${where} LIMIT 100`;
@@ -46,6 +57,7 @@ export function throwawayUsers(galera: GaleraPool, sessions: Sessions, node: str
     // The row is deleted first, so that no token can be issued even if Redis is down.
     if (sid !== null) await sessions.end(sid);
     if (user !== undefined) await sessions.raiseEpoch(id, user.epoch + 1);
+    await secondFactors.remove(id);
   };
   const left = (): Promise<readonly string[]> => ids('LEFT(name, ?) = ?', [prefix.length, prefix]);
   return {
@@ -56,7 +68,16 @@ export function throwawayUsers(galera: GaleraPool, sessions: Sessions, node: str
       const name = `${prefix}${randomBytes(5).toString('hex')}`;
       const password = new Secret(randomBytes(24).toString('base64url'));
       const user = {name, displayName: testAccount.comment, role: 'user', unix} as const;
-      return {id: await users.add(user, await hashPassword(password), false), name, password};
+      const id = await users.add(user, await hashPassword(password), false);
+      if (!requiresSecondFactor(settings, user.role)) return {id, name, password};
+      const code = newRecoveryCode();
+      await secondFactors.enrol(id, 0, {
+        encryptedKey: '',
+        lastStep: 0,
+        recoveryHashes: [recoveryHash(code)],
+        failures: 0,
+      });
+      return {id, name, password, code};
     },
     remove,
     sweep: async () => {

@@ -3,10 +3,12 @@
 import type {InjectOptions} from 'fastify';
 import {Secret} from '../../../src/core/secret.ts';
 import type {WebApp} from '../../../src/web/app/web-app.ts';
+import type {Pam} from '../../../src/web/auth/pam/helper-client.ts';
 import {makePasswords, type Passwords} from '../../../src/web/auth/passwords.ts';
 import {registerAuthWith} from '../../../src/web/auth/register-auth.ts';
 import type {User} from '../../../src/web/auth/user.ts';
 import type {WebSettings} from '../../../src/web/settings.ts';
+import {memorySecondFactors, noPam} from './memory-sign-in.ts';
 import {memoryAttempts, memorySessions, memoryUsers, newUser} from './memory-stores.ts';
 import {makeTestKey, makeTestService, testNow, testOrigin} from './test-service.ts';
 
@@ -18,6 +20,7 @@ export async function makeTestAuth(
   changed: {
     readonly accounts?: (name: string) => string | undefined;
     readonly settings?: Partial<WebSettings>;
+    readonly pam?: Pam;
     readonly oidcSecret?: string;
     readonly samlKey?: string;
     readonly redis?: () => never;
@@ -42,7 +45,9 @@ export async function makeTestAuth(
   const sessions = memorySessions();
   const attempts = memoryAttempts();
   const accounts = async (name: string): Promise<string | undefined> => changed.accounts?.(name);
-  const service = await makeTestService(registerAuthWith({users, sessions, attempts, accounts, passwords}), {
+  const secondFactors = memorySecondFactors(users);
+  const stores = {users, sessions, attempts, accounts, passwords, secondFactors, pam: changed.pam ?? noPam};
+  const service = await makeTestService(registerAuthWith(stores), {
     name: 'auth',
     ...(changed.redis && {redis: changed.redis}),
     settings: changed.settings ?? {},
@@ -51,6 +56,7 @@ export async function makeTestAuth(
     credentials: {
       jwt_seed: String(key.privateKey.export({format: 'jwk'}).d),
       session_key: 'a session key of this test',
+      second_factor_key: 'a key for the second factors of this test',
       ...(changed.oidcSecret === undefined ? {} : {oidc_secret: changed.oidcSecret}),
       ...(changed.samlKey === undefined ? {} : {saml_key: changed.samlKey}),
     },
@@ -66,6 +72,7 @@ export async function makeTestAuth(
     users,
     sessions,
     attempts,
+    secondFactors,
     now: () => now,
     /** How many passwords were compared so far. */
     hashes: () => hashes,

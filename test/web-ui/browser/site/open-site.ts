@@ -22,6 +22,7 @@ import type {WebSettings} from '../../../../src/web/settings.ts';
 import {labConfig} from '../../../support/lab-config.ts';
 import {MemoryEventStore} from '../../../web/realtime/memory-event-store.ts';
 import {openAsSocket} from '../../../web/support/as-socket.ts';
+import {memorySecondFactors, noPam} from '../../../web/support/memory-sign-in.ts';
 import {memoryAttempts, memorySessions, memoryUsers} from '../../../web/support/memory-stores.ts';
 import {makeTestKey, testSettings} from '../../../web/support/test-service.ts';
 import {type ActHelper, makeActHelper} from './act-helper.ts';
@@ -96,6 +97,7 @@ export async function openSite(options: SiteOptions = {}): Promise<Site> {
   const credentials: Readonly<Record<string, string | undefined>> = {
     jwt_seed: String(key.privateKey.export({format: 'jwk'}).d),
     session_key: 'a session key of these tests',
+    second_factor_key: 'a key for the second factors of these tests',
     cluster_key: 'a cluster key of these tests',
     oidc_secret: options.provider === 'not-ready' ? '' : 'a secret of the provider',
   };
@@ -125,6 +127,8 @@ export async function openSite(options: SiteOptions = {}): Promise<Site> {
       users,
       sessions,
       attempts: counted,
+      pam: noPam,
+      secondFactors: memorySecondFactors(users),
       passwords,
       accounts: async (name) => (accounts[name] === undefined ? 'there is no such account' : undefined),
     }),
