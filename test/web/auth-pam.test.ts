@@ -108,6 +108,16 @@ describe('a sign-in through PAM', () => {
     const code = appCode(String(key), auth.now() + 30_000);
     expect((await browser.ask('POST', '/login', {name: 'lee', password, code})).status).toBe(200);
   });
+
+  it('gets no session from a setup that was started before the account was disabled', async () => {
+    const {auth, groups, browser} = await site();
+    const {ticket, key} = (await browser.ask('POST', '/second-factor/start', {name: 'lee', password})).body;
+    groups.delete('lee');
+    const code = appCode(String(key), auth.now());
+    expect((await browser.ask('POST', '/second-factor/confirm', {ticket, code})).code).toBe(
+      'second-factor-setup-expired',
+    );
+  });
 });
 
 describe('the session of a PAM user', () => {

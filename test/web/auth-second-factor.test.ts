@@ -1,5 +1,6 @@
 // The second factor through Auth's routes: setup, sign-in, single use, limits, and the ways to recover an account.
 
+import {readFileSync} from 'node:fs';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import * as z from 'zod';
@@ -64,6 +65,14 @@ describe('the decision about a code', () => {
   });
 });
 
+it('accepts the codes of a factor that was stored in format 1', async () => {
+  const auth = await makeTestAuth();
+  const sample = JSON.parse(readFileSync(new URL('second-factor-1.json', import.meta.url), 'utf8'));
+  auth.secondFactors.all.set('7', sample.stored);
+  for (const code of [appCode(sample.key, auth.now()), sample.recoveryCode])
+    expect((await auth.newBrowser().ask('POST', '/login', {...kim, code})).status).toBe(200);
+});
+
 describe('the setup', () => {
   it('needs the password, changes nothing until a valid code arrives, and then revokes the other sessions', async () => {
     const auth = await makeTestAuth();
@@ -80,7 +89,7 @@ describe('the setup', () => {
     expect((await browser.ask('GET', '/second-factor')).body).toMatchObject({enabled: true, recoveryCodesLeft: 10});
   });
 
-  it.each<[string, (auth: TestAuth, ticket: string) => unknown]>([
+  it.each<[string, (auth: TestAuth) => unknown]>([
     ['after 15 minutes', (auth) => auth.pass(15 * 60_000 + 1000)],
     ['after a change of password', (auth) => auth.users.setPassword('7', null, false)],
     ['after another setup was finished', (auth) => enrolled(auth)],
@@ -89,7 +98,7 @@ describe('the setup', () => {
     const auth = await makeTestAuth();
     const browser = auth.newBrowser();
     const setup = await start(browser);
-    await change(auth, setup.ticket);
+    await change(auth);
     expect((await confirm(auth, browser, setup)).code).toBe('second-factor-setup-expired');
     expect(browser.cookies.size).toBe(0);
   });

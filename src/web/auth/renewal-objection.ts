@@ -1,20 +1,17 @@
 // Checks at each refresh that the user would still be allowed to sign in.
 
 import type {AuthDeps} from './browser-session.ts';
-import {pamRole} from './pam/pam-role.ts';
+import {pamObjection} from './pam/pam-role.ts';
 import {requiresSecondFactor} from './second-factor/factor.ts';
-import {hasProvider, isPamUser, type User} from './user.ts';
+import {hasProvider, type User} from './user.ts';
 
 /**
  * Resolves to the reason why the session must not be renewed, or to undefined. An access token lasts ten minutes, so
  * that is the longest time for which a change of the Unix account or of the configuration goes unnoticed.
  */
 export async function renewalObjection(parts: AuthDeps, user: User, address: string): Promise<string | undefined> {
-  if (isPamUser(user)) {
-    const decision = await pamRole(parts, {name: user.name, address});
-    if ('why' in decision) return decision.why;
-    if (decision.role !== user.role) return `its groups now give the role ${decision.role}`;
-  }
+  const objection = await pamObjection(parts, user, address);
+  if (objection !== undefined) return objection;
   // The second factor of a single sign-on is the provider's concern.
   if (hasProvider(user) || !requiresSecondFactor(parts.context.settings, user.role)) return undefined;
   return (await parts.secondFactors.read(user.id)) === undefined ? 'the role requires a second factor' : undefined;

@@ -6,7 +6,7 @@ import {errorFields} from '../../app/web-log.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import type {AuthDeps} from '../browser-session.ts';
 import {highestRole} from '../group-roles.ts';
-import {userNameSchema} from '../user.ts';
+import {isPamUser, type User, userNameSchema} from '../user.ts';
 import type {PamRequest} from './helper-client.ts';
 
 export type PamDecision = {readonly role: Role} | {readonly why: string};
@@ -24,4 +24,12 @@ export async function pamRole({pam, context}: AuthDeps, request: PamRequest): Pr
   if (response.kind === 'refused') return {why: response.why};
   const role = highestRole(settings.roles, response.groups);
   return role === undefined ? {why: 'it is in no group of web.pam.roles'} : {role};
+}
+
+/** Resolves to the reason why a PAM user may no longer act in the stored role, or to undefined. */
+export async function pamObjection(parts: AuthDeps, user: User, address: string): Promise<string | undefined> {
+  if (!isPamUser(user)) return undefined;
+  const decision = await pamRole(parts, {name: user.name, address});
+  if ('why' in decision) return decision.why;
+  return decision.role === user.role ? undefined : `its groups now give the role ${decision.role}`;
 }

@@ -12,6 +12,7 @@ import {checkOrigin} from '../../session/cookies.ts';
 import {callerOf} from '../../session/gate.ts';
 import {type AuthDeps, beginSession, inRedis} from '../browser-session.ts';
 import {asConfirmation, checkCredentials} from '../check-password.ts';
+import {pamObjection} from '../pam/pam-role.ts';
 import {codeSchema, costly, credentialsSchema, logSignIn, sessionSchema} from '../session-routes.ts';
 import {isPamUser, type User} from '../user.ts';
 import {decryptTicket, encryptKey, encryptTicket} from './encryption.ts';
@@ -108,12 +109,14 @@ async function confirmSetup(
   const {context} = parts;
   const ticket = await decryptTicket(context, given.ticket);
   const before = ticket === undefined ? undefined : await parts.users.byId(ticket.userId);
-  if (ticket === undefined || before === undefined) throw new WebRefusal('second-factor-setup-expired');
+  // A new password, a change of role and disabling the user all increment the epoch, and so void the ticket.
+  if (ticket === undefined || before?.epoch !== ticket.epoch) throw new WebRefusal('second-factor-setup-expired');
   const lastStep = totpStep(ticket.key, given.code, context.now());
   if (lastStep === undefined) throw new WebRefusal('second-factor-wrong');
+  if ((await pamObjection(parts, before, request.ip)) !== undefined)
+    throw new WebRefusal('second-factor-setup-expired');
   const encryptedKey = await encryptKey(context, before.id, ticket.key);
   const factor = {encryptedKey, lastStep, recoveryHashes: ticket.recoveryHashes, failures: 0};
-  // A new password, a change of role and disabling the user all increment the epoch, and so void the ticket.
   if (!(await parts.secondFactors.enrol(before.id, ticket.epoch, factor)))
     throw new WebRefusal('second-factor-setup-expired');
   const user = {...before, epoch: ticket.epoch + 1};
