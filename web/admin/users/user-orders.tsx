@@ -20,7 +20,7 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
   const say = useSay();
   const {account} = useSession();
   const [failure, setFailure] = useState<Failure | null>(null);
-  const [asking, setAsking] = useState<'reset' | 'remove' | null>(null);
+  const [asking, setAsking] = useState<'reset' | 'reset-factor' | 'remove' | null>(null);
   const [said, setSaid] = useState(false);
   const carryOut = async <T,>(request: ApiRequest<T>, then: (value: T) => void): Promise<void> => {
     setSaid(false);
@@ -31,6 +31,11 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
   const reset = (): void =>
     void carryOut(resetPassword(user.id), ({oneTimePassword}) => done({name: user.name, password: oneTimePassword}));
   const plain = (order: 'sign-out' | 'unlock'): void => void carryOut(userCommand(user.id, order), () => setSaid(true));
+  const confirmed = {
+    reset,
+    'reset-factor': () => void carryOut(userCommand(user.id, 'reset-second-factor'), () => done(null)),
+    remove: () => void carryOut(removeUser(user.id), () => done(null)),
+  };
   const isSelf = account.id === user.id;
   return (
     <div className={style['orders']}>
@@ -45,6 +50,9 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
         </Button>
         <Button variant="default" size="xs" onClick={() => setAsking('reset')}>
           {say('users.reset')}
+        </Button>
+        <Button variant="default" size="xs" onClick={() => setAsking('reset-factor')}>
+          {say('users.reset-factor')}
         </Button>
         {!isSelf && (
           <>
@@ -68,11 +76,7 @@ export function UserOrders({user, done}: UserOrdersProps): ReactNode {
             <Button variant="default" size="xs" onClick={() => setAsking(null)}>
               {say('frame.cancel')}
             </Button>
-            <Button
-              color="red"
-              size="xs"
-              onClick={asking === 'reset' ? reset : () => void carryOut(removeUser(user.id), () => done(null))}
-            >
+            <Button color="red" size="xs" onClick={confirmed[asking]}>
               {say(`users.${asking}`)}
             </Button>
           </Group>

@@ -1,4 +1,4 @@
-// The profile page, with the account, the appearance settings and the password form.
+// The profile page, with the account, the appearance settings, the password form and the second factor.
 
 import {useMantineColorScheme} from '@mantine/core';
 import type {ReactNode} from 'react';
@@ -11,6 +11,7 @@ import {PasswordForm} from '../../shared/session/password-form.tsx';
 import {useSession} from '../../shared/session/use-session.tsx';
 import {useSay, useWords} from '../../shared/words/use-words.tsx';
 import style from './profile-page.module.css';
+import {SecondFactorPanel} from './second-factor-panel.tsx';
 
 export function ProfilePage(): ReactNode {
   const say = useSay();
@@ -36,10 +37,13 @@ export function ProfilePage(): ReactNode {
           </Panel>
           <LookPanel />
         </div>
-        <Panel title={say('password.button')}>
-          {changed && <Note level="ok">{say('password.done')}</Note>}
-          <PasswordForm name={account.name} changed={() => setChanged(true)} />
-        </Panel>
+        <div className="stack">
+          <Panel title={say('password.button')}>
+            {changed && <Note level="ok">{say('password.done')}</Note>}
+            {account.pam ? say('password.pam') : <PasswordForm name={account.name} changed={() => setChanged(true)} />}
+          </Panel>
+          <SecondFactorPanel />
+        </div>
       </div>
     </>
   );

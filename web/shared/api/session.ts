@@ -17,6 +17,8 @@ export const account = object({
   disabled: z._default(z.boolean(), false),
   /** Whether the user has ever signed in through the external identity provider. */
   outside: z._default(z.boolean(), false),
+  /** Whether the user signs in with the password of the Unix account. */
+  pam: z._default(z.boolean(), false),
   createdAt: maybe(timestamp),
   lastLoginAt: maybe(timestamp),
 });

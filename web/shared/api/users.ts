@@ -42,7 +42,7 @@ export function resetPassword(id: string): ApiRequest<CreatedUser> {
   return {path: `${userPath(id)}/password`, method: 'POST', schema: made};
 }
 
-export function userCommand(id: string, order: 'sign-out' | 'unlock'): ApiRequest<null> {
+export function userCommand(id: string, order: 'sign-out' | 'unlock' | 'reset-second-factor'): ApiRequest<null> {
   return {path: `${userPath(id)}/${order}`, method: 'POST', schema: ignoredBody};
 }
 

@@ -11,11 +11,13 @@ import {frameTexts} from './frame.ts';
 import {jobTexts} from './jobs.ts';
 import {monitoringTexts} from './monitoring.ts';
 import {glanceTexts} from './overview.ts';
+import {secondFactorTexts} from './second-factor.ts';
 import {sessionTexts} from './session.ts';
 
 export const pageTexts = {
   ...frameTexts,
   ...sessionTexts,
+  ...secondFactorTexts,
   ...glanceTexts,
   ...findingPageTexts,
   ...monitoringTexts,

@@ -1,0 +1,48 @@
+// The form that sends a code and so completes a sign-in or the setup of a second factor.
+
+import {Button, Group} from '@mantine/core';
+import type {FormEvent, ReactNode} from 'react';
+import {useState} from 'react';
+import type {ApiRequest} from '../api/call-api.ts';
+import type {Account} from '../api/session.ts';
+import {FailureNote} from '../kit/failure-note.tsx';
+import {useMutation} from '../resource/use-mutation.ts';
+import {useSay} from '../words/use-words.tsx';
+import {CodeField, codeIn} from './code-field.tsx';
+
+type CodeFormProps = {
+  readonly button: string;
+  readonly autoFocus?: boolean;
+  readonly requestFor: (code: string) => ApiRequest<{readonly user: Account}>;
+  readonly done: (account: Account) => void;
+  readonly cancel: () => void;
+};
+
+export function CodeForm({button, autoFocus = false, requestFor, done, cancel}: CodeFormProps): ReactNode {
+  const say = useSay();
+  const {busy, failure, order} = useMutation();
+  const [isEmpty, setEmpty] = useState(false);
+  const submit = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
+    event.preventDefault();
+    const form = event.currentTarget;
+    const code = codeIn(form);
+    setEmpty(code === '');
+    if (code === '') return;
+    form.reset();
+    await order(requestFor(code), ({user}) => done(user));
+  };
+  return (
+    <form className="stack" onSubmit={(event) => void submit(event)} noValidate>
+      {failure !== null && <FailureNote failure={failure} />}
+      <CodeField autoFocus={autoFocus} error={isEmpty && say('factor.code-needed')} />
+      <Group gap="xs">
+        <Button type="submit" loading={busy}>
+          {button}
+        </Button>
+        <Button variant="default" onClick={cancel}>
+          {say('frame.cancel')}
+        </Button>
+      </Group>
+    </form>
+  );
+}

@@ -1,0 +1,39 @@
+// Shows the key and the recovery codes of a new second factor, and turns it on once the user enters a valid code.
+
+import {QRCodeSVG} from 'qrcode.react';
+import type {ReactNode} from 'react';
+import {confirmSetup, type Setup} from '../api/second-factor.ts';
+import type {Account} from '../api/session.ts';
+import {CommandLine} from '../kit/command-line.tsx';
+import {useSay} from '../words/use-words.tsx';
+import {CodeForm} from './code-form.tsx';
+import style from './second-factor-setup.module.css';
+
+type SetupProps = {readonly setup: Setup; readonly done: (account: Account) => void; readonly cancel: () => void};
+
+export function SecondFactorSetup({setup, done, cancel}: SetupProps): ReactNode {
+  const say = useSay();
+  return (
+    <div className={style['steps']}>
+      <p>{say('factor.scan')}</p>
+      {/* Scanners need a light margin of four modules, also on a dark page. */}
+      <QRCodeSVG value={setup.uri} size={200} marginSize={4} title={say('factor.qr')} />
+      <CommandLine command={setup.key.replace(/.{4}(?=.)/g, '$& ')} />
+      <p>{say('factor.save')}</p>
+      <ul className={style['codes']} aria-label={say('factor.recovery-codes')}>
+        {setup.recoveryCodes.map((code) => (
+          <li key={code}>
+            <code>{code}</code>
+          </li>
+        ))}
+      </ul>
+      <p>{say('factor.confirm')}</p>
+      <CodeForm
+        button={say('factor.turn-on')}
+        requestFor={(code) => confirmSetup(setup, code)}
+        done={done}
+        cancel={cancel}
+      />
+    </div>
+  );
+}
