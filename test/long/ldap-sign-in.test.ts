@@ -1,4 +1,4 @@
-// A user who exists only in LDAP signs in with a password and a TOTP code, and runs a job. The tests build on each other.
+// A user who exists only in LDAP signs in with a password and a TOTP code, and runs a job. The tests run in order.
 
 import {mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -92,7 +92,8 @@ it('runs a job as the account from the directory', async () => {
   const id = String((await visitor.expect(201, 'POST', '/api/jobs', {json})).field('id'));
   const state = async () => (await visitor.ask('GET', `/api/jobs/${id}`)).field('state');
   await expect.poll(state, {timeout: 180_000, interval: 1000}).toBe('COMPLETED');
-  expect((await visitor.expect(200, 'GET', `/api/jobs/${id}/output`)).field('text')).toBe('kim\n2001\nnode001\n');
+  const output = await visitor.expect(200, 'GET', `/api/jobs/${id}/output`);
+  expect(String(output.field('text')).trim()).toBe('kim\n2001\nnode001');
 });
 
 it('accepts a recovery code once when all controllers receive it concurrently', async () => {

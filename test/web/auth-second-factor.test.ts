@@ -73,6 +73,13 @@ it('accepts the codes of a factor that was stored in format 1', async () => {
     expect((await auth.newBrowser().ask('POST', '/login', {...kim, code})).status).toBe(200);
 });
 
+it('is described in the OpenAPI document, with an optional code at sign-in', async () => {
+  const {paths} = (await (await makeTestAuth()).app.inject('/api/auth/openapi.json')).json();
+  const {properties, required} = paths['/api/auth/login'].post.requestBody.content['application/json'].schema;
+  expect([properties.code.type, required]).toEqual(['string', ['name', 'password']]);
+  expect(Object.keys(paths)).toContain('/api/auth/second-factor/start');
+});
+
 describe('the setup', () => {
   it('needs the password, changes nothing until a valid code arrives, and then revokes the other sessions', async () => {
     const auth = await makeTestAuth();
