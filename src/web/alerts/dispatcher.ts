@@ -37,9 +37,11 @@ const maxDeferrals = 7;
  */
 const minorityPauseMs = 120_000;
 
+const firstPauseMs = 10_000;
+
 /** Doubles from 10 s to 5 minutes. After about 80 minutes of failures it is one hour. */
 function pauseMs(failures: number): number {
-  return failures >= 20 ? 3_600_000 : Math.min(10_000 * 2 ** (failures - 1), 300_000);
+  return failures >= 20 ? 3_600_000 : Math.min(firstPauseMs * 2 ** (failures - 1), 300_000);
 }
 
 export class Dispatcher {
@@ -51,6 +53,8 @@ export class Dispatcher {
   readonly #peerClaims = new Map<HostName, {readonly at: Instant; readonly claims: readonly Claim[]}>();
   /** When this controller's last attempt on each channel failed. */
   readonly #failedAt = new Map<number, Instant>();
+  /** When this controller last delivered a message through each channel. */
+  readonly #deliveredAt = new Map<number, Instant>();
   /** The channels whose last mail did not reach all recipients. */
   readonly #incomplete = new Set<number>();
 
@@ -83,9 +87,10 @@ export class Dispatcher {
     compose: (entry: Entry, message: number) => Alert,
   ): void {
     const now = this.#deps.now();
-    const ready = entries.filter(
-      ({channel}) => hasMajority || now - (this.#failedAt.get(channel) ?? -Infinity) >= minorityPauseMs,
-    );
+    const open = this.#outbox.open();
+    const ready = entries
+      .filter(({channel}) => hasMajority || now - (this.#failedAt.get(channel) ?? -Infinity) >= minorityPauseMs)
+      .filter((entry) => !this.#isPaused(entry, open));
     const due = this.#waiting
       .due(
         ready.flatMap((entry) => this.#workOf(entry, senders) ?? []),
@@ -102,16 +107,25 @@ export class Dispatcher {
     }
   }
 
+  #isPaused(entry: Entry, open: readonly Entry[]): boolean {
+    const retry = currentRetry(entry);
+    // A restart skips the pause, because it usually follows a corrected configuration.
+    if (retry === undefined || retry.lastAt < this.#startedAt) return false;
+    // A delivery shows that the channel works again, but says nothing about a recipient that was deferred.
+    const hasRecovered = (this.#deliveredAt.get(entry.channel) ?? -Infinity) > retry.lastAt;
+    if (hasRecovered && retry.recipients === undefined) return false;
+    // A recurrence waits behind this entry, so the pauses start again from the time that it was recorded.
+    const recurrence = open.findLast(
+      ({channel, key, recordedAt}) => channel === entry.channel && key === entry.key && recordedAt > entry.recordedAt,
+    );
+    const limitMs = recurrence === undefined ? Infinity : Math.max(firstPauseMs, retry.lastAt - recurrence.recordedAt);
+    return this.#deps.now() < retry.lastAt + Math.min(pauseMs(retry.failures), limitMs);
+  }
+
   #workOf(entry: Entry, senders: readonly HostName[]): Work | undefined {
     const message = nextMessage(entry);
     if (message === undefined || this.#isClaimedByPeer(entry.channel)) return undefined;
     const retry = currentRetry(entry);
-    // A restart skips the pause, because it usually follows a corrected configuration.
-    const isPaused =
-      retry !== undefined &&
-      retry.lastAt >= this.#startedAt &&
-      this.#deps.now() < retry.lastAt + pauseMs(retry.failures);
-    if (isPaused) return undefined;
     // Each failure moves the first turn to the next controller, which may have a working route.
     const first = (Math.max(0, senders.indexOf(entry.author)) + (retry?.failures ?? 0)) % senders.length;
     const turn = (senders.indexOf(this.#deps.node) - first + senders.length) % senders.length;
@@ -140,6 +154,7 @@ export class Dispatcher {
     this.#claims.set(channel, {at: claimedAt, sending: true});
     try {
       const {refused} = await send(channel, alert, before?.recipients);
+      this.#deliveredAt.set(channel, now());
       if (refused !== undefined) {
         failed(channel, refused.reason);
         this.#incomplete.add(channel);

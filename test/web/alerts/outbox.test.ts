@@ -66,6 +66,13 @@ describe('with the mail server down for ten minutes', () => {
     expect([...new Set(attempts.map(({id}) => id))]).toEqual([expect.stringMatching(/^[0-9a-f]{32}$/)]);
   });
 
+  it('delivers the whole backlog as soon as one message has arrived', async () => {
+    const incidents = faultDuring('critical', [120, 400]);
+    const {arrived} = await simulate({seconds: 1000, mailDown, incidents, off: {server1: [[260, 1000]]}});
+    expect(statesOf(arrived)).toEqual({[fault]: once, server1: 'firing'});
+    expect(arrived.at(-1).second - arrived[0].second).toBeLessThan(60);
+  });
+
   it('reports the channel as failing after five minutes, until it delivers', async () => {
     const failing: number[] = [];
     await simulate({
@@ -91,6 +98,12 @@ describe('with the mail server down for ten minutes', () => {
     expect(statesOf(arrived)).toEqual({server2: once, server3: once});
   });
 });
+
+it('does not hold back a new critical incident behind a message that has been failing for hours', async () => {
+  const incidents = faultDuring('critical', [120, 200], [5400, 5600]);
+  const {arrived} = await simulate({seconds: 5500, mailDown: [[100, 5300]], incidents});
+  expect(statesOf(arrived)).toEqual({[fault]: `${once} firing`});
+}, 300_000);
 
 describe('quiet hours', () => {
   const alerts = {quiet_hours: '00:00-00:30'};
