@@ -18,7 +18,9 @@ import {type StoredEvent, storedEvent} from '../../../src/web/realtime/event-sto
 import {type EventKind, eventTopics} from '../../../src/web/realtime/live-events.ts';
 import {LiveHub} from '../../../src/web/realtime/live-hub.ts';
 import {readFrame} from '../../../web/shared/api/live-frames.ts';
+import {eventText} from '../../../web/shared/events/event-words.ts';
 import {freshness, initialView, withFrame} from '../../../web/shared/live/live-view.ts';
+import {textOf} from '../../../web/shared/words/catalogue.ts';
 
 const allKinds: readonly EventKind[] = Object.values(eventTopics);
 
@@ -84,6 +86,10 @@ it('accepts every kind of event, and the frames for a gap and a ping', async () 
   expect(new Set(page.view.events.map(({event}) => event.kind))).toEqual(new Set(allKinds));
   const titles = page.view.events.flatMap(({event}) => (event.kind === 'run' ? [translate(event.title, 'ko')] : []));
   expect(titles).toEqual(['중지', '', '중지']);
+  const sentences = (['en', 'ko'] as const).flatMap((language) =>
+    page.view.events.map(({event}) => eventText(event, language, (id, params) => textOf(language, id, params))),
+  );
+  expect(sentences).toEqual(expect.arrayContaining(['ControllerLost: resolved', 'ControllerLost: 해소됨']));
 
   client.pong();
   client.gap('trimmed');

@@ -37,6 +37,8 @@ const runLevels: Readonly<Record<string, FindingLevel>> = {
 export function eventText(event: EventBody, language: Language, say: Say): string {
   switch (event.kind) {
     case 'alert': {
+      // A resolved alert carries only its code, without the parameters that its message needs.
+      if (event.level === null && event.what === '') return say('events.over', {what: event.code});
       const what = localizedFinding(language, {
         ...event,
         level: 'info',
@@ -47,8 +49,7 @@ export function eventText(event: EventBody, language: Language, say: Say): strin
         follows: null,
         story: null,
       });
-      // A resolved alert carries only its code.
-      return event.level === null ? say('events.over', {what: what === '' ? event.code : what}) : what;
+      return event.level === null ? say('events.over', {what}) : what;
     }
     case 'job': {
       const {job, name, state, was} = event;
