@@ -46,6 +46,8 @@ export function activeJobsArgs(
 ): readonly string[] {
   return [
     '--noheader',
+    // Without this, Slurm omits the jobs in partitions that the querying account may not use.
+    '--all',
     '--states=all',
     '--sort=-V',
     ...(only.user == null ? [] : [`--user=${only.user}`]),

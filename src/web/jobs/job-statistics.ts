@@ -22,7 +22,7 @@ const countedColumns = ['UserName', 'State', 'NumCPUs'] as const;
 /** Builds the squeue arguments. Pending arrays are expanded so that each task is counted. */
 export function statisticsArgs(mark: string): readonly string[] {
   const format = countedColumns.map((column) => `${column}:${mark}`).join(',');
-  return ['--noheader', '--states=all', '--array', `--Format=${format}`];
+  return ['--noheader', '--all', '--states=all', '--array', `--Format=${format}`];
 }
 
 type Counts = Record<JobPhase, number> & {cpus: number};
