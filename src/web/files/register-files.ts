@@ -7,6 +7,7 @@ import {type AsHelper, asSocketPath, connectAsHelper} from '../helpers/as/as-cli
 import {addContentRoutes} from './content-routes.ts';
 import {entrySchema, listOrderFields} from './entry.ts';
 import {addUploadRoutes} from './uploads.ts';
+import {addUsageRoute} from './usage-route.ts';
 
 export const registerFiles: RegisterService = makeRegisterFiles(asSocketPath);
 
@@ -14,6 +15,7 @@ export function makeRegisterFiles(socketPath: string): RegisterService {
   return async (app, context) => {
     const ask = connectAsHelper(context, socketPath);
     addReadRoutes(app, context, ask);
+    addUsageRoute(app, context, ask);
     addChangeRoutes(app, context, ask);
     addContentRoutes(app, context, ask);
     await addUploadRoutes(app, context, ask);

@@ -6,6 +6,8 @@ import {WebRefusal} from '../app/web-refusal.ts';
 import {activeJobsArgs, readActiveJobs} from './active-jobs.ts';
 import {endedJobsArgs, readEndedJobs} from './ended-jobs.ts';
 import type {ActiveAndEnded, CachedEnded, EndedJobs} from './ended-jobs-cache.ts';
+import {readSchedules, type Schedule, scheduleArgs} from './expected-wait.ts';
+import {type FreeResources, freeResourcesArgs, readFreeResources} from './free-resources.ts';
 import type {Job, JobFilter} from './job.ts';
 import {countJobs, type JobCounts, statisticsArgs} from './job-statistics.ts';
 import {makeMark, readMarkedRows} from './marked-rows.ts';
@@ -70,7 +72,7 @@ export function queryUsage(run: SlurmRun): Promise<readonly Usage[]> {
   return queryRows(
     run,
     'squeue',
-    (mark) => ['--noheader', '--states=RUNNING', `--Format=UserName:${mark},tres-alloc:${mark}`],
+    (mark) => ['--noheader', '--all', '--states=RUNNING', `--Format=UserName:${mark},tres-alloc:${mark}`],
     (output, mark) =>
       usageByUser(
         readMarkedRows(output, {mark, columns: 2, command: 'squeue'}).map(([user = '', tres = '']) => ({
@@ -83,6 +85,14 @@ export function queryUsage(run: SlurmRun): Promise<readonly Usage[]> {
 
 export function queryPartitions(run: SlurmRun): Promise<readonly Partition[]> {
   return queryRows(run, 'sinfo', partitionArgs, readPartitions);
+}
+
+export function queryFreeResources(run: SlurmRun): Promise<readonly FreeResources[]> {
+  return queryRows(run, 'sinfo', freeResourcesArgs, readFreeResources);
+}
+
+export function querySchedules(run: SlurmRun): Promise<ReadonlyMap<string, Schedule>> {
+  return queryRows(run, 'squeue', scheduleArgs, (output, mark) => readSchedules(output, mark, Date.now() / 1000));
 }
 
 export function queryNodeStates(run: SlurmRun): Promise<readonly NodeState[]> {

@@ -6,6 +6,8 @@ import type {Usage} from '../../core/slurm-usage.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
 import {CachedEnded} from './ended-jobs-cache.ts';
+import type {Schedule} from './expected-wait.ts';
+import type {FreeResources} from './free-resources.ts';
 import type {Job, JobFilter} from './job.ts';
 import {type JobCounts, type JobStatistics, statisticsOf} from './job-statistics.ts';
 import type {NodeState} from './nodes.ts';
@@ -16,9 +18,11 @@ import {
   listJobs,
   pickJob,
   queryActiveJobs,
+  queryFreeResources,
   queryJob,
   queryNodeStates,
   queryPartitions,
+  querySchedules,
   queryStatistics,
   queryUsage,
 } from './query-jobs.ts';
@@ -51,6 +55,8 @@ export class Queue {
   readonly #reads = new Map<string, SharedRead<ActiveJobs>>();
   readonly #counts: SharedRead<JobCounts>;
   readonly #partitions: SharedRead<readonly Partition[]>;
+  readonly #freeResources: SharedRead<readonly FreeResources[]>;
+  readonly #schedules: SharedRead<ReadonlyMap<string, Schedule>>;
   readonly #privacy: SharedRead<boolean>;
   #manyUntil = Number.NEGATIVE_INFINITY;
   #changedAt = Number.NEGATIVE_INFINITY;
@@ -62,6 +68,8 @@ export class Queue {
       new SharedRead({read: async () => read(this.#run()), now: options.now, freshMs, usableMs: 2 * freshMs});
     this.#counts = shared(5000, queryStatistics);
     this.#partitions = shared(5000, queryPartitions);
+    this.#freeResources = shared(10_000, queryFreeResources);
+    this.#schedules = shared(10_000, querySchedules);
     this.#privacy = shared(privacyMs, queryPrivateData);
   }
 
@@ -111,6 +119,16 @@ export class Queue {
 
   partitions(): Promise<readonly Partition[]> {
     return this.#partitions.ask();
+  }
+
+  /** Includes hidden and restricted partitions. */
+  freeResources(): Promise<readonly FreeResources[]> {
+    return this.#freeResources.ask();
+  }
+
+  /** This is incomplete if Slurm hides jobs. */
+  schedules(): Promise<ReadonlyMap<string, Schedule>> {
+    return this.#schedules.ask();
   }
 
   #run(): SlurmRun {

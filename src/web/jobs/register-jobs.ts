@@ -12,6 +12,7 @@ import {addAppRoutes} from '../apps/register-apps.ts';
 import {type AsHelper, asSocketPath, connectAsHelper} from '../helpers/as/as-client.ts';
 import {isSafeMethod} from '../session/cookies.ts';
 import {callerOf} from '../session/gate.ts';
+import {addCapacityRoute} from './capacity-route.ts';
 import {jobIdSchema, jobPhases, jobSchema, limitSchema, maxDays, maxScriptBytes} from './job.ts';
 import {statisticsSchema} from './job-statistics.ts';
 import {nodeStateSchema} from './nodes.ts';
@@ -34,6 +35,7 @@ export function makeRegisterJobs(socketPath: string): RegisterService {
     });
     const sources = {ask: connectAsHelper(context, socketPath), queue};
     addListRoutes(app, context, sources);
+    addCapacityRoute(app, context, sources.ask, queue);
     addSubmitRoute(app, context, sources.ask);
     addJobRoutes(app, context, sources);
     await addAppRoutes(app, context, sources.ask);

@@ -1,10 +1,10 @@
 // Phase 6 on real controllers: every service through the virtual address, and who is let in, for what, and by which token.
 
 import {generateKeyPairSync, sign} from 'node:crypto';
-import {beforeAll, describe, expect, it} from 'vitest';
+import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
 import {cli, startCli} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
-import {administrator, type Person, person} from '../support/web-people.ts';
+import {administrator, makeUnixAccount, type Person, person} from '../support/web-people.ts';
 import {WebVisitor} from '../support/web-visitor.ts';
 
 const controllers = ['server1', 'server2', 'server3'] as const;
@@ -128,6 +128,52 @@ describe('signing in', () => {
       // Each service believes its last answer about a session for five seconds.
       await expect.poll(async () => (await visitor.ask('GET', '/api/auth/me')).status, {timeout: 8000}).toBe(401);
     }
+  });
+});
+
+describe('the overview of a researcher', () => {
+  let researcher: Person;
+
+  beforeAll(async () => {
+    await makeUnixAccount(world.lab, 'hana', 4731);
+    researcher = await person(admin, {name: 'hana', role: 'user', unix: 'hana'});
+  });
+
+  it('has the free CPUs of the partition, and a wait once a job has taken them all', async () => {
+    const partition = async () => (await researcher.visitor.ask('GET', '/api/jobs/capacity')).field(0);
+    const soon = {timeout: 90_000, interval: 2000};
+    const total = Number(await on('server1', 'sinfo -h -n node001 -o %c | head -n 1'));
+    await expect.poll(partition, soon).toMatchObject({
+      isDefault: true,
+      up: true,
+      cpus: {free: total, total},
+      gpus: {free: 0, total: 0},
+      wait: {jobsAhead: 0, seconds: 0},
+    });
+    onTestFinished(async () => void (await on('server1', 'scancel --name=takes-all')));
+    await on('server1', "sbatch -J takes-all --exclusive --time=30 -D /tmp -o /dev/null --wrap 'sleep 300'");
+    await expect.poll(partition, soon).toMatchObject({
+      cpus: {free: 0, total},
+      wait: {jobsAhead: 0, seconds: expect.toSatisfy((seconds) => seconds > 25 * 60 && seconds <= 31 * 60)},
+    });
+  });
+
+  it('has the disk usage of their directory on the volume', async () => {
+    const home = String((await researcher.visitor.expect(200, 'GET', '/api/files/roots')).field(0, 'path'));
+    const write = `mkdir -p ${home}/data && dd if=/dev/urandom of=${home}/data/file bs=1M count=4 conv=fsync`;
+    await on('server1', `runuser -u hana -- sh -c '${write}'`);
+    const usage = await researcher.visitor.expect(200, 'GET', '/api/files/usage');
+    expect([usage.field('path'), usage.field('incomplete')]).toEqual([home, null]);
+    expect(usage.field('bytes')).toBeGreaterThanOrEqual(4 * 2 ** 20);
+    expect(usage.field('bytes')).toBeLessThan(6 * 2 ** 20);
+    expect(usage.field('volume', 'totalBytes')).toBe(
+      Number(await on('server1', `df -B1 --output=size ${home} | tail -1`)),
+    );
+  });
+
+  it('has the partitions, but no disk usage, without a Unix account', async () => {
+    expect((await plain.visitor.expect(200, 'GET', '/api/jobs/capacity')).field(0, 'isDefault')).toBe(true);
+    await plain.visitor.expect(403, 'GET', '/api/files/usage');
   });
 });
 

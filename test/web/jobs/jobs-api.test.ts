@@ -248,6 +248,34 @@ describe.runIf(asRoot)('statistics and partitions', () => {
   });
 });
 
+describe.runIf(asRoot)('the capacity', () => {
+  it('lists only the partitions that the user’s own sinfo shows, from one shared query', async () => {
+    const before = calls().length;
+    const responses = await Promise.all([ask('alice', 'GET', '/capacity'), ask('alice', 'GET', '/capacity')]);
+    const wait = {jobsAhead: 1, seconds: null, isPartial: true};
+    const normal = {name: 'normal', isDefault: true, up: true, cpus: {free: 1, total: 2}, gpus: {free: 0, total: 0}};
+    for (const {body} of responses) expect(body).toEqual([{...normal, wait}]);
+    expect(
+      calls()
+        .slice(before)
+        .match(/^61001 sinfo .*--summarize/gm),
+    ).toHaveLength(1);
+    expect(
+      calls()
+        .slice(before)
+        .match(/ sinfo .*GresUsed/g),
+    ).toHaveLength(1);
+  });
+});
+
+// Without --all, Slurm omits the jobs in partitions that the service's own account may not use (AllowGroups).
+it.runIf(asRoot)('asks squeue for the jobs of all partitions', async () => {
+  for (const url of ['/?fresh=true', '/stats']) await ask('alice', 'GET', url);
+  const queries = calls().match(/ squeue .*--states=all.*/g) ?? [];
+  expect(queries).not.toEqual([]);
+  expect(queries.filter((line) => !line.includes(' --all '))).toEqual([]);
+});
+
 describe.runIf(asRoot)('the OpenAPI document', () => {
   it('describes every route', async () => {
     const {paths} = (await at.service.app.inject({method: 'GET', url: '/api/jobs/openapi.json'})).json() as {
@@ -261,6 +289,7 @@ describe.runIf(asRoot)('the OpenAPI document', () => {
       '/api/jobs/stats',
       '/api/jobs/partitions',
       '/api/jobs/nodes',
+      '/api/jobs/capacity',
     ]) {
       expect(Object.keys(paths)).toContain(path);
     }

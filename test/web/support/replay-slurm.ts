@@ -21,11 +21,11 @@ export function makeSlurmFolder(folder: string): {readonly bin: string; readonly
 if [ "$job" = 77 ]; then ${show('squeue').replaceAll('\n', '; ')} | tail -1 | sed 's/^5/77/;s/alice/bob/;s/^\\([^~]*~[0-9A-Za-z_-]\\{12\\}\\)5~/\\177~/'; exit 0; fi
 if [ -n "$job" ]; then ${show('squeue').replaceAll('\n', '; ')} | grep "^$job[~_]" && exit 0; echo 'slurm_load_jobs error: Invalid job id specified' >&2; exit 1; fi`;
   const commands: Readonly<Record<string, string>> = {
-    squeue: `case "$*" in *--array*) ${show('statistics').replaceAll('\n', '; ')}; exit 0;; esac\n${bobs}
+    squeue: `case "$*" in *PENDING,RUNNING*) ${show('schedule').replaceAll('\n', '; ')}; exit 0;; *--array*) ${show('statistics').replaceAll('\n', '; ')}; exit 0;; esac\n${bobs}
 if [ -e ${folder}/many ]; then case "$*" in *--user=*) ;; *)
   line=$(${show('squeue').replaceAll('\n', '; ')} | head -1); yes "$line" | head -n "$(cat ${folder}/many)"; exit 0;; esac; fi\n${show('squeue')} | grep -v "^$(cat ${folder}/forgotten 2>/dev/null || echo none)~"`,
     sacct: `case "$*" in *StdOut*) echo 'sacct: error: Invalid field requested: "StdOut"' >&2; exit 1;; *--jobs=*) exit 0;; esac\n${show('sacct')}`,
-    sinfo: show('sinfo'),
+    sinfo: `case "$*" in *GresUsed*) ${show('free-resources').replaceAll('\n', '; ')}; exit 0;; esac\n${show('sinfo')}`,
     sbatch: `cat > ${folder}/script.$(id -u); env > ${folder}/env.$(id -u); echo 4711`,
     scancel: 'echo "scancel: error: Kill job error on job id 5: Access/permission denied" >&2; exit 1',
     scontrol: `[ "$2" = config ] || exit 0

@@ -5,6 +5,7 @@ import type {AsRequest} from './protocol.ts';
 /** Pages poll these requests, which change nothing and return no file content. They are logged only if they fail. */
 const quietKinds: ReadonlySet<AsRequest['kind']> = new Set<AsRequest['kind']>([
   'roots',
+  'disk-usage',
   'list',
   'stat',
   'free-path',
@@ -13,6 +14,7 @@ const quietKinds: ReadonlySet<AsRequest['kind']> = new Set<AsRequest['kind']>([
   'jobs',
   'job',
   'stats',
+  'partitions',
   'apps',
   'sessions',
 ]);

@@ -14,6 +14,7 @@ import {
   queryActiveJobs,
   queryJob,
   queryOwnJob,
+  queryPartitions,
   queryStatistics,
 } from '../../jobs/query-jobs.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from '../../jobs/run-slurm.ts';
@@ -161,7 +162,7 @@ function holds(job: Job, order: JobControl, {part}: SlurmJobId): boolean {
 }
 
 export type JobRequest = AsRequestOf<
-  'submit' | 'jobs' | 'job' | 'cancel' | 'hold' | 'release' | 'requeue' | 'limit' | 'tail' | 'stats'
+  'submit' | 'jobs' | 'job' | 'cancel' | 'hold' | 'release' | 'requeue' | 'limit' | 'tail' | 'stats' | 'partitions'
 >;
 
 type JobsDeps = {
@@ -197,5 +198,7 @@ export async function handleJobRequest(request: JobRequest, given: JobsDeps): Pr
       return tailOutput(run, given.place, request);
     case 'stats':
       return statisticsOf(await queryStatistics(run), run.account.name);
+    case 'partitions':
+      return queryPartitions(run);
   }
 }

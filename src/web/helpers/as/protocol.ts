@@ -12,6 +12,7 @@ const header = z.string().max(512).nullable();
 
 const fileRequests = [
   z.strictObject({kind: z.literal('roots')}),
+  z.strictObject({kind: z.literal('disk-usage')}),
   z.strictObject({
     kind: z.literal('list'),
     path,
@@ -72,6 +73,7 @@ const jobRequests = [
     motions: z.boolean().default(false),
   }),
   z.strictObject({kind: z.literal('stats')}),
+  z.strictObject({kind: z.literal('partitions')}),
 ] as const;
 
 export const asRequestSchema = z.discriminatedUnion('kind', [...fileRequests, ...jobRequests, ...appRequests]);

@@ -12,6 +12,7 @@ import {stdioStream} from '../json-lines.ts';
 import {dropPrivileges} from './drop-privileges.ts';
 import {deleteEntry, freePath, makeFolder, moveEntry} from './files/change.ts';
 import {listFolder} from './files/list-folder.ts';
+import {measureUsage} from './files/measure-usage.ts';
 import {readFile} from './files/read-file.ts';
 import {appendUpload, finishUpload} from './files/receive-upload.ts';
 import {listRoots, statEntry} from './files/stat-entry.ts';
@@ -44,6 +45,8 @@ export function createHandler(options: HandlerOptions): RequestHandler {
     switch (request.kind) {
       case 'roots':
         return only(listRoots(location));
+      case 'disk-usage':
+        return only(measureUsage(location));
       case 'list':
         return only(listFolder(location, request));
       case 'stat':
