@@ -69,7 +69,7 @@ const plans = Object.entries(looks).map(([name, look]): Shot => {
 const listed: readonly Shot[] = Object.entries(looks).flatMap(([name, look]) =>
   everyPage.flatMap(([who, paths]) =>
     paths.map((at): Shot => {
-      const file = `${at.slice(1).replaceAll('/', '-') || 'front'}.${name}`;
+      const file = `${at.slice(1).replaceAll('/', '-') || `front-${who}`}.${name}`;
       return {file, who, path: at, moment: 'owner-lost', looks: look};
     }),
   ),

@@ -150,7 +150,7 @@ describe('the dashboard', () => {
     await on('server3', 'systemctl stop slurmctld');
     try {
       await strip.getByText(/^(warning|critical)$/).waitFor();
-      await page.getByRole('link', {name: 'Slurm'}).waitFor();
+      await page.getByText(/with a warning|a serious problem/).waitFor();
     } finally {
       await on('server3', 'systemctl start slurmctld');
     }

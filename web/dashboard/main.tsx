@@ -1,17 +1,31 @@
 // The entry point of the dashboard: overview, jobs, apps, submitting, files and profile.
 
-import {IconApps, IconFolder, IconLayoutDashboard, IconListCheck, IconPlayerPlay, IconUser} from '@tabler/icons-react';
+import {
+  IconApps,
+  IconFolder,
+  IconHome,
+  IconLayoutDashboard,
+  IconListCheck,
+  IconPlayerPlay,
+  IconUser,
+} from '@tabler/icons-react';
 import {start} from '../shared/frame/start.tsx';
 import {AppsPage} from './apps/apps-page.tsx';
 import {FilesPage} from './files/files-page.tsx';
 import {JobsPage} from './jobs/jobs-page.tsx';
 import {MyJobPage} from './jobs/my-job-page.tsx';
+import {MyOverviewPage} from './my-overview/my-overview-page.tsx';
 import {GlancePage} from './overview/glance-page.tsx';
 import {ProfilePage} from './profile/profile-page.tsx';
 import {SubmitPage} from './submit/submit-page.tsx';
 
+const myOverview = {title: 'mine.title', icon: IconHome, draw: () => <MyOverviewPage />} as const;
+const staff = ['operator', 'admin'] as const;
+
 start('dashboard', [
-  {word: '', title: 'glance.title', icon: IconLayoutDashboard, key: 'h', draw: () => <GlancePage />},
+  {...myOverview, word: '', key: 'h', onlyFor: ['user']},
+  {word: '', title: 'glance.title', icon: IconLayoutDashboard, key: 'h', onlyFor: staff, draw: () => <GlancePage />},
+  {...myOverview, word: 'overview', key: 'o', onlyFor: staff},
   {
     word: 'jobs',
     title: 'jobs.mine',

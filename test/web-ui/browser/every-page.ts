@@ -3,6 +3,7 @@
 /** The user of the tests' site, and the paths of one application; `/jobs/47` and `/admin/actions/slurm-node` stand for their kind. */
 export const everyPage: readonly (readonly [user: string, paths: readonly string[]])[] = [
   ['mina', ['/', '/jobs', '/jobs/47', '/submit', '/files', '/profile']],
+  ['oscar', ['/overview', '/']],
   [
     'ada',
     ['/monitoring', '/monitoring/services/mariadb', '/monitoring/findings', '/monitoring/charts', '/monitoring/events'],

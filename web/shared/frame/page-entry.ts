@@ -13,6 +13,8 @@ export type PageEntry = {
   /** The key to press after `g`. */
   readonly key: string;
   readonly role?: Role;
+  /** The entry does not exist for other roles, so they can have another page at the same path. */
+  readonly onlyFor?: readonly Role[];
   /** Receives the remaining path segments. */
   readonly draw: (rest: readonly string[]) => ReactNode;
 };

@@ -23,8 +23,10 @@ import {StatusStrip} from './status-strip.tsx';
 
 type ShellProps = {readonly application: ApplicationName; readonly pages: readonly PageEntry[]};
 
-export function Shell({application, pages}: ShellProps): ReactNode {
+export function Shell({application, pages: allPages}: ShellProps): ReactNode {
   const say = useSay();
+  const {role} = useSession().account;
+  const pages = allPages.filter(({onlyFor}) => onlyFor?.includes(role) ?? true);
   const {go} = useRoute();
   const [menu, setMenu] = useState(false);
   const [keys, setKeys] = useState(false);
@@ -47,7 +49,7 @@ export function Shell({application, pages}: ShellProps): ReactNode {
       {menu && <MenuDrawer close={() => setMenu(false)}>{rail}</MenuDrawer>}
       <div className={style['main']}>
         <header className={style['top']}>
-          <StatusStrip openMenu={() => setMenu(true)} />
+          <StatusStrip withDetails={role !== 'user' || application === 'monitoring'} openMenu={() => setMenu(true)} />
           <StaleBanner />
         </header>
         <main id="content" tabIndex={-1} className={style['content']}>

@@ -12,7 +12,13 @@ import type {Say} from '../words/use-words.tsx';
 import {useSay} from '../words/use-words.tsx';
 import style from './status-strip.module.css';
 
-export function StatusStrip({openMenu}: {readonly openMenu: () => void}): ReactNode {
+type StatusStripProps = {
+  /** Adds the fault tolerance and the VIP owner, which mean little to a researcher. */
+  readonly withDetails: boolean;
+  readonly openMenu: () => void;
+};
+
+export function StatusStrip({withDetails, openMenu}: StatusStripProps): ReactNode {
   const say = useSay();
   const {status} = useLive();
   const fresh = useFreshness();
@@ -30,7 +36,7 @@ export function StatusStrip({openMenu}: {readonly openMenu: () => void}): ReactN
         <IconMenu2 size={20} aria-hidden />
       </ActionIcon>
       <Verdict status={status} fresh={fresh} />
-      {status !== null && fresh.kind === 'live' && (
+      {withDetails && status !== null && fresh.kind === 'live' && (
         <>
           <span className={style['fact']} data-warn={status.tolerance['cluster'] === 0 ? true : undefined}>
             {toleranceText(status, say)}

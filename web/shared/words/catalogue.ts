@@ -10,6 +10,7 @@ import {findingPageTexts} from './findings.ts';
 import {frameTexts} from './frame.ts';
 import {jobTexts} from './jobs.ts';
 import {monitoringTexts} from './monitoring.ts';
+import {myOverviewTexts} from './my-overview.ts';
 import {glanceTexts} from './overview.ts';
 import {secondFactorTexts} from './second-factor.ts';
 import {sessionTexts} from './session.ts';
@@ -19,6 +20,7 @@ export const pageTexts = {
   ...sessionTexts,
   ...secondFactorTexts,
   ...glanceTexts,
+  ...myOverviewTexts,
   ...findingPageTexts,
   ...monitoringTexts,
   ...jobTexts,

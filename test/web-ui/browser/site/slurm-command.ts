@@ -64,7 +64,7 @@ const columns: Readonly<Record<string, (job: SlurmJob) => string | number>> = {
   ElapsedRaw: elapsed,
   SubmitTime: ({submittedAt}) => submittedAt,
   Submit: ({submittedAt}) => submittedAt,
-  StartTime: ({startedAt}) => startedAt ?? 'N/A',
+  StartTime: ({startedAt, expectedAt}) => startedAt ?? expectedAt ?? 'N/A',
   Start: ({startedAt}) => startedAt ?? 'Unknown',
   EndTime: ({endedAt}) => endedAt ?? 'N/A',
   End: ({endedAt}) => endedAt ?? 'Unknown',
@@ -203,7 +203,14 @@ function scontrol(): void {
   else fail(`the tests' Slurm does not know ${words.join(' ')}`);
 }
 
-const node: Readonly<Record<string, string>> = {NodeList: 'node001', StateLong: 'idle', Reason: 'none'};
+const node: Readonly<Record<string, string>> = {
+  ...partition,
+  NodeList: 'node001',
+  StateLong: 'idle',
+  Reason: 'none',
+  Gres: 'gpu:a100:4(S:0-1)',
+  GresUsed: 'gpu:a100:3(IDX:0,2-3)',
+};
 
 const commands: Readonly<Record<string, () => void>> = {
   squeue,

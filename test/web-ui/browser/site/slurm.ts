@@ -19,6 +19,8 @@ export type SlurmJob = {
   /** Seconds since 1970. */
   readonly submittedAt: number;
   readonly startedAt: number | null;
+  /** The start that Slurm plans for a pending job. */
+  readonly expectedAt?: number;
   readonly endedAt: number | null;
   readonly exitCode: number;
   readonly workDir: string;
@@ -113,7 +115,7 @@ export function someJobs(slurm: Slurm): void {
     submittedAt: now - minutes * 60,
     startedAt: now - minutes * 30,
   });
-  slurm.put({id: '48', name: 'relax-bulk', reason: 'Resources', submittedAt: now - 240});
+  slurm.put({id: '48', name: 'relax-bulk', reason: 'Resources', submittedAt: now - 240, expectedAt: now + 2 * 3600});
   slurm.put({id: '47', name: 'train-unet', ...running(26)});
   slurm.put({id: '46', name: 'train-unet', user: 'oscar', ...running(88)});
   slurm.put({id: '45', name: 'post', ...ended(140, 'COMPLETED')});
