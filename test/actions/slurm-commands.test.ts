@@ -83,7 +83,13 @@ describe('nodes whose reason says that GPUs were missing', () => {
   });
 
   it('are resumed on a cluster without accounting', () => {
-    expect(run('resume', 'exit 1')).toMatchObject({status: 0, calls: ['update NodeName=n1,n2,n3 State=RESUME']});
+    const sacctmgr = 'echo "You are not running a supported accounting_storage plugin" >&2; exit 1';
+    expect(run('resume', sacctmgr)).toMatchObject({status: 0, calls: ['update NodeName=n1,n2,n3 State=RESUME']});
+  });
+
+  it('stay drained while the accounting cannot be read', () => {
+    const sacctmgr = 'echo "sacctmgr: error: Connection refused" >&2; exit 1';
+    for (const verb of ['check', 'resume']) expect(run(verb, sacctmgr)).toMatchObject({status: 1, calls: []});
   });
 });
 
