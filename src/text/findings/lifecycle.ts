@@ -35,11 +35,11 @@ export const lifecycleMessages = defineMessages({
   MembersStillAlive: refusal({
     en: [
       'The other controllers are still connected to {host}, but its services cannot be stopped from here.',
-      'Power it off, or restore the connection and use hpcha-tui node remove. If it is already off, Gluster may take 15 minutes to notice; ss -K dst ITS-ADDRESS on the other controllers ends the wait.',
+      'Power it off, or restore the connection, and run this command again. If it is already off, Gluster may take 15 minutes to notice; ss -K dst ITS-ADDRESS on the other controllers ends the wait.',
     ],
     ko: [
       '다른 컨트롤러가 아직 {host}와(과) 연결되어 있지만 여기서는 그 서비스를 중지할 수 없습니다.',
-      '전원을 끄거나, 연결을 복구한 뒤 hpcha-tui node remove를 사용하십시오. 이미 꺼져 있다면 Gluster가 감지하는 데 최대 15분이 걸립니다. 다른 컨트롤러에서 ss -K dst 해당주소 명령을 실행하면 바로 반영됩니다.',
+      '전원을 끄거나 연결을 복구한 뒤 이 명령을 다시 실행하십시오. 이미 꺼져 있다면 Gluster가 감지하는 데 최대 15분이 걸립니다. 다른 컨트롤러에서 ss -K dst 해당주소 명령을 실행하면 바로 반영됩니다.',
     ],
   }),
   MembersTooFew: refusal({
