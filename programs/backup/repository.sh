@@ -3,12 +3,16 @@
 # shellcheck shell=bash
 # restic 0.11 ignores --no-lock for `cat`, so the password is tested by listing the snapshots.
 open() {
-  restic --no-lock snapshots >/dev/null || fail "check backup.repository and backup.password; every controller must reach the repository"
+  local said
+  if said=$(restic --no-lock snapshots 2>&1 >/dev/null); then return; fi
+  echo "$said" >&2
+  [[ $said != *'Host key verification failed'* ]] || fail "add the host key of the SFTP server to /root/.ssh/known_hosts on every controller"
+  fail "check backup.repository and backup.password; every controller must reach the repository"
 }
 
 init() {
   if output=$(restic --no-lock snapshots 2>&1); then return; fi
-  [[ $output == *'wrong password'* ]] || restic init >/dev/null
+  [[ $output == *'wrong password'* || $output == *'Host key verification failed'* ]] || restic init >/dev/null
   open
 }
 

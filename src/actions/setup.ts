@@ -9,12 +9,14 @@ import {managedServices} from '../core/service.ts';
 import {type ProbeId, planningProbes} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
+import {checkSftpHostKey} from './archive/host-key.ts';
 import {handEditFindings, handEdits} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {hostnames} from './hostnames.ts';
 import {withOfflineBundle} from './offline-bundle.ts';
 import {mergePackageSteps} from './package-step.ts';
 import type {Phase, PhasePart} from './phase.ts';
+import {noStages} from './plan-fragment.ts';
 import {platformNotes, platformRefusals} from './platform-findings.ts';
 import {unfinishedWorkBlockers} from './progress-markers.ts';
 import {withReferenceCopies} from './reference-copies.ts';
@@ -93,6 +95,8 @@ function buildPlan(
   );
   const used = new Set(steps.map(({stage}) => stage));
   const stages = planned.flatMap(stagesOf).filter(({id}) => used.has(id));
+  const opensRepository = planned.some(({phase}) => phase === operatedServices.mariadb.deploy);
+  const preflight = opensRepository ? checkSftpHostKey(config, planned[0]?.phase.number ?? 0) : noStages;
   const hasAllPhases = planned.length === phases.length;
   return {
     action: hasAllPhases ? 'setup' : 'start',
@@ -102,8 +106,8 @@ function buildPlan(
     danger: dangerOf(steps, overrides),
     target: config.cluster.name,
     failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
-    stages: canRunPhasesConcurrently(planned) ? assignLanes(stages) : stages,
-    steps,
+    stages: [...preflight.stages, ...(canRunPhasesConcurrently(planned) ? assignLanes(stages) : stages)],
+    steps: [...preflight.steps, ...steps],
     mayLose: t(
       'Nothing. Existing data is kept, and services that need a restart are restarted on one controller at a time.',
     ),

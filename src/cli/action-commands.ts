@@ -10,13 +10,42 @@ import {asPhrase, concat, joinTexts, type Text} from '../core/message.ts';
 import {forms} from '../text/action-forms.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
+import {languageOf} from './language.ts';
 import type {Bind, CommandOptions} from './options.ts';
+import type {Invocation} from './run/plan-and-run.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';
 
-async function runAction(io: CliIo, options: CommandOptions, action: string, input: ActionInput): Promise<number> {
+async function runAction(
+  io: CliIo,
+  options: CommandOptions,
+  action: string,
+  input: ActionInput,
+  output: Pick<Invocation, 'planned' | 'summary'> = {},
+): Promise<number> {
   const {planAndRun} = await import('./run/plan-and-run.ts');
   const flags = runFlags(options);
-  return planAndRun(io, {request: {action, input, overrides: flags.overrides}, options, flags, rolling: false});
+  return planAndRun(io, {
+    request: {action, input, overrides: flags.overrides},
+    options,
+    flags,
+    rolling: false,
+    ...output,
+  });
+}
+
+async function runUpgrade(io: CliIo, options: CommandOptions): Promise<number> {
+  const {to} = options;
+  const input = {emptyQueue: options['emptyQueue'] === true, ...(typeof to === 'string' && {to})};
+  // The packages of the next release are not known before the run has fetched its lists.
+  if (typeof to === 'string' || options.json || !runFlags(options).dryRun)
+    return runAction(io, options, 'upgrade', input);
+  const {printPendingPackages} = await import('./upgrade-preview.ts');
+  return runAction(io, options, 'upgrade', input, {planned: printPendingPackages});
+}
+
+async function listSnapshots(io: CliIo, options: CommandOptions, input: ActionInput): Promise<number> {
+  const summary = (await import('./snapshot-table.ts')).snapshotTable(languageOf(options, io.env));
+  return runAction(io, {...options, yes: true}, 'backup', input, {summary});
 }
 
 function addLifecycleCommands(program: Command, bind: Bind): void {
@@ -30,12 +59,7 @@ function addLifecycleCommands(program: Command, bind: Bind): void {
     bind(addRunFlags(command), async (io, options, [hosts = '']) =>
       (await import('./node.ts')).runNode(io, options, verb, hosts),
     );
-  bind(addRunFlags(program.command('upgrade')).option('--to <release>').option('--empty-queue'), (io, options) =>
-    runAction(io, options, 'upgrade', {
-      emptyQueue: options['emptyQueue'] === true,
-      ...(typeof options['to'] === 'string' && {to: options['to']}),
-    }),
-  );
+  bind(addRunFlags(program.command('upgrade')).option('--to <release>').option('--empty-queue'), runUpgrade);
 }
 
 export function addActionCommands(program: Command, bind: Bind): void {
@@ -49,8 +73,8 @@ export function addActionCommands(program: Command, bind: Bind): void {
     if (form.id === 'restore') command.option('--all');
     bind(command, async (io, options, [mode]) => {
       const input = {...inputOf(form, options), ...(mode !== undefined && {mode})};
-      if (options['all'] !== true)
-        return runAction(io, mode === 'list' ? {...options, yes: true} : options, form.id, input);
+      if (mode === 'list') return listSnapshots(io, options, input);
+      if (options['all'] !== true) return runAction(io, options, form.id, input);
       const flags = runFlags(options);
       const request = {action: 'restore-cluster', input, overrides: flags.overrides};
       return (await import('./first-contact.ts')).runWithFirstContact(io, {request, options, flags, rolling: false});

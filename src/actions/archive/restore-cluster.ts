@@ -18,7 +18,7 @@ import {allPhases, planSetup} from '../setup.ts';
 import {snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram, installArchiveTools, restoreMarker, snapshotHosts} from './deploy.ts';
 import type {Context} from './restore.ts';
-import {readSnapshotId} from './restore.ts';
+import {readSnapshotId, snapshotName} from './restore.ts';
 
 /** This takes two runs, because the cluster's secrets must be restored before `setup` would generate new ones. */
 export function planClusterRestore(context: Context): PlanResult {
@@ -32,7 +32,7 @@ export function planClusterRestore(context: Context): PlanResult {
   const planFields = {
     ...setup.plan,
     action: 'restore',
-    title: t('restore {database} from {name}', {database: config.cluster.name, name: from}),
+    title: t('restore {database} from {name}', {database: config.cluster.name, name: snapshotName(from)}),
     danger: 'disruptive',
     mayLose: t('Nothing, because these hosts hold no cluster yet. Jobs that were pending in the snapshot will run.'),
   } as const;

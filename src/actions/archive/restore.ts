@@ -11,7 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {runAlways} from '../command-operations.ts';
 import {inputError} from '../input-validation.ts';
-import {planRestore} from '../mariadb/restore.ts';
+import {fetchedBackup, planRestore} from '../mariadb/restore.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {controllerSteps} from '../slurm/deploy-daemons.ts';
 import {firstController} from '../slurm/first-controller.ts';
@@ -34,6 +34,10 @@ export function refersToSnapshot({from, path, service}: ActionInput): boolean {
 export function readSnapshotId({from}: ActionInput): string {
   if (!from || refersToSnapshot({from})) return String(from || 'latest');
   throw inputError('restore', t('--from {id}: not a valid snapshot ID', {id: String(from)}), 'hpcha-tui backup list');
+}
+
+export function snapshotName(id: string): Text {
+  return id === 'latest' ? t('the newest snapshot') : t('snapshot {id}', {id});
 }
 
 /** The caller has validated `database`. */
@@ -63,7 +67,7 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
   if (path === undefined && service === 'mariadb') {
     const loaded = planRestore({
       ...context,
-      input: {from: 'fetched', host: on, ...(database !== undefined && {database})},
+      input: {from: fetchedBackup, host: on, ...(database !== undefined && {database})},
     });
     if (loaded.kind !== 'plan') return loaded;
     restoreStages = loaded.plan;
@@ -92,14 +96,14 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
     redis: t('The current values of all keys that exist in the snapshot. Other keys are kept.'),
     mariadb: t(
       'Everything written to {what} after {name}. The current data is backed up first, and can be restored in the same way.',
-      {what, name: from},
+      {what, name: snapshotName(from)},
     ),
   };
   return {
     kind: 'plan',
     plan: {
       action: 'restore',
-      title: t('restore {database} from {name}', {database: what, name: from}),
+      title: t('restore {database} from {name}', {database: what, name: snapshotName(from)}),
       danger: path === undefined ? 'destructive' : 'disruptive',
       target: config.cluster.name,
       ...inSequence(

@@ -25,6 +25,9 @@ export type RestoreInput = {
   readonly database?: string;
 };
 
+/** The directory beside the backups into which a restic snapshot is fetched. */
+export const fetchedBackup = 'fetched';
+
 export const restoreNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb', 'slurm'];
 
 const stages = {
@@ -129,7 +132,10 @@ function verifyBackupStep(backup: Backup, database: string | undefined): Step {
   return step({
     stage: stages.verify.id,
     on: backup.on,
-    title: t('verify backup {name}', {name: backup.name}),
+    title:
+      backup.name === fetchedBackup
+        ? t('verify the databases of the snapshot')
+        : t('verify backup {name}', {name: backup.name}),
     operation: {
       kind: 'verify',
       act: {via: 'exec', argv: [backupScript, 'check', ...backupArguments(backup, database)]},

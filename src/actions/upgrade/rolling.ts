@@ -1,7 +1,8 @@
 // Upgrades the packages within the current release, one controller at a time, and then on the compute nodes.
 
-import type {PlanResult} from '../../core/plan.ts';
+import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import {slurmSeries} from '../../core/upgrade-compatibility.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
@@ -29,8 +30,8 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
     title: t('restart services that still run the old version'),
     operation: runOnce('renewed', ['systemctl', 'try-restart', ...units.map((unit) => `${unit}*.service`)]),
   });
+  const nodes = hosts.filter((each) => !controllers.includes(each));
   if (host === undefined) {
-    const nodes = hosts.filter((each) => !controllers.includes(each));
     return {
       kind: 'plan',
       plan: {
@@ -82,6 +83,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
       ...planFields,
       continues: true,
       ...(!isInstalled && {
+        evidence: remainingWork(host, controllers.slice(controllers.indexOf(host) + 1), nodes),
         title: t('upgrade {hosts}, one at a time', {
           hosts: controllers.slice(controllers.indexOf(host)).join(', '),
         }),
@@ -91,5 +93,18 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
         ),
       }),
     },
+  };
+}
+
+/** A plan has the steps of one run only, but its confirmation also covers the runs that follow. */
+function remainingWork(host: HostName, later: readonly HostName[], nodes: readonly HostName[]): EvidenceTable {
+  return {
+    head: [t('order of runs'), t('upgraded hosts'), t('planned work')],
+    rows: [
+      [t('this run'), host, t('enter maintenance and upgrade')],
+      [t('later run'), host, t('return to service')],
+      ...later.map((each) => [t('later run'), each, t('enter maintenance, upgrade and return to service')]),
+      ...(nodes.length === 0 ? [] : [[t('later run'), compressHostlist(nodes), t('upgrade while jobs keep running')]]),
+    ],
   };
 }

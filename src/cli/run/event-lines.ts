@@ -77,7 +77,8 @@ function stepLines(
   if (!options.verbose && !showsOutput && (result === 'unchanged' || result === 'skipped')) return [];
   const took = result === 'skipped' ? runText(language, 'notBegun') : `${(tookMs / 1000).toFixed(1)} s`;
   const title = padTo(translate(step.title, language), 44);
-  const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${runText(language, `step.${result}`)} ${took}`}`;
+  const outcome = step.operation.kind === 'verify' && result === 'unchanged' ? 'passed' : result;
+  const line = `   ${glyphs[result]} ${step.on.padEnd(10)} ${title} ${result === 'changed' ? took : `${runText(language, `step.${outcome}`)} ${took}`}`;
   // A package installation fails in the same way on every host, so the summary at the end explains it once.
   const showsError = (result === 'failed' || result === 'unknown') && step.operation.kind !== 'package';
   return [

@@ -125,6 +125,10 @@ export const actionsPhrases = definePhrases(() => ({
 
   // src/actions/archive/
   'take a snapshot of the cluster': '클러스터 스냅샷 생성',
+  'check the host key of the SFTP server': 'SFTP 서버의 호스트 키 확인',
+  'the newest snapshot': '최신 스냅샷',
+  'snapshot {id}': '스냅샷 {id}',
+  'verify the databases of the snapshot': '스냅샷의 데이터베이스 검증',
   'list the latest snapshots': '최근 스냅샷 목록',
   'verify the newest backups': '최신 백업 검증',
   'verify the latest snapshot': '최신 스냅샷 검증',
@@ -314,6 +318,15 @@ export const actionsPhrases = definePhrases(() => ({
     '패키지 업그레이드(롤백하려면 이전 릴리스에 백업 복원)',
   'switch the APT sources to {to}': 'APT 소스를 {to}(으)로 변경',
   'restart services that still run the old version': '이전 버전으로 실행 중인 서비스 재시작',
+  'order of runs': '순서',
+  'upgraded hosts': '호스트',
+  'planned work': '작업',
+  'this run': '이번 실행',
+  'later run': '이후 실행',
+  'enter maintenance and upgrade': '유지보수 전환 후 업그레이드',
+  'return to service': '서비스 복귀',
+  'enter maintenance, upgrade and return to service': '유지보수 전환, 업그레이드, 서비스 복귀',
+  'upgrade while jobs keep running': '작업을 유지한 채 업그레이드',
   'upgrade the compute nodes': '계산 노드 업그레이드',
   'Nothing. Jobs keep running. To load a new kernel, run slurm-node --mode reboot.':
     '없음. 작업은 계속 실행됩니다. 새 커널을 적용하려면 slurm-node --mode reboot를 실행하십시오.',
