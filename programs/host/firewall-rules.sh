@@ -1,7 +1,7 @@
 #!/bin/sh
 # Allows source addresses and ports in the site's own firewall, using its own tool. Never removes a rule. `check` exits
 # with 1 if a rule is missing.
-# usage: check|add ufw|firewalld ADDRESS|BLOCK|PORT/tcp...
+# usage: check|add ufw|firewalld ADDRESS|BLOCK|PORTS/tcp...
 set -eu
 export LC_ALL=C
 mode=$1 tool=$2

@@ -44,6 +44,10 @@ const portUses: Readonly<Record<string, PortUse>> = {
   '6817-6819': ['slurmctld (6817), slurmd (6818) and slurmdbd (6819)', `${on('slurm')}; slurmd on compute nodes`],
   7979: ['Health checks between keepalived peers', on('keepalived')],
   8443: ['Portal apps, only with `web.apps` (set by `web.apps.port`)', on('web')],
+  '8444-8493': [
+    'Sessions of portal apps, only with `web.apps` and without `web.apps.domain` (set by `web.apps.session_ports`)',
+    on('web'),
+  ],
   '16379-16380': ['Redis Cluster bus, only in cluster mode', on('redis')],
   '24007-24008': ['GlusterFS management', on('glusterfs')],
   26379: ['Redis Sentinel', on('redis')],
@@ -131,7 +135,7 @@ function restrictedPorts(firewall: string): readonly PortRule[] {
 }
 
 function publicPorts(config: ClusterConfig): readonly PortRule[] {
-  return [...siteFirewallCommands('server1', config, 'ufw').matchAll(/(\d+)\/(tcp|udp)/g)].map(
+  return [...siteFirewallCommands('server1', config, 'firewalld').matchAll(/([\d-]+)\/(tcp|udp)/g)].map(
     ([, ports = '', protocol = '']) => ({ports, protocol, source: 'Anywhere'}),
   );
 }

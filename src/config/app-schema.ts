@@ -3,8 +3,10 @@
 import {parseDocument} from 'yaml';
 import * as z from 'zod';
 import {roles} from '../core/web/accounts.ts';
+import {defaultSessionPorts} from '../core/web/app-ports.ts';
 import {builtInApps, fieldTypes} from '../core/web/apps.ts';
 import {unixText} from './file-text.ts';
+import {domainName} from './value-schemas.ts';
 
 const shortText = z.string().min(1).max(120);
 const message = z.union([
@@ -63,6 +65,8 @@ export const appSchema = z.strictObject({
 export type App = z.output<typeof appSchema>;
 export type AppField = z.output<typeof fieldSchema>;
 
+const port = z.int().min(1024).max(65_535);
+
 export const appsSchema = z.strictObject({
   built_in: z
     .array(z.enum(builtInApps))
@@ -79,12 +83,19 @@ export const appsSchema = z.strictObject({
     .min(0)
     .default(240)
     .describe('Stop a session after this many minutes without traffic or CPU activity. 0 disables the limit.'),
-  port: z
-    .int()
-    .min(1024)
-    .max(65_535)
+  port: port
     .default(8443)
-    .describe('HTTPS port on which browsers reach apps that serve web pages.'),
+    .describe('HTTPS port for apps that serve web pages. Without domain, it redirects to the port of the session.'),
+  session_ports: z
+    .strictObject({
+      first: port.describe('First port of the range.'),
+      last: port.describe('Last port of the range.'),
+    })
+    .default(defaultSessionPorts)
+    .describe('HTTPS ports that separate the sessions of one user. They are not used if domain is set.'),
+  domain: domainName
+    .optional()
+    .describe('Give each session its own host name below this domain. *.DOMAIN must resolve to the VIP.'),
   images: z
     .string()
     .regex(/^(\/[\w.-]+)+$/)

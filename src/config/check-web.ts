@@ -1,6 +1,7 @@
 // Checks the web services: the services that they depend on, and the keys that each TLS mode requires.
 
 import {t} from '../text/phrases.ts';
+import {checkAppOrigins} from './check-apps.ts';
 import {controllersWith} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
@@ -21,6 +22,7 @@ export function checkWeb(config: ClusterConfig, locations: Locations, report: Re
   }
   checkVipHostsServeWeb(config, locations, report);
   checkTls(config, report);
+  checkAppOrigins(config, report);
 }
 
 /** Any controller with keepalived can hold the VIP. If it has no nginx, browsers get no response while it does. */

@@ -93,3 +93,10 @@ export const hostRange = z
     if (message !== undefined) context.addIssue({code: 'custom', message});
   })
   .describe('Host name, or a range such as node[001-128].');
+
+/** The name is written into the configurations of nginx and OpenSSL, so it must not need quoting. */
+export const domainName = z
+  .string()
+  .regex(/^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$/, {
+    message: 'a domain name such as hpc.example.org',
+  });

@@ -4,15 +4,9 @@ import * as z from 'zod';
 import {roles} from '../core/web/accounts.ts';
 import {appsSchema} from './app-schema.ts';
 import {pamSchema, secondFactorSchema} from './sign-in-schema.ts';
-import {ipv4, localPath, secret} from './value-schemas.ts';
+import {domainName, ipv4, localPath, secret} from './value-schemas.ts';
 
 const absolutePath = z.string().regex(/^\/[A-Za-z0-9_./-]*$/, 'an absolute path of letters, digits, _ . - and /');
-/** The name is written into the configurations of nginx and OpenSSL, so it must not need quoting. */
-const domainName = z
-  .string()
-  .regex(/^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$/, {
-    message: 'a domain name such as hpc.example.org',
-  });
 /** A relative path that may contain {user}, without `.` or `..` components. */
 const rootPattern = /^(?!.*(^|\/)\.{1,2}(\/|$))([A-Za-z0-9_]|\{user\})([A-Za-z0-9_./-]|\{user\})*$/;
 const httpsUrl = z.url({protocol: /^https$/, message: 'an https:// URL'});

@@ -7,6 +7,7 @@ import {readingValue} from '../core/reading.ts';
 import type {ManagedService} from '../core/service.ts';
 import {leasePorts} from '../core/slurm-lease.ts';
 import {readingOf} from '../core/snapshot.ts';
+import {appPortsOf} from '../core/web/app-ports.ts';
 import {webServices} from '../core/web/services.ts';
 import {t} from '../text/phrases.ts';
 import {hostFinding, notChecked} from './finding.ts';
@@ -63,14 +64,16 @@ export function vipFindings(examination: Examination): readonly Finding[] {
     : [hostFinding('VipUsedElsewhere', 'critical', observer.host, {vip})];
 }
 
+type ServicePorts = readonly [service: ManagedService, ports: readonly number[], owner: RegExp];
+
 /** The ports that other software commonly takes, with the processes that may have them. */
-const servicePorts: readonly (readonly [service: ManagedService, ports: readonly number[], owner: RegExp])[] = [
+const servicePorts = ({web}: ClusterConfig): readonly ServicePorts[] => [
   ['glusterfs', [24007], /^glusterd$/],
   ['mariadb', [3306, 4567], /^(mariadbd|mysqld|garbd)$/],
   ['redis', [6379, 26379], /^(redis|valkey)-/],
   ['slurm', [6817, 6819], /^slurm(ctld|dbd)$/],
   ['slurm', [leasePorts.etcdClient, leasePorts.etcdPeer], /^etcd$/],
-  ['web', [80, 443], /^nginx$/],
+  ['web', [80, 443, ...(web.apps ? appPortsOf(web.apps) : [])], /^nginx$/],
   // Node.js names its process after its main thread.
   ['web', webServices.map(({port}) => port), /^(hpcha-|node-Main|MainThread|systemd$)/],
 ];
@@ -78,7 +81,7 @@ const servicePorts: readonly (readonly [service: ManagedService, ports: readonly
 export function portFindings(examination: Examination): readonly Finding[] {
   return inspectedControllers(examination).flatMap(({host, listeners}) => {
     if (listeners === null) return notChecked(host, t('ss did not list the sockets'));
-    const taken = servicePorts
+    const taken = servicePorts(examination.config)
       .filter(([service]) => runs(examination.config, host, service))
       .flatMap(([service, ports, owner]) =>
         ports.flatMap((port) => {

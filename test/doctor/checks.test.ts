@@ -8,6 +8,7 @@ import {HpchaError} from '../../src/core/error.ts';
 import {problemsBeforeSetup, runChecks} from '../../src/doctor/checks.ts';
 import {inspectHosts} from '../../src/doctor/inspect-hosts.ts';
 import {parseInspection} from '../../src/doctor/inspection.ts';
+import {portFindings} from '../../src/doctor/judge-network.ts';
 import {bareSnapshot, configOf, lost, seen, survey, withReadings} from '../actions/support/cluster.ts';
 
 const config = configOf();
@@ -105,6 +106,17 @@ it('prints each problem under its check, with the fix and the code', async () =>
     /✖ ports of the services\n {4}✖ On server2, apache2 listens on port 80, which web needs. Stop .* \[PortTaken]\n/,
   );
   expect(doctorText(results, 'ko', plain)).toContain('✖ 서비스 포트\n');
+});
+
+it.each([
+  [{}, [8443, 8493]],
+  [{domain: 'apps.example.net'}, [8443]],
+])('reports other programs on the ports of apps with %j', async (apps, ports) => {
+  const examination = await examine({
+    to: 'listener 8443 java\nlistener 8450 nginx\nlistener 8493 java\nlistener 8494 java\n',
+  });
+  const findings = portFindings({...examination, config: configOf(3, {web: {domain: 'hpc.example.org', apps}})});
+  expect(findings).toMatchObject(ports.map((port) => ({code: 'PortTaken', params: {port}})));
 });
 
 it('gives setup the warnings, but not what setup fixes itself', async () => {

@@ -7,6 +7,7 @@ import {addressBlocks} from '../../core/ipv4.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {appPortRanges, formatPortRange} from '../../core/web/app-ports.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
@@ -18,9 +19,11 @@ const clusterAddressBlocks = memoizeByObject((config: ClusterConfig) =>
 type SiteFirewall = NonNullable<SurveyFacts['firewall']>;
 
 /** Allows all traffic from the cluster's hosts, including VRRP, and the portal's ports on web controllers. */
-function allowedSourcesAndPorts(on: HostName, config: ClusterConfig): readonly string[] {
+function allowedSourcesAndPorts(on: HostName, config: ClusterConfig, tool: SiteFirewall): readonly string[] {
   const servesWeb = controllersWith(config, 'web').some(({hostname}) => hostname === on);
-  const ports = servesWeb ? [80, 443, ...(config.web.apps ? [config.web.apps.port] : [])] : [];
+  const appRanges = config.web.apps ? appPortRanges(config.web.apps) : [];
+  const appPorts = appRanges.map((range) => formatPortRange(range, tool === 'ufw' ? ':' : '-'));
+  const ports = servesWeb ? [80, 443, ...appPorts] : [];
   return [...clusterAddressBlocks(config), ...ports.map((port) => `${port}/tcp`)];
 }
 
@@ -38,14 +41,14 @@ export function siteFirewallSteps(
       stage,
       on,
       title: t('allow cluster traffic in {tool}', {tool}),
-      operation: idempotentProgram('host/firewall-rules', 'add', tool, ...allowedSourcesAndPorts(on, config)),
+      operation: idempotentProgram('host/firewall-rules', 'add', tool, ...allowedSourcesAndPorts(on, config, tool)),
     }),
   ];
 }
 
 /** The same rules as a command line, for sites that manage the firewall themselves. */
 export function siteFirewallCommands(on: HostName, config: ClusterConfig, tool: SiteFirewall): string {
-  const lines = allowedSourcesAndPorts(on, config).map((each) => {
+  const lines = allowedSourcesAndPorts(on, config, tool).map((each) => {
     const isPort = each.endsWith('/tcp');
     if (tool === 'ufw') return `ufw allow ${isPort ? '' : 'from '}${each}`;
     return `firewall-cmd --permanent ${isPort ? '--add-port' : '--zone=trusted --add-source'}=${each}`;

@@ -82,7 +82,8 @@ export function acmeSteps(stage: string, on: HostName, config: ClusterConfig): r
 
 function certificateScript(config: ClusterConfig): Content {
   const {mode, cert_file, key_file, acme: acmeSettings} = config.web.tls;
-  const names = siteNames(config);
+  const appDomain = config.web.apps?.domain;
+  const names = [...siteNames(config), ...(appDomain === undefined ? [] : [`*.${appDomain}`])];
   const subjects = [...names.map((name) => `DNS:${name}`), ...siteAddresses(config).map((each) => `IP:${each}`)];
   return render('web/certificate.sh', {
     tls,

@@ -85,6 +85,10 @@ function secretFiles(config: ClusterConfig): readonly RootFile[] {
     ['db_auth', authPassword(config)],
     ['cluster_key', {secret: 'generated.web_cluster'}],
     ['peer_key', {secret: 'generated.web_peer'}],
+    // The suffix makes this key independent of the one that signs tokens.
+    ...(config.web.apps?.domain === undefined
+      ? []
+      : ([['app_key', tokenSecret(config, `token-seed/${config.cluster.name}+apps`)]] as const)),
     ...alertSecrets(config),
     ...(config.web.proxy === undefined ? [] : ([['proxy', {secret: 'web.proxy'}]] as const)),
     ...(redis ? ([['redis', redisPassword(config)]] as const) : []),

@@ -6,6 +6,7 @@ import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {appPortRanges, formatPortRange} from '../../core/web/app-ports.ts';
 import {maxBodyBytesByService, webServices} from '../../core/web/services.ts';
 import {nginxSiteFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
@@ -42,7 +43,7 @@ export function proxyFiles(
     limits: config.web.rate_limits,
     maxUploadBytes: maxUploadBytes(config),
     hsts: config.web.hsts,
-    appsPort: config.web.apps?.port ?? null,
+    appPorts: config.web.apps ? appPortRanges(config.web.apps).map((range) => formatPortRange(range)) : [],
     acme: config.web.tls.mode === 'acme',
     acmeRoot: acme.root,
     grafana: withGrafana ? grafana : null,

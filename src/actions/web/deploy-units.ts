@@ -60,6 +60,7 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
     ...credentials[name],
     ...(name === 'auth' ? [...oidc, ...saml] : []),
     ...(webServices.some((each) => each.name === name && each.kind !== 'pages') ? proxy : []),
+    ...(name === 'jobs' && config.web.apps?.domain !== undefined ? (['app_key'] as const) : []),
     ...(name === 'realtime' ? alertSecrets(config).map(([each]) => each) : []),
   ];
   const names = servicesOn(controller);

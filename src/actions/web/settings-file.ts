@@ -5,6 +5,7 @@ import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
+import {defaultSessionPorts, formatPortRange} from '../../core/web/app-ports.ts';
 import {textWithSecrets} from '../render.ts';
 import {tokenSecret} from '../secret-refs.ts';
 import {slurmPaths} from '../slurm/paths.ts';
@@ -65,7 +66,18 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
     groups: web.groups,
     pam: web.pam,
     secondFactor: web.second_factor,
-    apps: web.apps && {...web.apps, nodes: compressHostlist(config.nodes.compute_nodes.map(({hostname}) => hostname))},
+    apps: appsOf(config),
+  };
+}
+
+/** The default range is omitted, because earlier versions reject unknown settings. */
+function appsOf({web: {apps}, nodes}: ClusterConfig): object | undefined {
+  if (apps === undefined) return undefined;
+  const isDefaultRange = formatPortRange(apps.session_ports) === formatPortRange(defaultSessionPorts);
+  return {
+    ...apps,
+    session_ports: isDefaultRange ? undefined : apps.session_ports,
+    nodes: compressHostlist(nodes.compute_nodes.map(({hostname}) => hostname)),
   };
 }
 

@@ -31,6 +31,9 @@ export function appDirectories(mount: string): Readonly<Record<'root' | 'apps' |
   return {root, apps: `${root}/apps`, templates: `${root}/templates`, nodes: `${root}/nodes`};
 }
 
+/** The directory in a user's first root that has their sessions, including the secrets. */
+export const sessionsDirectoryName = '.hpcha-sessions';
+
 export const fieldTypes = ['text', 'number', 'choice', 'file', 'image'] as const;
 
 /**

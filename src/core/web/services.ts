@@ -54,6 +54,7 @@ export type CredentialName =
   | 'db_auth'
   | 'redis'
   | 'cluster_key'
+  | 'app_key'
   | 'oidc_secret'
   | 'saml_key'
   | 'proxy'

@@ -248,6 +248,15 @@ export const configPhrases = definePhrases(() => ({
   'TLS mode files requires {key}': 'TLS 모드 files에는 {key}이(가) 필요합니다',
   'set {key} to the path of the file, which must exist on every controller with web enabled':
     '{key}에 파일 경로를 적으십시오. web이 켜진 모든 컨트롤러에 그 파일이 있어야 합니다',
+  'web.apps.session_ports must contain {min} to {max} ports':
+    'web.apps.session_ports의 포트는 {min}개 이상 {max}개 이하여야 합니다',
+  'change first or last': 'first 또는 last를 바꾸십시오',
+  'web.apps.domain requires web.domain': 'web.apps.domain에는 web.domain이 필요합니다',
+  'set web.domain to the DNS name of the portal': 'web.domain에 포털의 DNS 이름을 적으십시오',
+  'web.apps.domain requires a wildcard certificate, which TLS mode acme cannot request':
+    'web.apps.domain에는 와일드카드 인증서가 필요하지만 TLS 모드 acme로는 발급받을 수 없습니다',
+  'use TLS mode files or self-signed, or remove web.apps.domain':
+    'TLS 모드 files 또는 self-signed를 쓰거나 web.apps.domain을 지우십시오',
   'TLS mode acme requires web.domain, a name that the CA can resolve':
     'TLS 모드 acme에는 CA가 조회할 수 있는 web.domain이 필요합니다',
   'set web.domain, or use mode self-signed or files': 'web.domain을 적거나 mode self-signed 또는 files를 쓰십시오',

@@ -80,6 +80,14 @@ export const appRefusals = {
     what: {en: 'other users have access to {path}', ko: '다른 사용자가 접근할 수 있는 디렉터리입니다: {path}'},
     hint: {en: 'the directory must be owned by you and have mode 0700', ko: '본인 소유이고 권한이 0700이어야 합니다'},
   },
+  'service-worker-refused': {
+    status: 403,
+    what: {
+      en: 'an app can use a service worker only if its session has its own host name',
+      ko: '앱은 세션에 전용 호스트 이름이 있을 때만 서비스 워커를 사용할 수 있습니다',
+    },
+    hint: {en: 'ask an administrator to set web.apps.domain', ko: '관리자에게 web.apps.domain 설정을 요청하십시오'},
+  },
   'extension-refused': {
     status: 403,
     what: {

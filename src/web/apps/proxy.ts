@@ -9,13 +9,17 @@ import websocket from '@fastify/websocket';
 import type {FastifyReply, FastifyRequest} from 'fastify';
 import {createProxyServer} from 'http-proxy-3';
 import * as z from 'zod';
+import type {AppAddressing} from '../../core/web/app-ports.ts';
 import {heartbeatMs} from '../../core/web/apps.ts';
 import type {WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {AsHelper} from '../helpers/as/as-client.ts';
-import {cookieNames} from '../session/cookies.ts';
 import {callerOf} from '../session/gate.ts';
 import type {Claims} from '../session/verify-token.ts';
+import {type AppSite, admitToApp} from './app-gate.ts';
+import {appCookiesIn, confineResponse} from './confine.ts';
+import {addEntryRoutes} from './entry.ts';
+import {makeGrants} from './grants.ts';
 import {randomIdSchema} from './requests.ts';
 import {openTunnel, routeSchema, type SessionRoute} from './tunnel.ts';
 
@@ -29,11 +33,16 @@ const maxLifetimeMs = 12 * 3_600_000;
 const maxSocketsPerUser = 100;
 const params = z.object({id: randomIdSchema});
 
-export async function addSessionProxy(app: WebApp, context: WebContext, ask: AsHelper, port: number): Promise<void> {
+export async function addSessionProxy(
+  app: WebApp,
+  context: WebContext,
+  ask: AsHelper,
+  apps: AppAddressing,
+): Promise<void> {
+  const site: AppSite = {context, apps, grants: apps.domain === undefined ? null : await makeGrants(context)};
   const routes = new Map<string, SessionRoute>();
   const routeFor = async (request: FastifyRequest, isHttp: boolean): Promise<SessionRoute> => {
-    const id = params.safeParse(request.params).data?.id;
-    if (id === undefined) throw new WebRefusal('session-unknown');
+    const id = sessionIdOf(request);
     const whose = ask.change(request);
     const key = `${whose.unix} ${callerOf(request).claims.role} ${id}`;
     const route = routes.get(key) ?? (await ask.client.ask(whose, {kind: 'session-route', id}, routeSchema));
@@ -68,21 +77,27 @@ export async function addSessionProxy(app: WebApp, context: WebContext, ask: AsH
       }
     },
   );
+  addEntryRoutes(app, site, (request) => routeFor(request, true));
   // Runs as a hook, so that the body and a protocol upgrade are forwarded before Fastify reads them.
-  const forward = async (request: FastifyRequest, reply: FastifyReply): Promise<void> => {
-    const route = await routeFor(request, true);
+  const forward = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply | undefined> => {
+    const admission = await admitToApp(site, request, sessionIdOf(request));
+    if ('redirect' in admission) return reply.redirect(admission.redirect, 307);
+    const route = admission.route ?? (await routeFor(request, true));
     const tunnel = await openTunnel(route);
     closeOnSignOut(context, callerOf(request).claims, tunnel);
     request.raw.url = request.url.slice(context.service.path.length);
     if (route.stripPath) request.raw.url = request.url.replace(/^\/app\/\w+/, '');
-    proxyRequest(request, reply.hijack(), tunnel);
+    proxyRequest(request, reply.hijack(), tunnel, apps.domain === undefined);
+    return undefined;
   };
   for (const path of ['/app/:id', '/app/:id/*'])
-    app.all(
-      path,
-      {onRequest: [context.gate.requireAppUser(port), forward], config: {streamsBody: true}, schema: {hide: true}},
-      () => undefined,
-    );
+    app.all(path, {onRequest: forward, config: {streamsBody: true}, schema: {hide: true}}, () => undefined);
+}
+
+function sessionIdOf(request: FastifyRequest): string {
+  const id = params.safeParse(request.params).data?.id;
+  if (id === undefined) throw new WebRefusal('session-unknown');
+  return id;
 }
 
 /** A shell is not read-only access, so during a Redis failover it waits until the session is confirmed to be valid. */
@@ -118,18 +133,15 @@ function bridge(viewer: WebSocket, tunnel: Socket): void {
   if (viewer.readyState !== viewer.OPEN) tunnel.destroy();
 }
 
-/** Cookies are not scoped by port, so the portal's cookies arrive here too. The app must neither read nor set them. */
-const isApps = (cookie: string): boolean => !Object.values(cookieNames).some((name) => cookie.includes(name));
-
-function confine({headers}: IncomingMessage): void {
-  if (headers['set-cookie'] !== undefined) headers['set-cookie'] = headers['set-cookie'].filter(isApps);
-  for (const name of ['clear-site-data', 'service-worker-allowed', 'strict-transport-security', 'alt-svc'])
-    delete headers[name];
-}
-
-function proxyRequest(request: FastifyRequest, {raw: response}: FastifyReply, tunnel: Socket): void {
+function proxyRequest(
+  request: FastifyRequest,
+  {raw: response}: FastifyReply,
+  tunnel: Socket,
+  isOriginReused: boolean,
+): void {
   const {raw, ws} = request;
-  raw.headers.cookie = (raw.headers.cookie ?? '').split(';').filter(isApps).join(';').trim();
+  const confine = ({headers}: IncomingMessage): void => confineResponse(headers, isOriginReused);
+  raw.headers.cookie = appCookiesIn(raw.headers.cookie);
   if (callerOf(request).via === 'bearer') delete raw.headers.authorization;
   for (const name of response.getHeaderNames()) response.removeHeader(name);
   // The peer is our own nginx, and an app may take a long time to respond.

@@ -52,5 +52,5 @@ export async function addAppRoutes(app: WebApp, context: WebContext, ask: AsHelp
     (request) => pass(request, {kind: 'session-extend', ...request.params, ...request.body}),
   );
   if (context.settings.apps !== undefined)
-    await (await import('./proxy.ts')).addSessionProxy(app, context, ask, context.settings.apps.port);
+    await (await import('./proxy.ts')).addSessionProxy(app, context, ask, context.settings.apps);
 }

@@ -12,14 +12,17 @@ import {appSchema} from '../../config/app-schema.ts';
 import {jsonOrUndefined} from '../../core/json.ts';
 import {expandHostlist} from '../../core/slurm-hostlist.ts';
 import {includesRole, roles} from '../../core/web/accounts.ts';
-import {isSessionOver, type SessionState, sessionEndStates} from '../../core/web/apps.ts';
+import {sessionPortsOf} from '../../core/web/app-ports.ts';
+import {isSessionOver, type SessionState, sessionEndStates, sessionsDirectoryName} from '../../core/web/apps.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {controlJob, sbatch} from '../helpers/as/jobs.ts';
 import type {Job, SubmitOptions} from '../jobs/job.ts';
 import {queryActiveJobs} from '../jobs/query-jobs.ts';
 import {environmentOf, runSlurm, slurmRefusal} from '../jobs/run-slurm.ts';
+import {claimPort} from './claim-port.ts';
 import {scriptOf} from './form.ts';
 import {type AppUser, randomIdSchema} from './requests.ts';
+import {openingPath, portOfSession, sessionIdFor} from './session-origin.ts';
 import {openTunnel, type SessionRoute} from './tunnel.ts';
 import {ifAbsent, listUserDirectory, readUserFile} from './user-files.ts';
 
@@ -52,6 +55,8 @@ export type AppSession = SessionRecord & {
   readonly log: string;
   /** The port at which browsers reach the session's pages. */
   readonly port: number;
+  /** The portal's path that opens the session's pages in a browser, or null if it has none. */
+  readonly open: string | null;
 };
 
 const endedRetained = 5;
@@ -67,7 +72,7 @@ const commentOf = (id: string): string => `hpcha-session:${id}`;
 
 /** Throws `sessions-exposed` if another user could plant a session there or read a secret. */
 async function sessionsFolder({home, account}: AppUser): Promise<string> {
-  const path = join(home, '.hpcha-sessions');
+  const path = join(home, sessionsDirectoryName);
   const facts = await lstat(path).catch(ifAbsent);
   if (facts !== null && (facts.uid !== account.uid || (facts.mode & 0o077) !== 0))
     throw new WebRefusal('sessions-exposed', {path});
@@ -129,7 +134,8 @@ export async function listSessions(user: AppUser): Promise<readonly AppSession[]
           state: await stateOf(),
           host: reported.host ?? null,
           log: join(root, id, 'log'),
-          port: user.apps.port,
+          port: portOfSession(user.apps, user.account.name, id),
+          open: record.serve === 'http' ? openingPath(id) : null,
         },
       ];
     }),
@@ -174,7 +180,8 @@ export async function startSession(
   script: string,
   argsWith: ((more: SubmitOptions) => readonly string[]) | null,
 ): Promise<{readonly session: string}> {
-  const [root, id] = [await sessionsFolder(user), randomBytes(8).toString('hex')];
+  const root = await sessionsFolder(user);
+  const id = await newSessionId(user, root, about.serve === 'http');
   const folder = join(root, id);
   const record: SessionRecord = {
     ...about,
@@ -223,6 +230,14 @@ export async function startSession(
       await rm(folder, {recursive: true, force: true});
     throw thrown;
   }
+}
+
+async function newSessionId(user: AppUser, root: string, hasPages: boolean): Promise<string> {
+  const ports = sessionPortsOf(user.apps);
+  if (!hasPages || ports.length === 0) return randomBytes(8).toString('hex');
+  const active = (await listSessions(user)).filter((each) => !isSessionOver(each));
+  const port = await claimPort(join(root, 'ports'), ports, new Set(active.map((each) => each.port)));
+  return sessionIdFor(user.account.name, port);
 }
 
 /** The process keeps the sandbox of the helper's unit, in which /tmp is read-only. */

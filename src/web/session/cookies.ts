@@ -12,6 +12,8 @@ export const cookieNames = {
   /** The same token for controllers with an older version. A script can shadow it by a cookie with a longer path. */
   oldRefresh: '__Secure-hpcha_refresh',
   csrf: '__Host-hpcha_csrf',
+  /** Only at the host name of an app session (src/web/apps/grants.ts). */
+  app: '__Host-hpcha_app',
   /** Binds a sign-in at the identity provider to the browser that started it. */
   oidc: '__Host-hpcha_oidc',
   saml: '__Host-hpcha_saml',
@@ -27,6 +29,7 @@ const attributes: Readonly<Record<CookieName, CookieSerializeOptions>> = {
   oldRefresh: {...host, path: '/api/auth', httpOnly: true},
   // Only pages and services of older versions read this cookie (src/core/web/csrf-storage.ts).
   csrf: {...host, httpOnly: true},
+  app: {...host, httpOnly: true},
   // The provider's redirect is cross-site, so a strict cookie would not be sent.
   oidc: {...host, httpOnly: true, sameSite: 'lax'},
   // SAML returns with a cross-site POST, with which not even a lax cookie would be sent.

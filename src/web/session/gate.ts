@@ -29,11 +29,8 @@ export type Gate = {
    * ours.
    */
   readonly requireSocketUser: Hook;
-  /**
-   * For the pages of users' apps, and only on that port. Their scripts have no CSRF token, so only the origin is
-   * checked.
-   */
-  readonly requireAppUser: (port: number) => Hook;
+  /** For the pages of users' apps, which have no CSRF token. src/web/apps/app-gate.ts checks the origin first. */
+  readonly requireAppUser: Hook;
 };
 
 export type GateRules = {
@@ -85,19 +82,10 @@ export function makeGate(rules: GateRules): Gate {
       const {unix, name} = (await settled(request)).claims;
       if (unix === null) throw new WebRefusal('no-unix-account', {name});
     },
-    requireAppUser: (port) => async (request) => {
-      if (!request.headers.host?.endsWith(`:${port}`)) throw new WebRefusal('not-found');
+    requireAppUser: async (request) => {
       const {token, via} = tokenIn(request);
       const claims = await rules.verify(token);
-      requirePasswordChanged(claims);
-      const changes = !isSafeMethod(request.method) || request.headers.upgrade !== undefined;
-      const {origin = changes && via === 'cookie' ? 'null' : undefined} = request.headers;
-      checkOrigin(
-        origin,
-        rules.origins.map((each) => `https://${new URL(each).hostname}:${port}`),
-      );
-      await checkStatus(rules, claims, changes);
-      request.setDecorator(decorator, {claims, token, via});
+      await admitCaller(request, {claims, token, via}, rules.sessionStatus);
     },
     requireSocketUser: async (request) => {
       const asker = await settled(request);
@@ -105,6 +93,18 @@ export function makeGate(rules: GateRules): Gate {
       checkOrigin(request.headers.origin, rules.origins);
     },
   };
+}
+
+/** A WebSocket to an app counts as a change, because it can run code. */
+export function changesApp(request: FastifyRequest): boolean {
+  return !isSafeMethod(request.method) || request.headers.upgrade !== undefined;
+}
+
+/** Makes this the caller of a request to an app, unless the sign-in was revoked. Its credential is already verified. */
+export async function admitCaller(request: FastifyRequest, caller: Caller, status: SessionStatusReader): Promise<void> {
+  requirePasswordChanged(caller.claims);
+  await checkStatus(status, caller.claims, changesApp(request));
+  request.setDecorator(decorator, caller);
 }
 
 async function identify(request: FastifyRequest, rules: GateRules): Promise<Caller> {
@@ -115,23 +115,27 @@ async function identify(request: FastifyRequest, rules: GateRules): Promise<Call
     checkOrigin(request.headers.origin, rules.origins);
     checkCsrf(request, claims.sid);
   }
-  await checkStatus(rules, claims, !isSafeMethod(request.method));
+  await checkStatus(rules.sessionStatus, claims, !isSafeMethod(request.method));
   return {claims, token, via};
 }
 
-async function checkStatus(rules: GateRules, claims: Claims, changes: boolean): Promise<void> {
-  const sessionStatus = await rules.sessionStatus(claims);
+async function checkStatus(status: SessionStatusReader, claims: Claims, changes: boolean): Promise<void> {
+  const sessionStatus = await status(claims);
   if (sessionStatus === 'ended') throw new WebRefusal('session-ended');
   // Reads continue until the token expires, so that a Redis failover signs no one out
   // (docs/development/web-services.md#tokens).
   if (sessionStatus === 'unknown' && changes) throw new WebRefusal('sessions-unknown', {}, {retryAfterSeconds: 3});
 }
 
+export function bearerTokenIn(request: FastifyRequest): string | undefined {
+  return /^Bearer ([\w.-]+)$/i.exec(request.headers.authorization ?? '')?.[1];
+}
+
 /**
  * The header takes precedence over the cookie, because a script that sends its own token does not mean the browser's.
  */
 function tokenIn(request: FastifyRequest): {readonly token: string; readonly via: Caller['via']} {
-  const bearer = /^Bearer ([\w.-]+)$/i.exec(request.headers.authorization ?? '')?.[1];
+  const bearer = bearerTokenIn(request);
   if (bearer !== undefined) return {token: bearer, via: 'bearer'};
   const [cookie, ...duplicates] = cookieValues(request, 'access');
   if (cookie === undefined) throw new WebRefusal('not-signed-in');

@@ -55,7 +55,7 @@ async function startFront(web: object) {
   writeFileSync(`${folder}/nginx.conf`, main);
   const args = ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'];
   execFileSync(nginx, [...args, '-t'], {stdio: 'pipe'});
-  for (const name of ['pid', '80', '443', '8443']) rmSync(`${folder}/${name}`, {force: true});
+  for (const name of ['pid', '80', '443', '8443', '8444-8493']) rmSync(`${folder}/${name}`, {force: true});
   const child = spawn(nginx, args, {stdio: 'ignore'});
   onTestFinished(async () => {
     child.kill();

@@ -137,11 +137,13 @@ describe.runIf(asRoot)('apps', {timeout: 60_000}, () => {
 
   it('serves an app’s pages at their own origin only, without the cookies of the site', async () => {
     const id = await running('alice', 'echo');
+    const [{port}] = await call('alice', 'GET', 'sessions');
+    expect(port).toBeGreaterThan(8443);
     const post = async (who: Who, more = {}, path = 'a%20b?c') => {
       const headers = {
         cookie: `${(await site.headers(who))['cookie']}; own=0`,
-        host: 'cluster.example:8443',
-        origin: `${testOrigin}:8443`,
+        host: `cluster.example:${port}`,
+        origin: `${testOrigin}:${port}`,
         ...more,
       };
       return (

@@ -116,7 +116,11 @@ function SessionRow({
   );
   // The viewer needs a full page load, because it has a different Content Security Policy.
   const link = hasPages
-    ? {href: `https://${location.hostname}:${session.port}/app/${id}/`, target: '_blank', rel: 'noopener'}
+    ? {
+        href: session.open ?? `https://${location.hostname}:${session.port}/app/${id}/`,
+        target: '_blank',
+        rel: 'noopener',
+      }
     : {href: `/apps/session/${id}`};
   return (
     <article className={style['session']} aria-label={session.title[language]}>

@@ -62,6 +62,8 @@ const session = object({
   job: maybe(job),
   log: string,
   port: z.number(),
+  /** Controllers with an older version omit it. */
+  open: maybe(string),
 });
 const launched = object({session: maybe(string), job: maybe(string)});
 
