@@ -23,12 +23,12 @@ export type SiteBrowser = {
 };
 
 /** Fetches the authority from where the site offers it, and opens a browser that knows it. Throws where there is no Chromium. */
-export async function openSite(address: string): Promise<SiteBrowser> {
+export async function openSite(address: string, args: readonly string[] = []): Promise<SiteBrowser> {
   const [chromium, certutil] = [chromiumPath(), certutilPath()];
   if (chromium === undefined || certutil === undefined) throw new Error('there is no chromium or no certutil here');
   const home = mkdtempSync(join(tmpdir(), 'hpcha-browser-'));
   await trust(certutil, home, address);
-  const browser = await openBrowser(chromium, home);
+  const browser = await openBrowser(chromium, home, args);
   return {
     origin: `https://${address}`,
     page: async (looks) => openPage(browser, looks),

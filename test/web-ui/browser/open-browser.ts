@@ -30,12 +30,16 @@ export function debianProgram(program: string, packages: readonly string[]): str
 }
 
 /** `home`: where it looks for authorities that are trusted (`.pki/nssdb`); the user's own without it. */
-export async function openBrowser(executablePath: string, home?: string): Promise<Browser> {
+export async function openBrowser(
+  executablePath: string,
+  home?: string,
+  args: readonly string[] = [],
+): Promise<Browser> {
   // In a container root has no user namespaces for the sandbox; only our own pages are opened.
   return chromium.launch({
     executablePath,
     ...(home === undefined ? {} : {env: {...process.env, HOME: home}}),
-    args: ['--no-sandbox', '--disable-dev-shm-usage', '--force-color-profile=srgb'],
+    args: ['--no-sandbox', '--disable-dev-shm-usage', '--force-color-profile=srgb', ...args],
   });
 }
 

@@ -30,6 +30,13 @@ export type Visits = {
   readonly reopen: (options: SiteOptions) => Promise<void>;
 };
 
+/** In a process of its own, as `npm run build` does it; nothing is built where nothing has changed. */
+export function buildPages(): void {
+  const env = {...process.env, NODE_ENV: 'production'};
+  const built = spawnSync(process.execPath, ['scripts/build/web.ts'], {stdio: ['ignore', 'ignore', 'inherit'], env});
+  expect(built.status).toBe(0);
+}
+
 /** Called once inside of a `describe`. Everything that a test opens is closed after it. */
 export function useSite(options: SiteOptions = {}): Visits {
   let browser: Browser | undefined;
@@ -45,10 +52,7 @@ export function useSite(options: SiteOptions = {}): Visits {
     site = undefined;
   };
   beforeAll(async () => {
-    // In a process of its own, as `npm run build` does it; nothing is built where nothing has changed.
-    const env = {...process.env, NODE_ENV: 'production'};
-    const built = spawnSync(process.execPath, ['scripts/build/web.ts'], {stdio: ['ignore', 'ignore', 'inherit'], env});
-    expect(built.status).toBe(0);
+    buildPages();
     browser = await openBrowser(program ?? '');
   }, 300_000);
   afterAll(async () => browser?.close());

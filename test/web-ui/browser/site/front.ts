@@ -69,6 +69,8 @@ export async function openFront(port = 0): Promise<Front> {
     app.server.emit('request', request, response);
   };
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
+    if (serviceAt(request.url ?? '/') === 'jobs')
+      return services.get('jobs')?.server.emit('upgrade', request, socket, head);
     const realtime = services.get('realtime');
     if (live.isCut || realtime === undefined || front.away.has('realtime')) return socket.destroy();
     sockets.add(socket);

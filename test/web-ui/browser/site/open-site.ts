@@ -99,6 +99,7 @@ export async function openSite(options: SiteOptions = {}): Promise<Site> {
     session_key: 'a session key of these tests',
     second_factor_key: 'a key for the second factors of these tests',
     cluster_key: 'a cluster key of these tests',
+    app_key: 'an app key of these tests',
     oidc_secret: options.provider === 'not-ready' ? '' : 'a secret of the provider',
   };
   const deps: AppDeps = {
