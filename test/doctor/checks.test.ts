@@ -103,9 +103,9 @@ it('calls no check ok, and does not blame another host for the VIP, while a cont
 it('prints each problem under its check, with the fix and the code', async () => {
   const results = runChecks(await examine({to: 'listener 80 apache2\n'}));
   expect(doctorText(results, 'en', plain)).toMatch(
-    /✖ ports of the services\n {4}✖ On server2, apache2 listens on port 80, which web needs. Stop .* \[PortTaken]\n/,
+    /✘ ports of the services\n {4}✘ On server2, apache2 listens on port 80, which web needs. Stop .* \[PortTaken]\n/,
   );
-  expect(doctorText(results, 'ko', plain)).toContain('✖ 서비스 포트\n');
+  expect(doctorText(results, 'ko', plain)).toContain('✘ 서비스 포트\n');
 });
 
 it.each([
