@@ -165,11 +165,13 @@ export class Queue {
   }
 }
 
-/** Checks whether `scontrol show config` reports any PrivateData. */
+/**
+ * Checks whether `scontrol show config` reports any PrivateData. The exit code alone is no failure: it is that of a final
+ * ping, which with the lease goes only to the first controller, even if another one is active.
+ */
 async function queryPrivateData(run: SlurmRun): Promise<boolean> {
   const output = await runSlurm(run, 'scontrol', ['show', 'config']);
-  if (output.code !== 0) throw slurmRefusal(output);
   const printed = /^PrivateData\s*=\s*(\S+)/m.exec(output.stdout)?.[1];
-  if (printed === undefined) throw new WebRefusal('slurm-unreadable', {command: 'scontrol'});
-  return printed !== 'none';
+  if (printed !== undefined) return printed !== 'none';
+  throw output.code === 0 ? new WebRefusal('slurm-unreadable', {command: 'scontrol'}) : slurmRefusal(output);
 }

@@ -1,9 +1,11 @@
 // Phase 6 on real controllers: every service through the virtual address, and who is let in, for what, and by which token.
 
 import {generateKeyPairSync, sign} from 'node:crypto';
-import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it, onTestFinished} from 'vitest';
+import {acted} from '../support/acts.ts';
 import {cli, startCli} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
+import {slurmOn} from '../support/slurm-lease.ts';
 import {administrator, makeUnixAccount, type Person, person} from '../support/web-people.ts';
 import {WebVisitor} from '../support/web-visitor.ts';
 
@@ -133,10 +135,19 @@ describe('signing in', () => {
 
 describe('the overview of a researcher', () => {
   let researcher: Person;
+  let wasFirstActive = false;
+  const switchSlurmTo = (host: string) => acted(world.config, host, 'takeover-slurm', '--to', host);
 
   beforeAll(async () => {
+    // `scontrol show config`, on which the job routes depend, behaves differently unless the first controller is active.
+    wasFirstActive = (await slurmOn(world.lab).active()) === 'server1';
+    if (wasFirstActive) await switchSlurmTo('server2');
     await makeUnixAccount(world.lab, 'hana', 4731);
     researcher = await person(admin, {name: 'hana', role: 'user', unix: 'hana'});
+  });
+
+  afterAll(async () => {
+    if (wasFirstActive) await switchSlurmTo('server1');
   });
 
   it('has the free CPUs of the partition, and a wait once a job has taken them all', async () => {
@@ -174,6 +185,10 @@ describe('the overview of a researcher', () => {
   it('has the partitions, but no disk usage, without a Unix account', async () => {
     expect((await plain.visitor.expect(200, 'GET', '/api/jobs/capacity')).field(0, 'isDefault')).toBe(true);
     await plain.visitor.expect(403, 'GET', '/api/files/usage');
+  });
+
+  it('has the list of their jobs while a controller other than the first runs slurmctld', async () => {
+    expect((await researcher.visitor.expect(200, 'GET', '/api/jobs')).field('total')).toBe(0);
   });
 });
 

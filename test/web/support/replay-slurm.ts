@@ -28,8 +28,9 @@ if [ -e ${folder}/many ]; then case "$*" in *--user=*) ;; *)
     sinfo: `case "$*" in *GresUsed*) ${show('free-resources').replaceAll('\n', '; ')}; exit 0;; esac\n${show('sinfo')}`,
     sbatch: `cat > ${folder}/script.$(id -u); env > ${folder}/env.$(id -u); echo 4711`,
     scancel: 'echo "scancel: error: Kill job error on job id 5: Access/permission denied" >&2; exit 1',
+    // After a failover of the lease, the real command prints the configuration and exits with 1.
     scontrol: `[ "$2" = config ] || exit 0
-sed "s/^\\(PrivateData *= \\).*/\\1$(cat ${folder}/private 2>/dev/null || echo none)/" ${fixtures}/config.txt`,
+sed "s/^\\(PrivateData *= \\).*/\\1$(cat ${folder}/private 2>/dev/null || echo none)/" ${fixtures}/config.txt; exit 1`,
   };
   for (const [name, body] of Object.entries(commands)) {
     const file = path.join(folder, name);
