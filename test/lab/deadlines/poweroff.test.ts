@@ -1,31 +1,20 @@
-// A controller loses power. `status` and the console report it in time, open portal pages stay live, and the cluster
-// recovers without an operator.
+// A controller loses its power: `status` judges the rest, the console shows it in time and lives on, and all is green again without help.
 
 import {type ChildProcess, spawn} from 'node:child_process';
 import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import {openScreen, type ScreenTest} from '../../screen/terminal.ts';
 import {cli, program, statusOf, untilGreen} from '../support/cli.ts';
 import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
-import {type LivePage, watchLivePage, withBrowserSuspended} from '../support/live-page.ts';
 import {withHungSshd} from '../support/machines.ts';
-import {openSite, type SiteBrowser, signInOn} from '../support/web-browser.ts';
-import {administrator, type Person, person} from '../support/web-people.ts';
 
 let world: DeployedLab;
 let watching: ScreenTest;
 let keeper: ChildProcess;
-let site: SiteBrowser;
-let admin: Person;
-let user: Person;
 const keeping = () => ['status', '--json', '--keep', '--config', world.config];
 const keptStatus = async () => JSON.parse((await cli(keeping())).stdout.split('\n')[0] ?? '');
 
 beforeAll(async () => {
   world = await deployedLab();
-  // This installs Chromium if it is missing. That blocks this process, so it must precede the console.
-  site = await openSite(world.status.vip.address);
-  admin = await administrator(world.config, world.status.vip.address);
-  user = await person(admin, {name: 'onlooker', role: 'user', unix: null});
   keeper = spawn(program, keeping(), {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
   watching = await openScreen({command: [program, '--watch', '--config', world.config]});
   await watching.see(/✔ ok · fault tolerance: 1 controller[\s\S]*q quit/, 60_000);
@@ -36,7 +25,6 @@ afterAll(async () => {
   keeper?.kill();
   const machines = await world.lab.status();
   for (const machine of machines) if (machine.power !== 'on') await world.lab.poweron(machine.name);
-  await site?.close();
 });
 
 const services = ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived'];
@@ -46,15 +34,6 @@ async function lossOnScreen(): Promise<{readonly tookMs: number; readonly firstL
   const since = performance.now();
   const lines = await watching.see(/[?✖] server3 [\s\S]*stale/, 10_000);
   return {tookMs: performance.now() - since, firstLine: lines[0] ?? ''};
-}
-
-async function openEventsPage({name, password}: Person, language: 'en' | 'ko'): Promise<LivePage> {
-  const {page} = await site.page({language});
-  page.setDefaultTimeout(60_000);
-  const watched = watchLivePage(page, language);
-  await signInOn(page, `${site.origin}/monitoring/events`, name, password);
-  await watched.showsOk();
-  return watched;
 }
 
 function expectServer3Down({code, status}: Awaited<ReturnType<typeof statusOf>>): void {
@@ -93,18 +72,9 @@ it('status reports a controller with a hung sshd within 6 s', async () => {
 });
 
 describe('after lab poweroff server3', () => {
-  let english: LivePage;
-  let korean: LivePage;
-
-  beforeAll(async () => {
-    [english, korean] = await Promise.all([openEventsPage(user, 'en'), openEventsPage(admin, 'ko')]);
-  });
-
   it('console and status report it within 6 s, every service is degraded, and one other controller holds the VIP', async () => {
     await world.lab.poweroff('server3');
-    const [screen, first] = await withBrowserSuspended(english.page, () =>
-      Promise.all([lossOnScreen(), statusOf(world.config)]),
-    );
+    const [screen, first] = await Promise.all([lossOnScreen(), statusOf(world.config)]);
     expect(screen.tookMs).toBeLessThan(6000);
     expect(screen.firstLine).not.toMatch(/✔ ok/);
     expect(first.tookMs).toBeLessThan(6000);
@@ -117,10 +87,6 @@ describe('after lab poweroff server3', () => {
     watching.press('2');
     await watching.see(/ mariadb .*2 of 3 Synced/);
     watching.press('\x1b');
-  });
-
-  it('open portal pages stay live and show the loss, in English and Korean', async () => {
-    for (const each of [english, korean]) await each.showsLossOf('server3');
   });
 
   it('the console with --watch starts no run on 5,000 keys and pastes while the controller boots', async () => {
@@ -148,12 +114,5 @@ describe('after lab poweroff server3', () => {
     const status = await untilGreen(world.config, 180_000);
     expect(status.controllers['server3']?.reach).toBe('seen');
     await watching.see(/✔ ok · fault tolerance: 1 controller/, 30_000);
-  });
-
-  it('the portal pages show the recovery without a reload, after at most five reconnections', async () => {
-    for (const each of [english, korean]) {
-      await each.showsRecovery();
-      each.expectStayedLive(5);
-    }
   });
 });

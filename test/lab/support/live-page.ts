@@ -48,28 +48,3 @@ export function watchLivePage(page: Page, language: Language) {
     },
   };
 }
-
-/** Suspends the page's whole browser during a measurement, so that it takes no CPU time. Frames wait in its sockets. */
-export async function withBrowserSuspended<T>(page: Page, measure: () => Promise<T>): Promise<T> {
-  const session = await page.context().browser()?.newBrowserCDPSession();
-  if (session === undefined) throw new Error('the page has no browser');
-  const {processInfo} = await session.send('SystemInfo.getProcessInfo');
-  const signalAll = (signal: NodeJS.Signals): void => {
-    for (const {id} of processInfo) signalIfRunning(id, signal);
-  };
-  try {
-    signalAll('SIGSTOP');
-    return await measure();
-  } finally {
-    signalAll('SIGCONT');
-  }
-}
-
-function signalIfRunning(pid: number, signal: NodeJS.Signals): void {
-  try {
-    // A process that is still starting has no ID, and 0 would stand for this process group.
-    if (pid > 0) process.kill(pid, signal);
-  } catch (thrown) {
-    if (!(thrown instanceof Error && 'code' in thrown && thrown.code === 'ESRCH')) throw thrown;
-  }
-}
