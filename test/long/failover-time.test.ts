@@ -2,10 +2,9 @@
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {type DrillReport, worstRto} from '../../src/core/drill/report.ts';
-import {acted} from '../lab/support/acts.ts';
-import {statusOf} from '../lab/support/cli.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 import {on} from '../lab/support/run-on.ts';
+import {gatherActiveRoles} from './support/active-roles.ts';
 import {drillsOn} from './support/drill-runs.ts';
 
 let world: DeployedLab;
@@ -28,17 +27,6 @@ async function makeEtcdLeader(host: string) {
   await on(world.lab, host, `cd /etc/hpcha-slurm && ${etcdctl} move-leader ${id}`);
 }
 
-/** The drill powers off the owner of the VIP, so the other roles move there. */
-async function gatherActiveRoles() {
-  const {status} = await statusOf(world.config);
-  const [victim] = status.vip.owners;
-  if (status.services['slurm']?.facts?.['inControl'] !== victim)
-    await acted(world.config, victim, 'takeover-slurm', '--to', victim);
-  if (status.services['redis']?.facts?.['master'] !== victim)
-    await acted(world.config, victim, 'switch-redis', '--to', victim);
-  await makeEtcdLeader(victim);
-}
-
 /** A service that never came back counts as infinitely slow. */
 function downtimesOf(reports: readonly DrillReport[], name: string) {
   return reports
@@ -52,7 +40,8 @@ it('the median of five failures meets each target, and no acknowledged Galera or
   while (reports.length < 5) {
     // This also clears the record of VIP moves, after which a drill would be refused.
     await deployedLab();
-    await gatherActiveRoles();
+    // The drill powers off the owner of the VIP.
+    await makeEtcdLeader(await gatherActiveRoles(world.config));
     await untilWell();
     const report = await run('D14');
     const figures = report.services.map((each) => `${each.service} ${worstRto(each)} ms ${JSON.stringify(each.loss)}`);

@@ -1,20 +1,16 @@
 // Open portal pages stay live while the controller with all active roles loses power and returns.
 
 import {expect, it, onTestFinished} from 'vitest';
-import {acted} from '../lab/support/acts.ts';
 import {untilGreen} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {watchLivePage} from '../lab/support/live-page.ts';
 import {openSite, signInOn} from '../lab/support/web-browser.ts';
 import {administrator, type Person, person} from '../lab/support/web-people.ts';
+import {gatherActiveRoles} from './support/active-roles.ts';
 
 it('pages in English and Korean show the loss and the recovery after at most five reconnections', async () => {
   const {lab, config, status} = await deployedLab();
-  const [victim] = status.vip.owners;
-  if (status.services['slurm']?.facts?.['inControl'] !== victim)
-    await acted(config, victim, 'takeover-slurm', '--to', victim);
-  if (status.services['redis']?.facts?.['master'] !== victim)
-    await acted(config, victim, 'switch-redis', '--to', victim);
+  const victim = await gatherActiveRoles(config);
   const site = await openSite(status.vip.address);
   onTestFinished(() => site.close());
   const admin = await administrator(config, status.vip.address);

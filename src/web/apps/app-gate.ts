@@ -57,7 +57,7 @@ export async function admitToApp(site: AppSite, request: FastifyRequest, id: str
     if (opensTab(request)) return {redirect: `${portalOrigin(context, own)}/apps`};
     throw new WebRefusal('origin-foreign');
   }
-  // This protects apps that serve the user's whole directory. Whoever has a session's secret can connect to it.
+  // This protects apps that serve the user's whole directory. A session's secret is enough to connect to it.
   if (decodePercents(path).includes(sessionsDirectoryName)) throw new WebRefusal('not-found');
   if (grants === null) return admitAtPort(site, request, own, id, path);
   const opening = {redirect: portalOrigin(context, own) + openingPath(id, path)};
