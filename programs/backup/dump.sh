@@ -77,7 +77,8 @@ dump_accounts() { mariadb-dump --default-character-set=utf8mb4 --system=users --
 # Kills a command that has read nothing for a minute, as on a hung mount. A long queue may take any time.
 while_reading() {
   local pid previous='' current idle=0
-  "$@" &
+  # A process that cannot be killed must not keep the lock of the backups.
+  "$@" 9>&- &
   pid=$!
   while current=$(grep -s '^sysc' "/proc/$pid/io"); do
     if [ "$current" = "$previous" ]; then idle=$((idle + 1)); else idle=0 previous=$current; fi

@@ -111,6 +111,34 @@ it.each([
   expect(await copies()).toEqual(['20260101T000000Z', '20260102T000000Z']);
 });
 
+/**
+ * Replaces time by a pipe: every `sleep` of the script returns immediately and writes a line to it. Before tar packs
+ * Slurm's state, it runs `delay`.
+ */
+async function delayPackingOfState(delay: string): Promise<void> {
+  await run('mkfifo', [join(place, 'ticks'), join(place, 'hung')]);
+  await program('sleep', `#!/bin/sh\necho 1<>'${place}/ticks'\n`);
+  const tar = (await run('sh', ['-c', 'command -v tar'])).stdout.trim();
+  await program(
+    'tar',
+    `#!/bin/bash\ncd '${place}'\nif [[ $* == *slurm-state* ]]; then ${delay}; fi\nexec ${tar} "$@"\n`,
+  );
+}
+
+it("saves Slurm's state even if reading it takes longer than a minute", async () => {
+  await delayPackingOfState('for ((tick = 0; tick < 350; tick++)); do read -r; done <>ticks');
+  await backup(['take']);
+  const [name = ''] = await copies();
+  expect(await readdir(join(place, copiesName, name))).toContain('slurm-state.tar.gz');
+}, 60_000);
+
+it("saves the databases and names the missing part if reading Slurm's state hangs", async () => {
+  await delayPackingOfState('read -r <>hung');
+  const {stdout} = await backup(['take']);
+  expect(stdout).toMatch(/missing: Slurm's state: .*tar made no progress for 60 s/);
+  expect(stdout).toContain('databases: auth_db slurm_acct_db');
+}, 60_000);
+
 it('saves the other databases if one cannot be dumped, and keeps the last backup that has all of them', async () => {
   await older('20260101T000000Z', '20260102T000000Z');
   await writeFile(join(place, copiesName, '20260102T000000Z', 'PROBLEMS'), 'missing: the database auth_db\n');
