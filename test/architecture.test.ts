@@ -97,7 +97,7 @@ const rooms: Readonly<Record<string, Room>> = {
     packages: ['execa', 'diff', 'zod', 'env-paths', '@peculiar/x509', 'reflect-metadata'],
   },
   // The services that run slurmctld under the lease, on the controllers.
-  supervisor: {rooms: ['core'], packages: ['execa']},
+  supervisor: {rooms: ['core', 'write-durably.ts'], packages: ['execa']},
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {
@@ -146,6 +146,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'state',
       'keys',
       'version.ts',
+      'write-durably.ts',
     ],
     packages: [
       'zod',
@@ -357,7 +358,7 @@ describe('the layout', () => {
   }
 
   it('has no room that these rules do not know', () => {
-    const known = new Set([...Object.keys(rooms), 'assets.ts', 'main.ts', 'version.ts', 'web']);
+    const known = new Set([...Object.keys(rooms), 'assets.ts', 'main.ts', 'version.ts', 'write-durably.ts', 'web']);
     expect(readdirSync(src).filter((name) => !known.has(name))).toEqual([]);
   });
 

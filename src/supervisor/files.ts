@@ -1,8 +1,4 @@
-// File operations that keep "does not exist" apart from "cannot be read", and writes that survive a power failure.
-
-import {randomUUID} from 'node:crypto';
-import {open, rename, rm, writeFile} from 'node:fs/promises';
-import {dirname} from 'node:path';
+// Helpers for file operations: telling "does not exist" from "cannot be read", and limiting concurrency.
 
 /**
  * Resolves to null only for ENOENT. Every other error is passed on, because an unreadable state is not an absent one.
@@ -14,20 +10,6 @@ export async function unlessMissing<T>(operation: Promise<T>): Promise<T | null>
     if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
     throw thrown;
   }
-}
-
-/** After it resolves the file is complete on disk. Before that, the path has its old content or none. */
-export async function writeDurably(path: string, content: Buffer | string): Promise<void> {
-  const partial = `${path}.${randomUUID()}.partial`;
-  try {
-    await writeFile(partial, content, {flag: 'wx', mode: 0o600, flush: true});
-    await rename(partial, path);
-  } catch (thrown) {
-    await rm(partial, {force: true});
-    throw thrown;
-  }
-  const directory = await open(dirname(path));
-  await directory.sync().finally(() => directory.close());
 }
 
 /** Like Promise.all over `items.map(work)`, with at most `limit` running concurrently. */

@@ -3,7 +3,7 @@
 import {mkdir} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import type {LostJob, LostJobsReport} from '../../core/facts/slurm-lease.ts';
-import {writeDurably} from '../files.ts';
+import {writeDurably} from '../../write-durably.ts';
 import {jobIdOf} from './job-state.ts';
 import {decodePack, type StateFiles} from './pack.ts';
 import type {LoadPack} from './unpack.ts';

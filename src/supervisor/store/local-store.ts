@@ -2,7 +2,8 @@
 // terms.
 
 import {mkdir, readdir, readFile, rename, rm, stat} from 'node:fs/promises';
-import {unlessMissing, writeDurably} from '../files.ts';
+import {writeDurably} from '../../write-durably.ts';
+import {unlessMissing} from '../files.ts';
 import {errorText, log} from '../runtime.ts';
 import {
   type Generation,

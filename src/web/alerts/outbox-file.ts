@@ -1,7 +1,8 @@
 // Keeps the outbox on the controller's own disk, so that it survives a restart of all controllers.
 
-import {readFile, rename, writeFile} from 'node:fs/promises';
+import {readFile} from 'node:fs/promises';
 import * as z from 'zod';
+import {writeDurably} from '../../write-durably.ts';
 import {type Entry, entrySchema} from './outbox.ts';
 
 const fileSchema = z.object({format: z.literal(1), entries: z.array(entrySchema)});
@@ -42,8 +43,7 @@ export class OutboxFile {
       .then(async () => {
         // A later change makes this write unnecessary.
         if (current !== this.#saved) return;
-        await writeFile(`${this.#path}.new`, JSON.stringify({format: 1, entries}), {mode: 0o600, flush: true});
-        await rename(`${this.#path}.new`, this.#path);
+        await writeDurably(this.#path, JSON.stringify({format: 1, entries}));
       })
       .catch(this.#failed);
     return this.#writing;

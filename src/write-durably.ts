@@ -1,0 +1,19 @@
+// Replaces a file so that it survives a power failure.
+
+import {randomUUID} from 'node:crypto';
+import {open, rename, rm, writeFile} from 'node:fs/promises';
+import {dirname} from 'node:path';
+
+/** After it resolves the file is complete on disk. Before that, the path has its old content or none. */
+export async function writeDurably(path: string, content: Buffer | string): Promise<void> {
+  const partial = `${path}.${randomUUID()}.partial`;
+  try {
+    await writeFile(partial, content, {flag: 'wx', mode: 0o600, flush: true});
+    await rename(partial, path);
+  } catch (thrown) {
+    await rm(partial, {force: true});
+    throw thrown;
+  }
+  const directory = await open(dirname(path));
+  await directory.sync().finally(() => directory.close());
+}
