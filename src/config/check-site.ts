@@ -79,6 +79,13 @@ export function checkSite(config: ClusterConfig, report: Report): void {
     requireKey(['web', 'saml', 'encryption_certificate'], web.saml.encryption_certificate, 'encryption_key');
   if (web.saml?.encryption_certificate !== undefined)
     requireKey(['web', 'saml', 'encryption_key'], web.saml.encryption_key, 'encryption_certificate');
+  if (web.pam !== undefined && Object.keys(web.pam.roles).length === 0)
+    report(
+      'warning',
+      ['web', 'pam', 'roles'],
+      t('no Unix group has a role, so no user can sign in through PAM'),
+      t('add a group with its role, such as researchers: user'),
+    );
   if (web.oidc?.claim === 'email')
     report(
       'warning',

@@ -30,6 +30,11 @@ it('warns about the claim email, and not about the default', () => {
   expect(messagesOf({oidc})).toEqual([]);
 });
 
+it('warns if PAM is enabled but no group has a role', () => {
+  expect(messagesOf({pam: {roles: {}}})).toEqual(['warning web.pam.roles']);
+  expect(messagesOf({pam: {roles: {researchers: 'user'}}})).toEqual([]);
+});
+
 it('requires the encryption key and its certificate together', () => {
   expect(messagesOf({saml: {...saml, encryption_key: 'k'}})).toEqual(['error web.saml.encryption_certificate']);
   expect(messagesOf({saml: {...saml, encryption_certificate: 'c'}})).toEqual(['error web.saml.encryption_key']);

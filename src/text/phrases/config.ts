@@ -295,6 +295,9 @@ export const configPhrases = definePhrases(() => ({
   'only one identity provider can be configured: oidc or saml': '로그인 제공자는 oidc와 saml 중 하나만 쓸 수 있습니다',
   'with the claim email, a new user can sign in only if the provider marks the address as verified':
     'email 클레임을 쓰면 제공자가 주소를 확인된 것으로 표시한 경우에만 새 사용자가 로그인할 수 있습니다',
+  'no Unix group has a role, so no user can sign in through PAM':
+    '역할이 지정된 Unix 그룹이 없어 아무도 PAM으로 로그인할 수 없습니다',
+  'add a group with its role, such as researchers: user': 'researchers: user와 같이 그룹과 역할을 추가하십시오',
   'prefer a claim that users cannot change at the provider': '사용자가 제공자에서 바꿀 수 없는 클레임을 사용하십시오',
   'the repository must not be on the Gluster volume that it backs up':
     '백업 저장소를 백업 대상인 Gluster 볼륨 안에 둘 수 없습니다',
