@@ -92,7 +92,9 @@ export const appsSchema = z.strictObject({
       last: port.describe('Last port of the range.'),
     })
     .default(defaultSessionPorts)
-    .describe('HTTPS ports that separate the sessions of one user. They are not used if domain is set.'),
+    .describe(
+      `HTTPS ports that separate the sessions of one user. They are not used if domain is set. Default: ${defaultSessionPorts.first} to ${defaultSessionPorts.last}.`,
+    ),
   domain: domainName
     .optional()
     .describe('Give each session its own host name below this domain. *.DOMAIN must resolve to the VIP.'),

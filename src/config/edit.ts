@@ -4,7 +4,7 @@ import type {Document, YAMLMap} from 'yaml';
 import {isMap, isSeq, parseDocument} from 'yaml';
 import type {HostName} from '../core/service.ts';
 import {expandHostlist} from '../core/slurm-hostlist.ts';
-import {controllerNamed, hostNamed, rangesWithout, withoutHosts} from './hosts.ts';
+import {controllerNamed, rangesWithout, withoutHosts} from './hosts.ts';
 import type {ClusterConfig} from './schema.ts';
 
 type Host = {readonly hostname: HostName; readonly ip_address: string};
@@ -60,15 +60,12 @@ export function removeHostsFromText(text: string, config: ClusterConfig, hosts: 
       const written = String(entry.get('hostname'));
       if (list === 'controllers' && !entry.has('priority'))
         entry.set('priority', controllerNamed(config, written)?.priority);
-      return rangesWithout([written], removed).map((hostname) =>
-        hostname === written
-          ? entry
-          : document.createNode({
-              ...entry.toJS(document),
-              hostname,
-              ip_address: hostNamed(config, expandHostlist(hostname)[0] ?? '')?.ip_address,
-            }),
-      );
+      return rangesWithout([written], removed).map((hostname) => {
+        if (hostname === written) return entry;
+        const [firstName] = expandHostlist(hostname);
+        const {ip_address, aliases} = config.nodes.compute_nodes.find((node) => node.hostname === firstName) ?? {};
+        return document.createNode({...entry.toJS(document), hostname, ip_address, ...(aliases && {aliases})});
+      });
     });
   }
   for (const [index, {nodes}] of withoutHosts(config, hosts).slurm.partitions.entries())

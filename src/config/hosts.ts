@@ -140,10 +140,13 @@ export function hasSlurmLease(config: ClusterConfig): boolean {
   return controllersWith(config, 'slurm').length > 1 && leaseVoters(config).length > 2;
 }
 
-/** Every address from which these hosts may connect, such as a controller's address in a storage network. */
+/** The addresses of all hosts. A controller that also computes may list other addresses in each of its two entries. */
+export function clusterAddresses({nodes}: ClusterConfig): readonly string[] {
+  return addressesOf([...nodes.controllers, ...nodes.compute_nodes]);
+}
+
+/** Every address from which these hosts may connect, such as their addresses in a storage network. */
 export function addressesOf(hosts: readonly (ControllerConfig | ComputeNodeConfig)[]): readonly string[] {
-  const aliasesOf = (host: ControllerConfig | ComputeNodeConfig): readonly string[] =>
-    'aliases' in host ? (host.aliases ?? []) : [];
   const isAddress = (alias: string): boolean => ipv4.safeParse(alias).success;
-  return [...new Set(hosts.flatMap((host) => [host.ip_address, ...aliasesOf(host).filter(isAddress)]))];
+  return [...new Set(hosts.flatMap(({ip_address, aliases = []}) => [ip_address, ...aliases.filter(isAddress)]))];
 }

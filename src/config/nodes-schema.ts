@@ -52,6 +52,12 @@ const controllerSchema = z.strictObject({
 const computeNodeSchema = z.strictObject({
   hostname: hostRange,
   ip_address: ipv4.describe('IPv4 address. The nodes of a range get consecutive addresses, starting with this one.'),
+  aliases: z
+    .array(ipv4)
+    .optional()
+    .describe(
+      'Other IPv4 addresses of the node, such as in a storage network. The firewall and the volume accept connections from them. The nodes of a range get consecutive addresses, starting with each of these.',
+    ),
   cpus: z.int().min(1).describe('Number of logical CPUs (CPUs in slurm.conf).'),
   memory: z.int().min(1).describe('Memory available to jobs, in MB (RealMemory).'),
   options: slurmOptions.describe('Additional settings for the NodeName line in slurm.conf.'),

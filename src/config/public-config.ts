@@ -1,12 +1,12 @@
 // The configuration without its secrets, as the web services and their helpers read it on a controller.
 
 import {HpchaError} from '../core/error.ts';
-import {addressAfter} from '../core/ipv4.ts';
 import {memoizeByObject} from '../core/memoize.ts';
 import {isDeepEqual} from '../core/plan-equality.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
 import {compressHostlist} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
+import {addressesInRange} from './node-range.ts';
 import {resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
 
@@ -25,7 +25,7 @@ const asRanges = memoizeByObject((nodes: ClusterConfig['nodes']['compute_nodes']
       isDeepEqual(node, {
         ...run.first,
         hostname: node.hostname,
-        ip_address: addressAfter(run.first.ip_address, run.names.length),
+        ...addressesInRange(run.first, run.names.length),
       });
     if (follows) run.names.push(node.hostname);
     else runs.push({first: node, names: [node.hostname]});

@@ -1,11 +1,10 @@
 // Fills in the computed defaults: priorities, the SSH settings of each host, and passwords from variables.
 
 import type * as z from 'zod';
-import {addressAfter} from '../core/ipv4.ts';
 import {Secret} from '../core/secret.ts';
 import {managedServices} from '../core/service.ts';
-import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {isSameHost} from './hosts.ts';
+import {expandNodeRange} from './node-range.ts';
 import {servicesSchema} from './nodes-schema.ts';
 import type {ClusterConfig, clusterSchema, SshConfig} from './schema.ts';
 import {firstFilled} from './substitute.ts';
@@ -109,14 +108,4 @@ function mergeSsh(
   if (own === undefined) return base;
   const given = Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined));
   return {...base, ...given};
-}
-
-export function expandNodeRange<T extends {readonly hostname: string; readonly ip_address: string}>(
-  entry: T,
-): readonly T[] {
-  return expandHostlist(entry.hostname).map((hostname, index) => ({
-    ...entry,
-    hostname,
-    ip_address: addressAfter(entry.ip_address, index),
-  }));
 }

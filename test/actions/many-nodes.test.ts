@@ -21,7 +21,7 @@ nodes:
   controllers:
 ${[1, 2, 3, 4].map((n) => `    - {hostname: server${n}, ip_address: 10.0.0.10${n}}`).join('\n')}
   compute_nodes:
-    - {hostname: 'n[001-200]', ip_address: 10.1.0.100, cpus: 4, memory: 8000}
+    - {hostname: 'n[001-200]', ip_address: 10.1.0.100, aliases: [10.2.0.100], cpus: 4, memory: 8000}
 slurm:
   partitions: [{name: low, nodes: ['n[001-100]']}]
 `;

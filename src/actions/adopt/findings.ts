@@ -2,7 +2,7 @@
 // reported before anything changes.
 
 import {vipOwners} from '../../cluster/keepalived.ts';
-import {addressesOf, controllerNamed} from '../../config/hosts.ts';
+import {clusterAddresses, controllerNamed} from '../../config/hosts.ts';
 import {
   fixedSlurmSettings,
   isAccountingOption,
@@ -216,7 +216,7 @@ function changedSettings(conf: string, {snapshot, config}: Adoption): readonly s
 
 /** Clients that would be locked out: the volume's auth.allow and the firewall admit only the configured hosts. */
 function otherClients({config, inventories}: Adoption): readonly string[] {
-  const known = [config.network.vip, ...addressesOf([...config.nodes.controllers, ...config.nodes.compute_nodes])];
+  const known = [config.network.vip, ...clusterAddresses(config)];
   const restrictedPorts = config.network.firewall === 'off' ? [24007] : [24007, 3306, 4567, 6379, 26379, 6817, 6819];
   return [...inventories.values()]
     .flatMap(({connections}) => connections)

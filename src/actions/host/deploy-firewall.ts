@@ -1,7 +1,7 @@
 // Steps that load the nftables table which restricts the service ports to the cluster's own hosts.
 
-import {addressesOf, allHosts, controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
+import {addressesOf, clusterAddresses, controllersWith, isComputeNode} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import {recoveryPeerPort} from '../../core/galera-recovery.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
@@ -46,14 +46,12 @@ const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer
 const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
 
 const firewallRules = memoizeByObject((config: ClusterConfig) => {
-  const withVip = (hosts: readonly (ControllerConfig | ComputeNodeConfig)[]): readonly string[] => [
-    ...new Set([...addressesOf(hosts), config.network.vip]),
-  ];
+  const withVip = (addresses: readonly string[]): readonly string[] => [...new Set([...addresses, config.network.vip])];
   const rulesFor = (tcpPorts: readonly string[]) =>
     render('prepare/firewall.nft', {
-      peers: withVip(allHosts(config)),
+      peers: withVip(clusterAddresses(config)),
       // Users' jobs run on the compute nodes, so those must not reach the helper that runs as root.
-      ...{controllers: withVip(config.nodes.controllers), controllerPorts: controllerTcpPorts.join(', ')},
+      ...{controllers: withVip(addressesOf(config.nodes.controllers)), controllerPorts: controllerTcpPorts.join(', ')},
       ...{tcp: tcpPorts.join(', '), udp: peerUdpPorts.join(', ')},
     });
   return {withBricks: rulesFor([...peerTcpPorts, brickPorts]), withoutBricks: rulesFor(peerTcpPorts)};
@@ -104,6 +102,26 @@ export function firewallSteps(
       title: t('reload the nftables rules if they changed'),
       operation: {kind: 'restart', unit, mark, how: 'reload'},
       after: [check('firewall-loaded')],
+    }),
+    ...(runsGluster && isComputeNode(config, on) ? reserveBrickPortSteps(stage, on) : []),
+  ];
+}
+
+/** On a controller that runs jobs, the kernel must not give their listeners a port that the firewall guards. */
+function reserveBrickPortSteps(stage: string, on: HostName): readonly Step[] {
+  const path = '/etc/sysctl.d/90-hpcha-brick-ports.conf';
+  const setting = 'net.ipv4.ip_local_reserved_ports';
+  return [
+    writeStep(stage, on, path, [`# Written by hpcha-tui.\n${setting} = ${brickPorts}\n`]),
+    step({
+      stage,
+      on,
+      title: t('reserve the ports of the bricks'),
+      operation: {
+        kind: 'exec',
+        argv: ['sysctl', '-q', '-p', path],
+        unless: {argv: ['sysctl', '-n', setting], expect: {kind: 'stdout-is', text: `${brickPorts}\n`}},
+      },
     }),
   ];
 }

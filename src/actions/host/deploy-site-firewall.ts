@@ -1,6 +1,6 @@
 // Opens the site's own firewall (ufw or firewalld) for the cluster's traffic.
 
-import {addressesOf, allHosts, controllersWith} from '../../config/hosts.ts';
+import {clusterAddresses, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {SurveyFacts} from '../../core/facts/survey.ts';
 import {addressBlocks} from '../../core/ipv4.ts';
@@ -13,7 +13,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
 
 const clusterAddressBlocks = memoizeByObject((config: ClusterConfig) =>
-  addressBlocks([...addressesOf(allHosts(config)), config.network.vip]),
+  addressBlocks([...clusterAddresses(config), config.network.vip]),
 );
 
 type SiteFirewall = NonNullable<SurveyFacts['firewall']>;

@@ -85,11 +85,11 @@ export const adoptMessages = defineMessages({
   AdoptOtherClients: refusal({
     en: [
       'Clients that are not in the configuration would be locked out: {list}.',
-      'Add them to nodes.compute_nodes. For ports other than 24007, network.firewall: off is enough.',
+      'If an address belongs to a configured host, add it to the aliases of that host. Add other hosts to nodes.compute_nodes. For ports other than 24007, network.firewall: off is enough.',
     ],
     ko: [
       '설정에 없는 주소가 클러스터를 사용 중이며 차단됩니다: {list}.',
-      'nodes.compute_nodes에 추가하십시오. 24007 이외의 포트는 network.firewall: off로 충분합니다.',
+      '설정에 있는 호스트의 주소이면 그 호스트의 aliases에, 다른 호스트이면 nodes.compute_nodes에 추가하십시오. 24007 이외의 포트는 network.firewall: off로 충분합니다.',
     ],
   }),
   AdoptOtherAddresses: refusal({

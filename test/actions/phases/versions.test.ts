@@ -118,6 +118,33 @@ describe('the firewall', () => {
     expect(allowed).not.toContain('st');
   });
 
+  it('and the volume accept the address that each node of a range has in a storage network', () => {
+    const {controllers} = configOf().nodes;
+    const range = {hostname: 'node[1-3]', ip_address: '10.0.0.201', aliases: ['10.9.0.11'], cpus: 4, memory: 8000};
+    const config = configOf(3, {
+      nodes: {
+        controllers: controllers.map(({hostname, ip_address}) => ({hostname, ip_address})),
+        compute_nodes: [range],
+      },
+    });
+    const rules = fileOn(planOn(bookworm, config), 'server1', '/etc/hpcha-firewall.nft');
+    expect(rules).toMatch(/set peers \{[^}]*10\.9\.0\.13/);
+    expect(rules).not.toMatch(/set controllers \{[^}]*10\.9\./);
+    expect(Object.fromEntries(volumeOptions(config))['auth.allow'].split(',')).toContain('10.9.0.13');
+  });
+
+  it('guards no port that the kernel may give to a job, also on a controller that runs jobs', () => {
+    const plain = configOf();
+    const [node] = plain.nodes.compute_nodes;
+    const computingController = {...node, hostname: 'server1', ip_address: '10.0.0.101'};
+    const plan = planOn(bookworm, {...plain, nodes: {...plain.nodes, compute_nodes: [computingController, node]}});
+    const reservation = '/etc/sysctl.d/90-hpcha-brick-ports.conf';
+    expect(fileOn(plan, 'node001', '/etc/hpcha-firewall.nft')).not.toContain('49152');
+    expect(fileOn(plan, 'server1', '/etc/hpcha-firewall.nft')).toContain('49152-60999');
+    expect(fileOn(plan, 'server1', reservation)).toContain('ip_local_reserved_ports = 49152-60999');
+    expect(fileOn(plan, 'server2', reservation)).toBeUndefined();
+  });
+
   it('creates no dependency cycle with cloud-init, which runs before sysinit.target and after the network', () => {
     const unit = '/etc/systemd/system/hpcha-firewall.service';
     expect(fileOn(planOn({...jammy, packages: {'cloud-init': '22.1'}}), 'server1', unit)).not.toMatch(
