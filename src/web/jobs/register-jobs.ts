@@ -117,7 +117,11 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
       onRequest,
       schema: {summary: 'Partitions to submit to', tags: ['jobs'], response: {200: z.array(partitionSchema)}},
     },
-    async () => [...(await queue.partitions())],
+    async (request, reply) => {
+      if (callerOf(request).claims.unix === null) return [...(await queue.partitions())];
+      // sinfo omits the partitions that its account may not use, so it must run as the caller.
+      return ask.client.ask(ask.read(request, reply), {kind: 'partitions'}, z.array(partitionSchema));
+    },
   );
 }
 

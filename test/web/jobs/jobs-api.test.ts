@@ -246,6 +246,13 @@ describe.runIf(asRoot)('statistics and partitions', () => {
     expect((await ask('alice', 'GET', '/partitions')).status).toBe(200);
     expect((await ask('alice', 'GET', '/nodes')).status).toBe(403);
   });
+
+  // sinfo omits the partitions that its account may not use (AllowGroups).
+  it("lists the partitions to submit to with the user's own account", async () => {
+    const before = calls().length;
+    expect((await ask('alice', 'GET', '/partitions')).body).toMatchObject([{name: 'normal'}]);
+    expect(calls().slice(before)).toMatch(/^61001 sinfo .*--summarize/m);
+  });
 });
 
 describe.runIf(asRoot)('the capacity', () => {
