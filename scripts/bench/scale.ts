@@ -8,7 +8,7 @@ import {stringify} from 'yaml';
 import {exitsZero} from '../../src/actions/command-operations.ts';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import {reviewConfig} from '../../src/config/load.ts';
-import {expandNodeRange} from '../../src/config/resolve.ts';
+import {expandNodeRange} from '../../src/config/node-range.ts';
 import type {Plan} from '../../src/core/plan.ts';
 import {planHash} from '../../src/core/plan-hash.ts';
 import {judge} from '../../src/monitor/judge.ts';
