@@ -12,6 +12,7 @@ import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {peerPort} from '../web/paths.ts';
+import {applySysctlStep} from './apply-sysctl.ts';
 
 const unit = 'hpcha-firewall.service';
 const mark = 'hpcha-firewall';
@@ -110,19 +111,10 @@ export function firewallSteps(
 /** On a controller that runs jobs, the kernel must not give their listeners a port that the firewall guards. */
 function reserveBrickPortSteps(stage: string, on: HostName): readonly Step[] {
   const path = '/etc/sysctl.d/90-hpcha-brick-ports.conf';
-  const setting = 'net.ipv4.ip_local_reserved_ports';
+  const text = `# Written by hpcha-tui.\nnet.ipv4.ip_local_reserved_ports = ${brickPorts}\n`;
   return [
-    writeStep(stage, on, path, [`# Written by hpcha-tui.\n${setting} = ${brickPorts}\n`]),
-    step({
-      stage,
-      on,
-      title: t('reserve the ports of the bricks'),
-      operation: {
-        kind: 'exec',
-        argv: ['sysctl', '-q', '-p', path],
-        unless: {argv: ['sysctl', '-n', setting], expect: {kind: 'stdout-is', text: `${brickPorts}\n`}},
-      },
-    }),
+    writeStep(stage, on, path, [text]),
+    applySysctlStep(stage, on, t('reserve the port range of the Gluster bricks'), {path, text}),
   ];
 }
 

@@ -6,6 +6,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {render, renderPlain} from '../render.ts';
 import {step} from '../step.ts';
+import {applySysctlStep} from './apply-sysctl.ts';
 
 const kernelFile = '/etc/sysctl.d/90-hpcha.conf';
 
@@ -33,22 +34,9 @@ export function limitSteps(stage: string, on: HostName, container: boolean): rea
       title: t('write the sysctl settings'),
       operation: {kind: 'file', path: kernelFile, content, ...owned},
     }),
-    applyKernelStep(stage, on),
+    applySysctlStep(stage, on, t('apply the sysctl settings'), {
+      path: kernelFile,
+      text: renderPlain('prepare/sysctl.conf', {}),
+    }),
   ];
-}
-
-function applyKernelStep(stage: string, on: HostName): Step {
-  const settings = [...renderPlain('prepare/sysctl.conf', {}).matchAll(/^([a-z_.]+) = (\S+)$/gm)];
-  const names = settings.map(([, name]) => name ?? '');
-  const values = settings.map(([, , value]) => `${value}\n`).join('');
-  return step({
-    stage,
-    on,
-    title: t('apply the sysctl settings'),
-    operation: {
-      kind: 'exec',
-      argv: ['sysctl', '-q', '-p', kernelFile],
-      unless: {argv: ['sysctl', '-n', ...names], expect: {kind: 'stdout-is', text: values}},
-    },
-  });
 }

@@ -188,7 +188,7 @@ export const actionsPhrases = definePhrases(() => ({
   'list all hosts in {path}': '{path}에 모든 호스트 등록',
   'disable the 127.0.1.1 entry in {path}': '{path}의 127.0.1.1 항목 비활성화',
   'raise the resource limits of login sessions': '로그인 세션의 자원 한도 상향',
-  'reserve the ports of the bricks': '브릭 포트 예약',
+  'reserve the port range of the Gluster bricks': 'Gluster 브릭의 포트 범위 예약',
   'write the sysctl settings': 'sysctl 설정 파일 생성',
   'apply the sysctl settings': 'sysctl 설정 적용',
   'write the nftables rules': 'nftables 규칙 파일 생성',

@@ -142,6 +142,15 @@ describe('the firewall', () => {
     expect(fileOn(plan, 'node001', '/etc/hpcha-firewall.nft')).not.toContain('49152');
     expect(fileOn(plan, 'server1', '/etc/hpcha-firewall.nft')).toContain('49152-60999');
     expect(fileOn(plan, 'server1', reservation)).toContain('ip_local_reserved_ports = 49152-60999');
+    expect(plan.steps.map(({operation}) => operation)).toContainEqual(
+      expect.objectContaining({
+        argv: ['sysctl', '-q', '-p', reservation],
+        unless: {
+          argv: ['sysctl', '-n', 'net.ipv4.ip_local_reserved_ports'],
+          expect: {kind: 'stdout-is', text: '49152-60999\n'},
+        },
+      }),
+    );
     expect(fileOn(plan, 'server2', reservation)).toBeUndefined();
   });
 

@@ -1,0 +1,24 @@
+// The step that applies a file in /etc/sysctl.d, unless the kernel already has its values.
+
+import type {Text} from '../../core/message.ts';
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {step} from '../step.ts';
+
+type SysctlFile = {readonly path: string; readonly text: string};
+
+export function applySysctlStep(stage: string, on: HostName, title: Text, {path, text}: SysctlFile): Step {
+  const settings = [...text.matchAll(/^([a-z0-9_.]+) = (\S+)$/gm)];
+  const names = settings.map(([, name]) => name ?? '');
+  const values = settings.map(([, , value]) => `${value}\n`).join('');
+  return step({
+    stage,
+    on,
+    title,
+    operation: {
+      kind: 'exec',
+      argv: ['sysctl', '-q', '-p', path],
+      unless: {argv: ['sysctl', '-n', ...names], expect: {kind: 'stdout-is', text: values}},
+    },
+  });
+}
