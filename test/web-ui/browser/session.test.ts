@@ -14,6 +14,9 @@ describe.runIf(canBrowse)('a session', () => {
   const signOut = (page: Page): Promise<void> => page.getByRole('button', {name: 'Sign out'}).click();
   const isLogin = (page: Page): Promise<void> => page.locator('input[name=password]:visible').waitFor();
   const submit = (page: Page): Promise<void> => page.getByRole('button', {name: 'Submit the job'}).click();
+  /** The live connection may notice an expired session first and hide the form, so this also presses a hidden button. */
+  const pressAfterExpiry = (page: Page, name: string): Promise<void> =>
+    page.getByRole('button', {name, includeHidden: true}).dispatchEvent('click');
   const userOf = (page: Page): Promise<string | null> => page.locator('aside b').last().textContent();
   const jobsNamed = (wanted: string) => at.site.slurm.jobs().filter(({name}) => name === wanted);
 
@@ -161,7 +164,7 @@ describe.runIf(canBrowse)('a session', () => {
     await page.getByLabel('Partition').selectOption('main');
     await at.site.endSessions('mina');
     at.site.pass(11 * minutes);
-    await submit(page).catch(() => undefined);
+    await pressAfterExpiry(page, 'Submit the job');
     await page.getByText('Your session has expired').waitFor();
     await signIn(page, 'mina');
     expect(await typed()).toEqual(fields);
@@ -182,7 +185,7 @@ describe.runIf(canBrowse)('a session', () => {
     await page.getByLabel('Display name').fill('Kim Minji');
     await at.site.endSessions('ada');
     at.site.pass(11 * minutes);
-    await page.getByRole('button', {name: 'Save'}).click();
+    await pressAfterExpiry(page, 'Save');
     await page.getByText('Your session has expired').waitFor();
     expect(await page.getByRole('dialog').isVisible()).toBe(false);
     await signIn(page, 'ada');
