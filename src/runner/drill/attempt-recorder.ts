@@ -1,10 +1,10 @@
 // Records the attempts of both observers, in memory for the report and in an append-only file for later inspection.
 
-import {closeSync, fdatasyncSync, openSync, writeSync} from 'node:fs';
 import type {Attempt} from '../../core/drill/attempt.ts';
 import type {StreamSpec} from '../../core/drill/drill.ts';
 import type {StreamTick} from '../../core/drill/live-drill.ts';
 import {isStable} from '../../core/drill/measure.ts';
+import type {AttemptLog} from './attempt-log.ts';
 import type {RecordedAttempt} from './stream.ts';
 
 /** Enough for ten streams at ten attempts a second for twenty minutes. Further attempts are dropped and counted. */
@@ -16,24 +16,21 @@ export class AttemptRecorder {
   readonly streams: readonly StreamSpec[];
   readonly attempts: Attempt[] = [];
   readonly #byStream = new Map<string, Attempt[]>();
-  readonly #file: number;
+  readonly #log: AttemptLog;
   #countsAtLastTick = new Map<string, number>();
   dropped = 0;
 
-  constructor(streams: readonly StreamSpec[], path: string) {
+  constructor(streams: readonly StreamSpec[], log: AttemptLog) {
     this.streams = streams;
     for (const {id} of streams) this.#byStream.set(id, []);
-    this.#file = openSync(path, 'ax', 0o600);
+    this.#log = log;
   }
 
   now(): number {
     return performance.now() - this.zero;
   }
 
-  /**
-   * The times in `recorded` must be on this process's clock. The attempt is written before the canary continues, and
-   * `tick` syncs the file once a second.
-   */
+  /** The times in `recorded` must be on this process's clock. */
   record(stream: string, recorded: RecordedAttempt): void {
     if (this.attempts.length >= maxAttempts) {
       this.dropped += 1;
@@ -44,7 +41,7 @@ export class AttemptRecorder {
       ...{stream, seq, from: round(from - this.zero), to: round(to - this.zero), result},
       ...(why === undefined ? {} : {why}),
     };
-    writeSync(this.#file, `${JSON.stringify(attempt)}\n`);
+    this.#log.add(`${JSON.stringify(attempt)}\n`);
     this.attempts.push(attempt);
     this.#byStream.get(stream)?.push(attempt);
   }
@@ -62,9 +59,8 @@ export class AttemptRecorder {
     return streams.filter(({id, periodMs}) => !isStable(this.of(id), this.now(), periodMs)).map(({id}) => id);
   }
 
-  /** Summarises each stream since the previous tick, and syncs the file to disk. */
+  /** Summarises each stream since the previous tick. */
   tick(): readonly StreamTick[] {
-    fdatasyncSync(this.#file);
     const now = this.now();
     return this.streams.map(({id}) => {
       const all = this.of(id);
@@ -83,9 +79,8 @@ export class AttemptRecorder {
     });
   }
 
-  close(): void {
-    fdatasyncSync(this.#file);
-    closeSync(this.#file);
+  close(): Promise<void> {
+    return this.#log.close();
   }
 }
 

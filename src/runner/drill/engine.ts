@@ -1,6 +1,7 @@
 // The drill engine: preflight, baseline, arm, inject, observe, restore, heal, verify
 // (docs/development/services.md#drill-engine). However a drill ends, the fault is undone first.
 
+import {open} from 'node:fs/promises';
 import {availableParallelism, loadavg} from 'node:os';
 import type {DrillSpec, DrillState} from '../../core/drill/drill.ts';
 import type {DrillMoments} from '../../core/drill/measure.ts';
@@ -9,6 +10,7 @@ import {HpchaError, toHpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
 import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
+import {AttemptLog} from './attempt-log.ts';
 import {AttemptRecorder} from './attempt-recorder.ts';
 import {clearCanaryStores, makeCanaryStores, readCanaryStores} from './canary-stores.ts';
 import {composeReport} from './compose-report.ts';
@@ -39,7 +41,8 @@ const failbackWatchMs = {min: 12_000, max: 40_000} as const;
  */
 export async function executeDrill(spec: DrillSpec, deps: DrillDeps, signal: AbortSignal): Promise<DrillReport> {
   const directory = await makeDrillDirectory(deps.state, deps.runId);
-  const drill = new Drill(spec, deps, new AttemptRecorder(spec.streams, attemptsPath(directory)), signal);
+  const log = new AttemptLog(await open(attemptsPath(directory), 'ax', 0o600));
+  const drill = new Drill(spec, deps, new AttemptRecorder(spec.streams, log), signal);
   return drill.run();
 }
 
@@ -291,6 +294,6 @@ class Drill {
     const hosts = new Set([target, ...injections.map(({on}) => on), ...(vantage === null ? [] : [vantage])]);
     for (const host of armed) hosts.delete(host);
     await Promise.all([...hosts].map((host) => clearHost(host, this.#deps, signal).catch(report)));
-    this.#watch.close();
+    await this.#watch.close().catch(report);
   }
 }

@@ -2,13 +2,13 @@
 // canaries as the Runner directly over the network.
 
 import {execFile} from 'node:child_process';
-import {closeSync, fdatasyncSync, openSync, writeSync} from 'node:fs';
 import {mkdir, open} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
 import {HpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
 import {RedisClient} from '../../transport/redis.ts';
 import {mariadbPort, mariadbSocket, SqlClient} from '../../transport/sql.ts';
+import {AttemptLog} from './attempt-log.ts';
 import {insertSql, jobArgv, streamShortName} from './canary-data.ts';
 import {runVipCanary, runWebCanary} from './network-canaries.ts';
 import {NetworkLink} from './network-link.ts';
@@ -20,17 +20,14 @@ import {type Canary, type RecordedAttempt, runStream} from './stream.ts';
  * Parses the request in `text`, and runs the canaries until `stop` aborts or the time is up. Every attempt is logged
  * locally before it is reported.
  */
-export async function runObserver(text: string, report: (line: string) => void, stop: AbortSignal): Promise<void> {
+export async function runObserver(text: string, report: (lines: string) => void, stop: AbortSignal): Promise<void> {
   const request = requestSchema.parse(JSON.parse(text));
   await mkdir(dirname(request.journal), {recursive: true, mode: 0o700});
-  const journal = openSync(request.journal, 'a', 0o600);
-  const sync = setInterval(() => fdatasyncSync(journal), 1_000);
+  const log = new AttemptLog(await open(request.journal, 'a', 0o600), report);
   const stopOrTimeout = AbortSignal.any([stop, AbortSignal.timeout(request.mostMs)]);
   const print = (index: number, {seq, from, to, result, why}: RecordedAttempt): void => {
     const line: ObserverLine = {i: index, n: seq, a: from, b: to, r: result, ...(why === undefined ? {} : {w: why})};
-    const json = JSON.stringify(line);
-    writeSync(journal, `${json}\n`);
-    report(`${json}\n`);
+    log.add(`${JSON.stringify(line)}\n`);
   };
   try {
     await Promise.all(
@@ -39,9 +36,7 @@ export async function runObserver(text: string, report: (line: string) => void, 
       ),
     );
   } finally {
-    clearInterval(sync);
-    fdatasyncSync(journal);
-    closeSync(journal);
+    await log.close();
   }
 }
 
@@ -173,6 +168,6 @@ export async function runObserverProcess(signal: AbortSignal): Promise<number> {
   const stdoutClosed = new AbortController();
   process.stdout.on('error', () => stdoutClosed.abort());
   const stop = AbortSignal.any([signal, stdoutClosed.signal]);
-  await runObserver(Buffer.concat(chunks).toString('utf8'), (line) => void process.stdout.write(line), stop);
+  await runObserver(Buffer.concat(chunks).toString('utf8'), (lines) => void process.stdout.write(lines), stop);
   return 0;
 }
