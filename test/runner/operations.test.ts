@@ -197,8 +197,8 @@ describe('unit', () => {
     await converge(cluster, wanted);
     expect(host.writes).toEqual([
       ...[
-        'systemctl --runtime unmask x',
-        'systemctl unmask x',
+        'systemctl --no-reload --runtime unmask x',
+        'systemctl --no-reload unmask x',
         'env SYSTEMD_OFFLINE=1 systemctl enable x',
         'systemctl daemon-reload',
         'systemctl start x',

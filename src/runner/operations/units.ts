@@ -25,7 +25,12 @@ export const unitKind: OperationKind<UnitOperation> = {
       await runOrThrow(context, ['systemctl', 'daemon-reload'], signal);
     }
     const changes = changesFor(desired, current);
-    for (const change of changes) await applyUnitChange(change, desired, context, signal);
+    const lastUnloaded = changes.findLast((change) => change === 'unmask' || change === 'enable');
+    for (const change of changes) {
+      await applyUnitChange(change, desired, context, signal);
+      // A daemon reload takes seconds on a busy host, so these changes share one.
+      if (change === lastUnloaded) await runOrThrow(context, ['systemctl', 'daemon-reload'], signal);
+    }
     // systemctl does not sync its links, which lie in several directories. A power failure would undo the change.
     if (changes.some((change) => appliesAtBoot(change, desired)))
       await runOrThrow(context, ['sync', '-f', '/etc/systemd/system'], signal);
@@ -85,13 +90,12 @@ async function applyUnitChange(
   const {unit} = desired;
   switch (change) {
     case 'unmask':
-      await runOrThrow(context, ['systemctl', '--runtime', 'unmask', unit], signal);
-      await runOrThrow(context, ['systemctl', 'unmask', unit], signal);
+      await runOrThrow(context, ['systemctl', '--no-reload', '--runtime', 'unmask', unit], signal);
+      await runOrThrow(context, ['systemctl', '--no-reload', 'unmask', unit], signal);
       return;
     case 'enable':
       // Without SYSTEMD_OFFLINE, a unit with an init script costs three daemon reloads, two of them from update-rc.d.
       await runOrThrow(context, ['env', 'SYSTEMD_OFFLINE=1', 'systemctl', change, unit], signal);
-      await runOrThrow(context, ['systemctl', 'daemon-reload'], signal);
       return;
     case 'mask': {
       const runtime = desired.masked === 'runtime' ? ['--runtime'] : [];
