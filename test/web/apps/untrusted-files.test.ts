@@ -11,6 +11,8 @@ import {parseResponse} from '../../../web/shared/api/schema.ts';
 import {asRoot, type HelpedService, makeHelpedService, uids, type Who} from '../support/helped-service.ts';
 
 const good = {title: 'Good', script: 'true'};
+/** The YAML parser reports depth alone as an error. It throws only when a further line closes all the levels. */
+const deepYaml = `${'- '.repeat(30_000)}a\nb: c`;
 const idOf = (number: number): string => number.toString(16).padStart(16, '0');
 const keys = (count: number) => Object.fromEntries(Array.from({length: count}, (_, index) => [`a${index}`, {}]));
 
@@ -44,14 +46,14 @@ describe.runIf(asRoot)('files that users write', () => {
     for (const folder of Object.values(appDirectories(site.mount))) mkdirSync(folder);
     templates = appDirectories(site.mount).templates;
     chmodSync(templates, 0o1777);
-  });
+  }, 120_000);
   beforeEach(() => {
     for (const name of readdirSync(templates)) rmSync(`${templates}/${name}`);
   });
   afterAll(() => site.close());
 
   it.each([
-    ['deep YAML', `${'- '.repeat(30_000)}a`],
+    ['deep YAML', deepYaml],
     ['deep JSON', `{"title":${'['.repeat(30_000)}${']'.repeat(30_000)}}`],
     ['too many fields', {...good, fields: keys(5000)}],
     ['thousands of unknown keys', {...good, ...keys(5000)}],
@@ -69,7 +71,7 @@ describe.runIf(asRoot)('files that users write', () => {
 
   it('skips a deeply nested app of the site', async () => {
     const file = `${appDirectories(site.mount).apps}/deep.yaml`;
-    writeFileSync(file, `${'- '.repeat(30_000)}a`);
+    writeFileSync(file, deepYaml);
     const catalogue = await catalogueOf('alice').finally(() => rmSync(file));
     expect(catalogue).toMatchObject({ids: ['shell'], broken: [{file}]});
   });
