@@ -212,13 +212,17 @@ const node: Readonly<Record<string, string>> = {
   GresUsed: 'gpu:a100:3(IDX:0,2-3)',
 };
 
+function sinfo(): void {
+  const values = words.includes('--Node') ? node : partition;
+  process.stdout.write(`${option('format') === '%P %N' ? 'main* node001' : marked((column) => values[column])}\n`);
+}
+
 const commands: Readonly<Record<string, () => void>> = {
   squeue,
   sacct,
   sbatch,
   scontrol,
-  sinfo: () =>
-    void process.stdout.write(`${marked((column) => (words.includes('--Node') ? node : partition)[column])}\n`),
+  sinfo,
   scancel: () =>
     order(words.at(-1) ?? '', () => ({
       state: 'CANCELLED',
