@@ -11,7 +11,8 @@ import {expect, it, onTestFinished} from 'vitest';
 const address = '127.0.0.93';
 const filesPort = 5002;
 
-it('ends with its reason where its port is taken, although Redis is still being looked for', async () => {
+/** Resolves to the exit code and the output of the files service. */
+async function serveOnTakenPort(more: object = {}) {
   const taken = createServer();
   taken.listen(filesPort, address);
   await once(taken, 'listening');
@@ -29,6 +30,7 @@ it('ends with its reason where its port is taken, although Redis is still being 
     files: {mount: '/mnt/glusterfs', roots: ['home/{user}'], maxUploadBytes: 1},
     slurm: {enabled: false, bin: '/usr/bin'},
     prometheus: null,
+    ...more,
   };
   writeFileSync(join(folder, 'web.json'), JSON.stringify(settings));
   writeFileSync(join(folder, 'redis'), 'password');
@@ -38,6 +40,16 @@ it('ends with its reason where its port is taken, although Redis is still being 
   let said = '';
   for (const stream of [service.stdout, service.stderr]) stream.on('data', (data: Buffer) => (said += data.toString()));
   const [code] = await once(service, 'close');
+  return {code, said};
+}
+
+it('ends with its reason where its port is taken, although Redis is still being looked for', async () => {
+  const {code, said} = await serveOnTakenPort();
   expect(said).toMatch(/EADDRINUSE|in use|taken/);
   expect(code).toBeGreaterThan(0);
+});
+
+it('applies web.ca_file before it listens, and logs a file that it cannot read', async () => {
+  const {said} = await serveOnTakenPort({outgoing: {caFile: '/nonexistent/ca.pem', hasProxy: false}});
+  expect(said).toMatch(/outgoing-setting-ignored.*web\.ca_file is not a readable PEM certificate/);
 });

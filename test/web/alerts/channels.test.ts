@@ -29,6 +29,11 @@ describe('mail', () => {
     await expect(sendThrough({...smtp, to})).resolves.toEqual({});
   }, 120_000);
 
+  it('is sent if the server greets after 9 s', async () => {
+    const {smtp} = await mailServer({offersTls: false, greetAfterMs: 9_000});
+    await expect(sendThrough({...smtp, to})).resolves.toEqual({});
+  }, 120_000);
+
   it('has the same Message-ID from every controller', async () => {
     const {smtp, mails} = await mailServer({offersTls: false});
     for (const sender of ['server1', 'server2']) await sendThrough({...smtp, to}, {sender});

@@ -58,10 +58,15 @@ async function campus() {
     createServer(pair, (_request, response) => response.end()),
     outside,
   );
+  const senders: string[] = [];
   const smtp = new SMTPServer({
     ...pair,
     disableReverseLookup: true,
     onAuth: (_login, _session, done) => done(null, {user: 'u'}),
+    onMailFrom: ({address}, _session, done) => {
+      senders.push(address);
+      done();
+    },
     onData: (stream, _session, done) => stream.resume().on('end', () => done()),
   });
   const serverErrors: Error[] = [];
@@ -73,7 +78,7 @@ async function campus() {
     user: 'u',
     to: 'a@x.test',
   };
-  return {caFile, webhook: `https://${outside}:${port}/`, mail};
+  return {caFile, webhook: `https://${outside}:${port}/`, mail, senders};
 }
 
 /** Records where it is asked to connect. It opens tunnels only to the loopback interface. */
@@ -120,6 +125,12 @@ describe('a private CA', patiently, () => {
       results: ['ok'],
     });
   });
+});
+
+it('a mail without `from` is sent by the authenticated user', patiently, async () => {
+  const {caFile, mail, senders} = await campus();
+  await send([{...mail, user: 'hpc@x.test'}], {web: {ca_file: caFile}});
+  expect(senders).toEqual(['hpc@x.test']);
 });
 
 describe('a proxy', patiently, () => {

@@ -39,7 +39,12 @@ export async function httpServer(
 }
 
 /** Offers STARTTLS and then refuses it. `replies` overrides the reply to a command line. */
-export async function mailServer({replies = {} as Record<string, string>, offersTls = true, confirmAfterMs = 0} = {}) {
+export async function mailServer({
+  replies = {} as Record<string, string>,
+  offersTls = true,
+  greetAfterMs = 0,
+  confirmAfterMs = 0,
+} = {}) {
   const commands: string[] = [];
   const mails: string[] = [];
   const server = createServer((socket) => {
@@ -50,7 +55,7 @@ export async function mailServer({replies = {} as Record<string, string>, offers
       STARTTLS: '454 TLS not available',
       DATA: '354 go on',
     };
-    reply('220 mock');
+    setTimeout(() => reply('220 mock'), greetAfterMs);
     const lines = createInterface({input: socket, crlfDelay: Number.POSITIVE_INFINITY});
     lines.on('error', () => socket.destroy());
     lines.on('line', (line) => {
