@@ -6,7 +6,10 @@ import {tmpdir} from 'node:os';
 import fc from 'fast-check';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {shellProgram} from '../../src/actions/command-operations.ts';
+import {planNodes} from '../../src/actions/slurm/nodes.ts';
 import {readReservationInput} from '../../src/actions/slurm/reservations.ts';
+import {planOf, seen, withReadings} from './support/cluster.ts';
+import {config, controller, healthy} from './support/healthy.ts';
 
 /** Runs a program whose arguments start with `args(bin)`, and returns the changes that it asked scontrol for. */
 function runWith(commands: Record<string, string>, name: string, args: (bin: string) => readonly string[]) {
@@ -45,6 +48,17 @@ describe('a reboot', () => {
       stdout: expect.stringMatching(/n2,n5,n6.*n4.*n7/s),
       calls: ['reboot ASAP nextstate=RESUME reason=new kernel n1,n3', 'reboot n2,n5,n6', 'reboot nextstate=DOWN n4'],
     });
+  });
+
+  it('is planned with that program, and the plan says that drained nodes stay drained', () => {
+    const server1 = seen(controller({conf: {...controller().conf, reboots: true}}));
+    const snapshot = withReadings(healthy(), 'slurm', {server1});
+    const input = {nodes: 'n[1-9]', mode: 'reboot', why: 'new kernel'} as const;
+    const {steps, mayLose} = planOf(planNodes({config, snapshot, input, overrides: []}));
+    expect(steps.map(({operation}) => operation.argv)).toEqual([
+      shellProgram('slurm/reboot-nodes', expect.stringMatching(/scontrol$/), 'n[1-9]', 'new kernel'),
+    ]);
+    expect(String(mayLose)).toContain('already drained or down stay so');
   });
 
   it('never sends an empty node list, which would reboot every node', () => {

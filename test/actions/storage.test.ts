@@ -25,6 +25,7 @@ import {
   withReadings,
 } from './support/cluster.ts';
 import {withVolume} from './support/volume.ts';
+import {expectWords, findingOf} from './support/words.ts';
 
 const config = configOf();
 const hosts = ['server1', 'server2', 'server3'] as const;
@@ -165,6 +166,13 @@ describe('heal-gluster', () => {
     const unreachable = Object.fromEntries(hosts.map((host) => [host, lost('timed out')]));
     const snapshot = withReadings(withReadings(bareSnapshot(config), 'reach', unreachable), 'glusterfs', unreachable);
     expect(codesOf(heal(snapshot))).toEqual(['GlusterControllersUnreachable@cluster']);
+  });
+
+  it('advises waiting for a running transaction if the volume could not be read', () => {
+    expectWords(findingOf(heal(bareSnapshot(config)), 'GlusterVolumeNotRead'), {
+      en: [/could not be read/, /another transaction is in progress, wait/],
+      ko: [/읽을 수 없습니다/, /다른 트랜잭션이 진행 중이면/],
+    });
   });
 
   it('does not heal over a split brain', () => {

@@ -7,6 +7,7 @@ import {describe, expect, it} from 'vitest';
 import {attachRun} from '../../src/cli/run/follow-run.ts';
 import {type Invocation, planInSession, runPlan} from '../../src/cli/run/plan-and-run.ts';
 import type {Session} from '../../src/cli/run/session.ts';
+import {printPendingPackages} from '../../src/cli/upgrade-preview.ts';
 import type {Plan, PlanResult} from '../../src/core/plan.ts';
 import type {RunEvent} from '../../src/core/run-event.ts';
 import {emptySnapshot} from '../../src/core/snapshot.ts';
@@ -73,6 +74,16 @@ describe('evidence that an action asks for', () => {
       1,
     );
   });
+});
+
+it('the preview of an upgrade prints the packages of the hosts before the plan', async () => {
+  const io = fakeIo();
+  const flags = {dryRun: true, yes: false, overrides: []};
+  const preview = {...invocation(false, false), flags, planned: printPendingPackages};
+  const inspector = {inspect: async () => ({exitCode: 0, stdout: 'Conf libc6 (2.36-9 Debian)\n', stderr: ''})};
+  const session = {...sessionOf(io, {kind: 'plan', plan}), transport: {connection: () => ({inspector})}};
+  await planInSession(session, preview, runPlan);
+  expect(io.out()).toMatch(/^packages to upgrade.*server\[1-3\].*: libc6 2\.36-9.*bootstrap test from server1/s);
 });
 
 describe('the confirmation prompt', () => {
