@@ -3,6 +3,7 @@
 
 import {createHash} from 'node:crypto';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {type Argv, script} from '../../core/argv.ts';
 
 export const canaryDatabase = 'hpcha_drill';
 export const canaryUser = 'hpcha_drill';
@@ -60,6 +61,11 @@ export const redisKeySeconds = 3600;
 
 export function fileDirectory(config: ClusterConfig, run: string): string {
   return `${config.storage.gluster.mount_point}/.hpcha/drill/${run}`;
+}
+
+/** The file is created with O_EXCL. The write is acknowledged only after the file and its directory are on disk. */
+export function fileArgv(directory: string, seq: number): Argv {
+  return script('hpcha-drill-file', 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"', directory, String(seq));
 }
 
 export function jobName(run: string): string {

@@ -1,19 +1,15 @@
 // The canaries that the Runner itself runs, mostly over its existing connections to the controllers.
 
-import {script} from '../../core/argv.ts';
 import type {StreamSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
 import {commandFailed} from '../operations/contract.ts';
 import type {AttemptRecorder} from './attempt-recorder.ts';
-import {fileDirectory, insertSql, jobArgv, streamShortName} from './canary-data.ts';
+import {fileArgv, fileDirectory, insertSql, jobArgv, streamShortName} from './canary-data.ts';
 import type {DrillDeps} from './drill-deps.ts';
 import {runVipCanary, runWebCanary} from './network-canaries.ts';
 import {type RedisLocations, redisCanary} from './redis-canary.ts';
 import {type Canary, runStream} from './stream.ts';
-
-/** The file is created with O_EXCL. The write is acknowledged only after the file and its directory are on disk. */
-const writeFile = 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"';
 
 /** Starts all of the console's streams. Resolves after `stop` has aborted and all of them have ended. */
 export async function watchFromConsole(
@@ -59,8 +55,7 @@ function createCanary(stream: StreamSpec, index: number, locations: RedisLocatio
       const directory = `${fileDirectory(support.config, runId)}/${streamShortName(index)}`;
       return {
         close,
-        write: (seq, signal) =>
-          runOrThrow(way.host, script('hpcha-drill-file', writeFile, directory, String(seq)), timeoutMs, deps, signal),
+        write: (seq, signal) => runOrThrow(way.host, fileArgv(directory, seq), timeoutMs, deps, signal),
       };
     }
     case 'job': {

@@ -9,7 +9,7 @@ import {Secret} from '../../core/secret.ts';
 import {RedisClient} from '../../transport/redis.ts';
 import {mariadbPort, mariadbSocket, SqlClient} from '../../transport/sql.ts';
 import {AttemptLog} from './attempt-log.ts';
-import {insertSql, jobArgv, streamShortName} from './canary-data.ts';
+import {fileArgv, insertSql, jobArgv, streamShortName} from './canary-data.ts';
 import {runVipCanary, runWebCanary} from './network-canaries.ts';
 import {NetworkLink} from './network-link.ts';
 import {type ObserverLine, type ObserverRequest, requestSchema} from './observer-protocol.ts';
@@ -123,27 +123,14 @@ function directRedis({redis, run}: ObserverRequest, index: number, timeoutMs: nu
   };
 }
 
-/** O_EXCL, then file and directory fsynced, through the mount itself: a write that hangs hangs here. */
+/**
+ * A child process writes the file, because this one must never have a file of the volume open. Every command that it
+ * starts would inherit the descriptor and close it at exec. That close waits for a hung volume, and the event loop waits
+ * for the exec, so the volume's downtime would be measured for every service.
+ */
 async function fileCanary(directory: string): Promise<Canary> {
   await mkdir(directory, {recursive: true});
-  return {
-    async write(seq) {
-      const file = await open(join(directory, String(seq)), 'wx', 0o600);
-      try {
-        await file.writeFile(String(seq));
-        await file.sync();
-      } finally {
-        await file.close();
-      }
-      const parent = await open(directory, 'r');
-      try {
-        await parent.sync();
-      } finally {
-        await parent.close();
-      }
-    },
-    close: () => undefined,
-  };
+  return {write: (seq, signal) => runCommand(fileArgv(directory, seq), signal), close: () => undefined};
 }
 
 function runCommand([program, ...args]: readonly [string, ...string[]], signal: AbortSignal): Promise<void> {
