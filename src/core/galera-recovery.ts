@@ -20,3 +20,10 @@ export const candidateDirectory = `${recoveryStateDirectory}/candidate`;
 export const runInProgressFile = `${recoveryStateDirectory}/run-in-progress`;
 /** Exists from the moment the recovery stops or masks the server until the server's next start. */
 export const heldFile = '/run/hpcha/galera-held';
+
+/**
+ * The nice value of MariaDB and of its recovery. After an outage, everything else on a controller starts, retries or
+ * probes at the same time, and waits for the database. So it runs ahead of them, but behind the daemons that keep the
+ * Slurm lease.
+ */
+export const galeraNice = -5;

@@ -4,6 +4,7 @@ import {controllersWith} from '../../config/hosts.ts';
 import {publicConfigText} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {
+  galeraNice,
   heldFile,
   recoveryConfigFile,
   recoveryKeyFile,
@@ -32,11 +33,6 @@ const watch = {unit: 'hpcha-galera-recovery.service', mark: 'hpcha-galera-recove
 const peer = {unit: 'hpcha-galera-peer.socket', mark: 'hpcha-galera-peer'} as const;
 /** After a total outage, each database controller waits this much longer than the previous one before it acts. */
 const standbySecondsPerRank = 180;
-/**
- * After a total outage, everything else on a controller starts, retries or probes at the same time. The recovery is
- * what they wait for, so it runs ahead of them, but behind the daemons that keep the Slurm lease.
- */
-const nice = -5;
 const watchScript = `${scriptsDirectory}/galera-recovery-watch`;
 
 /** Every controller accepts the recovery's Runner, because the cluster lock and the audit log are on all of them. */
@@ -73,7 +69,7 @@ function peerFiles({ip_address}: ControllerConfig, config: ClusterConfig): reado
     {path: `${systemdDirectory}/${peer.unit}`, content: socket, mode: '0644', marks: [peer.mark]},
     {
       path: `${systemdDirectory}/hpcha-galera-peer@.service`,
-      content: render('mariadb/recovery-peer.service', {program: executablePath, nice}),
+      content: render('mariadb/recovery-peer.service', {program: executablePath, nice: galeraNice}),
       mode: '0644',
       marks: [],
     },
@@ -94,7 +90,7 @@ function watchFiles(controller: ControllerConfig, config: ClusterConfig): readon
     peers,
     standbySeconds,
   });
-  const service = render('mariadb/recovery-watch.service', {script: watchScript, nice});
+  const service = render('mariadb/recovery-watch.service', {script: watchScript, nice: galeraNice});
   return [
     {path: watchScript, content: script, mode: '0755', marks: [watch.mark]},
     {path: `${systemdDirectory}/${watch.unit}`, content: service, mode: '0644', marks: [watch.mark]},

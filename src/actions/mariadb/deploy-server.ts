@@ -4,7 +4,7 @@ import {type GaleraEvidence, isStandalone, isUp} from '../../cluster/galera-boot
 import {galeraName} from '../../cluster/galera-name.ts';
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
+import {candidateDirectory, galeraNice, heldFile} from '../../core/galera-recovery.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -101,7 +101,7 @@ function unitDropInStep(stage: string, {hostname}: ControllerConfig, config: Clu
     operation: {
       kind: 'file',
       path: '/etc/systemd/system/mariadb.service.d/hpcha.conf',
-      content: render('mariadb/unit.conf', {peers: peers.join(' '), heldFile, candidateDirectory}),
+      content: render('mariadb/unit.conf', {peers: peers.join(' '), heldFile, candidateDirectory, nice: galeraNice}),
       mode: '0644',
       owner: 'root',
       group: 'root',

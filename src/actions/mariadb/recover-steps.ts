@@ -2,6 +2,7 @@
 
 import {programText} from '../../assets.ts';
 import {startWindowSeconds} from '../../cluster/galera-bootstrap/starting.ts';
+import {galeraNice} from '../../core/galera-recovery.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -39,6 +40,7 @@ export function recoverSeqnoSteps(hosts: readonly HostName[]): readonly Step[] {
             '--wait',
             '--collect',
             '--pipe',
+            `--nice=${galeraNice}`,
             '--unit=hpcha-galera-recover',
             'sh',
             '-c',
