@@ -1,5 +1,6 @@
 // The server side of the look helper's protocol.
 
+import {userInfo} from 'node:os';
 import type {Duplex} from 'node:stream';
 import {HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {HostConnection} from '../../../transport/host.ts';
@@ -103,10 +104,9 @@ class ReadSession {
       case 'redis':
         this.#policy.redis(request.port, request.command);
         return {id, kind: 'reply', reply: await reader.redis(request.port, request.command, signal)};
-      case 'ping': {
-        const {user, clockOffsetMs} = await reader.ping(signal);
-        return {id, kind: 'pong', user, clockOffsetMs};
-      }
+      case 'ping':
+        // This starts no command. A failed ping means that the controller is unreachable, which a busy one is not.
+        return {id, kind: 'pong', user: userInfo().username, clockOffsetMs: 0};
       case 'follow':
       case 'stop':
         throw new HpchaError({code: 'bug', where: 'look helper', what: 'this request has no single response'});
