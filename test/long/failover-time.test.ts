@@ -2,9 +2,9 @@
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {type DrillReport, worstRto} from '../../src/core/drill/report.ts';
+import {gatherActiveRoles} from '../lab/support/active-roles.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 import {on} from '../lab/support/run-on.ts';
-import {gatherActiveRoles} from './support/active-roles.ts';
 import {drillsOn} from './support/drill-runs.ts';
 
 let world: DeployedLab;

@@ -1,12 +1,12 @@
 // Open portal pages stay live while the controller with all active roles loses power and returns.
 
 import {expect, it, onTestFinished} from 'vitest';
-import {untilGreen} from '../lab/support/cli.ts';
-import {deployedLab} from '../lab/support/deployed-lab.ts';
-import {watchLivePage} from '../lab/support/live-page.ts';
-import {openSite, signInOn} from '../lab/support/web-browser.ts';
-import {administrator, type Person, person} from '../lab/support/web-people.ts';
-import {gatherActiveRoles} from './support/active-roles.ts';
+import {gatherActiveRoles} from '../support/active-roles.ts';
+import {untilGreen} from '../support/cli.ts';
+import {deployedLab} from '../support/deployed-lab.ts';
+import {watchLivePage} from '../support/live-page.ts';
+import {openSite, signInOn} from '../support/web-browser.ts';
+import {administrator, type Person, person} from '../support/web-people.ts';
 
 it('pages in English and Korean show the loss and the recovery after at most five reconnections', async () => {
   const {lab, config, status} = await deployedLab();

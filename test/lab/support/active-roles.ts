@@ -1,7 +1,7 @@
 // Puts all active roles on one controller, so that its failure is the worst case.
 
-import {acted} from '../../lab/support/acts.ts';
-import {statusOf} from '../../lab/support/cli.ts';
+import {acted} from './acts.ts';
+import {statusOf} from './cli.ts';
 
 /** Moves slurmctld and the Redis master to the owner of the VIP, and resolves to that controller. */
 export async function gatherActiveRoles(config: string) {
