@@ -45,7 +45,7 @@ function NamedNodes(): ReactNode {
   const states = new Map((failure === null ? value : null)?.map((node) => [node.name, node]));
   const columns: readonly Column<ComputeNode>[] = [
     {title: say('nodes.name'), cell: ({hostname}) => <b>{hostname}</b>},
-    {title: say('nodes.address'), cell: ({address}) => address},
+    {title: say('nodes.address'), nowrap: true, cell: ({address}) => address},
     {title: say('job.state'), cell: ({hostname}) => <State node={states.get(hostname)} />},
     {
       title: say('actions.title'),

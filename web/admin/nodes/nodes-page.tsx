@@ -44,7 +44,7 @@ function Controllers({status}: {readonly status: Status}): ReactNode {
         </>
       ),
     },
-    {title: say('nodes.address'), cell: ({address}) => address},
+    {title: say('nodes.address'), nowrap: true, cell: ({address}) => address},
     {title: say('job.state'), cell: (controller) => <Reach controller={controller} />},
     {title: say('nodes.services'), cell: ({host}) => <HostServices host={host} status={status} />},
     {title: say('actions.title'), buttons: true, cell: ({host}) => <Maintenance host={host} status={status} />},
