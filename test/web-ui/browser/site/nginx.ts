@@ -15,7 +15,7 @@ import {nginxSiteFile} from '../../../../src/core/written-files.ts';
 import {bareSnapshot} from '../../../actions/support/cluster.ts';
 
 /** Debian's package is only unpacked, because installing it would start a server on port 80. */
-function nginxProgram(): string {
+export function nginxProgram(): string {
   const folder = join(projectRoot, 'dist/test/nginx');
   const unpacked = `${folder}/usr/sbin/nginx`;
   const found = [process.env['HPCHA_TEST_NGINX'], '/usr/sbin/nginx', unpacked].find((each) => each && existsSync(each));

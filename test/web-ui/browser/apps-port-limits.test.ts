@@ -1,0 +1,72 @@
+// A real nginx passes request bodies on without storing them, and limits the requests to the port for apps.
+
+import {execFileSync, spawn} from 'node:child_process';
+import {once} from 'node:events';
+import {chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
+import {createServer, type IncomingMessage} from 'node:http';
+import {request} from 'node:https';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {text} from 'node:stream/consumers';
+import {describe, expect, it, onTestFinished} from 'vitest';
+import {siteOf} from '../../web/apps/nginx-site.ts';
+import {nginxProgram} from './site/nginx.ts';
+import {canBrowse} from './use-site.ts';
+
+/** Runs the generated configuration with Unix sockets in place of all ports, in front of a stand-in for Jobs. */
+async function startFront(web: object) {
+  const folder = mkdtempSync(join(tmpdir(), 'hpcha-nginx-'));
+  chmodSync(folder, 0o755);
+  const jobs = createServer().listen(`${folder}/upstream`);
+  await once(jobs, 'listening');
+  chmodSync(`${folder}/upstream`, 0o666);
+  const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', 'server.key'];
+  execFileSync('openssl', ['req', '-x509', ...key, '-subj', '/CN=a', '-out', 'server.crt'], {
+    cwd: folder,
+    stdio: 'pipe',
+  });
+  const site = siteOf(1, web)
+    .replaceAll(/listen (\d+)/g, `listen unix:${folder}/$1`)
+    .replaceAll(/server 127\.0\.0\.1:\d+/g, `server unix:${folder}/upstream`)
+    .replaceAll('/etc/hpcha/web/tls', folder)
+    // A client on a Unix socket has no address by which to count it.
+    .replace('0 $binary_remote_addr;', '0 client;');
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((each) => `${each}_temp_path ${each};`);
+  const main = `daemon off; pid pid; error_log error.log; events {} http { access_log off; ${paths.join(' ')}\n${site}}`;
+  writeFileSync(`${folder}/nginx.conf`, main);
+  const nginx = nginxProgram();
+  const args = ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'];
+  execFileSync(nginx, [...args, '-t'], {stdio: 'pipe'});
+  for (const name of ['pid', '80', '443', '8443', '8444-8493']) rmSync(`${folder}/${name}`, {force: true});
+  const child = spawn(nginx, args, {stdio: 'ignore'});
+  onTestFinished(async () => {
+    child.kill();
+    await once(child, 'exit');
+    jobs.close().closeAllConnections();
+    rmSync(folder, {recursive: true});
+  });
+  await expect.poll(() => existsSync(`${folder}/pid`), {timeout: 30_000}).toBe(true);
+  const target = {socketPath: `${folder}/8443`, path: '/app/0123456789abcdef/', rejectUnauthorized: false};
+  return {jobs, target};
+}
+
+describe.runIf(canBrowse)('a real nginx on the port for apps', () => {
+  it('lets the service refuse a request whose body is unfinished', {timeout: 40_000}, async () => {
+    const {jobs, target} = await startFront({});
+    jobs.on('request', (_request, response) => response.writeHead(401).end('not signed in'));
+    const upload = request({...target, method: 'POST', agent: false, headers: {'content-length': 200_000_000}});
+    upload.write(Buffer.alloc(4096));
+    const [response]: IncomingMessage[] = await once(upload, 'response');
+    expect([response?.statusCode, response && (await text(response))]).toEqual([401, 'not signed in']);
+    upload.destroy();
+  });
+
+  it('admits the burst of a page load and then refuses a flood', async () => {
+    const {jobs, target} = await startFront({rate_limits: {general: 1}});
+    jobs.on('request', (_request, response) => response.end());
+    const statusOf = async () => (await once(request(target).end(), 'response'))[0].resume().statusCode;
+    const batch = (count: number) => Promise.all(Array.from({length: count}, statusOf));
+    expect(new Set(await batch(100))).toEqual(new Set([200]));
+    await expect.poll(() => batch(100), {timeout: 40_000, interval: 0}).toContain(429);
+  });
+});
