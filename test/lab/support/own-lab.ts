@@ -4,7 +4,7 @@ import {existsSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {setTimeout as pause} from 'node:timers/promises';
 import {execa} from 'execa';
-import {expect} from 'vitest';
+import {expect, vi} from 'vitest';
 import {type Document, parseDocument} from 'yaml';
 import {openLab} from '../../../src/lab/handle.ts';
 import {cli, statusOf} from './cli.ts';
@@ -62,17 +62,18 @@ export async function ownLab(usual: string, ...kind: readonly string[]) {
       process.stdout.write(`${words}: ${Math.round(tookMs / 1000)} s\n`);
       return stdout;
     },
-    /** Until nothing is wrong but that the address has moved often. */
+    /** Waits until no problem remains except frequent VIP moves. Unlike expect.poll, this also works in a hook. */
     calm: (...but: readonly string[]) =>
-      expect
-        .poll(
-          async () =>
-            (await statusOf(config)).status.findings
-              .filter(({level, code}) => level !== 'info' && !['VipFlapping', ...but].includes(code))
-              .map(({code, what}) => `${code}: ${what}`),
-          {timeout: 300_000, interval: 4000},
-        )
-        .toEqual([]),
+      vi.waitFor(
+        async () => {
+          const {findings} = (await statusOf(config)).status;
+          const problems = findings.filter(
+            ({level, code}) => level !== 'info' && !['VipFlapping', ...but].includes(code),
+          );
+          expect(problems.map(({code, what}) => `${code}: ${what}`)).toEqual([]);
+        },
+        {timeout: 300_000, interval: 4000},
+      ),
   };
 }
 
