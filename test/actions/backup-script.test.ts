@@ -130,14 +130,14 @@ it("saves Slurm's state even if reading it takes longer than a minute", async ()
   await backup(['take']);
   const [name = ''] = await copies();
   expect(await readdir(join(place, copiesName, name))).toContain('slurm-state.tar.gz');
-}, 60_000);
+}, 300_000);
 
 it("saves the databases and names the missing part if reading Slurm's state hangs", async () => {
   await delayPackingOfState('read -r <>hung');
   const {stdout} = await backup(['take']);
   expect(stdout).toMatch(/missing: Slurm's state: .*tar made no progress for 60 s/);
   expect(stdout).toContain('databases: auth_db slurm_acct_db');
-}, 60_000);
+}, 300_000);
 
 it('saves the other databases if one cannot be dumped, and keeps the last backup that has all of them', async () => {
   await older('20260101T000000Z', '20260102T000000Z');
@@ -151,6 +151,14 @@ it('saves the other databases if one cannot be dumped, and keeps the last backup
 
 it('fails the backup before a restore if a database cannot be dumped', async () => {
   await expect(backup(['take', '20260101T000000Z'], {BROKEN: 'auth_db'})).rejects.toThrow('so nothing is restored');
+});
+
+it('restores a database with the df of uutils, which has no option -m', async () => {
+  const df = (await run('sh', ['-c', 'command -v df'])).stdout.trim();
+  await program('df', `#!/bin/sh\ncase " $* " in *' -m '*) exit 1 ;; esac\nexec ${df} "$@"\n`);
+  await backup(['take']);
+  const [name = ''] = await copies();
+  expect((await backup(['restore', name, 'auth_db'])).stdout).toContain('restored auth_db');
 });
 
 it('restores only what was requested, and nothing from a damaged backup', async () => {

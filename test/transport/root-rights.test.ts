@@ -3,7 +3,7 @@
 import {describe, expect, it} from 'vitest';
 import {Secret} from '../../src/core/secret.ts';
 import type {ExecRequest, Link, RawOutput} from '../../src/transport/link.ts';
-import {RootAccess} from '../../src/transport/root-rights.ts';
+import {RootAccess, sudoRefusal} from '../../src/transport/root-rights.ts';
 import {SudoPasswords} from '../../src/transport/sudo-passwords.ts';
 
 const never = new AbortController().signal;
@@ -74,6 +74,11 @@ const asks = (answer = password): {passwords: SudoPasswords; count: () => number
 };
 const change = {argv: ['tee', '/x'], as: 'any', stdin: 'payload\n', timeoutMs: 1000} as const;
 const look = {argv: ['cat', '/etc/shadow'], as: 'listed', timeoutMs: 1000} as const;
+
+it('recognizes a refusal by sudo-rs, which has the exit code of an empty result', () => {
+  expect(sudoRefusal(output(1, "sudo: I'm sorry alice. I'm afraid I can't do that\n"))?.kind).toBe('denied');
+  expect(sudoRefusal(output(1, ''))).toBeUndefined();
+});
 
 describe('becoming root', () => {
   it('needs nothing when logged in as root, or when told so', async () => {

@@ -2,6 +2,7 @@
 
 import {describe, expect, it} from 'vitest';
 import {volumeOptions} from '../../../src/actions/glusterfs/volume-options.ts';
+import {siteFirewallCommands} from '../../../src/actions/host/deploy-site-firewall.ts';
 import {planPhases} from '../../../src/actions/setup.ts';
 import type {SurveyFacts} from '../../../src/core/facts/survey.ts';
 import type {Plan} from '../../../src/core/plan.ts';
@@ -100,6 +101,25 @@ describe('the names of the hosts', () => {
       '/etc/cloud/templates/hosts.debian.tmpl',
     ]);
   });
+
+  it('do not get the address 127.0.1.1 back from that template', () => {
+    const edited = planOn({...jammy, packages: {'cloud-init': '22.1'}}).steps.flatMap(({on, operation}) =>
+      on === 'server1' && operation.kind === 'exec' && operation.argv.join(' ').includes('127\\.0\\.1\\.1')
+        ? [operation.argv.at(-1)]
+        : [],
+    );
+    expect(edited).toEqual(['/etc/hosts', '/etc/cloud/templates/hosts.debian.tmpl']);
+  });
+});
+
+it.each(['server1', 'node001'])("automatic updates on %s exclude the cluster's services", (host) => {
+  const plan = planOn(jammy);
+  const packages = fileOn(plan, host, '/etc/apt/apt.conf.d/60hpcha-unattended-upgrades') ?? '';
+  const units = fileOn(plan, host, '/etc/needrestart/conf.d/hpcha.conf') ?? '';
+  for (const service of ['mariadb', 'redis', 'slurm', 'gluster', 'keepalived']) {
+    expect(packages).toContain(`"${service}";`);
+    expect(units).toMatch(new RegExp(`override_rc.*[(|]${service}[|)].* = 0;`));
+  }
 });
 
 describe('the firewall', () => {
@@ -116,6 +136,8 @@ describe('the firewall', () => {
     const allowed = Object.fromEntries(volumeOptions(config))['auth.allow'];
     expect(allowed.split(',')).toContain('10.9.0.3');
     expect(allowed).not.toContain('st');
+    for (const tool of ['ufw', 'firewalld'] as const)
+      expect(siteFirewallCommands('server1', config, tool)).toContain('10.9.0.1');
   });
 
   it('and the volume accept the address that each node of a range has in a storage network', () => {

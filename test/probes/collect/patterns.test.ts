@@ -24,6 +24,10 @@ describe('the catalogue', () => {
     }
   });
 
+  it('becomes a sudoers file that says how to select the original sudo, because sudo-rs cannot read it', () => {
+    expect(sudoersFor(config, 'watcher')).toMatch(/^# .*original sudo.*update-alternatives --set sudo/m);
+  });
+
   it('becomes a sudoers file of exact command lines, with special characters escaped', () => {
     const text = sudoersFor(config, 'watcher');
     expect(text).toContain('watcher ALL=(root) NOPASSWD: /usr/sbin/gluster --xml pool list\n');

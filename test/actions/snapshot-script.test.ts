@@ -1,0 +1,104 @@
+// Runs the snapshot script against a stand-in for restic. test/long/snapshots.test.ts uses the real one.
+
+import {describe, expect, it} from 'vitest';
+import {backupFunctions} from '../../src/actions/mariadb/backup-files.ts';
+import {renderPlain} from '../../src/actions/render.ts';
+import {scratchHost} from '../support/scratch-host.ts';
+
+const script = renderPlain('backup/archive.sh', {
+  keys: '/etc/keys',
+  mount: '/mnt/volume',
+  state: '/mnt/volume/slurm',
+  path: '/var/backups',
+  index: '/var/index',
+  restoring: '/var/restoring',
+  instances: [],
+  keep: '--keep-last 3',
+  backup: 'backup',
+  cluster: 'test',
+  repository: 'repository',
+  isDue: 'true',
+  functions: backupFunctions('repository', 'snapshot', 'restore-parts'),
+});
+
+/** Like restic 0.11, it ignores --no-lock for `cat`. A file `busy-VERB` makes that verb find a lock once. */
+const restic = `
+echo "$*" >>calls
+locked() { echo 'repository is already locked by PID 7 on server2' >&2; exit 1; }
+[ ! -e unreachable ] || { echo 'unable to open repository' >&2; exit 1; }
+locks=yes
+while [[ $1 == --* ]]; do [ "$1" != --no-lock ] || locks=no; shift; done
+[ "$1" != cat ] || locks=yes
+[ "$1" != unlock ] || exec rm -f stale-lock
+if [ $locks = yes ] && [[ -e stale-lock || -e live-lock ]]; then locked; fi
+if [ -e "busy-$1" ]; then rm "busy-$1"; locked; fi
+case $1 in
+  snapshots) cat snapshots ;;
+  restore) mkdir "\${!#}/cluster" ;;
+  backup) printf 'processed 2 files\\nsnapshot bbbbbbbb saved\\n' ;;
+  tag) echo "$4  2026-12-19 02:30:00  test  $3" >>snapshots ;;
+  forget) touch pruned ;;
+esac`;
+
+const backup = `
+mkdir var/backups/cluster
+if [ -e state-hangs ]; then echo "missing: Slurm's state" >var/backups/cluster/PROBLEMS; exit 3; fi
+touch var/backups/cluster/slurm-state.tar.gz`;
+
+/** A controller whose repository has one snapshot. Each condition is a file that the stand-ins look for. */
+function controller(...conditions: readonly string[]) {
+  const host = scratchHost(
+    {restic, backup, findmnt: ''},
+    {
+      '/etc/keys/password': 'p',
+      '/etc/keys/redis': 'r',
+      '/run/.keep': '',
+      '/snapshots': 'aaaaaaaa  2026-12-18 02:30:00  test  whole\n',
+      ...Object.fromEntries(conditions.map((name) => [name, ''])),
+    },
+  );
+  return {read: host.read, archive: (...args: readonly string[]) => host.run(script, ...args)};
+}
+
+describe('the exclusive lock of a dead process', () => {
+  it.each([['list'], ['fetch', 'latest']])('does not hide the snapshots from %s', (...args) => {
+    expect(controller('stale-lock').archive(...args)).toEqual({
+      status: 0,
+      stdout: 'aaaaaaaa  2026-12-18 02:30:00\n',
+      stderr: '',
+    });
+  });
+
+  it('does not prevent the next snapshot', () => {
+    expect(controller('stale-lock').archive('take')).toMatchObject({status: 0, stderr: ''});
+  });
+});
+
+it('fails to list the snapshots if restic fails', () => {
+  expect(controller('unreachable').archive('list')).toMatchObject({status: 1, stderr: 'unable to open repository\n'});
+});
+
+it('reports a lock that is never released as a lock, not as a wrong password', () => {
+  const {status, stderr} = controller('live-lock').archive('take');
+  expect(stderr).not.toContain('password');
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/locked by another restic process.*PID 7 on server2/)]);
+}, 300_000);
+
+it.each(['tag', 'forget'])('repeats restic %s while another process uses the repository', (verb) => {
+  const {archive, read} = controller(`busy-${verb}`);
+  expect(archive('take')).toMatchObject({status: 0, stdout: expect.stringContaining('bbbbbbbb')});
+  expect(read('/pruned')).toBe('');
+});
+
+it('names the newest snapshot as the parent, so that unchanged files are not read again', () => {
+  const {archive, read} = controller();
+  archive('take');
+  expect(read('/calls')).toMatch(/^backup .*--parent aaaaaaaa /m);
+});
+
+it("saves the volume and then fails if Slurm's state cannot be read", () => {
+  const {archive, read} = controller('state-hangs');
+  const result = archive('take');
+  expect(read('/snapshots')).toMatch(/^bbbbbbbb .* partial$/m);
+  expect(result).toMatchObject({status: 1, stderr: expect.stringContaining("missing: Slurm's state")});
+});
