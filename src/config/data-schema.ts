@@ -33,6 +33,12 @@ export const glusterSchema = z.strictObject({
   mount_point: sharedPath
     .default('/mnt/glusterfs')
     .describe('Where the volume is mounted. It must not overlap brick_path.'),
+  acl: z
+    .boolean()
+    .optional()
+    .describe(
+      'Add the mount option acl on every host, so that POSIX ACLs apply from the next mount. setup never removes that option.',
+    ),
   ping_timeout: z
     .int()
     .min(1)

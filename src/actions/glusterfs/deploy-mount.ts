@@ -30,13 +30,20 @@ export function mountStep(
   config: ClusterConfig,
   {server, options}: {readonly server: HostName; readonly options: string},
 ): Step {
-  const {mount_point: path, volume_name} = config.storage.gluster;
+  const {mount_point: path, volume_name, acl} = config.storage.gluster;
   const servers = controllersWith(config, 'glusterfs').flatMap(({hostname, ip_address}) => [hostname, ip_address]);
   return step({
     stage,
     on,
     title: t('mount the volume'),
-    operation: {kind: 'mount', path, source: `${server}:/${volume_name}`, fstype: 'glusterfs', options, servers},
+    operation: {
+      kind: 'mount',
+      path,
+      source: `${server}:/${volume_name}`,
+      fstype: 'glusterfs',
+      options: acl ? `${options},acl` : options,
+      servers,
+    },
     after: [check('mounted', {path, fstype: 'fuse.glusterfs'})],
   });
 }

@@ -122,6 +122,14 @@ it.each(['server1', 'node001'])("automatic updates on %s exclude the cluster's s
   }
 });
 
+it.each(['server1', 'node001'])('%s mounts the volume with ACLs only if storage.gluster.acl is set', (host) => {
+  const hasAcl = (gluster: object) =>
+    planOn(bookworm, configOf(3, {storage: {gluster}})).steps.flatMap(({on, operation}) =>
+      on === host && operation.kind === 'mount' ? [operation.options.split(',').includes('acl')] : [],
+    );
+  expect([hasAcl({}), hasAcl({acl: true})]).toEqual([[false], [true]]);
+});
+
 describe('the firewall', () => {
   it('and the volume accept the addresses that controllers have in a storage network', () => {
     const plain = configOf();
