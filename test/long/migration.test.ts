@@ -21,7 +21,12 @@ async function programOf(commit: string) {
 it.each(['8ad6551', '7729b70'])('setup moves a cluster of %s to the Slurm lease and loses no job', async (commit) => {
   const site = await ownLab('hpchamigrate', '--controllers', '3', '--compute', '1', '--traits', 'quick');
   onTestFinished(site.end);
+  // Those versions cannot deploy where /run is noexec: nginx then starts with its package's defaults, and setup fails.
+  const remountRun = (option: string) =>
+    Promise.all([...controllers, 'node001'].map((host) => site.on(host, `mount -o remount,bind,${option} /run`)));
+  await remountRun('exec');
   await execa(await programOf(commit), ['setup', '--yes', '--config', site.config]);
+  await remountRun('noexec');
   const slurm = slurmOn(site.lab);
   const expectLongJobRuns = await slurm.startLongJob('long');
   const ids = await slurm.submitHeld('queued', 1000);
