@@ -47,7 +47,6 @@ async function open(title: string) {
 async function start(title: string) {
   await page.goto(`${browser.origin}/apps`);
   await page.getByRole('link', {name: title}).click();
-  if (/node|Desktop|Jupyter/.test(title)) await page.locator('[name=memory]').fill('100M');
   await press('Start');
   await page.getByRole('article', {name: title}).getByRole('link', {name: 'Open'}).first().waitFor();
 }
