@@ -2,40 +2,28 @@
 
 import {execFileSync, spawn} from 'node:child_process';
 import {once} from 'node:events';
-import {chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
+import {chmodSync, existsSync, rmSync} from 'node:fs';
 import {createServer, type IncomingMessage} from 'node:http';
 import {request} from 'node:https';
-import {tmpdir} from 'node:os';
-import {join} from 'node:path';
 import {text} from 'node:stream/consumers';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {siteOf} from '../../web/apps/nginx-site.ts';
-import {nginxProgram} from './site/nginx.ts';
+import {configureNginx, makeNginxDirectory, nginxProgram} from './site/nginx.ts';
 import {canBrowse} from './use-site.ts';
 
 /** Runs the generated configuration with Unix sockets in place of all ports, in front of a stand-in for Jobs. */
 async function startFront(web: object) {
-  const folder = mkdtempSync(join(tmpdir(), 'hpcha-nginx-'));
-  chmodSync(folder, 0o755);
+  const folder = makeNginxDirectory();
   const jobs = createServer().listen(`${folder}/upstream`);
   await once(jobs, 'listening');
   chmodSync(`${folder}/upstream`, 0o666);
-  const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', 'server.key'];
-  execFileSync('openssl', ['req', '-x509', ...key, '-subj', '/CN=a', '-out', 'server.crt'], {
-    cwd: folder,
-    stdio: 'pipe',
-  });
   const site = siteOf(1, web)
     .replaceAll(/listen (\d+)/g, `listen unix:${folder}/$1`)
     .replaceAll(/server 127\.0\.0\.1:\d+/g, `server unix:${folder}/upstream`)
-    .replaceAll('/etc/hpcha/web/tls', folder)
     // A client on a Unix socket has no address by which to count it.
     .replace('0 $binary_remote_addr;', '0 client;');
-  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((each) => `${each}_temp_path ${each};`);
-  const main = `daemon off; pid pid; error_log error.log; events {} http { access_log off; ${paths.join(' ')}\n${site}}`;
-  writeFileSync(`${folder}/nginx.conf`, main);
   const nginx = nginxProgram();
-  const args = ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'];
+  const args = configureNginx(folder, site);
   execFileSync(nginx, [...args, '-t'], {stdio: 'pipe'});
   for (const name of ['pid', '80', '443', '8443', '8444-8493']) rmSync(`${folder}/${name}`, {force: true});
   const child = spawn(nginx, args, {stdio: 'ignore'});

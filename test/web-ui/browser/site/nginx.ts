@@ -39,6 +39,26 @@ export async function freePorts(count: number): Promise<number> {
   return free.every(Boolean) ? first : freePorts(count);
 }
 
+/** A temporary directory with a self-signed certificate, which nginx's workers can enter. */
+export function makeNginxDirectory(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'hpcha-nginx-'));
+  chmodSync(folder, 0o755);
+  const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', 'server.key'];
+  execFileSync('openssl', ['req', '-x509', ...key, '-subj', '/CN=a', '-out', 'server.crt'], {
+    cwd: folder,
+    stdio: 'pipe',
+  });
+  return folder;
+}
+
+/** Writes nginx.conf around the site, and returns the arguments that start nginx with it. */
+export function configureNginx(folder: string, site: string): readonly string[] {
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((each) => `${each}_temp_path ${each};`);
+  const main = `daemon off; pid pid; error_log error.log; events {} http { access_log off; ${paths.join(' ')}\n${site}}`;
+  writeFileSync(`${folder}/nginx.conf`, main.replaceAll('/etc/hpcha/web/tls', folder));
+  return ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'];
+}
+
 export type Nginx = {
   /** The hash of the certificate's public key, for Chromium's `--ignore-certificate-errors-spki-list`. */
   readonly keyHash: string;
@@ -47,24 +67,14 @@ export type Nginx = {
 
 /** `portal` replaces port 443, and `upstream` the ports of all services. */
 export async function startNginx(config: ClusterConfig, ports: {portal: number; upstream: number}): Promise<Nginx> {
-  const folder = mkdtempSync(join(tmpdir(), 'hpcha-nginx-'));
-  chmodSync(folder, 0o755);
-  const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', 'server.key'];
-  execFileSync('openssl', ['req', '-x509', ...key, '-subj', '/CN=a', '-out', 'server.crt'], {
-    cwd: folder,
-    stdio: 'pipe',
-  });
+  const folder = makeNginxDirectory();
   const files = config.nodes.controllers.flatMap((each) => proxyFiles(config, each, bareSnapshot(config), false));
   const site = String(files.find(({path}) => path === nginxSiteFile)?.content)
     .replace('listen 443 ', `listen ${ports.portal} `)
     .replace('listen 80 ', `listen unix:${folder}/80 `)
     .replaceAll(/listen (?=\d)/g, 'listen 127.0.0.1:')
-    .replaceAll(/server 127\.0\.0\.1:\d+/g, `server 127.0.0.1:${ports.upstream}`)
-    .replaceAll('/etc/hpcha/web/tls', folder);
-  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((each) => `${each}_temp_path ${each};`);
-  const main = `daemon off; pid pid; error_log error.log; events {} http { access_log off; ${paths.join(' ')}\n${site}}`;
-  writeFileSync(`${folder}/nginx.conf`, main);
-  const args = ['-p', folder, '-e', 'stderr', '-c', 'nginx.conf'];
+    .replaceAll(/server 127\.0\.0\.1:\d+/g, `server 127.0.0.1:${ports.upstream}`);
+  const args = configureNginx(folder, site);
   const child = spawn(nginxProgram(), args, {stdio: ['ignore', 'ignore', 'inherit']});
   const exited = once(child, 'exit');
   await vi.waitFor(() => expect(child.exitCode ?? existsSync(`${folder}/pid`)).toBe(true), 30_000);
