@@ -45,7 +45,7 @@ export function canaryStreams(
   const streams: StreamSpec[] = [];
   const add = (observer: StreamSpec['vantage'], service: CanaryService, endpoint: string, way: CanaryRoute): void => {
     const {periodMs, timeoutMs} = canaryTiming[way.kind];
-    // From the console each file write starts a process on the controller. On the controller it is a system call.
+    // From the console, each file write also costs an ssh channel, so it runs half as often.
     const effectivePeriodMs = observer === 'console' && way.kind === 'file' ? 2 * periodMs : periodMs;
     streams.push({
       id: `${observer} ${service}@${endpoint}`,
