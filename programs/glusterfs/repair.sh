@@ -370,10 +370,16 @@ settle() {
   gluster_cli volume heal "$volume" || say "The heal could not be started. Run: hpcha-tui heal-gluster"
 }
 
+# A check fails whenever a brick restarts during it. So the previous report stands until three have failed in a row.
+record_check() {
+  if [ "$1" = 0 ]; then : >"$work/failures"; else uptime_seconds >>"$work/failures"; fi
+  [ "$(wc -l <"$work/failures")" -lt 3 ] || write_report result=failed
+}
+
 finish() {
   local status=$?
   close_views
-  [ "$verb" != check ] || [ $status = 0 ] || write_report result=failed
+  [ "$verb" != check ] || record_check $status
 }
 
 (umask 022 && mkdir -p "${report%/*}" "${state%/*}")

@@ -104,3 +104,21 @@ describe('what cannot be repaired automatically', () => {
     expect(output).toContain('settle-gluster-entry --path /work --keep HOST');
   });
 });
+
+describe('a check that fails', () => {
+  const report = () => /^result=(\w+)$/m.exec(readFileSync(join(root, 'run/checks/gluster-repair'), 'utf8'))?.[1];
+  function check(healInfo: 'works' | 'fails') {
+    const failure = healInfo === 'fails' ? `case "$*" in *heal*) exit 1 ;; esac\n` : '';
+    writeFileSync(join(root, 'bin/gluster'), `#!/bin/sh\n${failure}${fakes.gluster}\n`);
+    mkdirSync(join(root, 'state'), {recursive: true});
+    writeFileSync(join(root, 'state/suspects'), '/\0');
+    return [run('check').status, report()];
+  }
+
+  it('is reported only the third time in a row, because one fails whenever a brick restarts during it', () => {
+    const passes = ['works', 'fails', 'fails', 'works', 'fails', 'fails', 'fails', 'works'] as const;
+    expect(passes.map(check).join(' ')).toBe(
+      '0,checked 1,checked 1,checked 0,checked 1,checked 1,checked 1,failed 0,checked',
+    );
+  });
+});

@@ -81,8 +81,8 @@ export const glusterRules = {
     ko: '정보: 볼륨의 .hpcha/kept 디렉터리에 복구 중 교체된 버전이 있는 경우.',
   },
   GlusterRepairNotWorking: {
-    en: 'Warning if the last pass of the automatic repair failed, or its report is older than 15 minutes.',
-    ko: '경고: 자동 복구의 마지막 점검이 실패했거나 보고서가 15분보다 오래된 경우.',
+    en: 'Warning if the last three passes of the automatic repair failed, or its report is older than 15 minutes.',
+    ko: '경고: 자동 복구의 점검이 세 번 연속 실패했거나 보고서가 15분보다 오래된 경우.',
   },
   GlusterSelfHealDown: {
     en: 'Warning if a host runs bricks but no self-heal daemon.',
