@@ -64,6 +64,8 @@ type Tracked = Omit<Cause, 'finding'> & {
   readonly lastPresentAt: Instant;
   /** When the cause last appeared, recurred or spread to another service. */
   readonly changedAt: Instant;
+  /** When the cause began or last recurred. Failover times are counted from here. */
+  readonly beganAt: Instant;
 };
 type Moved = Omit<RoleFailover, 'withinMs'> & {readonly at: Instant};
 
@@ -191,13 +193,11 @@ export class IncidentTracker {
           finding.code === 'ControllerUnreachable' ||
           (cause.kind === 'controller' && finding.code === old.incident.cause.code));
       const incident = {...old.incident, kind: cause.kind, cause: keepsCause ? old.incident.cause : finding};
-      return {...cause, scopes, incident, lastPresentAt: at, changedAt: isSame ? old.changedAt : at};
+      const beganAt = currentStage(old.incident) === 'holds' ? old.beganAt : this.#beginning(cause, observed);
+      return {...cause, scopes, incident, beganAt, lastPresentAt: at, changedAt: isSame ? old.changedAt : at};
     }
-    const {since: seenAt, witnessed} = this.#sighting(cause.finding);
-    const since = Math.min(
-      seenAt,
-      (cause.key.startsWith('controller@') ? lastSeen(observed, finding.where) : undefined) ?? seenAt,
-    );
+    const {witnessed} = this.#sighting(cause.finding);
+    const since = this.#beginning(cause, observed);
     const id = incidentId(since, cause.key);
     const blank = {
       confirmed: false,
@@ -211,9 +211,16 @@ export class IncidentTracker {
     return {
       ...cause,
       incident: {id, kind: cause.kind, cause: finding, since, witnessed, ...blank},
+      beganAt: since,
       lastPresentAt: at,
       changedAt: at,
     };
+  }
+
+  /** A controller failed when it last responded, which is some seconds before a probe times out. */
+  #beginning({key, finding}: Cause, observed: Observed): Instant {
+    const {since} = this.#sighting(finding);
+    return Math.min(since, (key.startsWith('controller@') ? lastSeen(observed, finding.where) : undefined) ?? since);
   }
 
   #isConsequence({kind, scopes, incident, lastPresentAt, changedAt}: Tracked, finding: Finding): boolean {
@@ -298,8 +305,11 @@ export class IncidentTracker {
         : old.cause.code === 'ControllerUnreachable'
           ? confirmMs.path
           : confirmMs[kind];
+    // A failover can be observed before its cause recurs. It is attributed when the cause is observed too.
+    const isDormant = before === 'over' && found === undefined;
     const moves = this.#moved.filter(
       ({service, from, at: then}) =>
+        !isDormant &&
         from === old.cause.where &&
         tracked.scopes.some((scope) => [scope.service, ...consequences[scope.service].disturbs].includes(service)) &&
         then >= old.since - flickerMs &&
@@ -318,7 +328,7 @@ export class IncidentTracker {
       consequences: [...new Set([...old.consequences, ...effects.map(findingKey)])],
       moves: [
         ...old.moves,
-        ...moves.map(({at: then, ...move}) => ({...move, withinMs: Math.max(100, then - old.since)})),
+        ...moves.map(({at: then, ...move}) => ({...move, withinMs: Math.max(100, then - tracked.beganAt)})),
       ],
       outages: outagesAfter(old.outages, findings, at, (each) => this.#sighting(each).since),
     };

@@ -1,0 +1,37 @@
+// A cause that recurs within a minute continues its incident. The failover times still count from the recurrence.
+
+import {join} from 'node:path';
+import {expect, it} from 'vitest';
+import {readRecording} from '../../src/cli/read-recording.ts';
+import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
+import {withHostReading} from '../../src/core/snapshot.ts';
+
+/** Moves every number that looks like a time in milliseconds. */
+function earlier(value, ms: number) {
+  if (typeof value === 'number') return value > 1.7e12 && value < 1.9e12 ? value - ms : value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((each) => earlier(each, ms));
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, earlier(each, ms)]));
+}
+
+function unreachable(snapshot, host: string) {
+  const lost = {kind: 'lost', at: snapshot.at, error: {code: 'timeout', where: host, what: 'timed out'}};
+  return Object.keys(snapshot.hosts).reduce((each, probe) => withHostReading(each, probe, host, lost), snapshot);
+}
+
+it('an earlier short outage of the same controller does not lengthen the failover times', async () => {
+  const recording = await readRecording(join(import.meta.dirname, 'recorded/power-off-quick-return.hpcha'));
+  const alone = judgeRecording(recording, '');
+  const healthyAt = alone.moments.find(({today}) => today.level === 'ok').today.at;
+  const events = recording.events.filter(({event}) => event.snapshot?.at >= healthyAt);
+  const before = Array.from({length: 40}, (_, second) => {
+    const healthy = earlier(events[0].event.snapshot, (40 - second) * 1000);
+    const snapshot = second >= 5 && second < 20 ? unreachable(healthy, 'server1') : healthy;
+    return {event: {...events[0].event, snapshot}};
+  });
+
+  const {incidents} = judgeRecording({...recording, events: [...before, ...events]}, '');
+
+  expect(incidents.map(({since}) => since < healthyAt)).toEqual([true]);
+  expect(incidents[0].moves).toEqual(alone.incidents[0].moves);
+});
