@@ -8,7 +8,7 @@ import {slurmSuccessors} from '../../src/core/upgrade-compatibility.ts';
 import {bareSnapshot, planOf} from './support/cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './support/serving-cluster.ts';
 import {withVolume} from './support/volume.ts';
-import {saidBy} from './support/words.ts';
+import {expectWords, findingOf, saidBy} from './support/words.ts';
 
 const ask = (action: string, input: ActionInput, snapshot: Snapshot, config = configWith(3)) =>
   plannerOf(action).plan({config, snapshot, input, overrides: []});
@@ -40,6 +40,14 @@ describe('node', () => {
     const isDone = new RegExp(operation?.kind === 'redis' ? operation.look.matches : '', 'm');
     const lists = ['sentinel\nsentinel', 's_down,sentinel\nsentinel', 'sentinel\ns_down,sentinel'];
     expect(lists.map((list) => isDone.test(list))).toEqual([true, false, false]);
+  });
+
+  it('tells how to go on if the controller is off but still connected, without advising node remove', () => {
+    const finding = findingOf(ask('node', swap, withThirdDead(true), configWith(4)), 'MembersStillAlive');
+    expectWords(finding, {
+      en: [/run this command again\. If it is already off/, /^(?!.*node remove)/s],
+      ko: [/다시 실행하십시오\. 이미 꺼져 있다면/, /^(?!.*node remove)/s],
+    });
   });
 
   it('refuses changes that would lose data or the quorum', () => {

@@ -14,6 +14,7 @@ import {secretValues} from '../../../src/config/public-config.ts';
 import {maskContent, revealContent} from '../../../src/core/secret.ts';
 import {webSettingsSchema} from '../../../src/web/settings.ts';
 import {configOf} from '../../actions/support/cluster.ts';
+import {base64Of, entityXml} from '../support/test-saml.ts';
 import {alert, temporaryDirectory} from './support/deployed.ts';
 import {httpServer, listen} from './support/servers.ts';
 
@@ -29,7 +30,10 @@ function cluster(web: object) {
 }
 
 /** A target is the URL of a webhook, or a mail channel. */
-async function send(targets: readonly (string | object)[], {web = {}, environment = '', env = {}} = {}) {
+async function send(
+  targets: readonly (string | object)[],
+  {web = {}, environment = '', env = {}, provider = undefined} = {},
+) {
   const {config, first} = cluster(web);
   const values = secretValues(config);
   const settings = webSettingsSchema.parse(JSON.parse(revealContent(settingsText(config, first), values)));
@@ -42,12 +46,12 @@ async function send(targets: readonly (string | object)[], {web = {}, environmen
     ),
   };
   const channels = targets.map((each) => (typeof each === 'string' ? {type: 'webhook'} : each));
-  const argument = JSON.stringify({settings, secrets, environmentFile, channels, alert});
+  const argument = JSON.stringify({settings, secrets, environmentFile, channels, alert, provider});
   const script = join(import.meta.dirname, 'support/connect.ts');
   return JSON.parse((await execa(process.execPath, [script, argument], {env, extendEnv: false})).stdout);
 }
 
-/** A webhook and a mail server whose certificate no public CA has signed. */
+/** A webhook, a sign-in provider and a mail server whose certificate no public CA has signed. */
 async function campus() {
   const directory = temporaryDirectory();
   const [keyFile, caFile] = [join(directory, 'key.pem'), join(directory, 'ca.pem')];
@@ -55,7 +59,12 @@ async function campus() {
   await execa('openssl', [...options.split(' '), '-keyout', keyFile, '-out', caFile]);
   const pair = {key: readFileSync(keyFile), cert: readFileSync(caFile)};
   const port = await listen(
-    createServer(pair, (_request, response) => response.end()),
+    createServer(pair, ({url, headers}, response) => {
+      const issuer = `https://${headers.host}`;
+      if (url === '/metadata') return response.end(entityXml([base64Of({certificate: String(pair.cert)})]));
+      response.setHeader('content-type', 'application/json');
+      return response.end(JSON.stringify({issuer, authorization_endpoint: `${issuer}/authorize`}));
+    }),
     outside,
   );
   const senders: string[] = [];
@@ -78,7 +87,7 @@ async function campus() {
     user: 'u',
     to: 'a@x.test',
   };
-  return {caFile, webhook: `https://${outside}:${port}/`, mail, senders};
+  return {caFile, webhook: `https://${outside}:${port}/`, provider: `https://${outside}:${port}`, mail, senders};
 }
 
 /** Records where it is asked to connect. It opens tunnels only to the loopback interface. */
@@ -124,6 +133,20 @@ describe('a private CA', patiently, () => {
       errors: [expect.stringContaining('web.ca_file is not a readable PEM certificate')],
       results: ['ok'],
     });
+  });
+});
+
+describe('OIDC discovery and SAML metadata', patiently, () => {
+  it('are fetched through web.proxy and trusted through web.ca_file', async () => {
+    const [proxy, {caFile, provider}] = [await proxyServer(), await campus()];
+    const web = {ca_file: caFile, proxy: proxy.origin};
+    expect(await send([], {web, provider})).toEqual({errors: [], results: ['ok', 'ok']});
+    expect([...new Set(proxy.asked)]).toEqual([outside]);
+  });
+
+  it('are refused if the CA is unknown', async () => {
+    const {provider} = await campus();
+    expect((await send([], {provider})).results).toEqual(Array(2).fill(expect.stringContaining('self-signed')));
   });
 });
 
