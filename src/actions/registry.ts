@@ -67,6 +67,8 @@ import {planResetPassword, resetNeeds} from './web/reset-web-password.ts';
 export type Planner = {
   /** The probes whose readings must be at most 10 s old when the action is planned. */
   readonly needs: readonly ProbeId[];
+  /** Whether the plan for this input needs `resticListing` in its snapshot. */
+  needsResticListing?(input: ActionInput): boolean;
   /** Throws an HpchaError with the code `usage` for invalid input. */
   plan(context: ActionContext<ActionInput>): PlanResult;
 };
@@ -130,9 +132,10 @@ const planners: Readonly<
   silence: {needs: ['reach'], plan: planSilence},
   'repair-vip': planner(repairVipNeeds, () => ({}), planRepairVip),
   'reset-web-password': planner(resetNeeds, readUser, planResetPassword),
-  backup: {needs: backupNeeds, plan: planClusterBackup},
+  backup: {needs: backupNeeds, needsResticListing: ({mode}) => mode === 'list', plan: planClusterBackup},
   restore: {
     needs: restoreNeeds,
+    needsResticListing: refersToSnapshot,
     plan: (context) =>
       refersToSnapshot(context.input)
         ? planRestoreFromSnapshot(context, readRestore({...context.input, from: ''}).database)
@@ -150,7 +153,7 @@ const planners: Readonly<
 export function plannerOf(id: string): Planner {
   const found = Object.entries(planners).find(([name]) => name === id)?.[1];
   if (found !== undefined)
-    return {needs: found.needs, plan: withPastRunBlockers(id, (context) => withUniqueIds(found.plan(context)))};
+    return {...found, plan: withPastRunBlockers(id, (context) => withUniqueIds(found.plan(context)))};
   throw inputError(
     id,
     t('unknown action {action}', {action: id}),

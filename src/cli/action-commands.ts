@@ -10,7 +10,6 @@ import {asPhrase, concat, joinTexts, type Text} from '../core/message.ts';
 import {forms} from '../text/action-forms.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
-import {languageOf} from './language.ts';
 import type {Bind, CommandOptions} from './options.ts';
 import type {Invocation} from './run/plan-and-run.ts';
 import {addRunFlags, runFlags} from './run/run-flags.ts';
@@ -20,7 +19,7 @@ async function runAction(
   options: CommandOptions,
   action: string,
   input: ActionInput,
-  output: Pick<Invocation, 'planned' | 'summary'> = {},
+  output: Pick<Invocation, 'planned'> = {},
 ): Promise<number> {
   const {planAndRun} = await import('./run/plan-and-run.ts');
   const flags = runFlags(options);
@@ -43,9 +42,13 @@ async function runUpgrade(io: CliIo, options: CommandOptions): Promise<number> {
   return runAction(io, options, 'upgrade', input, {planned: printPendingPackages});
 }
 
-async function listSnapshots(io: CliIo, options: CommandOptions, input: ActionInput): Promise<number> {
-  const summary = (await import('./snapshot-table.ts')).snapshotTable(languageOf(options, io.env));
-  return runAction(io, {...options, yes: true}, 'backup', input, {summary});
+async function runBackupList(io: CliIo, options: CommandOptions, input: ActionInput): Promise<number> {
+  const confirmed = {...options, yes: true};
+  const flags = runFlags(confirmed);
+  if (options.json || options.verbose || flags.dryRun) return runAction(io, confirmed, 'backup', input);
+  const [{withSession}, {listSnapshots}] = await Promise.all([import('./run/session.ts'), import('./backup-list.ts')]);
+  const request = {action: 'backup', input, overrides: flags.overrides};
+  return withSession(io, options, (session) => listSnapshots(session, {request, options, flags, rolling: false}));
 }
 
 function addLifecycleCommands(program: Command, bind: Bind): void {
@@ -73,7 +76,7 @@ export function addActionCommands(program: Command, bind: Bind): void {
     if (form.id === 'restore') command.option('--all');
     bind(command, async (io, options, [mode]) => {
       const input = {...inputOf(form, options), ...(mode !== undefined && {mode})};
-      if (mode === 'list') return listSnapshots(io, options, input);
+      if (mode === 'list') return runBackupList(io, options, input);
       if (options['all'] !== true) return runAction(io, options, form.id, input);
       const flags = runFlags(options);
       const request = {action: 'restore-cluster', input, overrides: flags.overrides};

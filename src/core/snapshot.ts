@@ -11,6 +11,7 @@ import type {SlurmClusterFacts, SlurmFacts} from './facts/slurm.ts';
 import type {SurveyFacts} from './facts/survey.ts';
 import type {WebFacts} from './facts/web.ts';
 import {type Instant, notAsked, type Reading} from './reading.ts';
+import type {ResticListing} from './restic-snapshot.ts';
 import {essentialServices, type HostName, managedServices, services, serviceTable} from './service.ts';
 
 /** The probes that run on each controller. `reach` and `survey` also run on compute nodes. */
@@ -53,6 +54,8 @@ export type Snapshot = {
   readonly shared: {readonly [P in PerClusterProbe]: Reading<PerClusterFacts[P]>};
   /** For planning only: the files that the configuration refers to, keyed by their local path. */
   readonly siteFiles?: Readonly<Record<string, {readonly text?: string; readonly unreadable?: string}>>;
+  /** For planning only. Absent if the action needs no list, or if no controller can use the repository. */
+  readonly resticListing?: ResticListing;
 };
 
 /** A snapshot in which no probe has run yet. */

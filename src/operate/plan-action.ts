@@ -2,6 +2,7 @@
 // lock, all use this code.
 
 import type {ActionContext} from '../actions/action.ts';
+import {chooseSnapshotHost} from '../actions/archive/backup.ts';
 import {knownHosts} from '../actions/input-validation.ts';
 import {plannerOf} from '../actions/registry.ts';
 import {withBundle} from '../bundle/manifest.ts';
@@ -15,6 +16,7 @@ import {type CollectDeps, collect} from '../monitor/collect.ts';
 import {pastOperations} from '../runner/audit/past-operations.ts';
 import {pauseUnlessAborted} from '../transport/deadlines.ts';
 import type {Transport} from '../transport/host.ts';
+import {listResticSnapshots} from './list-restic-snapshots.ts';
 import {loadReferencedRun} from './named-run.ts';
 
 /**
@@ -103,16 +105,20 @@ export async function probeAndPlanWithSnapshot(
   }
 }
 
-function collectSnapshot(
+async function collectSnapshot(
   request: ActionRequest,
   {config, transport, progress}: PlanActionDeps,
   signal: AbortSignal,
 ): Promise<Snapshot> {
-  return collect(
-    plannerOf(request.action).needs,
+  const {needs, needsResticListing} = plannerOf(request.action);
+  const snapshot = await collect(
+    needs,
     {config: withSelectedNodes(config, request), transport, now: () => Date.now(), progress},
     signal,
   );
+  const host = needsResticListing?.(request.input) ? chooseSnapshotHost({snapshot, config}) : undefined;
+  if (typeof host !== 'string') return snapshot;
+  return {...snapshot, resticListing: await listResticSnapshots(transport.connection(host).inspector, signal)};
 }
 
 /** With `setup --nodes`, the other compute nodes are not probed and so appear in no plan. */

@@ -52,18 +52,9 @@ export const runText = defineTexts({
   'step.failed': {en: 'failed', ko: '실패'},
   'step.unknown': {en: 'unknown', ko: '확인 불가'},
   'step.skipped': {en: 'skipped', ko: '건너뜀'},
-  'snapshots.id': {en: 'snapshot', ko: '스냅샷'},
-  'snapshots.time': {en: 'time', ko: '시각'},
-  'snapshots.content': {en: 'content', ko: '내용'},
-  'snapshots.whole': {en: 'whole', ko: '전체'},
-  'snapshots.partial': {en: 'partial', ko: '일부 누락'},
   'snapshots.none': {
     en: 'The repository has no snapshot of this cluster. Run hpcha-tui backup to take one.',
     ko: '저장소에 이 클러스터의 스냅샷이 없습니다. hpcha-tui backup으로 생성하십시오.',
-  },
-  'snapshots.more': {
-    en: 'Only the newest snapshots are shown. To list all, run /usr/local/lib/hpcha/archive list on a controller.',
-    ko: '최근 스냅샷만 표시했습니다. 전체 목록은 컨트롤러에서 /usr/local/lib/hpcha/archive list로 확인하십시오.',
   },
   'packages.title': {
     en: 'packages to upgrade, as of the last apt-get update on each host:',

@@ -24,7 +24,10 @@ import {archiveProgram, snapshotHosts} from './deploy.ts';
 export const snapshotTimeoutMs = 72 * 3_600_000;
 
 /** A controller that can use the repository now, or the finding that explains why none can. */
-export function chooseSnapshotHost({snapshot, config}: ActionContext<object>): HostName | Finding {
+export function chooseSnapshotHost({
+  snapshot,
+  config,
+}: Pick<ActionContext<object>, 'snapshot' | 'config'>): HostName | Finding {
   const hosts = snapshotHosts(config);
   if (hosts.length === 0) return criticalFinding('BackupNoRepository', {});
   return (

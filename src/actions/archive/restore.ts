@@ -5,7 +5,8 @@ import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {Text} from '../../core/message.ts';
-import type {PlanResult} from '../../core/plan.ts';
+import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
+import type {ResticListing} from '../../core/restic-snapshot.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
@@ -20,6 +21,7 @@ import {slurmPaths} from '../slurm/paths.ts';
 import {stopSlurm} from '../slurm/stop.ts';
 import {checkRepository, chooseSnapshotHost, snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram} from './deploy.ts';
+import {snapshotTable} from './snapshot-table.ts';
 
 export type Context = ActionContext<ActionInput>;
 
@@ -40,6 +42,28 @@ export function snapshotName(id: string): Text {
   return id === 'latest' ? t('the newest snapshot') : t('snapshot {id}', {id});
 }
 
+type ChosenSnapshot = {readonly id: string; readonly name: Text; readonly evidence?: EvidenceTable};
+
+/**
+ * Replaces `latest` with an ID, so that the run restores the snapshot that the operator confirmed. If the list lacks the
+ * snapshot, the run looks for it again and stops before any change if it does not exist.
+ */
+function chooseSnapshot(from: string, listing: ResticListing | undefined): ChosenSnapshot {
+  const asGiven = {id: from, name: snapshotName(from)};
+  if (listing === undefined) return asGiven;
+  if (listing.kind === 'unreadable')
+    return {...asGiven, evidence: {head: [t('The snapshots could not be listed.')], rows: [[listing.why]]}};
+  const {oldestFirst} = listing;
+  const chosen = oldestFirst.findLast(({id, isPartial}) => (from === 'latest' ? !isPartial : id === from));
+  if (chosen === undefined) return {...asGiven, evidence: snapshotTable(oldestFirst)};
+  return {
+    id: chosen.id,
+    name: t('snapshot {id} of {time}', {id: chosen.id, time: chosen.time}),
+    // The newer snapshots are shown, because the operator may prefer one of them.
+    evidence: snapshotTable(oldestFirst.slice(oldestFirst.indexOf(chosen))),
+  };
+}
+
 /** The caller has validated `database`. */
 export function planRestoreFromSnapshot(context: Context, database: string | undefined): PlanResult {
   const {snapshot, config, input} = context;
@@ -55,6 +79,7 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
     );
   const on = chooseSnapshotHost(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
+  const {id: snapshotId, name, evidence} = chooseSnapshot(from, snapshot.resticListing);
   const what = path ?? database ?? service;
   const archiveStage = (id: string, title: Text, ...args: readonly string[]): PlanFragment =>
     stageFragment(id, title, [{on, title, ...runAlways([archiveProgram, ...args]), timeoutMs: snapshotTimeoutMs}]);
@@ -96,25 +121,26 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
     redis: t('The current values of all keys that exist in the snapshot. Other keys are kept.'),
     mariadb: t(
       'Everything written to {what} after {name}. The current data is backed up first, and can be restored in the same way.',
-      {what, name: snapshotName(from)},
+      {what, name},
     ),
   };
   return {
     kind: 'plan',
     plan: {
       action: 'restore',
-      title: t('restore {database} from {name}', {database: what, name: snapshotName(from)}),
+      title: t('restore {database} from {name}', {database: what, name}),
       danger: path === undefined ? 'destructive' : 'disruptive',
       target: config.cluster.name,
       ...inSequence(
         checkRepository(on),
-        archiveStage('archive-fetch', t('fetch the snapshot'), 'fetch', from),
+        archiveStage('archive-fetch', t('fetch the snapshot'), 'fetch', snapshotId),
         restoreStages,
       ),
       mayLose:
         (path === undefined ? losses[service] : undefined) ??
         t('Nothing. The current file or directory is kept under another name.'),
       notes: [],
+      ...(evidence !== undefined && {evidence}),
       decidedBy: {from, what},
     },
   };

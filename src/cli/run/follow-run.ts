@@ -5,7 +5,7 @@ import {HpchaError} from '../../core/error.ts';
 import type {Language} from '../../core/message.ts';
 import {translate} from '../../core/message.ts';
 import type {Plan} from '../../core/plan.ts';
-import type {RunEvent, RunStop} from '../../core/run-event.ts';
+import type {RunStop} from '../../core/run-event.ts';
 import type {RunProgress} from '../../core/run-progress.ts';
 import {foldRunEvent, noProgress, runJson} from '../../core/run-progress.ts';
 import {actorText, currentActor} from '../../runner/actor.ts';
@@ -34,8 +34,6 @@ export type AttachOptions = {
 
 /** What a command appends to the output of a finished run. */
 export type RunSummary = {
-  /** The text is the command's whole output. Of the run itself, only failures are printed, unless `verbose` is set. */
-  readonly replacesLog?: true;
   json(progress: RunProgress): object | Promise<object>;
   text(progress: RunProgress): string | Promise<string>;
 };
@@ -85,11 +83,6 @@ function stopText({what, hint}: RunStop, language: Language): string {
   return hint === undefined ? error : `${error}  ${runText(language, 'remedy')}: ${translate(hint, language)}\n`;
 }
 
-function isFailure(event: RunEvent): boolean {
-  if (event.type === 'run-finished') return event.result !== 'done';
-  return event.type === 'step-finished' && (event.result === 'failed' || event.result === 'unknown');
-}
-
 async function follow(io: CliIo, runId: string, options: AttachOptions) {
   const state = stateDirectory(io.env);
   const detaching = new AbortController();
@@ -122,7 +115,6 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
       progress = foldRunEvent(progress, followed.event);
       plan = progress.started?.plan ?? null;
       if (options.json) continue;
-      if (options.summary?.replacesLog && !options.verbose && !isFailure(followed.event)) continue;
       if (plan !== null && !options.verbose) bar ??= nodesBar(plan);
       for (const line of bar?.(followed.event) ?? eventLines(followed.event, plan, options)) io.stdout(`${line}\n`);
     }

@@ -181,7 +181,7 @@ function showPlan(io: CliIo, plan: Plan, answer: Planned, language: Language, in
   if (answer.kind === 'needs-evidence')
     io.stderr(`${runText(language, 'evidenceFirst', {why: translate(answer.why, language)})}\n`);
   if (!invocation.flags.yes || invocation.options.verbose) io.stderr(planText(plan, language));
-  else if (!invocation.summary?.replacesLog) {
+  else {
     for (const line of [...evidenceLines(plan.evidence, language), lossText(plan, language)]) io.stderr(`${line}\n`);
     for (const note of plan.notes) if (note.level !== 'info') io.stderr(`${noteText(note, language)}\n`);
   }

@@ -5,7 +5,7 @@ import {join} from 'node:path';
 import {beforeAll, expect, it} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {acted} from '../support/acts.ts';
-import {untilCalm} from '../support/cli.ts';
+import {cli, untilCalm} from '../support/cli.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
 import {on} from '../support/run-on.ts';
 import {controllers} from '../support/slurm-lease.ts';
@@ -73,8 +73,27 @@ it('node replace gives a reinstalled controller all data', async () => {
   expect(await data('server3')).toEqual(before);
 });
 
-it('restore --all brings the data back after all controllers were lost', async () => {
+it('backup list shows a new snapshot, and the plan of a restore names it by ID and time', async () => {
   await run('backup');
+  const {stdout} = await cli(['backup', 'list', '--config', config]);
+  expect(stdout).toMatch(/^ {2}snapshot +time +content\n {2}[0-9a-f]{8} {2}\S+ \S+ {2}whole\n?$/);
+  const [id, day, time] = stdout.split('\n')[1].trim().split(/ +/);
+  await on(lab, 'server1', 'mariadb -e "DELETE FROM kept.rows"');
+  const restored = await run('restore --database kept --from latest');
+  expect(restored.stdout + restored.stderr).toContain(`written to kept after snapshot ${id} of ${day} ${time}.`);
+  expect(await data('server2')).toEqual(before);
+});
+
+it('upgrade --dry-run lists the packages of all hosts before the steps', async () => {
+  await untilCalm(config, 240_000);
+  const {stdout} = await run('upgrade --dry-run');
+  const [packages] = stdout.split('this run');
+  expect(packages).toMatch(/^packages to upgrade.*server.*$/s);
+  expect(packages).toContain('node001');
+  expect(packages).not.toContain('could not be checked');
+});
+
+it('restore --all brings the data back after all controllers were lost', async () => {
   await reinstall(controllers);
   await run('restore --all');
   expect(await data('server1')).toEqual(before);
