@@ -61,10 +61,16 @@ function twoPrimaries(input: JudgeInput, view: GaleraView): readonly Finding[] {
   if (!looksPartitioned(view)) return [];
   const raw = view.views.map((each) => `${each.hosts.join(',')}: ${each.key} size ${each.size}`).join('\n');
   const names = view.views.map((each) => each.hosts.join('+')).join(' / ');
-  const before = (earlier: Snapshot): boolean => looksPartitioned(galeraView(earlier, input.config));
-  return confirmation(input, before) === 'confirmed'
+  const before = (earlier: Snapshot): boolean => looksPartitioned(withoutJoiners(galeraView(earlier, input.config)));
+  return looksPartitioned(withoutJoiners(view)) && confirmation(input, before) === 'confirmed'
     ? [clusterFinding('GaleraSplitBrain', 'critical', {kind: 'TwoPrimariesSameHistory', names}, raw)]
     : [clusterFinding('GaleraViewsDiffer', 'warning', {names}, raw)];
+}
+
+/** Until its IST ends, a joiner shows an earlier Primary view. It accepts no writes, so it is not a second side. */
+function withoutJoiners(view: GaleraView): GaleraView {
+  const members = view.primaries.filter(({status}) => status['wsrep_local_state'] !== '1').map(({host}) => host);
+  return {...view, views: view.views.filter(({hosts}) => hosts.some((host) => members.includes(host)))};
 }
 
 /** Whether there are several views whose members are disjoint, or whose sizes add up to more than the cluster has. */

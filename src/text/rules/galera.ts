@@ -8,8 +8,8 @@ export const galeraRules = {
     ko: '경고: 설정에서 MariaDB를 사용하는 컨트롤러인데 다른 컨트롤러에만 배포된 경우.',
   },
   GaleraSplitBrain: {
-    en: 'Critical if Primary members have different state UUIDs, or two consecutive samples show two disjoint Primary views.',
-    ko: '심각: Primary 멤버의 state UUID가 서로 다르거나, 겹치지 않는 Primary 뷰 두 개가 두 번 연속 측정된 경우.',
+    en: 'Critical if Primary members have different state UUIDs, or two consecutive samples show two disjoint Primary views. The view of a joiner does not count.',
+    ko: '심각: Primary 멤버의 state UUID가 서로 다르거나, 겹치지 않는 Primary 뷰 두 개가 두 번 연속 측정된 경우. joiner의 뷰는 제외합니다.',
   },
   GaleraViewsDiffer: {
     en: 'Warning if one sample shows two disjoint Primary views. A normal view change can cause this briefly, so the next sample decides.',

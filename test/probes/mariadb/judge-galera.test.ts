@@ -114,6 +114,15 @@ describe('Galera', () => {
     expect(verdict(torn, [torn]).codes).toContain('critical GaleraSplitBrain cluster');
   });
 
+  it('a joiner that still shows its old view is no split brain, however often seen', () => {
+    const joining = {wsrep_cluster_conf_id: '3', wsrep_local_state: '1', wsrep_local_state_comment: 'Joining'};
+    const current = galera(config, galeraStatus(config, all, {wsrep_cluster_conf_id: '5'}));
+    const joiner = galera(config, galeraStatus(config, ['server1', 'server2'], joining));
+    const rejoining = withGalera({server1: current, server2: joiner, server3: current});
+    expect(verdict(rejoining, [rejoining]).codes.join()).toContain('GaleraJoining');
+    expect(verdict(rejoining, [rejoining]).codes.join()).not.toContain('SplitBrain');
+  });
+
   it('members in the middle of a view change are no split brain, however often seen', () => {
     const before = galeraStatus(config, all, {wsrep_cluster_conf_id: '7', wsrep_cluster_size: '1'});
     const after = galeraStatus(config, all, {wsrep_cluster_conf_id: '8', wsrep_cluster_size: '2'});
