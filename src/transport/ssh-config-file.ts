@@ -38,9 +38,12 @@ export function readSshConfig(path: string, home: string): SshConfigFile {
 }
 
 function toOptions(computed: Record<string, string | string[]>): SshOptions {
-  return Object.fromEntries(
+  const options = Object.fromEntries(
     Object.entries(computed).map(([key, value]) => [key, Array.isArray(value) ? value : [value]]),
   );
+  // Of ProxyJump and ProxyCommand, the one that comes first disables the other.
+  const proxy = Object.keys(options).find((key) => key === 'proxyjump' || key === 'proxycommand');
+  return proxy === undefined ? options : {...options, proxyjump: [], proxycommand: [], [proxy]: options[proxy] ?? []};
 }
 
 function readWithIncludes(path: string, home: string, depth: number): string {

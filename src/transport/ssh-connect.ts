@@ -19,7 +19,7 @@ import type {SshSettings} from './ssh-settings.ts';
  */
 export const keepalive = {intervalMs: 1000, count: 3} as const;
 
-/** Opens the byte stream to the host's sshd through a jump host. */
+/** Opens the byte stream to the host's sshd through a jump host or a ProxyCommand. */
 export type OpenVia = (signal: AbortSignal) => Promise<Duplex>;
 
 /**

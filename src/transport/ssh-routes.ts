@@ -8,6 +8,7 @@ import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {bounded} from './deadlines.ts';
 import {lostError, messageOf, timeoutError} from './errors.ts';
+import {openProxyCommand} from './proxy-command.ts';
 import {emptySshConfig, readSshConfig, type SshConfigFile} from './ssh-config-file.ts';
 import {connectSsh, type OpenVia} from './ssh-connect.ts';
 import {SshLink} from './ssh-link.ts';
@@ -61,8 +62,10 @@ export class SshRoutes {
     return new SshSession(settings, (progress, signal) => connectSsh(settings, via, progress, signal, password));
   }
 
-  /** Opens the stream through the last jump host. Each jump host is reached through the previous one. */
+  /** Opens the stream through ProxyCommand or the last jump host. Each jump host is reached through the previous one. */
   #via(settings: SshSettings, ssh: SshConfig, depth: number): OpenVia | undefined {
+    const {proxyCommand} = settings;
+    if (proxyCommand !== undefined) return (signal) => openProxyCommand(proxyCommand, settings, signal);
     let previous: SshSession | undefined;
     for (const spec of settings.jumps) previous = this.#jump(spec, previous, ssh, depth + 1);
     const last = previous;

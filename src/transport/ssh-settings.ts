@@ -23,6 +23,8 @@ export type SshSettings = {
   readonly hostKey: 'strict' | 'accept-new';
   /** The jump hosts, nearest first. */
   readonly jumps: readonly JumpSpec[];
+  /** The command, with its % tokens, that connects to sshd. It is never set together with `jumps`. */
+  readonly proxyCommand: string | undefined;
   readonly connectTimeoutMs: number;
 };
 
@@ -31,6 +33,7 @@ export type JumpSpec = {readonly host: string; readonly user?: string; readonly 
 /** The schema's defaults. A value equal to its default may not have been set, so it does not override ~/.ssh/config. */
 const defaultUser = 'root';
 const defaultPort = 22;
+const nameWithoutBlock = '_';
 const defaultKeyNames = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
 
 /**
@@ -70,7 +73,7 @@ export function settingsForJump(
   const options = file.optionsFor(spec.host);
   return completeSettings({
     host: spec.host,
-    address: first(options, 'hostname') ?? spec.host,
+    address: addressOf(spec.host, options),
     port: spec.port ?? numberOf(first(options, 'port'), defaultPort),
     user: spec.user ?? first(options, 'user') ?? environment.login,
     aliases: [spec.host],
@@ -101,12 +104,19 @@ export function parseJumps(text: string | undefined): readonly JumpSpec[] {
 
 function optionsOfNode(hostname: string, ip: string, file: SshConfigFile): {options: SshOptions; address: string} {
   const byAddress = file.optionsFor(ip);
-  const address = first(byAddress, 'hostname') ?? ip;
+  const address = addressOf(ip, byAddress);
   const byName = file.optionsFor(hostname);
   const named = first(byName, 'hostname');
   // The entry is for a host of the same name in another cluster, and must not be used.
   if (named !== undefined && /^[\d.]+$|:/.test(named) && named !== ip) return {options: byAddress, address};
-  return {options: {...byAddress, ...byName}, address};
+  // The name also matches `Host *`, which must not override a block for the address.
+  const forAnyHost = file.optionsFor(nameWithoutBlock);
+  const own = Object.entries(byName).filter(([key, values]) => String(values) !== String(forAnyHost[key]));
+  return {options: {...byAddress, ...Object.fromEntries(own)}, address};
+}
+
+function addressOf(name: string, options: SshOptions): string {
+  return first(options, 'hostname')?.replaceAll(/%[h%]/g, (token) => (token === '%h' ? name : '%')) ?? name;
 }
 
 type PartialSettings = {
@@ -131,6 +141,7 @@ function completeSettings(parts: PartialSettings): SshSettings {
   }));
   const defaultKeys = defaultKeyNames.map((name) => ({path: join(environment.home, '.ssh', name), isExplicit: false}));
   const alias = first(options, 'hostkeyalias');
+  const proxyCommand = first(options, 'proxycommand');
   return {
     host,
     address,
@@ -143,6 +154,7 @@ function completeSettings(parts: PartialSettings): SshSettings {
     aliases: [...(alias === undefined ? [] : [alias]), ...parts.aliases],
     hostKey: ssh.host_key,
     jumps: parseJumps(parts.jump),
+    proxyCommand: parts.jump === undefined && proxyCommand?.toLowerCase() !== 'none' ? proxyCommand : undefined,
     connectTimeoutMs: ssh.connect_timeout * 1000,
   };
 }

@@ -83,6 +83,29 @@ describe('ssh settings', () => {
     expect(settingsFor(node(), file, around)).toMatchObject({address: 'gate', port: 2201});
   });
 
+  it('a block for the address wins over Host *, and a block for the name over both', () => {
+    const blocks =
+      'Host 10.0.0.*\n  User admin\n  Port 2222\n  IdentityFile /cluster\nHost *\n  User me\n  IdentityFile /own\n';
+    const identityFiles = [{path: '/cluster'}, {path: '/own'}];
+    expect(settingsFor(node(), configFile(blocks), around)).toMatchObject({user: 'admin', port: 2222, identityFiles});
+    const named = configFile(`Host server1\n  User ops\n${blocks}`);
+    expect(settingsFor(node(), named, around)).toMatchObject({user: 'ops', port: 2222, identityFiles});
+  });
+
+  it('%h in HostName is the name that was asked for', () => {
+    const file = configFile('Host gate1 gate2\n  HostName %h.example.org\n');
+    expect(settingsForJump({host: 'gate1'}, base, file, around).address).toBe('gate1.example.org');
+  });
+
+  it.each([
+    ['Host server1\n  ProxyCommand nc %h %p\nHost *\n  ProxyJump gate', {}, 'nc %h %p', []],
+    ['Host server1\n  ProxyJump gate\nHost *\n  ProxyCommand nc %h %p', {}, undefined, [{host: 'gate'}]],
+    ['Host server1\n  ProxyCommand none\nHost *\n  ProxyJump gate', {}, undefined, []],
+    ['Host *\n  ProxyCommand nc %h %p', {jump: 'own'}, undefined, [{host: 'own'}]],
+  ])('of the proxies in %j and %j, only the first is used', (text, ssh, proxyCommand, jumps) => {
+    expect(settingsFor(node(ssh), configFile(text), around)).toMatchObject({proxyCommand, jumps});
+  });
+
   it('Include is followed, and what comes after it still belongs to the block around it', () => {
     writeFileSync(join(home, '.ssh/conf.d/a.conf'), 'Host unrelated\n  User nobody\n');
     const file = configFile('Include conf.d/*.conf\nUser fallback\nHost server1\n  Port 2222\n');

@@ -42,6 +42,10 @@ export const transportPhrases = definePhrases(() => ({
     '조회 에이전트의 출력을 읽을 수 없습니다. 로그인 스크립트가 표준 출력에 무언가 쓰는지 확인하십시오',
   'the probe agent exited (code {how})': '조회 에이전트가 종료되었습니다(종료 코드 {how})',
   'command not found: {name}': '명령을 찾을 수 없습니다: {name}',
+  '{value} cannot be passed to ProxyCommand as {token}': '{value} 값은 ProxyCommand의 {token}에 넣을 수 없습니다',
+  'ProxyCommand failed: {why}': 'ProxyCommand 실패: {why}',
+  'the ProxyCommand in your ssh configuration must work without a prompt; ssh.jump replaces it':
+    'ssh 설정의 ProxyCommand는 입력을 요구하지 않고 동작해야 합니다. ssh.jump를 설정하면 그것을 대신 사용합니다',
   '{what}: no response within {time}': '{what}: {time} 안에 응답이 없습니다',
   'unexpected output from date or id': 'date 또는 id의 출력이 예상과 다릅니다',
   '{command} timed out after {seconds} s and was killed': '제한 시간 {seconds}초가 지나 강제 종료했습니다: {command}',
