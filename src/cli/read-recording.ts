@@ -1,7 +1,9 @@
 // Reads and validates a recording. An error names the corrupt line. A file that was cut short by a crash is read up to
 // its last complete line.
 
-import {readFile} from 'node:fs/promises';
+import {createReadStream} from 'node:fs';
+import {stat} from 'node:fs/promises';
+import {buffer} from 'node:stream/consumers';
 import {constants, gunzipSync} from 'node:zlib';
 import * as z from 'zod';
 import {HpchaError} from '../core/error.ts';
@@ -22,6 +24,10 @@ import {t} from '../text/phrases.ts';
 
 /** The limit for decompressed data. The recorder closes a file at 8 MiB, so a real recording is far smaller. */
 const maxUnpackedBytes = 512 * 1024 * 1024;
+/** The recorder closes a file after six hours, so this allows for more than 40 events a second. */
+const maxLines = 1_000_000;
+/** The header contains the configuration, with each range of nodes expanded. */
+const maxHeadBytes = 128 * 1024 * 1024;
 
 const level = z.enum(['ok', 'warning', 'critical', 'unknown']);
 const cellLevel = z.enum(['ok', 'warning', 'critical', 'unknown', 'none']);
@@ -119,13 +125,15 @@ const lineSchema = z.union([
 
 /** Rejects with `missing` if the file does not exist, and with `bad-data` and a line number if it is invalid. */
 export async function readRecording(path: string): Promise<Recording> {
-  const lines = unpack(await readBytes(path), path).split('\n');
-  const head = parseHead(lines[0] ?? '', path);
+  const bytes = unpack(await readBytes(path), path);
+  const ends = lineEnds(bytes);
+  const head = parseHead(bytes.toString('utf8', 0, Math.min(ends[0] ?? bytes.length, maxHeadBytes)), path);
+  if (ends.length > maxLines) throw tooLargeError(path, t('{count} lines', {count: maxLines}));
   const events: RecordedEvent[] = [];
   let last: RecordedJudgement | undefined;
   // The text after the last newline is either empty or an incomplete line.
-  for (const [index, line] of lines.slice(1, -1).entries()) {
-    const number = index + 2;
+  for (const [index, previousEnd] of ends.slice(0, -1).entries()) {
+    const [line, number] = [bytes.toString('utf8', previousEnd + 1, ends[index + 1]), index + 2];
     const read = lineSchema.safeParse(decoded(line, path, number));
     if (!read.success) throw corruptLineError(path, number, t('this line is not a valid recording event'));
     const at = head.at + read.data.t;
@@ -141,9 +149,30 @@ export async function readRecording(path: string): Promise<Recording> {
   return {head, events};
 }
 
+/** The offsets of the newlines. The search stops just past the limit. */
+function lineEnds(bytes: Buffer): readonly number[] {
+  const ends: number[] = [];
+  for (let at = bytes.indexOf(0x0a); at >= 0 && ends.length <= maxLines; at = bytes.indexOf(0x0a, at + 1))
+    ends.push(at);
+  return ends;
+}
+
+function tooLargeError(path: string, limit: Text): HpchaError {
+  const what = t('the file is too large to be a recording; the limit is {limit}', {limit});
+  return new HpchaError({code: 'bad-data', where: path, what});
+}
+
 async function readBytes(path: string): Promise<Buffer> {
+  const bytes = await readUpToLimit(path);
+  if (bytes === undefined || bytes.length >= maxUnpackedBytes) throw tooLargeError(path, '512 MiB');
+  return bytes;
+}
+
+/** Undefined for a file that is known to be too large. The size of a pipe is known only after reading it. */
+async function readUpToLimit(path: string): Promise<Buffer | undefined> {
   try {
-    return await readFile(path);
+    if ((await stat(path)).size >= maxUnpackedBytes) return undefined;
+    return await buffer(createReadStream(path, {end: maxUnpackedBytes - 1}));
   } catch (thrown) {
     const absent = thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT';
     throw new HpchaError({
@@ -159,10 +188,10 @@ async function readBytes(path: string): Promise<Buffer> {
  * Accepts plain text or gzip. A gzip file without its trailer, as a killed console leaves it, yields its complete
  * blocks.
  */
-function unpack(bytes: Buffer, path: string): string {
-  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes.toString('utf8');
+function unpack(bytes: Buffer, path: string): Buffer {
+  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes;
   try {
-    return gunzipSync(bytes, {finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxUnpackedBytes}).toString('utf8');
+    return gunzipSync(bytes, {finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxUnpackedBytes});
   } catch (thrown) {
     throw new HpchaError({
       code: 'bad-data',

@@ -93,6 +93,9 @@ export const cliPhrases = definePhrases(() => ({
   'cannot write to {path}': '{path}에 쓸 수 없습니다',
   'cannot edit the entry of {hosts} automatically: the configuration file has no separate, literal entry for it':
     '설정 파일에 {hosts}의 항목이 따로 적혀 있지 않아 자동으로 수정할 수 없습니다',
+  'the file is too large to be a recording; the limit is {limit}':
+    '녹화 파일로 보기에는 너무 큽니다. 한도는 {limit}입니다',
+  '{count} lines': '{count}줄',
   'edit {path} manually': '{path} 파일을 직접 수정하십시오',
   'controllers can only be added or removed one at a time':
     '컨트롤러는 한 번에 한 대씩만 추가하거나 제거할 수 있습니다',
