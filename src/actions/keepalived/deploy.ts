@@ -43,19 +43,12 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   // A reload does not move the VIP. In case one fails, the most likely owner is reloaded last.
   const reloadOrder = [...controllers].reverse();
-  // A new member that receives no adverts from the owner would also take the VIP. So the running members are reloaded
-  // with the new peer list before it starts.
-  const runsKeepalived = (host: HostName): boolean =>
-    isRunning(readingValue(readingOf(snapshot, 'keepalived', host))?.unit);
-  const someWillStart = !hostnames(controllers).every(runsKeepalived);
-  const hasOneOwner = vipView(snapshot, config).owners.length === 1;
-  const reloadedFirst = someWillStart && hasOneOwner ? hostnames(reloadOrder).filter(runsKeepalived) : [];
   return {
     kind: 'part',
     stages,
     steps: [
       ...controllers.flatMap((controller) => fileSteps(snapshot, config, controller)),
-      ...reloadedFirst.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'})),
+      ...reloadsBeforeStart(snapshot, config, hostnames(reloadOrder)),
       ...controllers.map(({hostname}) => startStep(config, hostname, hostname === first)),
       ...reloadOrder.map(({hostname}) => reloadStep(config, hostname)),
     ],
@@ -65,6 +58,19 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     ],
     decidedBy: {first},
   };
+}
+
+/** The start steps wait until one controller holds the VIP, which can depend on the configuration of a running member. */
+function reloadsBeforeStart(snapshot: Snapshot, config: ClusterConfig, members: readonly HostName[]): readonly Step[] {
+  const running = members.filter((host) => isRunning(readingValue(readingOf(snapshot, 'keepalived', host))?.unit));
+  const reloads = running.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'}));
+  const {owners, candidates} = vipView(snapshot, config);
+  const hasOtherAddress = owners.length === 0 && candidates.some(({facts}) => facts?.vrrpState === 'MASTER');
+  // After a change of network.vip, the new address may appear only when the last member has been reloaded.
+  if (hasOtherAddress)
+    return reloads.map((each) => ({...each, before: [...each.before, vipIsFree(config)], after: []}));
+  // A new member that receives no adverts from the owner would also take the VIP, so the others must know it first.
+  return owners.length === 1 && running.length < members.length ? reloads : [];
 }
 
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: ControllerConfig): readonly Step[] {
@@ -101,7 +107,7 @@ function startStep(config: ClusterConfig, on: HostName, isFirstOwner: boolean): 
     on,
     title: t('start keepalived'),
     operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: ['keepalived']},
-    before: isFirstOwner ? [check('vip-not-foreign', vipArgs(config))] : [],
+    before: isFirstOwner ? [vipIsFree(config)] : [],
     after: [vipHasOneOwner(config), check('vrrp-takes-part')],
     timeoutMs: 60_000,
   });
@@ -122,6 +128,10 @@ function reloadStep(config: ClusterConfig, on: HostName): Step {
 
 function vipHasOneOwner(config: ClusterConfig): Check {
   return check('vip-owned-once', vipArgs(config));
+}
+
+function vipIsFree(config: ClusterConfig): Check {
+  return check('vip-not-foreign', vipArgs(config));
 }
 
 function vipArgs(config: ClusterConfig): Check['args'] {

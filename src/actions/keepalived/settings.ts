@@ -44,7 +44,12 @@ export function vipInterface(
   const interfaces = surveyOf(snapshot, controller.hostname)?.interfaces ?? [];
   const named = config.network.interface;
   const wanted = interfaces.find(({name}) => name === named)?.name;
-  if (wanted !== undefined) return wanted;
+  return wanted ?? ownInterface(snapshot, controller);
+}
+
+/** The peers send their advertisements to the controller's own address, so VRRP must listen on this interface. */
+function ownInterface(snapshot: Snapshot, controller: ControllerConfig): string | undefined {
+  const interfaces = surveyOf(snapshot, controller.hostname)?.interfaces ?? [];
   return interfaces.find(({addresses}) => addresses.some((cidr) => cidr.split('/')[0] === controller.ip_address))?.name;
 }
 
@@ -83,7 +88,8 @@ export function instanceData(
   return {
     host: controller.hostname,
     instance: instanceName,
-    interface: device,
+    interface: ownInterface(snapshot, controller) ?? device,
+    vipInterface: device,
     vrid: config.network.vrid,
     priority: controller.priority,
     version,
