@@ -4,6 +4,7 @@ import type {Document} from 'yaml';
 import {isMap, isSeq, parseDocument} from 'yaml';
 import {reviewConfig} from './load.ts';
 import type {KeyPath} from './message.ts';
+import {splitRanges} from './split-ranges.ts';
 import type {Variables} from './substitute.ts';
 
 /** Under `compute_nodes` and `partitions`, `key` contains the item's name instead of its index. */
@@ -17,7 +18,11 @@ export function absorb<T extends FoundSetting>(
 ): {readonly text: string; readonly left: readonly T[]} {
   const written = (some: readonly T[]): string | undefined => {
     const document = parseDocument(text);
-    if (!some.every((each) => addSetting(document, each))) return undefined;
+    const settingsByNode = Map.groupBy(some, ({key = []}) => (key[1] === 'compute_nodes' ? key[2] : undefined));
+    const entryOfNode = splitRanges(document, (node) =>
+      JSON.stringify(settingsByNode.get(node)?.map(({key = [], value}) => [key.slice(3), value]) ?? []),
+    );
+    if (!some.every((each) => addSetting(document, each, entryOfNode))) return undefined;
     const next = document.toString({lineWidth: 0});
     return reviewConfig('', next, env).messages.some(({level}) => level === 'error') ? undefined : next;
   };
@@ -34,23 +39,29 @@ export function absorb<T extends FoundSetting>(
   return next === undefined ? {text, left: found} : {text: next, left: found.filter((each) => !taken.includes(each))};
 }
 
-function addSetting(document: Document, {key, value: given = ''}: FoundSetting): boolean {
+function addSetting(
+  document: Document,
+  {key, value: given = ''}: FoundSetting,
+  entryOfNode: ReadonlyMap<string, number>,
+): boolean {
   const [section = '', list = '', name, ...rest] = key ?? [];
   if (key === undefined) return false;
   const value = given.replaceAll('$', '$$$$');
   const path = [section, list];
+  if (list === 'compute_nodes') {
+    const entry = entryOfNode.get(name ?? '');
+    return entry !== undefined && set(document, [...path, entry, ...rest], value);
+  }
   if (!isMap(document.get(section))) document.set(section, document.createNode({}));
-  if (!['lines', 'partitions', 'compute_nodes'].includes(list)) return set(document, key, value);
+  if (!['lines', 'partitions'].includes(list)) return set(document, key, value);
   if (!isSeq(document.getIn(path)))
     document.setIn(path, document.createNode(list === 'partitions' ? [{name: 'normal', default: true}] : []));
   const items = document.getIn(path);
   if (!isSeq(items)) return false;
   if (list === 'lines') return items.items.push(document.createNode(value)) > 0;
-  const index = items.items.findIndex((item) => isMap(item) && (item.get('name') ?? item.get('hostname')) === name);
+  const index = items.items.findIndex((item) => isMap(item) && String(item.get('name')) === name);
   if (index >= 0) return set(document, [...path, index, ...rest], value);
-  return (
-    list === 'partitions' && set(document, [...path, items.items.push(document.createNode({name})) - 1, ...rest], value)
-  );
+  return set(document, [...path, items.items.push(document.createNode({name})) - 1, ...rest], value);
 }
 
 /** Refuses to write into a YAML alias, because that would change every place that shares it. */

@@ -1,4 +1,4 @@
-// Normalises values before validation: `yes` for true, quoted numbers, and a VIP with its prefix.
+// Normalises values before validation: `yes` for true, quoted numbers, Slurm's spellings, and a VIP with its prefix.
 
 import type * as z from 'zod';
 import {t} from '../text/phrases.ts';
@@ -6,6 +6,7 @@ import {property} from './known-keys.ts';
 import type {ConfigMessage, KeyPath} from './message.ts';
 import {romanized} from './romanize.ts';
 import {clusterSchema} from './schema.ts';
+import {fromSlurmSpelling} from './slurm-spellings.ts';
 import type {YamlSource} from './yaml-source.ts';
 import {messageAt} from './yaml-source.ts';
 
@@ -36,7 +37,8 @@ export function acceptForms(given: unknown, source: YamlSource): Accepted {
 }
 
 /** Returns a deep copy, which the caller may modify. */
-function normalised(value: unknown, path: KeyPath, source: YamlSource): unknown {
+function normalised(given: unknown, path: KeyPath, source: YamlSource): unknown {
+  const value = fromSlurmSpelling(given, path);
   // Variables stay text. One without a value is empty, which is an error only where it is used.
   if (path[0] === 'environment' && path.length > 1) return value ?? '';
   if (Array.isArray(value)) return value.map((inner: unknown, index) => normalised(inner, [...path, index], source));

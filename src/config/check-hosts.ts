@@ -101,19 +101,24 @@ function checkVip(config: ClusterConfig, locations: Locations, report: Report): 
       t('enable keepalived on that controller, or choose another vip_owner'),
     );
   }
-  const candidates = controllersWith(config, 'keepalived');
-  const {vip, vip_prefix: prefix} = config.network;
-  if (candidates.length > 0 && !candidates.some((controller) => sameNetwork(controller.ip_address, vip, prefix))) {
-    const networks = [
-      ...new Set(candidates.map((controller) => `${networkOf(controller.ip_address, prefix)}/${prefix}`)),
-    ].join(', ');
+  checkVipSubnet(config, report);
+}
+
+/** The file has only one subnet of each controller, and the prefix /32 says nothing about the VIP's subnet. */
+function checkVipSubnet(config: ClusterConfig, report: Report): void {
+  const addresses = controllersWith(config, 'keepalived').map(({ip_address}) => ip_address);
+  const {vip, vip_prefix: prefix, interface: device} = config.network;
+  if (addresses.length === 0 || prefix === 32 || addresses.some((each) => sameNetwork(each, vip, prefix))) return;
+  const networks = [...new Set(addresses.map((each) => `${networkOf(each, prefix)}/${prefix}`))].join(', ');
+  const what = t('{vip} is not in the subnet of any controller ({networks})', {vip, networks});
+  if (device === undefined)
     report(
       'error',
       ['network', 'vip'],
-      t('{vip} is not in the subnet of any controller ({networks})', {vip, networks}),
+      what,
       t('choose an unused address in that subnet, or correct network.vip_prefix'),
     );
-  }
+  else report('warning', ['network', 'vip'], what, t('check that {device} is in the subnet of the VIP', {device}));
 }
 
 function checkPriorities(config: ClusterConfig, locations: Locations, report: Report): void {

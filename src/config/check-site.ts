@@ -6,6 +6,7 @@ import type {Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
 import {placeholderNames, unknownPlaceholders} from '../core/web/alert-template.ts';
 import {t} from '../text/phrases.ts';
+import {accountsParentsFirst} from './account-order.ts';
 import {checkSlurmAccountEffects} from './check-slurm-accounts.ts';
 import {allHosts, observersOf} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
@@ -122,13 +123,9 @@ function checkUsersAndAccounts(config: ClusterConfig, report: Report): void {
       taken.add(each);
     }
   const accounts = Object.entries(slurm.accounts ?? {});
-  for (const [index, [name, {parent}]] of accounts.entries())
-    if (accounts.findIndex(([other]) => other === parent) >= index)
-      report(
-        'error',
-        ['slurm', 'accounts', name, 'parent'],
-        t('the parent account {parent} must be listed before {name}', {parent: String(parent), name}),
-      );
+  const ordered = new Set(accountsParentsFirst(slurm.accounts ?? {}));
+  for (const [name] of accounts.filter(([each]) => !ordered.has(each)))
+    report('error', ['slurm', 'accounts', name, 'parent'], t('the parents of the account {name} form a loop', {name}));
   if (accounts.length === 0 && slurm.qos === undefined) return;
   if (slurm.accounting) checkSlurmAccountEffects(config, report);
   else report('error', ['slurm', 'accounting'], t('slurm.accounts and slurm.qos require accounting: true'));

@@ -1,13 +1,10 @@
 // Checks Slurm: the services that it depends on, and the nodes of its partitions.
 
-import {concat} from '../core/message.ts';
-import {abbreviateList} from '../core/quantity.ts';
-import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {isUnusableInSlurm} from '../core/unusable-values.ts';
 import {t} from '../text/phrases.ts';
+import {checkPartitionNodes} from './check-partition-nodes.ts';
 import {controllersWith} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
-import {nearestWord} from './nearest.ts';
 import type {ClusterConfig} from './schema.ts';
 
 export function checkSlurm(config: ClusterConfig, locations: Locations, report: Report): void {
@@ -72,21 +69,8 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
         t('give every partition a unique name'),
       );
     }
-    if (partition.nodes === 'ALL') return;
-    const known = new Set(nodes);
-    partition.nodes.forEach((range, position) => {
-      const name = expandHostlist(range).find((each) => !known.has(each));
-      if (name === undefined) return;
-      const near = nearestWord(name, nodes);
-      const list = t('compute nodes: {names}', {names: abbreviateList(nodes, 20) || '-'});
-      report(
-        'error',
-        ['slurm', 'partitions', index, 'nodes', position],
-        t('unknown compute node {name}', {name: `"${name}"`}),
-        near === undefined ? list : concat`${t('did you mean {word}?', {word: `"${near}"`})} (${list})`,
-      );
-    });
   });
+  checkPartitionNodes(config, report);
   if (config.slurm.partitions.filter((partition) => partition.default).length > 1) {
     report(
       'error',

@@ -2,7 +2,7 @@
 
 import type * as z from 'zod';
 import type {Text} from '../core/message.ts';
-import {concat} from '../core/message.ts';
+import {concat, joinTexts} from '../core/message.ts';
 import type {PhraseId} from '../text/phrases.ts';
 import {phraseOf, t} from '../text/phrases.ts';
 import {knownKeys} from './known-keys.ts';
@@ -32,8 +32,16 @@ export function shapeMessages(issues: readonly Issue[], source: YamlSource): rea
       return [messageAt(source, path, 'error', t('this key has no value'), hint)];
     }
     // The invalid value is quoted, unless it may be a secret.
-    return [messageAt(source, path, 'error', expectation(issue, holdsSecret(path) ? '•••' : value))];
+    return [messageAt(source, path, 'error', expectation(issue, holdsSecret(path) ? '•••' : value), valueHint(path))];
   });
+}
+
+/** `128G` is not converted: a node has less memory than its nominal size, and Slurm would then mark it as invalid. */
+function valueHint(path: KeyPath): Text | undefined {
+  const isNodeMemory = path[1] === 'compute_nodes' && path[3] === 'memory';
+  return isNodeMemory
+    ? t('write the size in MB, at most the RealMemory that slurmd -C prints on that node')
+    : undefined;
 }
 
 /** Keys that people try before they know Slurm's name for the setting. */
@@ -107,6 +115,11 @@ function expectation(issue: Issue, given: unknown): Text {
 }
 
 function expectedValue(issue: Issue): Text {
+  if (issue.code === 'invalid_union' && issue.message === 'Invalid input' && issue.errors.length > 0)
+    return joinTexts(
+      issue.errors.flatMap(([first]) => (first === undefined ? [] : [expectedValue(first)])),
+      ' / ',
+    );
   if (issue.code === 'invalid_type') return t('expected {kind}', {kind: typeDescription(issue.expected)});
   if (issue.code === 'invalid_value')
     return t('expected one of {values}', {values: issue.values.map((value) => JSON.stringify(value)).join(', ')});

@@ -77,8 +77,13 @@ export function hasGpus(node: ComputeNodeConfig): boolean {
 }
 
 /** For example, `gpu:a100:4,nic:1` yields four GPUs of the type a100. */
-export function gpusOf({gres, options = {}}: ComputeNodeConfig): readonly Gpus[] {
-  return parseGpus(String(Object.entries(options).find(([key]) => sameKey(key, 'Gres'))?.[1] ?? gres ?? ''));
+export function gpusOf(node: ComputeNodeConfig): readonly Gpus[] {
+  return parseGpus(gresOf(node));
+}
+
+/** The node's Gres in slurm.conf, where an option replaces the key `gres`. */
+export function gresOf({gres, options = {}}: ComputeNodeConfig): string {
+  return String(Object.entries(options).find(([key]) => sameKey(key, 'Gres'))?.[1] ?? gres ?? '');
 }
 
 /** Every user that the file names, under `users` or in a Slurm account. */

@@ -10,6 +10,7 @@ import type {Secret, SecretValues} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {acceptForms} from './accepted-forms.ts';
 import {checkCluster} from './check-cluster.ts';
+import {isAboutNodesOption} from './check-partition-nodes.ts';
 import {isAboutSlurmAccounts} from './check-slurm-accounts.ts';
 import {shapeMessages} from './fault-messages.ts';
 import type {FileText} from './file-text.ts';
@@ -20,6 +21,7 @@ import type {Translation} from './legacy/translate.ts';
 import {isLegacyFile, translateLegacyFile} from './legacy/translate.ts';
 import type {ConfigMessage, KeyPath} from './message.ts';
 import {fileMessage, formatMessage, keyName} from './message.ts';
+import {tooManyNodesMessages} from './node-limits.ts';
 import {secretValues} from './public-config.ts';
 import {environmentDefaults, resolveConfig} from './resolve.ts';
 import type {ClusterConfig} from './schema.ts';
@@ -61,26 +63,41 @@ export type ValidReview = ConfigReview & {readonly config: ClusterConfig; readon
  * `env` is the process environment, which overrides the file's variables. `edited` replaces the file's text.
  */
 export async function loadConfig(path: string, env: Variables, edited?: string): Promise<LoadedConfig> {
-  const {config, messages, source, translation, sshPassword} = await reviewFile(path, env, false, edited);
+  const {config, messages, source, translation, sshPassword} = await reviewFile(path, env, {edited});
   const decisions = translation?.messages ?? [];
-  const others = messages.filter((message) => !decisions.includes(message) && !isAboutSlurmAccounts(message));
+  const isForSetup = (message: ConfigMessage): boolean => isAboutSlurmAccounts(message) || isAboutNodesOption(message);
+  const others = messages.filter((message) => !decisions.includes(message) && !isForSetup(message));
   return {
     path,
     config,
     secrets: secretValues(config),
     warnings: [...decisionsSummary(path, groupMessages(decisions, source)), ...groupMessages(others, source)],
-    setupWarnings: messages.filter(isAboutSlurmAccounts),
+    setupWarnings: messages.filter(isForSetup),
     ...(sshPassword === undefined ? {} : {sshPassword}),
   };
 }
 
-/** Like `loadConfig`, but returns everything that `config check` shows. With `all`, similar errors are not grouped. */
-export async function reviewFile(path: string, env: Variables, all = false, edited?: string): Promise<ValidReview> {
+type ReviewOptions = {
+  /** Do not group similar errors. */
+  readonly all?: boolean;
+  readonly edited?: string | undefined;
+  /** Also reject a file that can be monitored but not deployed. */
+  readonly mustBeDeployable?: boolean;
+};
+
+/** Like `loadConfig`, but returns everything that `config check` shows. */
+export async function reviewFile(path: string, env: Variables, options: ReviewOptions = {}): Promise<ValidReview> {
+  const {all = false, edited, mustBeDeployable = false} = options;
   const {text, encoding} = await readPrivateFile(path);
   const review = reviewConfig(path, edited ?? text, env);
   const {config, source} = review;
   const encodingProblems = source === undefined ? [] : encodingMessages(path, encoding, source);
-  const messages = [...encodingProblems, ...review.messages];
+  const messages = [...encodingProblems, ...review.messages].map(
+    (message): ConfigMessage =>
+      !mustBeDeployable && config !== undefined && isAboutNodesOption(message)
+        ? {...message, level: 'warning'}
+        : message,
+  );
   const isError = (inputMessages: ConfigMessage): boolean => inputMessages.level === 'error';
   // An encoding error explains all other errors, so only it is shown.
   const errors = encodingProblems.some(isError) ? encodingProblems : messages.filter(isError);
@@ -144,8 +161,9 @@ export function reviewConfig(file: string, text: string, env: Variables): Config
   if (translation === undefined) return {messages, config, source: written, written: written.value};
   const sshPassword = readSshPassword(translation, written, env);
   const isUsable = translation.messages.every(({level}) => level !== 'error');
+  const refusedKeys = new Set(translation.messages.flatMap(({level, key}) => (level === 'error' ? [key] : [])));
   return {
-    messages: [...translation.messages, ...messages],
+    messages: [...translation.messages, ...messages.filter(({key}) => !refusedKeys.has(key))],
     config: isUsable ? config : undefined,
     source: translation.source,
     translation,
@@ -158,6 +176,8 @@ function reviewSource(source: YamlSource, env: Variables): Pick<ConfigReview, 'm
   const tree = typeof source.value === 'object' && source.value !== null ? source.value : {};
   const {value, undefinedVariables, unreadable} = substitute(tree, env);
   const accepted = acceptForms(value, source);
+  const tooManyNodes = tooManyNodesMessages(accepted.value, source);
+  if (tooManyNodes.length > 0) return {messages: tooManyNodes, config: undefined};
   const inputMessages = [
     ...undefinedVariableMessages(undefinedVariables, unreadable, source),
     ...unreadableVariableMessages(unreadable, source),

@@ -6,7 +6,7 @@ import {ipv4} from './value-schemas.ts';
 
 export const networkSchema = z.strictObject({
   vip: ipv4.describe(
-    "Virtual IP address (VIP) that clients connect to. It must be an unused address in the controllers' subnet.",
+    "Virtual IP address (VIP) that clients connect to. It must be an unused address in the controllers' subnet, or in the subnet of network.interface.",
   ),
   vip_prefix: z
     .int()

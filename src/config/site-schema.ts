@@ -11,9 +11,9 @@ import {
   hostname,
   localPath,
   ownSettings,
-  plainName,
   port,
   secret,
+  slurmName,
 } from './value-schemas.ts';
 
 const unixName = z.string().regex(unixNamePattern, 'a Unix user or group name');
@@ -40,18 +40,18 @@ export const siteSlurmKeys = {
     'Additional slurmdbd.conf settings. Settings that hpcha-tui manages are rejected.',
   ),
   qos: z
-    .record(plainName, limits)
+    .record(slurmName, limits)
     .optional()
     .describe(
       'QOS definitions by name, each with its limits by their sacctmgr names, such as MaxWall. Requires accounting.',
     ),
   accounts: z
     .record(
-      plainName,
+      slurmName,
       z.strictObject({
-        parent: plainName.optional().describe('Parent account. If it is in this file, list it first. Default: root.'),
+        parent: slurmName.optional().describe('Parent account. Default: root.'),
         fairshare: z.int().min(0).optional().describe('Fairshare value of the account.'),
-        qos: z.array(plainName).optional().describe('QOS that the account may use.'),
+        qos: z.array(slurmName).optional().describe('QOS that the account may use.'),
         users: z.array(unixName).optional().describe('Users that belong to the account.'),
         limits,
       }),
@@ -135,7 +135,7 @@ export const siteKeys = {
           ),
         gid: accountNumber.optional().describe('GID of the primary group. Default: the same as uid.'),
         groups: z.array(unixName).optional().describe('Supplementary groups.'),
-        account: plainName.optional().describe('Default Slurm account of the user.'),
+        account: slurmName.optional().describe('Default Slurm account of the user.'),
       }),
     )
     .optional()

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import {siteSlurmKeys} from './site-schema.ts';
 import {isSlurmOption} from './slurm-options.ts';
 import {slurmTime} from './spellings.ts';
-import {hostRange, ownSettings, plainName, secret, sharedPath} from './value-schemas.ts';
+import {hostRange, ownSettings, secret, sharedPath, slurmName} from './value-schemas.ts';
 
 export const slurmOptions = ownSettings(isSlurmOption).describe(
   'Additional slurm.conf settings, by their Slurm names. An empty value selects the Slurm default. Settings that hpcha-tui manages are rejected.',
@@ -13,7 +13,7 @@ export const slurmOptions = ownSettings(isSlurmOption).describe(
 const timeForms = 'a time such as 7-00:00:00, 24h, 7 days or INFINITE';
 
 const partitionSchema = z.strictObject({
-  name: plainName
+  name: slurmName
     .refine((name) => !/^default$/i.test(name), 'a name other than DEFAULT, which is reserved by Slurm')
     .describe('Partition name.'),
   nodes: z
@@ -23,7 +23,7 @@ const partitionSchema = z.strictObject({
   default: z.boolean().default(false).describe('Make this the default partition. Set it on at most one partition.'),
   options: slurmOptions.describe('Additional settings for the PartitionName line in slurm.conf.'),
   max_nodes: z.int().min(1).optional().describe('Maximum number of nodes per job (MaxNodes).'),
-  qos: plainName.optional().describe('Partition QOS (QOS).'),
+  qos: slurmName.optional().describe('Partition QOS (QOS).'),
   priority_tier: z
     .int()
     .min(0)

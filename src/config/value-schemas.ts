@@ -42,6 +42,11 @@ export const plainName = z
   .string()
   .regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}$/, 'letters, digits, _ and -, beginning with a letter');
 
+/** The name of a Slurm partition, QOS or account. Slurm takes more, but these need no quoting in any of its commands. */
+export const slurmName = z
+  .string()
+  .regex(/^\w[\w.@+-]{0,63}$/, 'up to 64 letters, digits and _ . @ + -, beginning with a letter or a digit');
+
 /** 0 is root, and 65534 and 65535 are reserved for the account `nobody`. */
 export const accountNumber = z
   .int()
@@ -81,7 +86,7 @@ export function ownSettings(isAllowed: (key: string, value: string) => boolean) 
     .optional();
 }
 
-/** A host name, or a range in Slurm's notation. */
+/** A host name, or a range in Slurm's notation. Slurm also accepts _ inside the name of a node. */
 export const hostRange = z
   .string()
   .superRefine((text, context) => {
@@ -89,7 +94,7 @@ export const hostRange = z
     const message =
       names.length === 0 || names.length > 50_000
         ? 'an ascending range of at most 50,000 names'
-        : hostname.safeParse(names.at(-1)).error?.issues[0]?.message;
+        : hostname.safeParse(names.at(-1)?.replaceAll('_', '-')).error?.issues[0]?.message;
     if (message !== undefined) context.addIssue({code: 'custom', message});
   })
   .describe('Host name, or a range such as node[001-128].');

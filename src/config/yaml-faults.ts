@@ -1,7 +1,7 @@
 // Explains YAML syntax errors. The messages never quote a value, because it may be part of a password.
 
-import type {Document, Scalar, YAMLError} from 'yaml';
-import {isAlias, isScalar, visit} from 'yaml';
+import type {Document, Scalar, YAMLError, YAMLMap} from 'yaml';
+import {isAlias, isMap, isScalar, visit} from 'yaml';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 
@@ -99,9 +99,10 @@ export function misreadValues(document: Document.Parsed, isSecret: (key: unknown
       hint: quotes,
     });
   };
+  const anchors = new Set<string>();
   visit(document, {
     Alias: (_key, alias) => {
-      if (alias.resolve(document) === undefined) fault(alias, '*');
+      if (!anchors.has(alias.source)) fault(alias, '*');
     },
     Pair: (_key, {key, value}) => {
       if (!isScalar(value)) return;
@@ -110,6 +111,8 @@ export function misreadValues(document: Document.Parsed, isSecret: (key: unknown
     },
     Node: (_key, node) => {
       if (isAlias(node)) return;
+      if (node.anchor !== undefined) anchors.add(node.anchor);
+      if (isMap(node) && node.flow === true) faults.push(...splitValues(node));
       if (node.tag !== undefined && !coreTags.has(node.tag)) fault(node, '!');
       if (isScalar(node) && node.type === 'PLAIN' && /^[“”„‟‘’‚‛«]/.test(String(node.source))) {
         const hint = t("use {double} or ' instead", {double: '"'});
@@ -122,6 +125,13 @@ export function misreadValues(document: Document.Parsed, isSecret: (key: unknown
     },
   });
   return faults;
+}
+
+/** YAML reads `{Key: a,b}` as the value `a` and a second key `b`, which has no colon. */
+function splitValues({items}: YAMLMap): readonly YamlFault[] {
+  const rest = items.slice(1).find(({value}) => value === null)?.key;
+  if (!isScalar(rest)) return [];
+  return [{offset: rest.range?.[0] ?? 0, what: t('between braces, a comma ends the value'), hint: quotes}];
 }
 
 const coreTags = new Set(

@@ -2,12 +2,12 @@
 
 import {isMap, isNode, isScalar, LineCounter, parseDocument} from 'yaml';
 import type {Text} from '../core/message.ts';
-import {t} from '../text/phrases.ts';
 import {yamlText} from './file-text.ts';
 import type {ConfigMessage, KeyPath} from './message.ts';
-import {fileMessage, holdsSecret, keyName} from './message.ts';
+import {holdsSecret, keyName} from './message.ts';
 import type {YamlFault} from './yaml-faults.ts';
 import {misreadValues, syntaxFaults} from './yaml-faults.ts';
+import {duplicateKeyErrors, sizeFaults} from './yaml-limits.ts';
 
 export type Position = {readonly line: number; readonly column: number};
 
@@ -35,10 +35,12 @@ export function parseYaml(file: string, given: string): YamlSource {
   const document = parseDocument(text, {
     lineCounter: counter,
     prettyErrors: false,
-    uniqueKeys: true,
+    uniqueKeys: false,
     merge: true,
     logLevel: 'error',
   });
+  document.errors.push(...duplicateKeyErrors(document));
+  document.errors.sort((a, b) => a.pos[0] - b.pos[0]);
   keepAsWritten(document.get('environment', true));
   const at = (offset: number | undefined): Position => {
     if (offset === undefined) return {line: 0, column: 0};
@@ -69,15 +71,22 @@ export function parseYaml(file: string, given: string): YamlSource {
   const faults =
     document.errors.length > 0
       ? syntaxFaults(document, text)
-      : misreadValues(document, (key) => holdsSecret([String(key)]));
-  const errors = faults.map((fault) => faultMessage(file, fault, at(fault.offset), text));
-  const plain = errors.length > 0 ? {value: undefined, errors} : toPlain(file, document);
-  return {file, ...plain, position, keyPosition, nameOf: keyName, written};
+      : [...misreadValues(document, (key) => holdsSecret([String(key)])), ...sizeFaults(document)];
+  const lines = faults.length > 0 ? text.split('\n') : [];
+  const errors = faults.map((fault) => faultMessage(file, fault, at(fault.offset), lines));
+  // sizeFaults has already limited the aliases, by what they expand to.
+  const value: unknown = errors.length > 0 ? undefined : document.toJS({maxAliasCount: -1});
+  return {file, value, errors, position, keyPosition, nameOf: keyName, written};
 }
 
 /** Names the key on the same line, if any, because an invalid file has no key paths. */
-function faultMessage(file: string, {what, hint}: YamlFault, location: Position, text: string): ConfigMessage {
-  const line = text.split('\n')[location.line - 1] ?? '';
+function faultMessage(
+  file: string,
+  {what, hint}: YamlFault,
+  location: Position,
+  lines: readonly string[],
+): ConfigMessage {
+  const line = lines[location.line - 1] ?? '';
   const [, key = ''] = /^\s*(?:- +)*([\w.-]+):(?:\s|$)/.exec(line) ?? [];
   return {level: 'error', file, ...location, key, what, hint};
 }
@@ -87,18 +96,6 @@ function keepAsWritten(section: unknown): void {
   if (!isMap(section)) return;
   for (const {value} of section.items) {
     if (isScalar(value) && value.value !== null && value.source !== undefined) value.value = value.source;
-  }
-}
-
-function toPlain(file: string, document: ReturnType<typeof parseDocument>): Pick<YamlSource, 'value' | 'errors'> {
-  try {
-    return {value: document.toJS({maxAliasCount: 100}), errors: []};
-  } catch (error) {
-    // The parser throws a ReferenceError if aliases expand excessively.
-    if (!(error instanceof ReferenceError)) throw error;
-    const what = t('the file expands too many YAML aliases');
-    const hint = t('replace the aliases (*NAME) with their values');
-    return {value: undefined, errors: [fileMessage(file, 'error', what, hint)]};
   }
 }
 

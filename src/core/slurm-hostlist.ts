@@ -3,9 +3,27 @@
 /** Slurm's limit for one range (MAX_RANGE). Here it applies to the whole list. */
 const maxHosts = 65_536;
 
+/** `n[01-02,05],gpu1` → `n[01-02,05]`, `gpu1`. */
+export function hostlistItems(list: string): readonly string[] {
+  return list.match(/(?:\[[\d,-]*\]|[^,])+/g) ?? [];
+}
+
+/** The number of names, without expanding them and without the limit of `expandHostlist`. */
+export function hostlistLength(list: string): number {
+  const countIn = (ranges: string): number => ranges.split(',').reduce((sum, range) => sum + rangeLength(range), 0);
+  return hostlistItems(list)
+    .map((item) => [...item.matchAll(/\[([\d,-]*)\]/g)].reduce((count, [, ranges = '']) => count * countIn(ranges), 1))
+    .reduce((sum, count) => sum + count, 0);
+}
+
+function rangeLength(range: string): number {
+  const [from = '', to = from] = range.split('-');
+  return Math.max(0, Number(to) - Number(from) + 1);
+}
+
 /** `n[01-02],gpu1` → n01, n02, gpu1. */
 export function expandHostlist(list: string): readonly string[] {
-  return (list.match(/(?:\[[\d,-]*\]|[^,])+/g) ?? [])
+  return hostlistItems(list)
     .flatMap((item) =>
       item.split(/\[([\d,-]*)\]/).reduce<readonly string[]>(
         (names, part, index) => {
@@ -19,8 +37,8 @@ export function expandHostlist(list: string): readonly string[] {
 }
 
 function expandRange(range: string): readonly string[] {
-  const [from = '', to = from] = range.split('-');
-  const length = Math.min(maxHosts, Number(to) - Number(from) + 1);
+  const [from = ''] = range.split('-');
+  const length = Math.min(maxHosts, rangeLength(range));
   return Array.from({length}, (_, index) => String(Number(from) + index).padStart(from.length, '0'));
 }
 

@@ -2,7 +2,7 @@
 
 import type {SshConfig} from '../config/schema.ts';
 import {isAccountingOption, isSlurmOption, presetSlurmSettings} from '../config/slurm-options.ts';
-import {type InventoryFacts, redisDirective} from '../core/facts/inventory.ts';
+import {type InventoryFacts, redisDirective, redisDirectives} from '../core/facts/inventory.ts';
 import {
   type SlurmLine,
   sameKey,
@@ -86,7 +86,7 @@ function networkOf({members, vip}: Discovery): object {
   return {
     vip: address,
     vip_prefix: prefix === undefined ? undefined : Number(prefix),
-    interface: instance?.device,
+    interface: instance?.otherDevices?.[vip] ?? instance?.device,
     vrid: instance?.routerId || undefined,
     // Login nodes and other clients cannot be discovered, and a managed firewall would lock them out.
     firewall: inventories.some(({files}) => files.includes('/etc/hpcha-firewall.nft')) ? 'managed' : 'off',
@@ -95,7 +95,9 @@ function networkOf({members, vip}: Discovery): object {
 
 function redisOf(inventory: InventoryFacts | undefined): object | undefined {
   if (inventory === undefined) return undefined;
-  const [name, , , quorum] = redisDirective(inventory.sentinel, 'sentinel', 'monitor') ?? [];
+  // The sentinels may also monitor the Redis servers of other applications.
+  const monitors = redisDirectives(inventory.sentinel, 'sentinel', 'monitor');
+  const [name, , , quorum] = monitors.findLast(([, , port]) => port === '6379') ?? monitors.at(-1) ?? [];
   const [, amount = '0', unit = ''] =
     /^(\d+)([kmg]?)/.exec(redisDirective(inventory.redis, 'maxmemory')?.[0]?.toLowerCase() ?? '') ?? [];
   return {

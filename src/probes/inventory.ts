@@ -156,10 +156,8 @@ async function readSlurm(
   const path = slurmConfPath({prefix});
   const read = async (file: string): Promise<string> => {
     const first = await readCompleteOutput(reader, settingsCommand([file]), signal);
-    return requireComplete(reader, await expandedSlurmConf(reader, file, first, settingsCommand, signal)).replaceAll(
-      /(Pass\s*=).*/gi,
-      '$1',
-    );
+    const text = requireComplete(reader, await expandedSlurmConf(reader, file, first, settingsCommand, signal));
+    return withoutSlurmPasswords(text);
   };
   return {
     prefix: prefix ?? null,
@@ -215,4 +213,10 @@ async function readAccounts(reader: HostReader, signal: AbortSignal): Promise<In
     if (isHpchaError(thrown) && thrown.code !== 'cancelled') return null;
     throw thrown;
   }
+}
+
+/** With slurmdbd, AccountingStoragePass is not a password, but the path of a second munge socket. */
+export function withoutSlurmPasswords(conf: string): string {
+  const mungeSocket = /^\s*AccountingStoragePass\s*=\s*(socket=)?\/[\w./-]+\s*(#.*)?$/i;
+  return conf.replaceAll(/^.*$/gm, (line) => (mungeSocket.test(line) ? line : line.replace(/(Pass\s*=).*/i, '$1')));
 }

@@ -1,6 +1,6 @@
 // Builds slurm.conf from the configuration and from what the hosts support. Every host gets the same text.
 
-import {controllersWith, hasGpus, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
+import {controllersWith, gresOf, hasGpus, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -191,8 +191,10 @@ function partitionLine(partition: ClusterConfig['slurm']['partitions'][number]):
 
 /** The names before the first colon of every `gres`: `gpu:a100:4,nic:1` → gpu, nic. */
 function gresTypes(config: ClusterConfig): string {
-  const names = config.nodes.compute_nodes.flatMap(({gres}) =>
-    (gres ?? '').split(',').flatMap((item) => item.split(':')[0]?.trim() || []),
+  const names = config.nodes.compute_nodes.flatMap((node) =>
+    gresOf(node)
+      .split(',')
+      .flatMap((item) => item.split(':')[0]?.trim() || []),
   );
   return [...new Set(names)].sort().join(',');
 }

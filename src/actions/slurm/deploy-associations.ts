@@ -1,5 +1,6 @@
 // Steps that create the configured QOS, Slurm accounts and user associations.
 
+import {accountsParentsFirst} from '../../config/account-order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
@@ -49,7 +50,9 @@ function convergeStep(stage: string, config: ClusterConfig, {title, identity, se
 
 function entitiesOf({slurm, users = []}: ClusterConfig): readonly Entity[] {
   const qos = new Set([...Object.keys(slurm.qos ?? {}), ...slurm.partitions.flatMap((each) => each.qos ?? [])]);
-  const accounts = [...new Set([...Object.keys(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])])];
+  const accounts = [
+    ...new Set([...accountsParentsFirst(slurm.accounts ?? {}), ...users.flatMap(({account}) => account ?? [])]),
+  ];
   return [
     ...[...qos].map((name) => entity(t('configure the QOS {name}', {name}), ['qos', name, ''], slurm.qos?.[name])),
     ...accounts.flatMap((name) => {

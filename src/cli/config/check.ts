@@ -29,7 +29,7 @@ export async function runConfigCheck(
 ): Promise<number> {
   const path = findConfig(options.config, io.env, io.cwd);
   const all = options.all ?? false;
-  const {config, messages, source, translation} = await reviewFile(path, io.env, all);
+  const {config, messages, source, translation} = await reviewFile(path, io.env, {all, mustBeDeployable: true});
   if (options.json) {
     const keys = translation === undefined ? {} : {keys: Object.fromEntries(translation.fates)};
     io.stdout(`${JSON.stringify({schema: 1, path, valid: true, warnings: messages, ...keys})}\n`);

@@ -1,6 +1,7 @@
 // Renders a translated legacy file in the current format, with comments, for `config import`.
 
 import {Document, isCollection, isMap, isScalar, Scalar, type YAMLMap} from 'yaml';
+import {groupMessages} from '../group-messages.ts';
 import {knownKeys, property, schemaAt} from '../known-keys.ts';
 import {holdsSecret, type KeyPath} from '../message.ts';
 import type {Fate} from './rules.ts';
@@ -26,7 +27,7 @@ const titles: Readonly<Record<string, string>> = {
 /** The result contains the passwords of the legacy file, except the SSH password. `from` is the legacy file's name. */
 export function importText({source, messages, fates}: Translation, from: string): string {
   const document = new Document(inSchemaOrder(source.value, []), {compat: 'yaml-1.1'});
-  document.commentBefore = headerComment(messages, fates, from);
+  document.commentBefore = headerComment(groupMessages(messages, source), fates, from);
   if (isMap(document.contents)) {
     describeKeys(document.contents, []);
     quoteVariables(document.get('environment', true));
@@ -45,6 +46,9 @@ function headerComment(messages: Translation['messages'], fates: Translation['fa
   return [
     `Written by hpcha-tui config import from ${from}.`,
     'This file contains passwords: keep it at mode 0600. Check it with: hpcha-tui config check',
+    ...(fates.has('cluster_info.ssh_password')
+      ? ['cluster_info.ssh_password was not copied. hpcha-tui prompts for the password when it needs one.']
+      : []),
     ...(messages.length === 0 ? [] : ['', 'Review these decisions of the translation:']),
     ...messages.map(({key, what}) => `- ${key}: ${what}`),
     ...(untranslated.length === 0

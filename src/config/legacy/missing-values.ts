@@ -6,13 +6,23 @@ import {t} from '../../text/phrases.ts';
 import type {KeyPath} from '../message.ts';
 import {type OldFile, serviceNames} from './old-file.ts';
 
+type Problem = {readonly what: Text; readonly hint: Text};
+
 type Missing = {
   readonly path: KeyPath;
   readonly value: unknown;
   /** The path in the legacy file that messages about this value refer to. */
   readonly near: KeyPath;
   /** Set if the default is unlikely to be what the operator wants. */
-  readonly warning?: {readonly what: Text; readonly hint: Text};
+  readonly warning?: Problem;
+  /** Set if there is no default. */
+  readonly error?: Problem;
+};
+
+const missingKey: Problem = {what: t('this key is required'), hint: t('add the key and its value')};
+const singleHeadNode: Problem = {
+  what: t('this file describes a single head node without a VIP, but hpcha-tui manages redundant controllers'),
+  hint: t('list three controllers and their services under nodes.controllers, and set network.vip.address'),
 };
 
 export function missingValues(old: OldFile): readonly Missing[] {
@@ -20,9 +30,13 @@ export function missingValues(old: OldFile): readonly Missing[] {
   const glusterNear = ['shared_storage', 'glusterfs'];
   const replicaCount = Math.max(1, Math.min(3, old.members('glusterfs')));
   return [
-    // These have no default. The null value makes the error message name the legacy key.
-    {path: ['cluster', 'name'], value: null, near: ['cluster_info', 'cluster_name']},
-    {path: ['network', 'vip'], value: null, near: ['network', 'vip', 'address']},
+    {path: ['cluster', 'name'], value: null, near: ['cluster_info', 'cluster_name'], error: missingKey},
+    {
+      path: ['network', 'vip'],
+      value: null,
+      near: ['network', 'vip', 'address'],
+      error: old.controllers.length === 1 ? singleHeadNode : missingKey,
+    },
     ...old.controllers.flatMap(({index}) =>
       serviceNames.map((service) => {
         const path = ['nodes', 'controllers', index, 'services', service];

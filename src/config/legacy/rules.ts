@@ -106,6 +106,7 @@ export const rules: readonly Rule[] = [
   check('translated', 'database.mariadb.databases[].name', to.checkDatabase),
   translate('database.mariadb.databases[].user', {}),
   take('database.mariadb.config.innodb_buffer_pool_size', 'database.buffer_pool', to.megaOrGiga),
+  check('fixed', 'database.mariadb.config.max_connections', to.checkSameAs('500', 'database.options.max_connections')),
   ...ignore(
     'fixed',
     'database.type',
@@ -117,7 +118,8 @@ export const rules: readonly Rule[] = [
   take('redis.cluster.password', 'redis.password'),
   take('redis.cluster.cluster_node_timeout', 'redis.cluster.node_timeout'),
   take('redis.cluster.maxmemory', 'redis.maxmemory', to.redisMemory),
-  ...ignore('fixed', 'redis.cluster.{port,replicas,nodes,appendonly,appendfsync,maxmemory_policy}'),
+  check('fixed', 'redis.cluster.port', to.checkSameAs('6379')),
+  ...ignore('fixed', 'redis.cluster.{replicas,nodes,appendonly,appendfsync,maxmemory_policy}'),
 
   // Slurm
   check('translated', 'slurm_config.install_path', to.checkInstallation),
@@ -129,6 +131,7 @@ export const rules: readonly Rule[] = [
   take('slurm_config.partitions[].{state,exclusive,priority_tier,qos}', 'slurm.partitions[].*'),
   ...named('slurm_config.scheduler', 'slurm.options', {max_job_count: 'MaxJobCount', max_array_size: 'MaxArraySize'}),
   ...named('slurm_config', 'slurm.options', {reboot_program: 'RebootProgram'}),
+  check('fixed', 'slurm_config.scheduler.type', to.checkSameAs('sched/backfill', 'slurm.options.SchedulerType')),
   ...ignore('own-words', 'slurm_config.scheduling.**'),
   ...ignore('fixed', 'slurm_config.partitions[].gres', 'slurm_config.{version,config_path,log_path,spool_path}'),
   ...ignore('fixed', 'slurm_config.{multi_master,scheduler,accounting,build_options,sandbox_path}.**'),

@@ -95,10 +95,11 @@ class Translator {
   result(): Translation {
     for (const {path, value} of leaves(this.#names.tree, [])) this.#translate(path, value);
     if (!this.#isMixed) {
-      for (const {path, value, near, warning} of missingValues(this.#old)) {
+      for (const {path, value, near, warning, error} of missingValues(this.#old)) {
         if (this.#target.has(path)) continue;
         this.#target.write({path, value, from: near, own: false});
         if (warning !== undefined) this.#report('warning', near, warning.what, warning.hint);
+        if (error !== undefined) this.#report('error', near, error.what, error.hint);
       }
     }
     const {value, origins} = this.#target.build();

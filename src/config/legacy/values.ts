@@ -98,6 +98,15 @@ export const checkOnly =
     refuse(t('only {word} is supported here', {word}), t('use {word}, or remove the key', {word}));
   };
 
+/** For a key that has no effect. `option` is the current key that changes the value, if there is one. */
+export const checkSameAs =
+  (ours: string, option?: string): Convert =>
+  (value, {warn}) => {
+    if (String(value).trim() === '' || String(value) === ours) return;
+    const hint = option === undefined ? t('remove this setting') : t('set {key} instead', {key: option});
+    warn(t('this value has no effect; hpcha-tui uses {value}', {value: ours}), hint);
+  };
+
 /** `auto` means one replica per controller with GlusterFS, up to three. */
 export const replicas: Convert = (value, {old}) =>
   value === 'auto' ? Math.max(1, Math.min(3, old.members('glusterfs'))) : value;

@@ -12,6 +12,8 @@ export type InventoryFacts = {
     readonly instance: string;
     readonly addresses: readonly string[];
     readonly device: string | undefined;
+    /** The interfaces of the addresses that are not on `device`. */
+    readonly otherDevices?: Readonly<Record<string, string>>;
     readonly routerId: number;
     readonly unicastPeers: readonly string[];
   }[];
@@ -44,7 +46,15 @@ export function redisDirective(
   file: RedisFile | null | undefined,
   ...name: readonly string[]
 ): readonly string[] | undefined {
-  return file?.directives
-    .findLast((directive) => name.every((word, index) => directive[index]?.toLowerCase() === word))
-    ?.slice(name.length);
+  return redisDirectives(file, ...name).at(-1);
+}
+
+/** The arguments of each directive that begins with `name`. */
+export function redisDirectives(
+  file: RedisFile | null | undefined,
+  ...name: readonly string[]
+): readonly (readonly string[])[] {
+  return (file?.directives ?? [])
+    .filter((directive) => name.every((word, index) => directive[index]?.toLowerCase() === word))
+    .map((directive) => directive.slice(name.length));
 }

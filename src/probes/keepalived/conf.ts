@@ -18,6 +18,8 @@ export type VrrpInstance = Omit<Required<KeepalivedSetup>, 'shallow'> & {
   /** The addresses as written, including prefix lengths. */
   readonly addresses: readonly string[];
   readonly device: string | undefined;
+  /** By address as written, if any address has a `dev` that differs from `device`. */
+  readonly otherDevices?: Readonly<Record<string, string>>;
   readonly routerId: number;
   readonly advertSeconds: number;
 };
@@ -98,6 +100,12 @@ export function vrrpInstances(files: OptionFiles, host: HostName): readonly Vrrp
   return named(top, 'vrrp_instance').map(({words: [, instance = ''], body}) => {
     const state = lastSetting(body, 'state')?.toUpperCase() ?? 'BACKUP';
     const priority = Number(lastSetting(body, 'priority')) || 100;
+    const addresses = entries(body, 'virtual_ipaddress', 'virtual_ipaddress_excluded');
+    const device = lastSetting(body, 'interface');
+    const otherDevices = addresses.flatMap((words) => {
+      const own = words.includes('dev') ? words[words.indexOf('dev') + 1] : undefined;
+      return own === undefined || own === device ? [] : [[words[0], own]];
+    });
     return {
       instance,
       state,
@@ -109,8 +117,9 @@ export function vrrpInstances(files: OptionFiles, host: HostName): readonly Vrrp
         .flat()
         .filter((word) => /[.:]/.test(word)),
       virtualMac: named(body, 'use_vmac').length > 0,
-      addresses: entries(body, 'virtual_ipaddress', 'virtual_ipaddress_excluded').flatMap(([address]) => address ?? []),
-      device: lastSetting(body, 'interface'),
+      addresses: addresses.flatMap(([address]) => address ?? []),
+      device,
+      ...(otherDevices.length > 0 && {otherDevices: Object.fromEntries(otherDevices)}),
       routerId: Number(lastSetting(body, 'virtual_router_id')) || 0,
       advertSeconds: Number(lastSetting(body, 'advert_int')) || 1,
     };
@@ -151,7 +160,14 @@ export function parseSetup(
   if ([...files.values()].some((lines) => lines.some((line) => /~(SEQ|LST)/.test(line)))) return null;
   const found = vrrpInstances(files, host).find(({addresses}) => addresses.some((each) => each.split('/')[0] === vip));
   if (found === undefined) return null;
-  const {addresses: _addresses, device: _device, routerId: _id, advertSeconds: _advert, ...setup} = found;
+  const {
+    addresses: _addresses,
+    device: _device,
+    otherDevices: _others,
+    routerId: _id,
+    advertSeconds: _advert,
+    ...setup
+  } = found;
   return {...setup, shallow: setup.scripts.filter((command) => isShallow(command, scripts))};
 }
 

@@ -22,8 +22,26 @@ export const configPhrases = definePhrases(() => ({
     '{sign}(으)로 시작하는 값은 YAML에서 특수한 의미를 가집니다',
   'the value is enclosed in typographic (curly) quotes': '값이 둥근 따옴표로 묶여 있습니다',
   "use {double} or ' instead": "{double} 또는 '로 바꾸십시오",
+  'this section has more than {count} keys': '이 항목의 키가 {count}개를 넘습니다',
+  'remove the keys that you do not need': '필요 없는 키를 삭제하십시오',
+  'a file may expand to {count} values, and an alias (*NAME) must not be inside its own anchor':
+    '파일은 값 {count}개까지 확장될 수 있으며, 별칭(*NAME)을 자기 앵커 안에 쓸 수 없습니다',
+  'this list names {count} nodes, but the limit is {most}': '이 목록의 노드는 {count}대인데 한도는 {most}대입니다',
+  'check the ranges for a typing error': '범위에 오타가 없는지 확인하십시오',
+  'between braces, a comma ends the value': '중괄호 안에서는 쉼표에서 값이 끝납니다',
+  'write the size in MB, at most the RealMemory that slurmd -C prints on that node':
+    '크기를 MB 단위로 쓰십시오. 해당 노드에서 slurmd -C가 출력하는 RealMemory 이하여야 합니다',
+  'up to 64 letters, digits and _ . @ + -, beginning with a letter or a digit':
+    '영문자나 숫자로 시작하고 영문자, 숫자, _ . @ + -로 된 64자 이하의 이름',
+  'check that {device} is in the subnet of the VIP': '{device} 인터페이스가 VIP의 서브넷에 있는지 확인하십시오',
+  'this key is required': '필수 키입니다',
+  'add the key and its value': '키와 값을 추가하십시오',
+  'this file describes a single head node without a VIP, but hpcha-tui manages redundant controllers':
+    '이 파일은 VIP가 없는 단일 헤드 노드 구성이지만 hpcha-tui는 이중화된 컨트롤러를 관리합니다',
+  'list three controllers and their services under nodes.controllers, and set network.vip.address':
+    'nodes.controllers에 컨트롤러 3대와 각 서비스를 적고 network.vip.address를 설정하십시오',
+  'this value has no effect; hpcha-tui uses {value}': '이 값은 적용되지 않습니다. hpcha-tui는 {value}을(를) 사용합니다',
   'the file expands too many YAML aliases': 'YAML 별칭(alias)이 너무 많이 확장됩니다',
-  'replace the aliases (*NAME) with their values': '별칭(*NAME)을 실제 값으로 바꾸십시오',
   'this key has no value': '값이 없습니다',
   'set a value or remove the key; a value that begins with # must be quoted':
     '값을 쓰거나 키를 지우십시오. #로 시작하는 값은 따옴표로 묶어야 합니다',
@@ -303,8 +321,7 @@ export const configPhrases = definePhrases(() => ({
     '백업 저장소를 백업 대상인 Gluster 볼륨 안에 둘 수 없습니다',
   'two of these files have the same name': '이름이 같은 파일이 둘 있습니다',
   'two users have the same name or UID: {value}': '두 사용자의 이름 또는 UID가 같습니다: {value}',
-  'the parent account {parent} must be listed before {name}':
-    '상위 어카운트 {parent}을(를) {name}보다 먼저 적어야 합니다',
+  'the parents of the account {name} form a loop': '{name} 계정의 상위 계정이 순환합니다',
   'slurm.accounts and slurm.qos require accounting: true':
     'slurm.accounts와 slurm.qos를 쓰려면 accounting: true여야 합니다',
   'Slurm will record accounts and QOS but will not enforce their limits':
