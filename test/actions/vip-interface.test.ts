@@ -30,8 +30,10 @@ it('running members are reloaded, after a check that the address is free, before
       .plan(snapshot, configWith(3))
       .steps.filter(({stage}) => stage === 'vip-peers')
       .map(({on, before, after}) => [on, before.at(-1).name, after]);
-  expect(earlyReloads(withReadings(serving, 'keepalived', Object.fromEntries(withoutVip)))).toEqual(
-    ['server3', 'server2', 'server1'].map((host) => [host, 'vip-not-foreign', []]),
-  );
+  expect(earlyReloads(withReadings(serving, 'keepalived', Object.fromEntries(withoutVip)))).toEqual([
+    ['server3', 'vip-not-foreign', []],
+    ['server2', 'command-succeeds', []],
+    ['server1', 'command-succeeds', []],
+  ]);
   expect(earlyReloads(serving)).toEqual([]);
 });

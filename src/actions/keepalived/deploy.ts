@@ -66,9 +66,14 @@ function reloadsBeforeStart(snapshot: Snapshot, config: ClusterConfig, members: 
   const reloads = running.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'}));
   const {owners, candidates} = vipView(snapshot, config);
   const hasOtherAddress = owners.length === 0 && candidates.some(({facts}) => facts?.vrrpState === 'MASTER');
-  // After a change of network.vip, the new address may appear only when the last member has been reloaded.
+  // After a change of network.vip, any member may take the new address as soon as it has been reloaded. So the address
+  // is checked only before the first reload, and its owner only after the last.
   if (hasOtherAddress)
-    return reloads.map((each) => ({...each, before: [...each.before, vipIsFree(config)], after: []}));
+    return reloads.map((each, index) => ({
+      ...each,
+      before: index === 0 ? [...each.before, vipIsFree(config)] : each.before,
+      after: [],
+    }));
   // A new member that receives no adverts from the owner would also take the VIP, so the others must know it first.
   return owners.length === 1 && running.length < members.length ? reloads : [];
 }
