@@ -53,12 +53,21 @@ async function reportFailure(thrown: unknown, argv: readonly string[], io: CliIo
     return reportFailure((await import('./help/parse-failure.ts')).usageError(thrown), argv, io);
   // Commander has already printed the version.
   if (thrown instanceof CommanderError && thrown.exitCode === 0) return 0;
+  if (isNagiosCheck(argv)) {
+    io.stdout((await import('./nagios-line.ts')).nagiosErrorLine(thrown, languageOfArguments(argv, io.env)));
+    return 3;
+  }
   const json = argv.includes('--json');
   const verbose = argv.includes('-v') || argv.includes('--verbose');
   const {describeError} = await import('./print-error.ts');
   const described = describeError(thrown, {json, verbose, language: languageOfArguments(argv, io.env)});
   (json ? io.stdout : io.stderr)(described.text);
   return described.exitCode;
+}
+
+/** Decided from the words, because the error may be that they cannot be parsed. */
+function isNagiosCheck(argv: readonly string[]): boolean {
+  return argv.includes('status') && /(^| )--format[ =]nagios( |$)/.test(argv.join(' '));
 }
 
 async function printHelp({command, exitCode}: HelpRequest, io: CliIo, language: Language): Promise<number> {

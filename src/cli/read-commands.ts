@@ -5,6 +5,8 @@ import {setTimeout as sleep} from 'node:timers/promises';
 import type {Command} from 'commander';
 import {Option} from 'commander';
 import {findConfig} from '../config/find-config.ts';
+import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {Bind, CommandOptions} from './options.ts';
@@ -24,8 +26,8 @@ export function addReadCommands(program: Command, bind: Bind): void {
       .option('--all')
       .addOption(new Option('--keep').conflicts(['service', 'format']))
       .option('--service <name>')
-      // An option of the legacy script.
-      .addOption(new Option('--format <format>').choices(['full', 'compact', 'json']).hideHelp()),
+      // The formats other than nagios are those of the legacy script.
+      .addOption(new Option('--format <format>').choices(['nagios', 'full', 'compact', 'json'])),
     readStatus,
   );
   bind(
@@ -73,10 +75,18 @@ async function withStatusDeps(
 }
 
 async function readStatus(io: CliIo, options: CommandOptions): Promise<number> {
+  const nagios = options['format'] === 'nagios';
+  if (nagios && (options.json || options.watch))
+    throw new HpchaError({
+      code: 'usage',
+      where: 'status',
+      what: t('--format nagios cannot be used with --json or --watch'),
+    });
   const {runStatus} = await import('./status.ts');
   const settings = {
     json: options.json,
     color: options.color,
+    nagios,
     oldJson: options['format'] === 'json',
     all: options['all'] === true || options['format'] === 'full',
     lang: languageOf(options, io.env),

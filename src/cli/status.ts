@@ -17,6 +17,7 @@ import {readEarlierDrills} from '../runner/drill/last-drills.ts';
 import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
 import {isLocalAddress} from '../transport/local-link.ts';
+import {nagiosLine} from './nagios-line.ts';
 import {oldStatusJson} from './old-lines/json-shapes.ts';
 import {makePaint} from './paint.ts';
 import {statusText} from './status-text.ts';
@@ -37,6 +38,7 @@ export type StatusOptions = {
   readonly json?: boolean;
   /** Print the legacy script's JSON instead, which describes all services of one host. */
   readonly oldJson?: boolean;
+  readonly nagios?: boolean;
   readonly color?: boolean;
   readonly lang?: Language;
   /** The time limit of each probe, in seconds. */
@@ -70,6 +72,7 @@ export function statusOutput(result: JudgedSnapshot, deps: StatusDeps, options: 
     const here = deps.config.nodes.controllers.find(({ip_address}) => isLocalAddress(ip_address));
     return `${oldStatusJson(result, deps.config, here?.hostname)}\n`;
   }
+  if (options.nagios === true) return nagiosLine(result.judgement, language);
   if (options.json === true) return `${statusJson(result.judgement, ageMs)}\n`;
   const paint = makePaint({tty: deps.stdoutIsTty, color: options.color ?? true, noColor: deps.env['NO_COLOR']});
   const text = statusText(result.judgement, {

@@ -237,6 +237,10 @@ const monitoring: HelpTable = {
     },
     inputs: {
       '--all': {en: 'also show the details of every controller', ko: '컨트롤러별 세부 항목도 표시'},
+      '--format': {
+        en: 'nagios prints one line for a monitoring system; the others are the formats of the legacy script',
+        ko: 'nagios는 모니터링 시스템용 한 줄을 출력하고, 나머지는 이전 스크립트의 형식입니다',
+      },
       '--keep': {
         en: 'keep a background monitor for ten minutes, so that repeated calls return a cached result while the status is ok',
         ko: '10분 동안 백그라운드에서 감시해, 정상인 동안에는 같은 명령에 캐시된 결과를 반환',
@@ -247,7 +251,7 @@ const monitoring: HelpTable = {
       },
     },
     exitCodes: exitCodeHelp.health,
-    examples: ['status', 'status --service mariadb --all', 'status --json --keep'],
+    examples: ['status', 'status --service mariadb --all', 'status --json --keep', 'status --format nagios'],
   },
   doctor: {
     summary: {en: 'check the hosts for common problems', ko: '호스트의 흔한 문제 점검'},

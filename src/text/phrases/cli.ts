@@ -96,6 +96,7 @@ export const cliPhrases = definePhrases(() => ({
   'the file is too large to be a recording; the limit is {limit}':
     '녹화 파일로 보기에는 너무 큽니다. 한도는 {limit}입니다',
   '{count} lines': '{count}줄',
+  'no problems found': '발견된 문제 없음',
   'edit {path} manually': '{path} 파일을 직접 수정하십시오',
   'controllers can only be added or removed one at a time':
     '컨트롤러는 한 번에 한 대씩만 추가하거나 제거할 수 있습니다',

@@ -88,6 +88,7 @@ export const commandLineTexts = definePhrases(() => ({
   'Redis is part of every snapshot in backup.repository': 'Redis는 backup.repository의 모든 스냅샷에 포함됩니다',
   'one of: {names}': '다음 중 하나: {names}',
   'unexpected argument {word}': '이 명령에 쓸 수 없는 인수입니다: {word}',
+  '--format nagios cannot be used with --json or --watch': '--format nagios는 --json이나 --watch와 함께 쓸 수 없습니다',
   'see hpcha-tui {command} --help': 'hpcha-tui {command} --help를 참고하십시오',
   '{flag} was given twice, but it takes only one value':
     '{flag}이(가) 두 번 지정되었습니다. 값은 하나만 줄 수 있습니다',
