@@ -27,7 +27,7 @@ export function addReadCommands(program: Command, bind: Bind): void {
       .addOption(new Option('--keep').conflicts(['service', 'format']))
       .option('--service <name>')
       // The formats other than nagios are those of the legacy script.
-      .addOption(new Option('--format <format>').choices(['nagios', 'full', 'compact', 'json'])),
+      .addOption(new Option('--format <format>').choices(['full', 'compact', 'json', 'nagios'])),
     readStatus,
   );
   bind(

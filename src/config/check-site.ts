@@ -4,9 +4,9 @@
 import {basename} from 'node:path';
 import type {Text} from '../core/message.ts';
 import type {Secret} from '../core/secret.ts';
+import {accountsParentsFirst} from '../core/slurm-account-order.ts';
 import {placeholderNames, unknownPlaceholders} from '../core/web/alert-template.ts';
 import {t} from '../text/phrases.ts';
-import {accountsParentsFirst} from './account-order.ts';
 import {checkSlurmAccountEffects} from './check-slurm-accounts.ts';
 import {allHosts, observersOf} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';

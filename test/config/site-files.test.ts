@@ -4,11 +4,11 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {slurmConf} from '../../src/actions/slurm/conf.ts';
 import {absorb} from '../../src/config/absorb.ts';
-import {accountsParentsFirst} from '../../src/config/account-order.ts';
 import {parseApp} from '../../src/config/app-schema.ts';
 import {importText} from '../../src/config/legacy/import-text.ts';
 import {reviewConfig} from '../../src/config/load.ts';
 import {formatMessage} from '../../src/config/message.ts';
+import {accountsParentsFirst} from '../../src/core/slurm-account-order.ts';
 import {expandHostlist, hostlistLength} from '../../src/core/slurm-hostlist.ts';
 import {siteFile} from './site-file.ts';
 

@@ -1,9 +1,9 @@
 // Steps that create the configured QOS, Slurm accounts and user associations.
 
-import {accountsParentsFirst} from '../../config/account-order.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
+import {accountsParentsFirst} from '../../core/slurm-account-order.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';

@@ -98,7 +98,9 @@ describe('the table of legacy options', () => {
       await runProgram([name, '--help'], io);
       const offered = `${io.out()} ${nextWords(program, [name], '-', {controllers: [], nodes: []}).join(' ')}`;
       expect(offered).toContain('--');
-      expect(offered).not.toMatch(/--(auto-confirm|force|format|keep-data|skip-ssl|reset-|all-nodes)/);
+      expect(offered).not.toMatch(/--(auto-confirm|force|keep-data|skip-ssl|reset-|all-nodes)/);
+      // status has a current format too, nagios.
+      expect(offered.includes('--format')).toBe(name === 'status');
     }
   });
 });
