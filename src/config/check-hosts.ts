@@ -1,25 +1,12 @@
 // Checks the hosts together: unique names and addresses, the VIP and its owner, priorities, and the number of
 // controllers.
 
-import {addressToNumber, numberToAddress} from '../core/ipv4.ts';
+import {networkOf, sameNetwork} from '../core/ipv4.ts';
 import {allOf, t} from '../text/phrases.ts';
 import {controllersWith, isController} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
 import {defaultPriority} from './resolve.ts';
 import type {ClusterConfig} from './schema.ts';
-
-function networkNumber(address: string, prefix: number): number {
-  return Math.floor(addressToNumber(address) / 2 ** (32 - prefix));
-}
-
-export function sameNetwork(a: string, b: string, prefix: number): boolean {
-  return networkNumber(a, prefix) === networkNumber(b, prefix);
-}
-
-export function networkOf(address: string, prefix: number): string {
-  const first = networkNumber(address, prefix) * 2 ** (32 - prefix);
-  return numberToAddress(first);
-}
 
 export function checkHosts(config: ClusterConfig, locations: Locations, report: Report): void {
   checkDuplicates(config, locations, report);

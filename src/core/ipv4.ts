@@ -42,3 +42,16 @@ export function addressToNumber(address: string): number {
 export function numberToAddress(number: number): string {
   return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
 }
+
+function networkNumber(address: string, prefix: number): number {
+  return Math.floor(addressToNumber(address) / 2 ** (32 - prefix));
+}
+
+export function sameNetwork(a: string, b: string, prefix: number): boolean {
+  return networkNumber(a, prefix) === networkNumber(b, prefix);
+}
+
+export function networkOf(address: string, prefix: number): string {
+  const first = networkNumber(address, prefix) * 2 ** (32 - prefix);
+  return numberToAddress(first);
+}

@@ -19,6 +19,26 @@ it('VRRP listens on the interface of the own address, and the VIP is added to th
   expect(renderPlain('keepalived/keepalived.conf', data)).toMatch(/ interface "?sync0"?\n.* dev "?lan0"?\n/s);
 });
 
+it.each([
+  [{vip: '198.51.100.9', interface: 'eth0'}, ['VipOutsideSubnet']],
+  [{vip: '198.51.100.9', interface: 'missing0'}, ['VipOutsideSubnet']],
+  [{vip: '198.51.101.9', interface: 'lan0'}, ['VipOutsideSubnet']],
+  [{vip: '198.51.100.9', interface: 'lan0'}, undefined],
+  [{vip: '198.51.100.9', interface: 'bare0'}, undefined],
+  [{vip: '198.51.100.9', interface: 'eth0', vip_prefix: 32}, undefined],
+])('the network %j gets the refusals %j', (network, codes) => {
+  const config = configOf(3, {network});
+  const surveys = config.nodes.controllers.map(({hostname, ip_address}) => {
+    const interfaces = Object.entries({eth0: [`${ip_address}/24`], lan0: ['198.51.100.1/24'], bare0: ['fe80::1/64']});
+    return [
+      hostname,
+      seen(survey(ip_address, {interfaces: interfaces.map(([name, addresses]) => ({name, addresses}))})),
+    ];
+  });
+  const snapshot = withReadings(bareSnapshot(config), 'survey', Object.fromEntries(surveys));
+  expect(keepalivedPhase.plan(snapshot, config).findings?.map(({code}) => code)).toEqual(codes);
+});
+
 it('running members are reloaded, after a check that the address is free, before a new VIP is waited for', () => {
   const serving = servingCluster();
   const withoutVip = Object.entries(serving.hosts.keepalived).map(([host, {value}]) => [

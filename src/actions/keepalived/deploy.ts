@@ -16,7 +16,7 @@ import {distributionOn} from '../platform.ts';
 import {check, step} from '../step.ts';
 import {vipView} from './candidates.ts';
 import {keepalivedFileSteps, witnessSocket} from './deploy-files.ts';
-import {firstOwner, interfaceRefusals, vipInterface, vrrpVersion} from './settings.ts';
+import {firstOwner, interfaceRefusals, subnetRefusals, vipInterface, vrrpVersion} from './settings.ts';
 
 const unit = 'keepalived.service';
 
@@ -39,7 +39,7 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const controllers = controllersWith(config, 'keepalived');
   const first = firstOwner(config);
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
-  const blockers = interfaceRefusals(snapshot, config);
+  const blockers = [...interfaceRefusals(snapshot, config), ...subnetRefusals(snapshot, config)];
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   // A reload does not move the VIP. In case one fails, the most likely owner is reloaded last.
   const reloadOrder = [...controllers].reverse();

@@ -1,9 +1,10 @@
-// The keepalived settings of one controller, as data for the template. Phase 5 refuses if the interface is unknown.
+// The keepalived settings of one controller, as data for the template. Phase 5 refuses if the interface does not fit.
 
 import {instanceName} from '../../cluster/ownership.ts';
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
+import {sameNetwork} from '../../core/ipv4.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {allHostsSupport, surveyOf} from '../platform.ts';
@@ -63,6 +64,26 @@ export function interfaceRefusals(snapshot: Snapshot, config: ClusterConfig): re
       service: 'keepalived',
       params: {wanted: config.network.interface ?? ip_address},
     }));
+}
+
+/**
+ * The configuration check only warns about the VIP's subnet if an interface is named. Here its addresses are known. An
+ * interface without an IPv4 address may exist for the VIP alone.
+ */
+export function subnetRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const {vip, vip_prefix: prefix, interface: wanted} = config.network;
+  if (wanted === undefined || prefix === 32) return [];
+  const mayCarryVip = (controller: ControllerConfig): boolean => {
+    const device = vipInterface(snapshot, config, controller);
+    const {addresses = []} =
+      surveyOf(snapshot, controller.hostname)?.interfaces.find(({name}) => name === device) ?? {};
+    const own = addresses.flatMap((cidr) => /^[\d.]+(?=\/|$)/.exec(cidr) ?? []);
+    return own.length === 0 || [controller.ip_address, ...own].some((address) => sameNetwork(address, vip, prefix));
+  };
+  if (controllersWith(config, 'keepalived').some(mayCarryVip)) return [];
+  return [
+    {code: 'VipOutsideSubnet', level: 'critical', where: 'cluster', service: 'keepalived', params: {vip, wanted}},
+  ];
 }
 
 /**

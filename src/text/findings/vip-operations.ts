@@ -8,6 +8,16 @@ export const vipOperationMessages = defineMessages({
     en: ['{host} has no interface {wanted}.', "Correct network.interface or the controller's ip_address."],
     ko: ['{host}에 {wanted} 인터페이스가 없습니다.', 'network.interface 또는 컨트롤러 주소를 고치십시오.'],
   }),
+  VipOutsideSubnet: refusal({
+    en: [
+      'The VIP {vip} is not in the subnet of {wanted} on any controller.',
+      'Correct network.vip or network.interface. For an address that is routed to the controllers, set network.vip_prefix to 32.',
+    ],
+    ko: [
+      'VIP {vip}이(가) 어느 컨트롤러에서도 {wanted}의 서브넷에 속하지 않습니다.',
+      'network.vip 또는 network.interface를 고치십시오. 컨트롤러로 라우팅되는 주소라면 network.vip_prefix를 32로 설정하십시오.',
+    ],
+  }),
   VipWithoutStandby: notice({
     en: [
       'keepalived is enabled only on {host}, so the VIP cannot fail over.',

@@ -108,8 +108,8 @@ const wrongFiles: readonly Wrong[] = [
     says: /is also the IP address of/,
   },
   {
-    title: 'a VIP in no controller network',
-    change: (text) => text.replace(/vip: \d+\.\d+\.\d+\.100/, 'vip: 192.0.2.1'),
+    title: 'a VIP in no controller network, without a named interface',
+    change: (text) => text.replace(/vip: \d+\.\d+\.\d+\.100/, 'vip: 192.0.2.1').replace(/^ +interface: .*\n/m, ''),
     code: 78,
     says: /not in the subnet of any controller/,
   },
