@@ -42,7 +42,7 @@ export const plainName = z
   .string()
   .regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}$/, 'letters, digits, _ and -, beginning with a letter');
 
-/** The name of a Slurm partition, QOS or account. Slurm takes more, but these need no quoting in any of its commands. */
+/** The name of a Slurm partition, QOS or account. Slurm takes more, but these need no quoting in its commands. */
 export const slurmName = z
   .string()
   .regex(/^\w[\w.@+-]{0,63}$/, 'up to 64 letters, digits and _ . @ + -, beginning with a letter or a digit');

@@ -62,7 +62,7 @@ export class SshRoutes {
     return new SshSession(settings, (progress, signal) => connectSsh(settings, via, progress, signal, password));
   }
 
-  /** Opens the stream through ProxyCommand or the last jump host. Each jump host is reached through the previous one. */
+  /** Opens the stream through ProxyCommand or the last jump host. Each is reached through the previous one. */
   #via(settings: SshSettings, ssh: SshConfig, depth: number): OpenVia | undefined {
     const {proxyCommand} = settings;
     if (proxyCommand !== undefined) return (signal) => openProxyCommand(proxyCommand, settings, signal);

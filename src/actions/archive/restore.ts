@@ -45,8 +45,8 @@ export function snapshotName(id: string): Text {
 type ChosenSnapshot = {readonly id: string; readonly name: Text; readonly evidence?: EvidenceTable};
 
 /**
- * Replaces `latest` with an ID, so that the run restores the snapshot that the operator confirmed. If the list lacks the
- * snapshot, the run looks for it again and stops before any change if it does not exist.
+ * Replaces `latest` with an ID, so that the run restores the snapshot that the operator confirmed. If the list lacks
+ * the snapshot, the run looks for it again and stops before any change if it does not exist.
  */
 function chooseSnapshot(from: string, listing: ResticListing | undefined): ChosenSnapshot {
   const asGiven = {id: from, name: snapshotName(from)};

@@ -60,7 +60,7 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   };
 }
 
-/** The start steps wait until one controller holds the VIP, which can depend on the configuration of a running member. */
+/** The start steps wait for one VIP owner, which can depend on the configuration of a running member. */
 function reloadsBeforeStart(snapshot: Snapshot, config: ClusterConfig, members: readonly HostName[]): readonly Step[] {
   const running = members.filter((host) => isRunning(readingValue(readingOf(snapshot, 'keepalived', host))?.unit));
   const reloads = running.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'}));
