@@ -217,6 +217,7 @@ async function readAccounts(reader: HostReader, signal: AbortSignal): Promise<In
 
 /** With slurmdbd, AccountingStoragePass is not a password, but the path of a second munge socket. */
 export function withoutSlurmPasswords(conf: string): string {
-  const mungeSocket = /^\s*AccountingStoragePass\s*=\s*(socket=)?\/[\w./-]+\s*(#.*)?$/i;
-  return conf.replaceAll(/^.*$/gm, (line) => (mungeSocket.test(line) ? line : line.replace(/(Pass\s*=).*/i, '$1')));
+  // A comment after the path is dropped, because it may contain an earlier password.
+  const mungeSocket = /^\s*AccountingStoragePass\s*=\s*(socket=)?\/[\w./-]+(?=\s*(#|$))/i;
+  return conf.replaceAll(/^.*$/gm, (line) => mungeSocket.exec(line)?.[0] ?? line.replace(/(Pass\s*=).*/i, '$1'));
 }

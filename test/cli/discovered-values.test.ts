@@ -45,6 +45,7 @@ it('of two masters that the sentinels monitor, the one on port 6379 is chosen', 
 it.each([
   ['AccountingStoragePass=/run/munge/campus.socket', 'AccountingStoragePass=/run/munge/campus.socket'],
   ['AccountingStoragePass=hidden', 'AccountingStoragePass='],
+  ['AccountingStoragePass=/run/m # was hidden', 'AccountingStoragePass=/run/m'],
   ['StoragePass=/hidden', 'StoragePass='],
   ['AccountingStoragePass=/run/m JobCompPass=hidden', 'AccountingStoragePass='],
 ])('the Slurm setting %s is read as %s', (line, expected) => {
