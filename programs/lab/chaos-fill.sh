@@ -2,7 +2,7 @@
 # fallocate writes no data, so the sparse disk image does not grow on the host.
 mkdir -p "$1" && cd "$1" || exit 1
 count=0
-# The cluster frees space meanwhile, for example its reserve for Slurm's state. That space is filled too.
+# Other processes can free space between the last allocation and the write. That space is filled too.
 for round in 1 2 3 4 5 6 7 8 9 10; do
   for size in 256M 16M 1M 64K 4K; do
     while count=$((count + 1)); fallocate -l "$size" "fill-$count" 2> /dev/null; do :; done

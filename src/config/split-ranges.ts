@@ -30,11 +30,12 @@ function splitEntry(document: Document, entry: YAMLMap, groupOf: (node: HostName
   const names = expandHostlist(String(entry.get('hostname')));
   const groups = names.map(groupOf);
   const starts = [...groups.keys()].filter((position) => groups[position] !== groups[position - 1]);
+  if (starts.length <= 1) return [entry];
   const written = entry.toJS(document);
   const hasLiteralAddresses = [written.ip_address, written.aliases ?? []]
     .flat()
     .every((each) => ipv4.safeParse(each).success);
-  if (starts.length <= 1 || !hasLiteralAddresses) return [entry];
+  if (!hasLiteralAddresses) return [entry];
   const ranges = starts.flatMap((start, index) =>
     hostlistItems(compressHostlist(names.slice(start, starts[index + 1]))),
   );

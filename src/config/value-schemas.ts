@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import {Secret} from '../core/secret.ts';
+import {slurmNamePattern} from '../core/slurm-conf.ts';
 import {expandHostlist} from '../core/slurm-hostlist.ts';
 
 export const hostname = z
@@ -42,10 +43,9 @@ export const plainName = z
   .string()
   .regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}$/, 'letters, digits, _ and -, beginning with a letter');
 
-/** The name of a Slurm partition, QOS or account. Slurm takes more, but these need no quoting in its commands. */
 export const slurmName = z
   .string()
-  .regex(/^\w[\w.@+-]{0,63}$/, 'up to 64 letters, digits and _ . @ + -, beginning with a letter or a digit');
+  .regex(slurmNamePattern, 'up to 64 letters, digits and _ . @ + -, beginning with a letter or a digit');
 
 /** 0 is root, and 65534 and 65535 are reserved for the account `nobody`. */
 export const accountNumber = z

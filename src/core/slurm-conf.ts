@@ -3,6 +3,9 @@
 import {unquoted, withoutComment} from './config-syntax.ts';
 import {expandHostlist} from './slurm-hostlist.ts';
 
+/** The name of a partition, QOS, account or reservation. It needs no quoting and cannot be mistaken for an option. */
+export const slurmNamePattern = /^[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,63}$/;
+
 /** The settings on one line. Keys keep their spelling, although Slurm ignores their case. */
 export type SlurmLine = readonly (readonly [key: string, value: string])[];
 

@@ -7,6 +7,7 @@ import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {bounded} from './deadlines.ts';
 import {messageOf, timeoutError} from './errors.ts';
+import {cleanText} from './output.ts';
 import type {SshSettings} from './ssh-settings.ts';
 
 const maxErrorLength = 500;
@@ -50,7 +51,7 @@ function withTokens(command: string, {host, address, port, user}: SshSettings): 
 }
 
 function lastLine(output: string): string {
-  return (output.trim().split('\n').at(-1) ?? '').replaceAll(/\p{Cc}/gu, '');
+  return cleanText(output).trim().split('\n').at(-1) ?? '';
 }
 
 function proxyFailure(where: string, why: Text): HpchaError {

@@ -33,6 +33,7 @@ export type JumpSpec = {readonly host: string; readonly user?: string; readonly 
 /** The schema's defaults. A value equal to its default may not have been set, so it does not override ~/.ssh/config. */
 const defaultUser = 'root';
 const defaultPort = 22;
+/** No host has this name, so it matches only the blocks that apply to every host. */
 const nameWithoutBlock = '_';
 const defaultKeyNames = ['id_ed25519', 'id_ecdsa', 'id_rsa'];
 

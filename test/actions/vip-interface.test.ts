@@ -39,7 +39,7 @@ it.each([
   expect(keepalivedPhase.plan(snapshot, config).findings?.map(({code}) => code)).toEqual(codes);
 });
 
-it('running members are reloaded, after a check that the address is free, before a new VIP is waited for', () => {
+it('running members are reloaded, after a check that the new VIP is free, before its owner is waited for', () => {
   const serving = servingCluster();
   const withoutVip = Object.entries(serving.hosts.keepalived).map(([host, {value}]) => [
     host,

@@ -66,8 +66,8 @@ function reloadsBeforeStart(snapshot: Snapshot, config: ClusterConfig, members: 
   const reloads = running.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'}));
   const {owners, candidates} = vipView(snapshot, config);
   const hasOtherAddress = owners.length === 0 && candidates.some(({facts}) => facts?.vrrpState === 'MASTER');
-  // After a change of network.vip, any member may take the new address as soon as it has been reloaded. So the address
-  // is checked only before the first reload, and its owner only after the last.
+  // After a change of network.vip, any member may take the new VIP as soon as it has been reloaded. So the VIP is
+  // checked only before the first reload, and its owner only after the last.
   if (hasOtherAddress)
     return reloads.map((each, index) => ({
       ...each,

@@ -2,6 +2,7 @@
 // schemas.
 
 import * as z from 'zod';
+import {slurmNamePattern} from '../../core/slurm-conf.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import {toSlurmMemory, toSlurmTime} from '../../core/slurm-units.ts';
 import {unixNamePattern} from '../../core/unix-name.ts';
@@ -13,8 +14,7 @@ export const jobIdSchema = z
   .max(500)
   .refine((text) => parseJobId(text) !== null, 'a job ID as printed by squeue');
 
-/** The name of a partition, account, QOS or reservation. It cannot be mistaken for an option. */
-const word = z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_.@+-]{0,63}$/, expects('slurm-name'));
+const word = z.string().regex(slurmNamePattern, expects('slurm-name'));
 const words = z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_.@+,-]{0,255}$/, expects('slurm-name'));
 /** A single line of free text. */
 const text = (longest: number): z.ZodString =>
