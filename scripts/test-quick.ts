@@ -4,8 +4,9 @@
 import {execFileSync} from 'node:child_process';
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {dirname} from 'node:path';
+import {failureList} from './test/failure-list.ts';
 import {reachedTests} from './test/reach.ts';
-import {check, say, secondsSinceStart, type Tally} from './test/step.ts';
+import {addFailures, check, say, secondsSinceStart, type Tally} from './test/step.ts';
 import {vitest} from './test/vitest.ts';
 
 const timesPath = 'node_modules/.cache/hpcha-test-times.json';
@@ -28,7 +29,7 @@ function changedFiles(): readonly string[] {
 const isPure = (file: string): boolean => !/^test\/(lab|screen|long|package|web-ui\/browser)\//.test(file);
 
 const changed = changedFiles();
-const tally: Tally = {passed: 0, failed: 0};
+const tally: Tally = {passed: 0, failed: 0, failures: []};
 const modules = changed.filter((path) => /\.(tsx?|json|css)$/.test(path) && existsSync(path));
 if (modules.length > 0)
   await check(tally, 'lint', 'lint and format', 'biome', [
@@ -56,7 +57,7 @@ if (chosen.length > 0) {
     ['--maxWorkers=100%'],
   );
   tally.passed += report.passed;
-  tally.failed += report.failed;
+  addFailures(tally, report);
   const seconds: Record<string, number> = {};
   for (const {file, tookMs} of report.times) seconds[file] = (seconds[file] ?? 0) + tookMs / 1000;
   mkdirSync(dirname(timesPath), {recursive: true});
@@ -64,5 +65,6 @@ if (chosen.length > 0) {
 }
 const leftOut = reached.slice(chosen.length).map(({file}) => file);
 if (leftOut.length > 0) process.stdout.write(`\nnot run for lack of time (npm test runs them): ${leftOut.join(' ')}\n`);
+process.stdout.write(failureList('FAILED', tally.failures));
 process.stdout.write(`\n${secondsSinceStart()} s\n${tally.passed} passed, ${tally.failed} failed\n`);
 process.exitCode = tally.failed === 0 ? 0 : 1;

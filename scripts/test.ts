@@ -5,7 +5,8 @@ import {cpus, tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {labName} from '../test/lab/support/deployed-lab.ts';
 import {wipe} from '../test/lab/support/take-down.ts';
-import {check, run, say, type Tally} from './test/step.ts';
+import {type Failure, failureList} from './test/failure-list.ts';
+import {addFailures, check, run, say, type Tally} from './test/step.ts';
 import {type Report, type Timed, vitest} from './test/vitest.ts';
 
 const long = process.argv.includes('long');
@@ -15,8 +16,8 @@ const only = process.argv.filter((word) => word.startsWith('--only=')).map((word
 const shards = process.argv
   .flatMap((word) => /^--shard=(.+)/.exec(word)?.slice(1) ?? [])
   .map((name) => `test/long/${name}.test.ts`);
-const tally: Tally = {passed: 0, failed: 0};
-const unsteady: string[] = [];
+const tally: Tally = {passed: 0, failed: 0, failures: []};
+const unsteady: Failure[] = [];
 const times: Timed[] = [];
 
 /**
@@ -58,7 +59,7 @@ async function project(name: string, more: readonly string[] = []): Promise<void
     !['pure', 'chaos', 'lifecycle'].includes(name) && !report.failedFiles.some((file) => file.includes('/chaos'));
   if (mayRetry && report.failedFiles.length > 0 && report.failedFiles.length <= maxRetriedFiles)
     toRetry.set(name, report);
-  else tally.failed += report.failed;
+  else addFailures(tally, report);
   say(`tests: ${name}: done`);
 }
 
@@ -67,12 +68,12 @@ async function project(name: string, more: readonly string[] = []): Promise<void
  * file that passes only then is reported as unsteady, which is a defect to fix.
  */
 async function retryFailedFiles(): Promise<void> {
-  for (const [name, {failedFiles, failed}] of toRetry) {
+  for (const [name, {failedFiles, failed, failures}] of toRetry) {
     say(`tests: ${name}, once more: ${failedFiles.join(' ')}`);
     const second = await vitest(name, failedFiles, [], environmentOf(name));
     tally.passed += Math.max(0, failed - second.failed);
-    tally.failed += second.failed;
-    if (second.failed === 0) unsteady.push(...failedFiles);
+    addFailures(tally, second);
+    if (second.failed === 0) unsteady.push(...failures);
   }
   toRetry.clear();
 }
@@ -169,7 +170,7 @@ say(`done; ${cpus().length} CPUs were busy for ${Math.round(busySeconds() - busy
 process.stdout.write('\nThe 20 slowest tests:\n');
 for (const {file, title, tookMs} of times.sort((a, b) => b.tookMs - a.tookMs).slice(0, 20))
   process.stdout.write(`${(tookMs / 1000).toFixed(1).padStart(7)} s  ${file}: ${title}\n`);
-process.stdout.write('\n');
-for (const file of unsteady) process.stdout.write(`UNSTEADY, passed at the second try only: ${file}\n`);
+process.stdout.write(failureList('UNSTEADY, passed at the second try only', unsteady));
+process.stdout.write(`${failureList('FAILED', tally.failures)}\n`);
 process.stdout.write(`${tally.passed} passed, ${tally.failed} failed\n`);
 process.exitCode = tally.failed === 0 ? 0 : 1;

@@ -2,8 +2,14 @@
 
 import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';
+import type {Failure} from './failure-list.ts';
 
-export type Tally = {passed: number; failed: number};
+export type Tally = {passed: number; failed: number; readonly failures: Failure[]};
+
+export function addFailures(total: Tally, part: Tally): void {
+  total.failed += part.failed;
+  total.failures.push(...part.failures);
+}
 
 const started = Date.now();
 
@@ -22,11 +28,14 @@ export function run(
   command: string,
   args: readonly string[],
   env: NodeJS.ProcessEnv = process.env,
+  onLine?: (line: string) => void,
 ): Promise<number> {
   const child = spawn(command, args, {stdio: ['ignore', 'pipe', 'pipe'], env});
   for (const stream of [child.stdout, child.stderr]) {
     createInterface({input: stream}).on('line', (line) => {
-      if (line.trim() !== '') process.stdout.write(`${name.padEnd(8)} ${line}\n`);
+      if (line.trim() === '') return;
+      process.stdout.write(`${name.padEnd(8)} ${line}\n`);
+      onLine?.(line);
     });
   }
   return new Promise((resolve) => {
@@ -47,8 +56,14 @@ export async function check(
   args: readonly string[],
 ): Promise<boolean> {
   say(title);
-  const good = (await run(name, command, args)) === 0;
+  let lastLines: readonly string[] = [];
+  const keepLastLines = (line: string): void => {
+    lastLines = [...lastLines.slice(-4), line];
+  };
+  const good = (await run(name, command, args, process.env, keepLastLines)) === 0;
   tally[good ? 'passed' : 'failed'] += 1;
-  if (!good) say(`FAILED: ${title}`);
-  return good;
+  if (good) return true;
+  say(`FAILED: ${title}`);
+  tally.failures.push({place: title, message: lastLines.join('\n')});
+  return false;
 }

@@ -4,12 +4,16 @@ import {chmodSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join, relative} from 'node:path';
 import * as z from 'zod';
+import type {Failure} from './failure-list.ts';
 import {run, type Tally} from './step.ts';
 
 /** The duration of a test, or of the hooks of a file (a deployment, for instance). */
 export type Timed = {readonly file: string; readonly title: string; readonly tookMs: number};
 
-export type Report = Tally & {readonly failedFiles: readonly string[]; readonly times: readonly Timed[]};
+export type Report = Tally & {
+  readonly failedFiles: readonly string[];
+  readonly times: readonly Timed[];
+};
 
 const reportSchema = z.object({
   numPassedTests: z.number(),
@@ -18,9 +22,17 @@ const reportSchema = z.object({
     z.object({
       name: z.string(),
       status: z.string(),
+      message: z.string().optional(),
       startTime: z.number(),
       endTime: z.number(),
-      assertionResults: z.array(z.object({fullName: z.string(), duration: z.number().nullish()})),
+      assertionResults: z.array(
+        z.object({
+          fullName: z.string(),
+          status: z.string(),
+          duration: z.number().nullish(),
+          failureMessages: z.array(z.string()).nullish(),
+        }),
+      ),
     }),
   ),
 });
@@ -61,7 +73,18 @@ export async function vitest(
   );
   const report = readReport(path);
   rmSync(directory, {recursive: true, force: true});
-  return {...report, failed: report.failed + (status !== 0 && report.failed === 0 ? 1 : 0)};
+  if (status === 0 || report.failed > 0) return report;
+  const unexplained = {place: project, message: `vitest exited with ${status}, although no test failed`};
+  return {...report, failed: 1, failures: report.failures.length > 0 ? report.failures : [unexplained]};
+}
+
+/** A file that cannot be loaded, or whose hook fails, has a message of its own. */
+function failuresOf({name, message, assertionResults}: z.infer<typeof reportSchema>['testResults'][number]): Failure[] {
+  const file = relative('.', name);
+  const tests = assertionResults
+    .filter(({status}) => status === 'failed')
+    .map(({fullName, failureMessages}) => ({place: `${file}: ${fullName}`, message: failureMessages?.[0] ?? ''}));
+  return message ? [{place: file, message}, ...tests] : tests;
 }
 
 function readReport(path: string): Report {
@@ -71,6 +94,7 @@ function readReport(path: string): Report {
       passed: report.numPassedTests,
       failed: report.numFailedTests,
       failedFiles: report.testResults.filter(({status}) => status === 'failed').map(({name}) => relative('.', name)),
+      failures: report.testResults.flatMap(failuresOf),
       times: report.testResults.flatMap(({name, startTime, endTime, assertionResults}) => {
         const file = relative('.', name);
         const tests = assertionResults.map(({fullName, duration}) => ({file, title: fullName, tookMs: duration ?? 0}));
@@ -79,7 +103,7 @@ function readReport(path: string): Report {
       }),
     };
   } catch (cause) {
-    process.stdout.write(`no report from vitest: ${String(cause)}\n`);
-    return {passed: 0, failed: 1, failedFiles: [], times: []};
+    const failures = [{place: 'vitest wrote no report', message: String(cause)}];
+    return {passed: 0, failed: 1, failedFiles: [], failures, times: []};
   }
 }
