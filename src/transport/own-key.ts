@@ -8,6 +8,7 @@ import {HpchaError} from '../core/error.ts';
 import {joinTexts} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {messageOf} from './errors.ts';
+import {generateEd25519Pair, type KeyPair} from './generate-ed25519-pair.ts';
 import {findIdentities, offeredKeys} from './identities.ts';
 import {keyType} from './known-hosts.ts';
 import {localSshEnvironment} from './open-transport.ts';
@@ -46,11 +47,11 @@ export async function ownKey(node: SshNode): Promise<OwnKey> {
   // Configurations of the legacy scripts name ~/.ssh/id_rsa, and other programs infer the key type from that name.
   const pair = basename(path).includes('rsa')
     ? ssh2.utils.generateKeyPairSync('rsa', {bits: 3072, comment})
-    : ssh2.utils.generateKeyPairSync('ed25519', {comment});
+    : generateEd25519Pair(comment);
   return {publicKey: pair.public.trim(), generated: {path, write: () => writePair(path, pair)}};
 }
 
-async function writePair(path: string, pair: {readonly private: string; readonly public: string}): Promise<void> {
+async function writePair(path: string, pair: KeyPair): Promise<void> {
   try {
     await mkdir(dirname(path), {recursive: true, mode: 0o700});
     // Never overwrite a key that was created in the meantime.

@@ -7,6 +7,7 @@ import {join} from 'node:path';
 import ssh2 from 'ssh2';
 import {describe, expect, it} from 'vitest';
 import {isHpchaError} from '../../src/core/error.ts';
+import {generateEd25519Pair} from '../../src/transport/generate-ed25519-pair.ts';
 import {openHostKeyCheck} from '../../src/transport/host-keys.ts';
 import {
   fingerprint,
@@ -26,10 +27,7 @@ const hashed = [
 const key = Buffer.from(blob, 'base64');
 
 function newKey(type: 'ed25519' | 'ecdsa'): Buffer {
-  const pair =
-    type === 'ed25519'
-      ? ssh2.utils.generateKeyPairSync('ed25519')
-      : ssh2.utils.generateKeyPairSync('ecdsa', {bits: 256});
+  const pair = type === 'ed25519' ? generateEd25519Pair() : ssh2.utils.generateKeyPairSync('ecdsa', {bits: 256});
   return Buffer.from(pair.public.split(' ')[1] ?? '', 'base64');
 }
 const otherKey = newKey('ed25519');

@@ -9,11 +9,12 @@ import {join} from 'node:path';
 import type {Connection, ServerChannel} from 'ssh2';
 import ssh2 from 'ssh2';
 import type {SshConfig} from '../../src/config/schema.ts';
+import {generateEd25519Pair} from '../../src/transport/generate-ed25519-pair.ts';
 
 const {generateKeyPairSync, parseKey} = ssh2.utils;
 
 export type Keys = {readonly private: string; readonly public: string};
-export const newKeys = (): Keys => generateKeyPairSync('ed25519');
+export const newKeys = (): Keys => generateEd25519Pair();
 export const newEcdsaKeys = (): Keys => generateKeyPairSync('ecdsa', {bits: 256});
 
 export type Sshd = {
