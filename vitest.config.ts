@@ -27,11 +27,10 @@ const onLab = {
   isolate: false,
 };
 
-/** Runs the files that mostly wait first, while `npm test` has other work for the CPUs. */
+/** Runs the file that mostly waits first, while the labs of `machines` and `faults` keep the CPUs busy. */
 class WaitingFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const waits = ({moduleId}: TestSpecification): number =>
-      Number(/lab\/cluster\/(drill|stop-start)\./.test(moduleId));
+    const waits = ({moduleId}: TestSpecification): number => Number(moduleId.includes('lab/cluster/stop-start.'));
     return (await super.sort(files)).toSorted((a, b) => waits(b) - waits(a));
   }
 }
@@ -58,7 +57,10 @@ export default defineConfig({
             'test/web-ui/browser/**',
             'node_modules/**',
           ],
-          testTimeout: 60_000,
+          // These limits only detect a hang. They must hold on a slow machine, because this project is never retried.
+          testTimeout: 180_000,
+          hookTimeout: 180_000,
+          expect: {poll: {timeout: 20_000}},
           // These options save about 10 % of the CPU time.
           execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
           // Modules are loaded once per worker, which is much faster. No test may leave a module's state changed.

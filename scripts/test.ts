@@ -121,37 +121,40 @@ const packaged = (words: readonly string[], niceness = 0): Promise<boolean> =>
     ...words,
   ]);
 
+/** CPU time is the bottleneck, so the tests on bare hosts run while the shared cluster is deployed. */
+async function labLanes(): Promise<void> {
+  const onMachines = Promise.all([project('machines'), project('faults')]);
+  await wipe(labName);
+  await Promise.all([project('cluster'), onMachines]);
+  // These two assert short times, so nothing runs beside them.
+  await project('deadlines');
+  await project('chaos');
+  // The lifecycle project deletes the controllers of the shared lab, so the retries come first.
+  await retryFailedFiles();
+  await project('lifecycle');
+  await wipe(labName);
+}
+
 /**
- * CPU time is the bottleneck, so the tests on bare hosts run while the cluster is deployed. Tests without deadlines
- * start afterwards and use the idle time.
+ * The other projects run while no lab is up. A busy lab has dozens of runnable processes, which starve a test that is
+ * never retried, and even an idle lab takes much of a CPU.
  */
-async function inLanes(): Promise<void> {
+async function shortRun(): Promise<void> {
   const needsLab = labProjects.some(isSelected);
-  const made = needsLab || isSelected('package') ? packaged(['executable']) : Promise.resolve(false);
-  const labs = Promise.all([made, needsLab && labIsPossible()]).then((both) => both.every(Boolean));
-  const onLab = async (name: string): Promise<void> => {
-    if (await labs) await project(name);
-  };
-  const onMachines = Promise.all([onLab('machines'), onLab('faults'), checks(labs)]);
-  const screens = onMachines.then(() => project('screen'));
-  const onCluster = async (): Promise<void> => {
-    if (!(await labs)) return;
-    await wipe(labName);
-    await Promise.all([project('cluster'), screens]);
-  };
+  const executableBuilt = needsLab || isSelected('package') ? packaged(['executable']) : Promise.resolve(false);
+  const labPossible = Promise.resolve(needsLab && labIsPossible());
+  await Promise.all([checks(labPossible), labPossible, executableBuilt]);
   const packages = async (): Promise<void> => {
-    await screens;
-    if (isSelected('package') && (await made) && (await packaged(['npm', 'deb', '--as-built'], 19)))
+    if (isSelected('package') && (await executableBuilt) && (await packaged(['npm', 'deb', '--as-built'], 19)))
       await project('package');
   };
-  await Promise.all([onCluster(), onMachines.then(() => project('pure', ['--maxWorkers=100%'])), packages()]);
-  // These two assert short times, so nothing runs beside them.
-  await onLab('deadlines');
-  await onLab('chaos');
-  await browserProject();
+  const withoutLab = async (): Promise<void> => {
+    await project('pure', ['--maxWorkers=100%']);
+    await Promise.all([project('screen'), browserProject()]);
+  };
+  await Promise.all([withoutLab(), packages()]);
   await retryFailedFiles();
-  // This deletes the controllers of the shared lab, so the retries come first.
-  await onLab('lifecycle');
+  if ((await executableBuilt) && (await labPossible)) await labLanes();
 }
 
 async function longRun(): Promise<void> {
@@ -160,10 +163,9 @@ async function longRun(): Promise<void> {
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {
-  await (long ? longRun() : inLanes());
+  await (long ? longRun() : shortRun());
   await retryFailedFiles();
 }
-if (!long && process.getuid?.() === 0 && labProjects.some(isSelected)) await wipe(labName);
 rmSync(states, {recursive: true, force: true});
 
 say(`done; ${cpus().length} CPUs were busy for ${Math.round(busySeconds() - busyBefore)} s in total`);

@@ -37,8 +37,8 @@ const reportSchema = z.object({
   ),
 });
 
-/** Projects without deadlines run at a lower priority than the labs. */
-const niceness: Readonly<Record<string, number>> = {pure: 10, package: 19};
+/** The package tests have no deadlines, so they use the CPU time that the other projects leave. */
+const niceness: Readonly<Record<string, number>> = {package: 19};
 
 /** Runs a project or some of its files. A non-zero exit without a failed test counts as one failure. */
 export async function vitest(
