@@ -3,7 +3,8 @@
 # shellcheck shell=bash
 #
 # usage: VERB VOLUME MOUNT_POINT BRICK_PATH STATE_DIRECTORY RUN_DIRECTORY [ARGUMENT...]
-#   check               One pass, if anything gives a reason for it. Writes the report that `status` reads.
+#   check STALL_SECONDS One pass, if anything gives a reason for it. Writes the report that `status` reads, which counts
+#                       the pending entries as stalled after so many seconds without progress.
 #   heal STALL_SECONDS  Passes until nothing is pending. Fails after so many seconds without progress.
 #   settle PATH BRICK   Takes the version of PATH on BRICK (host:/path) and keeps the others.
 set -u
@@ -299,6 +300,7 @@ has_indexed_entries() {
 }
 
 check() {
+  local stall_limit=$1
   request_scan
   # A mount that is missing or has no quorum has findings of its own.
   if ! is_mounted || ! timeout -k 1 20 ls "$mount/.hpcha" >/dev/null 2>&1; then write_report result=skipped && return; fi
@@ -317,7 +319,7 @@ check() {
   repair_pass "$work/sample"
   # The daemon starts a heal when it is told to, and otherwise only after cluster.heal-timeout.
   if $has_all_bricks && { $changed || [ -s "$work/pending" ]; }; then gluster_cli volume heal "$volume" >/dev/null; fi
-  if [ "$stalled_seconds" -ge 300 ]; then report_counts "$(wc -l <"$work/lasting")"; else report_counts 0; fi
+  if [ "$stalled_seconds" -ge "$stall_limit" ]; then report_counts "$(wc -l <"$work/lasting")"; else report_counts 0; fi
 }
 
 heal() {

@@ -50,7 +50,7 @@ const thresholdsSchema = z.strictObject({
     .positive()
     .default(10)
     .describe(
-      'Accepted for compatibility and has no effect. The warning about pending Gluster heals does not depend on it.',
+      'Minutes without progress after which a Gluster self-heal is reported as stalled. Run setup after changing it.',
     ),
   certificate_warning_days: z
     .number()

@@ -105,6 +105,16 @@ describe('what cannot be repaired automatically', () => {
   });
 });
 
+it('a check counts a pending entry as stalled only after the given time without progress', () => {
+  const stalled = (seconds: string) => {
+    writeFileSync(join(root, 'state/suspects'), '/\0');
+    run('check', seconds);
+    return /^stalled=(\d+)$/m.exec(readFileSync(join(root, 'run/checks/gluster-repair'), 'utf8'))?.[1];
+  };
+  mkdirSync(join(root, 'state'));
+  expect(['600', '600', '600', '0'].map(stalled)).toEqual(['0', '0', '0', '1']);
+});
+
 describe('a check that fails', () => {
   const report = () => /^result=(\w+)$/m.exec(readFileSync(join(root, 'run/checks/gluster-repair'), 'utf8'))?.[1];
   function check(healInfo: 'works' | 'fails') {
@@ -112,7 +122,7 @@ describe('a check that fails', () => {
     writeFileSync(join(root, 'bin/gluster'), `#!/bin/sh\n${failure}${fakes.gluster}\n`);
     mkdirSync(join(root, 'state'), {recursive: true});
     writeFileSync(join(root, 'state/suspects'), '/\0');
-    return [run('check').status, report()];
+    return [run('check', '600').status, report()];
   }
 
   it('is reported only the third time in a row, because one fails whenever a brick restarts during it', () => {

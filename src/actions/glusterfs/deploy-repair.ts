@@ -33,9 +33,10 @@ export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
 
 export function repairSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const isReplicated = config.storage.gluster.replica_count > 1;
+  const stallSeconds = Math.ceil(config.thresholds.heal_pending_warning_minutes * 60);
   const loop = render('glusterfs/repair-loop.sh', {
     saveStore: [guardScript, 'save', store, storeBackup],
-    check: isReplicated ? [repairScript, ...repairArguments('check', config)] : [],
+    check: isReplicated ? [repairScript, ...repairArguments('check', config), String(stallSeconds)] : [],
     seconds: 20,
   });
   const service = render('glusterfs/repair.service', {

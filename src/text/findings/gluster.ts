@@ -78,11 +78,11 @@ export const glusterMessages = defineMessages({
   }),
   GlusterHealStalled: withAdvice({
     en: [
-      'Self-heal of {volume} has made no progress for 5 minutes although all bricks are connected (entries left: {count}).',
+      'Self-heal of {volume} has stopped making progress although all bricks are connected (entries left: {count}).',
       'Run hpcha-tui heal-gluster to list them.',
     ],
     ko: [
-      '모든 브릭이 연결되어 있지만 {volume}의 복구(heal)가 5분 동안 진행되지 않았습니다(남은 항목: {count}개).',
+      '모든 브릭이 연결되어 있지만 {volume}의 복구(heal)가 더 이상 진행되지 않습니다(남은 항목: {count}개).',
       'hpcha-tui heal-gluster로 목록을 확인하십시오.',
     ],
   }),

@@ -73,8 +73,8 @@ export const glusterRules = {
     ko: '심각: 컨트롤러의 자동 복구가 EIO를 반환하거나 GFID가 서로 다른 항목을 발견했으나 복구하지 못한 경우.',
   },
   GlusterHealStalled: {
-    en: 'Warning if all bricks are connected, entries have been pending for 5 minutes, and none was healed.',
-    ko: '경고: 모든 브릭이 연결된 상태에서 항목이 5분 동안 대기하고 하나도 복구되지 않은 경우.',
+    en: 'Warning if all bricks are connected, entries have been pending for thresholds.heal_pending_warning_minutes, and none was healed.',
+    ko: '경고: 모든 브릭이 연결된 상태에서 항목이 thresholds.heal_pending_warning_minutes 동안 대기하고 하나도 복구되지 않은 경우.',
   },
   GlusterVersionsKept: {
     en: 'Info if the directory .hpcha/kept on the volume contains versions that a repair replaced.',
