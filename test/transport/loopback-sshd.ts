@@ -9,13 +9,12 @@ import {join} from 'node:path';
 import type {Connection, ServerChannel} from 'ssh2';
 import ssh2 from 'ssh2';
 import type {SshConfig} from '../../src/config/schema.ts';
-import {generateEd25519Pair} from '../../src/transport/generate-ed25519-pair.ts';
+import {generateEd25519Pair, type KeyPair} from '../../src/transport/generate-ed25519-pair.ts';
 
 const {generateKeyPairSync, parseKey} = ssh2.utils;
 
-export type Keys = {readonly private: string; readonly public: string};
-export const newKeys = (): Keys => generateEd25519Pair();
-export const newEcdsaKeys = (): Keys => generateKeyPairSync('ecdsa', {bits: 256});
+export const newKeys = (): KeyPair => generateEd25519Pair();
+export const newEcdsaKeys = (): KeyPair => generateKeyPairSync('ecdsa', {bits: 256});
 
 export type Sshd = {
   readonly port: number;
@@ -37,8 +36,8 @@ export type Sshd = {
 };
 
 export type SshdOptions = {
-  readonly hostKeys: readonly Keys[];
-  readonly authorized: readonly Keys[];
+  readonly hostKeys: readonly KeyPair[];
+  readonly authorized: readonly KeyPair[];
   /** A password that sshd requests directly or through PAM. Without it, only keys are accepted. */
   readonly password?: {readonly text: string; readonly by: 'password' | 'keyboard-interactive'};
   /** Instead of running the command by /bin/sh. */
@@ -141,9 +140,9 @@ export async function startSilent(): Promise<{readonly port: number; close(): Pr
 
 /** A directory with a private key and a known_hosts for that server, and the ssh section that names them. */
 export function clientSide(
-  keys: Keys,
+  keys: KeyPair,
   port: number,
-  knownKeys: readonly Keys[],
+  knownKeys: readonly KeyPair[],
   more: Partial<SshConfig> = {},
 ): SshConfig {
   const dir = mkdtempSync(join(tmpdir(), 'hpcha-client-'));

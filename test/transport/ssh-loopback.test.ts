@@ -9,11 +9,12 @@ import type {HpchaError} from '../../src/core/error.ts';
 import {isHpchaError} from '../../src/core/error.ts';
 import {translate} from '../../src/core/message.ts';
 import {Secret} from '../../src/core/secret.ts';
+import type {KeyPair} from '../../src/transport/generate-ed25519-pair.ts';
 import {isUnknownHostKey} from '../../src/transport/host-keys.ts';
 import {isPasswordLoginDisabled} from '../../src/transport/ssh-errors.ts';
 import type {SshLink} from '../../src/transport/ssh-link.ts';
 import {SshRoutes} from '../../src/transport/ssh-routes.ts';
-import type {Keys, Sshd, SshdOptions} from './loopback-sshd.ts';
+import type {Sshd, SshdOptions} from './loopback-sshd.ts';
 import {clientSide, newEcdsaKeys, newKeys, nodeOn, startSilent, startSshd} from './loopback-sshd.ts';
 
 const hostKeys = newKeys();
@@ -43,7 +44,7 @@ function linkTo(ssh: ReturnType<typeof clientSide>, agent?: string): SshLink {
 }
 function link(
   server: {readonly port: number},
-  known: readonly Keys[] = [hostKeys],
+  known: readonly KeyPair[] = [hostKeys],
   more: Parameters<typeof clientSide>[3] = {},
 ): SshLink {
   return linkTo(clientSide(userKeys, server.port, known, more));
@@ -52,7 +53,7 @@ const echo = (words: string): Parameters<SshLink['exec']>[0] => ({argv: ['echo',
 const text = (bytes: Buffer): string => bytes.toString('utf8');
 
 /** A real ssh-agent that holds these keys; ends with the test. */
-async function startAgent(keys: readonly Keys[]): Promise<string> {
+async function startAgent(keys: readonly KeyPair[]): Promise<string> {
   const dir = mkdtempSync(join(tmpdir(), 'hpcha-agent-'));
   const socket = join(dir, 'socket');
   const agent = spawn('ssh-agent', ['-D', '-a', socket], {stdio: 'ignore'});
