@@ -17,3 +17,11 @@ it('many long failures give a short list that counts the rest', () => {
   expect(list.length).toBeLessThan(16_000);
   expect(list).toContain('FAILED: 88 more');
 });
+
+it('the output of a failed run is reduced to the step that failed', () => {
+  const progress = '── a stage\n✔ server1 a step\n  its output\n'.repeat(200);
+  const message = `AssertionError: run 1\n${progress}✖ server3 mount the volume\n  timed out\n✔ server1 a step`;
+  const list = failureList('FAILED', [{place: 'a', message}]);
+  expect(list).toMatch(/^ {4}AssertionError: run 1$.*^ {4}✖ server3 mount the volume\n {4}timed out\n$/ms);
+  expect(list).not.toContain('a step');
+});
