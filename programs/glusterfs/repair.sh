@@ -300,7 +300,8 @@ has_indexed_entries() {
 }
 
 check() {
-  local stall_limit=$1
+  # During an upgrade, the loop of an earlier version calls this script without the argument.
+  local stall_limit=${1:-300}
   request_scan
   # A mount that is missing or has no quorum has findings of its own.
   if ! is_mounted || ! timeout -k 1 20 ls "$mount/.hpcha" >/dev/null 2>&1; then write_report result=skipped && return; fi

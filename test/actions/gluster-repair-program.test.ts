@@ -115,6 +115,10 @@ it('a check counts a pending entry as stalled only after the given time without 
   expect(['600', '600', '600', '0'].map(stalled)).toEqual(['0', '0', '0', '1']);
 });
 
+it('a check also works without that time, as the loop of an earlier version calls it', () => {
+  expect(run('check').status).toBe(0);
+});
+
 describe('a check that fails', () => {
   const report = () => /^result=(\w+)$/m.exec(readFileSync(join(root, 'run/checks/gluster-repair'), 'utf8'))?.[1];
   function check(healInfo: 'works' | 'fails') {
