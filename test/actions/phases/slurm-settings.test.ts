@@ -52,6 +52,18 @@ describe('DefMemPerCPU', () => {
   });
 });
 
+it.each([
+  ['job_submit.lua', {job_submit: '/site/job_submit.lua'}, '-- mine'],
+  ['cgroup.conf', {cgroup: {ConstrainCore: 'yes'}, process_tracking: 'cgroup'}, 'ConstrainCore=yes'],
+])('validates %s before any host gets it, also if the site has no other setting', (name, slurm, text) => {
+  const {stages, steps} = plan(slurm, undefined, {'/site/job_submit.lua': '-- mine'});
+  expect(fileOn(steps, 'server1', `/etc/slurm/${name}`)).toContain(text);
+  const uses = stages
+    .flatMap(({id}) => steps.filter(({stage}) => stage === id))
+    .filter(({operation}) => JSON.stringify(operation).includes(text));
+  expect(uses[0].operation.kind).toBe('verify');
+});
+
 it('gives the scratch slurmctld the new files, but no accounting and no program of the site', () => {
   const slurm = {
     job_submit: '/site/job_submit.lua',
