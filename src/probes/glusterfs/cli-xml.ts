@@ -2,18 +2,13 @@
 
 import {XMLParser} from 'fast-xml-parser';
 import {HpchaError} from '../../core/error.ts';
+import {reportsGlusterLock} from '../../core/gluster-lock.ts';
 import {t} from '../../text/phrases.ts';
 
 /** An XML element with its children by name. Every child is stored in a list, even if it occurs only once. */
 export type XmlNode = {readonly [name: string]: readonly (XmlNode | string)[]};
 
 const parser = new XMLParser({ignoreAttributes: true, parseTagValue: false, isArray: (name) => name !== '?xml'});
-
-/**
- * Matches the errors for a pool-wide lock held by another client. These are worth retrying
- * (docs/development/services.md#gluster-thresholds).
- */
-const busyPattern = /Another transaction is in progress|Locking failed|Another operation is in progress/i;
 
 /** Returns the content of cliOutput. Throws `command` if opRet is not 0, and `parse` for any other kind of document. */
 export function parseCliOutput(text: string, where: string, what: string): XmlNode {
@@ -22,7 +17,7 @@ export function parseCliOutput(text: string, where: string, what: string): XmlNo
   if (output === undefined) throw new HpchaError({code: 'parse', where, what: `${what}: ${firstLine(text)}`});
   if (childText(output, 'opRet') !== '0') {
     const reason = childText(output, 'opErrstr') || `opRet ${childText(output, 'opRet')}`;
-    const busy = busyPattern.test(reason);
+    const busy = reportsGlusterLock(reason);
     throw new HpchaError({
       code: busy ? 'locked' : 'command',
       where,

@@ -10,6 +10,7 @@ import type {SecretValues} from '../../core/secret.ts';
 import {t} from '../../text/phrases.ts';
 import type {HostInspector, HostWriter, Output} from '../../transport/host.ts';
 import type {ProgramSource} from '../send-file.ts';
+import {retryWhileGlusterLocked} from './gluster-retry.ts';
 
 /** What an inspection needs. A dry run has only this context. */
 export type InspectContext = {
@@ -65,11 +66,9 @@ export async function runOrThrow(
   signal: AbortSignal,
   options: RunOptions & {readonly timeoutMs?: number} = {},
 ): Promise<Output> {
-  const output = await context.writer.run(
-    argv,
-    context.permit,
-    {timeoutMs: options.timeoutMs ?? context.timeoutMs, ...optional(options)},
-    signal,
+  const timeoutMs = options.timeoutMs ?? context.timeoutMs;
+  const output = await retryWhileGlusterLocked(argv, timeoutMs, signal, () =>
+    context.writer.run(argv, context.permit, {timeoutMs, ...optional(options)}, signal),
   );
   if (output.exitCode === 0) return output;
   throw commandFailed(context.writer.host, argv, output);

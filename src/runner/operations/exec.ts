@@ -7,11 +7,15 @@ import type {ExecOperation, Expectation} from '../../core/operation.ts';
 import {revealContent} from '../../core/secret.ts';
 import type {Output} from '../../transport/host.ts';
 import {inspectTimeoutMs, lastLines, type OperationKind, runOrThrow} from './contract.ts';
+import {retryWhileGlusterLocked} from './gluster-retry.ts';
 
 export const execKind: OperationKind<ExecOperation> = {
   async inspect(operation, {inspector}, signal) {
     const user = operation.user === undefined ? {} : {user: operation.user};
-    const inspection = inspector.inspect(operation.unless.argv, {timeoutMs: inspectTimeoutMs, ...user}, signal);
+    const {argv} = operation.unless;
+    const inspection = retryWhileGlusterLocked(argv, inspectTimeoutMs, signal, () =>
+      inspector.inspect(argv, {timeoutMs: inspectTimeoutMs, ...user}, signal),
+    );
     const output = await inspection.catch(ignoreMissingProgram);
     if (output !== null && matchesExpectation(output, operation.unless.expect)) return {needed: false};
     return {needed: true, diff: `run: ${quoteArgv(operation.argv)}\n`};
