@@ -50,7 +50,7 @@ function normalised(given: unknown, path: KeyPath, source: YamlSource): unknown 
   if (value === null || value === undefined) return value;
   const types = new Set(typesAt(clusterSchema, path));
   if (typeof value === 'string') return fromText(value, types);
-  if (types.has(typeof value) || !types.has('string')) return value;
+  if (types.has(typeof value) || types.has(value) || !types.has('string')) return value;
   // A password such as 0123 is not a number, and keeps its leading zero.
   return source.written(path) ?? String(value);
 }

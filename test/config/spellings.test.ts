@@ -2,7 +2,9 @@
 
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
+import {reviewConfig} from '../../src/config/load.ts';
 import {slurmGres, slurmTime, timeServers} from '../../src/config/spellings.ts';
+import {siteFile} from './site-file.ts';
 
 describe('a time limit of Slurm', () => {
   it('in the format of slurm.conf is unchanged', () => {
@@ -71,4 +73,9 @@ describe('time servers', () => {
       expect(timeServers(written)).toBeUndefined();
     },
   );
+});
+
+it('false stays false for a key that takes either a text or false', () => {
+  const {config} = reviewConfig('c.yaml', siteFile({rest: 'ssh: {config_file: false}\nbackup: {at: false}'}), {});
+  expect([config.ssh.config_file, config.backup.at]).toEqual([false, false]);
 });
