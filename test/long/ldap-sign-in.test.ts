@@ -100,7 +100,12 @@ it('accepts a recovery code once when all controllers receive it concurrently', 
   // A success resets the count of failed attempts, so that none of the three requests is delayed.
   expect(await login(1, {...kim, code: spareCode})).toBe(200);
   const results = await Promise.all([1, 2, 3].map((controller) => login(controller, {...kim, code: recoveryCode})));
-  expect(results.sort()).toEqual([200, 'second-factor-wrong', 'second-factor-wrong']);
+  // The first refusal can delay the last request, if that one arrives late.
+  expect(results.sort()).toEqual([
+    200,
+    expect.stringMatching(/^(locked-out|second-factor-wrong)$/),
+    'second-factor-wrong',
+  ]);
 });
 
 it('has written neither the password nor the key to a journal or the database', async () => {
