@@ -87,6 +87,7 @@ const rooms: Readonly<Record<string, Room>> = {
     packages: [],
     noNode: io,
   },
+  ansible: {rooms: ['core', 'text', 'config'], packages: ['execa', 'p-map', 'yaml', 'zod']},
   discover: {rooms: ['core', 'text', 'config', 'cluster', 'probes', 'transport'], packages: ['yaml']},
   doctor: {rooms: ['core', 'text', 'config', 'probes', 'actions'], types: ['transport'], packages: []},
   bundle: {rooms: ['core', 'text'], packages: ['execa', 'zod']},
@@ -109,6 +110,7 @@ const rooms: Readonly<Record<string, Room>> = {
   lab: {rooms: ['bundle', 'core', 'text', 'config'], packages: ['execa', 'yaml', 'zod']},
   cli: {
     rooms: [
+      'ansible',
       'bundle',
       'core',
       'text',

@@ -74,9 +74,9 @@ export function portsPage(): string {
   return page('Ports', [
     'With `network.firewall: managed` (the default), `setup` loads the nftables table `inet hpcha` on every host. ' +
       'The table drops connections to the ports below unless they come from an allowed source. It accepts all other traffic.',
-    '"Cluster hosts" are the controllers, the witness and the compute nodes in the configuration file, and the VIP. ' +
+    '"Cluster hosts" are the controllers, the witness, the compute nodes and the login nodes in the configuration file, and the VIP. ' +
       'As a source, "Controllers" include the witness and the VIP.',
-    '> **Warning:** A host that is not in the configuration file, such as a login node, cannot reach Slurm, MariaDB, Redis or GlusterFS.',
+    '> **Warning:** A host that is not in the configuration file, such as a workstation, cannot reach Slurm, MariaDB, Redis or GlusterFS.',
     table(
       ['Port', 'Protocol', 'Service', 'Listens on', 'Allowed from'],
       [

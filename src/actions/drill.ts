@@ -84,8 +84,10 @@ function buildSpec(definition: DrillDefinition, context: DrillContext): DrillSpe
   const {config, target} = context;
   const observer = chooseObserver(config, target);
   const webUnwatched = whyWebUnwatched(config, context.snapshot, target);
-  const prediction = definition.predict(context);
-  const predicted = webUnwatched === null ? withWeb(prediction) : prediction;
+  const predicted = withServicesBehindVip(definition.predict(context), {
+    web: webUnwatched === null,
+    ssh: config.network.vip_ssh_port !== undefined,
+  });
   const slowest = Math.max(0, ...Object.values(predicted).map((value) => value ?? 0));
   const observeMs = Math.max(slowest + 6_000, (definition.lasts ?? 8) * 1000);
   const mostMs = Math.max(2 * slowest + 15_000, observeMs + 15_000);
@@ -114,11 +116,13 @@ function buildSpec(definition: DrillDefinition, context: DrillContext): DrillSpe
 }
 
 /**
- * The web services are behind the VIP and share its downtime. Their other dependencies remain available on another
- * controller.
+ * The web services and ssh are behind the VIP and share its downtime. Their other dependencies remain available on
+ * another controller.
  */
-function withWeb(predicted: Predictions): Predictions {
-  return predicted.keepalived === undefined ? predicted : {...predicted, web: predicted.keepalived};
+function withServicesBehindVip(predicted: Predictions, watched: Readonly<Record<'web' | 'ssh', boolean>>): Predictions {
+  const {keepalived} = predicted;
+  if (keepalived === undefined) return predicted;
+  return {...predicted, ...(watched.web && {web: keepalived}), ...(watched.ssh && {ssh: keepalived})};
 }
 
 function unwatchedNotes({drill, unwatched = {}}: DrillSpec): readonly Finding[] {

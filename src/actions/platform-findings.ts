@@ -53,7 +53,7 @@ function probeFailureReason(snapshot: Snapshot, host: HostName): Text {
   return reading.kind === 'lost' ? reading.error.what : t('the host was not probed');
 }
 
-function unreachableController(snapshot: Snapshot, host: HostName): Finding {
+export function unreachableController(snapshot: Snapshot, host: HostName): Finding {
   const params = {why: probeFailureReason(snapshot, host)};
   return {code: 'ControllerUnseen', level: 'critical', where: host, service: 'host', params, remedy: 'status'};
 }

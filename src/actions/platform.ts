@@ -1,7 +1,7 @@
 // What planning needs to know about each host's platform, and which hosts a plan can include.
 
-import {isController} from '../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../config/schema.ts';
+import {isController, isSlurmNode} from '../config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig, SlurmNodeConfig} from '../config/schema.ts';
 import {type Capability, hasCapability} from '../core/capabilities.ts';
 import {type Distribution, distributionForHost} from '../core/distribution.ts';
 import type {SurveyFacts} from '../core/facts/survey.ts';
@@ -35,11 +35,16 @@ export function allHostsSupport(snapshot: Snapshot, hosts: readonly HostName[], 
 }
 
 /**
- * The compute nodes that a plan can include now. A large cluster always has a node that is down, which must not block
- * the deployment. `platformNotes` reports the skipped nodes.
+ * The compute and login nodes that a plan can include now. A large cluster always has a node that is down, which must
+ * not block the deployment. `platformNotes` reports the skipped nodes.
  */
 export function plannedComputeNodes(snapshot: Snapshot, config: ClusterConfig): readonly ComputeNodeConfig[] {
   return config.nodes.compute_nodes.filter((node) => distributionOn(snapshot, node.hostname) !== undefined);
+}
+
+/** The planned nodes that run jobs. */
+export function plannedSlurmNodes(snapshot: Snapshot, config: ClusterConfig): readonly SlurmNodeConfig[] {
+  return plannedComputeNodes(snapshot, config).filter(isSlurmNode);
 }
 
 /** The controllers, followed by the compute nodes that a plan can include now. Each host appears once. */

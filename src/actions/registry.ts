@@ -57,6 +57,7 @@ import {withUniqueStepIds} from './step-id.ts';
 import {planStop} from './stop.ts';
 import {planTest, testNeeds} from './test.ts';
 import {planUndo, undoNeeds} from './undo.ts';
+import {planUninstall, readUninstall} from './uninstall/plan.ts';
 import {planUpgrade, readUpgrade} from './upgrade/plan.ts';
 import {planSilence, planTestAlerts} from './web/alerts.ts';
 import {planResetPassword, resetNeeds} from './web/reset-web-password.ts';
@@ -89,7 +90,10 @@ export function planner<Input>(
  * edit the configuration file.
  */
 const planners: Readonly<
-  Record<ActionId | 'first-contact' | 'node' | 'upgrade' | 'restore-cluster' | 'auto-recover-galera', Planner>
+  Record<
+    ActionId | 'first-contact' | 'node' | 'upgrade' | 'uninstall' | 'restore-cluster' | 'auto-recover-galera',
+    Planner
+  >
 > = {
   'first-contact': planner(firstContactNeeds, readFirstContact, planFirstContact),
   acknowledge: {needs: acknowledgeNeeds, plan: planAcknowledge},
@@ -144,6 +148,7 @@ const planners: Readonly<
   'restore-cluster': {needs: setupNeeds, plan: planClusterRestore},
   node: planner([...setupNeeds, 'slurmCluster'], readMembershipInput, planMembershipChange),
   upgrade: planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
+  uninstall: planner(setupNeeds, readUninstall, planUninstall),
 };
 
 /**

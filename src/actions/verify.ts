@@ -1,18 +1,20 @@
 // Phase 7 tests every service end to end, and removes its test data afterwards.
 
+import {isLoginNode} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Stage} from '../core/plan.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {word} from '../text/cells.ts';
 import {t} from '../text/phrases.ts';
 import type {Phase, PhasePart} from './phase.ts';
-import {plannedComputeNodes} from './platform.ts';
+import {plannedComputeNodes, plannedSlurmNodes} from './platform.ts';
 import {lacksGpus} from './slurm/deploy-gpus.ts';
 import {redisTestSteps} from './verify/redis-test.ts';
 import {
   cleanStage,
   databaseTestSteps,
   jobTestSteps,
+  loginTestSteps,
   proveStage,
   vipTestSteps,
   volumeTestSteps,
@@ -33,7 +35,7 @@ export const verifyPhase: Phase = {
 
 /** Tests only the enabled services and the reachable compute nodes. No step counts as a change. */
 function planVerify(snapshot: Snapshot, config: ClusterConfig): PhasePart {
-  const nodes = plannedComputeNodes(snapshot, config).filter((node) => !lacksGpus(snapshot, node));
+  const nodes = plannedSlurmNodes(snapshot, config).filter((node) => !lacksGpus(snapshot, node));
   return {
     kind: 'part',
     stages,
@@ -42,6 +44,7 @@ function planVerify(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...databaseTestSteps(config),
       ...redisTestSteps(config),
       ...jobTestSteps(config, nodes),
+      ...loginTestSteps(config, plannedComputeNodes(snapshot, config).filter(isLoginNode)),
       ...vipTestSteps(config),
     ],
     notes: [],

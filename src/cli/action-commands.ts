@@ -1,5 +1,5 @@
-// Defines `node`, `upgrade` and the commands that are generated from src/text/action-forms.ts, with one command per
-// action and one option per field.
+// Defines `node`, `upgrade`, `uninstall` and the commands that are generated from src/text/action-forms.ts, with one
+// command per action and one option per field.
 
 import type {Command} from 'commander';
 import {nearestWord} from '../config/nearest.ts';
@@ -63,6 +63,10 @@ function addLifecycleCommands(program: Command, bind: Bind): void {
       (await import('./node.ts')).runNode(io, options, verb, hosts),
     );
   bind(addRunFlags(program.command('upgrade')).option('--to <release>').option('--empty-queue'), runUpgrade);
+  bind(
+    addRunFlags(program.command('uninstall [host]').option('--address <ip>').option('--purge')),
+    async (io, options, [host]) => (await import('./uninstall.ts')).runUninstall(io, options, host),
+  );
 }
 
 export function addActionCommands(program: Command, bind: Bind): void {

@@ -1,6 +1,9 @@
 // Defines `config` with its subcommands, `discover` and `bundle`.
 
 import type {Command} from 'commander';
+import {roles} from '../ansible/roles.ts';
+import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases/command-line.ts';
 import {languageOf} from './language.ts';
 import {type Bind, oneConfig} from './options.ts';
 
@@ -18,10 +21,7 @@ export function addConfigCommands(program: Command, bind: Bind): void {
   );
   const config = program.command('config');
 
-  bind(config.command('init [file]'), async (io, options, args) => {
-    const {runConfigInit} = await import('./config/init.ts');
-    return runConfigInit(io, args[0], languageOf(options, io.env));
-  });
+  addInit(config, bind);
   bind(config.command('check').option('--all'), async (io, options) => {
     const {runConfigCheck} = await import('./config/check.ts');
     const file = oneConfig(options);
@@ -62,9 +62,30 @@ export function addConfigCommands(program: Command, bind: Bind): void {
     const {runConfigSudoers} = await import('./config/sudoers.ts');
     return runConfigSudoers(io, oneConfig(options), args[0]);
   });
+  bind(config.command('inventory'), async (io, options) =>
+    (await import('./config/inventory.ts')).runConfigInventory(io, options),
+  );
   bind(config.command('path'), async (io, options) => {
     const {runConfigPath} = await import('./config/print.ts');
     return runConfigPath(io, oneConfig(options));
+  });
+}
+
+function addInit(config: Command, bind: Bind): void {
+  const command = config.command('init [file]').option('--inventory <path>');
+  for (const role of roles) command.option(`--${role} <group>`);
+  bind(command, async (io, options, args) => {
+    const {runConfigInit} = await import('./config/init.ts');
+    const {inventory} = options;
+    const language = languageOf(options, io.env);
+    if (typeof inventory === 'string') {
+      const {withHostsOfInventory} = await import('./config/inventory.ts');
+      return runConfigInit(io, args[0], language, (example) => withHostsOfInventory(example, inventory, io, options));
+    }
+    const role = roles.find((each) => options[each] !== undefined);
+    if (role !== undefined)
+      throw new HpchaError({code: 'usage', where: 'config init', what: t('--{role} needs --inventory', {role})});
+    return runConfigInit(io, args[0], language);
   });
 }
 

@@ -2,6 +2,7 @@
 
 import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {checkHosts} from './check-hosts.ts';
+import {checkLoginNodes} from './check-login-nodes.ts';
 import {checkPlaceholders, checkSecrets} from './check-secrets.ts';
 import {checkDataServices} from './check-services.ts';
 import {checkSite} from './check-site.ts';
@@ -20,6 +21,7 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   };
   const locations = hostLocations(source);
   checkHosts(config, locations, report);
+  checkLoginNodes(config, locations, report);
   checkDataServices(config, report);
   checkSlurm(config, locations, report);
   checkWeb(config, locations, report);

@@ -5,6 +5,7 @@ import {abbreviateList} from '../core/quantity.ts';
 import {sameKey, slurmEntities} from '../core/slurm-conf.ts';
 import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
+import {slurmNodes} from './hosts.ts';
 import type {ConfigMessage, KeyPath, Report} from './message.ts';
 import {nearestWord} from './nearest.ts';
 import type {ClusterConfig} from './schema.ts';
@@ -14,8 +15,9 @@ export function isAboutNodesOption({key}: ConfigMessage): boolean {
   return /^slurm\.partitions\[\d+\]\.options\.nodes$/i.test(key);
 }
 
-export function checkPartitionNodes({slurm, nodes: {compute_nodes}}: ClusterConfig, report: Report): void {
-  const nodes = compute_nodes.map((node) => node.hostname);
+export function checkPartitionNodes(config: ClusterConfig, report: Report): void {
+  const {slurm} = config;
+  const nodes = slurmNodes(config).map((node) => node.hostname);
   const check = (list: string, known: ReadonlySet<string>, path: KeyPath): void => {
     const name = expandHostlist(list).find((each) => !known.has(each));
     if (name !== undefined)

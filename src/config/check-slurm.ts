@@ -3,7 +3,7 @@
 import {isUnusableInSlurm} from '../core/unusable-values.ts';
 import {t} from '../text/phrases.ts';
 import {checkPartitionNodes} from './check-partition-nodes.ts';
-import {controllersWith} from './hosts.ts';
+import {controllersWith, slurmNodes} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
 
@@ -40,7 +40,7 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
     const what = t('the slurm and munge accounts have the same {key}, {number}', {key, number: slurm[key]});
     report('error', ['accounts', 'munge', key], what, t('give each account a unique ID'));
   }
-  const nodes = config.nodes.compute_nodes.map((node) => node.hostname);
+  const nodes = slurmNodes(config).map((node) => node.hostname);
   nodes.forEach((name) => {
     if (!/^(default|all)$/i.test(name)) return;
     const path = [...locations.compute(name), 'hostname'];

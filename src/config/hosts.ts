@@ -4,7 +4,7 @@ import {memoizeByObject} from '../core/memoize.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {type Gpus, parseGpus, sameKey} from '../core/slurm-conf.ts';
 import {compressHostlist, expandHostlist} from '../core/slurm-hostlist.ts';
-import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from './schema.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig, SlurmNodeConfig} from './schema.ts';
 import {ipv4} from './value-schemas.ts';
 
 /** Controllers on which a service is enabled, in column order (descending priority). */
@@ -29,6 +29,20 @@ export function isComputeNode({nodes}: ClusterConfig, host: HostName): boolean {
     (each) => each.hostname === host && nodes.compute_nodes.some((node) => isSameHost(each, node)),
   );
 }
+
+export function isLoginNode({node_type}: ComputeNodeConfig): boolean {
+  return node_type === 'login';
+}
+
+/** The schema requires the CPUs and the memory of every node that is not a login node. */
+export function isSlurmNode(node: ComputeNodeConfig): node is SlurmNodeConfig {
+  return !isLoginNode(node);
+}
+
+/** The nodes that run jobs. */
+export const slurmNodes = memoizeByObject((config: ClusterConfig): readonly SlurmNodeConfig[] =>
+  config.nodes.compute_nodes.filter(isSlurmNode),
+);
 
 /** Every host once: the controllers in column order, then the other compute nodes. */
 export const allHosts = memoizeByObject((config: ClusterConfig): readonly (ControllerConfig | ComputeNodeConfig)[] => [

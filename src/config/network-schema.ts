@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import {timeServers} from './spellings.ts';
-import {ipv4} from './value-schemas.ts';
+import {ipv4, port} from './value-schemas.ts';
 
 export const networkSchema = z.strictObject({
   vip: ipv4.describe(
@@ -14,6 +14,11 @@ export const networkSchema = z.strictObject({
     .max(32)
     .default(24)
     .describe("Prefix length of the VIP's subnet. A netmask such as 255.255.255.0 is also accepted."),
+  vip_ssh_port: port
+    .optional()
+    .describe(
+      'On this port of the VIP, usually 22, every controller presents the same SSH host key, so that a failover causes no warning. Default: the VIP presents the key of the controller that holds it.',
+    ),
   interface: z
     .string()
     .regex(/^[A-Za-z0-9_.:@-]{1,15}$/)

@@ -1,7 +1,8 @@
 // One entry of `nodes.compute_nodes` can describe a range of nodes, whose addresses are consecutive.
 
 import {addressAfter} from '../core/ipv4.ts';
-import {expandHostlist} from '../core/slurm-hostlist.ts';
+import {isDeepEqual} from '../core/plan-equality.ts';
+import {compressHostlist, expandHostlist} from '../core/slurm-hostlist.ts';
 
 type Addresses = {readonly ip_address: string; readonly aliases?: string[] | undefined};
 
@@ -19,4 +20,29 @@ export function expandNodeRange<T extends Addresses & {readonly hostname: string
     hostname,
     ...addressesInRange(entry, position),
   }));
+}
+
+/** The reverse of `expandNodeRange`. Neighbours form a range if they differ only by consecutive names and addresses. */
+export function foldNodeRanges<T extends Addresses & {readonly hostname: string}>(nodes: readonly T[]): readonly T[] {
+  const runs: {readonly first: T; readonly names: string[]}[] = [];
+  for (const node of nodes) {
+    const run = runs.at(-1);
+    const follows =
+      run !== undefined &&
+      isRange([...run.names.slice(-1), node.hostname]) &&
+      isDeepEqual(node, {...run.first, hostname: node.hostname, ...addressesInRange(run.first, run.names.length)});
+    if (follows) run.names.push(node.hostname);
+    else runs.push({first: node, names: [node.hostname]});
+  }
+  return runs.flatMap(({first, names}) =>
+    isRange(names)
+      ? [{...first, hostname: compressHostlist(names)}]
+      : names.map((hostname, position) => ({...first, hostname, ...addressesInRange(first, position)})),
+  );
+}
+
+/** A range lists its names in ascending order, and the addresses follow that order. */
+function isRange(names: readonly string[]): boolean {
+  const range = compressHostlist(names);
+  return !range.includes(',') && isDeepEqual(expandHostlist(range), names);
 }

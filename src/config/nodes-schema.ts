@@ -8,16 +8,18 @@ import {slurmGres} from './spellings.ts';
 import {sshSchema} from './ssh-schema.ts';
 import {hostname, hostRange, ipv4} from './value-schemas.ts';
 
-/** One switch per service. keepalived is last, to keep the key order of the configuration that is stored on controllers. */ const switches =
-  [...managedServices.filter((id) => id !== 'keepalived'), 'keepalived' as const].map((id) => [
-    id,
-    z.boolean().default(true).describe(`Run ${id} on this controller.`),
-  ]);
+/**
+ * One switch per service. keepalived is last, to keep the key order of the configuration that is stored on controllers.
+ */
+const switches = [...managedServices.filter((id) => id !== 'keepalived'), 'keepalived' as const].map((id) => [
+  id,
+  z.boolean().default(true).describe(`Run ${id} on this controller.`),
+]);
 export const servicesSchema = z.strictObject(
   Object.fromEntries(switches) as Record<ManagedService, z.ZodDefault<z.ZodBoolean>>,
 );
 
-const controllerSchema = z.strictObject({
+export const controllerSchema = z.strictObject({
   hostname,
   ip_address: ipv4.describe('IPv4 address for SSH and for all cluster traffic.'),
   aliases: z
@@ -49,7 +51,7 @@ const controllerSchema = z.strictObject({
     ),
 });
 
-const computeNodeSchema = z.strictObject({
+export const nodeKeys = z.strictObject({
   hostname: hostRange,
   ip_address: ipv4.describe('IPv4 address. The nodes of a range get consecutive addresses, starting with this one.'),
   aliases: z
@@ -58,8 +60,16 @@ const computeNodeSchema = z.strictObject({
     .describe(
       'Other IPv4 addresses of the node, such as in a storage network. The firewall and the volume accept connections from them. The nodes of a range get consecutive addresses, starting with each of these.',
     ),
-  cpus: z.int().min(1).describe('Number of logical CPUs (CPUs in slurm.conf).'),
-  memory: z.int().min(1).describe('Memory available to jobs, in MB (RealMemory).'),
+  cpus: z
+    .int()
+    .min(1)
+    .optional()
+    .describe('Number of logical CPUs (CPUs in slurm.conf). Required, except for a login node.'),
+  memory: z
+    .int()
+    .min(1)
+    .optional()
+    .describe('Memory available to jobs, in MB (RealMemory). Required, except for a login node.'),
   options: slurmOptions.describe('Additional settings for the NodeName line in slurm.conf.'),
   sockets: z.int().min(1).optional().describe('Number of CPU sockets (Sockets).'),
   features: z
@@ -69,9 +79,11 @@ const computeNodeSchema = z.strictObject({
   weight: z.int().min(0).optional().describe('Scheduling weight; nodes with a lower weight are used first (Weight).'),
   tmp_disk: z.int().min(0).optional().describe('Temporary disk space, in MB (TmpDisk).'),
   node_type: z
-    .enum(['compute', 'viz'])
+    .enum(['compute', 'viz', 'login'])
     .optional()
-    .describe('viz marks a node for interactive portal apps (see web.apps). Default: compute.'),
+    .describe(
+      'viz marks a node for interactive portal apps (see web.apps). A login node gets the Slurm commands, the volume and the users, and runs no jobs. Default: compute.',
+    ),
   gpu_devices: z
     .string()
     .regex(/^(nvidia|nvml|rsmi|\/[\w/,[\]-]+)$/, 'device files such as /dev/nvidia[0-3], or nvidia, nvml or rsmi')
@@ -98,6 +110,17 @@ const computeNodeSchema = z.strictObject({
     ),
 });
 
+/** `when` reports a missing size together with the other mistakes in the entry. */
+const computeNodeSchema = nodeKeys.superRefine(
+  (node, context) => {
+    if (node.node_type === 'login') return;
+    for (const key of ['cpus', 'memory'] as const)
+      if (node[key] === undefined)
+        context.addIssue({code: 'invalid_type', expected: 'number', input: undefined, path: [key]});
+  },
+  {when: ({value}) => typeof value === 'object' && value !== null && !Array.isArray(value)},
+);
+
 export const nodesSchema = z.strictObject({
   controllers: z
     .array(controllerSchema)
@@ -106,7 +129,9 @@ export const nodesSchema = z.strictObject({
   compute_nodes: z
     .array(computeNodeSchema)
     .prefault([])
-    .describe('The Slurm compute nodes. A controller may also be listed here, with the same name and address.'),
+    .describe(
+      'The Slurm compute nodes and the login nodes. A controller may also be listed here, with the same name and address.',
+    ),
   witness: z
     .strictObject({
       hostname,

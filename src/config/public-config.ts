@@ -2,11 +2,9 @@
 
 import {HpchaError} from '../core/error.ts';
 import {memoizeByObject} from '../core/memoize.ts';
-import {isDeepEqual} from '../core/plan-equality.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
-import {compressHostlist} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
-import {addressesInRange} from './node-range.ts';
+import {foldNodeRanges} from './node-range.ts';
 import {resolveConfig} from './resolve.ts';
 import {type ClusterConfig, clusterSchema} from './schema.ts';
 
@@ -14,24 +12,9 @@ import {type ClusterConfig, clusterSchema} from './schema.ts';
 export const publicConfigPath = '/etc/hpcha/web/cluster.json';
 
 /** Folds the nodes of a large cluster into ranges, because a managed file is limited to 1 MiB. */
-const asRanges = memoizeByObject((nodes: ClusterConfig['nodes']['compute_nodes']): readonly object[] => {
-  if (nodes.length <= 1000) return nodes;
-  const runs: {first: (typeof nodes)[number]; names: string[]}[] = [];
-  for (const node of nodes) {
-    const run = runs.at(-1);
-    const follows =
-      run !== undefined &&
-      !compressHostlist([...run.names.slice(-1), node.hostname]).includes(',') &&
-      isDeepEqual(node, {
-        ...run.first,
-        hostname: node.hostname,
-        ...addressesInRange(run.first, run.names.length),
-      });
-    if (follows) run.names.push(node.hostname);
-    else runs.push({first: node, names: [node.hostname]});
-  }
-  return runs.map(({first, names}) => ({...first, hostname: compressHostlist(names)}));
-});
+const asRanges = memoizeByObject((nodes: ClusterConfig['nodes']['compute_nodes']): readonly object[] =>
+  nodes.length <= 1000 ? nodes : foldNodeRanges(nodes),
+);
 
 /** JSON with the structure of the YAML file, without any secret. Ends with a newline. */
 export function publicConfigText(config: ClusterConfig): string {

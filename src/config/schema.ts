@@ -109,7 +109,7 @@ export const clusterSchema = z.strictObject({
       nodes: z
         .array(z.string().refine(isPackageName, 'a package name'))
         .optional()
-        .describe('Additional packages to install on every compute node.'),
+        .describe('Additional packages to install on every compute node and login node.'),
       offline: z
         .string()
         .min(1)
@@ -144,7 +144,10 @@ export type ControllerConfig = Omit<Parsed['nodes']['controllers'][number], 'pri
   readonly priority: number;
   readonly ssh: SshConfig;
 };
+/** An entry of `nodes.compute_nodes`, which may also be a login node. */
 export type ComputeNodeConfig = Omit<Parsed['nodes']['compute_nodes'][number], 'ssh'> & {readonly ssh: SshConfig};
+/** A node that runs jobs, and is therefore listed in slurm.conf. */
+export type SlurmNodeConfig = ComputeNodeConfig & {readonly cpus: number; readonly memory: number};
 export type SshConfig = z.output<typeof sshSchema>;
 
 /**

@@ -151,7 +151,7 @@ export const siteKeys = {
         to: absolutePath.describe('Absolute destination path on the hosts.'),
         optional: z.boolean().optional().describe('Skip this entry if the source does not exist. Default: false.'),
         nodes: z
-          .union([z.enum(['compute', 'viz', 'controllers', 'all']), z.array(hostname).min(1)])
+          .union([z.enum(['compute', 'viz', 'controllers', 'all', 'login']), z.array(hostname).min(1)])
           .default('compute')
           .describe('Destination hosts: a class of hosts, or a list of names.'),
         mode: z

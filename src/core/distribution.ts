@@ -16,6 +16,7 @@ export type PackageSet =
   | 'valkey'
   | 'slurmController'
   | 'slurmCompute'
+  | 'slurmLogin'
   | 'munge'
   | 'slurmLease'
   | 'keepalived'
@@ -71,6 +72,7 @@ const packages: Distribution['packages'] = {
     'munge',
   ],
   slurmCompute: ['slurmd', 'slurm-client', 'munge'],
+  slurmLogin: ['slurm-client', 'munge'],
   munge: ['munge'],
   // openssl issues the certificates with which the controllers authenticate to etcd and to each other.
   slurmLease: ['etcd-server', 'etcd-client', 'openssl'],

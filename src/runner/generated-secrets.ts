@@ -8,6 +8,7 @@ import type {Plan} from '../core/plan.ts';
 import {Secret, type SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
+import {generateEd25519Pair} from '../transport/generate-ed25519-pair.ts';
 import type {HostConnection, HostInspector} from '../transport/host.ts';
 import {createCertificateAuthority} from './certificate-authority.ts';
 import {secretNames} from './secret-names.ts';
@@ -96,6 +97,7 @@ export async function ensureGeneratedSecrets(
 /** Generates a new value. A dry run uses one as a stand-in and then discards it. */
 export async function generateSecret(name: string): Promise<Secret> {
   if (authorityNames.includes(name)) return new Secret((await createCertificateAuthority(Date.now())).trim());
+  if (name === 'generated.vip_ssh') return new Secret(generateEd25519Pair().private.trim());
   const bytes = lengths[name.slice(prefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));
 }

@@ -9,6 +9,7 @@ import {actionsKeepalivedPhrases} from './phrases/actions-keepalived.ts';
 import {actionsMariadbPhrases} from './phrases/actions-mariadb.ts';
 import {actionsRedisPhrases} from './phrases/actions-redis.ts';
 import {actionsSlurmPhrases} from './phrases/actions-slurm.ts';
+import {actionsUninstallPhrases} from './phrases/actions-uninstall.ts';
 import {cliPhrases} from './phrases/cli.ts';
 import {clusterPhrases} from './phrases/cluster.ts';
 import {commandLineTexts} from './phrases/command-line.ts';
@@ -30,6 +31,7 @@ const allTexts = () => ({
   ...actionsMariadbPhrases(),
   ...actionsRedisPhrases(),
   ...actionsSlurmPhrases(),
+  ...actionsUninstallPhrases(),
   ...cliPhrases(),
   ...clusterPhrases(),
   ...configPhrases(),

@@ -12,6 +12,9 @@ const slurmDaemons = `slurm-primary slurm-standbys slurm-nodes slurm-restart-acc
   slurm-restart-nodes slurm-nodes-ready`;
 const web = 'web-administrator web-start web-restart web-proxy web-proxy-reload web-ready';
 const verify = 'verify-prove verify-see verify-clean';
+const uninstall = `uninstall-check uninstall-record uninstall-nodes stop-keepalived stop-web-front stop-web-services
+  stop-slurmctld stop-slurmdbd stop-mariadb stop-mariadb-record stop-sentinels stop-redis-replicas stop-redis-masters
+  stop-gluster-mounts stop-gluster-volume stop-glusterd uninstall-remove`;
 
 const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
   'node add': `
@@ -71,6 +74,8 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
   'upgrade --to, start without Slurm': `
     upgrade-release prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart vip-files vip-first vip-others vip-reload web-files ${web} ${verify} upgrade-tables finished`,
+  uninstall,
+  'uninstall --purge': `${uninstall} uninstall-purge`,
   'restore --all, secrets': `
     archive-tools archive-fetch restore-unmount restore-secrets`,
   'restore --all, data': `

@@ -1,7 +1,7 @@
 // Chooses the canaries of a drill: which services are watched, and through which path, from the console and from one
 // controller.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {controllersWith, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {CanaryRoute, CanaryService, StreamSpec} from '../../core/drill/drill.ts';
 import type {Text} from '../../core/message.ts';
@@ -23,6 +23,8 @@ const canaryTiming: Readonly<Record<CanaryRoute['kind'], {readonly periodMs: num
   job: {periodMs: 1_000, timeoutMs: 30_000},
   // Less than half of the nginx rate limit for an API, which is 20 requests per second and client address.
   web: {periodMs: 200, timeoutMs: 1_500},
+  // Each attempt starts an sshd.
+  ssh: {periodMs: 400, timeoutMs: 2_000},
 };
 
 /**
@@ -41,7 +43,7 @@ export function canaryStreams(
       .filter((host) => host !== target);
   const sql = others('mariadb');
   const [mount] = others('glusterfs');
-  const [client] = config.nodes.compute_nodes.length === 0 ? [] : others('slurm');
+  const [client] = slurmNodes(config).length === 0 ? [] : others('slurm');
   const streams: StreamSpec[] = [];
   const add = (observer: StreamSpec['vantage'], service: CanaryService, endpoint: string, way: CanaryRoute): void => {
     const {periodMs, timeoutMs} = canaryTiming[way.kind];
@@ -62,6 +64,8 @@ export function canaryStreams(
   if (mount !== undefined) add('console', 'glusterfs', mount, {kind: 'file', host: mount});
   if (client !== undefined) add('console', 'slurm', client, {kind: 'job', host: client});
   if (web) add('console', 'web', 'vip', {kind: 'web'});
+  const {vip_ssh_port: port} = config.network;
+  if (port !== undefined && others('keepalived').length > 0) add('console', 'ssh', 'vip', {kind: 'ssh', port});
   if (observer === null) return streams;
   if (others('keepalived').length > 0) add('controller', 'keepalived', 'vip', {kind: 'knock'});
   if (sql.includes(observer)) add('controller', 'mariadb', observer, {kind: 'sql', host: observer});

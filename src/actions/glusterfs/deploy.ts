@@ -1,7 +1,7 @@
 // Phase 1: creates one replicated GlusterFS volume with quorum, and mounts it on every controller and compute node.
 
-import {controllersWith, isSameHost} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {controllersWith, isLoginNode, isSameHost} from '../../config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import {hasCapability} from '../../core/capabilities.ts';
 import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {Distribution} from '../../core/distribution.ts';
@@ -80,7 +80,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...plannedComputeNodes(snapshot, config)
         // A controller already mounts the volume through its own glusterd.
         .filter((node) => !controllers.some((each) => isSameHost(each, node)))
-        .flatMap(({hostname}) => nodeSteps(hostname, snapshot, config)),
+        .flatMap((node) => nodeSteps(node, snapshot, config)),
     ],
     notes: [...glusterNotes(config), ...blank],
     decidedBy: {volume: exists ? 'exists' : 'absent'},
@@ -98,12 +98,13 @@ function granularHealValue(snapshot: Snapshot): VolumeStatus['granular'] {
   return /^(enable|yes|true|1)$/.test(granular) ? null : 'enable';
 }
 
-function nodeSteps(on: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+function nodeSteps(node: ComputeNodeConfig, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
+  const on = node.hostname;
   const packages = distributionOn(snapshot, on)?.packages.glusterfsClient ?? [];
   return [
     packageStep(stages.daemon.id, on, packages),
     ...nodeMountSteps(stages.nodes.id, on, config),
-    ...slurmdGateSteps(stages.nodes.id, on, config),
+    ...(isLoginNode(node) ? [] : slurmdGateSteps(stages.nodes.id, on, config)),
   ];
 }
 

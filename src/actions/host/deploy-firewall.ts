@@ -89,7 +89,12 @@ export function firewallSteps(
         ...owned,
       },
     }),
-    writeStep(stage, on, '/etc/systemd/system/nftables.service.d/hpcha.conf', render('prepare/nftables-unit.conf', {})),
+    writeStep(
+      stage,
+      on,
+      '/etc/systemd/system/nftables.service.d/hpcha.conf',
+      render('prepare/nftables-unit.conf', {unit}),
+    ),
     step({
       stage,
       on,

@@ -5,6 +5,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {shortName} from '../../core/short-name.ts';
 import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';
 
@@ -17,13 +18,17 @@ const hostsText = memoizeByObject((config: ClusterConfig) => [
 /** With `manage_etc_hosts: true`, cloud-init rebuilds /etc/hosts from this file at every boot, on Ubuntu too. */
 const cloudInitTemplate = '/etc/cloud/templates/hosts.debian.tmpl';
 
+export function hostsFiles(hasCloudInit: boolean): readonly string[] {
+  return hasCloudInit ? ['/etc/hosts', cloudInitTemplate] : ['/etc/hosts'];
+}
+
 export function hostsFileSteps(
   stage: string,
   on: HostName,
   config: ClusterConfig,
   {cloudInit}: {readonly cloudInit: boolean},
 ): readonly Step[] {
-  return ['/etc/hosts', ...(cloudInit ? [cloudInitTemplate] : [])].flatMap((path) => [
+  return hostsFiles(cloudInit).flatMap((path) => [
     step({
       stage,
       on,
@@ -36,7 +41,7 @@ export function hostsFileSteps(
 
 /** A fully qualified name also gets its short name as an alias. */
 function nameAndAlias(hostname: HostName): string {
-  const short = hostname.split('.')[0] ?? hostname;
+  const short = shortName(hostname);
   return short === hostname ? hostname : `${hostname} ${short}`;
 }
 

@@ -2,7 +2,7 @@
 // files.
 
 import {crc32} from 'node:zlib';
-import {userNames} from '../../config/hosts.ts';
+import {isLoginNode, isSlurmNode, userNames} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
@@ -42,14 +42,15 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
   const names = (some: readonly {readonly hostname: HostName}[]) => some.map(({hostname}) => hostname);
   const groups = {
     all: hosts,
-    compute: names(nodes),
+    compute: names(nodes.filter(isSlurmNode)),
+    login: names(nodes.filter(isLoginNode)),
     viz: names(nodes.filter(({node_type}) => node_type === 'viz')),
     controllers: names(config.nodes.controllers),
   };
   const packages = config.packages?.nodes ?? [];
   return [
     ...(args.length === 0 ? [] : hosts.map((on) => step({stage, on, title: t('create the users'), operation: users}))),
-    ...(packages.length === 0 ? [] : groups.compute.map((on) => packageStep(stage, on, packages))),
+    ...(packages.length === 0 ? [] : names(nodes).map((on) => packageStep(stage, on, packages))),
     ...(config.files ?? []).flatMap(({source, to: path, mode, optional = false, nodes: where}) => {
       const chosen = new Set(typeof where === 'string' ? groups[where] : where);
       return hosts

@@ -3,6 +3,7 @@
 
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
+import {shortName} from '../../core/short-name.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
 import {siteFirewallCommands} from './deploy-site-firewall.ts';
@@ -39,10 +40,6 @@ function hostNameMismatch(snapshot: Snapshot, {hostname}: Host): readonly Findin
     return [{code: 'HostNameCapitals', level: 'warning', where: hostname, service: 'host', params}];
   }
   return [{code: 'HostNameDiffers', level: 'warning', where: hostname, service: 'host', params: {own}}];
-}
-
-function shortName(name: string): string {
-  return name.split('.')[0] ?? name;
 }
 
 /** A packet must pass every nftables table, so another firewall can still drop what ours accepts. */

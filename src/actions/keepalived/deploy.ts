@@ -16,6 +16,7 @@ import {distributionOn} from '../platform.ts';
 import {check, step} from '../step.ts';
 import {vipView} from './candidates.ts';
 import {keepalivedFileSteps, witnessSocket} from './deploy-files.ts';
+import {vipSshSteps} from './deploy-ssh.ts';
 import {firstOwner, interfaceRefusals, subnetRefusals, vipInterface, vrrpVersion} from './settings.ts';
 
 const unit = 'keepalived.service';
@@ -85,6 +86,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: Contro
   return [
     packageStep(stage, on, distributionOn(snapshot, on)?.packages.keepalived ?? []),
     ...keepalivedFileSteps(stage, snapshot, config, controller, device),
+    ...vipSshSteps(stage, on, config),
     step({
       stage,
       on,

@@ -3,7 +3,7 @@
 
 import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
-import {controllerNamed, controllersWith} from '../../config/hosts.ts';
+import {controllerNamed, controllersWith, slurmNodes} from '../../config/hosts.ts';
 import type {Text} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {PlanResult, Step} from '../../core/plan.ts';
@@ -11,7 +11,6 @@ import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
@@ -22,6 +21,7 @@ import {largeClusterEvsOptions} from '../mariadb/evs-options.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
 import {inSequence, noStages, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
+import {runsAnyService} from '../runs-any-service.ts';
 import {drainSteps} from '../slurm/leave-node.ts';
 import {accountingHosts} from '../slurm/paths.ts';
 import {stopSlurm} from '../slurm/stop.ts';
@@ -46,12 +46,14 @@ export function drainRemovedComputeNodes({
 }: MembershipChange): PlanFragment {
   const [on] = hostnames(controllersWith(target, 'slurm'));
   // After a run that failed late, Slurm no longer knows the removed nodes.
-  const isStillInSlurm = readingValue(snapshot.shared.slurmCluster)?.nodesTotal !== target.nodes.compute_nodes.length;
-  if (on === undefined || removedComputeNodes.length === 0 || !isStillInSlurm) return noStages;
+  const isStillInSlurm = readingValue(snapshot.shared.slurmCluster)?.nodesTotal !== slurmNodes(target).length;
+  const removed = new Set(removedComputeNodes);
+  const toDrain = hostnames(slurmNodes(config)).filter((host) => removed.has(host));
+  if (on === undefined || toDrain.length === 0 || !isStillInSlurm) return noStages;
   return stageFragment(
     'members-drain',
     t('drain the nodes and wait for their jobs'),
-    drainSteps(on, compressHostlist(removedComputeNodes), 'being removed from the cluster', config),
+    drainSteps(on, compressHostlist(toDrain), 'being removed from the cluster', config),
   );
 }
 
@@ -78,15 +80,6 @@ export function planMaintenanceOfRemovedController(change: MembershipChange): Pl
   const {snapshot, removedController: host} = change;
   if (host === undefined || !runsAnyService(snapshot, host)) return undefined;
   return planMaintenance({...change, input: {host, mode: 'on', hours: maintenanceHours}});
-}
-
-function runsAnyService(snapshot: Snapshot, host: HostName): boolean {
-  return [
-    readingValue(readingOf(snapshot, 'glusterfs', host))?.unit,
-    readingValue(readingOf(snapshot, 'mariadb', host))?.unit,
-    readingValue(readingOf(snapshot, 'slurm', host))?.slurmctld,
-    ...(readingValue(readingOf(snapshot, 'redis', host))?.instances ?? []).map(({unit}) => unit),
-  ].some(isRunning);
 }
 
 /** Keeps a removed host from rejoining after a reboot. */

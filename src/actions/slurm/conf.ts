@@ -1,7 +1,7 @@
 // Builds slurm.conf from the configuration and from what the hosts support. Every host gets the same text.
 
-import {controllersWith, gresOf, hasGpus, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import {controllersWith, gresOf, hasGpus, hasSlurmLease, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
+import type {ClusterConfig, SlurmNodeConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
@@ -37,7 +37,7 @@ export function cannotUseCgroups(snapshot: Snapshot, config: ClusterConfig): boo
 function jobHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const surveyed = (hosts: readonly {readonly hostname: HostName}[]) =>
     hosts.map(({hostname}) => hostname).filter((host) => surveyOf(snapshot, host) !== undefined);
-  const nodes = surveyed(config.nodes.compute_nodes);
+  const nodes = surveyed(slurmNodes(config));
   return nodes.length > 0 ? nodes : surveyed(controllersWith(config, 'slurm'));
 }
 
@@ -82,7 +82,7 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, derived: Op
     configOverrides: config.lab,
     accounting: accountingHosts(config).map(({hostname}) => hostname),
     gresTypes: gresTypes(config),
-    nodes: foldedNodes(config.nodes.compute_nodes)
+    nodes: foldedNodes(slurmNodes(config))
       .map((node) =>
         withOptions(
           nodeLine(node),
@@ -125,7 +125,7 @@ function impliedOptions(config: ClusterConfig): Options {
     JobSubmitPlugins: job_submit && 'lua',
     TopologyPlugin: topology && 'topology/tree',
     AccountingStorageTRES:
-      accountingHosts(config).length > 0 && config.nodes.compute_nodes.some(hasGpus) ? 'gres/gpu' : undefined,
+      accountingHosts(config).length > 0 && slurmNodes(config).some(hasGpus) ? 'gres/gpu' : undefined,
   };
 }
 
@@ -133,10 +133,11 @@ function impliedOptions(config: ClusterConfig): Options {
  * Returns undefined if no cgroup.conf is needed. A site that sets ProctrackType keeps its own file, unless it also sets
  * `slurm.cgroup`.
  */
-export function cgroupConf({slurm, nodes}: ClusterConfig, tracking: Tracking): Content | undefined {
+export function cgroupConf(config: ClusterConfig, tracking: Tracking): Content | undefined {
+  const {slurm} = config;
   const chosenBySite = Object.keys(slurm.options ?? {}).some((key) => sameKey(key, 'ProctrackType'));
   if (chosenBySite ? slurm.cgroup === undefined : tracking !== 'cgroup') return undefined;
-  const devices = {ConstrainDevices: nodes.compute_nodes.some(hasGpus) ? 'yes' : undefined};
+  const devices = {ConstrainDevices: slurmNodes(config).some(hasGpus) ? 'yes' : undefined};
   return [`${withOptions(renderPlain('slurm/cgroup.conf', {}).trimEnd(), '\n', devices, slurm.cgroup)}\n`];
 }
 
@@ -154,7 +155,7 @@ export function withOptions(defaults: string, separator: string, ...layers: read
 }
 
 /** At a large site, identical nodes in one /24 share a line, because a managed file is limited to 1 MiB. */
-function foldedNodes(nodes: readonly ComputeNodeConfig[]): readonly ComputeNodeConfig[] {
+function foldedNodes(nodes: readonly SlurmNodeConfig[]): readonly SlurmNodeConfig[] {
   if (nodes.length <= 1000) return nodes;
   const groups = Map.groupBy(nodes, (node) =>
     JSON.stringify({...node, ssh: null, hostname: null, ip_address: node.ip_address.replace(/\d+$/, '')}),
@@ -168,14 +169,14 @@ function foldedNodes(nodes: readonly ComputeNodeConfig[]): readonly ComputeNodeC
   );
 }
 
-function nodeLine(node: ComputeNodeConfig): string {
+function nodeLine(node: SlurmNodeConfig): string {
   const gres = node.gres === undefined ? '' : ` Gres=${node.gres}`;
   const identity = `NodeName=${node.hostname} NodeAddr=${node.ip_address}`;
   return `${identity} CPUs=${node.cpus}${topology(node)} RealMemory=${node.memory}${gres} State=UNKNOWN`;
 }
 
 /** If the configuration has no sockets or threads, slurmd reports what it finds, and only the CPU count must match. */
-function topology(node: ComputeNodeConfig): string {
+function topology(node: SlurmNodeConfig): string {
   if (node.sockets === undefined && node.threads_per_core === undefined) return '';
   const sockets = node.sockets ?? 1;
   const threads = node.threads_per_core ?? 1;
@@ -191,7 +192,7 @@ function partitionLine(partition: ClusterConfig['slurm']['partitions'][number]):
 
 /** The names before the first colon of every `gres`: `gpu:a100:4,nic:1` → gpu, nic. */
 function gresTypes(config: ClusterConfig): string {
-  const names = config.nodes.compute_nodes.flatMap((node) =>
+  const names = slurmNodes(config).flatMap((node) =>
     gresOf(node)
       .split(',')
       .flatMap((item) => item.split(':')[0]?.trim() || []),

@@ -1,8 +1,8 @@
 // The memory that a job gets if it requests none. Without a default, Slurm gives it all the memory of its node, so a
 // one-core job would block every other core.
 
-import {controllersWith} from '../../config/hosts.ts';
-import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import {controllersWith, slurmNodes} from '../../config/hosts.ts';
+import type {ClusterConfig, SlurmNodeConfig} from '../../config/schema.ts';
 import {readingValue} from '../../core/reading.ts';
 import {type SlurmLine, slurmEntities, slurmGlobals, slurmValue} from '../../core/slurm-conf.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
@@ -23,7 +23,7 @@ export function defaultMemoryPerCpu(snapshot: Snapshot, config: ClusterConfig): 
   // An Include line may set any of these, in a file that exists only on the hosts.
   const hasUnknownContent = slurmEntities(siteText, 'NodeName').size > 0 || /^\s*Include\s/im.test(siteText);
   if (hasOwnPolicy || !schedulesMemory || allocatesWholeNodes || hasUnknownContent) return undefined;
-  const smallest = config.nodes.compute_nodes.reduce((least, node) => Math.min(least, memoryPerCpu(node)), Infinity);
+  const smallest = slurmNodes(config).reduce((least, node) => Math.min(least, memoryPerCpu(node)), Infinity);
   return Number.isFinite(smallest) && smallest >= 1 ? smallest : undefined;
 }
 
@@ -35,7 +35,7 @@ export function runsWithoutDefaultMemory(snapshot: Snapshot, config: ClusterConf
   });
 }
 
-function memoryPerCpu(node: ComputeNodeConfig): number {
+function memoryPerCpu(node: SlurmNodeConfig): number {
   const options = asSettings(node.options);
   const value = (key: string, fallback: number): number => Number(slurmValue(options, key) || fallback);
   return Math.floor((value('RealMemory', node.memory) - value('MemSpecLimit', 0)) / value('CPUs', node.cpus));

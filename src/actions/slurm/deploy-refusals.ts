@@ -1,7 +1,7 @@
 // The conditions under which phase 4 refuses to change Slurm, such as another cluster's state or conflicting munge
 // keys.
 
-import {controllersWith, slurmClusterName} from '../../config/hosts.ts';
+import {controllersWith, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import {readingValue} from '../../core/reading.ts';
@@ -54,7 +54,7 @@ function controllerRefusals(snapshot: Snapshot, config: ClusterConfig, host: str
 
 /** slurmctld exits immediately if its configuration has no node (observed in the lab with 22.05). */
 function withoutNodes(config: ClusterConfig): readonly Finding[] {
-  if (config.nodes.compute_nodes.length > 0 || controllersWith(config, 'slurm').length === 0) return [];
+  if (slurmNodes(config).length > 0 || controllersWith(config, 'slurm').length === 0) return [];
   return [{code: 'SlurmWithoutNodes', level: 'critical', where: 'cluster', service: 'slurm', params: {}}];
 }
 

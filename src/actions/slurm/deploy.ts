@@ -1,6 +1,6 @@
 // Phase 4: deploys Slurm with redundant controllers, accounting on Galera, and the compute nodes.
 
-import {controllersWith, hasSlurmLease, isSameHost} from '../../config/hosts.ts';
+import {controllersWith, hasSlurmLease, isLoginNode, isSameHost} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {PackageSet} from '../../core/distribution.ts';
@@ -13,7 +13,7 @@ import {hostnames} from '../hostnames.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
 import {inSequence, type PlanFragment} from '../plan-fragment.ts';
-import {distributionOn, plannedComputeNodes} from '../platform.ts';
+import {distributionOn, plannedComputeNodes, plannedSlurmNodes} from '../platform.ts';
 import {cannotUseCgroups, cgroupConf, derivedOptions, processTracking, slurmConf} from './conf.ts';
 import {defaultMemoryPerCpu, runsWithoutDefaultMemory} from './default-memory.ts';
 import {accountingWatchSteps} from './deploy-accounting-watch.ts';
@@ -37,6 +37,7 @@ import {
 } from './deploy-files.ts';
 import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
 import {isGuarded, removeGuardsStep} from './deploy-guards.ts';
+import {disableSlurmdStep, noJobsOnLoginNodesSteps} from './deploy-login.ts';
 import {mungeHosts, mungeSituation, mungeSteps} from './deploy-munge.ts';
 import {slurmRefusals} from './deploy-refusals.ts';
 import {siteFileSteps} from './deploy-site.ts';
@@ -84,7 +85,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
   const blockers = slurmRefusals(snapshot, config);
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
-  const nodes = plannedComputeNodes(snapshot, config);
+  const nodes = plannedSlurmNodes(snapshot, config);
   const munge = mungeSituation(snapshot, config);
   const tracking = processTracking(snapshot, config);
   const first = firstController(snapshot, config);
@@ -144,6 +145,8 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     packageStep(stage, host, distributionOn(snapshot, host)?.packages[usesPrefix ? 'munge' : set] ?? []);
   const slurmdbdHosts = accountingHosts(config);
   const controllers = controllersWith(config, 'slurm');
+  const allLoginNodes = hostnames(config.nodes.compute_nodes.filter(isLoginNode));
+  const loginNodes = hostnames(plannedComputeNodes(snapshot, config).filter(isLoginNode));
   // Accounts with the site's own IDs must exist before the packages create them with the default IDs.
   const chosen = accountsBeforePackages(snapshot, config);
   const earlyAccountSteps = (host: string) => chosen.map((each) => accountStep(stage, host, each));
@@ -159,6 +162,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
   ];
   return [
     ...validationSteps('slurm-try', texts, snapshot, config),
+    ...noJobsOnLoginNodesSteps('slurm-try', allLoginNodes, snapshot, config),
     // These come before the units that run the supervisor.
     ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
     ...controllers.flatMap((controller) => {
@@ -183,6 +187,13 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
         ...accountAndDirectorySteps(hostname, true),
         ...daemonSteps(hostname, ['slurmd']),
       ]),
+    ...loginNodes.flatMap((hostname) => [
+      disableSlurmdStep(stage, hostname),
+      ...earlyAccountSteps(hostname),
+      packages(hostname, 'slurmLogin'),
+      ...accountAndDirectorySteps(hostname, false),
+      ...daemonSteps(hostname, []),
+    ]),
   ];
 }
 

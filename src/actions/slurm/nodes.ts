@@ -1,6 +1,7 @@
 // The `slurm-node` action: drains, resumes or reboots compute nodes.
 
 import {slurmView} from '../../cluster/slurm.ts';
+import {slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -53,7 +54,7 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
     snapshot,
     input: {nodes, why},
   } = context;
-  const named = /^all$/i.test(nodes) ? config.nodes.compute_nodes.map(({hostname}) => hostname) : expandHostlist(nodes);
+  const named = /^all$/i.test(nodes) ? slurmNodes(config).map(({hostname}) => hostname) : expandHostlist(nodes);
   const base = {level: 'critical', service: 'slurm', params: {}} as const;
   const findings: readonly Finding[] = [
     ...config.nodes.controllers

@@ -1,6 +1,6 @@
 // The Slurm scenario of `test`: a job runs from every controller, and a job submitted on one is visible on all.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {controllersWith, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {t} from '../../text/phrases.ts';
 import {slurmPaths} from '../slurm/paths.ts';
@@ -12,7 +12,7 @@ import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 export function slurmScenario(config: ClusterConfig): Scenario {
   const hosts = controllersWith(config, 'slurm').map(({hostname}) => hostname);
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
-  if (hosts.length === 0 || partition === undefined || config.nodes.compute_nodes.length === 0) return emptyScenario;
+  if (hosts.length === 0 || partition === undefined || slurmNodes(config).length === 0) return emptyScenario;
   const {bin} = slurmPaths(config);
   const prove = stage('slurm', 'prove', t('submit a job on each controller and find it on all'));
   const run = stage('slurm', 'run', t('run a job from each controller'), 'rolling');

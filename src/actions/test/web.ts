@@ -1,7 +1,7 @@
 // The web scenario of `test`. It reaches every service through each controller's nginx and through the VIP, and then
 // runs a complete user session.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {controllersWith, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
@@ -82,7 +82,7 @@ function sessionOptions(config: ClusterConfig, account: string): SessionOptions 
   }
   const args = ['--account', account];
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
-  const hasSlurm = controllersWith(config, 'slurm').length > 0 && config.nodes.compute_nodes.length > 0;
+  const hasSlurm = controllersWith(config, 'slurm').length > 0 && slurmNodes(config).length > 0;
   if (!hasSlurm || partition === undefined) return {account, argv: args, note: note('TestWebWithoutJob', {account})};
   return {account, argv: [...args, '--partition', partition.name], note: note('TestWebTraces', {account})};
 }

@@ -92,6 +92,15 @@ export function jobTestSteps(config: ClusterConfig, nodes: readonly ComputeNodeC
   return [testStep(proveStage, {on, title: t('run a job on a compute node'), argv, after: [usable]}, 90_000)];
 }
 
+/** The query needs the Slurm commands, slurm.conf, the munge key and the network path, as a user's `sbatch` does. */
+export function loginTestSteps(config: ClusterConfig, loginNodes: readonly ComputeNodeConfig[]): readonly Step[] {
+  if (hostsOfService(config, 'slurm').length === 0) return [];
+  const argv: Argv = [`${slurmPaths(config).bin}sinfo`, '--summarize'];
+  return loginNodes.map(({hostname: on}) =>
+    testStep(proveStage, {on, title: t('query Slurm from the login node'), argv}),
+  );
+}
+
 /** Checks that exactly one controller holds the VIP, and that every controller can reach it. */
 export function vipTestSteps(config: ClusterConfig): readonly Step[] {
   const hosts = hostsOfService(config, 'keepalived');

@@ -13,7 +13,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import type {RootFile} from '../file-steps.ts';
 import {directoryStep, filesStep} from '../file-steps.ts';
 import {packageStep} from '../package-step.ts';
-import {plannedComputeNodes} from '../platform.ts';
+import {plannedSlurmNodes} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
 import {scriptsDirectory, systemdDirectory} from './paths.ts';
@@ -41,7 +41,7 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
     ...Object.values(paths).map((path) =>
       directoryStep(directoriesStage, first, path, path === paths.templates ? '1777' : '0755'),
     ),
-    ...plannedComputeNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
+    ...plannedSlurmNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
       const args = [paths.nodes, on, apps.images];
       const installed = apps.install && node_type === 'viz' ? apps.built_in : [];
       return [

@@ -1,7 +1,7 @@
 // Builds web.json, the settings of the web services on one controller. It contains no secret. Its schema is in
 // src/web/settings.ts.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {controllersWith, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
@@ -71,13 +71,14 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
 }
 
 /** The default range is omitted, because earlier versions reject unknown settings. */
-function appsOf({web: {apps}, nodes}: ClusterConfig): object | undefined {
+function appsOf(config: ClusterConfig): object | undefined {
+  const {apps} = config.web;
   if (apps === undefined) return undefined;
   const isDefaultRange = formatPortRange(apps.session_ports) === formatPortRange(defaultSessionPorts);
   return {
     ...apps,
     session_ports: isDefaultRange ? undefined : apps.session_ports,
-    nodes: compressHostlist(nodes.compute_nodes.map(({hostname}) => hostname)),
+    nodes: compressHostlist(slurmNodes(config).map(({hostname}) => hostname)),
   };
 }
 

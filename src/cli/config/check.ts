@@ -2,6 +2,7 @@
 
 import {findConfig} from '../../config/find-config.ts';
 import {groupMessages} from '../../config/group-messages.ts';
+import {slurmNodes} from '../../config/hosts.ts';
 import type {Fate} from '../../config/legacy/rules.ts';
 import type {Translation} from '../../config/legacy/translate.ts';
 import {reviewFile} from '../../config/load.ts';
@@ -46,7 +47,7 @@ export async function runConfigCheck(
     for (const message of openDecisions) io.stdout(`${translate(formatDecision(message), language)}\n`);
   }
   printWarnings(io, shown(messages.filter((message) => !decisions.includes(message))), language);
-  const nodes = config.nodes.compute_nodes.length;
+  const nodes = slurmNodes(config).length;
   const summary = {
     path,
     cluster: config.cluster.name,

@@ -22,7 +22,10 @@ export async function runConfigInit(
   io: CliIo,
   path: string = configFileName,
   language: Language = 'en',
+  adapt: (example: string) => Promise<string> = async (example) => example,
 ): Promise<number> {
+  const example = (await import('../../assets.ts')).templateText(templates[language]);
+  const text = await adapt(example.replaceAll(placeholder, () => randomBytes(18).toString('base64url')));
   const handle = await open(path, 'wx', 0o600).catch((cause: unknown) => {
     const exists = cause instanceof Error && 'code' in cause && cause.code === 'EEXIST';
     throw new HpchaError({
@@ -36,8 +39,7 @@ export async function runConfigInit(
     });
   });
   try {
-    const example = (await import('../../assets.ts')).templateText(templates[language]);
-    await handle.writeFile(example.replaceAll(placeholder, () => randomBytes(18).toString('base64url')));
+    await handle.writeFile(text);
   } finally {
     await handle.close();
   }

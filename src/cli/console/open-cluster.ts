@@ -2,6 +2,7 @@
 
 import {phases} from '../../actions/setup.ts';
 import {findConfig} from '../../config/find-config.ts';
+import {slurmNodes} from '../../config/hosts.ts';
 import type {LoadedConfig} from '../../config/load.ts';
 import {loadConfig} from '../../config/load.ts';
 import {recordedConfig} from '../../config/public-config.ts';
@@ -130,8 +131,10 @@ export function consoleSummary({config}: LoadedConfig, actor: string): ConsoleSu
     actor,
     lab: config.lab,
     controllers: config.nodes.controllers.map(({hostname}) => hostname),
-    computeNodes: config.nodes.compute_nodes.length,
-    nodes: config.nodes.compute_nodes.slice(0, nodeNameLimit).map(({hostname}) => hostname),
+    computeNodes: slurmNodes(config).length,
+    nodes: slurmNodes(config)
+      .slice(0, nodeNameLimit)
+      .map(({hostname}) => hostname),
     actions: forms,
     phases: phases.map(({number, name, title}) => ({number, name, title})),
   };

@@ -11,7 +11,7 @@ import type {HostName} from '../service.ts';
 export type DrillClass = 'P' | 'W' | 'L';
 
 /** The services that canaries can measure. */
-export const canaryServices = ['keepalived', 'mariadb', 'redis', 'glusterfs', 'slurm', 'web'] as const;
+export const canaryServices = ['keepalived', 'mariadb', 'redis', 'glusterfs', 'slurm', 'web', 'ssh'] as const;
 export type CanaryService = (typeof canaryServices)[number];
 
 /**
@@ -23,6 +23,8 @@ export type CanaryRoute =
   | {readonly kind: 'knock'}
   /** Sends HTTPS requests to the web services through the VIP and nginx. */
   | {readonly kind: 'web'}
+  /** Exchanges keys with sshd through the VIP, without logging in. Only the console does this. */
+  | {readonly kind: 'ssh'; readonly port: number}
   /** Runs INSERTs on one node's own server, through its Unix socket. */
   | {readonly kind: 'sql'; readonly host: HostName}
   /** Runs INSERTs through the VIP, as an application does. */

@@ -93,6 +93,7 @@ function routeLabel({way}: StreamSpec): string {
   switch (way.kind) {
     case 'knock':
     case 'web':
+    case 'ssh':
     case 'sql-vip':
       return 'vip';
     case 'redis':

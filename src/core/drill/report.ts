@@ -2,7 +2,7 @@
 
 import type {Finding} from '../finding.ts';
 import type {Params, Text} from '../message.ts';
-import type {HostName} from '../service.ts';
+import type {HostName, ServiceId} from '../service.ts';
 import type {Attempt} from './attempt.ts';
 import type {CanaryService, DrillClass, DrillSpec, DrillState, StreamSpec} from './drill.ts';
 import {type DrillMoments, measureStream, type StreamMeasure} from './measure.ts';
@@ -126,10 +126,15 @@ export function reportFindings(spec: DrillSpec, services: readonly ServiceReport
   return services.flatMap((service) => [...rtoFindings(spec, service), ...lossFindings(spec, service)]);
 }
 
+/** sshd is not a managed service. What the drill measures is the VIP's part in it. */
+function serviceOfFindings(service: CanaryService): ServiceId {
+  return service === 'ssh' ? 'keepalived' : service;
+}
+
 function rtoFindings({drill, target}: DrillSpec, report: ServiceReport): readonly Finding[] {
   const {service, predictedMs, aimMs} = report;
   const rto = worstRto(report);
-  const base = {where: target, service};
+  const base = {where: target, service: serviceOfFindings(service)};
   if (rto === null) return [{code: 'DrillNotRecovered', level: 'critical', ...base, params: {service, drill}}];
   const found: Finding[] = [];
   const params = {service, drill, measured: seconds(rto)};
@@ -149,7 +154,7 @@ function rtoFindings({drill, target}: DrillSpec, report: ServiceReport): readonl
 
 function lossFindings({drill, target, lossless}: DrillSpec, report: ServiceReport): readonly Finding[] {
   const {service, loss} = report;
-  const base = {where: target, service};
+  const base = {where: target, service: serviceOfFindings(service)};
   if (report.unread === true) return [{code: 'DrillWritesUnread', level: 'unknown', ...base, params: {service, drill}}];
   if (loss === null) return [];
   const level = lossless.includes(service) ? 'critical' : 'warning';

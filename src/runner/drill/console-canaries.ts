@@ -9,6 +9,7 @@ import {fileArgv, fileDirectory, insertSql, jobArgv, streamShortName} from './ca
 import type {DrillDeps} from './drill-deps.ts';
 import {runVipCanary, runWebCanary} from './network-canaries.ts';
 import {type RedisLocations, redisCanary} from './redis-canary.ts';
+import {runSshCanary} from './ssh-canary.ts';
 import {type Canary, runStream} from './stream.ts';
 
 /** Starts all of the console's streams. Resolves after `stop` has aborted and all of them have ended. */
@@ -26,6 +27,7 @@ export async function watchFromConsole(
       const {vip} = deps.support.config.network;
       if (stream.way.kind === 'knock') return runVipCanary(vip, stream, record, stop);
       if (stream.way.kind === 'web') return runWebCanary(vip, stream, record, stop);
+      if (stream.way.kind === 'ssh') return runSshCanary(vip, stream.way.port, stream, record, stop);
       return runStream(createCanary(stream, index, locations, deps), stream, record, stop);
     }),
   );
@@ -67,6 +69,7 @@ function createCanary(stream: StreamSpec, index: number, locations: RedisLocatio
     }
     case 'knock':
     case 'web':
+    case 'ssh':
     case 'sql-vip':
       throw new HpchaError({
         code: 'bug',

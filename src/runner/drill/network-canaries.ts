@@ -15,7 +15,7 @@ export type StartAttempt = (end: (ending: AttemptEnd) => void) => () => void;
  * Resolves when `stop` aborts. Open attempts then end within their timeout. At most `timeoutMs / periodMs` attempts are
  * open concurrently.
  */
-async function runOverlapping(
+export async function runOverlapping(
   connect: StartAttempt,
   {periodMs, timeoutMs}: Pace,
   record: (attempt: RecordedAttempt) => void,

@@ -133,7 +133,7 @@ function buildRequest(
     run: deps.runId,
     vip: config.network.vip,
     streams: watch.streams.flatMap(({vantage, way, periodMs, timeoutMs}, index) =>
-      vantage === 'controller' ? [{index, kind: way.kind, periodMs, timeoutMs}] : [],
+      vantage === 'controller' && way.kind !== 'ssh' ? [{index, kind: way.kind, periodMs, timeoutMs}] : [],
     ),
     account: {user: canaryUser, password},
     redis: {...places, hosts: [...places.hosts], asked: [...places.asked], password: secret?.reveal() ?? null},

@@ -1,4 +1,4 @@
-// Messages of the refusals and notices about adding, replacing and removing nodes, and upgrades, by code.
+// Messages of the refusals and notices about adding, replacing and removing nodes, upgrades and `uninstall`.
 
 import {defineMessages} from '../../core/message-catalogue.ts';
 import {notice, refusal} from '../message-kinds.ts';
@@ -7,6 +7,34 @@ export const lifecycleMessages = defineMessages({
   WorkUnfinished: refusal({
     en: ['An earlier operation has not finished.', 'Resume it first: hpcha-tui {command}'],
     ko: ['이전 운영 작업이 끝나지 않았습니다.', '먼저 이어서 실행하십시오: hpcha-tui {command}'],
+  }),
+  UninstallNotOurs: refusal({
+    en: ['This cluster was not set up by hpcha-tui, so there is nothing to uninstall.', 'Use the tools that built it.'],
+    ko: ['hpcha-tui로 구축한 클러스터가 아니므로 제거할 것이 없습니다.', '구축할 때 사용한 도구로 제거하십시오.'],
+  }),
+  UninstallBackupsOnVolume: refusal({
+    en: [
+      'The backups in {path} are on the volume, so --purge would delete them too.',
+      'Copy them to other storage, and set that location in the configuration file.',
+    ],
+    ko: [
+      '{path}의 백업은 볼륨에 있으므로 --purge가 함께 삭제합니다.',
+      '백업을 다른 저장소로 복사하고 설정 파일에 그 위치를 지정하십시오.',
+    ],
+  }),
+  UninstallOtherHost: refusal({
+    en: ['The host at the IP address of {host} is named {found}.', 'Correct the IP address or the name.'],
+    ko: ['{host}의 IP 주소에 있는 서버의 이름은 {found}입니다.', 'IP 주소나 이름을 수정하십시오.'],
+  }),
+  UninstallOtherVolumes: refusal({
+    en: [
+      'glusterd on {host} also serves other volumes ({volumes}), which uninstall would stop.',
+      'Move or delete those volumes first.',
+    ],
+    ko: [
+      '{host}의 glusterd는 다른 볼륨({volumes})도 제공하며, uninstall은 이 볼륨들도 중지합니다.',
+      '먼저 해당 볼륨을 옮기거나 삭제하십시오.',
+    ],
   }),
   MembersVolumeUnfit: refusal({
     en: [

@@ -67,8 +67,28 @@ const configuration: HelpTable = {
         en: 'file to create (default: my_multihead_cluster.yaml)',
         ko: '생성할 파일(기본: my_multihead_cluster.yaml)',
       },
+      '--inventory': {
+        en: 'take the hosts from this Ansible inventory',
+        ko: '이 Ansible 인벤토리에서 서버 목록을 가져옴',
+      },
+      '--controllers': {en: 'group of the controllers (default: controllers)', ko: '컨트롤러 그룹(기본: controllers)'},
+      '--witness': {en: 'group of the witness (default: witness)', ko: '감시 노드 그룹(기본: witness)'},
+      '--compute': {en: 'group of the compute nodes (default: compute)', ko: '계산 노드 그룹(기본: compute)'},
+      '--login': {en: 'group of the login nodes (default: login)', ko: '로그인 노드 그룹(기본: login)'},
     },
-    examples: ['config init', 'config init staging.yaml --lang ko'],
+    examples: [
+      'config init',
+      'config init staging.yaml --lang ko',
+      'config init --inventory hosts.ini --controllers head',
+    ],
+  },
+  'config inventory': {
+    summary: {en: 'print the hosts as an Ansible inventory', ko: '서버 목록을 Ansible 인벤토리로 출력'},
+    description: {
+      en: 'Print an Ansible inventory in YAML, with the groups controllers, witness, compute and login. It contains no passwords.',
+      ko: 'controllers, witness, compute, login 그룹으로 구성된 Ansible 인벤토리를 YAML로 출력합니다. 비밀번호는 포함하지 않습니다.',
+    },
+    examples: ['config inventory'],
   },
   'config check': {
     summary: {en: 'validate the file without contacting any host', ko: '서버에 접속하지 않고 설정 파일 검증'},
@@ -417,6 +437,22 @@ const maintenance: HelpTable = {
       },
     },
     examples: ['upgrade --dry-run', 'upgrade --to 13'],
+  },
+  uninstall: {
+    summary: {en: 'remove what setup added to the hosts', ko: 'setup이 서버에 추가한 것을 제거'},
+    description: {
+      en: 'Stop the cluster and remove its units, programs and system settings from every host. Packages and data are kept unless --purge is given. With a host name, clean only that host, which must have left the cluster.',
+      ko: '클러스터를 중지하고 모든 서버에서 유닛, 프로그램, 시스템 설정을 제거합니다. --purge를 지정하지 않으면 패키지와 데이터는 남깁니다. 호스트 이름을 지정하면 이미 클러스터에서 제거된 그 서버만 정리합니다.',
+    },
+    inputs: {
+      host: {en: 'a host that node remove or node replace took out', ko: 'node remove 또는 node replace로 제거한 서버'},
+      '--address': {en: 'IP address of that host', ko: '해당 서버의 IP 주소'},
+      '--purge': {
+        en: "also delete the services' packages, users' files on the volume, the databases, the job queue and the secrets",
+        ko: '서비스 패키지, 볼륨의 사용자 파일, 데이터베이스, 작업 큐, 비밀 값도 삭제',
+      },
+    },
+    examples: ['uninstall --dry-run', 'uninstall server4 --address 192.168.1.104 --purge'],
   },
   'restart-galera': {
     summary: {en: 'restart the Galera nodes one at a time', ko: 'Galera 노드를 한 대씩 재시작'},

@@ -28,7 +28,7 @@ export type CommandGroup = {readonly title: Message; readonly commands: readonly
 export const commandGroups: readonly CommandGroup[] = [
   {
     title: {en: 'Configure and deploy', ko: '설정과 배포'},
-    commands: ['config', 'doctor', 'setup', 'start', 'stop', 'discover', 'adopt', 'bundle'],
+    commands: ['config', 'doctor', 'setup', 'start', 'stop', 'discover', 'adopt', 'bundle', 'uninstall'],
   },
   {title: {en: 'Monitor', ko: '모니터링'}, commands: ['status', 'health', 'logs', 'incidents', 'replay']},
   {

@@ -52,4 +52,6 @@ export const actionsKeepalivedPhrases = definePhrases(() => ({
   'restart the witness socket if it changed': '변경 시 위트니스 소켓 재시작',
   'reload keepalived if its configuration has changed': '설정이 바뀌었으면 keepalived 다시 읽기',
   'stop keepalived and release the VIP': 'keepalived 중지 및 VIP 반납',
+  'write the SSH host key and units of the VIP': 'VIP의 SSH 호스트 키와 유닛 작성',
+  'remove the SSH host key of the VIP, if it has one': 'VIP의 SSH 호스트 키가 있으면 제거',
 }));

@@ -130,4 +130,7 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'reported at': '보고 시각',
   'job script': '작업 스크립트',
   supervisor: '슈퍼바이저',
+  'check that no job runs on the login nodes': '로그인 노드에서 실행 중인 작업이 없는지 확인',
+  'stop and disable slurmd': 'slurmd 중지 및 비활성화',
+  'query Slurm from the login node': '로그인 노드에서 Slurm 조회',
 }));

@@ -105,6 +105,7 @@ export const commandLineTexts = definePhrases(() => ({
   'the text must not exceed 500 characters': '500자 이하여야 합니다',
   'hpcha-tui help start lists the phases. To distribute container images (phase 8 of the legacy scripts), list them under files and run hpcha-tui setup':
     '단계 목록은 hpcha-tui help start에 있습니다. 컨테이너 이미지를 배포하려면(이전 스크립트의 8단계) files에 적고 hpcha-tui setup을 실행하십시오',
+  '--{role} needs --inventory': '--{role} 옵션에는 --inventory가 필요합니다',
 }));
 
 export const {t} = createPhraseMaker(commandLineTexts);

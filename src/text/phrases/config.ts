@@ -360,4 +360,30 @@ export const configPhrases = definePhrases(() => ({
   'add a third controller, or add a small host as nodes.witness':
     '세 번째 컨트롤러를 추가하거나 소형 서버를 nodes.witness로 추가하십시오',
   '{key} is required unless {other} is set': '{other}이(가) 없으면 {key}이(가) 필요합니다',
+  'the controller {host} cannot also be a login node': '컨트롤러 {host}은(는) 로그인 노드를 겸할 수 없습니다',
+  'remove this entry; every controller already has the Slurm commands, the volume and the users':
+    '이 항목을 삭제하십시오. 모든 컨트롤러에는 이미 Slurm 명령, 볼륨, 사용자가 있습니다',
+  'a login node runs no jobs, so it cannot have {keys}':
+    '로그인 노드는 작업을 실행하지 않으므로 {keys}을(를) 지정할 수 없습니다',
+  'remove these keys, or remove node_type: login': '이 키들을 삭제하거나 node_type: login을 삭제하십시오',
+  'cannot read the inventory: {why}': '인벤토리를 읽을 수 없습니다: {why}',
+  'the inventory is larger than {size} MiB': '인벤토리가 {size} MiB보다 큽니다',
+  'the output of ansible-inventory is not an inventory': 'ansible-inventory의 출력이 인벤토리 형식이 아닙니다',
+  'ansible-inventory is not installed': 'ansible-inventory가 설치되어 있지 않습니다',
+  'install ansible-core, or pass the saved output of: ansible-inventory -i INVENTORY --list':
+    'ansible-core를 설치하거나 다음 명령의 출력을 저장하여 지정하십시오: ansible-inventory -i INVENTORY --list',
+  'a cluster can have only one witness': '감시 노드는 클러스터에 하나만 둘 수 있습니다',
+  'the inventory has no hosts in the group {group}': '인벤토리의 {group} 그룹에 서버가 없습니다',
+  'choose the group with --{role}; the inventory has these: {groups}':
+    '--{role} 옵션으로 그룹을 지정하십시오. 인벤토리의 그룹: {groups}',
+  '{host} is not a host name': '{host}은(는) 호스트 이름이 아닙니다',
+  'list the host by its name, and set its IP address as ansible_host':
+    '서버를 이름으로 등록하고 IP 주소는 ansible_host에 지정하십시오',
+  '{host} has no IPv4 address that other hosts can reach': '{host}에는 다른 서버가 접속할 수 있는 IPv4 주소가 없습니다',
+  '{variable} of {host} is a template or is encrypted': '{host}의 {variable} 값이 템플릿이거나 암호화되어 있습니다',
+  'give it a plain value in a copy of the inventory': '인벤토리의 사본에서 일반 값으로 바꾸십시오',
+  'these hosts are in none of the imported groups: {hosts}': '다음 서버는 가져온 그룹에 속하지 않습니다: {hosts}',
+  '{variables} cannot be imported; check the ssh section':
+    '{variables}은(는) 가져올 수 없습니다. ssh 섹션을 확인하십시오',
+  '{variable} of {host} must be a single value': '{host}의 {variable}에는 값을 하나만 지정해야 합니다',
 }));

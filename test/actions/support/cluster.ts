@@ -36,6 +36,13 @@ export function configOf(controllers = 3, over: Tree = {}, services: readonly Tr
   return resolveConfig(clusterSchema.parse(raw), {});
 }
 
+/** Adds the login node `login1`, and a host key on the VIP. */
+export function withLoginNode(over: Tree = {}): ClusterConfig {
+  const config = configOf(3, {network: {vip: '10.0.0.100', vip_ssh_port: 22}, ...over});
+  const login = {hostname: 'login1', ip_address: '10.0.0.110', node_type: 'login', ssh: config.ssh} as const;
+  return {...config, nodes: {...config.nodes, compute_nodes: [...config.nodes.compute_nodes, login]}};
+}
+
 export function seen<T>(value: T): Reading<T> {
   return {kind: 'seen', value, at: 0, tookMs: 1};
 }

@@ -7,7 +7,7 @@ import type {ActionInput} from '../../../src/core/action-form.ts';
 import type {Plan} from '../../../src/core/plan.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {hostFacts} from '../../probes/support/readings.ts';
-import {bareSnapshot, configOf, rested, seen, survey, unit, withReadings} from './cluster.ts';
+import {bareSnapshot, configOf, rested, seen, survey, unit, withLoginNode, withReadings} from './cluster.ts';
 import {controller, healthy, config as healthyConfig, hosts, vrrp} from './healthy.ts';
 import {legacyContext} from './legacy-cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './serving-cluster.ts';
@@ -60,7 +60,7 @@ function afterSlurmTakeover(): Snapshot {
   });
 }
 
-/** The operations that insert their own stages into the plan of `setup`, and the runs that precede them. */
+/** The operations that insert their own stages into the plan of `setup` or `stop`, and the runs that precede them. */
 export const lifecyclePlans = {
   'node add': () => plan('node', {comes: 'server4'}, servingCluster(), configWith(4)),
   'node add, a compute node': () => plan('node', {comes: 'node001'}, servingCluster(), configWith(3)),
@@ -93,6 +93,8 @@ export const lifecyclePlans = {
   'upgrade --to, start': () => plan('upgrade', toTrixie, servingCluster(trixieInstalled), configWith(3)),
   'upgrade --to, start without Slurm': () =>
     plan('upgrade', toTrixie, servingCluster(trixieInstalled), without(configWith(3), 'slurm')),
+  uninstall: () => plan('uninstall', {}, servingCluster(), configWith(3)),
+  'uninstall --purge': () => plan('uninstall', {purge: true}, servingCluster(), configWith(3)),
   'restore --all, secrets': () => plan('restore-cluster', {}, bareSnapshot(withRepository), withRepository),
   'restore --all, data': () => plan('restore-cluster', {}, withSecretsRestored(), withRepository),
   'restore --all, data without Slurm': () =>
@@ -121,6 +123,7 @@ export const samplePlans: Readonly<Record<string, () => Plan | Promise<Plan>>> =
   'setup of two controllers': () => setup(twoBricks(2)),
   'setup of five controllers with Redis Cluster': () => setup(configOf(5, {redis: {mode: 'cluster'}})),
   'setup with two uploads to one path': () => setup(configOf(3, twoUploads)),
+  'setup with a login node and a host key on the VIP': () => setup(withLoginNode()),
   start: () => plan('phases', {from: 2, to: 3}),
   stop: () => plan('stop', {}),
   'stop of the web services': () => plan('stop', {service: 'web'}),

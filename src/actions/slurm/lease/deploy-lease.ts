@@ -1,6 +1,6 @@
 // Deploys what the Slurm lease needs on every voter: certificates, etcd and the state store (docs/slurm-failover.md).
 
-import {controllersWith, leaseVoters} from '../../../config/hosts.ts';
+import {controllersWith, leaseVoters, slurmNodes} from '../../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../../config/schema.ts';
 import {script} from '../../../core/argv.ts';
 import type {Step} from '../../../core/plan.ts';
@@ -47,7 +47,9 @@ function supervisorSettings(config: ClusterConfig, {hostname}: ControllerConfig)
 }
 
 export function leaseFileSteps(stage: string, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
-  const nodeAddresses = config.nodes.compute_nodes.map(({ip_address}) => `${ip_address}\n`).join('');
+  const nodeAddresses = slurmNodes(config)
+    .map(({ip_address}) => `${ip_address}\n`)
+    .join('');
   const caFile = `${leasePaths.settingsDirectory}/ca.pem`;
   return leaseVoters(config).flatMap((voter) => {
     const {hostname: on, ip_address: address} = voter;

@@ -12,7 +12,7 @@ import {t} from '../../../text/phrases.ts';
 import {exitsZero, idempotentProgram} from '../../command-operations.ts';
 import {hostnames} from '../../hostnames.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
-import {plannedComputeNodes} from '../../platform.ts';
+import {plannedSlurmNodes} from '../../platform.ts';
 import {runOnce} from '../../progress-markers.ts';
 import {checkOn} from '../../step.ts';
 import {stopUnitSteps} from '../../unit-steps.ts';
@@ -92,7 +92,7 @@ export function resetFenceTerms(snapshot: Snapshot, config: ClusterConfig): Plan
   return stageFragment(
     'slurm-state-fence',
     t('Slurm: reset the fence on compute nodes'),
-    (isNewLease ? plannedComputeNodes(snapshot, config) : []).map(({hostname: on}) => ({
+    (isNewLease ? plannedSlurmNodes(snapshot, config) : []).map(({hostname: on}) => ({
       on,
       title: t('clear the lease terms of earlier controllers'),
       operation: {kind: 'exec', argv: ['nft', '-f', leasePaths.fenceRules], unless: exitsZero(hasNoTerms)},

@@ -1,0 +1,172 @@
+// The stages of `uninstall`. plan.ts gives their order.
+
+import {controllerNamed} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {script} from '../../core/argv.ts';
+import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {exitsZero, idempotentProgram, shellProgram, verifyCommand} from '../command-operations.ts';
+import {hostsFiles} from '../host/deploy-hosts-file.ts';
+import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {surveyOf} from '../platform.ts';
+import {slurmControl} from '../slurm/control.ts';
+import {slurmPaths} from '../slurm/paths.ts';
+import type {StepSpec} from '../step.ts';
+import {timeouts} from '../timeouts.ts';
+import {account as webAccount} from '../web/paths.ts';
+import {type InstalledService, installedServices, ownData, ownFiles} from './inventory.ts';
+
+export type Uninstallation = {
+  readonly snapshot: Snapshot;
+  readonly config: ClusterConfig;
+  readonly hosts: readonly HostName[];
+  /** The one host in `hosts` if it has left the cluster. Its former role is unknown. */
+  readonly formerHost: HostName | undefined;
+};
+
+type HostStep = Omit<StepSpec, 'stage'>;
+
+/** Deleting a large brick visits every file. */
+const deleteTimeoutMs = 6 * 3_600_000;
+
+function servicesOn(on: HostName, {config, formerHost}: Uninstallation): readonly InstalledService[] {
+  const mayHaveAnyService = on === formerHost || controllerNamed(config, on) !== undefined;
+  return installedServices(config).filter(({isAlsoOnNodes}) => mayHaveAnyService || isAlsoOnNodes);
+}
+
+function serviceOperation(verb: 'claim' | 'disable' | 'purge', name: string, words: readonly string[]) {
+  return idempotentProgram('uninstall/service', 'apply', verb, name, ...words);
+}
+
+export function requireNoRunningJobs({snapshot, config}: Uninstallation): PlanFragment {
+  const on = slurmControl(snapshot, config).inControl;
+  const title = t('check that no job is running');
+  const operation = verifyCommand(shellProgram('slurm/no-running-jobs', slurmPaths(config).bin));
+  return stageFragment('uninstall-check', title, on === undefined ? [] : [{on, title, operation}]);
+}
+
+/** The operator's file may be older than the cluster. Every member is listed in /etc/hosts on the controllers. */
+export function requireNotMember({config}: Uninstallation, host: HostName, address: string): PlanFragment {
+  const title = t('check that {host} is no longer a member', {host});
+  const isAbsent =
+    '! sed -n "/^# BEGIN hpcha cluster/,/^# END hpcha cluster/p" /etc/hosts | grep -wF "$1" ||' +
+    ' { echo "$1 is still a member of the cluster. Use the current configuration file." >&2; exit 1; }';
+  const operation = verifyCommand(script('hpcha-not-member', isAbsent, address));
+  const steps = config.nodes.controllers.map(({hostname: on}) => ({on, title, operation}));
+  return stageFragment('uninstall-check', title, steps);
+}
+
+export function recordServices(uninstallation: Uninstallation): PlanFragment {
+  const steps = uninstallation.hosts.flatMap((on) =>
+    servicesOn(on, uninstallation).map(({name, evidence}) => ({
+      on,
+      title: t('record whether setup has configured {service}', {service: name}),
+      operation: serviceOperation('claim', name, evidence),
+    })),
+  );
+  return stageFragment('uninstall-record', t('find the services that setup has configured'), steps);
+}
+
+/** The unmount fails while a process uses the volume, and the controllers are then left untouched. */
+export function detachFromVolume({config}: Uninstallation, hosts: readonly HostName[]): PlanFragment {
+  const steps = hosts.flatMap((on) => [
+    {on, title: t('stop and disable slurmd'), operation: serviceOperation('disable', 'slurm', ['slurmd.service'])},
+    stopOwnUnitsStep(on),
+    unmountStep(on, config),
+  ]);
+  return stageFragment('uninstall-nodes', t('stop slurmd and unmount the volume on the compute nodes'), steps);
+}
+
+function stopOwnUnitsStep(on: HostName): HostStep {
+  const operation = idempotentProgram('uninstall/stop-own-units', 'apply');
+  return {on, title: t('stop the units of hpcha-tui'), operation};
+}
+
+function unmountStep(on: HostName, config: ClusterConfig): HostStep {
+  const path = config.storage.gluster.mount_point;
+  const isNotMounted = script('hpcha-unmounted', '! grep -qF " $1 fuse.glusterfs " /proc/mounts', path);
+  return {
+    on,
+    title: t('unmount the volume'),
+    operation: {kind: 'exec', argv: shellProgram('glusterfs/unmount', path), unless: exitsZero(isNotMounted)},
+  };
+}
+
+/** Our units restart and remount, so they stop first. */
+export function removeInstallation(uninstallation: Uninstallation): PlanFragment {
+  const {config, hosts} = uninstallation;
+  const steps = hosts.flatMap((on) => [
+    stopOwnUnitsStep(on),
+    unmountStep(on, config),
+    ...servicesOn(on, uninstallation).map(({name, units}) => ({
+      on,
+      title: t('stop and disable {service}', {service: name}),
+      operation: serviceOperation('disable', name, units),
+    })),
+    {
+      on,
+      title: t('delete the units, programs and system settings of hpcha-tui'),
+      operation: idempotentProgram('uninstall/delete', 'apply', '-', ...ownFiles),
+    },
+    {
+      on,
+      title: t('revert /etc/hosts, /etc/fstab and the firewall'),
+      operation: idempotentProgram(
+        'uninstall/revert-edits',
+        'apply',
+        config.storage.gluster.mount_point,
+        ...hostsFiles(true),
+      ),
+    },
+  ]);
+  return stageFragment('uninstall-remove', t('remove the installation'), steps);
+}
+
+/** This is a stage of its own, so that no data is deleted unless the installation was removed from every host. */
+export function purgeData(uninstallation: Uninstallation): PlanFragment {
+  const steps = uninstallation.hosts.flatMap((on): readonly HostStep[] => [
+    ...deleteBrickSteps(on, uninstallation),
+    ...servicesOn(on, uninstallation).flatMap((service) => purgeServiceSteps(on, service)),
+    {
+      on,
+      title: t('delete the account {account}', {account: webAccount}),
+      operation: {
+        kind: 'exec',
+        argv: ['userdel', webAccount],
+        unless: {argv: ['getent', 'passwd', webAccount], expect: {kind: 'exit', codes: [2]}},
+      },
+    },
+    {
+      on,
+      title: t('delete the secrets and the state of hpcha-tui'),
+      operation: idempotentProgram('uninstall/delete', 'apply', '-', ...ownData),
+      timeoutMs: deleteTimeoutMs,
+    },
+  ]);
+  return stageFragment('uninstall-purge', t('delete the packages and the data'), steps);
+}
+
+/** A wrong `brick_path` must not cost a directory of the site, so only a directory that Gluster has used is deleted. */
+function deleteBrickSteps(on: HostName, {snapshot, config}: Uninstallation): readonly HostStep[] {
+  if (surveyOf(snapshot, on)?.brick !== 'volume') return [];
+  const path = config.storage.gluster.brick_path;
+  const operation = idempotentProgram('uninstall/delete', 'apply', 'glusterfs', path);
+  return [{on, title: t('delete {paths}', {paths: path}), operation, timeoutMs: deleteTimeoutMs}];
+}
+
+function purgeServiceSteps(on: HostName, {name, packages, data}: InstalledService): readonly HostStep[] {
+  const purge = {
+    on,
+    title: t('purge the packages of {service}', {service: name}),
+    operation: serviceOperation('purge', name, packages),
+    timeoutMs: timeouts.packages,
+  };
+  const deleteData = {
+    on,
+    title: t('delete {paths}', {paths: data.join(', ')}),
+    operation: idempotentProgram('uninstall/delete', 'apply', name, ...data),
+    timeoutMs: deleteTimeoutMs,
+  };
+  return data.length === 0 ? [purge] : [purge, deleteData];
+}
