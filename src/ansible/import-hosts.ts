@@ -8,7 +8,7 @@ import {isDeepEqual} from '../core/plan-equality.ts';
 import {shortName} from '../core/short-name.ts';
 import {compressHostlist} from '../core/slurm-hostlist.ts';
 import {t} from '../text/phrases.ts';
-import {type HostVariables, type Inventory, inventoryError} from './read-inventory.ts';
+import {type Inventory, inventoryError} from './read-inventory.ts';
 import {type Role, roles} from './roles.ts';
 import {connectionVariables, keysOfRole, variableOf} from './variables.ts';
 
@@ -71,7 +71,7 @@ export async function importHosts(inventory: Inventory, options: ImportOptions):
   };
 }
 
-/** Folding calculates with the aliases. */
+/** A range counts its aliases upwards, which works only for IPv4 addresses. `config check` reports any others. */
 function hasValidAliases(node: Settings): boolean {
   return ipv4.array().optional().safeParse(node['aliases']).success;
 }
@@ -101,10 +101,10 @@ async function connectionOf(inventory: Inventory, name: string, {resolveName}: I
       t('{host} is not a host name', {host: name}),
       t('list the host by its name, and set its IP address as ansible_host'),
     );
-  const [address, user, port, identity_file] = Object.values(connectionVariables).map((variables) =>
-    variables.map((variable) => textValue(inventory, name, variable)).find((value) => value !== undefined),
-  );
-  const target = address ?? name;
+  const setting = (key: keyof typeof connectionVariables): string | undefined =>
+    connectionVariables[key].map((variable) => textValue(inventory, name, variable)).find((each) => each !== undefined);
+  const target = setting('ip_address') ?? name;
+  const [user, port, identity_file] = [setting('user'), setting('port'), setting('identity_file')];
   const ip_address = ipv4.safeParse(target).success ? target : await resolveName(target);
   // On the host itself, its name usually resolves to 127.0.1.1.
   if (ip_address === undefined || ip_address.startsWith('127.'))
@@ -154,8 +154,7 @@ function skippedHostWarnings(inventory: Inventory, imported: readonly string[]):
 function skippedVariableWarnings({variables}: Inventory, imported: readonly string[]): readonly Text[] {
   const used = new Set<string>(Object.values(connectionVariables).flat());
   const affectsLogin = (variable: string): boolean => /^ansible_(ssh_|pass|become_pass)/.test(variable);
-  const namesOf = (each: HostVariables = {}): readonly string[] => Object.keys(each);
-  const all = new Set(imported.flatMap((name) => namesOf(variables.get(name))));
+  const all = new Set(imported.flatMap((name) => Object.keys(variables.get(name) ?? {})));
   const skipped = [...all].filter((variable) => affectsLogin(variable) && !used.has(variable));
   if (skipped.length === 0) return [];
   return [t('{variables} cannot be imported; check the ssh section', {variables: skipped.join(', ')})];

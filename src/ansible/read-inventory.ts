@@ -10,7 +10,7 @@ import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 
-export type HostVariables = Readonly<Record<string, unknown>>;
+type HostVariables = Readonly<Record<string, unknown>>;
 
 export type Inventory = {
   readonly path: string;
