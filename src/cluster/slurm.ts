@@ -2,6 +2,7 @@
 
 import type {SlurmFacts} from '../core/facts/slurm.ts';
 import {type HostName, isRunning} from '../core/service.ts';
+import {shortName} from '../core/short-name.ts';
 import {presenceFromPeers} from './presence.ts';
 import {type Observed, type ServiceHost, serviceHosts} from './service-hosts.ts';
 import {type LeaseView, leaseView} from './slurm-lease.ts';
@@ -105,7 +106,7 @@ export function isSlurmctldDown(given: Observed, host: SlurmHost): boolean {
 /** slurm.conf may write a short name, a full one or an address. */
 export function hostNamed(hosts: readonly SlurmHost[], name: string | null | undefined): SlurmHost | undefined {
   if (name === null || name === undefined) return undefined;
-  return hosts.find((host) => host.host === name || host.address === name || host.host === name.split('.')[0]);
+  return hosts.find((host) => host.host === name || host.address === name || host.host === shortName(name));
 }
 
 /** The result of `scontrol ping` for a host. One UP is enough. Null if no controller reports on it. */

@@ -2,6 +2,7 @@
 // controllers.
 
 import {networkOf, sameNetwork} from '../core/ipv4.ts';
+import {shortName} from '../core/short-name.ts';
 import {allOf, t} from '../text/phrases.ts';
 import {controllersWith, isController} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
@@ -24,7 +25,7 @@ function checkDuplicates(config: ClusterConfig, locations: Locations, report: Re
   const names = new Map<string, string>();
   const addresses = new Map<string, string>();
   for (const {host, path} of hosts) {
-    const known = names.get(shortName(host.hostname));
+    const known = names.get(comparableName(host.hostname));
     if (known !== undefined) {
       report(
         'error',
@@ -38,7 +39,7 @@ function checkDuplicates(config: ClusterConfig, locations: Locations, report: Re
         t('give every host a unique name'),
       );
     }
-    names.set(shortName(host.hostname), host.hostname);
+    names.set(comparableName(host.hostname), host.hostname);
     const holder = addresses.get(host.ip_address);
     if (holder !== undefined) {
       report(
@@ -62,8 +63,8 @@ function checkDuplicates(config: ClusterConfig, locations: Locations, report: Re
 }
 
 /** /etc/hosts, Slurm and Gluster use the first label of a name, and only Slurm distinguishes its case. */
-function shortName(hostname: string): string {
-  return (hostname.split('.')[0] ?? hostname).toLowerCase();
+function comparableName(hostname: string): string {
+  return shortName(hostname).toLowerCase();
 }
 
 function checkVip(config: ClusterConfig, locations: Locations, report: Report): void {

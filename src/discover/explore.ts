@@ -3,6 +3,7 @@
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import type {HostName} from '../core/service.ts';
+import {shortName} from '../core/short-name.ts';
 import {isAddress} from '../probes/host-names.ts';
 import {parseSlurmConf} from '../probes/slurm/conf.ts';
 import {t} from '../text/phrases.ts';
@@ -59,7 +60,7 @@ export async function explore(
   const byName = Map.groupBy(all, ({address}) => machineAt(address)?.hostname ?? nameOf(address, all, first));
   const order = [
     ...parseSlurmConf(first.inventory.slurm.conf)
-      .controllers.map((name) => name.split('.')[0] ?? name)
+      .controllers.map(shortName)
       .filter((name) => byName.has(name) || name === first.hostname),
     ...[...byName.keys(), first.hostname].sort(),
   ];

@@ -6,6 +6,7 @@ import {type InventoryFacts, redisDirective} from '../core/facts/inventory.ts';
 import type {AccountIds} from '../core/facts/survey.ts';
 import type {ReadCommand} from '../core/read-command.ts';
 import type {HostName} from '../core/service.ts';
+import {shortName} from '../core/short-name.ts';
 import {slurmGlobals, slurmValue} from '../core/slurm-conf.ts';
 import {glusterVolumeFilesCommand} from '../probes/glusterfs/commands.ts';
 import {parseVolumeFiles, type VolumeInfo} from '../probes/glusterfs/parse.ts';
@@ -46,7 +47,7 @@ export async function readDiscoveredHost(reader: HostReader, signal: AbortSignal
   const read = (command: ReadCommand): Promise<string> => readCompleteOutput(reader, command, signal);
   const lines = async (...paths: string[]): Promise<string> =>
     [...linesByFile(await read(settingsCommand(paths))).values()].flat().join('\n');
-  const hostname = (await lines('/proc/sys/kernel/hostname')).split('.')[0] ?? '';
+  const hostname = shortName(await lines('/proc/sys/kernel/hostname'));
   const inventory = await readInventory(reader, hostname, signal);
   const {units, redis, slurm, vrrp, files} = inventory;
   const options = await withIncludes(

@@ -3,6 +3,7 @@
 import {controllerNamed} from '../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {ReadCommand} from '../core/read-command.ts';
+import {shortName} from '../core/short-name.ts';
 import type {HostReader} from '../transport/host.ts';
 import {defineCommand} from './read-kit.ts';
 
@@ -77,5 +78,5 @@ export function canonicalName(config: ClusterConfig, name: string, as: 'hostname
 }
 
 function firstLabel(name: string): string {
-  return name.toLowerCase().split('.')[0] ?? name;
+  return shortName(name).toLowerCase();
 }

@@ -5,6 +5,7 @@ import type {Finding, FindingCode} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {shortName} from '../../core/short-name.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {Cell} from '../../core/verdict.ts';
 import type {WordId} from '../../text/cells.ts';
@@ -71,7 +72,7 @@ function availablePercent({memory}: HostFacts): number {
 
 /** Slurm and Galera identify members by name, so they do not find a host whose host name differs. */
 function nameFindings(host: HostName, facts: HostFacts): readonly Finding[] {
-  const short = facts.hostname.split('.')[0];
+  const short = shortName(facts.hostname);
   if (facts.hostname === host || short === host) return [];
   return [
     {

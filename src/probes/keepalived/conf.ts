@@ -5,6 +5,7 @@ import {posix} from 'node:path';
 import {withoutComment} from '../../core/config-syntax.ts';
 import type {KeepalivedSetup} from '../../core/facts/keepalived.ts';
 import type {HostName} from '../../core/service.ts';
+import {shortName} from '../../core/short-name.ts';
 import type {OptionFiles, OptionLine} from '../option-files.ts';
 import {inReadingOrder} from '../option-files.ts';
 
@@ -38,7 +39,7 @@ function splitWords(line: string): readonly string[] {
 /** Returns the lines that apply to the host, with simple `$NAME` parameters substituted. */
 function linesFor(files: OptionFiles, host: HostName): readonly string[] {
   const args = daemonSettings.flatMap((path) => files.get(path) ?? []).join(' ');
-  const id = /[\s"'](?:-i ?|--config-id[= ])([\w.-]+)/.exec(args)?.[1] ?? host.split('.')[0] ?? host;
+  const id = /[\s"'](?:-i ?|--config-id[= ])([\w.-]+)/.exec(args)?.[1] ?? shortName(host);
   const applyHostCondition = (line: string): string => {
     const [, not, name, rest = ''] = /^@(\^?)(\S+)(.*)/.exec(line.trim()) ?? [];
     return name === undefined ? line.trim() : (name === id) === (not === '') ? rest.trim() : '';

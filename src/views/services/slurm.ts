@@ -3,6 +3,7 @@
 import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/slurm.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
+import {shortName} from '../../core/short-name.ts';
 import {leaseSeconds} from '../../core/slurm-lease.ts';
 import {trendOf} from '../../state/trend.ts';
 import {usesSlurmLease} from '../../text/console/hidden-facts.ts';
@@ -59,7 +60,7 @@ function controllerRows(context: SectionContext): readonly HostRow<'slurm'>[] {
   const cells = state.judgement?.services.slurm.controllers;
   return [
     row('rank', style.text('slurm.rank'), ({conf}, host) => {
-      const rank = conf === null ? -1 : conf.controllers.findIndex((name) => name.split('.')[0] === host);
+      const rank = conf === null ? -1 : conf.controllers.findIndex((name) => shortName(name) === host);
       if (rank < 0) return orDash(null, style);
       return text(rank === 0 ? style.text('slurm.primary') : style.text('slurm.backup', {rank}));
     }),
