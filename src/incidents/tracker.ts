@@ -30,6 +30,7 @@ import {
   symptomsByCause,
 } from './consequences.ts';
 import {levelOverTime, withFindings} from './levels.ts';
+import {recoveryLimitMs} from './recovery-limit.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
 import {outagesAfter, stageOfRecovery, timelineWith} from './timeline.ts';
 
@@ -39,8 +40,6 @@ const flickerMs = 5000;
 const leadMs = 15_000;
 /** A failover is attributed to a cause that appeared or cleared at most this long before. */
 const failoverMs = 60_000;
-/** How long after a cause has cleared its consequences are still attributed to it. Data transfers take longer. */
-const recoveryLimitMs = {services: 4 * 60_000, data: 60 * 60_000};
 /** A cause that recurs within this time, such as a flapping link, continues the same incident. */
 const reopenMs = 60_000;
 /**
@@ -261,12 +260,7 @@ export class IncidentTracker {
         ['KeepalivedDown', 'NodePartitioned'].includes(incident.cause.code) &&
         String(finding.params['owners']).split(', ').includes(incident.cause.where)
       );
-    if (
-      !holds &&
-      this.#at - lastPresentAt >
-        (/Joining|Donor|Syncing|HealPending/.test(finding.code) ? recoveryLimitMs.data : recoveryLimitMs.services)
-    )
-      return false;
+    if (!holds && this.#at - lastPresentAt > recoveryLimitMs(kind, finding)) return false;
     if (scopes.some((scope) => followsFrom(scope, finding))) return true;
     const isNearChange = !holds || kind === 'ordered' || since - changedAt < failoverMs;
     return isNearChange && this.#isPassing(finding) && scopes.some((scope) => isDisturbedBy(scope, finding));

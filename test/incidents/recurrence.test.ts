@@ -5,14 +5,7 @@ import {expect, it} from 'vitest';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
 import {withHostReading} from '../../src/core/snapshot.ts';
-
-/** Moves every number that looks like a time in milliseconds. */
-function earlier(value, ms: number) {
-  if (typeof value === 'number') return value > 1.7e12 && value < 1.9e12 ? value - ms : value;
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((each) => earlier(each, ms));
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, earlier(each, ms)]));
-}
+import {shiftTimes} from './shift-times.ts';
 
 function unreachable(snapshot, host: string) {
   const lost = {kind: 'lost', at: snapshot.at, error: {code: 'timeout', where: host, what: 'timed out'}};
@@ -25,7 +18,7 @@ it('an earlier short outage of the same controller does not lengthen the failove
   const healthyAt = alone.moments.find(({today}) => today.level === 'ok').today.at;
   const events = recording.events.filter(({event}) => event.snapshot?.at >= healthyAt);
   const before = Array.from({length: 40}, (_, second) => {
-    const healthy = earlier(events[0].event.snapshot, (40 - second) * 1000);
+    const healthy = shiftTimes(events[0].event.snapshot, (second - 40) * 1000);
     const snapshot = second >= 5 && second < 20 ? unreachable(healthy, 'server1') : healthy;
     return {event: {...events[0].event, snapshot}};
   });
