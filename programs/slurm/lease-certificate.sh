@@ -1,23 +1,27 @@
-# Issues this host's certificate for etcd and the state store from the cluster's CA.
-# usage: check|issue DIRECTORY ADDRESS CA-FILE
+# Issues this host's certificate for etcd and the state store from the cluster's CA, and makes that the only trusted CA.
+# With `keep-trusted`, the list of trusted CAs stays as it is.
+# usage: check|issue DIRECTORY ADDRESS CA-FILE [keep-trusted]
 set -eu
-verb=$1 address=$3 authority=$4
+verb=$1 address=$3 authority=$4 keeps_trusted=${5:-}
 cd "$2"
 if [ "$verb" = check ]; then
-  [ "$(openssl x509 -in "$authority")" = "$(cat ca.crt)" ]
+  [ -n "$keeps_trusted" ] || [ "$(openssl x509 -in "$authority")" = "$(cat ca.crt)" ]
   [ "$(openssl x509 -in host.crt -noout -pubkey)" = "$(openssl pkey -in host.key -pubout)" ]
-  exec openssl verify -CAfile ca.crt -verify_ip "$address" host.crt
+  exec openssl verify -CAfile "$authority" -verify_ip "$address" host.crt
 fi
 umask 077
-openssl x509 -in "$authority" -out ca.crt
-openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out host.key
+# A running etcd reads its certificate for every connection, so the files are replaced only when they are complete.
+if [ -n "$keeps_trusted" ]; then cp ca.crt ca.crt.new; else openssl x509 -in "$authority" -out ca.crt.new; fi
+openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out host.key.new
 # etcd's JSON gateway connects to its own listener with this certificate, so it also names the local addresses.
 printf 'subjectAltName=IP:%s,IP:127.0.0.1,IP:0.0.0.0\nextendedKeyUsage=serverAuth,clientAuth\n' "$address" >extensions
-openssl req -new -key host.key -subj "/CN=$address" -out request
+openssl req -new -key host.key.new -subj "/CN=$address" -out request
 openssl x509 -req -in request -CA "$authority" -CAkey "$authority" -set_serial "0x$(openssl rand -hex 16)" -days 3650 \
-  -extfile extensions -out host.crt
+  -extfile extensions -out host.crt.new
 rm request extensions
-chmod 0644 ca.crt host.crt
-chgrp etcd host.key
-chmod 0640 host.key
-sync ca.crt host.crt host.key .
+chmod 0644 ca.crt.new host.crt.new
+chgrp etcd host.key.new
+chmod 0640 host.key.new
+sync ca.crt.new host.crt.new host.key.new
+for name in ca.crt host.crt host.key; do mv "$name.new" "$name"; done
+sync .

@@ -1,5 +1,5 @@
-// Marker files on the hosts record how far an operation of several runs (upgrade, restore --all) has got. The next run
-// is planned from them, so the operation can resume after any failure.
+// Marker files on the hosts record how far an operation of several runs (upgrade, restore --all, rotate) has got. The
+// next run is planned from them, so the operation can resume after any failure.
 
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Argv} from '../core/argv.ts';
@@ -45,15 +45,22 @@ export function removeProgressMarkers(hosts: readonly HostName[]): PlanFragment 
   );
 }
 
+const rotationPrefix = 'rotate_';
+
+export function rotationMarker(secret: string): string {
+  return `${rotationPrefix}${secret}`;
+}
+
 /**
- * Refuses while another upgrade or restore is unfinished. `own` is the marker of the calling operation, such as
- * `upgrade`, `upgrade+to_trixie+empty-queue` or `restore+all`. A marker spells the command that resumes the operation.
+ * Refuses while another upgrade, restore or rotation is unfinished. `own` is the marker of the calling operation, such
+ * as `upgrade`, `upgrade+to_trixie+empty-queue` or `restore+all`. A marker spells the command that resumes the operation.
  */
 export function unfinishedWorkBlockers(snapshot: Snapshot, config: ClusterConfig, own = ''): readonly Finding[] {
-  const marker = config.nodes.controllers
-    .flatMap(({hostname}) => progressMarkers(snapshot, hostname))
-    .find((each) => /^(upgrade|restore)(\+|$)/.test(each) && each !== own);
-  return marker === undefined
-    ? []
-    : [criticalFinding('WorkUnfinished', {command: marker.replaceAll('+', ' --').replace('_', ' ')})];
+  const markers = config.nodes.controllers.flatMap(({hostname}) => progressMarkers(snapshot, hostname));
+  const work = markers.find((each) => /^(upgrade|restore)(\+|$)/.test(each) && each !== own);
+  if (work !== undefined)
+    return [criticalFinding('WorkUnfinished', {command: work.replaceAll('+', ' --').replace('_', ' ')})];
+  const secret = markers.find((each) => each.startsWith(rotationPrefix))?.slice(rotationPrefix.length);
+  // A rotation needs running services, so it must remain possible to start them.
+  return secret === undefined ? [] : [{...criticalFinding('RotationUnfinished', {secret}), overridable: true}];
 }

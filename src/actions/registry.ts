@@ -45,6 +45,7 @@ import {
   readUser,
 } from './read-input.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
+import {planRotate, readRotate, rotateNeeds} from './rotate/plan.ts';
 import {planSetup, setupNeeds} from './setup.ts';
 import {slurmCommandNeeds} from './slurm/command-plan.ts';
 import {planJob, readJobInput} from './slurm/jobs.ts';
@@ -91,7 +92,14 @@ export function planner<Input>(
  */
 const planners: Readonly<
   Record<
-    ActionId | 'first-contact' | 'node' | 'upgrade' | 'uninstall' | 'restore-cluster' | 'auto-recover-galera',
+    | ActionId
+    | 'first-contact'
+    | 'node'
+    | 'upgrade'
+    | 'uninstall'
+    | 'rotate'
+    | 'restore-cluster'
+    | 'auto-recover-galera',
     Planner
   >
 > = {
@@ -148,6 +156,7 @@ const planners: Readonly<
   'restore-cluster': {needs: setupNeeds, plan: planClusterRestore},
   node: planner([...setupNeeds, 'slurmCluster'], readMembershipInput, planMembershipChange),
   upgrade: planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
+  rotate: planner(rotateNeeds, readRotate, planRotate),
   uninstall: planner(setupNeeds, readUninstall, planUninstall),
 };
 

@@ -41,3 +41,13 @@ export function sessionSecret(config: ClusterConfig): SecretRef {
 export function redisPassword(config: ClusterConfig, form?: SecretForm): SecretRef {
   return ref(config.redis.password === undefined ? 'generated.redis' : 'redis.password', form);
 }
+
+export const galeraRecoveryKey = ref('generated.galera_recovery');
+export const mungeKey = ref('generated.munge');
+export const slurmCa = ref('generated.slurm_ca');
+export const webCa = ref('generated.web_ca');
+export const vipHostKey = ref('generated.vip_ssh');
+/** The key with which the controllers' web services sign the readings that they exchange. */
+export const webClusterKey = ref('generated.web_cluster');
+/** The key with which the root helpers of the portal authenticate each other. */
+export const webPeerKey = ref('generated.web_peer');

@@ -60,12 +60,14 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
 }
 
 /**
- * Like `planPhases`, but refuses during an unfinished upgrade or restore (other than `ownWork`), and protects manual
- * edits. It also refuses a cluster that was built with other tools, whose keepalived and Slurm would not survive this
- * order of changes.
+ * Like `planPhases`, but refuses during an unfinished upgrade, restore or rotation (other than `ownWork`), and protects
+ * manual edits. It also refuses a cluster that was built with other tools, whose keepalived and Slurm would not survive
+ * this order of changes.
  */
 export function planSetup(context: ActionContext<PhaseRange>, ownWork?: string): PlanResult {
-  const findings = unfinishedWorkBlockers(context.snapshot, context.config, ownWork);
+  const findings = unfinishedWorkBlockers(context.snapshot, context.config, ownWork).filter(
+    (finding) => !isOverridden(finding, context.overrides),
+  );
   if (findings.length > 0) return {kind: 'refusal', findings};
   if (!isBuiltByOthers(context.snapshot)) return refuseOverwritingHandEdits(planPhases(context), context);
   return {

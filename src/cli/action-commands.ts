@@ -1,5 +1,5 @@
-// Defines `node`, `upgrade`, `uninstall` and the commands that are generated from src/text/action-forms.ts, with one
-// command per action and one option per field.
+// Defines `node`, `upgrade`, `rotate`, `uninstall` and the commands that are generated from src/text/action-forms.ts,
+// with one command per action and one option per field.
 
 import type {Command} from 'commander';
 import {nearestWord} from '../config/nearest.ts';
@@ -63,6 +63,9 @@ function addLifecycleCommands(program: Command, bind: Bind): void {
       (await import('./node.ts')).runNode(io, options, verb, hosts),
     );
   bind(addRunFlags(program.command('upgrade')).option('--to <release>').option('--empty-queue'), runUpgrade);
+  bind(addRunFlags(program.command('rotate <secret>').option('--from-config')), async (io, options, [secret = '']) =>
+    (await import('./rotate.ts')).runRotate(io, options, secret),
+  );
   bind(
     addRunFlags(program.command('uninstall [host]').option('--address <ip>').option('--purge')),
     async (io, options, [host]) => (await import('./uninstall.ts')).runUninstall(io, options, host),

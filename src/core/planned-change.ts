@@ -37,7 +37,7 @@ export function plannedChangeForStep(
 ): PlannedChange | undefined {
   if (['drill', 'test', 'backup', 'slurm-job', 'slurm-reservation', 'silence', 'test-alerts'].includes(action))
     return undefined;
-  if (action === 'node' || action === 'upgrade') return {service: 'host', action};
+  if (['node', 'upgrade', 'rotate'].includes(action)) return {service: 'host', action};
   if (action.startsWith('maintenance')) return {service: 'host', action: 'maintenance'};
   if (['file', 'files', 'directory', 'block', 'user', 'program', 'upload'].includes(operation.kind)) return undefined;
   if (operation.kind === 'verify' && ['setup', 'start', 'adopt'].includes(action)) return undefined;

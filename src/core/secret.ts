@@ -49,6 +49,16 @@ export type SecretForm = 'plain' | 'mysql-native' | 'sha256' | `token-seed/${str
  */
 export type SecretRef = {readonly secret: string; readonly form?: SecretForm};
 
+export const generatedPrefix = 'generated.';
+export const generatedSecretsDirectory = '/etc/hpcha/secrets';
+/** While a generated secret is rotated, its new value is another generated secret, whose name has this suffix. */
+export const nextValueSuffix = '.next';
+
+/** The file in which every controller stores the secret `generated.NAME`. */
+export function generatedSecretPath(name: string): string {
+  return `${generatedSecretsDirectory}/${name.slice(generatedPrefix.length)}`;
+}
+
 /**
  * Text with references where secrets belong, used for file contents, SQL statements and stdin. Its plain strings are
  * safe to show.

@@ -17,7 +17,7 @@ export function editableFiles(slurmPrefix: string | undefined): readonly string[
   ];
 }
 
-/** Holds one marker file for each completed part of an upgrade or restore that takes several runs. */
+/** Holds one marker file for each completed part of an upgrade or restore, or for an unfinished rotation. */
 export const inProgressDirectory = '/var/lib/hpcha/under-way';
 
 /** The deployed path of a file from `slurm.include`. The prefix keeps it from overwriting one of Slurm's own files. */

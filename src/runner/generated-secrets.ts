@@ -5,16 +5,20 @@ import {randomBytes} from 'node:crypto';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Permit} from '../core/permit.ts';
 import type {Plan} from '../core/plan.ts';
-import {Secret, type SecretValues} from '../core/secret.ts';
+import {
+  generatedPrefix,
+  generatedSecretPath,
+  generatedSecretsDirectory,
+  nextValueSuffix,
+  Secret,
+  type SecretValues,
+} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import {generateEd25519Pair} from '../transport/generate-ed25519-pair.ts';
 import type {HostConnection, HostInspector} from '../transport/host.ts';
 import {createCertificateAuthority} from './certificate-authority.ts';
 import {secretNames} from './secret-names.ts';
-
-const directory = '/etc/hpcha/secrets';
-const prefix = 'generated.';
 
 /** A munge key has 32 to 1024 bytes (munge.key(5)). 96 random bytes give 128 characters of base64url. */
 const lengths: Readonly<Record<string, number>> = {munge: 96};
@@ -37,7 +41,7 @@ export type StoredSecrets = {
 /** Every `generated.NAME` that the plan's operations refer to. */
 export function generatedSecretNames(plan: Plan): readonly string[] {
   const names = plan.steps.flatMap(({operation}) => secretNames(operation));
-  return [...new Set(names)].filter((name) => name.startsWith(prefix)).sort();
+  return [...new Set(names)].filter((name) => name.startsWith(generatedPrefix)).sort();
 }
 
 /**
@@ -87,8 +91,13 @@ export async function ensureGeneratedSecrets(
     const writer = controllers.find((each) => each.host === host)?.writer;
     const value = values.get(name);
     if (writer === undefined || value === undefined) continue;
-    await writer.run(['mkdir', '-p', '-m', '0700', '/etc/hpcha', directory], permit, {timeoutMs: 10_000}, signal);
-    const file = {path: secretPath(name), content: value.reveal(), mode: '0600', owner: 'root', group: 'root'};
+    await writer.run(
+      ['mkdir', '-p', '-m', '0700', '/etc/hpcha', generatedSecretsDirectory],
+      permit,
+      {timeoutMs: 10_000},
+      signal,
+    );
+    const file = {path: generatedSecretPath(name), content: value.reveal(), mode: '0600', owner: 'root', group: 'root'};
     await writer.writeFile(file, permit, signal);
   }
   return values;
@@ -96,9 +105,10 @@ export async function ensureGeneratedSecrets(
 
 /** Generates a new value. A dry run uses one as a stand-in and then discards it. */
 export async function generateSecret(name: string): Promise<Secret> {
+  if (name.endsWith(nextValueSuffix)) return generateSecret(name.slice(0, -nextValueSuffix.length));
   if (authorityNames.includes(name)) return new Secret((await createCertificateAuthority(Date.now())).trim());
   if (name === 'generated.vip_ssh') return new Secret(generateEd25519Pair().private.trim());
-  const bytes = lengths[name.slice(prefix.length)] ?? defaultLength;
+  const bytes = lengths[name.slice(generatedPrefix.length)] ?? defaultLength;
   return new Secret(randomBytes(bytes).toString('base64url'));
 }
 
@@ -109,7 +119,7 @@ type Stored =
 async function readStored(name: string, inspector: HostInspector, signal: AbortSignal): Promise<Stored> {
   const {host} = inspector;
   try {
-    const file = await inspector.readFile(secretPath(name), signal);
+    const file = await inspector.readFile(generatedSecretPath(name), signal);
     const value = file?.content.trim() ?? '';
     return value === '' ? {kind: 'lacking', host} : {kind: 'kept', host, value};
   } catch (thrown) {
@@ -124,11 +134,7 @@ function conflictError(name: string, hosts: readonly HostName[]): HpchaError {
     where: hosts.join(', '),
     what: t('the secret {name} differs between the controllers, so the value in use is unknown', {name}),
     hint: t('keep {path} on the controller whose service works, delete it on the others, then run the command again', {
-      path: secretPath(name),
+      path: generatedSecretPath(name),
     }),
   });
-}
-
-function secretPath(name: string): string {
-  return `${directory}/${name.slice(prefix.length)}`;
 }

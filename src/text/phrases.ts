@@ -8,6 +8,7 @@ import {actionsGlusterfsPhrases} from './phrases/actions-glusterfs.ts';
 import {actionsKeepalivedPhrases} from './phrases/actions-keepalived.ts';
 import {actionsMariadbPhrases} from './phrases/actions-mariadb.ts';
 import {actionsRedisPhrases} from './phrases/actions-redis.ts';
+import {actionsRotatePhrases} from './phrases/actions-rotate.ts';
 import {actionsSlurmPhrases} from './phrases/actions-slurm.ts';
 import {actionsUninstallPhrases} from './phrases/actions-uninstall.ts';
 import {cliPhrases} from './phrases/cli.ts';
@@ -30,6 +31,7 @@ const allTexts = () => ({
   ...actionsKeepalivedPhrases(),
   ...actionsMariadbPhrases(),
   ...actionsRedisPhrases(),
+  ...actionsRotatePhrases(),
   ...actionsSlurmPhrases(),
   ...actionsUninstallPhrases(),
   ...cliPhrases(),

@@ -114,7 +114,9 @@ export class RedisClient {
         code: 'auth',
         where,
         what: t('{name} rejected the login: {why}', {name: this.#name(), why: message}),
-        hint: t('check that redis.password matches the password configured on the server'),
+        hint: t(
+          'check that redis.password matches the server; to apply a new value, run hpcha-tui rotate redis --from-config',
+        ),
       });
     }
     if (error instanceof Error && error.name === 'ReplyError') {

@@ -8,6 +8,7 @@ import type {HostName} from '../../core/service.ts';
 import {inProgressDirectory} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import {exitsZero} from '../command-operations.ts';
+import type {RootFile} from '../file-steps.ts';
 import {hostnames} from '../hostnames.ts';
 import {backupFunctions, backupIndex, backupScript} from '../mariadb/backup-files.ts';
 import {packageStep} from '../package-step.ts';
@@ -77,6 +78,10 @@ export function archiveSetup(config: ClusterConfig, hosts = snapshotHosts(config
   );
 }
 
+export function archiveRedisKeyFile(content: Content): RootFile {
+  return {path: `${keys}/redis`, content, mode: '0600', marks: []};
+}
+
 function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesOperation['files'] {
   const {backup, redis, network} = config;
   const hosts = snapshotHosts(config);
@@ -114,7 +119,7 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     file(archiveProgram, render('backup/archive.sh', data), '0700'),
     file('/etc/systemd/system/hpcha-archive.service', render('backup/archive.service', data), '0644'),
     file(`/etc/systemd/system/${timer}`, render('backup/archive.timer', data), '0644'),
-    file(`${keys}/redis`, redisKey, '0600'),
+    {...archiveRedisKeyFile(redisKey), owner: 'root', group: 'root'},
     ...(['password', 'access_key', 'secret_key'] as const)
       .filter((name) => backup[name] !== undefined)
       .map((name) => file(`${keys}/${name}`, [{secret: `backup.${name}`}], '0600')),

@@ -5,6 +5,7 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
+import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -12,6 +13,7 @@ import {t} from '../../text/phrases.ts';
 import {exitsZero, idempotentProgram, shellProgram} from '../command-operations.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
+import {vipHostKey} from '../secret-refs.ts';
 import {check, step} from '../step.ts';
 import {systemdDirectory} from '../web/paths.ts';
 
@@ -31,6 +33,8 @@ const paths = {
   afterFlush: `${systemdDirectory}/nftables.service.d/hpcha-vip-ssh.conf`,
 } as const;
 
+export const vipHostKeyFile: RootFile = {path: paths.key, content: [vipHostKey, '\n'], mode: '0600', marks: []};
+
 export function vipSshSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const {vip, vip_ssh_port: port} = config.network;
   if (port === undefined) return [disableStep(stage, on)];
@@ -40,7 +44,7 @@ export function vipSshSteps(stage: string, on: HostName, config: ClusterConfig):
   });
   return [
     filesStep(stage, on, t('write the SSH host key and units of the VIP'), [
-      file(paths.key, [{secret: 'generated.vip_ssh'}, '\n'], {mode: '0600'}),
+      vipHostKeyFile,
       file(paths.rules, render('keepalived/vip-ssh.nft', {vip, port, listener}), {marks: [mark]}),
       file(paths.rulesUnit, render('keepalived/vip-ssh-rules.service', {rules: paths.rules})),
       file(paths.socket, render('keepalived/vip-ssh.socket', {listener})),
@@ -53,9 +57,7 @@ export function vipSshSteps(stage: string, on: HostName, config: ClusterConfig):
       title: t('start {unit}', {unit: socketUnit}),
       operation: {kind: 'unit', unit: socketUnit, state: 'started', enabled: true},
       // No connection is forwarded before sshd has proved that it works here.
-      after: [
-        check('command-succeeds', {argv: shellProgram('keepalived/presents-key', paths.key, String(listenerPort))}),
-      ],
+      after: [presentsVipHostKey()],
     }),
     step({
       stage,
@@ -77,6 +79,10 @@ export function vipSshSteps(stage: string, on: HostName, config: ClusterConfig):
       after: [check('command-succeeds', {argv: listRules})],
     }),
   ];
+}
+
+export function presentsVipHostKey(): Check {
+  return check('command-succeeds', {argv: shellProgram('keepalived/presents-key', paths.key, String(listenerPort))});
 }
 
 function disableStep(stage: string, on: HostName): Step {

@@ -11,7 +11,7 @@ import {textWithSecrets} from '../render.ts';
 import {authPassword, databasePassword, monitorPassword, slurmDatabasePassword} from '../secret-refs.ts';
 import {step} from '../step.ts';
 
-type Account = {
+export type Account = {
   readonly user: string;
   readonly hosts: readonly string[];
   readonly password: SecretRef;

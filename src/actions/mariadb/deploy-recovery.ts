@@ -18,7 +18,8 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {directoryStep, filesStep, type RootFile} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';
-import {render, textWithSecrets} from '../render.ts';
+import {render} from '../render.ts';
+import {galeraRecoveryKey} from '../secret-refs.ts';
 import {check, step} from '../step.ts';
 import {executablePath, scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 
@@ -34,6 +35,8 @@ const peer = {unit: 'hpcha-galera-peer.socket', mark: 'hpcha-galera-peer'} as co
 /** After a total outage, each database controller waits this much longer than the previous one before it acts. */
 const standbySecondsPerRank = 180;
 const watchScript = `${scriptsDirectory}/galera-recovery-watch`;
+
+export const recoveryKey: RootFile = {path: recoveryKeyFile, content: [galeraRecoveryKey], mode: '0600', marks: []};
 
 /** Every controller accepts the recovery's Runner, because the cluster lock and the audit log are on all of them. */
 export function recoverySteps(config: ClusterConfig): readonly Step[] {
@@ -60,12 +63,7 @@ function peerFiles({ip_address}: ControllerConfig, config: ClusterConfig): reado
   const socket = render('mariadb/recovery-peer.socket', {address: ip_address, port: recoveryPeerPort});
   return [
     {path: recoveryConfigFile, content: [publicConfigText(controllersOnly)], mode: '0600', marks: []},
-    {
-      path: recoveryKeyFile,
-      content: textWithSecrets`${{secret: 'generated.galera_recovery'}}`,
-      mode: '0600',
-      marks: [],
-    },
+    recoveryKey,
     {path: `${systemdDirectory}/${peer.unit}`, content: socket, mode: '0644', marks: [peer.mark]},
     {
       path: `${systemdDirectory}/hpcha-galera-peer@.service`,

@@ -82,7 +82,7 @@ function startSentinelStep(config: ClusterConfig, {hostname}: ControllerConfig, 
   });
 }
 
-function sentinelsAgree(config: ClusterConfig, sentinels: number): Check {
+export function sentinelsAgree(config: ClusterConfig, sentinels: number): Check {
   return check('sentinel-agrees', {name: config.redis.sentinel.master_name, others: sentinels - 1});
 }
 

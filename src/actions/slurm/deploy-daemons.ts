@@ -119,7 +119,7 @@ export function idleSupervisorRestarts(snapshot: Snapshot, config: ClusterConfig
 }
 
 /** Checks that this controller is ready, and that some controller is active. */
-function controllerChecks(config: ClusterConfig, host: HostName): readonly Check[] {
+export function controllerChecks(config: ClusterConfig, host: HostName): readonly Check[] {
   const {bin} = slurmPaths(config);
   const isReady = hasSlurmLease(config) ? supervisorIsReady : check('slurmctld-answers', {bin, host});
   return [isReady, check('slurm-in-control', {bin})];
@@ -174,15 +174,11 @@ export function restartSteps(
   nodes: readonly ComputeNodeConfig[],
   first: FirstController,
 ): readonly Step[] {
-  const {bin} = slurmPaths(config);
   const reversedControllers = controllersWith(config, 'slurm')
     .slice(first === 'away' ? 1 : 0)
     .reverse();
-  const slurmdbdHosts = [...accountingHosts(config)].reverse();
   return [
-    ...slurmdbdHosts.map(({hostname}) =>
-      restartStep('slurm-restart-accounting', hostname, 'slurmdbd', [slurmdbdRuns(bin)]),
-    ),
+    ...accountingRestarts(config),
     ...reversedControllers.map(({hostname}) =>
       restartStep('slurm-restart', hostname, 'slurmctld', controllerChecks(config, hostname)),
     ),
@@ -192,7 +188,15 @@ export function restartSteps(
   ];
 }
 
-function restartStep(stage: string, on: HostName, daemon: Daemon, after: readonly Check[]): Step {
+export function accountingRestarts(config: ClusterConfig): readonly Step[] {
+  return accountingHosts(config)
+    .toReversed()
+    .map(({hostname}) =>
+      restartStep('slurm-restart-accounting', hostname, 'slurmdbd', [slurmdbdRuns(slurmPaths(config).bin)]),
+    );
+}
+
+export function restartStep(stage: string, on: HostName, daemon: Daemon, after: readonly Check[]): Step {
   return step({
     stage,
     on,

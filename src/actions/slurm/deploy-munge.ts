@@ -11,10 +11,11 @@ import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {plannedComputeNodes, surveyOf} from '../platform.ts';
+import {mungeKey} from '../secret-refs.ts';
 import {check, step} from '../step.ts';
 
 export const mungeUnit = 'munge.service';
-const keyFile = '/etc/munge/munge.key';
+export const mungeKeyFile = '/etc/munge/munge.key';
 
 /**
  * Installing the package generates a random key on each host, so the presence of a key proves nothing. A key is in use
@@ -86,7 +87,7 @@ function keySteps(stage: string, situation: MungeSituation, on: HostName): reado
   if (situation.kind === 'missing' && !situation.hosts.includes(on)) return [];
   // If hpcha-tui did not generate the key in use, this check fails, and the operator must copy the key by hand.
   const guard: readonly Check[] =
-    situation.kind === 'missing' ? [{name: 'munge-key-is-ours', on: situation.holder, args: {file: keyFile}}] : [];
+    situation.kind === 'missing' ? [{name: 'munge-key-is-ours', on: situation.holder, args: {file: mungeKeyFile}}] : [];
   return [
     step({
       stage,
@@ -94,8 +95,8 @@ function keySteps(stage: string, situation: MungeSituation, on: HostName): reado
       title: t('write the munge key of the cluster'),
       operation: {
         kind: 'file',
-        path: keyFile,
-        content: [{secret: 'generated.munge'}],
+        path: mungeKeyFile,
+        content: [mungeKey],
         mode: '0400',
         owner: 'munge',
         group: 'munge',

@@ -8,6 +8,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {directoryStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
+import {webCa} from '../secret-refs.ts';
 import {check, step} from '../step.ts';
 import {acme, scriptsDirectory, systemdDirectory, tls} from './paths.ts';
 import {siteAddresses, siteNames} from './settings-file.ts';
@@ -22,7 +23,7 @@ export function certificateFiles(config: ClusterConfig): readonly RootFile[] {
   return [
     file(script, certificateScript(config), '0755'),
     // The cluster has one CA, so a browser that trusts it trusts every controller.
-    file(`${tls}/ca.pem`, [{secret: 'generated.web_ca'}, '\n'], '0600'),
+    file(`${tls}/ca.pem`, [webCa, '\n'], '0600'),
     file(
       `${systemdDirectory}/hpcha-web-certificate.service`,
       render('web/certificate.service', {scripts: scriptsDirectory}),
@@ -32,6 +33,19 @@ export function certificateFiles(config: ClusterConfig): readonly RootFile[] {
   ];
 }
 
+export function installCertificateStep(stage: string, on: HostName): Step {
+  return step({
+    stage,
+    on,
+    title: t('install the TLS certificate'),
+    operation: {
+      kind: 'exec',
+      argv: [script, 'make-startable'],
+      unless: {argv: [script, 'startable'], expect: {kind: 'exit', codes: [0]}},
+    },
+  });
+}
+
 /** Installs a certificate with which nginx can start. In ACME mode, the first one comes from our own CA. */
 export function certificateSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const usesAcme = config.web.tls.mode === 'acme';
@@ -39,16 +53,7 @@ export function certificateSteps(stage: string, on: HostName, config: ClusterCon
     ...(usesAcme ? [acme.root, acme.config, '/var/lib/hpcha/certbot', '/var/log/hpcha/certbot'] : []).map((path) =>
       directoryStep(stage, on, path, path === acme.root ? '0755' : '0700'),
     ),
-    step({
-      stage,
-      on,
-      title: t('install the TLS certificate'),
-      operation: {
-        kind: 'exec',
-        argv: [script, 'make-startable'],
-        unless: {argv: [script, 'startable'], expect: {kind: 'exit', codes: [0]}},
-      },
-    }),
+    installCertificateStep(stage, on),
     step({
       stage,
       on,

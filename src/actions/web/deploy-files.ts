@@ -12,7 +12,7 @@ import type {RootFile} from '../file-steps.ts';
 import {directoryStep} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';
 import {textWithSecrets} from '../render.ts';
-import {authPassword, redisPassword, sessionSecret, tokenSecret} from '../secret-refs.ts';
+import {authPassword, redisPassword, sessionSecret, tokenSecret, webClusterKey, webPeerKey} from '../secret-refs.ts';
 import {step} from '../step.ts';
 import {account, secretsDirectory, settingsDirectory, tls} from './paths.ts';
 import {settingsText} from './settings-file.ts';
@@ -76,15 +76,15 @@ function unsetWebhookFiles({alerts}: ClusterConfig): readonly RootFile[] {
   );
 }
 
-function secretFiles(config: ClusterConfig): readonly RootFile[] {
+export function secretFiles(config: ClusterConfig): readonly RootFile[] {
   const redis = controllersWith(config, 'redis').length > 0;
   const all: readonly (readonly [CredentialName | 'peer_key', SecretRef])[] = [
     ['jwt_seed', tokenSecret(config, `token-seed/${config.cluster.name}`)],
     ['session_key', sessionSecret(config)],
     ['second_factor_key', {secret: 'generated.web_second_factor'}],
     ['db_auth', authPassword(config)],
-    ['cluster_key', {secret: 'generated.web_cluster'}],
-    ['peer_key', {secret: 'generated.web_peer'}],
+    ['cluster_key', webClusterKey],
+    ['peer_key', webPeerKey],
     // The suffix makes this key independent of the one that signs tokens.
     ...(config.web.apps?.domain === undefined
       ? []

@@ -70,6 +70,13 @@ export const overrides: Readonly<Record<string, Override>> = {
     scope: 'cluster',
     risk: {en: 'The listed manual changes are overwritten.', ko: '표시된 수동 변경 내용을 덮어씁니다.'},
   },
+  RotationUnfinished: {
+    scope: 'cluster',
+    risk: {
+      en: 'The run can fail on hosts with different secrets, or restore an old one. Use it only to start services that the rotation needs, and then finish the rotation.',
+      ko: '서버마다 비밀 값이 달라 실행이 실패하거나 이전 값으로 되돌아갈 수 있습니다. 교체에 필요한 서비스를 시작할 때만 사용하고, 그 뒤에 교체를 마치십시오.',
+    },
+  },
   MembersTooFew: {
     scope: 'cluster',
     risk: {

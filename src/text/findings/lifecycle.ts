@@ -1,4 +1,4 @@
-// Messages of the refusals and notices about adding, replacing and removing nodes, upgrades and `uninstall`.
+// Messages of the refusals and notices about adding, replacing and removing nodes, upgrades, `rotate` and `uninstall`.
 
 import {defineMessages} from '../../core/message-catalogue.ts';
 import {notice, refusal} from '../message-kinds.ts';
@@ -7,6 +7,30 @@ export const lifecycleMessages = defineMessages({
   WorkUnfinished: refusal({
     en: ['An earlier operation has not finished.', 'Resume it first: hpcha-tui {command}'],
     ko: ['이전 운영 작업이 끝나지 않았습니다.', '먼저 이어서 실행하십시오: hpcha-tui {command}'],
+  }),
+  RotationUnfinished: refusal({
+    en: ['The rotation of {secret} has not finished.', 'Finish it first: hpcha-tui rotate {secret}'],
+    ko: ['{secret} 교체가 끝나지 않았습니다.', '먼저 교체를 마치십시오: hpcha-tui rotate {secret}'],
+  }),
+  RotationNeedsService: refusal({
+    en: [
+      '{unit} was not seen running on {host}, and the rotation needs it.',
+      'Start the service or finish the maintenance, and check hpcha-tui status.',
+    ],
+    ko: [
+      '교체에 필요한 {unit}이(가) {host}에서 실행 중인 것을 확인하지 못했습니다.',
+      '서비스를 시작하거나 유지보수를 마친 뒤 hpcha-tui status를 확인하십시오.',
+    ],
+  }),
+  RotationSkipsController: notice({
+    en: [
+      '{host} is unreachable, so it may keep the old value.',
+      'When it is back, run hpcha-tui rotate {secret} again.',
+    ],
+    ko: [
+      '{host}에 접속할 수 없으므로 이전 값이 남아 있을 수 있습니다.',
+      '서버가 돌아오면 hpcha-tui rotate {secret} 명령을 다시 실행하십시오.',
+    ],
   }),
   UninstallNotOurs: refusal({
     en: ['This cluster was not set up by hpcha-tui, so there is nothing to uninstall.', 'Use the tools that built it.'],

@@ -438,6 +438,24 @@ const maintenance: HelpTable = {
     },
     examples: ['upgrade --dry-run', 'upgrade --to 13'],
   },
+  rotate: {
+    summary: {en: 'replace passwords and keys while the cluster runs', ko: '운영 중에 비밀번호와 키를 교체'},
+    description: {
+      en: 'Generate new values for one group of secrets, give them to every service that uses them, and remove the old ones. New passwords are written to the configuration file. If a run is interrupted, the same command finishes it.',
+      ko: '한 그룹의 비밀 값을 새로 생성하여 이를 사용하는 모든 서비스에 적용하고 이전 값을 제거합니다. 새 비밀번호는 설정 파일에 기록합니다. 실행이 중단되면 같은 명령으로 마칠 수 있습니다.',
+    },
+    inputs: {
+      secret: {
+        en: 'database, redis, monitor, munge, web, web-ca, slurm-ca or vip-ssh',
+        ko: 'database, redis, monitor, munge, web, web-ca, slurm-ca, vip-ssh 중 하나',
+      },
+      '--from-config': {
+        en: 'apply the passwords that you have set in the configuration, instead of generating them',
+        ko: '비밀번호를 생성하지 않고 설정에 직접 지정한 값을 적용',
+      },
+    },
+    examples: ['rotate munge --dry-run', 'rotate database', 'rotate redis --from-config'],
+  },
   uninstall: {
     summary: {en: 'remove what setup added to the hosts', ko: 'setup이 서버에 추가한 것을 제거'},
     description: {

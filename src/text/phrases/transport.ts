@@ -60,8 +60,8 @@ export const transportPhrases = definePhrases(() => ({
     '{name}이(가) {seconds}초째 응답이 없어, 끝날 때까지 다시 조회하지 않습니다',
   'a command that cannot be killed is usually blocked on a hung mount or disk; check ps for processes in state D':
     '강제 종료도 안 되는 명령은 대개 마운트나 디스크를 기다립니다. ps에서 D 상태를 찾으십시오',
-  'check that redis.password matches the password configured on the server':
-    'redis.password가 서버에 설정된 값과 같은지 확인하십시오',
+  'check that redis.password matches the server; to apply a new value, run hpcha-tui rotate redis --from-config':
+    'redis.password가 서버의 값과 같은지 확인하십시오. 새 값을 적용하려면 hpcha-tui rotate redis --from-config를 실행하십시오',
   '{path}: the content was truncated in transfer': '{path}: 전송 중에 내용이 잘렸습니다',
   '{path} cannot be read: {why}': '{path}을(를) 읽을 수 없습니다: {why}',
   '{path} could not be written: {why}': '{path}을(를) 저장하지 못했습니다: {why}',

@@ -2,14 +2,16 @@
 
 import {drills} from '../../../src/actions/drills/catalogue.ts';
 import {plannerOf} from '../../../src/actions/registry.ts';
+import {rotations} from '../../../src/actions/rotate/catalogue.ts';
 import type {ClusterConfig} from '../../../src/config/schema.ts';
 import type {ActionInput} from '../../../src/core/action-form.ts';
 import type {Plan} from '../../../src/core/plan.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {hostFacts} from '../../probes/support/readings.ts';
-import {bareSnapshot, configOf, rested, seen, survey, unit, withLoginNode, withReadings} from './cluster.ts';
+import {bareSnapshot, configOf, planOf, rested, seen, survey, unit, withLoginNode, withReadings} from './cluster.ts';
 import {controller, healthy, config as healthyConfig, hosts, vrrp} from './healthy.ts';
 import {legacyContext} from './legacy-cluster.ts';
+import {planRotation} from './rotating-cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './serving-cluster.ts';
 
 function plan(
@@ -124,6 +126,7 @@ export const samplePlans: Readonly<Record<string, () => Plan | Promise<Plan>>> =
   'setup of five controllers with Redis Cluster': () => setup(configOf(5, {redis: {mode: 'cluster'}})),
   'setup with two uploads to one path': () => setup(configOf(3, twoUploads)),
   'setup with a login node and a host key on the VIP': () => setup(withLoginNode()),
+  ...Object.fromEntries([...rotations.keys()].map((name) => [`rotate ${name}`, () => planOf(planRotation(name))])),
   start: () => plan('phases', {from: 2, to: 3}),
   stop: () => plan('stop', {}),
   'stop of the web services': () => plan('stop', {service: 'web'}),

@@ -46,6 +46,8 @@ export async function ownLab(usual: string, ...kind: readonly string[]) {
       ]);
       await lab.poweron(host);
     },
+    /** The current value in the file's `environment` section. */
+    variable: (key: string) => String(parseDocument(readFileSync(config, 'utf8')).getIn(['environment', key])),
     edit(change: (document: Document) => void) {
       const document = parseDocument(readFileSync(config, 'utf8'));
       change(document);
@@ -78,8 +80,8 @@ export async function ownLab(usual: string, ...kind: readonly string[]) {
 }
 
 /** Rows, keys and files through each of these hosts, until `end`: that expects on one host all that was acknowledged. */
-export async function startLoad({lab, on, config}: OwnLab, hosts: readonly string[]) {
-  const redis = `REDISCLI_AUTH='${/REDIS_PASSWORD: "(.*)"/.exec(readFileSync(config, 'utf8'))?.[1]}' timeout 3 redis-cli`;
+export async function startLoad({lab, on, variable}: OwnLab, hosts: readonly string[]) {
+  const redis = () => `REDISCLI_AUTH='${variable('REDIS_PASSWORD')}' timeout 3 redis-cli`;
   await on(
     hosts[0] ?? '',
     `mariadb -e 'CREATE DATABASE IF NOT EXISTS shop; CREATE TABLE IF NOT EXISTS shop.sold (id BIGINT PRIMARY KEY)'; mkdir -p /mnt/glusterfs/work`,
@@ -89,7 +91,7 @@ export async function startLoad({lab, on, config}: OwnLab, hosts: readonly strin
   let next = Date.now();
   let goesOn = true;
   const write = (id: number) => `timeout 5 mariadb -e 'INSERT INTO shop.sold VALUES (${id})' && echo row${id}
-master=$(${redis} -p 26379 sentinel get-master-addr-by-name hpcha | head -n 1); [ "$(${redis} -h $master sadd sold key${id})" = 1 ] && echo key${id}
+master=$(${redis()} -p 26379 sentinel get-master-addr-by-name hpcha | head -n 1); [ "$(${redis()} -h $master sadd sold key${id})" = 1 ] && echo key${id}
 echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work/${id} && echo file${id}`;
   const loops = hosts.map(async (host) => {
     while (goesOn) {
@@ -118,7 +120,7 @@ echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work
         (
           await on(
             host,
-            `set -e; mariadb -Ne "SET wsrep_sync_wait=1; SELECT CONCAT('row', id) FROM shop.sold"; ${redis} smembers sold; cat /mnt/glusterfs/work/*`,
+            `set -e; mariadb -Ne "SET wsrep_sync_wait=1; SELECT CONCAT('row', id) FROM shop.sold"; ${redis()} smembers sold; cat /mnt/glusterfs/work/*`,
           )
         ).split('\n'),
       );

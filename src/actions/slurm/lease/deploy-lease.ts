@@ -3,17 +3,19 @@
 import {controllersWith, leaseVoters, slurmNodes} from '../../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../../config/schema.ts';
 import {script} from '../../../core/argv.ts';
+import type {ExecOperation} from '../../../core/operation.ts';
 import type {Step} from '../../../core/plan.ts';
 import {leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../core/slurm-lease.ts';
 import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
 import {exitsZero, idempotentProgram, shellProgram} from '../../command-operations.ts';
-import {directoryStep, filesStep} from '../../file-steps.ts';
+import {directoryStep, filesStep, type RootFile} from '../../file-steps.ts';
 import {packageStep} from '../../package-step.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
 import {distributionOn} from '../../platform.ts';
 import {programStep} from '../../program-step.ts';
 import {render} from '../../render.ts';
+import {slurmCa} from '../../secret-refs.ts';
 import {check, type StepSpec, step} from '../../step.ts';
 import {systemdDirectory} from '../../web/paths.ts';
 import {slurmPaths} from '../paths.ts';
@@ -28,6 +30,37 @@ export const leaseUnitData = {
   units: leaseUnits,
   command: leaseCommand().join(' '),
 } as const;
+
+export const leaseCaFile: RootFile = {
+  path: `${leasePaths.settingsDirectory}/ca.pem`,
+  content: [slurmCa, '\n'],
+  mode: '0600',
+  marks: [],
+};
+
+export const leaseDaemons = [
+  {unit: leaseUnits.etcd, mark: marks.etcd},
+  {unit: leaseUnits.store, mark: marks.store},
+] as const;
+
+/** The restart markers of the services that read the settings. */
+function readerMarks({services}: ControllerConfig): readonly string[] {
+  return [marks.store, ...(services.slurm ? ['slurmctld'] : [])];
+}
+
+/** The restart markers of the services that read the certificates. */
+export function certificateMarks(voter: ControllerConfig): readonly string[] {
+  return [marks.etcd, ...readerMarks(voter)];
+}
+
+export function issueCertificate(
+  voter: ControllerConfig,
+  caPath: string,
+  ...options: readonly 'keep-trusted'[]
+): ExecOperation {
+  const args = [leasePaths.settingsDirectory, voter.ip_address, caPath, ...options];
+  return {...idempotentProgram('slurm/lease-certificate', 'issue', ...args), marks: certificateMarks(voter)};
+}
 
 function supervisorSettings(config: ClusterConfig, {hostname}: ControllerConfig): SupervisorSettings {
   const {etc, sbin, bin, logs} = slurmPaths(config);
@@ -50,10 +83,9 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
   const nodeAddresses = slurmNodes(config)
     .map(({ip_address}) => `${ip_address}\n`)
     .join('');
-  const caFile = `${leasePaths.settingsDirectory}/ca.pem`;
   return leaseVoters(config).flatMap((voter) => {
     const {hostname: on, ip_address: address} = voter;
-    const readers = [marks.store, ...(voter.services.slurm ? ['slurmctld'] : [])];
+    const readers = readerMarks(voter);
     const unit = (name: string, template: string, mark: string) => ({
       path: `${systemdDirectory}/${name}`,
       content: render(template, {...leaseUnitData, host: on, address}),
@@ -68,7 +100,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
       filesStep(stage, on, t('write the settings and units of the Slurm lease'), [
         {path: leasePaths.settings, content: [settings], mode: '0644', marks: readers},
         {path: leasePaths.nodeAddresses, content: [nodeAddresses], mode: '0644', marks: []},
-        {path: caFile, content: [{secret: 'generated.slurm_ca'}, '\n'], mode: '0600', marks: []},
+        leaseCaFile,
         unit(leaseUnits.etcd, 'slurm/etcd.service', marks.etcd),
         unit(leaseUnits.store, 'slurm/store.service', marks.store),
       ]),
@@ -76,10 +108,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
         stage,
         on,
         title: t('issue the certificate for the Slurm lease'),
-        operation: {
-          ...idempotentProgram('slurm/lease-certificate', 'issue', leasePaths.settingsDirectory, address, caFile),
-          marks: [marks.etcd, ...readers],
-        },
+        operation: issueCertificate(voter, leaseCaFile.path),
       }),
     ];
   });
@@ -99,10 +128,6 @@ export function leaseServices(config: ClusterConfig): PlanFragment {
     ...voters.map((voter) => `${voter.hostname}=${voter.ip_address}`),
   ];
   const isStoreReady = check('slurm-store-ready');
-  const services = [
-    {unit: leaseUnits.etcd, mark: marks.etcd},
-    {unit: leaseUnits.store, mark: marks.store},
-  ];
   const isRunningOrNew = '[ ! -d "$1/data/member" ] || systemctl is-active --quiet "$2"';
   return inSequence(
     stageFragment(
@@ -135,7 +160,7 @@ export function leaseServices(config: ClusterConfig): PlanFragment {
     stageFragment(
       'slurm-lease-start',
       t('Slurm: etcd and the state stores'),
-      services.flatMap(({unit, mark}) =>
+      leaseDaemons.flatMap(({unit, mark}) =>
         onEach(() => ({
           title: t('start {unit}', {unit}),
           operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
@@ -146,7 +171,7 @@ export function leaseServices(config: ClusterConfig): PlanFragment {
       'slurm-lease-restart',
       t('Slurm: restart etcd and the state stores if their files changed'),
       voters.flatMap(({hostname: on}) =>
-        services.map(({unit, mark}) => ({
+        leaseDaemons.map(({unit, mark}) => ({
           on,
           title: t('restart {unit} if its configuration has changed', {unit}),
           operation: {kind: 'restart', unit, mark, how: 'restart'} as const,

@@ -1,0 +1,34 @@
+// The groups of secrets that `rotate` accepts, by the name that the operator types.
+
+import {t} from '../../text/phrases.ts';
+import {inputError} from '../input-validation.ts';
+import {databaseRotation} from './database.ts';
+import {vipSshRotation, webCaRotation} from './identities.ts';
+import {monitorRotation} from './monitor.ts';
+import {mungeRotation} from './munge.ts';
+import {redisRotation} from './redis.ts';
+import type {Rotation} from './rotation.ts';
+import {slurmCaRotation} from './slurm-ca.ts';
+import {webRotation} from './web.ts';
+
+export const rotations: ReadonlyMap<string, Rotation> = new Map([
+  ['database', databaseRotation],
+  ['redis', redisRotation],
+  ['monitor', monitorRotation],
+  ['munge', mungeRotation],
+  ['web', webRotation],
+  ['web-ca', webCaRotation],
+  ['slurm-ca', slurmCaRotation],
+  ['vip-ssh', vipSshRotation],
+]);
+
+/** Throws a usage error for any other name. */
+export function rotationNamed(name: string): Rotation {
+  const rotation = rotations.get(name);
+  if (rotation !== undefined) return rotation;
+  const what =
+    name === 'vrrp'
+      ? t('keepalived is deployed without a VRRP password, so there is none to rotate')
+      : t('unknown secret "{name}"', {name});
+  throw inputError('rotate', what, t('one of: {names}', {names: [...rotations.keys()].join(', ')}));
+}

@@ -1,0 +1,96 @@
+// Rotates the passwords of the MariaDB accounts. An account accepts both passwords until its clients have the new one.
+
+import {controllersWith} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {SecretRef} from '../../core/secret.ts';
+import {lastWrittenDirectory} from '../../core/written-files.ts';
+import {t} from '../../text/phrases.ts';
+import {idempotentProgram} from '../command-operations.ts';
+import {hostnames} from '../hostnames.ts';
+import {type Account, databaseAccounts} from '../mariadb/deploy-accounts.ts';
+import {recoveryKey} from '../mariadb/deploy-recovery.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {authPassword, galeraRecoveryKey, slurmDatabasePassword} from '../secret-refs.ts';
+import {accountingRestarts} from '../slurm/deploy-daemons.ts';
+import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
+import {check} from '../step.ts';
+import {newValue, type Rotation, replaceLine, stagedPath, stageValue, writeNewValues} from './rotation.ts';
+import {switchWebServices} from './web.ts';
+
+/** The first host makes the change. The others only find that Galera has replicated it. */
+export function changeAccounts(
+  config: ClusterConfig,
+  accounts: readonly Account[],
+  change: 'accept' | 'retire',
+): PlanFragment {
+  const title =
+    change === 'accept' ? t('MariaDB: accept the old and the new password') : t('MariaDB: remove the old password');
+  const steps = hostnames(controllersWith(config, 'mariadb')).flatMap((on) =>
+    accounts.flatMap(({user, password, privileges}) => {
+      const name = `mariadb-${user}`;
+      const users = privileges.kind === 'all' ? [user, 'root'] : [user];
+      return [
+        ...(change === 'accept' ? [stageValue(on, name, [newValue(password)])] : []),
+        {
+          on,
+          title: t('change the account {account}', {account: user}),
+          operation: idempotentProgram('rotate/mariadb-password', 'apply', change, stagedPath(name), ...users),
+          before: [check('galera-primary')],
+        },
+      ];
+    }),
+  );
+  return stageFragment(`rotate-mariadb-${change}`, title, steps, {mode: 'rolling'});
+}
+
+function accountsOf(config: ClusterConfig): readonly Account[] {
+  return databaseAccounts(config).filter(({privileges}) => privileges.kind !== 'monitor');
+}
+
+function recoveryKeys({database}: ClusterConfig): readonly SecretRef[] {
+  return database.auto_recovery ? [galeraRecoveryKey] : [];
+}
+
+function switchAccounting(config: ClusterConfig): PlanFragment {
+  const steps = hostnames(accountingHosts(config)).flatMap((on) =>
+    replaceLine(on, 'slurmdbd', {
+      prefix: 'StoragePass=',
+      rest: [newValue(slurmDatabasePassword(config))],
+      paths: [`${slurmPaths(config).etc}/slurmdbd.conf`, `${lastWrittenDirectory}/slurmdbd.conf`],
+      mark: 'slurmdbd',
+    }),
+  );
+  return inSequence(
+    stageFragment('rotate-slurmdbd', t('give slurmdbd the new password'), steps),
+    stageFragment('rotate-slurmdbd-restart', t('restart slurmdbd'), accountingRestarts(config), {mode: 'rolling'}),
+  );
+}
+
+export const databaseRotation: Rotation = {
+  secrets: (config) =>
+    controllersWith(config, 'mariadb').length === 0
+      ? []
+      : [...accountsOf(config).map(({password}) => password), ...recoveryKeys(config)],
+  services: ['mariadb', 'slurm', 'web'],
+  interruption: () =>
+    t(
+      "Nothing. slurmdbd and the web services restart on one controller at a time, so sacct can fail for a few seconds. The site's own programs that use these accounts need the new passwords.",
+    ),
+  stages: ({config}) =>
+    inSequence(
+      changeAccounts(config, accountsOf(config), 'accept'),
+      switchAccounting(config),
+      stageFragment(
+        'rotate-web',
+        t('restart the web services with the new values'),
+        config.nodes.controllers.flatMap((each) => switchWebServices(config, each, [authPassword(config)])),
+        {mode: 'rolling'},
+      ),
+      stageFragment(
+        'rotate-galera-recovery',
+        t('replace the key of the automatic Galera recovery'),
+        hostnames(config.nodes.controllers).flatMap((on) => writeNewValues(on, [recoveryKey], recoveryKeys(config))),
+      ),
+      changeAccounts(config, accountsOf(config), 'retire'),
+    ),
+};

@@ -1,0 +1,42 @@
+// Rotates the keys by which users' browsers and ssh clients recognize the cluster.
+
+import {controllersWith} from '../../config/hosts.ts';
+import {t} from '../../text/phrases.ts';
+import {hostnames} from '../hostnames.ts';
+import {presentsVipHostKey, vipHostKeyFile} from '../keepalived/deploy-ssh.ts';
+import {stageFragment, unassignedStage} from '../plan-fragment.ts';
+import {vipHostKey, webCa} from '../secret-refs.ts';
+import {check} from '../step.ts';
+import {certificateFiles, installCertificateStep} from '../web/deploy-certificate.ts';
+import {type Rotation, writeNewValues} from './rotation.ts';
+
+export const webCaRotation: Rotation = {
+  secrets: (config) => (controllersWith(config, 'web').length === 0 ? [] : [webCa]),
+  services: ['web'],
+  interruption: () =>
+    t("If the portal's certificate comes from the cluster's CA, browsers warn until they trust the new CA."),
+  stages: ({config}) =>
+    stageFragment(
+      'rotate-web-ca',
+      t('issue a certificate from the new CA'),
+      hostnames(controllersWith(config, 'web')).flatMap((on) => [
+        ...writeNewValues(on, certificateFiles(config), [webCa]),
+        {...installCertificateStep(unassignedStage, on), after: [check('web-front-answers')]},
+      ]),
+      {mode: 'rolling'},
+    ),
+};
+
+export const vipSshRotation: Rotation = {
+  secrets: (config) => (config.network.vip_ssh_port === undefined ? [] : [vipHostKey]),
+  services: ['keepalived'],
+  interruption: () => t('ssh clients refuse the VIP until their known_hosts has the new key. Open sessions continue.'),
+  stages: ({config}) =>
+    stageFragment(
+      'rotate-vip-ssh',
+      t('replace the SSH host key of the VIP'),
+      hostnames(controllersWith(config, 'keepalived'))
+        .flatMap((on) => writeNewValues(on, [vipHostKeyFile], [vipHostKey]))
+        .map((write) => ({...write, after: [presentsVipHostKey()]})),
+    ),
+};
