@@ -2,7 +2,7 @@
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {afterAll, beforeAll, describe, expect, it} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import {stateDirectory} from '../../src/runner/record/run-directory.ts';
 import {type OwnLab, ownLab, startLoad} from '../lab/support/own-lab.ts';
 import {controllers} from '../lab/support/slurm-lease.ts';
@@ -65,7 +65,7 @@ describe('under load', () => {
   beforeAll(async () => {
     load = await startLoad(site, controllers);
     longJob = await asKim(`sbatch --parsable --mem=10 --no-requeue --wrap 'sleep 3000'`);
-    await expect.poll(() => asKim(`squeue -h -j ${longJob} -o %T`), {timeout: 60_000}).toBe('RUNNING');
+    await vi.waitUntil(async () => (await asKim(`squeue -h -j ${longJob} -o %T`)) === 'RUNNING', {timeout: 60_000});
   });
 
   it('database: the old passwords are refused, also for a root account that shared one', async () => {
@@ -149,7 +149,7 @@ describe('under load', () => {
     await site.on('server1', 'rm -rf /root/old-lease && cp -r /etc/hpcha-slurm /root/old-lease');
     const accepts = (keys: string, port: number) =>
       onAll((host) => {
-        const certificate = `--insecure --cert ${keys}/host.crt --key ${keys}/host.key`;
+        const certificate = `--http1.1 --insecure --cert ${keys}/host.crt --key ${keys}/host.key`;
         return succeeds('server1', `curl -sS ${certificate} https://${host}:${port}/version`);
       });
     await queueShortJobs(20);
