@@ -19,6 +19,17 @@ export function script(name: string, body: string, ...args: readonly string[]): 
   return ['sh', '-c', body, name, ...args];
 }
 
+/** The command line for display. A script of several lines is shown by its name, and is in full in the plan's JSON. */
+export function describeArgv(argv: Argv): string {
+  const startsProgram = (index: number): boolean =>
+    argv[index] === 'sh' &&
+    argv[index + 1] === '-c' &&
+    argv[index + 2]?.includes('\n') === true &&
+    index + 3 < argv.length;
+  const shown = argv.filter((_, index) => ![index, index - 1, index - 2].some(startsProgram));
+  return shown.map(quoteArgument).join(' ');
+}
+
 /**
  * Replaces each `@name@` in a script. Nothing is quoted, so use it only for constants of the source code, and pass all
  * other values as arguments.

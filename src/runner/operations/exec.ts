@@ -1,7 +1,7 @@
 // The `exec` operation runs a command that no other operation covers, unless its `unless` command shows that it is
 // unnecessary.
 
-import {quoteArgv} from '../../core/argv.ts';
+import {describeArgv} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {ExecOperation, Expectation} from '../../core/operation.ts';
 import {revealContent} from '../../core/secret.ts';
@@ -18,7 +18,7 @@ export const execKind: OperationKind<ExecOperation> = {
     );
     const output = await inspection.catch(ignoreMissingProgram);
     if (output !== null && matchesExpectation(output, operation.unless.expect)) return {needed: false};
-    return {needed: true, diff: `run: ${quoteArgv(operation.argv)}\n`};
+    return {needed: true, diff: `run: ${describeArgv(operation.argv)}\n`};
   },
 
   async apply(operation, context, signal) {
