@@ -8,7 +8,7 @@ import type {Finding} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
 import {generatedSecretsDirectory, nextValueSuffix} from '../../core/secret.ts';
-import {type HostName, isRunning, type ManagedService} from '../../core/service.ts';
+import {type HostName, isRunning, type ManagedService, serviceTable} from '../../core/service.ts';
 import {type ProbeId, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
@@ -33,14 +33,10 @@ export type RotateInput = {readonly secret: string};
 /** The Runner plans again with the new passwords, so the plan must not depend on the Redis probe. */
 export const rotateNeeds: readonly ProbeId[] = ['reach', 'host', 'survey', 'mariadb', 'keepalived'];
 
-const mainUnits: Readonly<Record<ManagedService, string>> = {
-  glusterfs: 'glusterd.service',
-  mariadb: 'mariadb.service',
-  redis: 'redis-server.service',
-  slurm: 'slurmctld.service',
-  keepalived: 'keepalived.service',
-  web: 'nginx.service',
-};
+/** Slurm's first unit is munge, which keeps running while Slurm is stopped. */
+function mainUnitOf(service: ManagedService): string {
+  return service === 'slurm' ? 'slurmctld.service' : `${serviceTable[service].units[0]}.service`;
+}
 
 export function readRotate({secret}: ActionInput): RotateInput {
   return {secret: String(secret)};
@@ -106,7 +102,7 @@ function blockers(snapshot: Snapshot, config: ClusterConfig, {services}: Rotatio
     const units = readingValue(readingOf(snapshot, 'host', hostname))?.units ?? [];
     return services
       .filter((service) => enabled[service])
-      .map((service) => mainUnits[service])
+      .map(mainUnitOf)
       .filter((name) => !isRunning(units.find(({unit}) => unit === name)))
       .map((unit) => criticalFinding('RotationNeedsService', {unit}, hostname));
   });
