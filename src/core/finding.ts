@@ -83,7 +83,7 @@ export function amendFinding(finding: Finding, changes: Partial<FindingContext>)
   return asFinding({...plain, ...changes});
 }
 
-export function withoutField(finding: Finding, field: 'evidence' | 'remedy'): Finding {
+export function withoutField(finding: Finding, field: 'evidence' | 'remedy' | 'overridable'): Finding {
   const plain: UncheckedFinding = finding;
   const {[field]: _removed, ...rest} = plain;
   return asFinding(rest);

@@ -4,7 +4,7 @@ import {isBuiltByOthers} from '../../cluster/ownership.ts';
 import {isController, withoutHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
-import type {Finding} from '../../core/finding.ts';
+import {type Finding, withoutField} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
 import {generatedSecretsDirectory, nextValueSuffix} from '../../core/secret.ts';
@@ -96,7 +96,7 @@ export function planRotate({snapshot, config: wholeConfig, input: {secret}}: Act
 function blockers(snapshot: Snapshot, config: ClusterConfig, {services}: Rotation): readonly Finding[] {
   const findings = [...platformRefusals(snapshot, config, []), ...unfinishedWorkBlockers(snapshot, config)];
   // Two rotations share their markers and staged files, so not even an override may mix them.
-  if (findings.length > 0) return findings.map((finding) => ({...finding, overridable: false}));
+  if (findings.length > 0) return findings.map((finding) => withoutField(finding, 'overridable'));
   if (isBuiltByOthers(snapshot)) return [{...criticalFinding('ClusterOfOthers', {}), remedy: 'adopt'}];
   return config.nodes.controllers.flatMap(({hostname, services: enabled}) => {
     const units = readingValue(readingOf(snapshot, 'host', hostname))?.units ?? [];
