@@ -8,11 +8,14 @@ import {step} from './step.ts';
 
 export type PlanFragment = Pick<Plan, 'stages' | 'steps'>;
 
+/** A step to which `stageFragment` gives its stage. */
+export type HostStep = Omit<StepSpec, 'stage'>;
+
 /** A fragment of one stage, or an empty fragment if there are no steps. The steps are reassigned to this stage. */
 export function stageFragment(
   id: string,
   title: Text,
-  steps: readonly Omit<StepSpec, 'stage'>[],
+  steps: readonly HostStep[],
   more: Partial<Stage> = {},
 ): PlanFragment {
   return {

@@ -3,6 +3,7 @@
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Argv} from '../core/argv.ts';
 import type {ReadCommand} from '../core/read-command.ts';
+import {generatedSecretPath} from '../core/secret.ts';
 import {services} from '../core/service.ts';
 import {defineCommand} from './read-kit.ts';
 import {watchedServices} from './services.ts';
@@ -27,9 +28,13 @@ export function allReadCommands(config: ClusterConfig): readonly ReadCommand[] {
  * Reads the password of the read-only MariaDB account that phase 2 creates. A non-root login queries MariaDB with it
  * (transport/host-services.ts).
  */
-const monitorSecretCommand: ReadCommand = defineCommand('monitor-secret', ['cat', '/etc/hpcha/secrets/monitor'], {
-  privileged: true,
-});
+const monitorSecretCommand: ReadCommand = defineCommand(
+  'monitor-secret',
+  ['cat', generatedSecretPath('generated.monitor')],
+  {
+    privileged: true,
+  },
+);
 
 const programDirectories = ['/usr/sbin', '/usr/bin'];
 

@@ -1,7 +1,7 @@
 // The MariaDB and Redis clients of one host. Reads and changes use separate persistent connections.
 
 import {HpchaError, isHpchaError} from '../core/error.ts';
-import {Secret, type SecretValues} from '../core/secret.ts';
+import {generatedSecretPath, Secret, type SecretValues} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import {channelGraceMs, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {lastOutput} from './errors.ts';
@@ -20,7 +20,7 @@ export const queryMs = 5000;
 
 /** The read-only account that a non-root login uses. Phase 2 creates it and stores its password in a root-only file. */
 const monitorUser = 'hpcha_monitor';
-const monitorSecretFile = '/etc/hpcha/secrets/monitor';
+const monitorSecretFile = generatedSecretPath('generated.monitor');
 
 type RedisArgs = readonly [string, ...string[]];
 

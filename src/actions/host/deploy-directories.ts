@@ -1,6 +1,7 @@
 // Steps that create the directories for our state, logs and marker files, and configure log rotation.
 
 import type {Step} from '../../core/plan.ts';
+import {generatedSecretsDirectory} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {render} from '../render.ts';
@@ -15,7 +16,7 @@ const onAllHosts: readonly Directory[] = [{path: '/var/lib/hpcha', mode: '0755'}
 const onControllers: readonly Directory[] = [
   // The web services must traverse this directory to reach their settings. Secrets have a directory of their own.
   {path: '/etc/hpcha', mode: '0711'},
-  {path: '/etc/hpcha/secrets', mode: '0700'},
+  {path: generatedSecretsDirectory, mode: '0700'},
   {path: '/usr/local/lib/hpcha', mode: '0755'},
   {path: '/var/log/hpcha', mode: '0755'},
   {path: '/var/log/multihead_cluster', mode: '0755'},

@@ -11,12 +11,12 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {neverSkip, runAlways, shellProgram, verifyCommand, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
-import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {type HostStep, inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {mungeKey} from '../secret-refs.ts';
 import {mungeHosts, mungeKeyFile, mungeUnit} from '../slurm/deploy-munge.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
-import {type HostStep, newValue, type Rotation} from './rotation.ts';
+import {newValue, type Rotation} from './rotation.ts';
 
 const stagedKey = `${mungeKeyFile}${nextValueSuffix}`;
 const installKey = 'mv "$1" "$2" && systemctl restart "$3" && sync "${2%/*}"';

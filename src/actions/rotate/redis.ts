@@ -8,11 +8,11 @@ import {t} from '../../text/phrases.ts';
 import {archiveRedisKeyFile, snapshotHosts} from '../archive/deploy.ts';
 import {idempotentProgram, waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
-import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {sentinelsAgree} from '../redis/deploy-sentinel.ts';
 import {firstInstance, secondInstance, sentinelFile, sentinelUnit} from '../redis/instances.ts';
 import {redisPassword} from '../secret-refs.ts';
-import {type HostStep, newValue, type Rotation, stagedPath, stageValue, writeNewValues} from './rotation.ts';
+import {newValue, type Rotation, stagedPath, stageValue, writeNewValues} from './rotation.ts';
 import {switchWebServices} from './web.ts';
 
 type ServerChange = 'accept' | 'replicate' | 'retire';
@@ -44,7 +44,10 @@ function sentinelHosts(config: ClusterConfig): readonly ControllerConfig[] {
   return config.redis.mode === 'sentinel' ? controllersWith(config, 'redis') : [];
 }
 
-/** A sentinel has one password. It changes together with the web services of its host, which thus always have one. */
+/**
+ * A sentinel accepts only one password. It is changed together with the web services on its host, so that they can
+ * always log in to at least one sentinel.
+ */
 function switchClients(config: ClusterConfig, controller: ControllerConfig): readonly HostStep[] {
   const on = controller.hostname;
   const password = redisPassword(config);

@@ -20,9 +20,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
-import type {PlanFragment} from '../plan-fragment.ts';
-import {unassignedStage} from '../plan-fragment.ts';
-import type {StepSpec} from '../step.ts';
+import {type HostStep, type PlanFragment, unassignedStage} from '../plan-fragment.ts';
 
 export type RotationContext = {
   readonly snapshot: Snapshot;
@@ -45,8 +43,6 @@ export type Rotation = {
   preconditions?(context: RotationContext): PlanFragment;
   stages(context: RotationContext): PlanFragment;
 };
-
-export type HostStep = Omit<StepSpec, 'stage'>;
 
 export function isGenerated({secret}: SecretRef): boolean {
   return secret.startsWith(generatedPrefix);

@@ -6,17 +6,16 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
 import {generatedSecretPath} from '../../core/secret.ts';
-import {leasePaths, leasePorts, leaseUnits} from '../../core/slurm-lease.ts';
+import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram, shellProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
-import {inSequence, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
+import {type HostStep, inSequence, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {slurmCa} from '../secret-refs.ts';
 import {controllerChecks, restartStep} from '../slurm/deploy-daemons.ts';
 import {commandSucceeds} from '../slurm/lease/command.ts';
-import {certificateMarks, issueCertificate, leaseCaFile, leaseDaemons} from '../slurm/lease/deploy-lease.ts';
-import {check} from '../step.ts';
-import {type HostStep, newValue, type Rotation, writeNewValues} from './rotation.ts';
+import {certificateMarks, issueCertificate, leaseCaFile, leaseRestarts} from '../slurm/lease/deploy-lease.ts';
+import {newValue, type Rotation, writeNewValues} from './rotation.ts';
 
 const newCaPath = generatedSecretPath(newValue(slurmCa).secret);
 
@@ -31,12 +30,7 @@ function restarts(config: ClusterConfig, voter: ControllerConfig): readonly Host
   const endpoint = `${voter.ip_address}:${leasePorts.etcdClient}`;
   const isEtcdHealthy = commandSucceeds(shellProgram('slurm/etcd-healthy', leasePaths.settingsDirectory, endpoint));
   return [
-    ...leaseDaemons.map(({unit, mark}) => ({
-      on,
-      title: t('restart {unit} if its configuration has changed', {unit}),
-      operation: {kind: 'restart', unit, mark, how: 'restart'} as const,
-      after: [unit === leaseUnits.etcd ? isEtcdHealthy : check('slurm-store-ready')],
-    })),
+    ...leaseRestarts(on, [isEtcdHealthy]),
     ...(voter.services.slurm ? [restartStep(unassignedStage, on, 'slurmctld', controllerChecks(config, on))] : []),
   ];
 }

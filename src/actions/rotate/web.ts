@@ -4,12 +4,12 @@ import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {SecretRef} from '../../core/secret.ts';
 import {t} from '../../text/phrases.ts';
-import {stageFragment, unassignedStage} from '../plan-fragment.ts';
+import {type HostStep, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {sessionSecret, tokenSecret, webClusterKey, webPeerKey} from '../secret-refs.ts';
 import {secretFiles, servicesMark} from '../web/deploy-files.ts';
 import {restartSteps} from '../web/deploy-units.ts';
 import {settingsDirectory} from '../web/paths.ts';
-import {type HostStep, newValue, type Rotation, replaceLine, writeNewValues} from './rotation.ts';
+import {newValue, type Rotation, replaceLine, writeNewValues} from './rotation.ts';
 
 /** Empty for a controller without web services. */
 export function switchWebServices(

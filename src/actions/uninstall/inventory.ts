@@ -1,6 +1,7 @@
 // What `setup` adds to a host, and which of it `uninstall` removes. Paths and package names are shell patterns.
 
 import type {ClusterConfig} from '../../config/schema.ts';
+import {generatedSecretsDirectory} from '../../core/secret.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
 
@@ -124,7 +125,7 @@ export const ownFiles: readonly string[] = [
 export const ownData: readonly string[] = [
   '/etc/hpcha/archive',
   '/etc/hpcha/galera-recovery',
-  '/etc/hpcha/secrets',
+  generatedSecretsDirectory,
   '/etc/hpcha/vip_ssh_host_*',
   '/etc/hpcha/web',
   '/etc/hpcha-slurm',

@@ -8,11 +8,10 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {exitsZero, idempotentProgram, shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostsFiles} from '../host/deploy-hosts-file.ts';
-import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {type HostStep, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import type {StepSpec} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
 import {account as webAccount} from '../web/paths.ts';
 import {type InstalledService, installedServices, ownData, ownFiles} from './inventory.ts';
@@ -24,8 +23,6 @@ export type Uninstallation = {
   /** The one host in `hosts` if it has left the cluster. Its former role is unknown. */
   readonly formerHost: HostName | undefined;
 };
-
-type HostStep = Omit<StepSpec, 'stage'>;
 
 /** Deleting a large brick visits every file. */
 const deleteTimeoutMs = 6 * 3_600_000;

@@ -6,6 +6,7 @@ import {quote} from '../../core/quoting.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {exitsZero} from '../command-operations.ts';
 import {directoryStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {webCa} from '../secret-refs.ts';
@@ -41,7 +42,7 @@ export function installCertificateStep(stage: string, on: HostName): Step {
     operation: {
       kind: 'exec',
       argv: [script, 'make-startable'],
-      unless: {argv: [script, 'startable'], expect: {kind: 'exit', codes: [0]}},
+      unless: exitsZero([script, 'startable']),
     },
   });
 }
@@ -78,7 +79,7 @@ export function acmeSteps(stage: string, on: HostName, config: ClusterConfig): r
       operation: {
         kind: 'exec',
         argv: [script, 'renew'],
-        unless: {argv: [script, 'check'], expect: {kind: 'exit', codes: [0]}},
+        unless: exitsZero([script, 'check']),
       },
       timeoutMs: acmeTimeoutMs,
     }),

@@ -8,6 +8,7 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {exitsZero} from '../command-operations.ts';
 import {directoryStep, filesStep, type RootFile, writeStep} from '../file-steps.ts';
 import {surveyOf} from '../platform.ts';
 import {render, textWithSecrets} from '../render.ts';
@@ -89,7 +90,7 @@ export function grafanaSteps(stage: string, on: HostName, config: ClusterConfig)
       operation: {
         kind: 'exec',
         argv: [script, 'set'],
-        unless: {argv: [script, 'check'], expect: {kind: 'exit', codes: [0]}},
+        unless: exitsZero([script, 'check']),
       },
       timeoutMs: 120_000,
     }),

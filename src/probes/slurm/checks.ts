@@ -2,6 +2,7 @@
 
 import {type Argv, script} from '../../core/argv.ts';
 import type {Check, CheckResult} from '../../core/check.ts';
+import {generatedSecretPath} from '../../core/secret.ts';
 import {isRunning} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import {expandHostlist} from '../../core/slurm-hostlist.ts';
@@ -40,7 +41,7 @@ async function mungeKeyIsOurs(context: CheckContext, args: Args, signal: AbortSi
   const inspector = context.inspector(context.host);
   const [used, stored] = await Promise.all([
     inspector.readFile(textArg(args, 'file'), signal),
-    inspector.readFile('/etc/hpcha/secrets/munge', signal),
+    inspector.readFile(generatedSecretPath('generated.munge'), signal),
   ]);
   if (used === null) return unknown(t('{path} does not exist', {path: textArg(args, 'file')}));
   const same = stored !== null && stored.content.trim() === used.content.trim();

@@ -3,15 +3,17 @@
 import {controllersWith, leaseVoters, slurmNodes} from '../../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../../config/schema.ts';
 import {script} from '../../../core/argv.ts';
+import type {Check} from '../../../core/check.ts';
 import type {ExecOperation} from '../../../core/operation.ts';
 import type {Step} from '../../../core/plan.ts';
+import type {HostName} from '../../../core/service.ts';
 import {leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../core/slurm-lease.ts';
 import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
 import {exitsZero, idempotentProgram, shellProgram} from '../../command-operations.ts';
 import {directoryStep, filesStep, type RootFile} from '../../file-steps.ts';
 import {packageStep} from '../../package-step.ts';
-import {inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
+import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
 import {distributionOn} from '../../platform.ts';
 import {programStep} from '../../program-step.ts';
 import {render} from '../../render.ts';
@@ -38,7 +40,7 @@ export const leaseCaFile: RootFile = {
   marks: [],
 };
 
-export const leaseDaemons = [
+const leaseDaemons = [
   {unit: leaseUnits.etcd, mark: marks.etcd},
   {unit: leaseUnits.store, mark: marks.store},
 ] as const;
@@ -60,6 +62,16 @@ export function issueCertificate(
 ): ExecOperation {
   const args = [leasePaths.settingsDirectory, voter.ip_address, caPath, ...options];
   return {...idempotentProgram('slurm/lease-certificate', 'issue', ...args), marks: certificateMarks(voter)};
+}
+
+/** Restarts etcd and the state store on one voter, if their restart markers are set. */
+export function leaseRestarts(on: HostName, afterEtcd: readonly Check[] = []): readonly HostStep[] {
+  return leaseDaemons.map(({unit, mark}) => ({
+    on,
+    title: t('restart {unit} if its configuration has changed', {unit}),
+    operation: {kind: 'restart', unit, mark, how: 'restart'},
+    after: unit === leaseUnits.etcd ? afterEtcd : [check('slurm-store-ready')],
+  }));
 }
 
 function supervisorSettings(config: ClusterConfig, {hostname}: ControllerConfig): SupervisorSettings {
@@ -127,7 +139,6 @@ export function leaseServices(config: ClusterConfig): PlanFragment {
     ip_address,
     ...voters.map((voter) => `${voter.hostname}=${voter.ip_address}`),
   ];
-  const isStoreReady = check('slurm-store-ready');
   const isRunningOrNew = '[ ! -d "$1/data/member" ] || systemctl is-active --quiet "$2"';
   return inSequence(
     stageFragment(
@@ -170,14 +181,7 @@ export function leaseServices(config: ClusterConfig): PlanFragment {
     stageFragment(
       'slurm-lease-restart',
       t('Slurm: restart etcd and the state stores if their files changed'),
-      voters.flatMap(({hostname: on}) =>
-        leaseDaemons.map(({unit, mark}) => ({
-          on,
-          title: t('restart {unit} if its configuration has changed', {unit}),
-          operation: {kind: 'restart', unit, mark, how: 'restart'} as const,
-          after: unit === leaseUnits.store ? [isStoreReady] : [],
-        })),
-      ),
+      voters.flatMap(({hostname}) => leaseRestarts(hostname)),
       {mode: 'rolling'},
     ),
   );
