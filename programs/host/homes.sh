@@ -10,5 +10,9 @@ $user
 END
   [ ! -e "$homes/$name" ] || continue
   [ "$mode" = add ]
-  install -d -m 0700 -o "$uid" -g "$gid" "$homes/$name"
+  # Under root_squash, root may be able to create the directory but not to give it to the user.
+  install -d -m 0700 -o "$uid" -g "$gid" "$homes/$name" && continue
+  [ ! -d "$homes/$name" ] || rmdir "$homes/$name"
+  echo "Cannot create $homes/$name. With root_squash, create it on the file server, owned by $uid:$gid." >&2
+  exit 1
 done

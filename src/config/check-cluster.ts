@@ -7,6 +7,7 @@ import {checkPlaceholders, checkSecrets} from './check-secrets.ts';
 import {checkDataServices} from './check-services.ts';
 import {checkSite} from './check-site.ts';
 import {checkSlurm} from './check-slurm.ts';
+import {checkStorage} from './check-storage.ts';
 import {checkWeb} from './check-web.ts';
 import type {ConfigMessage, KeyPath, Locations, Report} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
@@ -23,6 +24,7 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   checkHosts(config, locations, report);
   checkLoginNodes(config, locations, report);
   checkDataServices(config, report);
+  checkStorage(config, report);
   checkSlurm(config, locations, report);
   checkWeb(config, locations, report);
   checkSite(config, report);

@@ -12,6 +12,7 @@ import {allHosts, observersOf} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
 import {keyName} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
+import {siteMountOf} from './storage.ts';
 
 const requiredChannelKeys = {
   email: ['to', 'smtp_host'],
@@ -100,6 +101,14 @@ export function checkSite(config: ClusterConfig, report: Report): void {
       'error',
       ['backup', 'repository'],
       t('the repository must not be on the Gluster volume that it backs up'),
+      t('use a shared mount outside the volume, or a repository that starts with sftp: or s3:'),
+    );
+  const repositoryMount = siteMountOf(config, backup.repository ?? '');
+  if (repositoryMount?.backup === true)
+    report(
+      'error',
+      ['backup', 'repository'],
+      t('the repository must not be on {path}, which it backs up', {path: repositoryMount.path}),
       t('use a shared mount outside the volume, or a repository that starts with sftp: or s3:'),
     );
   const known = new Set(allHosts(config).map(({hostname}) => hostname));

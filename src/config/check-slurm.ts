@@ -6,16 +6,18 @@ import {checkPartitionNodes} from './check-partition-nodes.ts';
 import {controllersWith, slurmNodes} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
+import {isOnGluster, slurmStateDirectory} from './storage.ts';
 
 export function checkSlurm(config: ClusterConfig, locations: Locations, report: Report): void {
   const members = controllersWith(config, 'slurm');
   if (members.length === 0) return;
-  for (const controller of members.filter((candidate) => !candidate.services.glusterfs)) {
+  const needsGluster = isOnGluster(config, slurmStateDirectory(config));
+  for (const controller of members.filter(({services}) => needsGluster && !services.glusterfs)) {
     report(
       'error',
       ['nodes', 'controllers'],
       t('{host} has slurm enabled but not glusterfs, which stores the slurmctld state', {host: controller.hostname}),
-      t('enable glusterfs on {host}, or set slurm: false there', {host: controller.hostname}),
+      t('enable glusterfs on {host}, set slurm: false there, or set storage.slurm_state', {host: controller.hostname}),
     );
   }
   if (config.slurm.accounting && !members.some((controller) => controller.services.mariadb)) {

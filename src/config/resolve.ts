@@ -47,7 +47,9 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
       ...(jwt === undefined ? {} : {jwt_secret: jwt}),
       ...(grafana === undefined ? {} : {grafana_password: grafana}),
     },
-    ...(nodes.witness && {storage: {gluster: {...rest.storage.gluster, replica_count: 2, arbiter: true}}}),
+    ...(nodes.witness && {
+      storage: {...rest.storage, gluster: {...rest.storage.gluster, replica_count: 2, arbiter: true}},
+    }),
     nodes: {
       controllers,
       ...(nodes.witness && {witness: {hostname: nodes.witness.hostname, ip_address: nodes.witness.ip_address}}),

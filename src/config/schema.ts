@@ -4,13 +4,14 @@
 import * as z from 'zod';
 import {isPackageName} from '../core/distribution.ts';
 import {backupSchema} from './backup-schema.ts';
-import {databaseSchema, glusterSchema, redisSchema} from './data-schema.ts';
+import {databaseSchema, redisSchema} from './data-schema.ts';
 import {networkSchema} from './network-schema.ts';
 import {nodesSchema} from './nodes-schema.ts';
 import {siteKeys} from './site-schema.ts';
 import {slurmSchema} from './slurm-schema.ts';
 import {timeZone} from './spellings.ts';
 import {sshSchema} from './ssh-schema.ts';
+import {storageSchema} from './storage-schema.ts';
 import {accountNumber} from './value-schemas.ts';
 import {webSchema} from './web-schema.ts';
 
@@ -97,10 +98,7 @@ export const clusterSchema = z.strictObject({
   database: databaseSchema.prefault({}).describe('MariaDB Galera.'),
   redis: redisSchema.prefault({}).describe("Redis, which stores the portal's sessions."),
   web: webSchema.prefault({}).describe('The web portal.'),
-  storage: z
-    .strictObject({gluster: glusterSchema.prefault({}).describe('The replicated GlusterFS volume.')})
-    .prefault({})
-    .describe('Shared storage.'),
+  storage: storageSchema.prefault({}).describe('Shared storage.'),
   slurm: slurmSchema.prefault({}).describe('Slurm.'),
   backup: backupSchema.prefault({}).describe('Nightly local backups, and snapshots in a restic repository.'),
   ...siteKeys,

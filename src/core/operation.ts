@@ -138,6 +138,8 @@ export type MountOperation = {
   readonly options: string;
   /** Other names and addresses of servers from which the same volume may already be mounted. */
   readonly servers: readonly string[];
+  /** `options` replaces all options of an existing line, instead of keeping those that were added by hand. */
+  readonly ownsOptions?: true;
 };
 
 /** SQL statements for the controller's own server, run as root over the Unix socket. */

@@ -2,6 +2,7 @@
 
 import {isArbitrator} from '../cluster/mariadb.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
+import {siteMounts} from '../config/storage.ts';
 import type {ReadCommand} from '../core/read-command.ts';
 import {mapServices, type ServiceId} from '../core/service.ts';
 import {clusterProbes, type PerClusterProbe, type PerHostProbe, type ProbeId, polledProbes} from '../core/snapshot.ts';
@@ -19,6 +20,7 @@ import {
   hostFirewallCommand,
   hostQueuesCommand,
   operationLockCommand,
+  siteMountCommand,
 } from './host/commands.ts';
 import {judgeHost} from './host/judge.ts';
 import {hostProbe} from './host/read.ts';
@@ -87,6 +89,7 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
     checks: hostChecks,
     commands: (config) => [
       ...hostCommands(config),
+      ...siteMounts(config).map(siteMountCommand),
       hostFailedUnitsCommand(),
       hostQueuesCommand(),
       hostFirewallCommand,

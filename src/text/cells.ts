@@ -90,6 +90,8 @@ export const wordTexts = {
 
   'host.load': {en: 'load {load}', ko: '부하 {load}'},
   'host.disk': {en: 'disk {percent} %', ko: '디스크 {percent}%'},
+  'host.no-mount': {en: 'no mount', ko: '마운트 없음'},
+  'host.mount-hangs': {en: 'mount hung', ko: '마운트 멈춤'},
   'host.read-only': {en: 'read-only', ko: '읽기 전용'},
   'web.good': {en: '{good} of {all}', ko: '{good}/{all}'},
   'web.proxy-down': {en: 'nginx down', ko: 'nginx 다운'},

@@ -21,6 +21,7 @@ import {probesPhrases} from './phrases/probes.ts';
 import {runnerPhrases} from './phrases/runner.ts';
 import {sharedPhrases} from './phrases/shared.ts';
 import {statesPhrases} from './phrases/states.ts';
+import {storagePhrases} from './phrases/storage.ts';
 import {transportPhrases} from './phrases/transport.ts';
 import {webPhrases} from './phrases/web.ts';
 
@@ -43,6 +44,7 @@ const allTexts = () => ({
   ...runnerPhrases(),
   ...sharedPhrases(),
   ...statesPhrases(),
+  ...storagePhrases(),
   ...transportPhrases(),
   ...webPhrases(),
 });

@@ -7,7 +7,7 @@ import {t} from '../../text/phrases.ts';
 import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import {check} from '../step.ts';
+import {mountChecks} from '../storage/mount-checks.ts';
 import {
   type Adoption,
   type AdoptionStep,
@@ -52,7 +52,7 @@ export function copySlurmState(adoption: Adoption): PlanFragment {
       on: source.on,
       title: t('copy {from} to {to}', {from: source.path, to: state}),
       operation: adoptOnce('slurm-state', adoptProgram('move-state', source.path, state)),
-      before: [check('mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'})],
+      before: mountChecks(config, state),
     },
   ]);
 }

@@ -2,6 +2,7 @@
 
 import {controllersWith, isLoginNode, isSameHost} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
+import {homesDirectory, isOnGluster} from '../../config/storage.ts';
 import {hasCapability} from '../../core/capabilities.ts';
 import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {Distribution} from '../../core/distribution.ts';
@@ -12,9 +13,11 @@ import {t} from '../../text/phrases.ts';
 import {homeSteps} from '../host/deploy-site.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
+import {inSequence} from '../plan-fragment.ts';
 import {distributionOn, plannedComputeNodes, surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
+import {siteStorage} from '../storage/deploy.ts';
 import {mountSteps} from './deploy-mount.ts';
 import {nodeMountSteps} from './deploy-node-mount.ts';
 import {peerNamesCommand, peerSteps} from './deploy-peers.ts';
@@ -44,8 +47,14 @@ export const glusterfsPhase: Phase = {
   number: 1,
   name: 'glusterfs',
   title: {en: 'GlusterFS', ko: 'GlusterFS'},
-  plan: planGlusterfs,
+  plan: planStorage,
 };
+
+/** The site's file systems belong to this phase too. They are mounted whether or not the cluster has GlusterFS. */
+function planStorage(snapshot: Snapshot, config: ClusterConfig): PhasePart {
+  const part = planGlusterfs(snapshot, config);
+  return part.kind === 'refusal' ? part : {...part, ...inSequence(part, siteStorage(snapshot, config))};
+}
 
 function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const controllers = controllersWith(config, 'glusterfs');
@@ -76,7 +85,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...controllers
         .filter((controller) => config.nodes.compute_nodes.some((node) => isSameHost(controller, node)))
         .flatMap(({hostname}) => slurmdGateSteps(stages.mount.id, hostname, config)),
-      ...homeSteps(stages.mount.id, first.hostname, config),
+      ...(isOnGluster(config, homesDirectory(config)) ? homeSteps(stages.mount.id, first.hostname, config) : []),
       ...plannedComputeNodes(snapshot, config)
         // A controller already mounts the volume through its own glusterd.
         .filter((node) => !controllers.some((each) => isSameHost(each, node)))

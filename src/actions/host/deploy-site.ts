@@ -4,6 +4,7 @@
 import {crc32} from 'node:zlib';
 import {isLoginNode, isSlurmNode, userNames} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {homesDirectory} from '../../config/storage.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -20,12 +21,13 @@ import {step} from '../step.ts';
  * The arguments of programs/host/users.sh. A group without a configured GID gets one derived from its name, so that
  * hosts which are added later use the same.
  */
-function userArgs({users = [], groups = {}, storage}: ClusterConfig): readonly string[] {
+function userArgs(config: ClusterConfig): readonly string[] {
+  const {users = [], groups = {}} = config;
   const group = (name: string): string => `${name}=${groups[name] ?? 70_000 + (crc32(name) % 30_000)}`;
   const args = users.flatMap(({name, uid, gid = uid, groups: more = []}) =>
     uid === undefined ? [] : `${name}:${uid}:${gid}:${more.map(group).join()}`,
   );
-  return args.length === 0 ? [] : [`${storage.gluster.mount_point}/home`, ...args];
+  return args.length === 0 ? [] : [homesDirectory(config), ...args];
 }
 
 function userHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
@@ -68,7 +70,7 @@ export function siteSteps(stage: string, snapshot: Snapshot, config: ClusterConf
   ];
 }
 
-/** Creates the home directories from one controller, after the volume is mounted there. */
+/** Creates the home directories from one controller, after their file system is mounted there. */
 export function homeSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const args = userArgs(config);
   return args.length === 0

@@ -10,6 +10,7 @@ import {
 } from '../../cluster/slurm.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {SlurmFacts} from '../../core/facts/slurm.ts';
+import {isSharedFileSystem} from '../../core/file-systems.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import {readingValue} from '../../core/reading.ts';
@@ -137,10 +138,12 @@ function nativeBackupBlockers(
           }),
         ]
       : []),
-    ...(needsSharedState && facts.stateLocation !== null && facts.stateLocation.fstype !== 'fuse.glusterfs'
+    ...(needsSharedState && facts.stateLocation !== null && !isSharedFileSystem(facts.stateLocation.fstype)
       ? [
           blocker(host, 'SlurmTargetState', {
-            why: t('the state directory is on {fstype}, not on GlusterFS', {fstype: facts.stateLocation.fstype}),
+            why: t('the state directory is on {fstype}, which is not a shared file system', {
+              fstype: facts.stateLocation.fstype,
+            }),
           }),
         ]
       : []),

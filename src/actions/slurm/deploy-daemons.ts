@@ -9,6 +9,7 @@ import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
+import {mountChecks} from '../storage/mount-checks.ts';
 import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
 import type {FirstController} from './first-controller.ts';
@@ -19,17 +20,17 @@ import {accountingHosts, slurmPaths} from './paths.ts';
 const accountingTimeoutMs = 180_000;
 
 /**
- * Creates the shared state directory through one controller's mount. It fails unless every controller has the volume
- * mounted.
+ * Creates the shared state directory through one controller's mount. It fails unless every controller has the mount.
+ * On the site's file system, the parent directory may be the site's own, so its owner is not changed.
  */
 export function stateSteps(config: ClusterConfig): readonly Step[] {
   const controllers = controllersWith(config, 'slurm');
   const {state} = slurmPaths(config);
   const parent = state.slice(0, state.lastIndexOf('/'));
-  const mounted = controllers.map(({hostname}) => mountedOn(config, hostname));
+  const mounted = controllers.flatMap(({hostname}) => mountChecks(config, state, hostname));
   const [first] = controllers;
   if (first === undefined) return [];
-  return [parent, state].map((path) =>
+  return (config.storage.slurm_state === undefined ? [parent, state] : [state]).map((path) =>
     step({
       stage: 'slurm-state',
       on: first.hostname,
@@ -38,10 +39,6 @@ export function stateSteps(config: ClusterConfig): readonly Step[] {
       before: mounted,
     }),
   );
-}
-
-function mountedOn(config: ClusterConfig, on: HostName): Check {
-  return {name: 'mounted', on, args: {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'}};
 }
 
 /** Starts slurmdbd on one host after the other, because the first creates the tables. Then registers the cluster. */
@@ -99,7 +96,7 @@ export function controllerSteps(config: ClusterConfig, first: FirstController): 
     const stage = index === 0 ? 'slurm-primary' : 'slurm-standbys';
     const start = startStep(stage, hostname, 'slurmctld', controllerChecks(config, hostname), 60_000);
     const unmasked = index === 0 && first === 'needed' ? {masked: false as const} : {};
-    const before = hasSlurmLease(config) ? [] : [mountedOn(config, hostname)];
+    const before = hasSlurmLease(config) ? [] : mountChecks(config, slurmPaths(config).state, hostname);
     return [{...start, operation: {...start.operation, ...unmasked}, before}];
   });
 }

@@ -2,6 +2,7 @@
 
 import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {isOnGluster, mountPointOf} from '../../config/storage.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -152,7 +153,8 @@ function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Conten
   if (daemon === 'slurmctld' && hasSlurmLease(config)) return render('slurm/supervisor-unit.conf', leaseUnitData);
   if (daemon === 'slurmctld') {
     return render('slurm/slurmctld-unit.conf', {
-      mountPoint: config.storage.gluster.mount_point,
+      mountPoint: mountPointOf(config, slurmPaths(config).state) ?? null,
+      types: isOnGluster(config, slurmPaths(config).state) ? 'fuse.glusterfs' : 'noautofs',
       watched: isGuarded(config),
       gate: gateCommand(on, config),
     });

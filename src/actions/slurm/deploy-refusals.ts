@@ -1,8 +1,9 @@
 // The conditions under which phase 4 refuses to change Slurm, such as another cluster's state or conflicting munge
 // keys.
 
-import {controllersWith, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
+import {controllersWith, hasSlurmLease, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {isSharedOnController, mountPointOf} from '../../config/storage.ts';
 import type {Finding} from '../../core/finding.ts';
 import {readingValue} from '../../core/reading.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
@@ -21,7 +22,7 @@ export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readon
     ...controllersWith(config, 'slurm').flatMap(({hostname}) => controllerRefusals(snapshot, config, hostname)),
     ...(munge.kind === 'contradiction' ? munge.findings : []),
     ...withoutNodes(config),
-    ...withoutGluster(config),
+    ...withoutSharedState(config),
     ...passwordRefusals(config),
     ...accountRefusals(snapshot, config),
     ...siteRefusals(snapshot, config),
@@ -61,15 +62,19 @@ function withoutNodes(config: ClusterConfig): readonly Finding[] {
 /**
  * The state must be on the shared mount. A controller without it could only keep a private state that diverges (L06).
  */
-function withoutGluster(config: ClusterConfig): readonly Finding[] {
-  return controllersWith(config, 'slurm')
-    .filter(({services}) => !services.glusterfs)
+function withoutSharedState(config: ClusterConfig): readonly Finding[] {
+  const {state} = slurmPaths(config);
+  const controllers = controllersWith(config, 'slurm');
+  const mayBeLocal = controllers.length === 1 || hasSlurmLease(config);
+  if (mayBeLocal && mountPointOf(config, state) === undefined) return [];
+  return controllers
+    .filter(({hostname}) => !isSharedOnController(config, state, hostname))
     .map(({hostname}) => ({
       code: 'SlurmWithoutGluster',
       level: 'critical',
       where: hostname,
       service: 'slurm',
-      params: {mount: config.storage.gluster.mount_point},
+      params: {mount: mountPointOf(config, state) ?? state},
     }));
 }
 

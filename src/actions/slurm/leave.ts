@@ -10,6 +10,7 @@ import type {Drain, MakeFinding} from '../drain.ts';
 import {otherControllers} from '../hostnames.ts';
 import {type DatabasePeer, databasePeer} from '../mariadb/leave.ts';
 import {check, checkOn} from '../step.ts';
+import {mountChecks} from '../storage/mount-checks.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
 import {supervisorIsReady} from './lease/command.ts';
@@ -60,10 +61,9 @@ export function returnSlurm(
     isLeased ? supervisorIsReady : check('slurmctld-answers', {bin, host: on}),
     check('slurm-in-control', {bin}),
   ]);
-  const mounted = check('mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'});
   return [
     ...(hasSlurmdbd ? [unmaskAndStartUnitStep('return-accounting', on, 'slurmdbd.service', slurmdbdChecks)] : []),
-    {...controller, before: isLeased ? [] : [mounted]},
+    {...controller, before: isLeased ? [] : mountChecks(config, slurmPaths(config).state)},
   ];
 }
 

@@ -2,6 +2,7 @@
 
 import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {slurmStateDirectory} from '../../config/storage.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {slurmConfigDirectory} from '../../core/written-files.ts';
 
@@ -15,7 +16,7 @@ export type SlurmPaths = {
   /** Ends with a slash, or is empty if the programs are on the search path. */
   readonly bin: string;
   readonly sbin: string;
-  /** The state directory on the volume. With the lease, it is used only to import and export the state. */
+  /** The state directory. With the lease, it is used only to import and export the state. */
   readonly state: string;
   readonly spool: string;
   readonly logs: string;
@@ -28,7 +29,7 @@ export function slurmPaths(config: ClusterConfig): SlurmPaths {
     etc: slurmConfigDirectory(config.slurm.prefix),
     bin: prefix === null ? '' : `${prefix}/bin/`,
     sbin: prefix === null ? '/usr/sbin/' : `${prefix}/sbin/`,
-    state: `${config.storage.gluster.mount_point}/slurm/state`,
+    state: slurmStateDirectory(config),
     spool: '/var/lib/slurm/slurmd',
     logs: '/var/log/slurm',
   };

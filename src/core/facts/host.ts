@@ -1,6 +1,7 @@
 // What the probes read about a host itself: its reachability, its operating system, its disks and its systemd units.
 
 import type {BackupResult} from '../backup-results.ts';
+import type {Text} from '../message.ts';
 import type {PlannedChange} from '../planned-change.ts';
 import type {HostName} from '../service.ts';
 
@@ -19,6 +20,17 @@ export type DiskFacts = {
   readonly usedBytes: number;
   readonly inodesUsedPercent: number | null;
   readonly readOnly: boolean;
+};
+
+/** One of `storage.mounts`, as a controller sees it. */
+export type SiteMountFacts = {
+  readonly path: string;
+  /** It is null if nothing is mounted there. */
+  readonly fstype: string | null;
+  readonly readOnly: boolean;
+  /** Why statfs failed or timed out. It is null if the file system responded. */
+  readonly error: Text | null;
+  readonly usedPercent: number | null;
 };
 
 export type UnitFacts = {
@@ -41,6 +53,8 @@ export type HostFacts = {
   readonly memory: {readonly totalBytes: number; readonly availableBytes: number};
   readonly uptimeSeconds: number;
   readonly disks: readonly DiskFacts[];
+  /** It is absent if the configuration lists no mount for this host. */
+  readonly siteMounts?: readonly SiteMountFacts[];
   /** The remote clock minus the local one, corrected by half the round trip. It is null if it could not be measured. */
   readonly clockOffsetMs: number | null;
   readonly timeSynchronised: boolean | null;

@@ -103,11 +103,13 @@ export const hostChecks = {
     return holds(open, open ? t('port {port} is open', {port}) : t('nothing is listening on port {port}', {port}));
   },
 
-  /** Arguments: `path`, `fstype`. Reads /proc/mounts and never touches the mount, which may hang. */
+  /** Arguments: `path`, and optionally `fstype`. Reads /proc/mounts and never touches the mount, which may hang. */
   mounted: async (context, args, signal) => {
     const path = textArg(args, 'path');
     const types = await mountedTypes(context, path, signal);
-    return holds(types.at(-1) === textArg(args, 'fstype'), concat`${path}: ${types.at(-1) ?? t('nothing is mounted')}`);
+    const type = types.at(-1);
+    const isMounted = args['fstype'] === undefined ? type !== undefined : type === textArg(args, 'fstype');
+    return holds(isMounted, concat`${path}: ${type ?? t('nothing is mounted')}`);
   },
 
   /** Argument: `path`. Holds if nothing is mounted there. */

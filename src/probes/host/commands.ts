@@ -1,6 +1,7 @@
-// The read commands for the host itself. None of them touches the Gluster mount, which may hang.
+// The read commands for the host itself. Only `siteMountCommand` touches a shared mount, which may hang.
 
 import type {ClusterConfig} from '../../config/schema.ts';
+import type {SiteMount} from '../../config/storage-schema.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import {services, serviceTable} from '../../core/service.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
@@ -62,6 +63,11 @@ export function hostDisksCommand(config: ClusterConfig): ReadCommand {
 function diskPaths(config: ClusterConfig): readonly string[] {
   const brick = config.storage.gluster.brick_path;
   return ['/', '/var', '/var/lib/mysql', '/var/log', '/tmp', brick.slice(0, brick.lastIndexOf('/')) || '/'];
+}
+
+/** Calls statfs, which needs a response from the server. The trailing slash triggers an automount. */
+export function siteMountCommand({path}: SiteMount): ReadCommand {
+  return defineCommand(`site-mount:${path}`, ['stat', '-f', '-c', '%b %a', `${path}/`], {timeoutMs: 3_000});
 }
 
 export function hostUnitsCommand(): ReadCommand {

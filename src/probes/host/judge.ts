@@ -16,11 +16,17 @@ import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-ju
 import {backupFindings} from './judge-backups.ts';
 import {clockFindings} from './judge-clocks.ts';
 import {diskFindings, fullestDisk, usedPercent} from './judge-disks.ts';
+import {singleServerFindings, siteMountFindings} from './judge-site-mounts.ts';
 import {unitFindings} from './judge-units.ts';
 
 export function judgeHost(input: JudgeInput): ServiceJudgement {
   const cells: Record<HostName, Cell> = {};
-  const findings: Finding[] = [...clockFindings(input), ...lockFindings(input), ...backupFindings(input)];
+  const findings: Finding[] = [
+    ...clockFindings(input),
+    ...lockFindings(input),
+    ...backupFindings(input),
+    ...singleServerFindings(input.config),
+  ];
   for (const {hostname} of input.config.nodes.controllers) {
     const reading = readingOf(input.snapshot, 'host', hostname);
     if (reading.kind === 'none') cells[hostname] = noneCell(reading.why);
@@ -39,6 +45,7 @@ export function judgeHost(input: JudgeInput): ServiceJudgement {
 function hostFindings(input: JudgeInput, host: HostName, facts: HostFacts): readonly Finding[] {
   return [
     ...diskFindings(input.config, host, facts),
+    ...siteMountFindings(input.config, host, facts),
     ...memoryFindings(host, facts),
     ...unitFindings(host, facts),
     ...nameFindings(host, facts),
@@ -125,10 +132,18 @@ function cellLabel(facts: HostFacts, findings: readonly Finding[], host: HostNam
 }
 
 /** The findings whose label is their `percent` parameter. */
-const diskUsageCodes: ReadonlySet<string> = new Set<FindingCode>(['DiskDatadirFull', 'DiskFull', 'DiskFilling']);
+const diskUsageCodes: ReadonlySet<string> = new Set<FindingCode>([
+  'DiskDatadirFull',
+  'DiskFull',
+  'DiskFilling',
+  'SiteMountFilling',
+]);
 
 const labelsByCode: Readonly<Record<string, WordId>> = {
   FilesystemReadOnly: 'host.read-only',
+  SiteMountMissing: 'host.no-mount',
+  SiteMountUnresponsive: 'host.mount-hangs',
+  SiteMountReadOnly: 'host.read-only',
   InodesFilling: 'host.inodes',
   MemoryLow: 'host.memory',
   ClockSkew: 'host.clock',

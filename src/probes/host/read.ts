@@ -1,5 +1,6 @@
 // Reads a controller's load, memory, disks, clock, units and marker files.
 
+import {siteMountsOn} from '../../config/storage.ts';
 import type {HostFacts, UnitFacts} from '../../core/facts/host.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
@@ -20,6 +21,7 @@ import {
   parseTables,
 } from './parse.ts';
 import {parseHostFiles} from './parse-system-files.ts';
+import {querySiteMount, withMountTable} from './read-site-mounts.ts';
 
 export const hostProbe: PerHostProbeDefinition<'host'> = {
   per: 'host',
@@ -29,13 +31,14 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
   watchedMs: 20_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
+    const responses = await Promise.all(
+      siteMountsOn(config, reader.host).map((mount) => querySiteMount(reader, mount, signal)),
+    );
     const startedAt = Date.now();
     const results = resultsByName(await reader.readAll(catalogue.hostCommands(config), signal));
     const span = {from: startedAt, to: Date.now()};
-    const {readOnly, ...files} = parseHostFiles(
-      requiredOutput(results, catalogue.hostFilesCommand(), reader.host).stdout,
-      reader.host,
-    );
+    const hostFiles = requiredOutput(results, catalogue.hostFilesCommand(), reader.host).stdout;
+    const {readOnly, ...files} = parseHostFiles(hostFiles, reader.host);
     const markers = parseMarkerFiles(requiredOutput(results, catalogue.hostMarkerFilesCommand(), reader.host).stdout);
     const shown = requiredOutput(results, catalogue.hostUnitsCommand(), reader.host).stdout;
     const units = parseUnitShow(shown, catalogue.managedUnits, reader.host);
@@ -46,6 +49,7 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
         readOnly,
         reader.host,
       ),
+      ...(responses.length === 0 ? {} : {siteMounts: responses.map((each) => withMountTable(each, hostFiles))}),
       clockOffsetMs: minimumClockOffsetMs(
         requiredOutput(results, catalogue.hostClockCommand(), reader.host).stdout,
         span,

@@ -2,6 +2,7 @@
 
 import {slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {slurmStateDirectory} from '../../config/storage.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
@@ -234,8 +235,8 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmKeyDigestCommand(slurm),
     slurmVersionCommand(slurm),
     slurmMountsCommand,
-    slurmHeartbeatCommand(`${config.storage.gluster.mount_point}/slurm/state`),
-    slurmClusterNameFileCommand(`${config.storage.gluster.mount_point}/slurm/state`),
+    slurmHeartbeatCommand(slurmStateDirectory(config)),
+    slurmClusterNameFileCommand(slurmStateDirectory(config)),
     slurmClockCommand,
     slurmLeaseCommand,
     slurmctldFilesCommand,

@@ -1,8 +1,9 @@
-// Judges Slurm's shared state directory: it must be on Gluster, readable, and the same on all controllers (L06,
+// Judges Slurm's shared state directory: it must be shared, readable, and the same on all controllers (L06,
 // docs/development/services.md#posture-lints).
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
 import {hasStandbys, hostNamed, isSlurmctldDown, slurmView} from '../../cluster/slurm.ts';
+import {isSharedFileSystem} from '../../core/file-systems.ts';
 import type {Finding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import {conditionDurationMs} from '../debounce.ts';
@@ -33,7 +34,7 @@ function judgeLocation(view: SlurmView, host: SlurmHost): readonly Finding[] {
   }
   const found: Finding[] = [];
   const raw = `${stateLocation.path} ${stateLocation.fstype}`;
-  if (stateLocation.fstype !== 'fuse.glusterfs') {
+  if (!isSharedFileSystem(stateLocation.fstype)) {
     const evidence = {command: 'cat /proc/self/mounts', raw};
     const level = isRunning(facts.slurmctld) ? 'critical' : 'warning';
     found.push({...base, code: 'SlurmStateDirLocal', level, params: stateLocation, evidence});
@@ -57,7 +58,7 @@ function judgeLocation(view: SlurmView, host: SlurmHost): readonly Finding[] {
 function judgeMountDependency({host, facts}: SlurmHost): readonly Finding[] {
   const waits = facts?.waitsForMounts;
   const location = facts?.stateLocation;
-  if (waits === undefined || location == null || location.fstype !== 'fuse.glusterfs') return [];
+  if (waits === undefined || location == null || !isSharedFileSystem(location.fstype)) return [];
   const path = `${location.path}/`;
   if (waits.some((each) => each.endsWith('.mount') || (each.startsWith('/') && path.startsWith(`${each}/`)))) return [];
   const evidence = {command: 'systemctl cat slurmctld', raw: waits.join('\n')};

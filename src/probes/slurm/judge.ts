@@ -3,6 +3,7 @@
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
 import {canAuthenticate, hasStandbys, isLeaseStandby, pingedUp, slurmView} from '../../cluster/slurm.ts';
 import type {SlurmFacts} from '../../core/facts/slurm.ts';
+import {isSharedFileSystem} from '../../core/file-systems.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {readingValue} from '../../core/reading.ts';
@@ -125,7 +126,7 @@ function isReadyStandby(view: SlurmView, host: SlurmHost): boolean {
     isRunning(facts.slurmctld) &&
     canAuthenticate(facts) &&
     pingedUp(view, host) === true &&
-    facts.stateLocation?.fstype === 'fuse.glusterfs' &&
+    isSharedFileSystem(facts.stateLocation?.fstype) &&
     facts.heartbeat !== null &&
     facts.heartbeatError === null
   );

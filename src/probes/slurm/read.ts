@@ -5,6 +5,7 @@ import {hasCapability} from '../../core/capabilities.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
 import type {SlurmConfFacts, SlurmFacts} from '../../core/facts/slurm.ts';
+import {isSharedFileSystem} from '../../core/file-systems.ts';
 import type {Text} from '../../core/message.ts';
 import {concat} from '../../core/message.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
@@ -301,10 +302,10 @@ async function readHeartbeat(
   }
   const {heartbeat, heartbeatError} = seen;
   const isMissing = heartbeat === null && heartbeatError === null;
-  // State on another filesystem is not the shared state, whatever it contains.
+  // State on a local filesystem is not the shared state, whatever it contains.
   const hasState =
     isMissing &&
-    fstype === 'fuse.glusterfs' &&
+    isSharedFileSystem(fstype) &&
     (await optionalOutput(reader, slurmClusterNameFileCommand(state), signal)) !== '';
   return {heartbeat, heartbeatError, ...(hasState && {hasState})};
 }

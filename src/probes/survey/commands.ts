@@ -1,6 +1,7 @@
 // The commands that survey a controller or compute node before and between phases. They are never polled.
 
 import type {ClusterConfig} from '../../config/schema.ts';
+import {slurmStateDirectory} from '../../config/storage.ts';
 import {packageGroups} from '../../core/distribution.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import {defaultTimeoutMs, defineCommand} from '../read-kit.ts';
@@ -129,9 +130,9 @@ export function surveyMungeKeyCommand(): ReadCommand {
   return defineCommand('survey-munge-key', ['sha256sum', '/etc/munge/munge.key'], {privileged: true, answers: [0, 1]});
 }
 
-/** Touches the Gluster mount, so it runs separately. For a busy controller it may use most of the survey's timeout. */
+/** Touches a shared mount, so it runs separately. For a busy controller it may use most of the survey's timeout. */
 export function surveySlurmStateCommand(config: ClusterConfig): ReadCommand {
-  const files = [`${config.storage.gluster.mount_point}/slurm/state/clustername`, '/var/spool/slurmctld/clustername'];
+  const files = [`${slurmStateDirectory(config)}/clustername`, '/var/spool/slurmctld/clustername'];
   const argv = ['grep', '-Hs', '', ...files] as const;
   return defineCommand('survey-slurm-state', argv, {privileged: true, answers: [0, 1, 2], timeoutMs: 8_000});
 }

@@ -75,7 +75,7 @@ async function assertNoSymlink(path: string, inspector: HostInspector, signal: A
     code: 'refused',
     where: inspector.host,
     what,
-    hint: t('set storage.gluster.mount_point: {path}', {path: real}),
+    hint: t('use {path} as the mount point', {path: real}),
   });
 }
 
@@ -93,11 +93,13 @@ function wrongSourceError(mount: MountOperation, mounted: string, host: string):
  * Any server of the pool provides the same volume, but a server of another cluster may have a volume of the same name.
  */
 async function isSameVolume(
-  {source, servers, path}: MountOperation,
+  {source, servers, path, fstype}: MountOperation,
   mounted: string,
   inspector: HostInspector,
   signal: AbortSignal,
 ): Promise<boolean> {
+  // Other clients rewrite the source in their own ways. `setup` proves those mounts by writing and reading instead.
+  if (fstype !== 'glusterfs') return !fstype.startsWith('nfs') || exportPath(mounted) === exportPath(source);
   const [wanted, found] = [parseSource(source), parseSource(mounted)];
   if (found.name !== wanted.name) return false;
   if ([wanted.server, ...servers].includes(found.server)) return true;
@@ -116,6 +118,11 @@ async function isSameVolume(
   return servers.some((each) => client.includes(`--volfile-server=${each}`));
 }
 
+/** The server of an NFS source may be written as a name or as an address. */
+function exportPath(source: string): string {
+  return source.slice(source.indexOf(':/') + 1).replace(/\/+$/, '');
+}
+
 function parseSource(source: string): {readonly server: string; readonly name: string} {
   const cut = source.indexOf(':');
   return {server: source.slice(0, Math.max(0, cut)), name: source.slice(cut + 1).replace(/^\//, '')};
@@ -127,7 +134,7 @@ const managedOption = /^(defaults|_netdev|nofail|(no)?auto|comment|x-systemd\..*
 /** The options that the site has added to an existing line, such as `acl`. Without them, permissions would change. */
 function siteOptions(line: string, mount: MountOperation): readonly string[] {
   const [, , fstype, options = ''] = line.trim().split(/\s+/).map(readFstabField);
-  if (fstype !== mount.fstype) return [];
+  if (fstype !== mount.fstype || mount.ownsOptions) return [];
   const nameOf = (option: string): string => option.replace(/=.*/, '');
   const ours = mount.options.split(',').map(nameOf);
   return options

@@ -46,6 +46,23 @@ export const hostMessages = defineMessages({
     en: 'The active slurmctld on {host} cannot write its state: its heartbeat is {age} s old, and failover starts at {limit} s',
     ko: '{host}의 활성 slurmctld가 상태를 기록하지 못합니다. 하트비트가 {age}초 지났으며 {limit}초가 되면 페일오버됩니다',
   },
+  SiteMountMissing: {en: '{path} is not mounted on {host}', ko: '{host}에 {path}이(가) 마운트되어 있지 않습니다'},
+  SiteMountUnresponsive: {
+    en: '{path} does not respond on {host}: {error}',
+    ko: '{host}에서 {path}이(가) 응답하지 않습니다: {error}',
+  },
+  SiteMountReadOnly: {
+    en: '{path} is mounted read-only on {host}',
+    ko: '{host}에 {path}이(가) 읽기 전용으로 마운트되어 있습니다',
+  },
+  SiteMountFilling: {
+    en: 'The shared file system {path} is {percent} % full, as seen on {host}',
+    ko: '{host}에서 확인한 공유 파일 시스템 {path}의 사용률이 {percent}%입니다',
+  },
+  SiteMountNotRedundant: {
+    en: 'The file server of {path} is a single point of failure: users cannot work while it is down',
+    ko: '{path}의 파일 서버는 단일 장애 지점입니다. 이 서버가 중단되면 사용자가 작업할 수 없습니다',
+  },
   DiskFilling: {en: '{path} on {host} is {percent} % full', ko: '{host}의 {path} 사용률이 {percent}%입니다'},
   DiskFull: {en: '{path} on {host} is {percent} % full', ko: '{host}의 {path}이(가) 거의 찼습니다({percent}%)'},
   DiskDatadirFull: {

@@ -123,12 +123,12 @@ export const slurmSetupMessages = defineMessages({
   }),
   SlurmWithoutGluster: refusal({
     en: [
-      'Slurm on {host} needs the Gluster volume at {mount}, but GlusterFS is disabled there.',
-      'Enable glusterfs or disable slurm for this controller.',
+      'Slurm on {host} needs shared storage at {mount}, but this host has none there.',
+      'Enable glusterfs for this controller, or set storage.slurm_state to a directory on one of storage.mounts.',
     ],
     ko: [
-      '{host}의 Slurm에는 {mount}의 Gluster 볼륨이 필요하지만 이 호스트에는 GlusterFS가 꺼져 있습니다.',
-      '이 컨트롤러에서 glusterfs를 켜거나 slurm을 끄십시오.',
+      '{host}의 Slurm에는 {mount}의 공유 스토리지가 필요하지만 이 호스트에는 없습니다.',
+      '이 컨트롤러에서 glusterfs를 켜거나 storage.slurm_state를 storage.mounts에 있는 디렉터리로 지정하십시오.',
     ],
   }),
   SlurmPasswordUnquotable: refusal({

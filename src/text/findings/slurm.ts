@@ -57,8 +57,8 @@ export const slurmMessages = defineMessages({
     ko: '컨트롤러마다 읽는 Slurm 상태가 다릅니다. 페일오버되면 작업이 유실됩니다',
   },
   SlurmStateDirLocal: {
-    en: "Slurm's state on {host} ({path}) is on {fstype}, not on the shared Gluster volume",
-    ko: '{host}의 Slurm 상태({path})가 공유 Gluster 볼륨이 아니라 {fstype}에 있습니다',
+    en: "Slurm's state on {host} ({path}) is on {fstype}, which is not a shared file system",
+    ko: '{host}의 Slurm 상태({path})가 공유 파일 시스템이 아닌 {fstype}에 있습니다',
   },
   SlurmStateDirUnknown: {
     en: "The location of Slurm's state on {host} could not be determined",

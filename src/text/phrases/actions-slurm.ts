@@ -11,7 +11,8 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'index {index}, {seconds} s ago': '{index}번, {seconds}초 전',
   'Slurm is not deployed on this host': '이 호스트에 Slurm이 배포되지 않음',
   'no heartbeat file was found in the state directory': '상태 디렉터리에 하트비트 파일이 없음',
-  'the state directory is on {fstype}, not on GlusterFS': '상태 디렉터리가 GlusterFS가 아닌 {fstype}에 있음',
+  'the state directory is on {fstype}, which is not a shared file system':
+    '상태 디렉터리가 공유 파일 시스템이 아닌 {fstype}에 있습니다',
   'the mount is unresponsive': '마운트가 응답하지 않음',
   '--{flag} {value} is not valid. Example: {example}': '--{flag} {value}: 올바르지 않은 값입니다. 예: {example}',
   '--nodes {given}: expected a node name or list, such as node001 or node[001-064]':

@@ -236,7 +236,8 @@ export const configPhrases = definePhrases(() => ({
     '컨트롤러 3대 이상에서 redis를 켜거나 nodes.witness를 추가하십시오',
   '{host} has slurm enabled but not glusterfs, which stores the slurmctld state':
     '{host}에 slurm은 켜져 있지만 slurmctld 상태를 저장할 glusterfs가 꺼져 있습니다',
-  'enable glusterfs on {host}, or set slurm: false there': '{host}에서 glusterfs를 켜거나 slurm: false로 쓰십시오',
+  'enable glusterfs on {host}, set slurm: false there, or set storage.slurm_state':
+    '{host}에서 glusterfs를 켜거나, slurm: false로 바꾸거나, storage.slurm_state를 지정하십시오',
   'slurmdbd requires a controller with both slurm and mariadb enabled':
     'slurmdbd에는 slurm과 mariadb가 모두 켜진 컨트롤러가 필요합니다',
   'enable mariadb on one of them, or set accounting: false':

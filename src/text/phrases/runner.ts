@@ -21,7 +21,7 @@ export const runnerPhrases = definePhrases(() => ({
     '{host}에서 파일을 옮기거나 다른 마운트 지점을 지정하십시오',
   '{path} resolves to {real} through a symbolic link, so systemd cannot mount it at boot':
     '{path}은(는) 심볼릭 링크를 거쳐 {real}을(를) 가리키므로 부팅할 때 systemd가 마운트할 수 없습니다',
-  'set storage.gluster.mount_point: {path}': 'storage.gluster.mount_point를 {path}(으)로 지정하십시오',
+  'use {path} as the mount point': '마운트 지점으로 {path}을(를) 사용하십시오',
   '{found} is mounted on {path}; expected {wanted}': '{path}에 {wanted} 대신 {found}이(가) 마운트되어 있습니다',
   'if that mount is no longer needed, run on {host}: umount {path}':
     '이 마운트가 필요 없으면 {host}에서 해제하십시오: umount {path}',

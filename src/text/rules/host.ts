@@ -39,6 +39,26 @@ export const hostRules = {
     en: 'Warning if the mount on the host of the active slurmctld does not respond and the heartbeat is getting older.',
     ko: '경고: 활성 slurmctld 호스트의 마운트가 응답하지 않고 하트비트가 갱신되지 않는 경우.',
   },
+  SiteMountMissing: {
+    en: 'One of storage.mounts is not in the mount table of a controller. Critical if it holds the home directories or the state of slurmctld; otherwise a warning.',
+    ko: 'storage.mounts의 마운트가 컨트롤러의 마운트 테이블에 없는 경우. 홈 디렉터리나 slurmctld 상태가 있는 마운트이면 심각, 그 밖에는 경고입니다.',
+  },
+  SiteMountUnresponsive: {
+    en: 'statfs on one of storage.mounts fails or takes longer than 3 s. Critical if it holds the home directories or the state of slurmctld; otherwise a warning.',
+    ko: 'storage.mounts의 마운트에서 statfs가 실패하거나 3초 넘게 걸리는 경우. 홈 디렉터리나 slurmctld 상태가 있는 마운트이면 심각, 그 밖에는 경고입니다.',
+  },
+  SiteMountReadOnly: {
+    en: 'One of storage.mounts is mounted read-only, although read_only is not set. Critical if it holds the home directories or the state of slurmctld; otherwise a warning.',
+    ko: 'read_only를 지정하지 않은 storage.mounts의 마운트가 읽기 전용인 경우. 홈 디렉터리나 slurmctld 상태가 있는 마운트이면 심각, 그 밖에는 경고입니다.',
+  },
+  SiteMountFilling: {
+    en: 'Warning if usage has reached thresholds.disk_warning_percent. Critical at thresholds.disk_critical_percent if the mount holds the home directories or the state of slurmctld.',
+    ko: '경고: 사용률이 thresholds.disk_warning_percent 이상인 경우. 심각: 홈 디렉터리나 slurmctld 상태가 있는 마운트의 사용률이 thresholds.disk_critical_percent 이상인 경우.',
+  },
+  SiteMountNotRedundant: {
+    en: 'Info if the home directories or the state of slurmctld are on one of storage.mounts without redundant: true.',
+    ko: '정보: 홈 디렉터리나 slurmctld 상태가 redundant: true가 없는 storage.mounts의 마운트에 있는 경우.',
+  },
   DiskFilling: {
     en: 'Warning if usage has reached thresholds.disk_warning_percent.',
     ko: '경고: 사용률이 thresholds.disk_warning_percent 이상인 경우.',

@@ -44,8 +44,8 @@ export const slurmRules = {
     ko: '심각: 컨트롤러마다 경로나 하트비트가 다른 경우. 경고: 내용만 한 번 다르게 측정된 경우.',
   },
   SlurmStateDirLocal: {
-    en: 'Critical if StateSaveLocation is not on fuse.glusterfs.',
-    ko: '심각: StateSaveLocation이 fuse.glusterfs에 있지 않은 경우.',
+    en: 'Critical if StateSaveLocation is not on a shared file system, such as GlusterFS, NFS, CephFS, Lustre or BeeGFS.',
+    ko: '심각: StateSaveLocation이 GlusterFS, NFS, CephFS, Lustre, BeeGFS 같은 공유 파일 시스템에 있지 않은 경우.',
   },
   SlurmStateDirUnknown: {
     en: 'Unknown if the location could be read neither from slurm.conf nor from the mount table.',

@@ -1,6 +1,7 @@
 // The Slurm page: controllers, failover, accounting, nodes, jobs and partitions.
 
 import type {SlurmClusterFacts, SlurmFacts} from '../../core/facts/slurm.ts';
+import {isSharedFileSystem} from '../../core/file-systems.ts';
 import {formatAge, formatCount, formatDuration} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
 import {shortName} from '../../core/short-name.ts';
@@ -93,7 +94,7 @@ function controllerRows(context: SectionContext): readonly HostRow<'slurm'>[] {
     ),
     row('state-dir', style.text('slurm.state-dir'), ({stateLocation, lease}) => {
       if (lease !== undefined) return null;
-      const shared = stateLocation?.fstype === 'fuse.glusterfs';
+      const shared = isSharedFileSystem(stateLocation?.fstype);
       return orDash(stateLocation?.fstype, style, shared ? 'plain' : 'warning');
     }),
     row('munge-key', style.text('slurm.munge-key'), ({mungeKeyDigest}) => orDash(mungeKeyDigest?.slice(0, 8), style)),

@@ -1,10 +1,9 @@
-// Moves Slurm's state from the shared volume into the state stores, and back if a cluster no longer has three voters.
+// Moves Slurm's state from its directory into the state stores, and back if a cluster no longer has three voters.
 
 import {slurmView} from '../../../cluster/slurm.ts';
 import {controllersWith, hasSlurmLease, leaseVoters} from '../../../config/hosts.ts';
 import type {ClusterConfig} from '../../../config/schema.ts';
 import {type Argv, script} from '../../../core/argv.ts';
-import type {Check} from '../../../core/check.ts';
 import {maxConcurrentHosts} from '../../../core/concurrency.ts';
 import {leasePaths, leaseUnits} from '../../../core/slurm-lease.ts';
 import type {Snapshot} from '../../../core/snapshot.ts';
@@ -14,16 +13,12 @@ import {hostnames} from '../../hostnames.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
 import {plannedSlurmNodes} from '../../platform.ts';
 import {runOnce} from '../../progress-markers.ts';
-import {checkOn} from '../../step.ts';
+import {mountChecks} from '../../storage/mount-checks.ts';
 import {stopUnitSteps} from '../../unit-steps.ts';
 import {slurmPaths} from '../paths.ts';
 import {commandSucceeds, leaseCommand, stateCopyTimeoutMs} from './command.ts';
 
 const hasNoSlurmctld: Argv = ['sh', '-c', '! pgrep -x slurmctld'];
-
-function volumeIsMounted(config: ClusterConfig, on: string): Check {
-  return checkOn(on, 'mounted', {path: config.storage.gluster.mount_point, fstype: 'fuse.glusterfs'});
-}
 
 /**
  * No supervisor starts a slurmctld until etcd names a state, so any slurmctld that runs before that is a native one. It
@@ -61,7 +56,7 @@ export function stateIntoStores(config: ClusterConfig): PlanFragment {
           argv: leaseCommand('initialize', slurmPaths(config).state),
           unless: exitsZero(hasState),
         },
-        before: [volumeIsMounted(config, on)],
+        before: mountChecks(config, slurmPaths(config).state, on),
         timeoutMs: stateCopyTimeoutMs,
       })),
     ),
@@ -116,8 +111,12 @@ export function stateOutOfStores(snapshot: Snapshot, config: ClusterConfig): Pla
       hosts.slice(0, 1).map((on) => ({
         on,
         title: t('export the state to {path}', {path: state}),
-        operation: {kind: 'exec', argv: leaseCommand('export', state), unless: exitsZero(['test', '-d', state])},
-        before: [volumeIsMounted(config, on), commandSucceeds(hasNoSlurmctld)],
+        operation: {
+          kind: 'exec',
+          argv: leaseCommand('export', state),
+          unless: exitsZero(['test', '-e', `${state}/job_state`]),
+        },
+        before: [...mountChecks(config, state, on), commandSucceeds(hasNoSlurmctld)],
         timeoutMs: stateCopyTimeoutMs,
       })),
     ),

@@ -36,6 +36,26 @@ export const hostAdvice = {
     en: 'Repair the Gluster mount on the host. Afterwards check with `hpcha-tui status` that only one slurmctld is active.',
     ko: '해당 호스트의 Gluster 마운트를 복구한 뒤 `hpcha-tui status`로 활성 slurmctld가 하나뿐인지 확인하십시오.',
   },
+  SiteMountMissing: {
+    en: 'Check the file server. If the mount has a `source` in the configuration, run `hpcha-tui start --phase 1`; otherwise mount it yourself.',
+    ko: '파일 서버를 확인하십시오. 설정에 `source`가 있는 마운트는 `hpcha-tui start --phase 1`을 실행하고, 그 밖에는 직접 마운트하십시오.',
+  },
+  SiteMountUnresponsive: {
+    en: 'If every controller reports this, check the file server. Otherwise check the network between this controller and the server. For "Stale file handle" or "not connected", run `umount --lazy` on the path and then `hpcha-tui start --phase 1`.',
+    ko: '모든 컨트롤러에서 보고되면 파일 서버를, 그렇지 않으면 해당 컨트롤러와 서버 사이의 네트워크를 확인하십시오. "Stale file handle"이나 "not connected"이면 해당 경로에 `umount --lazy`를 실행한 뒤 `hpcha-tui start --phase 1`을 실행하십시오.',
+  },
+  SiteMountReadOnly: {
+    en: 'Check the export on the file server and the kernel log, then mount it read-write again.',
+    ko: '파일 서버의 내보내기 설정과 커널 로그를 확인한 뒤 읽기·쓰기로 다시 마운트하십시오.',
+  },
+  SiteMountFilling: {
+    en: 'Free some space or enlarge the file system on the file server.',
+    ko: '파일 서버에서 공간을 확보하거나 파일 시스템을 확장하십시오.',
+  },
+  SiteMountNotRedundant: {
+    en: 'No action is needed. If the file system survives the failure of one server, set `redundant: true` for it.',
+    ko: '조치할 필요는 없습니다. 서버 한 대의 장애를 견디는 파일 시스템이라면 `redundant: true`를 지정하십시오.',
+  },
   DiskFilling: {en: 'Free some space or enlarge the file system.', ko: '공간을 확보하거나 파일 시스템을 확장하십시오.'},
   DiskFull: {
     en: 'Free some space now. Never delete files directly from a Gluster brick; delete them through the mount.',

@@ -1,0 +1,15 @@
+// The checks that the shared file system under a path is mounted.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import {isOnGluster, mountPointOf} from '../../config/storage.ts';
+import type {Check} from '../../core/check.ts';
+import type {HostName} from '../../core/service.ts';
+
+/** Returns no check for a local path. Without `on`, the check runs on the step's own host. */
+export function mountChecks(config: ClusterConfig, path: string, on?: HostName): readonly Check[] {
+  const mountPoint = mountPointOf(config, path);
+  if (mountPoint === undefined) return [];
+  // The mount table may name another type than /etc/fstab, such as nfs4 for nfs, so only our own type is required.
+  const args = {path: mountPoint, ...(isOnGluster(config, path) ? {fstype: 'fuse.glusterfs'} : {})};
+  return [{name: 'mounted', ...(on === undefined ? {} : {on}), args}];
+}
