@@ -12,13 +12,64 @@ put() (
 )
 
 files() {
-  require_mounted
-  unpack "$(cat "$fetched/id")" "$mount/.hpcha-restore" "${1:-$mount}"
-  [ $# -eq 0 ] || { put "$place$1" "$1"; return; }
+  if [ $# -gt 0 ]; then
+    restore_path "$1"
+    return
+  fi
+  [ -z "$volume" ] || restore_mount "$volume"
+  # An inner mount is restored after the one that contains it.
+  for mount in $(printf '%s\n' "${site_mounts[@]}" | sort); do
+    require_mounted "$mount"
+    if has_files "$mount"; then
+      echo "$mount has files, so it has survived and is left as it is. To restore a part of it, use restore --path."
+    elif snapshot_has "$mount"; then
+      restore_mount "$mount"
+    else
+      echo "this snapshot lacks $mount, which therefore starts empty"
+    fi
+  done
+}
+
+# setup has created empty directories, and may have created test files.
+has_files() { [ -n "$(find "$1" -xdev \( -name '.hpcha*' -o -path "$state*" \) -prune -o ! -type d -print -quit)" ]; }
+
+snapshot_has() {
+  described=$(restic --no-lock snapshots --json "$(cat "$fetched/id")")
+  [[ $described == *"\"$1\""* ]]
+}
+
+restore_path() {
+  mount=''
+  for each in ${volume:+"$volume"} "${site_mounts[@]}"; do
+    [[ $1 != "$each"/* || ${#each} -lt ${#mount} ]] || mount=$each
+  done
+  [ -n "$mount" ] || fail "$1 is not on a file system that is backed up"
+  require_mounted "$mount"
+  unpack "$(cat "$fetched/id")" "$mount/.hpcha-restore" "$1"
+  put "$place$1" "$1"
+}
+
+restore_mount() (
+  mount=$1
+  require_mounted "$mount"
+  unpack "$(cat "$fetched/id")" "$mount/.hpcha-restore" "$mount"
   for each in "$place$mount"/* "$place$mount"/.[!.]* "$place$mount"/..?*; do
     case ${each##*/} in .hpcha*) continue ;; esac
-    [ ! -e "$each" ] && [ ! -L "$each" ] || put "$each" "${each#"$place"}"
+    target=${each#"$place"}
+    # A directory that contains another mount, or a state that has survived, cannot be replaced as a whole.
+    if holds_live_data "$target"; then
+      tar -c -C "$place$mount" "./${each##*/}" | tar -x -p --skip-old-files -C "$mount"
+    elif [ -e "$each" ] || [ -L "$each" ]; then
+      put "$each" "$target"
+    fi
   done
+)
+
+holds_live_data() {
+  local other
+  [[ $state/ != "$1"/* || ! -e $state/job_state ]] || return 0
+  for other in "${site_mounts[@]}" "${skipped_mounts[@]}"; do [[ $other/ != "$1"/* ]] || return 0; done
+  return 1
 }
 
 # With --if-present, the recovery of a whole cluster continues without a part that the snapshot lacks.
@@ -32,14 +83,22 @@ require_part() {
 secrets() { tar -xzf "$fetched/settings.tar.gz" -C / etc/hpcha/secrets; }
 
 slurm() {
+  require_mounted ${state_mount:+"$state_mount"}
+  if [ "${1:-}" = --if-present ] && [ -e "$state/job_state" ]; then
+    echo "Slurm's state in $state has survived and is newer than the snapshot, so it is kept"
+    return
+  fi
   require_part "Slurm's state" "$fetched/slurm-state.tar.gz" "$@"
-  require_mounted
+  (umask 022 && mkdir -p "$(dirname "$state")")
+  mount=${state_mount:-$(dirname "$state")}
   place=$mount/.hpcha-restore
   rm -rf "$place"
   mkdir "$place"
   trap 'rm -rf "$place"' EXIT
   tar -xzf "$fetched/slurm-state.tar.gz" -C "$place"
-  put "$place$state" "$state"
+  # The first entry is the state directory, under the path that it had when the snapshot was taken.
+  saved=$(tar --quoting-style=literal -tzf "$fetched/slurm-state.tar.gz" | sed -n '1s,/$,,p')
+  put "$place/${saved:?}" "$state"
 }
 
 # A temporary server reads the dump and sends each key to the masters. In a Redis Cluster, all but one respond MOVED.

@@ -1,7 +1,35 @@
 # Takes and verifies snapshots.
 # It needs bash.
 # shellcheck shell=bash
-require_mounted() { findmnt --types fuse.glusterfs --mountpoint "$mount" >/dev/null || fail "$mount is not mounted"; }
+is_mounted() {
+  if [ "$1" = "$volume" ]; then
+    findmnt --types fuse.glusterfs --mountpoint "$1" >/dev/null
+  else
+    # The trailing slash triggers an automount. restic would wait without end for a server that is down.
+    timeout -k 1 30 stat -f "$1/" >/dev/null 2>&1 && findmnt --types noautofs --mountpoint "$1" >/dev/null
+  fi
+}
+
+require_mounted() {
+  local each
+  for each; do is_mounted "$each" || fail "$each is not mounted or does not respond"; done
+}
+
+# Sets `sources` and `excludes`. A file server that is down must not cost tonight's snapshot of everything else.
+choose_sources() {
+  sources=(${volume:+"$volume"})
+  excludes=(--exclude "$state")
+  for each in "${skipped_mounts[@]}"; do excludes+=(--exclude "$each"); done
+  for each in "${site_mounts[@]}"; do
+    if is_mounted "$each"; then
+      sources+=("$each")
+    else
+      excludes+=(--exclude "$each")
+      echo "missing: $each: it is not mounted or does not respond" >>missing
+    fi
+  done
+  for each in "${sources[@]}"; do excludes+=(--exclude "$each/.hpcha-restore"); done
+}
 
 # An instance that does not respond is not a master.
 redis_masters() {
@@ -33,7 +61,7 @@ choose_password() {
 only_deleted_files_were_missed() { [ "$1" -eq 3 ] && ! grep -qvE 'no such file|[Ss]tale|^Warning' "$errors"; }
 
 take_snapshot() {
-  require_mounted
+  require_mounted ${volume:+"$volume"}
   choose_password
   trap 'rm -rf "$path/cluster"' EXIT
   cd "$path" || exit
@@ -47,11 +75,12 @@ take_snapshot() {
       echo "missing: Redis: $(tail -n 1 "$errors")" >>missing
     fi
   fi
+  choose_sources
   # restic would look for a parent with the same paths, and ours contain the name of the controller.
   parent=$(list | tail -n 1)
   output=$(with_lock backup --host "$cluster" ${parent:+--parent "${parent%% *}"} \
-    --exclude "$mount/.hpcha-restore" --exclude "$state" cluster "$mount") || only_deleted_files_were_missed $? || restic_failed backup
-  require_mounted
+    "${excludes[@]}" cluster "${sources[@]}") || only_deleted_files_were_missed $? || restic_failed backup
+  require_mounted "${sources[@]}"
   id=$(sed -n 's/^snapshot \(.*\) saved/\1/p' <<<"$output")
   # Without an ID, restic would tag every snapshot.
   [ -n "$id" ] || fail "restic did not print the ID of the new snapshot"

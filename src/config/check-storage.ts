@@ -4,6 +4,7 @@ import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {controllersWith, hasSlurmLease} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
+import {homeRoot} from './portal-storage.ts';
 import type {ClusterConfig} from './schema.ts';
 import {
   hasGluster,
@@ -35,6 +36,20 @@ export function checkStorage(config: ClusterConfig, report: Report): void {
   }
   checkHomes(config, report);
   checkSlurmState(config, report);
+  checkPortalRoots(config, report);
+}
+
+function checkPortalRoots(config: ClusterConfig, report: Report): void {
+  for (const [index, path] of config.web.files.roots.entries()) {
+    const mount = siteMountOf(config, path);
+    if (!path.startsWith('/') || (mount !== undefined && mount.hosts !== 'nodes')) continue;
+    report(
+      'error',
+      ['web', 'files', 'roots', index],
+      t('{path} is not on a file system in storage.mounts that the controllers mount', {path}),
+      t('write a directory on the Gluster volume relative to its mount point, such as {example}', {example: homeRoot}),
+    );
+  }
 }
 
 function checkMountPoint(config: ClusterConfig, mount: SiteMount, key: KeyPath, report: Report): void {

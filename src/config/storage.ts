@@ -79,3 +79,9 @@ export function holdsSlurmState(config: ClusterConfig, mount: SiteMount): boolea
   const usesDirectory = controllersWith(config, 'slurm').length > 0 && !hasSlurmLease(config);
   return usesDirectory && siteMountOf(config, slurmStateDirectory(config)) === mount;
 }
+
+/** The mount points whose files the snapshots contain. */
+export function backedUpMounts(config: ClusterConfig): readonly string[] {
+  const sitePaths = siteMounts(config).flatMap(({path, backup}) => (backup ? [path] : []));
+  return [...(hasGluster(config) ? [config.storage.gluster.mount_point] : []), ...sitePaths];
+}

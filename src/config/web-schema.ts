@@ -7,8 +7,8 @@ import {pamSchema, secondFactorSchema} from './sign-in-schema.ts';
 import {domainName, ipv4, localPath, secret} from './value-schemas.ts';
 
 const absolutePath = z.string().regex(/^\/[A-Za-z0-9_./-]*$/, 'an absolute path of letters, digits, _ . - and /');
-/** A relative path that may contain {user}, without `.` or `..` components. */
-const rootPattern = /^(?!.*(^|\/)\.{1,2}(\/|$))([A-Za-z0-9_]|\{user\})([A-Za-z0-9_./-]|\{user\})*$/;
+/** A path that may contain {user}, without `.` or `..` components. */
+const rootPattern = /^(?!.*(^|\/)\.{1,2}(\/|$))\/?([A-Za-z0-9_]|\{user\})([A-Za-z0-9_./-]|\{user\})*$/;
 const httpsUrl = z.url({protocol: /^https$/, message: 'an https:// URL'});
 const sessionHours = z
   .int()
@@ -95,18 +95,11 @@ export const webSchema = z.strictObject({
   files: z
     .strictObject({
       roots: z
-        .array(
-          z
-            .string()
-            .regex(
-              rootPattern,
-              'a directory relative to the mount point, such as home/{user}, with no leading / and no ..',
-            ),
-        )
+        .array(z.string().regex(rootPattern, 'a directory such as home/{user} or /scratch/{user}, with no ..'))
         .min(1)
         .default(['home/{user}'])
         .describe(
-          'Directories that a user can access, relative to the Gluster mount point. {user} stands for the Unix account.',
+          'Directories that a user can access. {user} stands for the Unix account, and home/{user} for its home directory. A path is relative to the Gluster mount point, or an absolute path on one of storage.mounts.',
         ),
       max_upload_gb: z.number().positive().max(10_000).default(50).describe('Maximum size of an uploaded file, in GB.'),
     })

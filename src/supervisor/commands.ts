@@ -72,8 +72,10 @@ async function switchOver({settings, etcd}: ClusterAccess, host: string): Promis
 async function initialize(access: ClusterAccess, directory: string): Promise<undefined> {
   if ((await readControlRecords(access.etcd)).head !== null) return;
   const wasImported = (await unlessMissing(stat(directory)))?.isFile() === true;
-  if (wasImported || (await access.replicas.generations()).length > 0)
-    throw new Error('etcd names no saved state, but this cluster has had one. Run: hpcha-tui restore-slurm-state');
+  const advice = 'etcd names no saved state, but this cluster has had one. Run: hpcha-tui restore-slurm-state';
+  if ((await access.replicas.generations()).length > 0) throw new Error(advice);
+  if (wasImported)
+    throw new Error(`${advice}. To start a new cluster with an empty queue, delete the file ${directory}`);
   await replaceHead(access, await readStateDirectory(access, directory));
   await markAsImported(directory);
 }

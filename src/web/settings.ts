@@ -29,10 +29,14 @@ export const webSettingsSchema = z.strictObject({
     nodes: z.array(z.strictObject({host: z.string(), port: z.int()})).min(1),
   }),
   files: z.strictObject({
-    /** The Gluster mount: nothing outside of it is served. */
+    /** The shared file system below which relative roots lie. */
     mount: z.string(),
+    /** Further mounts that hold roots. Nothing outside of these and `mount` is served. */
+    otherMounts: z.array(z.string()).optional(),
+    /** The directory that contains `hpcha-web`, if that is not `mount`. */
+    appsParent: z.string().optional(),
     /**
-     * A user's root directories below the mount, where `{user}` is the Unix account. The first is created if it is
+     * A user's root directories, where `{user}` is the Unix account. The first is created if it is
      * missing.
      */
     roots: z.array(z.string()).min(1),

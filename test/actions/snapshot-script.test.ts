@@ -7,7 +7,10 @@ import {scratchHost} from '../support/scratch-host.ts';
 
 const script = renderPlain('backup/archive.sh', {
   keys: '/etc/keys',
-  mount: '/mnt/volume',
+  volume: '/mnt/volume',
+  siteMounts: ['/mnt/site'],
+  skipped: [],
+  stateMount: '/mnt/volume',
   state: '/mnt/volume/slurm',
   path: '/var/backups',
   index: '/var/index',
@@ -48,7 +51,7 @@ touch var/backups/cluster/slurm-state.tar.gz`;
 /** A controller whose repository has one snapshot. Each condition is a file that the stand-ins look for. */
 function controller(...conditions: readonly string[]) {
   const host = scratchHost(
-    {restic, backup, findmnt: ''},
+    {restic, backup, findmnt: '', stat: '[ ! -e ../../server-down ]'},
     {
       '/etc/keys/password': 'p',
       '/etc/keys/redis': 'r',
@@ -101,4 +104,11 @@ it("saves the volume and then fails if Slurm's state cannot be read", () => {
   const result = archive('take');
   expect(read('/snapshots')).toMatch(/^bbbbbbbb .* partial$/m);
   expect(result).toMatchObject({status: 1, stderr: expect.stringContaining("missing: Slurm's state")});
+});
+
+it("saves everything else and then fails if the site's file server is down", () => {
+  const {archive, read} = controller('server-down');
+  expect(archive('take')).toMatchObject({status: 1, stderr: expect.stringMatching(/missing: \S*\/mnt\/site/)});
+  expect(read('/snapshots')).toMatch(/^bbbbbbbb .* partial$/m);
+  expect(read('/calls')).toMatch(/^backup .* cluster \S*\/mnt\/volume$/m);
 });

@@ -4,19 +4,13 @@ import {afterAll, beforeAll, expect, it} from 'vitest';
 import {createDemandingData, describeDemandingData} from '../lab/support/demanding-data.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {controllers} from '../lab/support/slurm-lease.ts';
+import {trustSnapshotStore} from './support/snapshot-store.ts';
 
 const archive = '/usr/local/lib/hpcha/archive';
 const home = '/mnt/glusterfs/논문';
 /** This host is not part of the cluster. */
 const store = 'node002';
 let site: OwnLab;
-
-async function trustStore() {
-  const create = 'ssh-keygen -qN "" -t ed25519 -f store; cat store.pub >>authorized_keys';
-  const key = await site.on(store, `cd .ssh; [ -f store ] || { ${create}; }; cat store`);
-  for (const host of controllers)
-    await site.on(host, `cd .ssh; umask 077; cat >id_ed25519; ssh-keyscan ${site.net}.202 >known_hosts`, `${key}\n`);
-}
 
 beforeAll(async () => {
   site = await ownLab('disaster', '--controllers', '3', '--compute', '2', '--traits', 'quick');
@@ -25,7 +19,7 @@ beforeAll(async () => {
     file.deleteIn(['nodes', 'compute_nodes', 1]);
     file.set('backup', {repository: `sftp:root@${site.net}.202:/srv/restic`, password: 'kept in the safe'});
   });
-  await trustStore();
+  await trustSnapshotStore(site);
   await site.run('setup');
 });
 
@@ -55,7 +49,7 @@ it('restores 5,000 queued jobs, the demanding database and files, after a power 
   await expect.poll(locks, {timeout: 60_000}).toBe('1');
   for (const host of [...controllers, 'node001']) await site.reinstall(host);
   expect(await locks()).toBe('1');
-  await trustStore();
+  await trustSnapshotStore(site);
   await site.run('restore --all');
 
   expect(await everything()).toEqual(before);

@@ -1,12 +1,8 @@
 // Jobs as users run them with the default settings: many small ones on one node, and MPI over a second network.
 
-import {join} from 'node:path';
-import {execa} from 'execa';
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {hostMirrors} from '../../src/bundle/apt-sources.ts';
-import {downloadPackages} from '../../src/lab/download.ts';
-import {sshArgv} from '../../src/lab/handle.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
+import {offerPackages} from './support/offer-packages.ts';
 
 let site: OwnLab;
 
@@ -27,22 +23,13 @@ it('runs sixteen one-core jobs side by side on a node with sixteen cores', async
 });
 
 it('runs an MPI job on two nodes over the second network, through the managed firewall', async () => {
-  const folder = join(site.lab.paths.dir, 'mpi');
-  const {base} = await site.lab.state();
-  const wanted = {release: 'bookworm', groups: [['python3-mpi4py', 'openmpi-bin']], folder};
-  await downloadPackages({mirrors: await hostMirrors()}, {...wanted, tree: join(site.lab.paths.root.base, base)});
-  for (const number of [1, 2]) {
-    const [ssh, ...args] = sshArgv(site.lab.paths, 'root', `${site.net}.20${number}`);
-    await execa('tar', ['-cC', site.lab.paths.dir, 'mpi']).pipe(ssh, [
-      ...args,
-      'tar -xC /data; chmod -R a+rX /data/mpi',
-    ]);
+  const nodes = ['node001', 'node002'];
+  await offerPackages(site, nodes, ['python3-mpi4py', 'openmpi-bin']);
+  for (const node of nodes)
     await site.on(
-      `node00${number}`,
-      `echo 'deb [trusted=yes] file:/data/mpi ./' >/etc/apt/sources.list.d/mpi.list; apt-get -q update
-      apt-get -qy --no-install-recommends install python3-mpi4py openmpi-bin && nft list table inet hpcha`,
+      node,
+      'apt-get -qy --no-install-recommends install python3-mpi4py openmpi-bin && nft list table inet hpcha',
     );
-  }
   // These ports are in the range that GlusterFS uses on the controllers.
   const tcp = '--mca pml ob1 --mca btl tcp,self --mca btl_tcp_if_include eth1 --mca btl_tcp_port_min_v4 50000';
   const program = 'from mpi4py import MPI; print(*MPI.COMM_WORLD.allgather(MPI.Get_processor_name()))';

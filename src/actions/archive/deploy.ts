@@ -2,6 +2,7 @@
 
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {backedUpMounts, hasGluster, isWithin, mountPointOf, siteMounts} from '../../config/storage.ts';
 import type {FilesOperation} from '../../core/operation.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -24,11 +25,11 @@ export const restoreMarker = 'restore+all';
 const keys = '/etc/hpcha/archive';
 const timer = 'hpcha-archive.timer';
 
-/** The controllers that have both the databases and the volume. Empty if no repository is configured. */
+/** The controllers that have the databases, and the volume if there is one. Empty if no repository is configured. */
 export function snapshotHosts(config: ClusterConfig): readonly HostName[] {
   return config.backup.repository === undefined
     ? []
-    : hostnames(controllersWith(config, 'mariadb').filter(({services}) => services.glusterfs));
+    : hostnames(controllersWith(config, 'mariadb').filter(({services}) => services.glusterfs || !hasGluster(config)));
 }
 
 export function installArchiveTools(
@@ -82,6 +83,14 @@ export function archiveRedisKeyFile(content: Content): RootFile {
   return {path: `${keys}/redis`, content, mode: '0600', marks: []};
 }
 
+/** The mounts that lie inside a backed-up one and are not to be backed up themselves. */
+function skippedMounts(config: ClusterConfig): readonly string[] {
+  const backedUp = backedUpMounts(config);
+  return siteMounts(config)
+    .map(({path}) => path)
+    .filter((path) => backedUp.some((each) => isWithin(path, each)) && !backedUp.some((each) => isWithin(each, path)));
+}
+
 function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesOperation['files'] {
   const {backup, redis, network} = config;
   const hosts = snapshotHosts(config);
@@ -94,7 +103,10 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     backup: backupScript,
     repository: backup.repository,
     cluster: config.cluster.name,
-    mount: config.storage.gluster.mount_point,
+    volume: hasGluster(config) ? config.storage.gluster.mount_point : '',
+    siteMounts: siteMounts(config).flatMap((mount) => (mount.backup ? [mount.path] : [])),
+    skipped: skippedMounts(config),
+    stateMount: mountPointOf(config, slurmPaths(config).state) ?? '',
     state: slurmPaths(config).state,
     path: `${backup.path}/${on}`,
     restoring: `${inProgressDirectory}/${restoreMarker}`,

@@ -3,6 +3,7 @@
 import {posix} from 'node:path';
 import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {backedUpMounts, mountPointOf} from '../../config/storage.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {Text} from '../../core/message.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
@@ -155,9 +156,11 @@ function importState(on: HostName, config: ClusterConfig): PlanFragment {
 }
 
 function readRestorePath(given: string, config: ClusterConfig): string {
-  const mount = config.storage.gluster.mount_point;
+  const mounts = backedUpMounts(config);
   const path = posix.resolve('/', given);
-  if (!path.startsWith(`${mount}/`) || /\p{Cc}/u.test(path))
+  const mount = mounts.join(', ');
+  const isBackedUp = mounts.includes(mountPointOf(config, path) ?? '') && !mounts.includes(path);
+  if (!isBackedUp || /\p{Cc}/u.test(path))
     throw inputError('restore', t('--path {path}: must be a file or directory under {mount}', {path: given, mount}));
   if (`${slurmPaths(config).state}/`.startsWith(`${path}/`))
     throw inputError(

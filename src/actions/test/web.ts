@@ -2,6 +2,7 @@
 // runs a complete user session.
 
 import {controllersWith, slurmNodes} from '../../config/hosts.ts';
+import {canHaveFirstRoot} from '../../config/portal-storage.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
@@ -77,7 +78,7 @@ function sessionOptions(config: ClusterConfig, account: string): SessionOptions 
   const note = <Code extends FindingCode>(code: Code, params: FindingParams<Code, 'test'>): Finding => {
     return asFinding({code, level: 'info', where: 'cluster', service: 'web', params: {test: 'web', ...params}});
   };
-  if (controllersWith(config, 'glusterfs').length === 0) {
+  if (!canHaveFirstRoot(config, account === testAccount.name)) {
     return {account: null, argv: [], note: note('TestWebPartly', {})};
   }
   const args = ['--account', account];

@@ -1,11 +1,14 @@
-// Deploys what browser apps need besides the web services: their directories on the volume, their packages, and each
+// Deploys what browser apps need besides the web services: their shared directories, their packages, and each
 // node's software inventory.
 
 import {programText} from '../../assets.ts';
 import {controllersWith} from '../../config/hosts.ts';
+import {appsParent} from '../../config/portal-storage.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {siteMountOf} from '../../config/storage.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
+import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {appDirectories, appPackages, sessionPackages} from '../../core/web/apps.ts';
 import {t} from '../../text/phrases.ts';
@@ -34,13 +37,11 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
   const {apps} = config.web;
   const first = controllersWith(config, 'web')[0]?.hostname;
   if (apps === undefined || first === undefined) return [];
-  const paths = appDirectories(config.storage.gluster.mount_point);
+  const paths = appDirectories(appsParent(config));
   const script = `${scriptsDirectory}/inventory`;
   const file = (path: string, content: Content): RootFile => ({path, content, mode: '0644', marks: []});
   return [
-    ...Object.values(paths).map((path) =>
-      directoryStep(directoriesStage, first, path, path === paths.templates ? '1777' : '0755'),
-    ),
+    ...appDirectorySteps(first, config),
     ...plannedSlurmNodes(snapshot, config).flatMap(({hostname: on, node_type}) => {
       const args = [paths.nodes, on, apps.images];
       const installed = apps.install && node_type === 'viz' ? apps.built_in : [];
@@ -70,4 +71,14 @@ export function appSteps(snapshot: Snapshot, config: ClusterConfig): readonly St
       ];
     }),
   ];
+}
+
+function appDirectorySteps(on: HostName, config: ClusterConfig): readonly Step[] {
+  const paths = appDirectories(appsParent(config));
+  if (siteMountOf(config, paths.root) === undefined)
+    return Object.values(paths).map((path) =>
+      directoryStep(directoriesStage, on, path, path === paths.templates ? '1777' : '0755'),
+    );
+  const operation = idempotentProgram('apps/site-directories', 'create', paths.apps, paths.templates, paths.nodes);
+  return [step({stage: directoriesStage, on, title: t('create the directory {path}', {path: paths.root}), operation})];
 }

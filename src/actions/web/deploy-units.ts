@@ -1,6 +1,8 @@
 // The systemd units of the web services and their helpers on one controller, and the steps that start and restart them.
 
+import {otherPortalMounts, portalMount} from '../../config/portal-storage.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {isWithin, siteMounts} from '../../config/storage.ts';
 import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import {type CredentialName, type WebServiceName, webServices} from '../../core/web/services.ts';
@@ -68,7 +70,11 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
     ...{path: `${systemdDirectory}/${name}`, content: render(template, data), mode: '0644', marks},
   });
   const sockets = socketsOn(config, controller);
-  const mount = config.storage.gluster.mount_point;
+  const storage = {
+    mounts: [portalMount(config), ...otherPortalMounts(config)],
+    // ProtectHome= would hide such a mount from a helper, or make it appear to be read-only.
+    mountsHome: siteMounts(config).some(({path}) => isWithin(path, '/home')),
+  };
   return [
     unit('hpcha-web@.service', 'web/service.service', {program: executablePath}, [servicesMark]),
     ...names
@@ -82,7 +88,7 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
     unit(helpersTarget, 'web/helpers.target', {helpers: sockets}, [helpersMark]),
     // Each connection starts a new helper process, so a changed unit needs no restart.
     ...helpers.map((name) =>
-      unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program: executablePath, mount}, []),
+      unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program: executablePath, ...storage}, []),
     ),
     ...(offersPam(config, controller) ? pamFiles() : []),
   ];

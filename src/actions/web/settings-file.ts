@@ -2,6 +2,7 @@
 // src/web/settings.ts.
 
 import {controllersWith, slurmNodes} from '../../config/hosts.ts';
+import {appsParent, otherPortalMounts, portalMount, portalRoots} from '../../config/portal-storage.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
@@ -27,9 +28,11 @@ export function settingsText(config: ClusterConfig, controller: ControllerConfig
 
 /** The settings, with a placeholder for the key. A test validates them against the services' schema. */
 function settingsOf(config: ClusterConfig, controller: ControllerConfig): object {
-  const {web, storage, network} = config;
+  const {web, network} = config;
   const members = controllersWith(config, 'web');
   const {oidc} = web;
+  const mount = portalMount(config);
+  const otherMounts = otherPortalMounts(config);
   return {
     cluster: config.cluster.name,
     node: controller.hostname,
@@ -41,8 +44,10 @@ function settingsOf(config: ClusterConfig, controller: ControllerConfig): object
     database: {host: databaseHost(config, controller), port: 3306, name: 'auth_db', user: 'auth'},
     redis: redisOf(config),
     files: {
-      mount: storage.gluster.mount_point,
-      roots: [...web.files.roots],
+      mount,
+      ...(otherMounts.length === 0 ? {} : {otherMounts}),
+      ...(appsParent(config) === mount ? {} : {appsParent: appsParent(config)}),
+      roots: portalRoots(config),
       maxUploadBytes: maxUploadBytes(config),
     },
     slurm: {

@@ -26,8 +26,8 @@ export const appPackages: Readonly<Record<(typeof builtInApps)[number], readonly
 };
 
 /** The directories for apps and templates on the shared volume. */
-export function appDirectories(mount: string): Readonly<Record<'root' | 'apps' | 'templates' | 'nodes', string>> {
-  const root = `${mount}/hpcha-web`;
+export function appDirectories(parent: string): Readonly<Record<'root' | 'apps' | 'templates' | 'nodes', string>> {
+  const root = `${parent}/hpcha-web`;
   return {root, apps: `${root}/apps`, templates: `${root}/templates`, nodes: `${root}/nodes`};
 }
 

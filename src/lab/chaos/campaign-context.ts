@@ -23,6 +23,8 @@ export type Campaign = {
   readonly nodes: readonly [string, ...string[]];
   /** The campaign's directory on the shared volume. */
   readonly sharedDirectory: string;
+  /** Without GlusterFS, the shared directory is on the site's file server, which no fault targets. */
+  readonly hasGluster: boolean;
   readonly history: History;
   /** Prints a line of the timeline. */
   readonly log: (line: string) => void;

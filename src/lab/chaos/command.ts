@@ -4,7 +4,10 @@ import {randomInt} from 'node:crypto';
 import {mkdir, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {isSea} from 'node:sea';
+import {hostNamed} from '../../config/hosts.ts';
 import {loadConfig} from '../../config/load.ts';
+import {portalMount} from '../../config/portal-storage.ts';
+import {hasGluster} from '../../config/storage.ts';
 import {HpchaError} from '../../core/error.ts';
 import {type LabContext, labContext} from '../context.ts';
 import {withLock} from '../file-lock.ts';
@@ -78,8 +81,10 @@ async function openCampaign(lab: LabContext, options: ChaosOptions, call: LabCal
       `these hosts are powered off or cut off: ${down.join(', ')}`,
       `hpcha-tui lab status --name ${call.name}`,
     );
+  const {config} = await loadConfig(lab.paths.config, process.env);
+  // A host that the configuration does not list may be the site's file server.
   const named = (role: string): readonly string[] =>
-    machines.filter((each) => each.role === role).map(({name}) => name);
+    machines.filter((each) => each.role === role && hostNamed(config, each.name) !== undefined).map(({name}) => name);
   const [first, second, third, ...moreControllers] = named('controller');
   const [node, ...moreNodes] = named('compute');
   if (first === undefined || second === undefined || third === undefined || node === undefined)
@@ -87,7 +92,6 @@ async function openCampaign(lab: LabContext, options: ChaosOptions, call: LabCal
       'a campaign needs at least 3 controllers and 1 compute node',
       `hpcha-tui lab up --name ${call.name} --controllers 3 --compute 1`,
     );
-  const {config} = await loadConfig(lab.paths.config, process.env);
   const startedAt = Date.now();
   const id = startedAt.toString(36);
   return {
@@ -96,7 +100,8 @@ async function openCampaign(lab: LabContext, options: ChaosOptions, call: LabCal
     program: options.program === undefined ? ownProgram() : [options.program],
     controllers: [first, second, third, ...moreControllers],
     nodes: [node, ...moreNodes],
-    sharedDirectory: join(config.storage.gluster.mount_point, 'hpcha-chaos', id),
+    sharedDirectory: join(portalMount(config), 'hpcha-chaos', id),
+    hasGluster: hasGluster(config),
     history: emptyHistory(startedAt),
     log: progressTo(call.io.stdout, Date.now),
   };

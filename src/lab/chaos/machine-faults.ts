@@ -41,6 +41,10 @@ export async function freeDisk(campaign: Campaign, host: string): Promise<void> 
 
 /** The volume may still be recovering from the episode before, so both directions try again. */
 async function onVolume(campaign: Campaign, what: string, argv: readonly string[]): Promise<void> {
+  if (!campaign.hasGluster) {
+    campaign.log(`skipped: there is no Gluster volume to ${what}`);
+    return;
+  }
   const [node] = campaign.nodes;
   let failure = '';
   const succeeds = async (): Promise<boolean> => {

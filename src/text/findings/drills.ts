@@ -16,11 +16,11 @@ export const drillMessages = defineMessages({
   }),
   TestWebPartly: notice({
     en: [
-      'The {test} test signs in as a temporary user. Without shared storage, it does not test job submission, uploads or downloads.',
+      'The {test} test signs in as a temporary user. Without shared storage in which it can create a home directory, it does not test job submission, uploads or downloads.',
       'Test those, and sign-in through an external provider, by hand.',
     ],
     ko: [
-      '{test} 테스트는 임시 사용자로 로그인합니다. 공유 스토리지가 없어 작업 제출, 업로드, 다운로드는 테스트하지 않습니다.',
+      '{test} 테스트는 임시 사용자로 로그인합니다. 홈 디렉터리를 만들 수 있는 공유 스토리지가 없어 작업 제출, 업로드, 다운로드는 테스트하지 않습니다.',
       '이 기능과 외부 인증 로그인은 직접 테스트하십시오.',
     ],
   }),

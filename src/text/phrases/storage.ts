@@ -27,6 +27,10 @@ export const storagePhrases = definePhrases(() => ({
   '{path} is neither on the Gluster volume nor on a file system in storage.mounts':
     '{path}이(가) Gluster 볼륨에도, storage.mounts의 파일 시스템에도 있지 않습니다',
   'the repository must not be on {path}, which it backs up': '저장소를 백업 대상인 {path}에 둘 수 없습니다',
+  '{path} is not on a file system in storage.mounts that the controllers mount':
+    '{path}이(가) 컨트롤러가 마운트하는 storage.mounts의 파일 시스템에 있지 않습니다',
+  'write a directory on the Gluster volume relative to its mount point, such as {example}':
+    'Gluster 볼륨의 디렉터리는 {example}처럼 마운트 지점 기준의 상대 경로로 쓰십시오',
   "mount the site's file systems": '사이트 파일 시스템 마운트',
   'mount {source} on {path}': '{source}을(를) {path}에 마운트',
   'write a file on each controller and measure fsync': '각 컨트롤러에서 파일을 쓰고 fsync 시간 측정',

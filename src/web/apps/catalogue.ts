@@ -58,7 +58,7 @@ export async function readCatalogue(
   {apps, settings, role, account}: AppUser,
   onlyId?: string,
 ): Promise<{readonly offers: readonly OfferedTemplate[]; readonly broken: readonly SkippedFile[]}> {
-  const folders = appDirectories(settings.files.mount);
+  const folders = appDirectories(settings.files.appsParent ?? settings.files.mount);
   const offers = new Map<string, OfferedTemplate>();
   const broken: SkippedFile[] = [];
   for (const {id, file, app} of [
@@ -105,7 +105,7 @@ export function ownGroups(): Promise<ReadonlyMap<number, string>> {
 
 /** Throws `template-foreign`. */
 async function ownTemplate({settings, account}: AppUser, id: string): Promise<string> {
-  const file = join(appDirectories(settings.files.mount).templates, `${id}.json`);
+  const file = join(appDirectories(settings.files.appsParent ?? settings.files.mount).templates, `${id}.json`);
   if (((await lstat(file).catch(ifAbsent))?.uid ?? account.uid) !== account.uid)
     throw new WebRefusal('template-foreign');
   return file;

@@ -162,7 +162,7 @@ export type NodeInventory = {
 };
 
 async function readNodeInventory({settings, run}: AppUser): Promise<NodeInventory> {
-  const folder = appDirectories(settings.files.mount).nodes;
+  const folder = appDirectories(settings.files.appsParent ?? settings.files.mount).nodes;
   const marks = ((await readdir(folder).catch(ifAbsent)) ?? []).map((name) => name.split('@'));
   const nodes = new Map<HostName, ReadonlySet<string>>();
   for (const [hash, alike] of Map.groupBy(marks, ([, each]) => each)) {

@@ -70,7 +70,7 @@ export function isBelow(names: PathNames, root: PathNames): boolean {
   return root.length <= names.length && root.every((name, at) => names[at] === name);
 }
 
-/** A user's root directories: the configured patterns, such as `home/{user}`, below the mount. */
+/** A user's root directories: the configured patterns, such as `home/{user}`. A relative one lies below the mount. */
 export function rootsOf(mount: string, patterns: readonly string[], user: string): readonly PathNames[] {
   const base = mount.split('/').filter((name) => name !== '');
   return patterns.map((pattern) => {
@@ -79,7 +79,7 @@ export function rootsOf(mount: string, patterns: readonly string[], user: string
       .split('/')
       .filter((name) => name !== '');
     if (names.some((name) => name === '.' || name === '..')) throw new WebRefusal('path-malformed');
-    return [...base, ...names];
+    return pattern.startsWith('/') ? names : [...base, ...names];
   });
 }
 

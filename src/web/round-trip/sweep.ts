@@ -45,10 +45,10 @@ export async function sweepJobs({run, settings, account}: Sweep): Promise<void> 
  * the account, so that a symlink cannot mislead root.
  */
 export async function sweepFiles({run, settings, account, mustBeMounted}: Sweep): Promise<void> {
-  const {mount, roots} = settings.files;
+  const {mount, otherMounts, roots} = settings.files;
   const folders = rootsOf(mount, roots, account.name);
   const root = pathOf(folders[0] ?? []);
-  await (await openMount({mount, roots: folders, node: settings.node, mustBeMounted})).close();
+  await (await openMount({mount, otherMounts, roots: folders, node: settings.node, mustBeMounted})).close();
   const isThere = await run('test', ['-d', root], account);
   if (isThere.code !== 0) return;
   const isOwn = account.name === testAccount.name;

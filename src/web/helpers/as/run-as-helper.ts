@@ -31,9 +31,9 @@ export type HandlerOptions = {
 
 /** The directories that this user may access. */
 export function locationOf(options: HandlerOptions, user: string): Location {
-  const {mount, roots} = options.settings.files;
+  const {mount, otherMounts, roots} = options.settings.files;
   const {node} = options.settings;
-  return {mount, roots: rootsOf(mount, roots, user), node, mustBeMounted: options.mustBeMounted};
+  return {mount, otherMounts, roots: rootsOf(mount, roots, user), node, mustBeMounted: options.mustBeMounted};
 }
 
 export function createHandler(options: HandlerOptions): RequestHandler {

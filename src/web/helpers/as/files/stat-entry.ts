@@ -1,6 +1,7 @@
 // Reads the metadata of the user's roots and of single entries.
 
 import {type BigIntStats, lstatSync, readlinkSync} from 'node:fs';
+import {WebRefusal} from '../../../app/web-refusal.ts';
 import {type Entry, entryOf} from '../../../files/entry.ts';
 import {type PathNames, parsePath, pathOf} from '../../../files/path-rules.ts';
 import {errnoOf} from './storage-errors.ts';
@@ -10,12 +11,14 @@ export type Root = {readonly path: string; readonly exists: boolean};
 
 /** Lists the user's roots and whether each exists. */
 export async function listRoots(location: Location): Promise<readonly Root[]> {
-  // This throws if the storage is not mounted, because the state of every root is then unknown.
+  // This throws if the first root's file system is not mounted, so that the user sees the cause.
   await (await openMount(location)).close();
   return Promise.all(
     location.roots.map(async (root) => {
       const folder = await openFolder(location, root).catch((thrown: unknown) => {
-        if (errnoOf(thrown) === 'ENOENT') return null;
+        // A further root may be on a file system that is down, which must not hide the others.
+        const isUnmounted = thrown instanceof WebRefusal && thrown.refusal === 'storage-missing';
+        if (isUnmounted || errnoOf(thrown) === 'ENOENT') return null;
         throw thrown;
       });
       await folder?.close();

@@ -3,7 +3,15 @@
 import {closeSync, constants, fstatSync, lstatSync, openSync, readlinkSync, type Stats, statSync} from 'node:fs';
 import path from 'node:path';
 import {WebRefusal} from '../../../app/web-refusal.ts';
-import {isBelow, linkTarget, type PathNames, pathOf, rootHolding, spellingsOf} from '../../../files/path-rules.ts';
+import {
+  isBelow,
+  linkTarget,
+  type PathNames,
+  parsePath,
+  pathOf,
+  rootHolding,
+  spellingsOf,
+} from '../../../files/path-rules.ts';
 import {errnoOf} from './storage-errors.ts';
 
 /** Linux's O_PATH (asm-generic/fcntl.h), which Node does not export. It opens a directory without read permission. */
@@ -12,9 +20,10 @@ const folderFlags = holdOnly | constants.O_DIRECTORY | constants.O_NOFOLLOW;
 /** The kernel has the same limit (path_resolution(7)). */
 const maxLinks = 40;
 
-/** The area a user may access: the mount and the roots below it. `mustBeMounted` is false only in tests. */
+/** The area a user may access: the mounts and the roots below them. `mustBeMounted` is false only in tests. */
 export type Location = {
   readonly mount: string;
+  readonly otherMounts?: readonly string[] | undefined;
   readonly roots: readonly PathNames[];
   readonly node: string;
   readonly mustBeMounted: boolean;
@@ -58,20 +67,25 @@ export class HeldFolder {
   }
 }
 
-/** Opens the mount point. Throws `storage-missing` if nothing is mounted, since writes would go to the local disk. */
-export async function openMount(location: Location): Promise<HeldFolder> {
+/**
+ * Opens the mount point above a root. Throws `storage-missing` if nothing is mounted, since writes would go to the local
+ * disk.
+ */
+export async function openMount(location: Location, root: PathNames = location.roots[0] ?? []): Promise<HeldFolder> {
+  const mounts = [location.mount, ...(location.otherMounts ?? [])].map(parsePath);
+  const names = rootHolding(root, mounts) ?? parsePath(location.mount);
+  const mount = pathOf(names);
   const missing = (cause?: unknown): WebRefusal =>
-    new WebRefusal('storage-missing', {node: location.node, mount: location.mount}, cause === undefined ? {} : {cause});
+    new WebRefusal('storage-missing', {node: location.node, mount}, cause === undefined ? {} : {cause});
   let fd: number;
   try {
-    fd = openSync(location.mount, holdOnly | constants.O_DIRECTORY);
+    fd = openSync(mount, holdOnly | constants.O_DIRECTORY);
   } catch (cause) {
     throw missing(cause);
   }
-  const names = location.mount.split('/').filter((name) => name !== '');
   const folder = new HeldFolder(names, fd);
   try {
-    if (location.mustBeMounted && fstatSync(fd).dev === statSync(path.dirname(location.mount)).dev) throw missing();
+    if (location.mustBeMounted && fstatSync(fd).dev === statSync(path.dirname(mount)).dev) throw missing();
     return folder;
   } catch (thrown) {
     await folder.close();
@@ -139,7 +153,7 @@ export async function openFolder(
 async function walk(location: Location, names: PathNames, spelling: Spelling): Promise<HeldFolder | PathNames> {
   const root = rootHolding(names, location.roots);
   if (root === undefined) throw outside(location);
-  let folder = await openMount(location);
+  let folder = await openMount(location, root);
   try {
     for (const [at, requested] of names.entries()) {
       if (at < folder.names.length) continue;
