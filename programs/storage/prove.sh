@@ -12,9 +12,11 @@ now_ms() { awk '{ printf "%d", $1 * 1000 }' /proc/uptime; }
 
 require_mounted() {
   # The trailing slash triggers an automount.
-  timeout -k 1 20 stat -f "$mount/" >/dev/null || fail "$mount does not respond. Check the file server."
-  options=$(findmnt --noheadings --types noautofs --output OPTIONS --mountpoint "$mount") ||
+  responds=true
+  error=$(timeout -k 1 20 stat -f "$mount/" 2>&1 >/dev/null) || responds=false
+  options=$(findmnt --noheadings --nocanonicalize --types noautofs --output OPTIONS --mountpoint "$mount") ||
     fail "Nothing is mounted on $mount. Mount it, or set source and type in storage.mounts."
+  $responds || fail "$mount does not respond (${error:-timed out}). Check the file server."
 }
 
 require_safe_for_state() {

@@ -51,6 +51,7 @@ import {slurmCommandNeeds} from './slurm/command-plan.ts';
 import {planJob, readJobInput} from './slurm/jobs.ts';
 import {planAcknowledgeLostJobs} from './slurm/lease/acknowledge-lost-jobs.ts';
 import {planRestoreState} from './slurm/lease/restore-state.ts';
+import {planMoveState} from './slurm/move-state-directory.ts';
 import {planNodes, readNodeInput} from './slurm/nodes.ts';
 import {planReservation, readReservationInput} from './slurm/reservations.ts';
 import {planTakeover, takeoverNeeds} from './slurm/takeover-slurm.ts';
@@ -121,6 +122,7 @@ const planners: Readonly<
     ({generation}) => (typeof generation === 'string' && generation !== '' ? {generation} : {}),
     planRestoreState,
   ),
+  'move-slurm-state': {needs: setupNeeds, plan: planMoveState},
   'acknowledge-lost-jobs': {needs: ['reach', 'slurm'], plan: planAcknowledgeLostJobs},
   'align-primary': planner(alignNeeds, readTarget, planAlign),
   maintenance: planner(maintenanceNeeds, readMaintenance, planMaintenance),

@@ -117,7 +117,7 @@ function checkSlurmState(config: ClusterConfig, report: Report): void {
   }
   if (mountPointOf(config, path) === path)
     report(
-      'error',
+      'warning',
       key,
       t("Slurm's state must be in a directory below the mount point, because that directory may be renamed"),
       t('use a path such as {path}', {path: `${path}/slurm/state`}),

@@ -15,6 +15,7 @@ import {
 import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {unitNames} from '../probes/inventory.ts';
 import {parseSlurmConf} from '../probes/slurm/conf.ts';
+import {describeStorage} from './describe-storage.ts';
 import type {Member} from './explore.ts';
 import type {DiscoveredHost, MemberService} from './machine.ts';
 
@@ -70,7 +71,7 @@ export function describeCluster(found: Discovery): object {
       arbitrator: members.some(({machine}) => unitNames.garb.some((unit) => machine?.inventory.units[unit])),
     },
     redis: redisOf(firstHostWith(members, 'redis')?.inventory),
-    storage: storageOf(firstHostWith(members, 'glusterfs'), found.volume),
+    storage: describeStorage(firstHostWith(members, 'glusterfs'), found.volume, slurm),
     slurm: slurm && slurmOf(slurm.inventory.slurm, found.nodeAddresses),
     accounts: slurm?.accounts['slurm'] && {slurm: slurm.accounts['slurm']},
     units: unitsOf(members),
@@ -105,20 +106,6 @@ function redisOf(inventory: InventoryFacts | undefined): object | undefined {
     password: '${REDIS_PASSWORD}',
     sentinel: name === undefined ? undefined : {master_name: name, quorum: Number(quorum)},
     maxmemory: `${Math.ceil(Number(amount) * 1024 ** (['', 'k', 'm', 'g'].indexOf(unit) - 2))}mb`,
-  };
-}
-
-function storageOf(machine: DiscoveredHost | undefined, name: string | undefined): object | undefined {
-  const volume = machine?.volumes.find((each) => each.name === name);
-  if (volume === undefined) return undefined;
-  return {
-    gluster: {
-      volume_name: volume.name,
-      replica_count: volume.replicaCount - volume.arbiterCount,
-      arbiter: volume.arbiterCount > 0,
-      brick_path: volume.bricks[0]?.replace(/^[^/]*/, ''),
-      mount_point: machine?.mounts.get(volume.name),
-    },
   };
 }
 

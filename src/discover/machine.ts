@@ -4,6 +4,7 @@ import {posix} from 'node:path';
 import {unquoted, withoutComment} from '../core/config-syntax.ts';
 import {type InventoryFacts, redisDirective} from '../core/facts/inventory.ts';
 import type {AccountIds} from '../core/facts/survey.ts';
+import {isSharedFileSystem} from '../core/file-systems.ts';
 import type {ReadCommand} from '../core/read-command.ts';
 import type {HostName} from '../core/service.ts';
 import {shortName} from '../core/short-name.ts';
@@ -38,6 +39,8 @@ export type DiscoveredHost = {
   readonly volumes: readonly VolumeInfo[];
   /** Maps each volume to its current mount point, or to the one in fstab. */
   readonly mounts: ReadonlyMap<string, string>;
+  /** The mount points of shared file systems other than GlusterFS. */
+  readonly siteMounts: readonly string[];
   readonly accounts: Readonly<Record<string, AccountIds>>;
   readonly passwords: Readonly<Record<'redis' | 'accounting' | 'databaseRoot', string | undefined>>;
 };
@@ -76,6 +79,7 @@ export async function readDiscoveredHost(reader: HostReader, signal: AbortSignal
   const directives = redis === null ? [] : await readRedisConf(reader, redis.path, signal);
   const accountingFile = posix.join(posix.dirname(slurmConfPath({prefix: slurm.prefix ?? undefined})), 'slurmdbd.conf');
   const rootPassword = /^\s*password\s*=(.+)/m.exec(await lines('/root/.my.cnf'))?.[1];
+  const mountTable = fieldsByLine(await lines('/etc/fstab', '/proc/mounts'));
   return {
     hostname,
     inventory,
@@ -103,11 +107,14 @@ export async function readDiscoveredHost(reader: HostReader, signal: AbortSignal
       await read(settingsCommand(['-h', '--include=*:*', '/var/lib/glusterd/vols'])),
     ),
     mounts: new Map(
-      fieldsByLine(await lines('/etc/fstab', '/proc/mounts')).flatMap(([source = '', path = '', type = '']) =>
+      mountTable.flatMap(([source = '', path = '', type = '']) =>
         type.endsWith('glusterfs') && !/^\/(var\/)?(run|tmp)\//.test(path)
           ? [[source.replace(/^.*:\/?/, ''), path]]
           : [],
       ),
+    ),
+    siteMounts: mountTable.flatMap(([, path = '', type = '']) =>
+      isSharedFileSystem(type) && !type.endsWith('glusterfs') && path.startsWith('/') ? path.replace(/\/+$/, '') : [],
     ),
     accounts: parseAccounts(await read(surveyAccountsCommand()), await read(surveyGroupsCommand())),
     passwords: {

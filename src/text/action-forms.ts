@@ -255,6 +255,17 @@ export const switchForms = [
     fields: [to],
   },
   {
+    id: 'move-slurm-state',
+    title: {en: "move Slurm's state", ko: 'Slurm 상태 이동'},
+    explain: {
+      en: "Move Slurm's state to the directory that storage.slurm_state names. Running jobs continue. To roll back, restore the previous value and run this again.",
+      ko: 'Slurm 상태를 storage.slurm_state가 가리키는 디렉터리로 옮깁니다. 실행 중인 작업은 계속됩니다. 롤백하려면 이전 값으로 되돌린 뒤 다시 실행하십시오.',
+    },
+    danger: 'disruptive',
+    services: ['slurm'],
+    fields: [],
+  },
+  {
     id: 'restore-slurm-state',
     title: {en: "restore Slurm's state", ko: 'Slurm 상태 복원'},
     explain: {

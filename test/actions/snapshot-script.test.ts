@@ -51,7 +51,7 @@ touch var/backups/cluster/slurm-state.tar.gz`;
 /** A controller whose repository has one snapshot. Each condition is a file that the stand-ins look for. */
 function controller(...conditions: readonly string[]) {
   const host = scratchHost(
-    {restic, backup, findmnt: '', stat: '[ ! -e ../../server-down ]'},
+    {restic, backup, findmnt: '', stat: '[ ! -e server-down ]'},
     {
       '/etc/keys/password': 'p',
       '/etc/keys/redis': 'r',

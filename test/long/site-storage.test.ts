@@ -10,6 +10,7 @@ import {
   fileServer,
   offerFileSystem,
   onFileServer,
+  setFileServer,
   siteMount,
   startFileServer,
   withoutGluster,
@@ -25,6 +26,13 @@ const setMounts = (...more: readonly object[]) =>
 const asKim = (host: string, command: string) => site.on(host, `runuser -l kim -c '${command}'`);
 const codes = async () => (await statusOf(site.config)).status.findings.map(({code, level}) => `${level} ${code}`);
 const soon = {timeout: 180_000, interval: 3000};
+
+/** Without usable storage, the test would pass too, but with a note that it has left out files and jobs. */
+async function expectFullPortalTest(words: string) {
+  const {notes} = JSON.parse(await site.run(`${words} --dry-run --json`));
+  expect(notes.map(({code}) => code)).toEqual(['TestWebTraces']);
+  await site.run(words);
+}
 
 beforeAll(async () => {
   site = await ownLab('site-storage', '--controllers', '3', '--compute', '2', '--traits', 'quick');
@@ -64,17 +72,17 @@ it('refuses a mount that is missing, and one that is a different file system on 
 });
 
 it("passes the portal's test, which uploads a file and submits a job", async () => {
-  expect(await site.run('test web')).toMatch(/upload/);
+  await expectFullPortalTest('test --test web');
 });
 
 it('reports a file server that is down, and recovers after every host has booted before it', async () => {
-  await site.lab.poweroff(fileServer);
+  await setFileServer(site, 'down');
   await expect.poll(codes, soon).toContain('critical SiteMountUnresponsive');
   for (const host of hosts) await site.lab.poweroff(host);
   for (const host of hosts) await site.lab.poweron(host);
   await expect.poll(codes, soon).toContain('critical SiteMountMissing');
   expect(await site.on('node001', 'pgrep -x slurmd || echo waits')).toBe('waits');
-  await site.lab.poweron(fileServer);
+  await setFileServer(site, 'up');
   await site.calm();
   await asKim('node001', 'sbatch --wait -o after --wrap pwd');
   expect(await asKim('server3', 'cat after')).toBe('/site/home/kim');
@@ -129,6 +137,6 @@ it('serves homes under root_squash once the site has created the directories', a
   expect((await site.attempt('start --phase 1')).stdout).toMatch(/Cannot create \/squashed\/home\/kim/);
   await onFileServer(site, 'install -d squashed/home; install -d -m 700 -o 2001 -g 2001 squashed/home/kim');
   await site.run('setup');
-  expect(await site.run('test web --account kim')).toMatch(/upload/);
+  await expectFullPortalTest('test --test web --web-user kim');
   await site.calm();
 });

@@ -22,6 +22,7 @@ import {
   withReadings,
 } from '../actions/support/cluster.ts';
 import {config as full, healthy, vrrp} from '../actions/support/healthy.ts';
+import {withStateAt} from '../actions/support/site-storage.ts';
 import {hostFacts} from '../probes/support/readings.ts';
 import {buildJudgement} from '../state/builders/judgement.ts';
 import {after, buildState} from '../state/builders/state.ts';
@@ -76,6 +77,7 @@ const asked: Readonly<Record<string, PlanResult>> = {
   ),
   'switch-redis': ask('switch-redis', {}),
   'takeover-slurm': ask('takeover-slurm', {}),
+  'move-slurm-state': plannerOf('move-slurm-state').plan(withStateAt('/old/state')),
   'align-primary': ask('align-primary', {to: 'server2'}),
   'maintenance on': ask('maintenance', {host: 'server3', mode: 'on'}),
   'maintenance off': ask('maintenance', {host: 'server3', mode: 'off'}),

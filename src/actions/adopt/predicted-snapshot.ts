@@ -5,7 +5,7 @@ import type {Reading} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {brickOwners, configuredShape} from '../glusterfs/volume-shape.ts';
-import {slurmPaths} from '../slurm/paths.ts';
+import {withConfiguredStateLocation} from '../slurm/predicted-state-location.ts';
 import type {Adoption} from './adoption.ts';
 import {missingBricks} from './glusterfs.ts';
 
@@ -16,10 +16,7 @@ export function snapshotAfterAdoptionStages(adoption: Adoption): Snapshot {
     reading.kind === 'seen' ? {...reading, value: change(reading.value)} : reading;
   const mapReadings = <T>(readings: Readonly<Record<HostName, Reading<T>>>, change: (value: T) => T) =>
     Object.fromEntries(Object.entries(readings).map(([host, reading]) => [host, mapReading(reading, change)]));
-  const slurm = mapReadings(snapshot.hosts.slurm, (facts) => ({
-    ...facts,
-    conf: facts.conf && {...facts.conf, stateSaveLocation: slurmPaths(config).state},
-  }));
+  const {slurm} = withConfiguredStateLocation(snapshot, config).hosts;
   if (missingBricks(adoption).length === 0) return {...snapshot, hosts: {...snapshot.hosts, slurm}};
   const glusterVolumes = [{name: config.storage.gluster.volume_name, type: 'Replicate', ...configuredShape(config)}];
   const bricks = brickOwners(config).map(({hostname: host}) => ({

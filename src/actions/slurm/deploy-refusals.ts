@@ -23,6 +23,7 @@ export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readon
     ...(munge.kind === 'contradiction' ? munge.findings : []),
     ...withoutNodes(config),
     ...withoutSharedState(config),
+    ...stateIsMountPoint(config),
     ...passwordRefusals(config),
     ...accountRefusals(snapshot, config),
     ...siteRefusals(snapshot, config),
@@ -76,6 +77,13 @@ function withoutSharedState(config: ClusterConfig): readonly Finding[] {
       service: 'slurm',
       params: {mount: mountPointOf(config, state) ?? state},
     }));
+}
+
+/** The import into the state stores renames the directory. */
+function stateIsMountPoint(config: ClusterConfig): readonly Finding[] {
+  const {state: path} = slurmPaths(config);
+  if (!hasSlurmLease(config) || mountPointOf(config, path) !== path) return [];
+  return [{code: 'SlurmStateIsMountPoint', level: 'critical', where: 'cluster', service: 'slurm', params: {path}}];
 }
 
 /** Only slurmdbd reads this password, so it does not matter without accounting. */

@@ -3,6 +3,7 @@
 
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
 import {controllerNamed, hostNamed} from '../../config/hosts.ts';
+import {siteMounts} from '../../config/storage.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
@@ -113,6 +114,9 @@ function fateTable({config, input}: Context): EvidenceTable {
       [onlyWithPurge, t('the brick {path}', {path: config.storage.gluster.brick_path})],
       [onlyWithPurge, t('the databases, the job queue, the secrets and the certificates')],
       [kept, t('the backups in {path}, the audit log and all other logs', {path: config.backup.path})],
+      ...(siteMounts(config).length === 0
+        ? []
+        : [[kept, t('storage.mounts: the mounts, their /etc/fstab lines and all files on them')]]),
       [kept, t('all other packages, such as chrony, etcd, Prometheus and libraries')],
       [kept, t('accounts, ssh keys, the time zone, copied files, ufw and firewalld rules')],
     ],

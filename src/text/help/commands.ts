@@ -535,6 +535,10 @@ const operations: HelpTable = {
       'restore --all',
     ],
   },
+  'move-slurm-state': {
+    summary: {en: "move Slurm's state to other storage", ko: 'Slurm 상태를 다른 스토리지로 이동'},
+    examples: ['move-slurm-state --dry-run'],
+  },
   'restore-slurm-state': {
     summary: {en: 'start Slurm from an older saved state', ko: '이전에 저장된 상태로 Slurm 시작'},
     examples: ['restore-slurm-state --dry-run'],

@@ -50,7 +50,10 @@ export const commandGroups: readonly CommandGroup[] = [
       'repair-vip',
     ],
   },
-  {title: {en: 'Backup and restore', ko: '백업과 복원'}, commands: ['backup', 'restore', 'restore-slurm-state']},
+  {
+    title: {en: 'Backup and restore', ko: '백업과 복원'},
+    commands: ['backup', 'restore', 'restore-slurm-state', 'move-slurm-state'],
+  },
   {
     title: {en: 'Slurm nodes and jobs', ko: 'Slurm 노드와 작업'},
     commands: ['slurm-node', 'slurm-job', 'slurm-reservation', 'acknowledge-lost-jobs'],

@@ -38,5 +38,12 @@ export const storagePhrases = definePhrases(() => ({
   'replace the files by renaming': '이름 변경으로 파일 교체',
   'measure how late the renamed files are seen': '교체된 파일이 보이기까지의 지연 측정',
   'delete the test files': '테스트 파일 삭제',
+  "move Slurm's state from {from} to {to}": 'Slurm 상태를 {from}에서 {to}(으)로 이동',
+  'Nothing. Running jobs continue, but no job can be submitted during the copy. If the copy fails, Slurm starts again from {from}.':
+    '없습니다. 실행 중인 작업은 계속되지만 복사하는 동안에는 작업을 제출할 수 없습니다. 복사에 실패하면 Slurm이 {from}에서 다시 시작됩니다.',
+  'wait until {path} is seen as a link': '{path}이(가) 링크로 보일 때까지 대기',
+  'check both state directories': '두 상태 디렉터리 확인',
+  'storage.mounts: the mounts, their /etc/fstab lines and all files on them':
+    'storage.mounts의 마운트, 해당 /etc/fstab 항목, 그 안의 모든 파일',
   'test {path}': '{path} 테스트',
 }));

@@ -13,6 +13,7 @@ import {controller, healthy, config as healthyConfig, hosts, vrrp} from './healt
 import {legacyContext} from './legacy-cluster.ts';
 import {planRotation} from './rotating-cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './serving-cluster.ts';
+import {withStateAt} from './site-storage.ts';
 
 function plan(
   action: string,
@@ -136,6 +137,7 @@ export const samplePlans: Readonly<Record<string, () => Plan | Promise<Plan>>> =
   'repair-vip': () => plan('repair-vip', {}, withReadings(healthy(), 'keepalived', duplicateVip)),
   'switch-redis': () => plan('switch-redis', {}),
   'takeover-slurm': () => plan('takeover-slurm', {}),
+  'move-slurm-state': () => planOf(plannerOf('move-slurm-state').plan(withStateAt('/old/state'))),
   'align-primary': () => plan('align-primary', {to: 'server2'}),
   'maintenance on': () => plan('maintenance', {host: 'server1', mode: 'on'}),
   'maintenance off': () => plan('maintenance', {host: 'server1', mode: 'off'}),

@@ -27,7 +27,7 @@ export async function startFileServer(site: OwnLab) {
   await site.on(fileServer, `apt-get -qy --no-install-recommends install ${serverPackages.join(' ')} moosefs-client`);
   await write('/etc/mfs/mfsexports.cfg', exports);
   await write('/etc/mfs/mfsmaster.cfg', 'DATA_PATH = /var/lib/mfs\n');
-  await write('/etc/mfs/mfschunkserver.cfg', `MASTER_HOST = ${address}\nHDD_LEAVE_SPACE_DEFAULT = 16MiB\n`);
+  await write('/etc/mfs/mfschunkserver.cfg', `MASTER_HOST = ${address}\n`);
   await write('/etc/mfs/mfshdd.cfg', '/data/chunks\n');
   await write('/etc/systemd/system/site-master.service', unit('/usr/sbin/mfsmaster -f -a'));
   await write('/etc/systemd/system/site-chunks.service', unit('/usr/sbin/mfschunkserver -f'));
@@ -40,6 +40,10 @@ export async function startFileServer(site: OwnLab) {
   );
   await onFileServer(site, 'mfssetgoal -r 1 . && mfssettrashtime -r 0 . && mkdir site other squashed');
 }
+
+/** The daemons are stopped in order. How MooseFS itself recovers from a power failure is not under test. */
+export const setFileServer = (site: OwnLab, state: 'up' | 'down') =>
+  site.on(fileServer, `systemctl ${state === 'up' ? 'start' : 'stop'} site-master site-chunks`);
 
 /** Runs a command in the top directory of the server's tree. */
 export function onFileServer(site: OwnLab, command: string) {

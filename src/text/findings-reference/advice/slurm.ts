@@ -36,8 +36,8 @@ export const slurmAdvice = {
     ko: '각 컨트롤러의 `StateSaveLocation`과 마운트를 확인하십시오. 활성 컨트롤러의 상태를 보존하고, 모두 그 상태를 읽기 전에는 전환하지 마십시오.',
   },
   SlurmStateDirLocal: {
-    en: 'If the volume is not mounted, run `hpcha-tui start --phase 1`. Otherwise stop Slurm, move the state to the volume and run `hpcha-tui start --phase 4`.',
-    ko: '볼륨이 마운트되지 않았다면 `hpcha-tui start --phase 1`을 실행하십시오. 아니면 Slurm을 중지하고 상태를 볼륨으로 옮긴 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
+    en: 'If the shared file system is not mounted, run `hpcha-tui start --phase 1`. Otherwise run `hpcha-tui move-slurm-state`.',
+    ko: '공유 파일 시스템이 마운트되지 않았다면 `hpcha-tui start --phase 1`을, 아니면 `hpcha-tui move-slurm-state`를 실행하십시오.',
   },
   SlurmStateDirUnknown: {
     en: 'Check that `slurm.conf` on the host is readable and sets `StateSaveLocation`.',

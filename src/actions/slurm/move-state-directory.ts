@@ -1,0 +1,138 @@
+// The plan of `move-slurm-state`: moves the state of a cluster without the lease to the configured directory.
+
+import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import {isSharedFileSystem} from '../../core/file-systems.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import {readingValue} from '../../core/reading.ts';
+import type {HostName} from '../../core/service.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import type {ActionContext} from '../action.ts';
+import {idempotentProgram, shellProgram, verifyCommand, waitOnly} from '../command-operations.ts';
+import {criticalFinding} from '../common-findings.ts';
+import {extendSetup} from '../extension-points.ts';
+import {hostnames} from '../hostnames.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {planSetup} from '../setup.ts';
+import {mountChecks} from '../storage/mount-checks.ts';
+import {timeouts} from '../timeouts.ts';
+import {slurmControl} from './control.ts';
+import {controllerSteps} from './deploy-daemons.ts';
+import {firstController} from './first-controller.ts';
+import {commandSucceeds, stateCopyTimeoutMs} from './lease/command.ts';
+import {slurmPaths} from './paths.ts';
+import {withConfiguredStateLocation} from './predicted-state-location.ts';
+import {stopSlurm} from './stop.ts';
+
+type Context = ActionContext<unknown>;
+
+/** `on` is the controller that copies. */
+type Source = {readonly on: HostName; readonly from: string; readonly isShared: boolean};
+
+const jobsFile = '/run/hpcha/slurm-jobs-before-move';
+
+/** Phase 1 mounts and tests the new place first. Phase 4 then changes slurm.conf. */
+export function planMoveState(context: Context): PlanResult {
+  const {snapshot, config} = context;
+  if (hasSlurmLease(config) || slurmControl(snapshot, config).isLeased)
+    return {kind: 'refusal', findings: [criticalFinding('SlurmStateInStores', {})]};
+  const {state: to, bin} = slurmPaths(config);
+  const source = findSource(snapshot, config);
+  if (source === undefined) return {kind: 'refusal', findings: [criticalFinding('SlurmStateInPlace', {path: to})]};
+  const {on, from} = source;
+  const predicted = withConfiguredStateLocation(snapshot, config);
+  const setup = planSetup({...context, snapshot: predicted, input: {from: 1, to: 4, skip: [2, 3]}});
+  if (setup.kind !== 'plan') return setup;
+  const verifyTitle = t('submit a held job and cancel it');
+  return {
+    kind: 'plan',
+    plan: {
+      ...setup.plan,
+      action: 'move-slurm-state',
+      title: t("move Slurm's state from {from} to {to}", {from, to}),
+      danger: setup.plan.danger === 'destructive' ? 'destructive' : 'disruptive',
+      ...inSequence(
+        extendSetup(setup.plan, config, {beforeSlurmFiles: moveStages(context, source)}),
+        stageFragment('slurm-move-kept', verifyTitle, [
+          {on, title: verifyTitle, operation: verifyCommand(shellProgram('slurm/verify-queue', bin, jobsFile))},
+        ]),
+      ),
+      mayLose: t(
+        'Nothing. Running jobs continue, but no job can be submitted during the copy. If the copy fails, Slurm starts again from {from}.',
+        {from},
+      ),
+      decidedBy: {...setup.plan.decidedBy, stateFrom: from},
+    },
+  };
+}
+
+/** The active controller's state counts. After an interrupted move, only another controller may still name the old path. */
+function findSource(snapshot: Snapshot, config: ClusterConfig): Source | undefined {
+  const {inControl} = slurmControl(snapshot, config);
+  const hosts = hostnames(controllersWith(config, 'slurm'));
+  return hosts
+    .toSorted((a, b) => Number(b === inControl) - Number(a === inControl))
+    .flatMap((on) => {
+      const facts = readingValue(readingOf(snapshot, 'slurm', on));
+      const from = facts?.conf?.stateSaveLocation ?? null;
+      if (from === null || from === slurmPaths(config).state) return [];
+      return {on, from: from.replace(/\/+$/, ''), isShared: isSharedFileSystem(facts?.stateLocation?.fstype)};
+    })[0];
+}
+
+function moveStages(context: Context, {on, from, isShared}: Source): PlanFragment {
+  const {snapshot, config} = context;
+  const {state: to, bin} = slurmPaths(config);
+  const hosts = hostnames(controllersWith(config, 'slurm'));
+  const copyTitle = t('copy {from} to {to}', {from, to});
+  const awaitTitle = t('wait until {path} is seen as a link', {path: from});
+  // A slurmctld that found no state would start with an empty queue.
+  const hasState = commandSucceeds(['test', '-e', `${from}/job_state`]);
+  const starts = controllerSteps(config, firstController(snapshot, config))
+    .filter((start) => isShared || start.on === on)
+    .map((start) => ({...start, before: [hasState]}));
+  return inSequence(
+    stageFragment('slurm-move-check', t('check both state directories'), [
+      {
+        on,
+        title: t('check both state directories'),
+        operation: verifyCommand(shellProgram('slurm/move-state', 'try', from, to)),
+        before: hosts.flatMap((host) => mountChecks(config, to, host)),
+      },
+      {
+        on,
+        title: t('record the jobs in the queue'),
+        operation: verifyCommand(shellProgram('slurm/record-queue', bin, jobsFile)),
+      },
+    ]),
+    stageFragment(
+      'slurm-move-stop',
+      t('stop the Slurm controllers'),
+      stopSlurm({...context, input: {}}).steps.filter(({stage}) => stage === 'stop-slurmctld'),
+      {mode: 'rolling'},
+    ),
+    stageFragment('slurm-move-copy', copyTitle, [
+      {
+        on,
+        title: copyTitle,
+        operation: idempotentProgram('slurm/move-state', 'move', from, to),
+        timeoutMs: stateCopyTimeoutMs,
+      },
+    ]),
+    // A client that has cached the old directory would still write to it under its new name.
+    stageFragment(
+      'slurm-move-seen',
+      awaitTitle,
+      (isShared ? hosts : []).map((host) => ({
+        on: host,
+        title: awaitTitle,
+        operation: waitOnly,
+        after: [commandSucceeds(['test', '-L', from])],
+        timeoutMs: timeouts.unit,
+      })),
+    ),
+    // slurm.conf still names the old path. It leads to the current state whether or not the copy has succeeded.
+    stageFragment('slurm-move-start', t('start the Slurm controllers'), starts, {mode: 'rolling', when: 'always'}),
+  );
+}

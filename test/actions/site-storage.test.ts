@@ -1,0 +1,80 @@
+// The plans for the site's file systems. test/long/site-storage*.test.ts run them on real ones.
+
+import {describe, expect, it} from 'vitest';
+import {plannerOf} from '../../src/actions/registry.ts';
+import {bareSnapshot, codesOf, planOf} from './support/cluster.ts';
+import {nas, onSiteStorage, withStateAt} from './support/site-storage.ts';
+
+const setup = (config) =>
+  plannerOf('phases').plan({snapshot: bareSnapshot(config), config, input: {from: 0, to: 7}, overrides: []});
+const mountsOf = (config) =>
+  planOf(setup(config)).steps.flatMap(({on, operation}) =>
+    operation.kind === 'mount' ? `${on} ${operation.path} ${operation.options}` : [],
+  );
+
+describe('setup', () => {
+  it('mounts a file system only on its hosts, outer mounts first, and leaves one without a source alone', () => {
+    const mounts = [{...nas, path: '/nas/apps', hosts: 'nodes', read_only: true}, nas, {path: '/scratch'}];
+    const options = '_netdev,nofail,x-systemd.mount-timeout=90';
+    expect(mountsOf(onSiteStorage(1, {mounts}))).toEqual([
+      `server1 /nas defaults,${options}`,
+      `node001 /nas defaults,${options}`,
+      `node001 /nas/apps defaults,ro,${options}`,
+    ]);
+  });
+
+  it.each([
+    [2, ['state', '3']],
+    [3, ['files', '90']],
+  ])('with %i controllers tests the mount with the limits %j', (controllers, limits) => {
+    const {steps} = planOf(setup(onSiteStorage(controllers)));
+    expect(steps.find(({stage}) => stage === 'storage-reread').operation.act.argv.slice(6, 8)).toEqual(limits);
+  });
+
+  it('refuses a local state directory only if two controllers would have to share it', () => {
+    const refusals = (controllers) => {
+      const result = setup(onSiteStorage(controllers, {slurm_state: '/var/spool/state'}));
+      return result.kind === 'plan' ? [] : codesOf(result);
+    };
+    expect([1, 2, 3].map(refusals)).toEqual([[], ['SlurmWithoutGluster@server1', 'SlurmWithoutGluster@server2'], []]);
+  });
+
+  it('refuses to import a state that is a mount point', () => {
+    expect(codesOf(setup(onSiteStorage(3, {slurm_state: '/nas'})))).toEqual(['SlurmStateIsMountPoint@cluster']);
+  });
+
+  it("lets the portal's helper write to homes that are mounted on /home", () => {
+    const mounts = [nas, {...nas, path: '/home'}];
+    const files = planOf(setup(onSiteStorage(1, {mounts, homes: '/home'}))).steps.flatMap(
+      ({operation}) => operation.files ?? [],
+    );
+    const unit = files.find(({path}) => path.endsWith('hpcha-as@.service')).content.join('');
+    expect(unit.match(/^(ReadWritePaths|ProtectHome)=.*/gm)).toEqual(['ReadWritePaths=-/home']);
+  });
+});
+
+describe('move-slurm-state', () => {
+  const move = (context) => plannerOf('move-slurm-state').plan(context);
+
+  it('tests the new place before it stops Slurm, and starts Slurm again even if the copy fails', () => {
+    const {stages} = planOf(move(withStateAt('/old/state')));
+    const shown = stages.filter(({id}) => /^(slurm-move|storage-reread|slurm-ground)/.test(id));
+    expect(shown.map(({id, when}) => (when === 'always' ? `${id} always` : id))).toEqual([
+      'storage-reread',
+      'slurm-move-check',
+      'slurm-move-stop',
+      'slurm-move-copy',
+      'slurm-move-seen',
+      'slurm-move-start always',
+      'slurm-ground',
+      'slurm-move-kept',
+    ]);
+  });
+
+  it('is refused if the state is in its place, or in the state stores', () => {
+    expect(codesOf(move(withStateAt('/nas/slurm/state')))).toEqual(['SlurmStateInPlace@cluster']);
+    expect(codesOf(move({...withStateAt('/old/state'), config: onSiteStorage(3)}))).toEqual([
+      'SlurmStateInStores@cluster',
+    ]);
+  });
+});
