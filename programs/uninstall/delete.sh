@@ -1,10 +1,9 @@
 # Deletes files and directories. It never follows a symbolic link, and never enters another file system. A directory
 # that is a mount point, such as a brick on its own disk, is emptied.
-# usage: check|apply SERVICE PATTERN...    With a SERVICE other than -, only if that service is recorded as ours.
+# usage: check|apply PATTERN...
 set -eu
-mode=$1 service=$2
-shift 2
-[ "$service" = - ] || [ -e "/var/lib/hpcha/uninstalled/$service" ] || exit 0
+mode=$1
+shift
 IFS=''
 for pattern; do
   # shellcheck disable=SC2086 # The pattern is meant to be expanded.

@@ -1,28 +1,11 @@
-# Disables or purges one packaged service, but only if `setup` has configured it on this host.
-# usage: check|apply claim NAME EVIDENCE...    Records that the service is ours, before its evidence is removed.
-#        check|apply disable NAME UNIT...
-#        check|apply purge NAME PACKAGE...
+# Disables or purges one packaged service.
+# usage: check|apply disable UNIT...
+#        check|apply purge PACKAGE...
 set -eu
 export LC_ALL=C
-mode=$1 verb=$2 record=/var/lib/hpcha/uninstalled/$3
-shift 3
-IFS=''
+mode=$1 verb=$2
+shift 2
 needed() { [ "$mode" = apply ] || exit 1; }
-
-if [ "$verb" = claim ]; then
-  [ ! -e "$record" ] || exit 0
-  for pattern; do
-    # shellcheck disable=SC2086 # The pattern is meant to be expanded.
-    grep -qs 'Written by hpcha-tui' $pattern || continue
-    needed
-    mkdir -p "${record%/*}"
-    : >"$record"
-    sync -f "$record"
-    break
-  done
-  exit 0
-fi
-[ -e "$record" ] || exit 0
 
 if [ "$verb" = disable ]; then
   for unit; do

@@ -1,5 +1,6 @@
 // Checks Slurm: the services that it depends on, and the nodes of its partitions.
 
+import {sameKey} from '../core/slurm-conf.ts';
 import {isUnusableInSlurm} from '../core/unusable-values.ts';
 import {t} from '../text/phrases.ts';
 import {checkPartitionNodes} from './check-partition-nodes.ts';
@@ -73,6 +74,7 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
     }
   });
   checkPartitionNodes(config, report);
+  checkPamAdopt(config, report);
   if (config.slurm.partitions.filter((partition) => partition.default).length > 1) {
     report(
       'error',
@@ -81,4 +83,16 @@ export function checkSlurm(config: ClusterConfig, locations: Locations, report: 
       t('set default: true on only one partition'),
     );
   }
+}
+
+/** Without the flag, jobs have no step that could adopt a session, and every user would be rejected. X11 implies it. */
+function checkPamAdopt({slurm}: ClusterConfig, report: Report): void {
+  const [key, flags] = Object.entries(slurm.options ?? {}).find(([name]) => sameKey(name, 'PrologFlags')) ?? [];
+  if (slurm.pam_adopt !== true || key === undefined || /\b(contain|x11)\b/i.test(String(flags))) return;
+  report(
+    'error',
+    ['slurm', 'options', key],
+    t('slurm.pam_adopt requires the flag Contain'),
+    t('add Contain to PrologFlags'),
+  );
 }

@@ -82,6 +82,16 @@ export const slurmSchema = z.strictObject({
     .describe(
       'How Slurm tracks and confines job processes. auto uses cgroups if the nodes and their Slurm version support them, and linuxproc otherwise.',
     ),
+  pam_adopt: z
+    .boolean()
+    .optional()
+    .describe(
+      'true lets a user ssh to a compute node only while they have a job there, and puts the session into that job (pam_slurm_adopt). false undoes that. Default: leave PAM unchanged.',
+    ),
+  pam_adopt_exempt: z
+    .array(z.string().regex(/^[A-Za-z_][\w.@-]{0,63}$/, 'a Unix group name without spaces'))
+    .optional()
+    .describe('Unix groups that may ssh to a compute node without a job, besides root and ssh.user. Default: sudo.'),
   options: slurmOptions,
   ...siteSlurmKeys,
   partitions: z

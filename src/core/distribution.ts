@@ -16,6 +16,7 @@ export type PackageSet =
   | 'valkey'
   | 'slurmController'
   | 'slurmCompute'
+  | 'slurmPam'
   | 'slurmLogin'
   | 'munge'
   | 'slurmLease'
@@ -72,6 +73,7 @@ const packages: Distribution['packages'] = {
     'munge',
   ],
   slurmCompute: ['slurmd', 'slurm-client', 'munge'],
+  slurmPam: ['libpam-slurm-adopt'],
   slurmLogin: ['slurm-client', 'munge'],
   munge: ['munge'],
   // openssl issues the certificates with which the controllers authenticate to etcd and to each other.

@@ -79,6 +79,7 @@ describe('the plan', () => {
 
 describe('the program that deletes', () => {
   const program = programText('uninstall/delete.sh');
+  const ifOurs = programText('uninstall/if-ours.sh');
   const standIns = {systemctl: '', mountpoint: 'exit 1'};
 
   it('keeps the data of a service that setup has not configured on this host', () => {
@@ -88,14 +89,23 @@ describe('the program that deletes', () => {
       '/var/lib/hpcha/uninstalled/redis': '',
     });
     for (const name of ['mysql', 'redis'])
-      expect(host.run(program, 'apply', name, `${host.root}/data/${name}`).status).toBe(0);
+      expect(host.run(ifOurs, 'run', name, '--', 'sh', '-c', program, 'delete', 'apply', `data/${name}`).status).toBe(
+        0,
+      );
     expect(['mysql', 'redis'].map((name) => existsSync(join(host.root, 'data', name)))).toEqual([true, false]);
+  });
+
+  it('reports the data as a change in a dry run, which has not recorded the service', () => {
+    const host = scratchHost(standIns, {'/data/rows': '', '/ours.cnf': '# Written by hpcha-tui'});
+    const check = (evidence: string) =>
+      host.run(ifOurs, 'run', 'mysql', evidence, '--', 'sh', '-c', program, 'delete', 'check', 'data').status;
+    expect([check('*.cnf'), check('*.conf')]).toEqual([1, 0]);
   });
 
   it('follows no symbolic link, and does not split a path at a space', () => {
     const host = scratchHost(standIns, {'/site/thesis': '', '/site old/file': ''});
     symlinkSync(join(host.root, 'site'), join(host.root, 'link'));
-    expect(host.run(program, 'apply', '-', `${host.root}/link`, `${host.root}/site old`).status).toBe(0);
+    expect(host.run(program, 'apply', `${host.root}/link`, `${host.root}/site old`).status).toBe(0);
     expect(['site/thesis', 'link', 'site old'].map((path) => existsSync(join(host.root, path)))).toEqual([
       true,
       false,

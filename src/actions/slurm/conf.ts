@@ -117,10 +117,12 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, derived: Op
 }
 
 function impliedOptions(config: ClusterConfig): Options {
-  const {prolog, epilog, job_submit, topology} = config.slurm;
+  const {prolog, epilog, job_submit, topology, pam_adopt} = config.slurm;
   const {etc} = slurmPaths(config);
   return {
     Prolog: prolog && `${etc}/prolog`,
+    // An ssh session is adopted into the step that this flag adds to every job.
+    PrologFlags: pam_adopt === true ? 'Contain' : undefined,
     Epilog: epilog && `${etc}/epilog`,
     JobSubmitPlugins: job_submit && 'lua',
     TopologyPlugin: topology && 'topology/tree',

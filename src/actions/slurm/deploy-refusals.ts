@@ -12,6 +12,7 @@ import {isUnusableInSlurm} from '../../core/unusable-values.ts';
 import {surveyOf} from '../platform.ts';
 import {accountRefusals} from './deploy-accounts.ts';
 import {mungeSituation} from './deploy-munge.ts';
+import {pamAdoptRefusals} from './deploy-pam-adopt.ts';
 import {siteRefusals} from './deploy-site.ts';
 import {accountingHosts, slurmPaths} from './paths.ts';
 
@@ -24,6 +25,7 @@ export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readon
     ...withoutNodes(config),
     ...withoutSharedState(config),
     ...stateIsMountPoint(config),
+    ...pamAdoptRefusals(snapshot, config),
     ...passwordRefusals(config),
     ...accountRefusals(snapshot, config),
     ...siteRefusals(snapshot, config),

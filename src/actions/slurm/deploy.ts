@@ -39,6 +39,7 @@ import {gpuNotes, gpuSteps, lacksGpus} from './deploy-gpus.ts';
 import {isGuarded, removeGuardsStep} from './deploy-guards.ts';
 import {disableSlurmdStep, noJobsOnLoginNodesSteps} from './deploy-login.ts';
 import {mungeHosts, mungeSituation, mungeSteps} from './deploy-munge.ts';
+import {pamAdopt} from './deploy-pam-adopt.ts';
 import {slurmRefusals} from './deploy-refusals.ts';
 import {siteFileSteps} from './deploy-site.ts';
 import {firstController, primaryStaysMaskedNotes} from './first-controller.ts';
@@ -91,10 +92,18 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const first = firstController(snapshot, config);
   const stateExport = stateOutOfStores(snapshot, config);
   const stateSetup = statePart(snapshot, config);
+  const pam = pamAdopt(snapshot, config);
   return {
     kind: 'part',
     // The state leaves the stores before slurm.conf changes, and is in its place before any daemon starts.
-    stages: [validationStage, ...stateExport.stages, ...installStages, ...stateSetup.stages, ...daemonStages],
+    stages: [
+      validationStage,
+      ...stateExport.stages,
+      ...installStages,
+      ...stateSetup.stages,
+      ...daemonStages,
+      ...pam.stages,
+    ],
     steps: [
       ...fileSteps(snapshot, config, nodes),
       ...mungeSteps('slurm-munge', munge, mungeHosts(snapshot, config)),
@@ -115,6 +124,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ),
       ...stateSetup.steps,
       ...stateExport.steps,
+      ...pam.steps,
     ],
     notes: [
       ...notes(snapshot, config),

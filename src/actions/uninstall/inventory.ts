@@ -86,7 +86,12 @@ function slurmService(config: ClusterConfig): InstalledService {
     name: 'slurm',
     evidence: [`${etc}/slurm.conf`],
     units: ['slurmctld.service', 'slurmdbd.service', 'slurmd.service', 'munge.service'],
-    packages: [...(prefix === null ? ['slurmctld', 'slurmdbd', 'slurmd', 'slurm-client', 'slurm-wlm-*'] : []), 'munge'],
+    packages: [
+      ...(prefix === null
+        ? ['slurmctld', 'slurmdbd', 'slurmd', 'slurm-client', 'slurm-wlm-*', 'libpam-slurm-adopt']
+        : []),
+      'munge',
+    ],
     data: [...(prefix === null ? [etc] : ownFiles), spool, '/etc/munge/munge.key'],
     isAlsoOnNodes: true,
   };

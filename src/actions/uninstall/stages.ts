@@ -2,7 +2,8 @@
 
 import {controllerNamed} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {script} from '../../core/argv.ts';
+import {type Argv, script} from '../../core/argv.ts';
+import type {ExecOperation} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
@@ -11,6 +12,7 @@ import {hostsFiles} from '../host/deploy-hosts-file.ts';
 import {type HostStep, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {slurmControl} from '../slurm/control.ts';
+import {removePamAdoptStep} from '../slurm/deploy-pam-adopt.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {timeouts} from '../timeouts.ts';
 import {account as webAccount} from '../web/paths.ts';
@@ -32,8 +34,16 @@ function servicesOn(on: HostName, {config, formerHost}: Uninstallation): readonl
   return installedServices(config).filter(({isAlsoOnNodes}) => mayHaveAnyService || isAlsoOnNodes);
 }
 
-function serviceOperation(verb: 'claim' | 'disable' | 'purge', name: string, words: readonly string[]) {
-  return idempotentProgram('uninstall/service', 'apply', verb, name, ...words);
+function serviceNamed(config: ClusterConfig, name: string): InstalledService {
+  const service = installedServices(config).find((each) => each.name === name);
+  if (service === undefined) throw new Error(`uninstall knows no service ${name}`);
+  return service;
+}
+
+/** Guards an operation on a service's packages, units or data, which may be the site's own on this host. */
+function onlyIfOurs({name, evidence}: InstalledService, operation: ExecOperation): ExecOperation {
+  const guarded = (argv: Argv): Argv => shellProgram('uninstall/if-ours', 'run', name, ...evidence, '--', ...argv);
+  return {...operation, argv: guarded(operation.argv), unless: exitsZero(guarded(operation.unless.argv))};
 }
 
 export function requireNoRunningJobs({snapshot, config}: Uninstallation): PlanFragment {
@@ -59,7 +69,7 @@ export function recordServices(uninstallation: Uninstallation): PlanFragment {
     servicesOn(on, uninstallation).map(({name, evidence}) => ({
       on,
       title: t('record whether setup has configured {service}', {service: name}),
-      operation: serviceOperation('claim', name, evidence),
+      operation: idempotentProgram('uninstall/if-ours', 'record', name, ...evidence),
     })),
   );
   return stageFragment('uninstall-record', t('find the services that setup has configured'), steps);
@@ -67,8 +77,9 @@ export function recordServices(uninstallation: Uninstallation): PlanFragment {
 
 /** The unmount fails while a process uses the volume, and the controllers are then left untouched. */
 export function detachFromVolume({config}: Uninstallation, hosts: readonly HostName[]): PlanFragment {
+  const disable = idempotentProgram('uninstall/service', 'apply', 'disable', 'slurmd.service');
   const steps = hosts.flatMap((on) => [
-    {on, title: t('stop and disable slurmd'), operation: serviceOperation('disable', 'slurm', ['slurmd.service'])},
+    {on, title: t('stop and disable slurmd'), operation: onlyIfOurs(serviceNamed(config, 'slurm'), disable)},
     stopOwnUnitsStep(on),
     unmountStep(on, config),
   ]);
@@ -96,15 +107,16 @@ export function removeInstallation(uninstallation: Uninstallation): PlanFragment
   const steps = hosts.flatMap((on) => [
     stopOwnUnitsStep(on),
     unmountStep(on, config),
-    ...servicesOn(on, uninstallation).map(({name, units}) => ({
+    removePamAdoptStep(on),
+    ...servicesOn(on, uninstallation).map((service) => ({
       on,
-      title: t('stop and disable {service}', {service: name}),
-      operation: serviceOperation('disable', name, units),
+      title: t('stop and disable {service}', {service: service.name}),
+      operation: onlyIfOurs(service, idempotentProgram('uninstall/service', 'apply', 'disable', ...service.units)),
     })),
     {
       on,
       title: t('delete the units, programs and system settings of hpcha-tui'),
-      operation: idempotentProgram('uninstall/delete', 'apply', '-', ...ownFiles),
+      operation: idempotentProgram('uninstall/delete', 'apply', ...ownFiles),
     },
     {
       on,
@@ -137,7 +149,7 @@ export function purgeData(uninstallation: Uninstallation): PlanFragment {
     {
       on,
       title: t('delete the secrets and the state of hpcha-tui'),
-      operation: idempotentProgram('uninstall/delete', 'apply', '-', ...ownData),
+      operation: idempotentProgram('uninstall/delete', 'apply', ...ownData),
       timeoutMs: deleteTimeoutMs,
     },
   ]);
@@ -148,21 +160,22 @@ export function purgeData(uninstallation: Uninstallation): PlanFragment {
 function deleteBrickSteps(on: HostName, {snapshot, config}: Uninstallation): readonly HostStep[] {
   if (surveyOf(snapshot, on)?.brick !== 'volume') return [];
   const path = config.storage.gluster.brick_path;
-  const operation = idempotentProgram('uninstall/delete', 'apply', 'glusterfs', path);
+  const operation = onlyIfOurs(serviceNamed(config, 'glusterfs'), idempotentProgram('uninstall/delete', 'apply', path));
   return [{on, title: t('delete {paths}', {paths: path}), operation, timeoutMs: deleteTimeoutMs}];
 }
 
-function purgeServiceSteps(on: HostName, {name, packages, data}: InstalledService): readonly HostStep[] {
+function purgeServiceSteps(on: HostName, service: InstalledService): readonly HostStep[] {
+  const {name, packages, data} = service;
   const purge = {
     on,
     title: t('purge the packages of {service}', {service: name}),
-    operation: serviceOperation('purge', name, packages),
+    operation: onlyIfOurs(service, idempotentProgram('uninstall/service', 'apply', 'purge', ...packages)),
     timeoutMs: timeouts.packages,
   };
   const deleteData = {
     on,
     title: t('delete {paths}', {paths: data.join(', ')}),
-    operation: idempotentProgram('uninstall/delete', 'apply', name, ...data),
+    operation: onlyIfOurs(service, idempotentProgram('uninstall/delete', 'apply', ...data)),
     timeoutMs: deleteTimeoutMs,
   };
   return data.length === 0 ? [purge] : [purge, deleteData];

@@ -104,24 +104,34 @@ export const slurmSetupMessages = defineMessages({
       'slurm.cluster_name을 수정하십시오.',
     ],
   }),
+  SlurmPamNeedsCgroups: refusal({
+    en: [
+      'slurm.pam_adopt needs cgroups, but Slurm would track jobs with linuxproc here.',
+      'Check slurm.process_tracking and that every node has cgroup v2, or remove slurm.pam_adopt.',
+    ],
+    ko: [
+      'slurm.pam_adopt에는 cgroup이 필요하지만 이 클러스터의 Slurm은 linuxproc으로 작업을 추적합니다.',
+      'slurm.process_tracking과 모든 노드의 cgroup v2 지원을 확인하거나 slurm.pam_adopt를 지우십시오.',
+    ],
+  }),
   SlurmStateInStores: refusal({
     en: [
       "With three or more controllers, Slurm's state is on their local disks, so there is no directory to move.",
-      'Set storage.slurm_state and run `hpcha-tui setup`.',
+      'Set storage.slurm_state and run hpcha-tui setup.',
     ],
     ko: [
       '컨트롤러가 세 대 이상이면 Slurm 상태가 각 컨트롤러의 로컬 디스크에 있으므로 옮길 디렉터리가 없습니다.',
-      'storage.slurm_state를 지정한 뒤 `hpcha-tui setup`을 실행하십시오.',
+      'storage.slurm_state를 지정한 뒤 hpcha-tui setup을 실행하십시오.',
     ],
   }),
   SlurmStateInPlace: refusal({
     en: [
       'No controller that could be read keeps its state outside {path}.',
-      'Set storage.slurm_state to the new directory first. To finish an interrupted move, run `hpcha-tui start --phase 4`.',
+      'Set storage.slurm_state to the new directory first. To finish an interrupted move, run hpcha-tui start --phase 4.',
     ],
     ko: [
       '읽을 수 있는 컨트롤러 중 상태를 {path} 밖에 두는 컨트롤러가 없습니다.',
-      '먼저 storage.slurm_state를 새 디렉터리로 지정하십시오. 중단된 이동을 마치려면 `hpcha-tui start --phase 4`를 실행하십시오.',
+      '먼저 storage.slurm_state를 새 디렉터리로 지정하십시오. 중단된 이동을 마치려면 hpcha-tui start --phase 4를 실행하십시오.',
     ],
   }),
   SlurmStateIsMountPoint: refusal({
@@ -137,11 +147,11 @@ export const slurmSetupMessages = defineMessages({
   SlurmStateElsewhere: refusal({
     en: [
       'Slurm on {host} keeps its state in {found}, but setup would use {wanted}, so all jobs would be lost.',
-      'Set storage.slurm_state to that path, or move the state with `hpcha-tui move-slurm-state`.',
+      'Set storage.slurm_state to that path, or move the state with hpcha-tui move-slurm-state.',
     ],
     ko: [
       '{host}의 Slurm 상태는 {found}에 있지만 setup은 {wanted}을(를) 사용하므로 진행하면 모든 작업이 유실됩니다.',
-      'storage.slurm_state를 그 경로로 지정하거나 `hpcha-tui move-slurm-state`로 상태를 옮기십시오.',
+      'storage.slurm_state를 그 경로로 지정하거나 hpcha-tui move-slurm-state로 상태를 옮기십시오.',
     ],
   }),
   SlurmPrefixEmpty: refusal({

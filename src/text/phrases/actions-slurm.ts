@@ -3,6 +3,9 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsSlurmPhrases = definePhrases(() => ({
+  'Slurm: ssh access to the compute nodes': 'Slurm: 계산 노드 ssh 접근',
+  'add pam_slurm_adopt to /etc/pam.d/sshd': '/etc/pam.d/sshd에 pam_slurm_adopt 추가',
+  'remove pam_slurm_adopt from /etc/pam.d/sshd': '/etc/pam.d/sshd에서 pam_slurm_adopt 제거',
   index: '순번',
   heartbeat: '하트비트',
   'NOT READ': '조회 실패',

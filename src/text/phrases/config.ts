@@ -12,6 +12,12 @@ export const configPhrases = definePhrases(() => ({
   'replace the tab with spaces': '탭을 공백으로 바꾸십시오',
   'the indentation does not match any enclosing section': '들여쓰기가 상위 항목과 맞지 않습니다',
   'indent all keys of a section equally': '같은 항목의 키는 들여쓰기를 똑같이 맞추십시오',
+  'slurm.pam_adopt requires the flag Contain': 'slurm.pam_adopt에는 Contain 플래그가 필요합니다',
+  'add Contain to PrologFlags': 'PrologFlags에 Contain을 추가하십시오',
+  "these subnets need {count} entries in Gluster's auth.allow, and the limit is {limit}":
+    '이 서브넷에는 Gluster auth.allow 항목이 {count}개 필요하지만 한도는 {limit}개입니다',
+  'use subnets of /8, /16 or /24, which need one entry each':
+    '항목이 하나씩만 필요한 /8, /16, /24 서브넷을 사용하십시오',
   'duplicate key in this section': '같은 항목에 키가 중복되었습니다',
   'remove one of the two': '둘 중 하나를 지우십시오',
   'a second YAML document begins here': '여기서 두 번째 YAML 문서가 시작됩니다',

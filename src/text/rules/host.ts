@@ -40,16 +40,16 @@ export const hostRules = {
     ko: '경고: 활성 slurmctld 호스트의 마운트가 응답하지 않고 하트비트가 갱신되지 않는 경우.',
   },
   SiteMountMissing: {
-    en: 'One of storage.mounts is not in the mount table of a controller. Critical if it holds the home directories or the state of slurmctld; otherwise a warning.',
-    ko: 'storage.mounts의 마운트가 컨트롤러의 마운트 테이블에 없는 경우. 홈 디렉터리나 slurmctld 상태가 있는 마운트이면 심각, 그 밖에는 경고입니다.',
+    en: 'One of storage.mounts is not in the mount table of a controller. Critical if it holds the home directories or the state of slurmctld. Warning otherwise.',
+    ko: 'storage.mounts의 마운트가 컨트롤러의 마운트 테이블에 없는 경우. 심각: 홈 디렉터리나 slurmctld 상태가 있는 마운트인 경우. 경고: 그 밖의 경우.',
   },
   SiteMountUnresponsive: {
-    en: 'statfs on one of storage.mounts fails or takes longer than 3 s. Critical if it holds the home directories or the state of slurmctld; otherwise a warning.',
-    ko: 'storage.mounts의 마운트에서 statfs가 실패하거나 3초 넘게 걸리는 경우. 홈 디렉터리나 slurmctld 상태가 있는 마운트이면 심각, 그 밖에는 경고입니다.',
+    en: 'statfs on one of storage.mounts fails or takes longer than 3 s. Critical if it holds the home directories or the state of slurmctld. Warning otherwise.',
+    ko: 'storage.mounts의 마운트에서 statfs가 실패하거나 3초 넘게 걸리는 경우. 심각: 홈 디렉터리나 slurmctld 상태가 있는 마운트인 경우. 경고: 그 밖의 경우.',
   },
   SiteMountReadOnly: {
-    en: 'One of storage.mounts is mounted read-only, although read_only is not set. Critical if it holds the home directories or the state of slurmctld; otherwise a warning.',
-    ko: 'read_only를 지정하지 않은 storage.mounts의 마운트가 읽기 전용인 경우. 홈 디렉터리나 slurmctld 상태가 있는 마운트이면 심각, 그 밖에는 경고입니다.',
+    en: 'One of storage.mounts is mounted read-only, although read_only is not set. Critical if it holds the home directories or the state of slurmctld. Warning otherwise.',
+    ko: 'read_only를 지정하지 않은 storage.mounts의 마운트가 읽기 전용인 경우. 심각: 홈 디렉터리나 slurmctld 상태가 있는 마운트인 경우. 경고: 그 밖의 경우.',
   },
   SiteMountFilling: {
     en: 'Warning if usage has reached thresholds.disk_warning_percent. Critical at thresholds.disk_critical_percent if the mount holds the home directories or the state of slurmctld.',

@@ -1,0 +1,52 @@
+// ssh to a compute node with pam_slurm_adopt. The node is a virtual machine, because the module needs cgroups.
+
+import {afterAll, beforeAll, expect, it} from 'vitest';
+import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
+import {offerPackages} from './support/offer-packages.ts';
+
+let site: OwnLab;
+let untouched: string;
+
+const sshAsKim = (command: string) =>
+  site.lab.ssh(
+    'server1',
+    `runuser -l kim -c 'ssh -o BatchMode=yes -o StrictHostKeyChecking=accept-new node001 ${command}'`,
+    {
+      timeoutMs: 120_000,
+    },
+  );
+const pamState = () => site.on('node001', 'cat /etc/pam.d/sshd; systemctl is-enabled systemd-logind; true');
+
+beforeAll(async () => {
+  site = await ownLab('pam-adopt', '--controllers', '1', '--traits', 'quick', '--vm', 'node001');
+  await offerPackages(site, ['node001'], ['libpam-systemd']);
+  await site.on('node001', 'apt-get -qy --no-install-recommends install libpam-systemd');
+  untouched = await pamState();
+  site.edit((file) => {
+    file.set('users', [{name: 'kim', uid: 2001}]);
+    file.setIn(['slurm', 'pam_adopt'], true);
+  });
+  await site.run('start --end-phase 4');
+  await site.on(
+    'server1',
+    `runuser -l kim -c 'ssh-keygen -qN "" -t ed25519 -f .ssh/id_ed25519; cp .ssh/*.pub .ssh/authorized_keys'`,
+  );
+});
+
+afterAll(() => site.end());
+
+it('admits a user only during their job, and puts the session into that job', async () => {
+  expect((await sshAsKim('true')).stderr).toContain('pam_slurm_adopt');
+  const job = await site.on('server1', `runuser -l kim -c 'sbatch --parsable --wrap "sleep 900"'`);
+  const cgroup = async () => (await sshAsKim('cat /proc/self/cgroup')).stdout;
+  await expect.poll(cgroup, {timeout: 180_000, interval: 3000}).toContain(`job_${job}/step_extern`);
+  await site.on('server1', `scancel ${job}`);
+  expect(await site.run('start --phase 4')).toMatch(/\b0 changed/);
+});
+
+it('restores the PAM file and logind when it is switched off', async () => {
+  site.edit((file) => file.setIn(['slurm', 'pam_adopt'], false));
+  await site.run('start --phase 4');
+  expect(await pamState()).toBe(untouched);
+  expect(await sshAsKim('true')).toMatchObject({exitCode: 0});
+});
