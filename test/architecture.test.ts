@@ -185,6 +185,9 @@ const pureConfig = new Set([
   'config/public-config.ts',
   'config/slurm-options.ts',
   'config/spellings.ts',
+  'config/storage.ts',
+  'config/portal-storage.ts',
+  'config/trusted-hosts.ts',
   'assets.ts',
 ]);
 

@@ -11,6 +11,7 @@ import {checkStorage} from './check-storage.ts';
 import {checkWeb} from './check-web.ts';
 import type {ConfigMessage, KeyPath, Locations, Report} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
+import {checkTrustedHosts} from './trusted-hosts.ts';
 import type {YamlSource} from './yaml-source.ts';
 import {messageAt} from './yaml-source.ts';
 
@@ -22,6 +23,7 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   };
   const locations = hostLocations(source);
   checkHosts(config, locations, report);
+  checkTrustedHosts(config, report);
   checkLoginNodes(config, locations, report);
   checkDataServices(config, report);
   checkStorage(config, report);

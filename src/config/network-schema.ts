@@ -1,8 +1,21 @@
 // The `network` section.
 
 import * as z from 'zod';
+import {isAlignedBlock} from '../core/ipv4.ts';
 import {timeServers} from './spellings.ts';
 import {ipv4, port} from './value-schemas.ts';
+
+const trustedBlock = z
+  .string()
+  .refine(
+    (block) =>
+      /^[\d.]+(\/([89]|[12]\d|3[0-2]))?$/.test(block) &&
+      ipv4.safeParse(block.split('/')[0]).success &&
+      isAlignedBlock(block),
+    'an IPv4 address, or a subnet of /8 or smaller by its first address, such as 10.1.0.0/24',
+  )
+  // ufw lists a single address without its prefix length.
+  .transform((block) => block.replace(/\/32$/, ''));
 
 export const networkSchema = z.strictObject({
   vip: ipv4.describe(
@@ -41,6 +54,13 @@ export const networkSchema = z.strictObject({
     .default('managed')
     .describe(
       'managed loads an nftables table that opens the service ports only to the hosts in this file. off removes that table.',
+    ),
+  trusted: z
+    .array(trustedBlock)
+    .max(256)
+    .optional()
+    .describe(
+      'Other hosts and subnets, such as 10.1.0.0/24, that may reach the service ports and mount the Gluster volume. root on them can read every file on the volume.',
     ),
   ntp_servers: z
     .union([z.string(), z.array(z.string())])

@@ -55,3 +55,30 @@ export function networkOf(address: string, prefix: number): string {
   const first = networkNumber(address, prefix) * 2 ** (32 - prefix);
   return numberToAddress(first);
 }
+
+/** A block is an address, or a subnet such as 10.1.0.0/16. */
+function parseBlock(block: string): {readonly first: string; readonly prefix: number} {
+  const [first = '', prefix = '32'] = block.split('/');
+  return {first, prefix: Number(prefix)};
+}
+
+/** Whether the address of a subnet has no host bits, as in 10.1.0.0/16 but not in 10.1.2.3/16. */
+export function isAlignedBlock(block: string): boolean {
+  const {first, prefix} = parseBlock(block);
+  return networkOf(first, prefix) === first;
+}
+
+export function isInBlock(address: string, block: string): boolean {
+  const {first, prefix} = parseBlock(block);
+  return sameNetwork(address, first, prefix);
+}
+
+/** The patterns, such as `10.0.3.*`, that match exactly the addresses of a block. */
+export function blockPatterns(block: string): readonly string[] {
+  const {first, prefix} = parseBlock(block);
+  const octets = Math.ceil(prefix / 8);
+  return Array.from({length: 2 ** (octets * 8 - prefix)}, (_, index) => {
+    const address = addressAfter(first, index * 2 ** (32 - octets * 8));
+    return [...address.split('.').slice(0, octets), '*'].slice(0, 4).join('.');
+  });
+}

@@ -88,6 +88,15 @@ it.each(['/other/slurm/state', '/site/slurm/state'])('moves the state to %s whil
   await site.calm('NoTolerance');
 });
 
+it('opens the service ports to the file server only when it is trusted', async () => {
+  const connect = async (port: number) =>
+    (await site.lab.ssh(fileServer, `timeout 3 bash -c ': </dev/tcp/${site.net}.101/${port}'`)).exitCode;
+  expect(await connect(6817)).toBe(124);
+  site.edit((file) => file.setIn(['network', 'trusted'], [`${site.net}.200/30`]));
+  await site.run('start --phase 0');
+  expect(await connect(6817)).toBe(0);
+});
+
 it('discovers the cluster, and writes a file with which status works', async () => {
   const file = `${site.lab.paths.dir}/found.yaml`;
   const {identity_file, known_hosts} = parse(readFileSync(site.config, 'utf8')).ssh;

@@ -1,7 +1,7 @@
 // A cluster without GlusterFS, whose homes are on the site's file server. HPCHA_CHAOS_SEEDS=4,5 selects other seeds.
 
 import {copyFileSync} from 'node:fs';
-import {afterAll, beforeAll, expect, it} from 'vitest';
+import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
 import {cli, statusOf} from '../lab/support/cli.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {controllers} from '../lab/support/slurm-lease.ts';
@@ -63,6 +63,7 @@ it("runs a job from a home directory on the site's file system, without GlusterF
 });
 
 it('refuses a mount that is missing, and one that is a different file system on each host', async () => {
+  onTestFinished(() => setMounts());
   setMounts({path: '/scratch', hosts: 'controllers'});
   expect((await site.attempt('start --phase 1')).stdout).toContain('Nothing is mounted on /scratch');
   for (const host of controllers) await site.on(host, 'mkdir -p /scratch; mount -t tmpfs none /scratch');

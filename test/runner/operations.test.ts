@@ -300,7 +300,7 @@ describe('mount', () => {
     host.commands.set('findmnt', () => ({exitCode: 1}));
     host.commands.set('realpath', () => ({exitCode: 0, stdout: '/srv/m\n'}));
     await expect(inspectOperation(wanted, looking(cluster), never)).rejects.toMatchObject({
-      ...{code: 'refused', hint: 'set storage.gluster.mount_point: /srv/m'},
+      ...{code: 'refused', hint: 'use /srv/m as the mount point'},
     });
     host.commands.set('realpath', () => ({exitCode: 0, stdout: '/m\n'}));
     expect(await inspectOperation(wanted, looking(cluster), never)).toMatchObject({needed: true});

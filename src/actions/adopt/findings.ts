@@ -11,6 +11,7 @@ import {
 } from '../../config/slurm-options.ts';
 import {adoptionDirectory, type InventoryFacts, redisDirective} from '../../core/facts/inventory.ts';
 import {asFinding, type CodeWith, type Finding} from '../../core/finding.ts';
+import {isInBlock} from '../../core/ipv4.ts';
 import {abbreviateList} from '../../core/quantity.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
@@ -217,10 +218,12 @@ function changedSettings(conf: string, {snapshot, config}: Adoption): readonly s
 /** Clients that would be locked out: the volume's auth.allow and the firewall admit only the configured hosts. */
 function otherClients({config, inventories}: Adoption): readonly string[] {
   const known = [config.network.vip, ...clusterAddresses(config)];
+  const isTrusted = (peer: string): boolean => config.network.trusted?.some((block) => isInBlock(peer, block)) ?? false;
   const restrictedPorts = config.network.firewall === 'off' ? [24007] : [24007, 3306, 4567, 6379, 26379, 6817, 6819];
   return [...inventories.values()]
     .flatMap(({connections}) => connections)
     .filter(({port, peer}) => restrictedPorts.includes(port) && !known.includes(peer) && !/^127\.|^\[::1\]/.test(peer))
+    .filter(({peer}) => !isTrusted(peer))
     .map(({peer, port}) => `${peer} → ${port}`)
     .sort();
 }

@@ -2,6 +2,7 @@
 
 import {addressesOf, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {trustedPatterns} from '../../config/trusted-hosts.ts';
 import {addressPatterns} from '../../core/ipv4.ts';
 
 /**
@@ -34,7 +35,7 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     ...deadPeerTimeouts(ping_timeout),
     // A value of 4081 bytes overruns a buffer in every glusterd (glusterd-store.c), and CIDR ranges are compared
     // incorrectly (GlusterFS issue 4108).
-    ['auth.allow', ['127.0.0.1', ...addressPatterns(allowed, 100)].join(',')],
+    ['auth.allow', ['127.0.0.1', ...addressPatterns(allowed, 100), ...trustedPatterns(config)].join(',')],
   ];
 }
 

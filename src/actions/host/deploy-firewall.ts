@@ -51,6 +51,7 @@ const firewallRules = memoizeByObject((config: ClusterConfig) => {
   const rulesFor = (tcpPorts: readonly string[]) =>
     render('prepare/firewall.nft', {
       peers: withVip(clusterAddresses(config)),
+      trusted: config.network.trusted ?? [],
       // Users' jobs run on the compute nodes, so those must not reach the helper that runs as root.
       ...{controllers: withVip(addressesOf(config.nodes.controllers)), controllerPorts: controllerTcpPorts.join(', ')},
       ...{tcp: tcpPorts.join(', '), udp: peerUdpPorts.join(', ')},

@@ -18,13 +18,13 @@ const clusterAddressBlocks = memoizeByObject((config: ClusterConfig) =>
 
 type SiteFirewall = NonNullable<SurveyFacts['firewall']>;
 
-/** Allows all traffic from the cluster's hosts, including VRRP, and the portal's ports on web controllers. */
+/** Allows all traffic from the cluster's hosts and the trusted ones, and the portal's ports on web controllers. */
 function allowedSourcesAndPorts(on: HostName, config: ClusterConfig, tool: SiteFirewall): readonly string[] {
   const servesWeb = controllersWith(config, 'web').some(({hostname}) => hostname === on);
   const appRanges = config.web.apps ? appPortRanges(config.web.apps) : [];
   const appPorts = appRanges.map((range) => formatPortRange(range, tool === 'ufw' ? ':' : '-'));
   const ports = servesWeb ? [80, 443, ...appPorts] : [];
-  return [...clusterAddressBlocks(config), ...ports.map((port) => `${port}/tcp`)];
+  return [...clusterAddressBlocks(config), ...(config.network.trusted ?? []), ...ports.map((port) => `${port}/tcp`)];
 }
 
 /** A packet must pass every nftables table, so our table cannot accept what the site's firewall drops. */

@@ -9,6 +9,7 @@ import {t} from '../../text/phrases.ts';
 import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {timeouts} from '../timeouts.ts';
 
 /** By default, an NFS client may use a cached directory entry for 60 s (acdirmax in nfs(5)). */
 const generalLimitSeconds = 90;
@@ -49,7 +50,12 @@ export function proveMounts(hosts: readonly HostName[], config: ClusterConfig): 
         writes ? on : '-',
         ...writers,
       );
-      return {on, title: t('test {path}', {path: mount.path}), operation: verifyCommand(argv)};
+      return {
+        on,
+        title: t('test {path}', {path: mount.path}),
+        operation: verifyCommand(argv),
+        timeoutMs: limitSeconds * 1000 + timeouts.quick,
+      };
     });
   return inSequence(
     ...rounds.map((round) =>
