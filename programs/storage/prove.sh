@@ -4,7 +4,8 @@ set -eu
 export LC_ALL=C
 round=$1 mount=$2 use=$3 limit=$4 host=$5
 shift 5
-directory=$mount/.hpcha/mount-test
+# One export may be mounted twice, with different options, so each mount point has its own directory.
+directory=$mount/.hpcha/mount-test$(printf %s "$mount" | tr / -)
 own=$directory/$host
 
 fail() { echo "$*" >&2; exit 1; }
@@ -28,7 +29,8 @@ require_safe_for_state() {
 }
 
 create_directory() {
-  mkdir -p "$directory" 2>/dev/null && touch "$own" 2>/dev/null && return
+  error=$({ mkdir -p "$directory" && touch "$own"; } 2>&1) && return
+  case $error in *'Permission denied'* | *'not permitted'* | *'Read-only'*) ;; *) fail "$error" ;; esac
   [ "$use" != squashed ] ||
     fail "Cannot write to $mount/.hpcha. On the file server, create .hpcha in the exported directory, owned by the user to which root is mapped."
   fail "root cannot write to $mount. If that is intended, set root_squash: true or read_only: true in storage.mounts."
@@ -39,7 +41,8 @@ replace_with() {
   started=$(now_ms)
   echo "$1" | dd of="$own.new" conv=fsync status=none
   took=$(($(now_ms) - started))
-  ln -f "$own" "$own.old"
+  rm -f "$own.old"
+  ln "$own" "$own.old"
   mv -f "$own.new" "$own"
   echo "$mount: fsync took $took ms"
   [ "$use" != state ] || [ "$took" -le $((limit * 1000)) ] ||

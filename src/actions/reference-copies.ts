@@ -3,6 +3,7 @@
 
 import {basename} from 'node:path';
 import type {ClusterConfig} from '../config/schema.ts';
+import {script} from '../core/argv.ts';
 import type {ManagedFile} from '../core/operation.ts';
 import type {Step} from '../core/plan.ts';
 import {editableFiles, lastWrittenDirectory} from '../core/written-files.ts';
@@ -25,6 +26,9 @@ export function withReferenceCopies(steps: readonly Step[], config: ClusterConfi
   return all;
 }
 
+/** A copy that a power failure has emptied would make every setting look like a manual edit. */
+const copyDurably = 'install -D -m 0600 "$1" "$2.new" && sync "$2.new" && mv "$2.new" "$2" && sync "${2%/*}"';
+
 function copyStep({stage, on}: Step, path: string): Step {
   const copy = `${lastWrittenDirectory}/${basename(path)}`;
   return step({
@@ -33,7 +37,7 @@ function copyStep({stage, on}: Step, path: string): Step {
     title: t('save a reference copy of {path}', {path}),
     operation: {
       kind: 'exec',
-      argv: ['install', '-D', '-m', '0600', path, copy],
+      argv: script('hpcha-reference-copy', copyDurably, path, copy),
       unless: exitsZero(['cmp', '-s', path, copy]),
     },
   });

@@ -2,6 +2,7 @@
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
+import {withoutGluster} from './support/file-server.ts';
 import {offerPackages} from './support/offer-packages.ts';
 
 let site: OwnLab;
@@ -23,14 +24,18 @@ beforeAll(async () => {
   await site.on('node001', 'apt-get -qy --no-install-recommends install libpam-systemd');
   untouched = await pamState();
   site.edit((file) => {
+    withoutGluster(file, 1);
+    file.setIn(['storage', 'slurm_state'], '/var/lib/slurm/state');
     file.set('users', [{name: 'kim', uid: 2001}]);
     file.setIn(['slurm', 'pam_adopt'], true);
   });
   await site.run('start --end-phase 4');
-  await site.on(
+  for (const host of ['server1', 'node001']) await site.on(host, 'install -d -o kim ~kim ~kim/.ssh');
+  const key = await site.on(
     'server1',
-    `runuser -l kim -c 'ssh-keygen -qN "" -t ed25519 -f .ssh/id_ed25519; cp .ssh/*.pub .ssh/authorized_keys'`,
+    `runuser -l kim -c 'ssh-keygen -qN "" -t ed25519 -f .ssh/id_ed25519; cat .ssh/*.pub'`,
   );
+  await site.on('node001', 'cat >~kim/.ssh/authorized_keys', `${key}\n`);
 });
 
 afterAll(() => site.end());

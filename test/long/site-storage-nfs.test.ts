@@ -1,16 +1,9 @@
-// A compute node with its own kernel mounts a real NFS export, with root_squash, and runs a job from it.
+// A compute node mounts a real NFS export, with root_squash, and runs a job from it. Both ends are virtual machines.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {fileServer, withoutGluster} from './support/file-server.ts';
 import {offerPackages} from './support/offer-packages.ts';
-
-/** The server runs in user space, so it can be a container. */
-const exportSettings = `NFS_CORE_PARAM { Protocols = 4; Enable_NLM = false; Enable_RQUOTA = false; }
-NFSv4 { Graceless = true; Only_Numeric_Owners = true; }
-EXPORT { Export_Id = 1; Path = /data/export; Pseudo = /export; Access_Type = RW; Squash = Root_Squash; SecType = sys;
-  FSAL { Name = VFS; } }
-`;
 
 let site: OwnLab;
 
@@ -22,21 +15,34 @@ const runJob = (script: string) =>
 const jobOutput = () => site.on(fileServer, 'cat /data/export/kim/out');
 
 beforeAll(async () => {
-  site = await ownLab('site-nfs', '--controllers', '1', '--compute', '2', '--traits', 'quick', '--vm', 'node001');
+  site = await ownLab(
+    'site-nfs',
+    '--controllers',
+    '1',
+    '--compute',
+    '2',
+    '--traits',
+    'quick',
+    '--vm',
+    `node001,${fileServer}`,
+  );
   if (!site.isNew) return;
-  const serverPackages = ['nfs-ganesha', 'nfs-ganesha-vfs'];
-  await offerPackages(site, ['node001', fileServer], [...serverPackages, 'nfs-common']);
-  await site.on(fileServer, `apt-get -qy --no-install-recommends install ${serverPackages.join(' ')}`);
-  await site.on(fileServer, 'cat >/etc/ganesha/ganesha.conf', exportSettings);
+  await offerPackages(site, ['node001', fileServer], ['nfs-kernel-server', 'nfs-common']);
+  await site.on(fileServer, 'apt-get -qy --no-install-recommends install nfs-kernel-server');
   await site.on(
     fileServer,
-    'install -d /data/export; install -d -m 700 -o 2001 -g 2001 /data/export/kim; systemctl restart nfs-ganesha',
+    'cat >/etc/exports',
+    `/data/export ${site.net}.0/24(rw,root_squash,no_subtree_check,fsid=1)\n`,
+  );
+  await site.on(
+    fileServer,
+    'install -d /data/export; install -d -m 700 -o 2001 -g 2001 /data/export/kim; exportfs -ra; sync',
   );
   site.edit((file) => {
     withoutGluster(file, 1);
     const mount = {
       path: '/project',
-      source: `${site.net}.202:/export`,
+      source: `${site.net}.202:/data/export`,
       type: 'nfs',
       options: 'vers=4.2',
       hosts: 'nodes',
@@ -58,13 +64,13 @@ it('runs a job from the export, which root cannot enter', async () => {
 });
 
 it('starts slurmd only when the export is mounted, if the node boots before the server', async () => {
-  await site.lab.poweroff(fileServer);
+  await site.on(fileServer, 'systemctl stop nfs-server');
   await site.lab.poweroff('node001');
   await site.lab.poweron('node001');
   const mountState = async () => (await site.lab.ssh('node001', 'journalctl -b -q -u project.mount -o cat')).stdout;
   await expect.poll(mountState, {timeout: 400_000, interval: 5000}).toContain('Failed to mount');
   expect(await site.on('node001', 'pgrep -x slurmd || echo waits')).toBe('waits');
-  await site.lab.poweron(fileServer);
+  await site.on(fileServer, 'systemctl start nfs-server');
   await runJob('echo again');
   expect(await jobOutput()).toBe('again');
 });

@@ -1,7 +1,7 @@
 // Two controllers keep Slurm's state in a shared directory, which is moved to the site's file server and back.
 
 import {readFileSync} from 'node:fs';
-import {afterAll, beforeAll, expect, it, vi} from 'vitest';
+import {afterAll, beforeAll, expect, it, onTestFinished, vi} from 'vitest';
 import {parse} from 'yaml';
 import {cli, statusOf} from '../lab/support/cli.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
@@ -14,11 +14,17 @@ import {
   withoutGluster,
 } from './support/file-server.ts';
 
+/** The cluster has only two voters, and its portal is not deployed. */
+const expectedProblems = ['NoTolerance', 'RedisSentinelLayout', 'RedisUnboundedLoss', 'RestartPending'];
+
+/** Slurm saves every 5 s, so the test job that a move has just cancelled may return after a power failure. */
+const listJobs = "squeue -h -S i -o '%i %j %T' | grep -v hpcha-takeover";
+
 let site: OwnLab;
 let before: string;
 
 const setState = (path: string) => site.edit((file) => file.setIn(['storage', 'slurm_state'], path));
-const queue = (host = 'node001') => site.on(host, "squeue -h -S i -o '%i %j %T'");
+const queue = (host = 'node001') => site.on(host, listJobs);
 const stateLocation = () => site.on('node001', "scontrol show config | awk '/^StateSaveLocation/ {print $3}'");
 const soon = {timeout: 180_000, interval: 2000};
 
@@ -40,6 +46,7 @@ beforeAll(async () => {
     );
   }
   await vi.waitFor(async () => expect(await queue()).toContain('running RUNNING'), soon);
+  await site.calm(...expectedProblems);
   before = await queue();
 });
 
@@ -52,30 +59,20 @@ it("finds nothing wrong with a state on the site's file system", async () => {
   ]);
 });
 
-it('keeps the queue when the primary controller loses power', async () => {
-  await site.lab.poweroff('server1');
-  await expect
-    .poll(async () => (await site.lab.ssh('node001', "squeue -h -S i -o '%i %j %T'")).stdout.trim(), soon)
-    .toBe(before);
-  await site.lab.poweron('server1');
-  await site.calm('NoTolerance');
-  expect(await queue()).toBe(before);
-});
-
 it('refuses a file system on which a rename is seen too late', async () => {
   const options = 'mfsentrycacheto=20,mfsattrcacheto=20';
   site.edit((file) => {
     file.addIn(['storage', 'mounts'], {...siteMount(site, 'other', {options, hosts: 'controllers'}), path: '/cached'});
   });
+  onTestFinished(() => site.edit((file) => file.deleteIn(['storage', 'mounts', 2])));
   setState('/cached/state');
   expect((await site.attempt('move-slurm-state')).stdout).toMatch(/still shows the old file/);
-  site.edit((file) => file.deleteIn(['storage', 'mounts', 2]));
   expect(await stateLocation()).toBe('/site/slurm/state');
 });
 
 it('starts Slurm from the old directory again if the copy fails', async () => {
   setState('/other/full/state');
-  expect((await site.attempt('start --phase 4')).stdout).toContain('move-slurm-state');
+  expect((await site.attempt('start --phase 4')).stderr).toContain('move-slurm-state');
   await onFileServer(site, 'mkdir -p other/full; mfssetquota -I 10 other/full');
   expect((await site.attempt('move-slurm-state')).stdout).toMatch(/quota exceeded/i);
   expect([await stateLocation(), await queue()]).toEqual(['/site/slurm/state', before]);
@@ -85,7 +82,17 @@ it.each(['/other/slurm/state', '/site/slurm/state'])('moves the state to %s whil
   setState(path);
   await site.run('move-slurm-state');
   expect([await stateLocation(), await queue()]).toEqual([path, before]);
-  await site.calm('NoTolerance');
+  await site.calm(...expectedProblems);
+});
+
+// This needs the copy of the accounting data that slurmctld has saved by now (docs/slurm-failover.md#two-controllers).
+it('keeps the queue when the primary controller loses power', async () => {
+  expect(await onFileServer(site, 'ls site/slurm/state')).toContain('assoc_mgr_state');
+  await site.lab.poweroff('server1');
+  await expect.poll(async () => (await site.lab.ssh('node001', listJobs)).stdout.trim(), soon).toBe(before);
+  await site.lab.poweron('server1');
+  await site.calm(...expectedProblems);
+  expect(await queue()).toBe(before);
 });
 
 it('opens the service ports to the file server only when it is trusted', async () => {

@@ -15,7 +15,7 @@ import {render} from '../render.ts';
 import {slurmDatabasePassword} from '../secret-refs.ts';
 import {step} from '../step.ts';
 import {withOptions} from './conf.ts';
-import {gateCommand, guardSteps, isGuarded, retryUnit} from './deploy-guards.ts';
+import {failureScript, gateCommand, guardSteps, isGuarded, retryUnit} from './deploy-guards.ts';
 import {fenceRules, leaseUnitData} from './lease/deploy-lease.ts';
 import {accountingHosts, type SlurmPaths, slurmPaths} from './paths.ts';
 
@@ -157,6 +157,7 @@ function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Conten
       types: isOnGluster(config, slurmPaths(config).state) ? 'fuse.glusterfs' : 'noautofs',
       watched: isGuarded(config),
       gate: gateCommand(on, config),
+      onFailure: failureScript(on, config),
     });
   }
   return render('slurm/daemon-unit.conf', {

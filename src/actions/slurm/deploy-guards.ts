@@ -12,7 +12,7 @@ import {exitsZero} from '../command-operations.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
-import {slurmPaths} from './paths.ts';
+import {accountingHosts, slurmPaths} from './paths.ts';
 
 const scripts = '/usr/local/lib/hpcha';
 const watchUnit = 'hpcha-slurmctld-watch.service';
@@ -37,6 +37,12 @@ export function gateCommand(on: HostName, config: ClusterConfig): readonly (stri
   return ['/bin/sh', `${scripts}/slurmctld-gate`, state, config.slurm.controller_timeout, ...named];
 }
 
+/** The script that runs after slurmctld has stopped on this host, or null if none is needed. */
+export function failureScript(on: HostName, config: ClusterConfig): string | null {
+  const hasSlurmdbd = accountingHosts(config).some(({hostname}) => hostname === on);
+  return isGuarded(config) && hasSlurmdbd ? `${scripts}/slurmctld-failed` : null;
+}
+
 /** These must run before the drop-in that refers to the guards is written. */
 export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   if (!isGuarded(config)) return [];
@@ -55,6 +61,7 @@ export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, conf
         ...{owner: 'root', group: 'root', marks},
       },
     });
+  const onFailure = failureScript(on, config);
   // The gate is read at each start. The watchdog restarts together with slurmctld.
   return [
     ...pingedIndividually.map(({hostname: name, ip_address: address}) =>
@@ -67,6 +74,7 @@ export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, conf
     ...(gateCommand(on, config).length === 0
       ? []
       : [write(`${scripts}/slurmctld-gate`, 'slurm/slurmctld-gate', '0755', [], {scontrol, conf: pingConfPath('$1')})]),
+    ...(onFailure === null ? [] : [write(onFailure, 'slurm/slurmctld-failed', '0755', [], {})]),
     write(`${scripts}/slurmctld-watch`, 'slurm/slurmctld-watch', '0755', ['slurmctld'], {
       scontrol,
       conf: pingConfPath(controllers[index]?.ip_address ?? ''),
@@ -81,7 +89,7 @@ export function guardSteps(stage: string, on: HostName, snapshot: Snapshot, conf
 export function removeGuardsStep(stage: string, on: HostName): Step {
   const files = [
     ...[watchUnit, retryUnit].map((unit) => `/etc/systemd/system/${unit}`),
-    ...['slurmctld-gate', 'slurmctld-watch'].map((name) => `${scripts}/${name}`),
+    ...['slurmctld-gate', 'slurmctld-watch', 'slurmctld-failed'].map((name) => `${scripts}/${name}`),
   ];
   return step({
     stage,
