@@ -50,7 +50,8 @@ beforeAll(async () => {
     file.set('storage', file.createNode({mounts: [mount], slurm_state: '/var/lib/slurm/state'}));
     file.set('users', [{name: 'kim', uid: 2001}]);
   });
-  await site.run('start --end-phase 4');
+  // A node that responds too slowly is skipped with a warning, which would show here only as a job that never starts.
+  expect(await site.run('start --end-phase 4')).toMatch(/node001 +start slurmd/);
 });
 
 afterAll(() => site.end());
