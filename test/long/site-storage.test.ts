@@ -141,3 +141,13 @@ it('serves homes under root_squash once the site has created the directories', a
   await expectFullPortalTest('test --test web --web-user kim');
   await site.calm();
 });
+
+it("keeps the site's files and mounts when the cluster is purged, as its dry run says", async () => {
+  await site.on('server1', 'scancel --user kim; echo kept >/site/file');
+  const dryRun = await site.run('uninstall --purge --dry-run');
+  expect(dryRun).toMatch(/kept +storage\.mounts/);
+  expect(dryRun).toMatch(/server1 +purge the packages of slurm/);
+  await site.run('uninstall --purge');
+  const left = 'cat /site/file; ls /var/lib/mysql /etc/slurm /usr/sbin/slurmctld /usr/sbin/slurmd 2>/dev/null; true';
+  for (const host of hosts) expect(await site.on(host, left)).toBe('kept');
+});
