@@ -7,6 +7,7 @@ import {t} from '../text/phrases.ts';
 import {controllersWith} from './hosts.ts';
 import type {Report} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
+import {isWithin} from './storage.ts';
 
 export function checkDataServices(config: ClusterConfig, report: Report): void {
   checkGluster(config, report);
@@ -68,7 +69,7 @@ function checkGluster(config: ClusterConfig, report: Report): void {
 /** The volume must not be mounted over its own brick, and the brick must not be inside the volume. */
 function checkPaths({storage}: ClusterConfig, report: Report): void {
   const {mount_point: mount, brick_path: brick} = storage.gluster;
-  if (!`${brick}/`.startsWith(`${mount}/`) && !`${mount}/`.startsWith(`${brick}/`)) return;
+  if (!isWithin(brick, mount) && !isWithin(mount, brick)) return;
   report(
     'error',
     ['storage', 'gluster', 'mount_point'],

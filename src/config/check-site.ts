@@ -12,7 +12,7 @@ import {allHosts, observersOf} from './hosts.ts';
 import type {KeyPath, Report} from './message.ts';
 import {keyName} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
-import {siteMountOf} from './storage.ts';
+import {isWithin, siteMountOf} from './storage.ts';
 
 const requiredChannelKeys = {
   email: ['to', 'smtp_host'],
@@ -96,7 +96,7 @@ export function checkSite(config: ClusterConfig, report: Report): void {
       t('prefer a claim that users cannot change at the provider'),
     );
   if (backup.repository !== undefined) requireKey(['backup', 'password'], backup.password, 'backup.repository');
-  if (`${backup.repository}/`.startsWith(`${config.storage.gluster.mount_point}/`))
+  if (isWithin(backup.repository ?? '', config.storage.gluster.mount_point))
     report(
       'error',
       ['backup', 'repository'],

@@ -18,7 +18,7 @@ export function portalRoots({web, storage}: ClusterConfig): readonly string[] {
   );
 }
 
-export function absoluteRoot(config: ClusterConfig, root: string): string {
+function absoluteRoot(config: ClusterConfig, root: string): string {
   return root.startsWith('/') ? root : `${portalMount(config)}/${root}`;
 }
 

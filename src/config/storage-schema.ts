@@ -36,7 +36,9 @@ const siteMountSchema = z.strictObject({
   root_squash: z
     .boolean()
     .default(false)
-    .describe('The server maps root on the controllers to an unprivileged user. setup then creates no home directory.'),
+    .describe(
+      'The server maps root on the controllers to an unprivileged user. Home directories must then be created on the server.',
+    ),
   redundant: z
     .boolean()
     .default(false)

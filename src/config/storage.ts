@@ -1,7 +1,7 @@
 // Decides which file system holds the home directories, Slurm's state and any other path, and which hosts mount it.
 
 import type {HostName} from '../core/service.ts';
-import {allHosts, controllersWith, hasSlurmLease} from './hosts.ts';
+import {controllersWith, hasSlurmLease} from './hosts.ts';
 import type {ClusterConfig} from './schema.ts';
 import type {SiteMount} from './storage-schema.ts';
 
@@ -58,13 +58,6 @@ export function siteMountsOn(config: ClusterConfig, host: HostName): readonly Si
   return siteMounts(config)
     .filter(isMountedHere)
     .toSorted((a, b) => a.path.length - b.path.length);
-}
-
-/** The hosts that have the mount, controllers first. */
-export function hostsOfMount(config: ClusterConfig, mount: SiteMount): readonly HostName[] {
-  return allHosts(config)
-    .map(({hostname}) => hostname)
-    .filter((host) => siteMountsOn(config, host).includes(mount));
 }
 
 /** Whether `path` is on a shared file system that this controller mounts. */

@@ -62,7 +62,7 @@ function parseBlock(block: string): {readonly first: string; readonly prefix: nu
   return {first, prefix: Number(prefix)};
 }
 
-/** Whether the address of a subnet has no host bits, as in 10.1.0.0/16 but not in 10.1.2.3/16. */
+/** Whether a subnet is written without host bits, as in 10.1.0.0/16 but not in 10.1.2.3/16. */
 export function isAlignedBlock(block: string): boolean {
   const {first, prefix} = parseBlock(block);
   return networkOf(first, prefix) === first;

@@ -3,7 +3,7 @@
 import {posix} from 'node:path';
 import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {backedUpMounts, mountPointOf} from '../../config/storage.ts';
+import {backedUpMounts, isWithin, mountPointOf} from '../../config/storage.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {Text} from '../../core/message.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
@@ -19,7 +19,7 @@ import {controllerSteps} from '../slurm/deploy-daemons.ts';
 import {firstController} from '../slurm/first-controller.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import {stopSlurm} from '../slurm/stop.ts';
+import {stopSlurmControllers} from '../slurm/stop.ts';
 import {checkRepository, chooseSnapshotHost, snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram} from './deploy.ts';
 import {snapshotTable} from './snapshot-table.ts';
@@ -100,12 +100,7 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
   }
   if (service === 'slurm')
     restoreStages = inSequence(
-      stageFragment(
-        'restore-slurmctld',
-        t('stop the Slurm controllers'),
-        stopSlurm({...context, input: {}}).steps.filter(({stage}) => stage === 'stop-slurmctld'),
-        {mode: 'rolling'},
-      ),
+      stopSlurmControllers('restore-slurmctld', context),
       load,
       hasSlurmLease(config) ? importState(on, config) : noStages,
       stageFragment(
@@ -162,7 +157,7 @@ function readRestorePath(given: string, config: ClusterConfig): string {
   const isBackedUp = mounts.includes(mountPointOf(config, path) ?? '') && !mounts.includes(path);
   if (!isBackedUp || /\p{Cc}/u.test(path))
     throw inputError('restore', t('--path {path}: must be a file or directory under {mount}', {path: given, mount}));
-  if (`${slurmPaths(config).state}/`.startsWith(`${path}/`))
+  if (isWithin(slurmPaths(config).state, path))
     throw inputError(
       'restore',
       t('--path {path}: this path contains the Slurm state, which must be restored as a service', {path: given}),

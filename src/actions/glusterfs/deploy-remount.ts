@@ -6,7 +6,8 @@ import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {render} from '../render.ts';
-import {check, step} from '../step.ts';
+import {step} from '../step.ts';
+import {runRemountService} from '../storage/remount-service.ts';
 import {readyUnit} from './deploy-mount.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 
@@ -47,18 +48,6 @@ export function remountSteps(
       {script, partOf},
       '0644',
     ),
-    step({
-      stage,
-      on,
-      title: t('start the remount service'),
-      operation: {kind: 'unit', unit: remountUnit, state: 'started', enabled: true, clears: [remountMark]},
-      after: [check('unit-active', {unit: remountUnit})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the remount service if it changed'),
-      operation: {kind: 'restart', unit: remountUnit, mark: remountMark, how: 'restart'},
-    }),
+    ...runRemountService(stage, on, remountName),
   ];
 }

@@ -23,7 +23,7 @@ import {firstController} from './first-controller.ts';
 import {commandSucceeds, stateCopyTimeoutMs} from './lease/command.ts';
 import {slurmPaths} from './paths.ts';
 import {withConfiguredStateLocation} from './predicted-state-location.ts';
-import {stopSlurm} from './stop.ts';
+import {stopSlurmControllers} from './stop.ts';
 
 type Context = ActionContext<unknown>;
 
@@ -106,12 +106,7 @@ function moveStages(context: Context, {on, from, isShared}: Source): PlanFragmen
         operation: verifyCommand(shellProgram('slurm/record-queue', bin, jobsFile)),
       },
     ]),
-    stageFragment(
-      'slurm-move-stop',
-      t('stop the Slurm controllers'),
-      stopSlurm({...context, input: {}}).steps.filter(({stage}) => stage === 'stop-slurmctld'),
-      {mode: 'rolling'},
-    ),
+    stopSlurmControllers('slurm-move-stop', context),
     stageFragment('slurm-move-copy', copyTitle, [
       {
         on,

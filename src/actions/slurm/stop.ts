@@ -5,6 +5,7 @@ import type {Stage} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
+import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
@@ -36,4 +37,10 @@ export function stopSlurm({snapshot, config}: ActionContext<StopInput>): StopPar
     blockers: [],
     decidedBy: {},
   };
+}
+
+/** A stage that stops only the slurmctld daemons, for a plan that replaces or moves their state. */
+export function stopSlurmControllers(stageId: string, context: ActionContext<unknown>): PlanFragment {
+  const steps = stopSlurm({...context, input: {}}).steps.filter(({stage}) => stage === controllersStage.id);
+  return stageFragment(stageId, controllersStage.title, steps, {mode: 'rolling'});
 }

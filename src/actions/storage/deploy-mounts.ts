@@ -11,10 +11,10 @@ import {packageStep} from '../package-step.ts';
 import {type HostStep, unassignedStage} from '../plan-fragment.ts';
 import {render} from '../render.ts';
 import {check} from '../step.ts';
+import {runRemountService} from './remount-service.ts';
 
-export const remountUnit = 'hpcha-keep-mounted.service';
 const remountScript = '/usr/local/lib/hpcha/keep-mounted';
-const remountMark = 'hpcha-keep-mounted';
+const remountName = 'hpcha-keep-mounted';
 const gateScript = '/usr/local/lib/hpcha/wait-for-site-mounts';
 const gateDropIn = '/etc/systemd/system/slurmd.service.d/hpcha-site-mounts.conf';
 
@@ -69,19 +69,9 @@ function remountSteps(on: HostName, mounts: readonly SiteMount[]): readonly Host
   const script = render('storage/keep-mounted.sh', {paths: mounts.map(({path}) => path)});
   const unit = render('storage/keep-mounted.service', {script: remountScript});
   return [
-    writeStep(unassignedStage, on, remountScript, script, [remountMark], '0755'),
-    writeStep(unassignedStage, on, `/etc/systemd/system/${remountUnit}`, unit, [remountMark]),
-    {
-      on,
-      title: t('start the remount service'),
-      operation: {kind: 'unit', unit: remountUnit, state: 'started', enabled: true, clears: [remountMark]},
-      after: [check('unit-active', {unit: remountUnit})],
-    },
-    {
-      on,
-      title: t('restart the remount service if it changed'),
-      operation: {kind: 'restart', unit: remountUnit, mark: remountMark, how: 'restart'},
-    },
+    writeStep(unassignedStage, on, remountScript, script, [remountName], '0755'),
+    writeStep(unassignedStage, on, `/etc/systemd/system/${remountName}.service`, unit, [remountName]),
+    ...runRemountService(unassignedStage, on, remountName),
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import {isLoginNode} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {homesDirectory, hostsOfMount, siteMountOf, siteMounts, siteMountsOn} from '../../config/storage.ts';
+import {homesDirectory, siteMountOf, siteMounts, siteMountsOn} from '../../config/storage.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {homeSteps} from '../host/deploy-site.ts';
@@ -17,7 +17,7 @@ export function siteStorage(snapshot: Snapshot, config: ClusterConfig): PlanFrag
   const hosts = hostnames(plannedHosts(snapshot, config)).filter((host) => siteMountsOn(config, host).length > 0);
   const slurmdHosts = new Set(hostnames(plannedComputeNodes(snapshot, config).filter((node) => !isLoginNode(node))));
   const homesMount = siteMountOf(config, homesDirectory(config));
-  const homeHosts = homesMount === undefined ? [] : hostsOfMount(config, homesMount).slice(0, 1);
+  const homeHosts = homesMount === undefined ? [] : hosts.slice(0, 1);
   return inSequence(
     stageFragment(
       'storage-mount',

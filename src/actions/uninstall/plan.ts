@@ -3,7 +3,7 @@
 
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
 import {controllerNamed, hostNamed} from '../../config/hosts.ts';
-import {siteMounts} from '../../config/storage.ts';
+import {isWithin, siteMounts} from '../../config/storage.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
@@ -84,7 +84,7 @@ function blockers({snapshot, config, input}: Context, hosts: readonly HostName[]
   const {mount_point, volume_name} = config.storage.gluster;
   const deletesVolume = input.purge && input.formerHost === undefined;
   const backups = [config.backup.path, config.backup.repository];
-  const path = backups.find((each) => `${each}/`.startsWith(`${mount_point}/`));
+  const path = backups.find((each) => isWithin(each ?? '', mount_point));
   if (deletesVolume && path !== undefined) return [criticalFinding('UninstallBackupsOnVolume', {path})];
   return hosts.flatMap((host): readonly Finding[] => {
     const survey = surveyOf(snapshot, host);
