@@ -8,7 +8,7 @@ import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {exitsZero} from '../command-operations.ts';
+import {exitsZero, shellProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {blocker, brickName, brickTable, healTimeoutMs, observedVolume, refused, type Volume} from './volume.ts';
 
@@ -84,7 +84,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
         title: t('commit reset-brick for {brick}', {brick: name}),
         operation: {
           kind: 'exec',
-          argv: gluster('reset-brick', volume.name, name, name, 'commit', 'force'),
+          argv: shellProgram('members/gluster', 'volume', 'reset-brick', volume.name, name),
           unless: neverMatches,
         },
         after: [check('gluster-bricks-online', {volume: volume.name, bricks: volume.bricks.length})],

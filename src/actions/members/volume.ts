@@ -241,10 +241,7 @@ function brickCommands({config, emptiedBricks, removedBricks, addedHosts}: Pool)
   const replica = ['replica', String(brickOwners(config).length)];
   const add = (bricks: readonly string[]) =>
     bricks.length === 0 ? [] : [['add-brick', ...replica, ...(arbiter ? ['arbiter', '1'] : []), ...bricks, 'force']];
-  const resets = emptiedBricks.map(brickName).flatMap((name) => [
-    ['reset-brick', name, 'start'],
-    ['reset-brick', name, name, 'commit', 'force'],
-  ]);
+  const resets = emptiedBricks.map((brick) => ['reset-brick', brickName(brick)]);
   const added = addedHosts.map((host) => `${host}:${brick_path}`);
   const [removed] = removedBricks.map(brickName);
   const [replacement, ...further] = added;
