@@ -71,8 +71,16 @@ describe('move-slurm-state', () => {
     ]);
   });
 
+  it('starts no slurmctld on a controller that sees another directory than the one that copied', () => {
+    const starts = planOf(move(withStateAt('/old/state'))).steps.filter(({stage}) => stage === 'slurm-move-start');
+    const seesMove = {name: 'slurm-sees-same-link', args: {path: '/old/state', as: 'server1'}};
+    expect(starts.length).toBeGreaterThan(0);
+    for (const {before} of starts) expect(before).toContainEqual(expect.objectContaining(seesMove));
+  });
+
   it('is refused if the state is in its place, or in the state stores', () => {
-    expect(codesOf(move(withStateAt('/nas/slurm/state')))).toEqual(['SlurmStateInPlace@cluster']);
+    for (const path of ['/nas/slurm/state', '/nas/slurm/state/'])
+      expect(codesOf(move(withStateAt(path)))).toEqual(['SlurmStateInPlace@cluster']);
     expect(codesOf(move({...withStateAt('/old/state'), config: onSiteStorage(3)}))).toEqual([
       'SlurmStateInStores@cluster',
     ]);

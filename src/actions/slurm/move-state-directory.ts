@@ -15,6 +15,7 @@ import {extendSetup} from '../extension-points.ts';
 import {hostnames} from '../hostnames.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {planSetup} from '../setup.ts';
+import {check} from '../step.ts';
 import {mountChecks} from '../storage/mount-checks.ts';
 import {timeouts} from '../timeouts.ts';
 import {slurmControl} from './control.ts';
@@ -75,9 +76,9 @@ function findSource(snapshot: Snapshot, config: ClusterConfig): Source | undefin
     .toSorted((a, b) => Number(b === inControl) - Number(a === inControl))
     .flatMap((on) => {
       const facts = readingValue(readingOf(snapshot, 'slurm', on));
-      const from = facts?.conf?.stateSaveLocation ?? null;
+      const from = facts?.conf?.stateSaveLocation?.replace(/\/+$/, '') ?? null;
       if (from === null || from === slurmPaths(config).state) return [];
-      return {on, from: from.replace(/\/+$/, ''), isShared: isSharedFileSystem(facts?.stateLocation?.fstype)};
+      return {on, from, isShared: isSharedFileSystem(facts?.stateLocation?.fstype)};
     })[0];
 }
 
@@ -89,9 +90,11 @@ function moveStages(context: Context, {on, from, isShared}: Source): PlanFragmen
   const awaitTitle = t('wait until {path} is seen as a link', {path: from});
   // A slurmctld that found no state would start with an empty queue.
   const hasState = commandSucceeds(['test', '-e', `${from}/job_state`]);
+  // One that still had the old directory cached would save its state there, where no other controller reads it.
+  const seesMove = check('slurm-sees-same-link', {path: from, as: on});
   const starts = controllerSteps(config, firstController(snapshot, config))
     .filter((start) => isShared || start.on === on)
-    .map((start) => ({...start, before: [hasState]}));
+    .map((start) => ({...start, before: [hasState, seesMove]}));
   return inSequence(
     stageFragment('slurm-move-check', t('check both state directories'), [
       {
@@ -115,7 +118,6 @@ function moveStages(context: Context, {on, from, isShared}: Source): PlanFragmen
         timeoutMs: stateCopyTimeoutMs,
       },
     ]),
-    // A client that has cached the old directory would still write to it under its new name.
     stageFragment(
       'slurm-move-seen',
       awaitTitle,
@@ -123,7 +125,7 @@ function moveStages(context: Context, {on, from, isShared}: Source): PlanFragmen
         on: host,
         title: awaitTitle,
         operation: waitOnly,
-        after: [commandSucceeds(['test', '-L', from])],
+        after: [seesMove],
         timeoutMs: timeouts.unit,
       })),
     ),

@@ -153,6 +153,22 @@ async function queueHas(context: CheckContext, args: Args, signal: AbortSignal):
   );
 }
 
+/**
+ * Arguments: `path`, `as` (a host). Holds if both hosts see the same link there, or both see no link. A client of a
+ * shared file system can still have a renamed directory cached under its old name.
+ */
+async function seesSameLink(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
+  const path = textArg(args, 'path');
+  const argv = ['find', path, '-maxdepth', '0', '-printf', '%y %l'] as const;
+  const seenBy = (host: string): Promise<Output> => context.inspector(host).inspect(argv, {timeoutMs: 10_000}, signal);
+  const [own, reference] = await Promise.all([seenBy(context.host), seenBy(textArg(args, 'as'))]);
+  const failed = [own, reference].find(({exitCode}) => exitCode !== 0);
+  if (failed !== undefined) return unknown(firstOutputLine(failed));
+  return own.stdout === reference.stdout
+    ? holds(true, path)
+    : no(t('{host} still has the previous {path} cached. Mount its file system again.', {host: context.host, path}));
+}
+
 export const slurmChecks = {
   ...slurmLeaseChecks,
   'munge-works': mungeWorks,
@@ -163,4 +179,5 @@ export const slurmChecks = {
   'slurm-heartbeat-by': heartbeatBy,
   'slurm-nodes-usable': nodesUsable,
   'slurm-queue-has': queueHas,
+  'slurm-sees-same-link': seesSameLink,
 } satisfies CheckGroup;
