@@ -98,7 +98,8 @@ async function readStatus(io: CliIo, options: CommandOptions): Promise<number> {
     const argv = process.argv.slice(2);
     if (keeper !== null && io.env['HPCHA_KEEPER'] !== undefined)
       return keeper.runKeeper(argv, io, deps, options, settings);
-    let exitCode = await runStatus(deps, settings);
+    // The operator has been waiting since the process started, which can take seconds on a busy controller.
+    let exitCode = await runStatus(deps, settings, 0);
     if (exitCode === 0) await keeper?.startKeeper(argv, io);
     while (options.watch && (await pause(refreshIntervalMs, io.signal))) {
       if (!options.json && !settings.oldJson) io.stdout('\n');

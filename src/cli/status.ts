@@ -46,12 +46,16 @@ export type StatusOptions = {
 };
 
 /** Prints the status and resolves to its exit code: 0 ok, 1 warning, 2 critical or 3 unknown. */
-export async function runStatus(deps: StatusDeps, options: StatusOptions): Promise<0 | 1 | 2 | 3> {
+export async function runStatus(
+  deps: StatusDeps,
+  options: StatusOptions,
+  startedAt = performance.now(),
+): Promise<0 | 1 | 2 | 3> {
   const named = options.service === undefined ? undefined : serviceNamed(options.service);
   const only = options.oldJson === true ? undefined : named;
   const probes = only === undefined ? statusProbes : probesForService(only);
   const [result, earlierDrills] = await Promise.all([
-    readTwice(probes, collectDeps(deps, options), deps.signal),
+    readTwice(probes, collectDeps(deps, options), deps.signal, startedAt),
     readEarlierDrills(deps.config.cluster.name, deps.env),
   ]);
   const judgement = withEarlierDrillFindings(

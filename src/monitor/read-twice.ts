@@ -21,33 +21,38 @@ const firstReadMs = 6_000;
 const secondReadAfterLossMs = 1_000;
 /**
  * The deadline of both collections while a controller is unreachable. `status` must finish within 6 s, and a failover
- * keeps the CPUs busy, so a second remains for judging, printing and disconnecting.
+ * keeps the CPUs busy, so more than a second remains for judging, printing and disconnecting.
  */
-const bothAfterLossUntilMs = 5_000;
+const bothAfterLossUntilMs = 4_700;
 /** The second collection always gets this long, because only a second sample confirms a problem. */
 const shortestSecondReadMs = 250;
 /**
  * The deadline of the first collection while a controller is unreachable. Its failure blocks commands on the others for
  * a while, such as a mount until Gluster's ping-timeout, or a ping of slurmctld.
  */
-const afterLossUntilMs = 4_200;
+const afterLossUntilMs = 4_000;
+/** The first collection gets this long even after a slow start of the program, or it would read too little. */
+const shortestFirstReadMs = 2_500;
 
 /** The probes that provide the peers' evidence about an unreachable controller. */
 const peerEvidenceProbes: readonly ProbeId[] = ['reach', ...essentialServices];
 
 export type JudgedSnapshot = {readonly judgement: Judgement; readonly snapshot: Snapshot};
 
-/** Collects and judges. If there is a problem, repeats the affected probes and judges both snapshots together. */
+/**
+ * Collects and judges. If there is a problem, repeats the affected probes and judges both snapshots together. The
+ * deadlines count from `startedAt`, a value of `performance.now()`. A command passes 0 to include its own start-up.
+ */
 export async function readTwice(
   probes: readonly ProbeId[],
   deps: CollectDeps,
   signal: AbortSignal,
+  startedAt = performance.now(),
 ): Promise<JudgedSnapshot> {
-  const startedAt = performance.now() - startUpMs();
   const elapsedMs = (): number => performance.now() - startedAt;
   const first = await collect(
     probes,
-    {timeoutMs: firstReadMs, ...deps, afterLossUntilMs: afterLossUntilMs - elapsedMs()},
+    {timeoutMs: firstReadMs, ...deps, afterLossUntilMs: Math.max(shortestFirstReadMs, afterLossUntilMs - elapsedMs())},
     signal,
   );
   const judged = judge({snapshot: first, config: deps.config, history: []});
@@ -72,12 +77,6 @@ export function timeoutAfterLossMs(elapsedMs: number): number {
 
 function isAnyUnreachable({controllers}: Judgement): boolean {
   return Object.values(controllers).some((controller) => controller.reach === 'lost');
-}
-
-/** The 6 s include the program's start-up, which can take a second under load. Returns 0 in a long-running process. */
-function startUpMs(): number {
-  const uptimeMs = process.uptime() * 1000;
-  return uptimeMs < 2000 ? Math.min(uptimeMs, 1200) : 0;
 }
 
 /** These findings are `info` after one sample, and more severe if a second sample confirms them. */

@@ -5,8 +5,8 @@ import {timeoutAfterLossMs} from '../../src/monitor/read-twice.ts';
 
 it.each([
   [3000, 1000],
-  [4300, 700],
-  [4700, 300],
+  [4000, 700],
+  [4400, 300],
   [5200, 250],
 ])('after %i ms of the first collection, the second gets %i ms', (elapsedMs, timeoutMs) => {
   expect(timeoutAfterLossMs(elapsedMs)).toBe(timeoutMs);
