@@ -182,6 +182,7 @@ const rooms: Readonly<Record<string, Room>> = {
 /** What every room may use: pure functions of the configuration, and the texts of templates and programs. */
 const pureConfig = new Set([
   'config/hosts.ts',
+  'config/networks.ts',
   'config/public-config.ts',
   'config/slurm-options.ts',
   'config/spellings.ts',

@@ -54,8 +54,8 @@ async function runBackupList(io: CliIo, options: CommandOptions, input: ActionIn
 function addLifecycleCommands(program: Command, bind: Bind): void {
   const node = program.command('node');
   const commands = [
-    ['add', node.command('add <hosts>').option('--address <ip>').option('--like <host>')],
-    ['replace', node.command('replace <host>').option('--with <name>').option('--address <ip>')],
+    ['add', withAddresses(node.command('add <hosts>')).option('--like <host>')],
+    ['replace', withAddresses(node.command('replace <host>').option('--with <name>'))],
     ['remove', node.command('remove <hosts>')],
   ] as const;
   for (const [verb, command] of commands)
@@ -137,4 +137,8 @@ function usage(form: ActionForm, what: Text): HpchaError {
     what,
     hint: t('see hpcha-tui {command} --help', {command: form.id}),
   });
+}
+
+function withAddresses(command: Command): Command {
+  return command.option('--address <ip>').option('--storage-address <ip>').option('--public-address <ip>');
 }

@@ -239,7 +239,11 @@ async function chooseVipAndVolume(
     if (chosen === undefined) throw new HpchaError({code: 'usage', where: 'discover', what, hint: `--${flag} …`});
     return chosen;
   };
-  const addresses = firstHostWith(members, 'keepalived')?.inventory.vrrp.flatMap((each) => each.addresses) ?? [];
+  const instances = firstHostWith(members, 'keepalived')?.inventory.vrrp ?? [];
+  // The other addresses of the chosen instance become additional VIPs.
+  const addresses = instances.flatMap((each) =>
+    options.vip === undefined ? each.addresses.slice(0, 1) : each.addresses,
+  );
   const volumes = firstHostWith(members, 'glusterfs')?.volumes.map(({name}) => name) ?? [];
   return {
     vip: await choose('vip', addresses),

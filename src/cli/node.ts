@@ -6,6 +6,7 @@ import {addHostToText, removeHostsFromText, replaceHostInText} from '../config/e
 import {findConfig} from '../config/find-config.ts';
 import {controllerNamed, hostNamed} from '../config/hosts.ts';
 import {loadConfig} from '../config/load.ts';
+import type {HostAddresses} from '../config/networks.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import {concat} from '../core/message.ts';
@@ -97,7 +98,17 @@ function add(config: ClusterConfig, hostname: string, options: CommandOptions): 
   const like = requireKnownHosts(config, requiredText('node', 'like', options['like']));
   if (more.length > 0 && controllerNamed(config, like) !== undefined)
     throw inputError('node', t('controllers can only be added or removed one at a time'));
-  return {comes: hostname, goes: '', edit: (text) => addHostToText(text, config, {hostname, ip_address}, like)};
+  if (hostNamed(config, like)?.storage_address !== undefined)
+    requiredText('node', 'storage-address', options['storageAddress']);
+  const host = {hostname, ip_address, ...otherAddresses(options)};
+  return {comes: hostname, goes: '', edit: (text) => addHostToText(text, config, host, like)};
+}
+
+function otherAddresses({storageAddress, publicAddress}: CommandOptions): Omit<HostAddresses, 'ip_address'> {
+  return {
+    ...(storageAddress !== undefined && {storage_address: String(storageAddress)}),
+    ...(publicAddress !== undefined && {public_address: String(publicAddress)}),
+  };
 }
 
 /** Reports all missing options together, with an example that uses a host of this cluster. */
@@ -114,7 +125,8 @@ function requireAddOptions({nodes}: ClusterConfig, hostname: string, options: Co
 
 function replace(config: ClusterConfig, old: string, options: CommandOptions): Change {
   const hostname = String(options['with'] ?? old);
-  if (hostname === old && options['address'] !== undefined)
+  const addresses = otherAddresses(options);
+  if (hostname === old && (options['address'] !== undefined || Object.keys(addresses).length > 0))
     throw inputError('node', t('a replacement with a new IP address also needs a new host name'), '--with NAME');
   if (hostname === old) return {comes: requireKnownHosts(config, old), goes: ''};
   if (hostNamed(config, old) === undefined && controllerNamed(config, hostname) !== undefined)
@@ -127,7 +139,11 @@ function replace(config: ClusterConfig, old: string, options: CommandOptions): C
       `hpcha-tui node add ${hostname} --like ${old} --address …; hpcha-tui node remove ${old}`,
     );
   const ip_address = String(options['address'] ?? controller.ip_address);
-  return {comes: hostname, goes: old, edit: (text) => replaceHostInText(text, old, {hostname, ip_address})};
+  return {
+    comes: hostname,
+    goes: old,
+    edit: (text) => replaceHostInText(text, old, {hostname, ip_address, ...addresses}),
+  };
 }
 
 function remove(config: ClusterConfig, hosts: string): Change {

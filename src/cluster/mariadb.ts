@@ -1,6 +1,7 @@
 // The Galera cluster as its members report it: which respond, which are Primary, and their state UUIDs and views.
 
 import {controllersWith} from '../config/hosts.ts';
+import {replicationAddress} from '../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {GaleraFacts} from '../core/facts/galera.ts';
 import type {Reading} from '../core/reading.ts';
@@ -120,7 +121,7 @@ export function mainView(view: GaleraView): PrimaryView | undefined {
 }
 
 export function viewIncludes(view: PrimaryView, controller: ControllerConfig): boolean {
-  return view.incoming.includes(controller.ip_address) || view.incoming.includes(controller.hostname);
+  return view.incoming.includes(replicationAddress(controller)) || view.incoming.includes(controller.hostname);
 }
 
 /** The controller that runs the arbitrator, or undefined if none is needed or no controller is free for it. */

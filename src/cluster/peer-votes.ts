@@ -1,6 +1,7 @@
 // Evidence about an unreachable controller from the other controllers: ping, Galera, Slurm and Gluster.
 
 import {controllersWith} from '../config/hosts.ts';
+import {replicationAddress} from '../config/networks.ts';
 import type {Text} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
@@ -45,7 +46,7 @@ export function galeraVotes(given: Observed, host: HostName): readonly Vote[] {
     // An arbitrator announces no address, so only its absence can be detected.
     if (subject === arbitrator && countMembersWithoutAddress(reading.value.status) > 0) return [];
     const incoming = incomingHosts(reading.value.status);
-    const isMember = incoming.includes(subject.ip_address) || incoming.includes(subject.hostname);
+    const isMember = incoming.includes(replicationAddress(subject)) || incoming.includes(subject.hostname);
     // A member that has not announced its address yet (`AUTO`) may be this one, so its absence proves nothing.
     if (!isMember && (reading.value.status['wsrep_incoming_addresses'] ?? '').includes('AUTO')) return [];
     return [

@@ -1,6 +1,7 @@
 // Evidence about an unreachable controller from Redis replication, the cluster bus and the sentinels.
 
 import {controllersWith} from '../config/hosts.ts';
+import {replicationAddress} from '../config/networks.ts';
 import type {ControllerConfig} from '../config/schema.ts';
 import type {RedisInstanceFacts, SentinelFacts} from '../core/facts/redis.ts';
 import type {HostName} from '../core/service.ts';
@@ -39,7 +40,7 @@ function instanceOpinions(instance: RedisInstanceFacts, subject: ControllerConfi
 }
 
 function isSubject(name: string | undefined, subject: ControllerConfig): boolean {
-  return name === subject.ip_address || name === subject.hostname;
+  return name === replicationAddress(subject) || name === subject.hostname;
 }
 
 /** What a master reports about its replicas: `slave0:ip=…,port=…,state=online,offset=…,lag=…`. */

@@ -1,6 +1,7 @@
 // The controllers of one service with their readings, so that every rule about the service uses the same list.
 
 import {controllersWith} from '../config/hosts.ts';
+import {replicationAddress} from '../config/networks.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import type {Instant, Reading} from '../core/reading.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
@@ -28,7 +29,7 @@ export function serviceHosts<S extends ManagedService>(
     const seen = reading.kind === 'seen' ? reading : null;
     return {
       host: controller.hostname,
-      address: controller.ip_address,
+      address: service === 'redis' || service === 'mariadb' ? replicationAddress(controller) : controller.ip_address,
       reading,
       facts: seen?.value ?? null,
       at: seen?.at ?? null,

@@ -3,6 +3,7 @@
 import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {checkHosts} from './check-hosts.ts';
 import {checkLoginNodes} from './check-login-nodes.ts';
+import {checkNetworks} from './check-networks.ts';
 import {checkPlaceholders, checkSecrets} from './check-secrets.ts';
 import {checkDataServices} from './check-services.ts';
 import {checkSite} from './check-site.ts';
@@ -23,6 +24,7 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   };
   const locations = hostLocations(source);
   checkHosts(config, locations, report);
+  checkNetworks(config, locations, report);
   checkTrustedHosts(config, report);
   checkLoginNodes(config, locations, report);
   checkDataServices(config, report);

@@ -6,6 +6,7 @@ import {shortName} from '../core/short-name.ts';
 import {allOf, t} from '../text/phrases.ts';
 import {controllersWith, isController} from './hosts.ts';
 import type {Locations, Report} from './message.ts';
+import {addressesByRole, addressKeys, allVips} from './networks.ts';
 import {defaultPriority} from './resolve.ts';
 import type {ClusterConfig} from './schema.ts';
 
@@ -40,25 +41,26 @@ function checkDuplicates(config: ClusterConfig, locations: Locations, report: Re
       );
     }
     names.set(comparableName(host.hostname), host.hostname);
-    const holder = addresses.get(host.ip_address);
-    if (holder !== undefined) {
-      report(
-        'error',
-        [...path, 'ip_address'],
-        t('{address} is also the IP address of {host}', {address: host.ip_address, host: holder}),
-        t('give every host a unique IP address'),
-      );
+    for (const {network, address} of addressesByRole(host)) {
+      const holder = addresses.get(address);
+      if (holder !== undefined)
+        report(
+          'error',
+          [...path, addressKeys[network]],
+          t('{address} is also the IP address of {host}', {address, host: holder}),
+          t('give every host a unique IP address'),
+        );
+      addresses.set(address, host.hostname);
     }
-    addresses.set(host.ip_address, host.hostname);
   }
-  const holder = addresses.get(config.network.vip);
-  if (holder !== undefined) {
-    report(
-      'error',
-      ['network', 'vip'],
-      t('{address} is the IP address of {host}', {address: config.network.vip, host: holder}),
-      t('choose an unused IP address for the VIP'),
-    );
+  for (const [index, address] of allVips(config).entries()) {
+    const holder = addresses.get(address);
+    const path = index === 0 ? ['network', 'vip'] : ['network', 'additional_vips', index - 1, 'address'];
+    const hint = t('choose an unused IP address for the VIP');
+    if (holder !== undefined)
+      report('error', path, t('{address} is the IP address of {host}', {address, host: holder}), hint);
+    else if (allVips(config).indexOf(address) < index)
+      report('error', path, t('{path} is listed twice', {path: address}), hint);
   }
 }
 
@@ -92,9 +94,11 @@ function checkVip(config: ClusterConfig, locations: Locations, report: Report): 
   checkVipSubnet(config, report);
 }
 
-/** The file has only one subnet of each controller, and the prefix /32 says nothing about the VIP's subnet. */
+/** The file may not list every subnet of a controller, and the prefix /32 says nothing about the VIP's subnet. */
 function checkVipSubnet(config: ClusterConfig, report: Report): void {
-  const addresses = controllersWith(config, 'keepalived').map(({ip_address}) => ip_address);
+  const addresses = controllersWith(config, 'keepalived')
+    .flatMap(addressesByRole)
+    .map(({address}) => address);
   const {vip, vip_prefix: prefix, interface: device} = config.network;
   if (addresses.length === 0 || prefix === 32 || addresses.some((each) => sameNetwork(each, vip, prefix))) return;
   const networks = [...new Set(addresses.map((each) => `${networkOf(each, prefix)}/${prefix}`))].join(', ');

@@ -6,7 +6,14 @@ import type {Locations, Report} from './message.ts';
 import type {ClusterConfig} from './schema.ts';
 
 /** Every other key describes the node for slurm.conf, which does not list login nodes. */
-const keysOfLoginNodes: readonly string[] = ['hostname', 'ip_address', 'aliases', 'node_type', 'ssh'];
+const keysOfLoginNodes: readonly string[] = [
+  'hostname',
+  'ip_address',
+  'storage_address',
+  'aliases',
+  'node_type',
+  'ssh',
+];
 
 export function checkLoginNodes(config: ClusterConfig, locations: Locations, report: Report): void {
   for (const node of config.nodes.compute_nodes.filter(isLoginNode)) {

@@ -5,9 +5,11 @@ import {isMap, isSeq, parseDocument} from 'yaml';
 import type {HostName} from '../core/service.ts';
 import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {controllerNamed, rangesWithout, withoutHosts} from './hosts.ts';
+import type {HostAddresses} from './networks.ts';
+import {addressesInRange} from './node-range.ts';
 import type {ClusterConfig} from './schema.ts';
 
-type Host = {readonly hostname: HostName; readonly ip_address: string};
+type Host = HostAddresses & {readonly hostname: HostName};
 
 /** Adds a host as a copy of the entry of `like`. A new controller gets the lowest priority. */
 export function addHostToText(text: string, config: ClusterConfig, host: Host, like: HostName): string {
@@ -15,6 +17,8 @@ export function addHostToText(text: string, config: ClusterConfig, host: Host, l
   const list = controllerNamed(config, like) === undefined ? 'compute_nodes' : 'controllers';
   const model = entries(document, list).find((each) => namesIn(each).includes(like));
   const {
+    storage_address: _storage,
+    public_address: _public,
     aliases: _aliases,
     vip_owner: _owner,
     ssh: _ssh,
@@ -32,7 +36,7 @@ export function addHostToText(text: string, config: ClusterConfig, host: Host, l
   return document.toString({lineWidth: 0});
 }
 
-export function replaceHostInText(text: string, old: HostName, {hostname, ip_address}: Host): string {
+export function replaceHostInText(text: string, old: HostName, host: Host): string {
   const document = parseDocument(text);
   for (const entry of [
     ...entries(document, 'controllers'),
@@ -40,8 +44,9 @@ export function replaceHostInText(text: string, old: HostName, {hostname, ip_add
     document.getIn(['nodes', 'witness']),
   ]) {
     if (!isMap(entry) || entry.get('hostname') !== old) continue;
-    entry.set('hostname', hostname);
-    entry.set('ip_address', ip_address);
+    const isComputeEntry = entries(document, 'compute_nodes').includes(entry);
+    const {hostname, ip_address} = host;
+    for (const [key, value] of Object.entries(isComputeEntry ? {hostname, ip_address} : host)) entry.set(key, value);
     entry.delete('aliases');
   }
   return document.toString({lineWidth: 0});
@@ -63,8 +68,8 @@ export function removeHostsFromText(text: string, config: ClusterConfig, hosts: 
       return rangesWithout([written], removed).map((hostname) => {
         if (hostname === written) return entry;
         const [firstName] = expandHostlist(hostname);
-        const {ip_address, aliases} = config.nodes.compute_nodes.find((node) => node.hostname === firstName) ?? {};
-        return document.createNode({...entry.toJS(document), hostname, ip_address, ...(aliases && {aliases})});
+        const first = config.nodes.compute_nodes.find((node) => node.hostname === firstName);
+        return document.createNode({...entry.toJS(document), hostname, ...(first && addressesInRange(first, 0))});
       });
     });
   }

@@ -4,6 +4,7 @@ import {memoizeByObject} from '../core/memoize.ts';
 import type {HostName, ManagedService} from '../core/service.ts';
 import {type Gpus, parseGpus, sameKey} from '../core/slurm-conf.ts';
 import {compressHostlist, expandHostlist} from '../core/slurm-hostlist.ts';
+import {glusterName, replicationAddress} from './networks.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig, SlurmNodeConfig} from './schema.ts';
 import {ipv4} from './value-schemas.ts';
 
@@ -73,9 +74,23 @@ export function brickControllers(config: ClusterConfig): readonly ControllerConf
 /** Finds a controller by any name or address that a service may use for it. */
 export function controllerNamed(config: ClusterConfig, name: string): ControllerConfig | undefined {
   const wanted = name.toLowerCase();
-  return config.nodes.controllers.find(({hostname, ip_address, aliases = []}) =>
-    [hostname, ip_address, ...aliases].some((each) => each.toLowerCase() === wanted),
+  return config.nodes.controllers.find((host) =>
+    [host.hostname, glusterName(host), host.ip_address, replicationAddress(host), ...(host.aliases ?? [])].some(
+      (each) => each.toLowerCase() === wanted,
+    ),
   );
+}
+
+/** A name that is not a controller's is returned unchanged. */
+export function replicationAddressOf(config: ClusterConfig, name: HostName): string {
+  const controller = controllerNamed(config, name);
+  return controller === undefined ? name : replicationAddress(controller);
+}
+
+/** A name that is not a controller's is returned unchanged. */
+export function glusterNameOf(config: ClusterConfig, name: HostName): HostName {
+  const controller = controllerNamed(config, name);
+  return controller === undefined ? name : glusterName(controller);
 }
 
 /** The controllers that monitor the cluster for the portal and for alerts: those with web services, and the witness. */
@@ -164,8 +179,12 @@ export function clusterAddresses({nodes}: ClusterConfig): readonly string[] {
   return addressesOf([...nodes.controllers, ...nodes.compute_nodes]);
 }
 
-/** Every address from which these hosts may connect, such as their addresses in a storage network. */
+/** Every address from which these hosts may connect to a service. A public address is never among them. */
 export function addressesOf(hosts: readonly (ControllerConfig | ComputeNodeConfig)[]): readonly string[] {
   const isAddress = (alias: string): boolean => ipv4.safeParse(alias).success;
-  return [...new Set(hosts.flatMap(({ip_address, aliases = []}) => [ip_address, ...aliases.filter(isAddress)]))];
+  return [
+    ...new Set(
+      hosts.flatMap((host) => [host.ip_address, replicationAddress(host), ...(host.aliases ?? []).filter(isAddress)]),
+    ),
+  ];
 }

@@ -17,26 +17,39 @@ const trustedBlock = z
   // ufw lists a single address without its prefix length.
   .transform((block) => block.replace(/\/32$/, ''));
 
+const prefixLength = z.int().min(8).max(32).default(24);
+const interfaceName = z.string().regex(/^[A-Za-z0-9_.:@-]{1,15}$/);
+
+const additionalVip = z.strictObject({
+  address: ipv4.describe('An unused IPv4 address.'),
+  prefix: prefixLength.describe('Prefix length of its subnet.'),
+  interface: interfaceName
+    .optional()
+    .describe('Its network interface. Default: the interface that has an address in its subnet.'),
+});
+
 export const networkSchema = z.strictObject({
   vip: ipv4.describe(
     "Virtual IP address (VIP) that clients connect to. It must be an unused address in the controllers' subnet, or in the subnet of network.interface.",
   ),
-  vip_prefix: z
-    .int()
-    .min(8)
-    .max(32)
-    .default(24)
-    .describe("Prefix length of the VIP's subnet. A netmask such as 255.255.255.0 is also accepted."),
+  vip_prefix: prefixLength.describe(
+    "Prefix length of the VIP's subnet. A netmask such as 255.255.255.0 is also accepted.",
+  ),
   vip_ssh_port: port
     .optional()
     .describe(
       'On this port of the VIP, usually 22, every controller presents the same SSH host key, so that a failover causes no warning. Default: the VIP presents the key of the controller that holds it.',
     ),
-  interface: z
-    .string()
-    .regex(/^[A-Za-z0-9_.:@-]{1,15}$/)
+  interface: interfaceName
     .optional()
-    .describe("Network interface for the VIP. Default: the interface that has the controller's ip_address."),
+    .describe(
+      "Network interface for the VIP. Default: the interface that has the controller's address in the VIP's subnet.",
+    ),
+  additional_vips: z
+    .array(additionalVip)
+    .max(16)
+    .optional()
+    .describe('More VIPs, usually in other networks. They are always on the controller that holds network.vip.'),
   vrid: z
     .int()
     .min(1)

@@ -4,12 +4,17 @@ import {addressAfter} from '../core/ipv4.ts';
 import {isDeepEqual} from '../core/plan-equality.ts';
 import {compressHostlist, expandHostlist} from '../core/slurm-hostlist.ts';
 
-type Addresses = {readonly ip_address: string; readonly aliases?: string[] | undefined};
+type Addresses = {
+  readonly ip_address: string;
+  readonly storage_address?: string | undefined;
+  readonly aliases?: string[] | undefined;
+};
 
 /** The addresses of the node that comes `position` places after the first one of a range. */
-export function addressesInRange({ip_address, aliases}: Addresses, position: number): Addresses {
+export function addressesInRange({ip_address, storage_address, aliases}: Addresses, position: number): Addresses {
   return {
     ip_address: addressAfter(ip_address, position),
+    ...(storage_address && {storage_address: addressAfter(storage_address, position)}),
     ...(aliases && {aliases: aliases.map((alias) => addressAfter(alias, position))}),
   };
 }

@@ -21,7 +21,17 @@ export const servicesSchema = z.strictObject(
 
 export const controllerSchema = z.strictObject({
   hostname,
-  ip_address: ipv4.describe('IPv4 address for SSH and for all cluster traffic.'),
+  ip_address: ipv4.describe('IPv4 address in the management network, for SSH and for all other cluster traffic.'),
+  storage_address: ipv4
+    .optional()
+    .describe(
+      'IPv4 address in the storage network, which then carries the traffic of GlusterFS, Galera and Redis. Set it on all controllers or on none, before the first setup.',
+    ),
+  public_address: ipv4
+    .optional()
+    .describe(
+      "IPv4 address in the users' network. It is added to the portal's certificate. The firewall does not open the service ports to it.",
+    ),
   aliases: z
     .array(z.string().regex(/^[\w.:-]{1,253}$/, 'a host name or an IP address'))
     .optional()
@@ -54,11 +64,16 @@ export const controllerSchema = z.strictObject({
 export const nodeKeys = z.strictObject({
   hostname: hostRange,
   ip_address: ipv4.describe('IPv4 address. The nodes of a range get consecutive addresses, starting with this one.'),
+  storage_address: ipv4
+    .optional()
+    .describe(
+      "IPv4 address in the storage network; consecutive for a range. A node without it mounts the volume through the controllers' ip_address.",
+    ),
   aliases: z
     .array(ipv4)
     .optional()
     .describe(
-      'Other IPv4 addresses of the node, such as in a storage network. The firewall and the volume accept connections from them. The nodes of a range get consecutive addresses, starting with each of these.',
+      'Other IPv4 addresses of the node, such as for InfiniBand. The firewall and the volume accept connections from them. The nodes of a range get consecutive addresses, starting with each of these.',
     ),
   cpus: z
     .int()
@@ -136,6 +151,7 @@ export const nodesSchema = z.strictObject({
     .strictObject({
       hostname,
       ip_address: ipv4.describe('IPv4 address of the witness.'),
+      storage_address: ipv4.optional().describe('IPv4 address in the storage network, if the controllers have one.'),
       ssh: sshSchema
         .partial()
         .optional()

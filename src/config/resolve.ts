@@ -4,7 +4,7 @@ import type * as z from 'zod';
 import {Secret} from '../core/secret.ts';
 import {managedServices} from '../core/service.ts';
 import {isSameHost} from './hosts.ts';
-import {expandNodeRange} from './node-range.ts';
+import {addressesInRange, expandNodeRange} from './node-range.ts';
 import {servicesSchema} from './nodes-schema.ts';
 import type {ClusterConfig, clusterSchema, SshConfig} from './schema.ts';
 import {firstFilled} from './substitute.ts';
@@ -52,7 +52,7 @@ export function resolveConfig(parsed: Parsed, real: Readonly<Record<string, stri
     }),
     nodes: {
       controllers,
-      ...(nodes.witness && {witness: {hostname: nodes.witness.hostname, ip_address: nodes.witness.ip_address}}),
+      ...(nodes.witness && {witness: {hostname: nodes.witness.hostname, ...addressesInRange(nodes.witness, 0)}}),
       // A node that is also a controller uses the controller's SSH settings.
       compute_nodes: nodes.compute_nodes.flatMap(expandNodeRange).map((node) => ({
         ...node,

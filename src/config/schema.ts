@@ -157,6 +157,6 @@ export type ClusterConfig = Omit<Parsed, 'nodes' | 'environment'> & {
     readonly controllers: readonly ControllerConfig[];
     readonly compute_nodes: readonly ComputeNodeConfig[];
     /** The witness is also the last entry of `controllers`. */
-    readonly witness?: {readonly hostname: string; readonly ip_address: string};
+    readonly witness?: Omit<NonNullable<Parsed['nodes']['witness']>, 'ssh'>;
   };
 };

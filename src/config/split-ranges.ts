@@ -32,7 +32,7 @@ function splitEntry(document: Document, entry: YAMLMap, groupOf: (node: HostName
   const starts = [...groups.keys()].filter((position) => groups[position] !== groups[position - 1]);
   if (starts.length <= 1) return [entry];
   const written = entry.toJS(document);
-  const hasLiteralAddresses = [written.ip_address, written.aliases ?? []]
+  const hasLiteralAddresses = [written.ip_address, written.storage_address ?? [], written.aliases ?? []]
     .flat()
     .every((each) => ipv4.safeParse(each).success);
   if (!hasLiteralAddresses) return [entry];

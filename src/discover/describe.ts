@@ -50,12 +50,7 @@ export function describeCluster(found: Discovery): object {
     cluster: {name: name ?? 'cluster'},
     ssh: found.ssh,
     nodes: {
-      controllers: members.map(({hostname, address, aliases, services}) => ({
-        hostname,
-        ip_address: address,
-        aliases: aliases.length === 0 ? undefined : aliases,
-        services,
-      })),
+      controllers: controllersOf(members),
       compute_nodes: [...slurmEntities(conf, 'NodeName')].flatMap(([hostname, settings]) =>
         found.nodeAddresses.has(hostname)
           ? [{hostname, ip_address: found.nodeAddresses.get(hostname), ...nodeOf(settings)}]
@@ -80,14 +75,36 @@ export function describeCluster(found: Discovery): object {
   };
 }
 
+function controllersOf(members: readonly Member[]): readonly object[] {
+  const hasStorageNetwork = members.every(({storageAddress}) => storageAddress !== undefined);
+  return members.map(({hostname, address, storageAddress, aliases, services}) => {
+    const storage_address = hasStorageNetwork ? storageAddress : undefined;
+    const others = aliases.filter((alias) => alias !== storage_address);
+    return {
+      hostname,
+      ip_address: address,
+      storage_address,
+      aliases: others.length === 0 ? undefined : others,
+      services,
+    };
+  });
+}
+
 function networkOf({members, vip}: Discovery): object {
   const inventories = members.flatMap(({machine}) => machine?.inventory ?? []);
   const instance = inventories.flatMap(({vrrp}) => vrrp).find(({addresses}) => addresses.includes(vip));
   const [address, prefix] = vip.split('/');
+  const additional = (instance?.addresses ?? [])
+    .filter((each) => each !== vip && !each.includes(':'))
+    .map((each) => {
+      const [address, prefix = '32'] = each.split('/');
+      return {address, prefix: Number(prefix), interface: instance?.otherDevices?.[each] ?? instance?.device};
+    });
   return {
     vip: address,
     vip_prefix: prefix === undefined ? undefined : Number(prefix),
     interface: instance?.otherDevices?.[vip] ?? instance?.device,
+    additional_vips: additional.length === 0 ? undefined : additional,
     vrid: instance?.routerId || undefined,
     // Login nodes and other clients cannot be discovered, and a managed firewall would lock them out.
     firewall: inventories.some(({files}) => files.includes('/etc/hpcha-firewall.nft')) ? 'managed' : 'off',

@@ -14,11 +14,15 @@ export type Member = {
   readonly address: string;
   /** Other addresses under which the services list this host. */
   readonly aliases: readonly string[];
+  /** The one address among `aliases` under which GlusterFS, Galera and Redis all list this host. */
+  readonly storageAddress?: string;
   readonly services: DiscoveredHost['services'];
   /** Absent if the host could not be read. It is then described from its peers' configuration. */
   readonly machine?: DiscoveredHost;
   readonly unreached?: Text;
 };
+
+const replicatedServices: readonly MemberService[] = ['glusterfs', 'mariadb', 'redis'];
 
 /** A larger group is probably a pool of storage servers, not a set of controllers. */
 const maxMembers = 64;
@@ -93,15 +97,18 @@ function memberOf(
   const [address = own ?? '', ...aliases] = [...new Set(mentions.map((each) => each.address))].sort(
     (a, b) => Number(failures.has(a)) - Number(failures.has(b)),
   );
-  if (machine !== undefined) return {hostname, address, aliases, services: machine.services, machine};
+  const [storageAddress = address, ...others] = new Set(
+    mentions.filter(({service}) => replicatedServices.includes(service)).map((each) => each.address),
+  );
+  const addresses = {address, aliases, ...(storageAddress !== address && others.length === 0 && {storageAddress})};
+  if (machine !== undefined) return {hostname, ...addresses, services: machine.services, machine};
   const isListed = (service: MemberService): boolean => mentions.some((each) => each.service === service);
   // Multicast VRRP and the web services keep no list of their members.
   const isListedOrOnAllOthers = (service: MemberService): boolean =>
     isListed(service) || machines.every(({services}) => services[service]);
   return {
     hostname,
-    address,
-    aliases,
+    ...addresses,
     unreached: failures.get(address) ?? '',
     services: {
       glusterfs: isListed('glusterfs'),

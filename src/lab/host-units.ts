@@ -1,6 +1,6 @@
 // The systemd units with which a lab host does at boot what a real server's initramfs and installer have set up.
 
-import {HOST_INTERFACE, type HostSpec, SECOND_INTERFACE, secondAddress} from './naming.ts';
+import {HOST_INTERFACE, type HostSpec, otherNetworks} from './naming.ts';
 import type {Trait} from './traits.ts';
 
 /** Returns the text of each unit by its name. `sysinit.target` wants all of them. */
@@ -16,7 +16,7 @@ export function bootUnits(host: HostSpec & {readonly vm?: true}, traits: readonl
   // A container gets its addresses from outside.
   const addresses = [
     ...(traits.includes('networkd') ? [] : address(HOST_INTERFACE, host.address)),
-    ...address(SECOND_INTERFACE, secondAddress(host)),
+    ...otherNetworks.flatMap((network) => address(network.device, network.address(host))),
   ];
   return {
     'lab-mounts.service': earlyUnit('Mount options of a real server', mounts),

@@ -16,15 +16,24 @@ export const MAX_COMPUTE = 50;
 
 /** The name of the network interface inside every host. */
 export const HOST_INTERFACE = 'eth0';
-/** A network that the configuration does not mention, like InfiniBand on a real cluster. Only the hosts are on it. */
-export const SECOND_INTERFACE = 'eth1';
 
-export function secondAddress({address}: HostSpec): string {
-  return address.replace(/^10\.77\./, '10.78.');
-}
-export function secondMac({mac}: HostSpec): string {
-  return mac.replace(/^02:77:/, '02:78:');
-}
+/** A network that the lab's configuration does not mention, like InfiniBand. Only the hosts are on it. */
+export type OtherNetwork = {
+  readonly device: string;
+  readonly bridge: string;
+  address(host: HostSpec): string;
+  mac(host: HostSpec): string;
+  /** The host's port on the bridge. */
+  port(paths: HostPaths): string;
+};
+
+export const otherNetworks: readonly OtherNetwork[] = [1, 2].map((number) => ({
+  device: `eth${number}`,
+  bridge: `bridge${number}`,
+  address: ({address}) => address.replace(/^10\.77\./, `10.${77 + number}.`),
+  mac: ({mac}) => mac.replace(/^02:77:/, `02:${77 + number}:`),
+  port: ({port}) => `${port}-${number + 1}`,
+}));
 
 /** Throws a usage error unless the name can be part of a path, a cluster name and a host name. */
 export function assertLabName(name: string): void {
@@ -80,7 +89,6 @@ export type HostPaths = {
   readonly netns: string;
   /** Its port on the lab's bridge, inside the switch namespace. */
   readonly port: string;
-  readonly secondPort: string;
   readonly image: string;
   /** The directory with the host-specific files that are installed at the first boot. */
   readonly identity: string;
@@ -101,7 +109,6 @@ export function hostPaths(paths: LabPaths, index: number, host: string): HostPat
   return {
     netns: hostNamespace(index, host),
     port: host,
-    secondPort: `${host}-2`,
     image: join(dir, 'disk.img'),
     identity: join(dir, 'identity'),
     disk: join(dir, 'disk'),

@@ -1,4 +1,4 @@
-// The lab's network: two bridges in their own namespace. Each host has a port on both, and the local machine
+// The lab's network: three bridges in their own namespace. Each host has a port on each, and the local machine
 // on the first. There is no route to the outside.
 
 import {
@@ -7,9 +7,7 @@ import {
   type HostSpec,
   localAddress,
   localLink,
-  SECOND_INTERFACE,
-  secondAddress,
-  secondMac,
+  otherNetworks,
   switchNamespace,
 } from './naming.ts';
 import {attempt, run} from './run-program.ts';
@@ -17,7 +15,6 @@ import type {LocalNetworks} from './subnet.ts';
 import {waitUntil} from './wait-until.ts';
 
 const BRIDGE = 'bridge0';
-const SECOND_BRIDGE = 'bridge1';
 const UPLINK = 'uplink';
 
 type IpLink = {readonly ifname?: string; readonly operstate?: string; readonly flags?: readonly string[]};
@@ -60,10 +57,17 @@ export async function makeSwitch(index: number): Promise<void> {
   const names = await namespaceNames();
   const space = switchNamespace(index);
   const link = localLink(index);
-  if (names.includes(space) && (await linkExists(link))) return addBridge(space, SECOND_BRIDGE);
+  const exists = names.includes(space) && (await linkExists(link));
+  if (!exists) await makeFirstNetwork(index);
+  for (const {bridge} of otherNetworks) await addBridge(space, bridge);
+}
+
+async function makeFirstNetwork(index: number): Promise<void> {
+  const space = switchNamespace(index);
+  const link = localLink(index);
   await removeSwitch(index);
   await run(['ip', 'netns', 'add', space]);
-  for (const bridge of [BRIDGE, SECOND_BRIDGE]) await addBridge(space, bridge);
+  await addBridge(space, BRIDGE);
   await run(['ip', 'link', 'add', link, 'type', 'veth', 'peer', 'name', UPLINK, 'netns', space]);
   await run(['ip', '-n', space, 'link', 'set', UPLINK, 'master', BRIDGE, 'up']);
   // Only IPv4 is needed, so the interface gets no link-local IPv6 address.
@@ -125,12 +129,14 @@ export async function plugIn(
     await run(['ip', '-n', paths.netns, 'address', 'add', `${spec.address}/24`, 'dev', HOST_INTERFACE]);
     await run(['ip', '-n', paths.netns, 'link', 'set', HOST_INTERFACE, 'up']);
   }
-  await run([
-    ...['ip', '-n', space, 'link', 'add', paths.secondPort, 'master', SECOND_BRIDGE, 'type', 'veth'],
-    ...['peer', 'name', SECOND_INTERFACE, 'address', secondMac(spec), 'netns', paths.netns],
-  ]);
-  await run(['ip', '-n', paths.netns, 'address', 'add', `${secondAddress(spec)}/24`, 'dev', SECOND_INTERFACE]);
-  await run(['ip', '-n', paths.netns, 'link', 'set', SECOND_INTERFACE, 'up']);
+  for (const {device, bridge, port, mac, address} of otherNetworks) {
+    await run([
+      ...['ip', '-n', space, 'link', 'add', port(paths), 'master', bridge, 'type', 'veth'],
+      ...['peer', 'name', device, 'address', mac(spec), 'netns', paths.netns],
+    ]);
+    await run(['ip', '-n', paths.netns, 'address', 'add', `${address(spec)}/24`, 'dev', device]);
+    await run(['ip', '-n', paths.netns, 'link', 'set', device, 'up']);
+  }
   if (up) await setPort(index, paths, 'up');
 }
 
@@ -138,7 +144,8 @@ export async function plugIn(
 export async function plugInVm(index: number, paths: HostPaths, {up}: {readonly up: boolean}): Promise<void> {
   const space = switchNamespace(index);
   await unplug(index, paths);
-  for (const [bridge, port] of Object.entries({[BRIDGE]: paths.port, [SECOND_BRIDGE]: paths.secondPort})) {
+  const others = otherNetworks.map(({bridge, port}) => ({bridge, port: port(paths)}));
+  for (const {bridge, port} of [{bridge: BRIDGE, port: paths.port}, ...others]) {
     await run(['ip', '-n', space, 'tuntap', 'add', port, 'mode', 'tap']);
     await run(['ip', '-n', space, 'link', 'set', port, 'master', bridge]);
   }
@@ -149,7 +156,7 @@ export async function plugInVm(index: number, paths: HostPaths, {up}: {readonly 
 export async function unplug(index: number, paths: HostPaths): Promise<void> {
   const space = switchNamespace(index);
   if ((await namespaceNames()).includes(space))
-    for (const port of [paths.port, paths.secondPort]) await removeLink(['-n', space], port);
+    for (const port of [paths.port, ...otherPorts(paths)]) await removeLink(['-n', space], port);
   await removeNamespace(paths.netns);
 }
 
@@ -157,14 +164,18 @@ export async function unplug(index: number, paths: HostPaths): Promise<void> {
 export async function setPort(index: number, paths: HostPaths, to: 'up' | 'down'): Promise<void> {
   const space = switchNamespace(index);
   await run(['ip', '-n', space, 'link', 'set', paths.port, to]);
-  // A host that an older version booted has no second port.
-  if (await linkExists(paths.secondPort, ['-n', space]))
-    await run(['ip', '-n', space, 'link', 'set', paths.secondPort, to]);
+  // A host that an older version booted has fewer ports.
+  for (const port of otherPorts(paths))
+    if (await linkExists(port, ['-n', space])) await run(['ip', '-n', space, 'link', 'set', port, to]);
   await waitUntil(async () => (await portState(index, paths)) === to, {
     what: `port ${paths.port} to be ${to}`,
     where: space,
     timeoutMs: 5000,
   });
+}
+
+function otherPorts(paths: HostPaths): readonly string[] {
+  return otherNetworks.map(({port}) => port(paths));
 }
 
 /** Returns undefined if the host has no port. */

@@ -4,7 +4,7 @@ import {once} from 'node:events';
 import {connect} from 'node:net';
 import {availableParallelism} from 'node:os';
 import {programText} from '../assets.ts';
-import {type HostPaths, type HostSpec, secondMac, switchNamespace} from './naming.ts';
+import {type HostPaths, type HostSpec, otherNetworks, switchNamespace} from './naming.ts';
 
 const MEMORY_MB = 2048;
 
@@ -39,7 +39,7 @@ export function qemuArgv(
     // As with the containers, data that reached the image survives a simulated power failure without a flush.
     ...['-drive', `file=${literal(paths.image)},format=raw,if=virtio,cache=unsafe`],
     ...networkCard('first', paths.port, host.mac),
-    ...networkCard('second', paths.secondPort, secondMac(host)),
+    ...otherNetworks.flatMap(({device, port, mac}) => networkCard(device, port(paths), mac(host))),
     ...['-serial', 'stdio', '-monitor', `unix:${literal(paths.monitor)},server=on,wait=off`],
   ];
 }

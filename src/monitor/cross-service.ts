@@ -17,6 +17,7 @@ import {readingValue} from '../core/reading.ts';
 import {essentialServices, type HostName, isRunning, type ServiceId} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {ServiceVerdict} from '../core/verdict.ts';
+import {controllersCutOff} from '../probes/host/judge-networks.ts';
 import type {JudgeInput} from '../probes/judge-types.ts';
 import {clusterTolerance} from '../probes/tolerance.ts';
 import {t} from '../text/phrases.ts';
@@ -45,6 +46,8 @@ function reachFindings(input: JudgeInput, host: HostName): readonly Finding[] {
     asFinding({code, level, where: host, service: 'host', params, evidence}),
   ];
   if (presence === 'lost') return toFinding('ControllerLost', 'warning');
+  // The peers cannot reach it in the management network either, which NetworkLinkLost reports.
+  if (controllersCutOff(input, 'management').includes(host)) return [];
   if (presence === 'alive') return toFinding('ManagementPathLost', 'warning');
   // A rejected login is a problem of our access, and shows nothing about the controller's health.
   if (reading.error.code === 'auth' || reading.error.code === 'host-key')

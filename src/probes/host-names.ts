@@ -1,6 +1,7 @@
 // Maps host names found in service configurations to controllers, by resolving them on the host that uses them.
 
 import {controllerNamed} from '../config/hosts.ts';
+import {replicationAddress} from '../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {ReadCommand} from '../core/read-command.ts';
 import {shortName} from '../core/short-name.ts';
@@ -70,11 +71,11 @@ export async function withAliases(
  * Returns a controller's name or address as written in the configuration, which is the form that all rules compare.
  * Other names are returned unchanged.
  */
-export function canonicalName(config: ClusterConfig, name: string, as: 'hostname' | 'ip_address'): string {
+export function canonicalName(config: ClusterConfig, name: string, as: 'hostname' | 'replication'): string {
   const controller = controllerNamed(config, name);
-  return controller === undefined || name === controller.hostname || name === controller.ip_address
-    ? name
-    : controller[as];
+  if (controller === undefined || name === controller.hostname) return name;
+  if (as === 'replication') return replicationAddress(controller);
+  return name === controller.ip_address ? name : controller.hostname;
 }
 
 function firstLabel(name: string): string {

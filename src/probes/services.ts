@@ -24,6 +24,7 @@ import {
 } from './host/commands.ts';
 import {judgeHost} from './host/judge.ts';
 import {hostProbe} from './host/read.ts';
+import {networkPingCommands} from './host/read-network-paths.ts';
 import {inventoryProbe} from './inventory.ts';
 import type {JudgeService} from './judge-types.ts';
 import {keepalivedChecks} from './keepalived/checks.ts';
@@ -90,6 +91,7 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
     commands: (config) => [
       ...hostCommands(config),
       ...siteMounts(config).map(siteMountCommand),
+      ...networkPingCommands(config),
       hostFailedUnitsCommand(),
       hostQueuesCommand(),
       hostFirewallCommand,

@@ -17,6 +17,7 @@ import {commandLineTexts} from './phrases/command-line.ts';
 import {configPhrases} from './phrases/config.ts';
 import {consolePhrases} from './phrases/console.ts';
 import {doctorPhrases} from './phrases/doctor.ts';
+import {networksPhrases} from './phrases/networks.ts';
 import {probesPhrases} from './phrases/probes.ts';
 import {runnerPhrases} from './phrases/runner.ts';
 import {sharedPhrases} from './phrases/shared.ts';
@@ -44,6 +45,7 @@ const allTexts = () => ({
   ...runnerPhrases(),
   ...sharedPhrases(),
   ...statesPhrases(),
+  ...networksPhrases(),
   ...storagePhrases(),
   ...transportPhrases(),
   ...webPhrases(),

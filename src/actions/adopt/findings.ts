@@ -3,6 +3,7 @@
 
 import {vipOwners} from '../../cluster/keepalived.ts';
 import {clusterAddresses, controllerNamed} from '../../config/hosts.ts';
+import {allVips} from '../../config/networks.ts';
 import {
   fixedSlurmSettings,
   isAccountingOption,
@@ -118,7 +119,7 @@ export function adoptionBlockers(adoption: Adoption): readonly Finding[] {
       'loss',
       'AdoptOtherAddresses',
       collectFromHosts(adoption, 'keepalived', ({vrrp}) =>
-        vrrp.flatMap(({addresses}) => addresses).filter((each) => each.split('/')[0] !== config.network.vip),
+        vrrp.flatMap(({addresses}) => addresses).filter((each) => !allVips(config).includes(each.split('/')[0] ?? '')),
       ),
     ),
   ];

@@ -1,7 +1,7 @@
 // The stage that adds missing bricks to an adopted volume.
 
 import {t} from '../../text/phrases.ts';
-import {configuredShape, knownVolume} from '../glusterfs/volume-shape.ts';
+import {configuredShape, knownVolume, withGlusterNames} from '../glusterfs/volume-shape.ts';
 import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {check} from '../step.ts';
@@ -29,7 +29,7 @@ export function missingBricks({snapshot, config}: Adoption): readonly string[] {
 }
 
 export function addMissingBricks(adoption: Adoption): PlanFragment {
-  const missing = missingBricks(adoption);
+  const missing = withGlusterNames(missingBricks(adoption), adoption.config);
   const [on] = hostsWith(adoption, 'glusterfs');
   if (on === undefined || missing.length === 0) return noStages;
   const {volume_name: name, arbiter} = adoption.config.storage.gluster;

@@ -1,6 +1,7 @@
 // The stages that adopt an existing Galera cluster.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {Content} from '../../core/secret.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
@@ -16,9 +17,7 @@ export function makeGaleraRestartSafe(adoption: Adoption): PlanFragment {
   const hosts = hostsWith(adoption, 'mariadb');
   const [firstHost] = hosts;
   if (firstHost === undefined) return noStages;
-  const members = controllersWith(config, 'mariadb')
-    .map(({ip_address}) => ip_address)
-    .join(',');
+  const members = controllersWith(config, 'mariadb').map(replicationAddress).join(',');
   return stageFragment('adopt-mariadb', t('MariaDB: prepare for a safe restart'), [
     ...hosts.map(
       (on): AdoptionStep => ({

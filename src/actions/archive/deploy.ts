@@ -1,6 +1,7 @@
 // Steps that install restic, its keys and its timer on the database controllers.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {backedUpMounts, hasGluster, isWithin, mountPointOf, siteMounts} from '../../config/storage.ts';
 import type {FilesOperation} from '../../core/operation.ts';
@@ -23,6 +24,7 @@ export const archiveProgram = '/usr/local/lib/hpcha/archive';
 export const restoreMarker = 'restore+all';
 
 const keys = '/etc/hpcha/archive';
+export const archivePasswordFile = `${keys}/password`;
 const timer = 'hpcha-archive.timer';
 
 /** The controllers that have the databases, and the volume if there is one. Empty if no repository is configured. */
@@ -110,8 +112,8 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     state: slurmPaths(config).state,
     path: `${backup.path}/${on}`,
     restoring: `${inProgressDirectory}/${restoreMarker}`,
-    instances: controllersWith(config, 'redis').flatMap(({ip_address}) =>
-      (redis.mode === 'cluster' ? [6379, 6380] : [6379]).map((port) => `${ip_address}:${port}`),
+    instances: controllersWith(config, 'redis').flatMap((controller) =>
+      (redis.mode === 'cluster' ? [6379, 6380] : [6379]).map((port) => `${replicationAddress(controller)}:${port}`),
     ),
     keep: `--keep-last ${isHourly ? 24 : 3} --keep-daily ${backup.keep} --keep-weekly ${backup.keep_weekly ?? 4} --keep-monthly ${backup.keep_monthly ?? 12}`,
     calendar: isHourly ? 'hourly' : `*-*-* ${backup.at || '02:30'}:00`,

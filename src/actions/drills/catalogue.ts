@@ -1,6 +1,7 @@
 // The catalogue of drills (docs/development/services.md#drill-classes): the fault, class, target and expected downtime
 // of each. `drill list` prints it.
 
+import {addressesOf} from '../../config/hosts.ts';
 import type {Predictions} from '../../core/drill/drill.ts';
 import {t} from '../../text/phrases.ts';
 import type {DrillContext, DrillDefinition} from './definition.ts';
@@ -145,7 +146,7 @@ export const drills: readonly DrillDefinition[] = [
     target: 'bystander',
     fault: ({config, target}) => {
       const peers = config.nodes.controllers.filter(({hostname}) => hostname !== target);
-      return partition(peers.map(({ip_address}) => ip_address));
+      return partition(addressesOf(peers));
     },
     predict: ({config, snapshot, roles, target}) => predictControllerFailure(config, snapshot, roles, target),
   },

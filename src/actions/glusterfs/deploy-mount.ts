@@ -1,6 +1,7 @@
 // Steps that mount the volume on a controller. At boot, the mount waits until the storage pool has quorum.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {glusterName, replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
@@ -31,7 +32,7 @@ export function mountStep(
   {server, options}: {readonly server: HostName; readonly options: string},
 ): Step {
   const {mount_point: path, volume_name, acl} = config.storage.gluster;
-  const servers = controllersWith(config, 'glusterfs').flatMap(({hostname, ip_address}) => [hostname, ip_address]);
+  const servers = controllersWith(config, 'glusterfs').flatMap((each) => [glusterName(each), replicationAddress(each)]);
   return step({
     stage,
     on,
@@ -74,8 +75,8 @@ export function mountPointStep(stage: string, on: HostName, path: string): Step 
  */
 function mountOptions(on: HostName, config: ClusterConfig): string {
   const others = controllersWith(config, 'glusterfs')
-    .map(({hostname}) => hostname)
-    .filter((name) => name !== on);
+    .filter(({hostname}) => hostname !== on)
+    .map(glusterName);
   return [
     'defaults',
     '_netdev',

@@ -1,6 +1,7 @@
 // Steps that mount the volume on a compute node, so that jobs see the same paths as on the controllers.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {glusterName} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -10,7 +11,7 @@ import {remountSteps} from './deploy-remount.ts';
 /** A compute node runs no glusterd. It gets the volfile from any controller, and connects to all bricks directly. */
 export function nodeMountSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const {mount_point} = config.storage.gluster;
-  const [first, ...others] = controllersWith(config, 'glusterfs').map(({hostname}) => hostname);
+  const [first, ...others] = controllersWith(config, 'glusterfs').map(glusterName);
   if (first === undefined) return [];
   return [
     mountPointStep(stage, on, mount_point),

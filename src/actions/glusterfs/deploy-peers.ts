@@ -1,6 +1,7 @@
 // Steps that form the trusted storage pool. The first controller probes the others; existing peers are left unchanged.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {glusterName, replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Step} from '../../core/plan.ts';
@@ -15,7 +16,7 @@ import {check, checkOn, step} from '../step.ts';
  */
 export function peerNamesCommand(snapshot: Snapshot, controllers: readonly ControllerConfig[]): Argv {
   const names = surveyOf(snapshot, controllers[0]?.hostname ?? '')?.glusterPeers ?? [];
-  const allUseHostNames = names.every((name) => controllers.some(({hostname}) => hostname === name));
+  const allUseHostNames = names.every((name) => controllers.some((each) => glusterName(each) === name));
   return allUseHostNames ? ['gluster', 'pool', 'list'] : ['gluster', 'peer', 'status'];
 }
 
@@ -32,7 +33,7 @@ export function peerSteps(stage: string, namesStage: string, config: ClusterConf
         title: t('add {host} as a peer', {host: other.hostname}),
         operation: {
           kind: 'exec',
-          argv: ['gluster', '--mode=script', 'peer', 'probe', other.hostname],
+          argv: ['gluster', '--mode=script', 'peer', 'probe', glusterName(other)],
           unless: {argv: peerNames, expect: {kind: 'stdout-matches', pattern: peerPattern(other)}},
         },
         before: [checkOn(other.hostname, 'port-open', {port: 24007})],
@@ -62,18 +63,18 @@ function registerFirstPeerStep(
     title: t('register {host} by host name', {host: first.hostname}),
     operation: {
       kind: 'exec',
-      argv: ['gluster', '--mode=script', 'peer', 'probe', first.hostname],
+      argv: ['gluster', '--mode=script', 'peer', 'probe', glusterName(first)],
       unless: {
         argv: peerNames,
-        expect: {kind: 'stdout-matches', pattern: `\\s${escapeDots(first.hostname)}\\s`},
+        expect: {kind: 'stdout-matches', pattern: `\\s${escapeDots(glusterName(first))}\\s`},
       },
     },
     before: [check('gluster-peers-connected', {count})],
   });
 }
 
-function peerPattern({hostname, ip_address}: ControllerConfig): string {
-  return `\\s(${escapeDots(hostname)}|${escapeDots(ip_address)})\\s`;
+function peerPattern(peer: ControllerConfig): string {
+  return `\\s(${escapeDots(glusterName(peer))}|${escapeDots(replicationAddress(peer))})\\s`;
 }
 
 function escapeDots(text: string): string {

@@ -10,7 +10,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, step} from '../step.ts';
 import {volumeOptions} from './volume-options.ts';
-import {brickOwners, configuredShape} from './volume-shape.ts';
+import {brickOwners, configuredShape, withGlusterNames} from './volume-shape.ts';
 
 /** The brick directories, on the controllers that hold one. */
 export function brickSteps(stage: string, config: ClusterConfig): readonly Step[] {
@@ -96,7 +96,8 @@ function noBrickIsBlank(config: ClusterConfig): readonly Check[] {
 
 function createStep(stage: string, on: HostName, config: ClusterConfig): Step {
   const {volume_name, brick_path, arbiter} = config.storage.gluster;
-  const {replica, bricks} = configuredShape(config);
+  const {replica, bricks: shape} = configuredShape(config);
+  const bricks = withGlusterNames(shape, config);
   // `force` only overrides Gluster's advice against bricks on the root file system. The checks below do the real
   // validation.
   const replicaArguments = replica === 1 ? [] : ['replica', String(replica), ...(arbiter ? ['arbiter', '1'] : [])];

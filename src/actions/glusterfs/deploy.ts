@@ -1,6 +1,7 @@
 // Phase 1: creates one replicated GlusterFS volume with quorum, and mounts it on every controller and compute node.
 
 import {controllersWith, isLoginNode, isSameHost} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import {homesDirectory, isOnGluster} from '../../config/storage.ts';
 import {hasCapability} from '../../core/capabilities.ts';
@@ -117,13 +118,16 @@ function nodeSteps(node: ComputeNodeConfig, snapshot: Snapshot, config: ClusterC
   ];
 }
 
-function daemonSteps({hostname: on, ip_address: address}: ControllerConfig, snapshot: Snapshot): readonly Step[] {
+function daemonSteps(controller: ControllerConfig, snapshot: Snapshot): readonly Step[] {
+  const on = controller.hostname;
   const distribution = distributionOn(snapshot, on);
   if (distribution === undefined) return [];
   const unit = distribution.units.glusterd;
   return [
     packageStep(stages.daemon.id, on, distribution.packages.glusterfs),
-    ...(mayStartBeforeAddress(snapshot, on, distribution) ? [awaitAddressStep(on, address)] : []),
+    ...(mayStartBeforeAddress(snapshot, on, distribution)
+      ? [awaitAddressStep(on, replicationAddress(controller))]
+      : []),
     ...storeGuardSteps(stages.daemon.id, on),
     step({
       stage: stages.daemon.id,

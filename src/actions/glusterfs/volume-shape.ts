@@ -1,6 +1,6 @@
 // The shape of the volume (replica count and bricks), as configured and as observed, in a form that can be compared.
 
-import {brickControllers, controllersWith} from '../../config/hosts.ts';
+import {brickControllers, controllerNamed, controllersWith, glusterNameOf} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -33,14 +33,14 @@ export function knownVolume(snapshot: Snapshot, config: ClusterConfig): VolumeSh
   return onDisk === undefined ? undefined : {replica: onDisk.replica, bricks: withHostNames(onDisk.bricks, config)};
 }
 
-/** Bricks may be registered by IP address. This replaces each address with the controller's host name. */
+/** Bricks may be registered by an IP address or a storage name. This replaces each with the controller's host name. */
 function withHostNames(bricks: readonly string[], config: ClusterConfig): readonly string[] {
-  const names = new Map(config.nodes.controllers.map(({hostname, ip_address}) => [ip_address, hostname]));
-  return bricks.map((brick) => {
-    const colon = brick.indexOf(':');
-    const host = brick.slice(0, colon);
-    return `${names.get(host) ?? host}${brick.slice(colon)}`;
-  });
+  return bricks.map((brick) => brick.replace(/^[^:]*/, (host) => controllerNamed(config, host)?.hostname ?? host));
+}
+
+/** The reverse of `withHostNames`: the names under which new bricks are registered. */
+export function withGlusterNames(bricks: readonly string[], config: ClusterConfig): readonly string[] {
+  return bricks.map((brick) => brick.replace(/^[^:]*/, (host) => glusterNameOf(config, host)));
 }
 
 /** Compares the replica count and the set of bricks. The order of bricks does not matter within one replica set. */

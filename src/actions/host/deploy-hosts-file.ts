@@ -1,7 +1,8 @@
 // Steps that list every host of the cluster in /etc/hosts, so that no service depends on DNS.
 
-import {allHosts} from '../../config/hosts.ts';
-import type {ClusterConfig} from '../../config/schema.ts';
+import {allHosts, hostNamed} from '../../config/hosts.ts';
+import {glusterName, replicationAddress} from '../../config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -9,11 +10,21 @@ import {shortName} from '../../core/short-name.ts';
 import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';
 
-const hostsText = memoizeByObject((config: ClusterConfig) => [
-  allHosts(config)
-    .map(({hostname, ip_address}) => `${ip_address} ${nameAndAlias(hostname)}\n`)
-    .join(''),
-]);
+/**
+ * Every client of the volume connects to the bricks by their storage names. On a host outside the storage network, those
+ * names lead to the management addresses, where the bricks listen too.
+ */
+const hostsTexts = memoizeByObject((config: ClusterConfig) => {
+  const hosts = allHosts(config).map(({hostname, ip_address}) => `${ip_address} ${nameAndAlias(hostname)}\n`);
+  const withStorageNames = (addressOf: (controller: ControllerConfig) => string): readonly string[] => {
+    const controllers = config.nodes.controllers.filter(({storage_address}) => storage_address !== undefined);
+    return [[...hosts, ...controllers.map((each) => `${addressOf(each)} ${glusterName(each)}\n`)].join('')];
+  };
+  return {
+    inStorageNetwork: withStorageNames(replicationAddress),
+    outside: withStorageNames(({ip_address}) => ip_address),
+  };
+});
 
 /** With `manage_etc_hosts: true`, cloud-init rebuilds /etc/hosts from this file at every boot, on Ubuntu too. */
 const cloudInitTemplate = '/etc/cloud/templates/hosts.debian.tmpl';
@@ -28,12 +39,14 @@ export function hostsFileSteps(
   config: ClusterConfig,
   {cloudInit}: {readonly cloudInit: boolean},
 ): readonly Step[] {
+  const {inStorageNetwork, outside} = hostsTexts(config);
+  const content = hostNamed(config, on)?.storage_address === undefined ? outside : inStorageNetwork;
   return hostsFiles(cloudInit).flatMap((path) => [
     step({
       stage,
       on,
       title: t('list all hosts in {path}', {path}),
-      operation: {kind: 'block', path, name: 'cluster', content: hostsText(config)},
+      operation: {kind: 'block', path, name: 'cluster', content},
     }),
     loopbackNameStep(stage, on, path),
   ]);

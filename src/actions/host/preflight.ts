@@ -1,32 +1,57 @@
 // Reports hosts that differ from the configuration: a missing IP address, another host name, or a firewall of their
 // own.
 
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {addressesOf, controllerNamed} from '../../config/hosts.ts';
+import {addressesByRole, type HostAddresses, replicationAddress} from '../../config/networks.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
 import {shortName} from '../../core/short-name.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
 import {siteFirewallCommands} from './deploy-site-firewall.ts';
 
-type Host = Pick<ControllerConfig, 'hostname' | 'ip_address'>;
+type Host = HostAddresses & {readonly hostname: HostName};
 
 export function hostMismatchFindings(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
   return plannedHosts(snapshot, config).flatMap((host) => [
     ...addressMissing(snapshot, host, config),
+    ...changedReplicationNetwork(snapshot, host, config),
     ...hostNameMismatch(snapshot, host),
     ...foreignFirewall(snapshot, host, config),
   ]);
 }
 
 /** Every service announces the configured IP address, so none can work if no interface has it. */
-function addressMissing(snapshot: Snapshot, {hostname, ip_address}: Host, config: ClusterConfig): readonly Finding[] {
-  const addresses = surveyOf(snapshot, hostname)?.interfaces.flatMap((each) => each.addresses) ?? [];
-  if (addresses.some((address) => address.split('/')[0] === ip_address)) return [];
-  const params = {address: ip_address, found: addresses.join(', ') || 'none'};
-  const controller = config.nodes.controllers.some((each) => each.hostname === hostname);
-  return [
-    {code: 'AddressMissing', level: controller ? 'critical' : 'warning', where: hostname, service: 'host', params},
-  ];
+function addressMissing(snapshot: Snapshot, host: Host, config: ClusterConfig): readonly Finding[] {
+  const addresses = surveyOf(snapshot, host.hostname)?.interfaces.flatMap((each) => each.addresses) ?? [];
+  const level = controllerNamed(config, host.hostname) === undefined ? 'warning' : 'critical';
+  return addressesByRole(host)
+    .filter(({address}) => !addresses.some((cidr) => cidr.split('/')[0] === address))
+    .map(({address}) => {
+      const params = {address, found: addresses.join(', ') || 'none'};
+      return {code: 'AddressMissing', level, where: host.hostname, service: 'host', params};
+    });
+}
+
+/** Redis and GlusterFS store the addresses of their members, so a change would split the running cluster. */
+function changedReplicationNetwork(snapshot: Snapshot, {hostname}: Host, config: ClusterConfig): readonly Finding[] {
+  const controller = controllerNamed(config, hostname);
+  const survey = surveyOf(snapshot, hostname);
+  if (controller === undefined || survey === undefined) return [];
+  const isInManagementNetwork = (name: string): boolean =>
+    controller.storage_address !== undefined &&
+    config.nodes.controllers.some((each) => name === each.hostname || name === each.ip_address);
+  const isUnlistedOwnAddress = (name: string): boolean =>
+    !addressesOf([controller]).includes(name) &&
+    !name.startsWith('127.') &&
+    survey.interfaces.some(({addresses}) => addresses.some((cidr) => cidr.split('/')[0] === name));
+  const used = [...(survey.replicationAddresses ?? []), ...survey.glusterPeers].find(
+    (name) => isInManagementNetwork(name) || isUnlistedOwnAddress(name),
+  );
+  if (used === undefined) return [];
+  const params = {used, wanted: replicationAddress(controller)};
+  return [{code: 'ReplicationNetworkChanged', level: 'critical', where: hostname, service: 'host', params}];
 }
 
 /**

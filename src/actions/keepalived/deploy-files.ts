@@ -1,6 +1,7 @@
 // Steps that write keepalived's files on one controller: the configuration, the scripts, and the witness that peers
 // query.
 
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
@@ -11,7 +12,7 @@ import {surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
 import {inServiceMarker} from '../web/paths.ts';
-import {healthChecksOf, instanceData, scriptDirectory} from './settings.ts';
+import {additionalVipsOn, healthChecksOf, instanceData, scriptDirectory, vrrpPeers} from './settings.ts';
 
 /** The port on which controllers query each other's health. No other managed service uses it. */
 export const witnessPort = 7979;
@@ -36,15 +37,23 @@ export function keepalivedFileSteps(
       title: t('write {path}', {path}),
       operation: {kind: 'file', path, content, mode, owner: 'root', group: 'root', marks},
     });
-  const checks = healthChecksOf(controller);
+  const checks = healthChecksOf(config, controller);
   const scripts = scriptDirectory(snapshot, on);
   const mountPoint = config.storage.gluster.mount_point;
-  const witness = {address: controller.ip_address, port: witnessPort, scripts, checks};
+  const addresses = [...new Set([controller.ip_address, replicationAddress(controller)])];
+  const otherDevices = additionalVipsOn(snapshot, config, on).flatMap((vip) => vip.device ?? []);
+  const peers = vrrpPeers(config, on);
+  const network = checks.includes('network') && {
+    devices: otherDevices,
+    management: peers.map(({ip_address}) => ip_address),
+    storage: peers.flatMap(({storage_address}) => storage_address ?? []),
+  };
+  const witness = {addresses, port: witnessPort, scripts, checks};
   const system = '/etc/systemd/system';
   return [
-    ...networkdDropIns(snapshot, on, device).map(({path, keep}) =>
-      file(path, '0644', render('keepalived/network.conf', {keep})),
-    ),
+    ...[...new Set([device, ...otherDevices])]
+      .flatMap((each) => networkdDropIns(snapshot, on, each))
+      .map(({path, keep}) => file(path, '0644', render('keepalived/network.conf', {keep}))),
     file('/etc/tmpfiles.d/hpcha-vrrp.conf', '0644', render('keepalived/tmpfiles.conf', {})),
     file(`${scripts}/vrrp-notify`, '0755', render('keepalived/vrrp-notify.sh', {})),
     file(
@@ -55,6 +64,7 @@ export function keepalivedFileSteps(
         writeMark: lastWriteFile,
         port: witnessPort,
         webMark: inServiceMarker,
+        network,
       }),
     ),
     file(`${scripts}/witness`, '0755', render('keepalived/witness.sh', witness)),

@@ -3,6 +3,7 @@
 // sshd cannot choose its host key by the IP address that a client connects to, and the site's sshd already listens on
 // all of them. So nftables hands the VIP's connections to a socket of ours, which starts sshd with the shared key.
 
+import {allVips} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Check} from '../../core/check.ts';
@@ -36,7 +37,7 @@ const paths = {
 export const vipHostKeyFile: RootFile = {path: paths.key, content: [vipHostKey, '\n'], mode: '0600', marks: []};
 
 export function vipSshSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const {vip, vip_ssh_port: port} = config.network;
+  const port = config.network.vip_ssh_port;
   if (port === undefined) return [disableStep(stage, on)];
   const file = (path: string, content: Content, more: Partial<RootFile> = {}): RootFile => ({
     ...{path, content, mode: '0644', marks: []},
@@ -45,7 +46,7 @@ export function vipSshSteps(stage: string, on: HostName, config: ClusterConfig):
   return [
     filesStep(stage, on, t('write the SSH host key and units of the VIP'), [
       vipHostKeyFile,
-      file(paths.rules, render('keepalived/vip-ssh.nft', {vip, port, listener}), {marks: [mark]}),
+      file(paths.rules, render('keepalived/vip-ssh.nft', {vips: allVips(config), port, listener}), {marks: [mark]}),
       file(paths.rulesUnit, render('keepalived/vip-ssh-rules.service', {rules: paths.rules})),
       file(paths.socket, render('keepalived/vip-ssh.socket', {listener})),
       file(paths.session, render('keepalived/vip-ssh.service', {key: paths.key})),

@@ -9,6 +9,7 @@ import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {waitOnly} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
@@ -52,6 +53,7 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...reloadsBeforeStart(snapshot, config, hostnames(reloadOrder)),
       ...controllers.map(({hostname}) => startStep(config, hostname, hostname === first)),
       ...reloadOrder.map(({hostname}) => reloadStep(config, hostname)),
+      ...additionalVipSteps(config, first),
     ],
     notes: [
       ...(controllers.length > 1 ? [] : [noStandbyNote(first)]),
@@ -130,6 +132,28 @@ function reloadStep(config: ClusterConfig, on: HostName): Step {
     before: [check('command-succeeds', {argv: ['keepalived', '--config-test']})],
     after: [vipHasOneOwner(config), check('vrrp-takes-part')],
     timeoutMs: 60_000,
+  });
+}
+
+/** Each additional VIP must be unused before keepalived reads its file, and have one owner after the last reload. */
+function additionalVipSteps(config: ClusterConfig, on: HostName): readonly Step[] {
+  return (config.network.additional_vips ?? []).flatMap(({address: vip}) => {
+    const args = {...vipArgs(config), vip};
+    const wait = {on, operation: waitOnly};
+    return [
+      step({
+        ...wait,
+        stage: 'vip-files',
+        title: t('check that no other host uses {vip}', {vip}),
+        before: [check('vip-not-foreign', args)],
+      }),
+      step({
+        ...wait,
+        stage: 'vip-reload',
+        title: t('wait until one controller holds {vip}', {vip}),
+        after: [check('vip-owned-once', args)],
+      }),
+    ];
   });
 }
 

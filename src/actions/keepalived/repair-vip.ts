@@ -34,7 +34,9 @@ export function planRepairVip({snapshot, config}: ActionContext<object>): PlanRe
     ...extraOwners
       .filter(runsKeepalived)
       .flatMap(({host}) => [releaseVipStep(host, view.vip), clearMaintenanceFlagStep('vip-flags', host)]),
-    ...extraOwners.filter((each) => !runsKeepalived(each)).map((each) => removeVipStep(each, view.vip)),
+    ...extraOwners
+      .filter((each) => !runsKeepalived(each))
+      .flatMap((each) => [view.vip, ...(each.facts?.additionalVips ?? [])].map((vip) => removeVipStep(each, vip))),
     ...view.candidates.filter((each) => !runsKeepalived(each) && isStartable(each)).map(({host}) => startStep(host)),
     ...(keptOwner === undefined ? clearBlockingFlagsSteps(view) : [gratuitousArpStep(keptOwner, view.vip)]),
     ...view.candidates

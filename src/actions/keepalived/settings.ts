@@ -2,9 +2,10 @@
 
 import {instanceName} from '../../cluster/ownership.ts';
 import {controllersWith} from '../../config/hosts.ts';
+import {addressesByRole, allVips, replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
-import {sameNetwork} from '../../core/ipv4.ts';
+import {networkOf, sameNetwork} from '../../core/ipv4.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {allHostsSupport, surveyOf} from '../platform.ts';
@@ -22,20 +23,25 @@ export function scriptDirectory(snapshot: Snapshot, host: HostName): string {
   return writable.length === 0 ? '/usr/local/lib/hpcha' : '/etc/keepalived';
 }
 
-export type CheckName = 'galera' | 'gluster' | 'web';
+export type CheckName = 'galera' | 'gluster' | 'web' | 'network';
 
 /** The health checks for the services on this controller. The web check passes until phase 6 has run. */
-export function healthChecksOf({services}: ControllerConfig): readonly CheckName[] {
+export function healthChecksOf(
+  config: ClusterConfig,
+  {services, storage_address}: ControllerConfig,
+): readonly CheckName[] {
+  const usesOtherNetworks = storage_address !== undefined || allVips(config).length > 1;
   return [
     ...(services.mariadb ? (['galera'] as const) : []),
     ...(services.glusterfs ? (['gluster'] as const) : []),
     ...(services.web ? (['web'] as const) : []),
+    ...(usesOtherNetworks ? (['network'] as const) : []),
   ];
 }
 
 /**
- * The interface for the VIP: the configured one if this host has it, otherwise the one with the controller's own IP
- * address. The configuration has only one name, but hosts may name their interfaces differently.
+ * The interface for the VIP: the configured one if this host has it, otherwise the one with the controller's address
+ * in the VIP's subnet. The configuration has only one name, but hosts may name their interfaces differently.
  */
 export function vipInterface(
   snapshot: Snapshot,
@@ -45,25 +51,58 @@ export function vipInterface(
   const interfaces = surveyOf(snapshot, controller.hostname)?.interfaces ?? [];
   const named = config.network.interface;
   const wanted = interfaces.find(({name}) => name === named)?.name;
-  return wanted ?? ownInterface(snapshot, controller);
+  const {vip, vip_prefix} = config.network;
+  const inSubnet = addressesByRole(controller).find(({address}) => sameNetwork(address, vip, vip_prefix));
+  return wanted ?? ownInterface(snapshot, controller, inSubnet?.address);
+}
+
+type AdditionalVip = {readonly address: string; readonly prefix: number; readonly device: string | undefined};
+
+/** `device` is the configured interface if this host has it, otherwise the one with an address in the VIP's subnet. */
+export function additionalVipsOn(snapshot: Snapshot, config: ClusterConfig, host: HostName): readonly AdditionalVip[] {
+  const interfaces = surveyOf(snapshot, host)?.interfaces ?? [];
+  return (config.network.additional_vips ?? []).map(({address, prefix, interface: named}) => {
+    const isInSubnet = (cidr: string): boolean => sameNetwork(cidr.split('/')[0] ?? '', address, prefix);
+    const link =
+      interfaces.find(({name}) => name === named) ?? interfaces.find((each) => each.addresses.some(isInSubnet));
+    return {address, prefix, device: link?.name};
+  });
+}
+
+/** The other controllers that run keepalived. */
+export function vrrpPeers(config: ClusterConfig, host: HostName): readonly ControllerConfig[] {
+  return controllersWith(config, 'keepalived').filter(({hostname}) => hostname !== host);
 }
 
 /** The peers send their advertisements to the controller's own address, so VRRP must listen on this interface. */
-function ownInterface(snapshot: Snapshot, controller: ControllerConfig): string | undefined {
+function ownInterface(
+  snapshot: Snapshot,
+  controller: ControllerConfig,
+  address = controller.ip_address,
+): string | undefined {
   const interfaces = surveyOf(snapshot, controller.hostname)?.interfaces ?? [];
-  return interfaces.find(({addresses}) => addresses.some((cidr) => cidr.split('/')[0] === controller.ip_address))?.name;
+  return interfaces.find(({addresses}) => addresses.some((cidr) => cidr.split('/')[0] === address))?.name;
 }
 
 export function interfaceRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  return controllersWith(config, 'keepalived')
-    .filter((controller) => vipInterface(snapshot, config, controller) === undefined)
-    .map(({hostname, ip_address}) => ({
-      code: 'VipInterfaceUnknown',
-      level: 'critical',
-      where: hostname,
-      service: 'keepalived',
-      params: {wanted: config.network.interface ?? ip_address},
-    }));
+  return controllersWith(config, 'keepalived').flatMap((controller) => {
+    const {hostname: where, ip_address} = controller;
+    const missing = [
+      ...(vipInterface(snapshot, config, controller) === undefined ? [config.network.interface ?? ip_address] : []),
+      ...additionalVipsOn(snapshot, config, where)
+        .filter(({device}) => device === undefined)
+        .map(({address, prefix}) => `${networkOf(address, prefix)}/${prefix}`),
+    ];
+    return missing.map(
+      (wanted): Finding => ({
+        code: 'VipInterfaceUnknown',
+        level: 'critical',
+        where,
+        service: 'keepalived',
+        params: {wanted},
+      }),
+    );
+  });
 }
 
 /**
@@ -102,10 +141,10 @@ export function instanceData(
   controller: ControllerConfig,
   device: string,
 ): object {
-  const members = controllersWith(config, 'keepalived');
   // All members must use the same VRRP version, because the versions do not interoperate.
   const version = vrrpVersion(snapshot, config);
-  const peers = members.filter(({hostname}) => hostname !== controller.hostname).map(({ip_address}) => ip_address);
+  const others = vrrpPeers(config, controller.hostname);
+  const peers = others.map(({ip_address}) => ip_address);
   return {
     host: controller.hostname,
     instance: instanceName,
@@ -119,9 +158,12 @@ export function instanceData(
     address: controller.ip_address,
     peers,
     peerWords: peers.map((peer) => ` ${peer}`).join(''),
+    // The network check must reach the peers while the management network is down.
+    networkPeerWords: others.map((peer) => ` ${replicationAddress(peer)}`).join(''),
+    additionalVips: additionalVipsOn(snapshot, config, controller.hostname),
     vip: config.network.vip,
     vipPrefix: config.network.vip_prefix,
-    checks: healthChecksOf(controller),
+    checks: healthChecksOf(config, controller),
     scripts: scriptDirectory(snapshot, controller.hostname),
     startupDelay: startupDelaySeconds,
   };

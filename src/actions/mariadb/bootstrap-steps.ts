@@ -6,6 +6,7 @@ import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts
 import {reportedStateUuid} from '../../cluster/galera-bootstrap/evidence.ts';
 import {addressMembers} from '../../cluster/mariadb.ts';
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraFacts} from '../../core/facts/galera.ts';
 import type {Stage, Step} from '../../core/plan.ts';
@@ -179,7 +180,7 @@ function removeLeftoversSteps(on: HostName, bootstrap: BootstrapCase, config: Cl
     },
   });
   const listsAllMembers = controllersWith(config, 'mariadb').every(
-    ({hostname, ip_address}) => configuredMembers.includes(ip_address) || configuredMembers.includes(hostname),
+    (each) => configuredMembers.includes(replicationAddress(each)) || configuredMembers.includes(each.hostname),
   );
   return [leftovers, ...files, ...(listsAllMembers ? [] : [writeMembersStep(stages.clear.id, on, facts, config)])];
 }
@@ -191,7 +192,7 @@ export function writeMembersStep(
   facts: GaleraFacts | undefined,
   config: ClusterConfig,
 ): Step {
-  const members = controllersWith(config, 'mariadb').map(({ip_address}) => ip_address);
+  const members = controllersWith(config, 'mariadb').map(replicationAddress);
   return step({
     stage,
     on,

@@ -4,6 +4,7 @@
 import {galeraName} from '../../cluster/galera-name.ts';
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -28,7 +29,7 @@ export function arbitratorSteps(
   if (controller === undefined || distribution === undefined) return [];
   const on = controller.hostname;
   const unit = distribution.units.arbitrator;
-  const nodes = controllersWith(config, 'mariadb').map(({ip_address}) => `${ip_address}:4567`);
+  const nodes = controllersWith(config, 'mariadb').map((each) => `${replicationAddress(each)}:4567`);
   const content = render('mariadb/garb', {
     nodes: nodes.join(' '),
     cluster: galeraName(config),

@@ -1,6 +1,7 @@
 // Installs the automatic recovery of Galera, or turns it off (docs/database-recovery.md).
 
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import {publicConfigText} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {
@@ -57,10 +58,13 @@ export function recoverySteps(config: ClusterConfig): readonly Step[] {
   });
 }
 
-function peerFiles({ip_address}: ControllerConfig, config: ClusterConfig): readonly RootFile[] {
+function peerFiles(controller: ControllerConfig, config: ClusterConfig): readonly RootFile[] {
   // The recovery never contacts a compute node, and adding one should not rewrite this file.
   const controllersOnly = {...config, nodes: {...config.nodes, compute_nodes: []}};
-  const socket = render('mariadb/recovery-peer.socket', {address: ip_address, port: recoveryPeerPort});
+  const socket = render('mariadb/recovery-peer.socket', {
+    address: replicationAddress(controller),
+    port: recoveryPeerPort,
+  });
   return [
     {path: recoveryConfigFile, content: [publicConfigText(controllersOnly)], mode: '0600', marks: []},
     recoveryKey,
@@ -78,7 +82,7 @@ function watchFiles(controller: ControllerConfig, config: ClusterConfig): readon
   const servers = controllersWith(config, 'mariadb');
   const peers = servers
     .filter((each) => each !== controller)
-    .map(({ip_address}) => ip_address)
+    .map(replicationAddress)
     .join(' ');
   const standbySeconds = standbySecondsPerRank * servers.indexOf(controller);
   const script = render('mariadb/recovery-watch.sh', {

@@ -3,6 +3,7 @@
 import {type GaleraEvidence, isStandalone, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraName} from '../../cluster/galera-name.ts';
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {candidateDirectory, galeraNice, heldFile} from '../../core/galera-recovery.ts';
 import type {Step} from '../../core/plan.ts';
@@ -92,7 +93,7 @@ function validateOptionsSteps(stage: string, on: HostName, {database}: ClusterCo
  */
 function unitDropInStep(stage: string, {hostname}: ControllerConfig, config: ClusterConfig): Step {
   const peers = controllersWith(config, 'mariadb').flatMap((peer) =>
-    peer.hostname === hostname ? [] : [peer.ip_address],
+    peer.hostname === hostname ? [] : [replicationAddress(peer)],
   );
   return step({
     stage,
@@ -118,13 +119,13 @@ function markerDirectoryStep(stage: string, on: HostName): Step {
 
 /** The data for the template galera.cnf. */
 export function serverSettings(controller: ControllerConfig, snapshot: Snapshot, config: ClusterConfig): object {
-  const members = controllersWith(config, 'mariadb').map(({ip_address}) => ip_address);
+  const members = controllersWith(config, 'mariadb').map(replicationAddress);
   const gcache = config.lab ? '128M' : '1G';
   return {
     cluster: galeraName(config),
     address: `gcomm://${members.join(',')}`,
     node: controller.hostname,
-    nodeAddress: controller.ip_address,
+    nodeAddress: replicationAddress(controller),
     flush: config.database.flush_at_commit,
     options: Object.entries(config.database.options ?? {}),
     snapshotIsolation: allHostsSupport(snapshot, [controller.hostname], 'snapshotIsolation'),

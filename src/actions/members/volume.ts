@@ -1,7 +1,7 @@
 // Adapts the Gluster pool and the bricks to a changed list of controllers, while the volume stays online. The files of
 // a removed brick are never deleted. `orderedStages` lists the stages.
 
-import {controllerNamed, controllersWith} from '../../config/hosts.ts';
+import {controllerNamed, controllersWith, glusterNameOf, hostNamed} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
 import type {GlusterFacts} from '../../core/facts/gluster.ts';
@@ -44,6 +44,8 @@ type Pool = {
   readonly coordinatorFacts: GlusterFacts;
   /** The host names and IP addresses of removed hosts. Gluster may know a peer by either. */
   readonly removedPeers: readonly string[];
+  /** The name under which the pool knows an existing peer, which readings list by its host name. */
+  readonly registeredName: (peer: string) => string;
   /** Bricks that leave the volume. */
   readonly removedBricks: Volume['bricks'];
   /** Bricks that stay in the volume, and whose host was reinstalled and has lost the data. */
@@ -101,6 +103,8 @@ export function planVolumeChange(change: MembershipChange): VolumeChange {
       host,
       controllerNamed(change.config, host)?.ip_address ?? host,
     ]),
+    registeredName: (peer) =>
+      hostNamed(change.config, peer) === undefined ? peer : glusterNameOf(change.config, peer),
     emptiedBricks: keptBricks.filter(({host}) => isEmpty(host)),
     remainingHosts: remainingBricks.map(({host}) => host),
   };
@@ -116,7 +120,7 @@ function knowsVolume(snapshot: Snapshot, host: HostName, volume: Volume): boolea
  * first, because the pool would reject a known peer that has a new one
  * (docs/development/services.md#replaced-controller).
  */
-function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Pool): PlanFragment {
+function joinPool({snapshot, config, volume, coordinator, coordinatorFacts, registeredName}: Pool): PlanFragment {
   const joiningHosts = hostnames(controllersWith(config, 'glusterfs')).filter(
     (host) => !knowsVolume(snapshot, host, volume),
   );
@@ -127,7 +131,9 @@ function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Poo
   const restoreUuid = (on: HostName): readonly Omit<StepSpec, 'stage'>[] => {
     const ownUuid = members.find(({hostname}) => controllerNamed(config, hostname)?.hostname === on)?.uuid;
     if (ownUuid == null) return [];
-    const peers = members.filter(({uuid}) => uuid !== ownUuid).map(({uuid, hostname}) => `${uuid}=${hostname}`);
+    const peers = members
+      .filter(({uuid}) => uuid !== ownUuid)
+      .map(({uuid, hostname}) => `${uuid}=${registeredName(hostname)}`);
     const operation = idempotentProgram('members/identity', 'give', ownUuid, opVersion, ...peers);
     return [{on, title: t('restore the previous UUID of glusterd'), operation}];
   };
@@ -146,7 +152,7 @@ function joinPool({snapshot, config, volume, coordinator, coordinatorFacts}: Poo
       joiningHosts.map((host) => ({
         on: coordinator,
         title: t('probe the peer {host}', {host}),
-        ...runAlways(shellProgram('members/gluster', 'peer', 'probe', host)),
+        ...runAlways(shellProgram('members/gluster', 'peer', 'probe', glusterNameOf(config, host))),
         after: [checkOn(host, 'gluster-volume-started', {volume: volume.name})],
       })),
     ),
@@ -199,7 +205,7 @@ function changeBricksAndDetachPeers(pool: Pool): PlanFragment {
       .map(({hostname}) => ({
         on,
         title: t('gluster peer detach {host}', {host: hostname}),
-        ...runAlways(shellProgram('members/gluster', 'peer', 'detach', hostname, 'force')),
+        ...runAlways(shellProgram('members/gluster', 'peer', 'detach', pool.registeredName(hostname), 'force')),
       })),
   ]);
 }
@@ -242,7 +248,7 @@ function brickCommands({config, emptiedBricks, removedBricks, addedHosts}: Pool)
   const add = (bricks: readonly string[]) =>
     bricks.length === 0 ? [] : [['add-brick', ...replica, ...(arbiter ? ['arbiter', '1'] : []), ...bricks, 'force']];
   const resets = emptiedBricks.map((brick) => ['reset-brick', brickName(brick)]);
-  const added = addedHosts.map((host) => `${host}:${brick_path}`);
+  const added = addedHosts.map((host) => `${glusterNameOf(config, host)}:${brick_path}`);
   const [removed] = removedBricks.map(brickName);
   const [replacement, ...further] = added;
   if (removed === undefined) return [...resets, ...add(added)];

@@ -1,6 +1,7 @@
 // Creates a Redis cluster with individual commands: connect the instances, assign slots, attach replicas. None of these
 // steps can change an instance that already has slots.
 
+import {replicationAddress} from '../../config/networks.ts';
 import type {ControllerConfig} from '../../config/schema.ts';
 import type {RedisArgument} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
@@ -29,11 +30,11 @@ export function meetStep(from: ControllerConfig, target: ControllerConfig, port:
     operation: {
       kind: 'redis',
       port: 6379,
-      look: {command: ['CLUSTER', 'NODES'], matches: liveNodePattern(target.ip_address, port)},
-      commands: [['CLUSTER', 'MEET', target.ip_address, String(port)]],
+      look: {command: ['CLUSTER', 'NODES'], matches: liveNodePattern(replicationAddress(target), port)},
+      commands: [['CLUSTER', 'MEET', replicationAddress(target), String(port)]],
     },
-    before: [{name: 'redis-joinable', on: target.hostname, args: {port, by: from.ip_address}}],
-    after: [check('redis-knows', {port: 6379, node: `${target.ip_address}:${port}`})],
+    before: [{name: 'redis-joinable', on: target.hostname, args: {port, by: replicationAddress(from)}}],
+    after: [check('redis-knows', {port: 6379, node: `${replicationAddress(target)}:${port}`})],
   });
 }
 
@@ -53,7 +54,7 @@ export function createClusterSteps(snapshot: Snapshot, controllers: readonly Con
       const master = controllers[(index + controllers.length - 1) % controllers.length] ?? first;
       return attachReplicaStep(
         controller,
-        {nodeIdOf: `${master.ip_address}:6379`},
+        {nodeIdOf: `${replicationAddress(master)}:6379`},
         master.hostname,
         controllers.length,
       );

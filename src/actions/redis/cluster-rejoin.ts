@@ -1,6 +1,7 @@
 // Joins the empty instances of a reinstalled controller to a Redis cluster that kept running without them.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {RedisClusterNodeFacts} from '../../core/facts/redis.ts';
 import type {Step} from '../../core/plan.ts';
@@ -55,7 +56,7 @@ function isMember(view: Membership, controller: ControllerConfig, port: number):
 }
 
 function memberOf(view: Membership, controller: ControllerConfig, port: number): RedisClusterNodeFacts | undefined {
-  return view.nodes.find((node) => node.ip === controller.ip_address && node.port === port && isLive(node));
+  return view.nodes.find((node) => node.ip === replicationAddress(controller) && node.port === port && isLive(node));
 }
 
 function isMasterWithoutSlots(node: RedisClusterNodeFacts | undefined): boolean {
@@ -78,14 +79,14 @@ function chooseMasterFor(
   // last one would be left with only its own master.
   const ringDistance = ({ip}: RedisClusterNodeFacts): number =>
     (controllers.indexOf(controller) -
-      controllers.findIndex(({ip_address}) => ip_address === ip) +
+      controllers.findIndex((each) => replicationAddress(each) === ip) +
       controllers.length) %
     controllers.length;
   const replicaCount = (master: RedisClusterNodeFacts) =>
     view.nodes.filter((node) => node.masterId === master.id && isLive(node)).length +
     chosen.filter(({id}) => id === master.id).length;
   return view.nodes
-    .filter((node) => node.slots > 0 && isLive(node) && node.ip !== controller.ip_address)
+    .filter((node) => node.slots > 0 && isLive(node) && node.ip !== replicationAddress(controller))
     .sort(
       (a, b) => replicaCount(a) - replicaCount(b) || ringDistance(a) - ringDistance(b) || a.id.localeCompare(b.id),
     )[0];
@@ -124,7 +125,8 @@ function forgetSteps(
 ): readonly Step[] {
   const dead = view.nodes.filter(
     (node) =>
-      !isLive(node) && newcomers.some(({controller, port}) => controller.ip_address === node.ip && port === node.port),
+      !isLive(node) &&
+      newcomers.some(({controller, port}) => replicationAddress(controller) === node.ip && port === node.port),
   );
   return controllers.flatMap((controller) =>
     [6379, 6380]

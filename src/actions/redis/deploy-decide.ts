@@ -3,6 +3,7 @@
 import {redisHosts} from '../../cluster/redis.ts';
 import {namedHost, sentinelView} from '../../cluster/redis-sentinel.ts';
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {RedisInstanceFacts} from '../../core/facts/redis.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -87,7 +88,7 @@ function undecidedMasterFinding({controller}: ControllerPresence): Finding {
     level: 'critical',
     where: controller.hostname,
     service: 'redis',
-    params: {address: controller.ip_address},
+    params: {address: replicationAddress(controller)},
     remedy: 'status',
   };
 }

@@ -1,5 +1,6 @@
 // Steps that write the configuration files and systemd drop-ins of Redis and Sentinel on one controller.
 
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
@@ -28,7 +29,7 @@ export function instanceFileSteps(
     ...instance,
     ...topology,
     mode: config.redis.mode,
-    address: controller.ip_address,
+    address: replicationAddress(controller),
     password: redisPassword(config),
     monitorHash: monitorPassword('sha256'),
     settings: instanceSettings(config, topology.controllers),
@@ -73,7 +74,7 @@ export function sentinelFileSteps(
 ): readonly Step[] {
   const on = controller.hostname;
   const content = render('redis/sentinel.conf', {
-    address: controller.ip_address,
+    address: replicationAddress(controller),
     password: redisPassword(config),
     name: config.redis.sentinel.master_name,
     master: watch.master,

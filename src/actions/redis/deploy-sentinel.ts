@@ -1,7 +1,8 @@
 // Phase 3 in Sentinel mode: one master, a replica on every other controller, and a sentinel on each
 // (docs/development/services.md#redis-sentinels).
 
-import {controllersWith} from '../../config/hosts.ts';
+import {controllersWith, replicationAddressOf} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -26,7 +27,7 @@ export const sentinelStages: readonly Stage[] = [
 /** `master` is the current master, or the future one on freshly installed hosts. */
 export function sentinelSteps(snapshot: Snapshot, config: ClusterConfig, master: HostName): readonly Step[] {
   const controllers = controllersWith(config, 'redis');
-  const address = controllers.find(({hostname}) => hostname === master)?.ip_address ?? '';
+  const address = replicationAddressOf(config, master);
   // The master restarts last. By then every replica has reconnected and could be promoted.
   const restartOrder = [...controllers].sort((a, b) => Number(a.hostname === master) - Number(b.hostname === master));
   return [
@@ -49,7 +50,7 @@ function fileSteps(
   controller: ControllerConfig,
   watch: Parameters<typeof sentinelFileSteps>[3],
 ): readonly Step[] {
-  const replicaOf = controller.ip_address === watch.master ? '' : watch.master;
+  const replicaOf = replicationAddress(controller) === watch.master ? '' : watch.master;
   const topology = {controllers: watch.sentinels, replicaOf};
   return [
     ...instanceFileSteps('redis-files', config, controller, firstInstance, topology),

@@ -1,6 +1,6 @@
 // Takes one controller out of Redis for maintenance, and lets it rejoin.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddressOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -60,7 +60,7 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   }
   const sentinels = others.filter(({facts}) => facts?.sentinel?.master != null);
   const name = config.redis.sentinel.master_name;
-  const address = controllersWith(config, 'redis').find(({hostname}) => hostname === on)?.ip_address ?? on;
+  const address = replicationAddressOf(config, on);
   const sentinelsSeePriorityZero = sentinels.map(({host}) =>
     checkOn(host, 'sentinel-sees-priority', {name, address, priority: 0}),
   );

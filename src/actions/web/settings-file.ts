@@ -2,6 +2,7 @@
 // src/web/settings.ts.
 
 import {controllersWith, slurmNodes} from '../../config/hosts.ts';
+import {allVips, replicationAddress} from '../../config/networks.ts';
 import {appsParent, otherPortalMounts, portalMount, portalRoots} from '../../config/portal-storage.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
@@ -102,9 +103,12 @@ export function siteNames(config: ClusterConfig): readonly string[] {
 export function siteAddresses(config: ClusterConfig): readonly string[] {
   return [
     ...new Set([
-      config.network.vip,
+      ...allVips(config),
       ...(config.web.public_addresses ?? []),
-      ...controllersWith(config, 'web').map(({ip_address}) => ip_address),
+      ...controllersWith(config, 'web').flatMap(({ip_address, public_address}) => [
+        ip_address,
+        public_address ?? ip_address,
+      ]),
     ]),
   ];
 }
@@ -122,8 +126,8 @@ function databaseHost(config: ClusterConfig, controller: ControllerConfig): stri
 function redisOf(config: ClusterConfig): object {
   const {mode, sentinel} = config.redis;
   const ports = mode === 'sentinel' ? [26379] : [6379, 6380];
-  const nodes = controllersWith(config, 'redis').flatMap(({ip_address}) =>
-    ports.map((port) => ({host: ip_address, port})),
+  const nodes = controllersWith(config, 'redis').flatMap((controller) =>
+    ports.map((port) => ({host: replicationAddress(controller), port})),
   );
   return {mode, masterName: sentinel.master_name, nodes};
 }

@@ -22,6 +22,13 @@ export type DiskFacts = {
   readonly readOnly: boolean;
 };
 
+/** Whether another controller responds to a ping in one network. */
+export type NetworkPathFacts = {
+  readonly peer: string;
+  readonly network: 'management' | 'storage' | 'public';
+  readonly responds: boolean;
+};
+
 /** One of `storage.mounts`, as a controller sees it. */
 export type SiteMountFacts = {
   readonly path: string;
@@ -53,6 +60,8 @@ export type HostFacts = {
   readonly memory: {readonly totalBytes: number; readonly availableBytes: number};
   readonly uptimeSeconds: number;
   readonly disks: readonly DiskFacts[];
+  /** It is absent if the controllers have only one network. */
+  readonly paths?: readonly NetworkPathFacts[];
   /** It is absent if the configuration lists no mount for this host. */
   readonly siteMounts?: readonly SiteMountFacts[];
   /** The remote clock minus the local one, corrected by half the round trip. It is null if it could not be measured. */

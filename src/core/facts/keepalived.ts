@@ -28,6 +28,8 @@ export type KeepalivedFacts = {
   readonly unit: UnitFacts;
   /** The interface that has the VIP according to the kernel, or null if this host does not hold it. */
   readonly vipOn: string | null;
+  /** The additional VIPs that this host has. It is absent if none is configured. */
+  readonly additionalVips?: readonly string[];
   /** The MAC address of that interface, or else of the interface with the controller's own address. */
   readonly mac: string | null;
   /** The MAC address for the VIP in this host's ARP cache, or null if there is no entry. */

@@ -49,6 +49,8 @@ export type SurveyFacts = {
   /** Whether Redis has data on this host. */
   readonly redisData: boolean;
   readonly redisClusterEnabled: boolean;
+  /** The IP addresses in the replication settings of Redis and Galera on this host. */
+  readonly replicationAddresses?: readonly string[];
   /** The host uses cgroup v2, with the cgroup controllers that Slurm needs. */
   readonly cgroupControllersDelegated: boolean;
   readonly firewallForeignTables: readonly string[];

@@ -1,7 +1,7 @@
 // Infers a healthy pool from glusterd's files and open connections, which is much cheaper than querying glusterd. It
 // can only confirm health; anything else needs the real query.
 
-import {controllerNamed} from '../../config/hosts.ts';
+import {addressesOf, controllerNamed} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GlusterPeerFacts} from '../../core/facts/gluster.ts';
 
@@ -41,8 +41,7 @@ function connectedPeer(
       .trim() ?? '';
   const hostname = value('hostname1');
   const known = controllerNamed(config, hostname);
-  const linked =
-    known !== undefined && [known.ip_address, ...(known.aliases ?? [])].some((address) => connected.has(address));
+  const linked = known !== undefined && addressesOf([known]).some((address) => connected.has(address));
   if (value('state') !== befriended || value('uuid') === '' || !linked) return null;
   return {uuid: value('uuid'), hostname, connected: true, state: 'Peer in Cluster'};
 }

@@ -16,12 +16,14 @@ import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-ju
 import {backupFindings} from './judge-backups.ts';
 import {clockFindings} from './judge-clocks.ts';
 import {diskFindings, fullestDisk, usedPercent} from './judge-disks.ts';
+import {networkFindings} from './judge-networks.ts';
 import {singleServerFindings, siteMountFindings} from './judge-site-mounts.ts';
 import {unitFindings} from './judge-units.ts';
 
 export function judgeHost(input: JudgeInput): ServiceJudgement {
   const cells: Record<HostName, Cell> = {};
   const findings: Finding[] = [
+    ...networkFindings(input),
     ...clockFindings(input),
     ...lockFindings(input),
     ...backupFindings(input),

@@ -1,5 +1,6 @@
 // Reads a controller's load, memory, disks, clock, units and marker files.
 
+import type {ClusterConfig} from '../../config/schema.ts';
 import {siteMountsOn} from '../../config/storage.ts';
 import type {HostFacts, UnitFacts} from '../../core/facts/host.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
@@ -21,6 +22,7 @@ import {
   parseTables,
 } from './parse.ts';
 import {parseHostFiles} from './parse-system-files.ts';
+import {readNetworkPaths} from './read-network-paths.ts';
 import {querySiteMount, withMountTable} from './read-site-mounts.ts';
 
 export const hostProbe: PerHostProbeDefinition<'host'> = {
@@ -30,43 +32,51 @@ export const hostProbe: PerHostProbeDefinition<'host'> = {
   intervalMs: 5_000,
   watchedMs: 20_000,
   timeoutMs: 7_000,
-  read: async (reader, {config}, signal) => {
-    const responses = await Promise.all(
-      siteMountsOn(config, reader.host).map((mount) => querySiteMount(reader, mount, signal)),
-    );
-    const startedAt = Date.now();
-    const results = resultsByName(await reader.readAll(catalogue.hostCommands(config), signal));
-    const span = {from: startedAt, to: Date.now()};
-    const hostFiles = requiredOutput(results, catalogue.hostFilesCommand(), reader.host).stdout;
-    const {readOnly, ...files} = parseHostFiles(hostFiles, reader.host);
-    const markers = parseMarkerFiles(requiredOutput(results, catalogue.hostMarkerFilesCommand(), reader.host).stdout);
-    const shown = requiredOutput(results, catalogue.hostUnitsCommand(), reader.host).stdout;
-    const units = parseUnitShow(shown, catalogue.managedUnits, reader.host);
-    return {
-      ...files,
-      disks: parseDisks(
-        requiredOutput(results, catalogue.hostDisksCommand(config), reader.host).stdout,
-        readOnly,
-        reader.host,
-      ),
-      ...(responses.length === 0 ? {} : {siteMounts: responses.map((each) => withMountTable(each, hostFiles))}),
-      clockOffsetMs: minimumClockOffsetMs(
-        requiredOutput(results, catalogue.hostClockCommand(), reader.host).stdout,
-        span,
-      ),
-      timeSynchronised: synchronised(results, units.get('chrony.service'), reader),
-      failedUnits: await failedUnits(results, reader, signal),
-      units: [...units.values()],
-      pendingRestarts: markers.pending,
-      locked: markers.locked,
-      ...(markers.orders.length === 0 ? {} : {orders: markers.orders}),
-      backups: markers.backups,
-      backupResults: markers.backupResults,
-      ...((await isFirewallFlushed(results, reader, signal)) ? {firewallFlushed: true as const} : {}),
-      leftovers: [...markers.flags, ...(await leftovers(results, reader, signal))],
-    };
+  read: async (reader, context, signal) => {
+    const [facts, paths] = await Promise.all([
+      readHost(reader, context.config, signal),
+      readNetworkPaths(reader, context, signal),
+    ]);
+    return paths.length === 0 ? facts : {...facts, paths};
   },
 };
+
+async function readHost(reader: HostReader, config: ClusterConfig, signal: AbortSignal): Promise<HostFacts> {
+  const responses = await Promise.all(
+    siteMountsOn(config, reader.host).map((mount) => querySiteMount(reader, mount, signal)),
+  );
+  const startedAt = Date.now();
+  const results = resultsByName(await reader.readAll(catalogue.hostCommands(config), signal));
+  const span = {from: startedAt, to: Date.now()};
+  const hostFiles = requiredOutput(results, catalogue.hostFilesCommand(), reader.host).stdout;
+  const {readOnly, ...files} = parseHostFiles(hostFiles, reader.host);
+  const markers = parseMarkerFiles(requiredOutput(results, catalogue.hostMarkerFilesCommand(), reader.host).stdout);
+  const shown = requiredOutput(results, catalogue.hostUnitsCommand(), reader.host).stdout;
+  const units = parseUnitShow(shown, catalogue.managedUnits, reader.host);
+  return {
+    ...files,
+    disks: parseDisks(
+      requiredOutput(results, catalogue.hostDisksCommand(config), reader.host).stdout,
+      readOnly,
+      reader.host,
+    ),
+    ...(responses.length === 0 ? {} : {siteMounts: responses.map((each) => withMountTable(each, hostFiles))}),
+    clockOffsetMs: minimumClockOffsetMs(
+      requiredOutput(results, catalogue.hostClockCommand(), reader.host).stdout,
+      span,
+    ),
+    timeSynchronised: synchronised(results, units.get('chrony.service'), reader),
+    failedUnits: await failedUnits(results, reader, signal),
+    units: [...units.values()],
+    pendingRestarts: markers.pending,
+    locked: markers.locked,
+    ...(markers.orders.length === 0 ? {} : {orders: markers.orders}),
+    backups: markers.backups,
+    backupResults: markers.backupResults,
+    ...((await isFirewallFlushed(results, reader, signal)) ? {firewallFlushed: true as const} : {}),
+    leftovers: [...markers.flags, ...(await leftovers(results, reader, signal))],
+  };
+}
 
 /**
  * Returns only the part of the offset that the query's duration cannot explain, so a busy host does not look skewed.

@@ -14,6 +14,7 @@ export function judgeOwnership(input: JudgeInput, view: VipView): readonly Findi
   const inconsistencies = [
     ...view.owners.flatMap((host) => judgeOrphan(view, host)),
     ...view.hosts.flatMap((host) => judgeMasterWithoutVip(view, host)),
+    ...view.hosts.flatMap((host) => judgeAdditionalVips(input, view, host)),
   ];
   if (view.owners.length === 0) return [...judgeAbsence(input, view), ...inconsistencies];
   if (view.owners.length > 1) return [judgeDuplicate(input, view), ...inconsistencies];
@@ -108,6 +109,22 @@ function judgeMasterWithoutVip(view: VipView, host: VipHost): readonly Finding[]
       evidence: evidenceOf(view),
     },
   ];
+}
+
+/** A controller must have all VIPs or none. During a failover it adds and removes them one after another. */
+function judgeAdditionalVips({config}: JudgeInput, view: VipView, host: VipHost): readonly Finding[] {
+  const {facts} = host;
+  if (facts?.additionalVips === undefined || !isSettled(view, host)) return [];
+  const isOwner = facts.vipOn !== null;
+  const base = {level: 'critical', where: host.host, service: 'keepalived', evidence: evidenceOf(view)} as const;
+  return (config.network.additional_vips ?? [])
+    .filter(({address}) => facts.additionalVips?.includes(address) !== isOwner)
+    .map(({address}): Finding => {
+      const params = {address, vip: config.network.vip};
+      return isOwner
+        ? {...base, code: 'AdditionalVipMissing', params, remedy: 'failover-vip'}
+        : {...base, code: 'AdditionalVipMisplaced', params};
+    });
 }
 
 /** Checks the ARP entries of the other controllers. A wrong entry sends traffic for the VIP to the wrong host. */

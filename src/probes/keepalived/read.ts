@@ -64,9 +64,14 @@ export const keepalivedProbe: PerHostProbeDefinition<'keepalived'> = {
       own.vrrpState === null && isRunning(daemon)
         ? completeStdout((await reader.readAll([vrrpJournalCommand], signal))[0])
         : null;
+    const links = requireOutput(addresses, where).stdout;
+    const additionalVips = config.network.additional_vips
+      ?.map(({address}) => address)
+      .filter((address) => parseAddresses(links, {vip: address, own: address}, where).vipOn !== null);
     const facts = {
       unit: daemon,
-      ...parseAddresses(requireOutput(addresses, where).stdout, {vip, own: controller.ip_address}, where),
+      ...parseAddresses(links, {vip, own: controller.ip_address}, where),
+      ...(additionalVips && {additionalVips}),
       ...parseNeighbour(requireOutput(neighbour, where).stdout, vip, where),
       ...(journal === null
         ? own

@@ -1,6 +1,7 @@
 // The read commands for MariaDB with Galera: units, files, status, and the records that a recovery uses.
 
-import type {ClusterConfig} from '../../config/schema.ts';
+import {replicationAddress} from '../../config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import {inProgressDirectory} from '../../core/written-files.ts';
@@ -173,6 +174,14 @@ export function galeraRecoveryCommands(config: ClusterConfig): readonly ReadComm
     galeraRecordTimesCommand(),
     galeraServerAgeCommand(),
     galeraMarkerFilesCommand(),
-    ...peers.flatMap(({ip_address}) => [galeraPeerCommand(ip_address), galeraGroupCommand(ip_address)]),
+    ...peers.flatMap(galeraPeerCommands),
   ];
+}
+
+/** A server that is cut off from one network is still alive, so both are tried. */
+export function galeraPeerCommands(peer: ControllerConfig): readonly ReadCommand[] {
+  return [...new Set([peer.ip_address, replicationAddress(peer)])].flatMap((address) => [
+    galeraPeerCommand(address),
+    galeraGroupCommand(address),
+  ]);
 }

@@ -3,6 +3,7 @@
 import type {GaleraView, Member, PrimaryView} from '../../cluster/mariadb.ts';
 import {arbitratorOf, isGalera, mainView, viewIncludes} from '../../cluster/mariadb.ts';
 import {presenceFromPeers} from '../../cluster/presence.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {GaleraFacts} from '../../core/facts/galera.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {FindingLevel} from '../../core/level.ts';
@@ -99,7 +100,7 @@ function wasDown(earlier: JudgeInput['snapshot'], host: HostName): boolean {
 
 /** An unknown address, or more members than configured, means that a foreign node has joined the cluster. */
 function foreignFindings(view: GaleraView, main: PrimaryView): readonly Finding[] {
-  const known = new Set(view.members.flatMap(({controller}) => [controller.ip_address, controller.hostname]));
+  const known = new Set(view.members.flatMap(({controller}) => [replicationAddress(controller), controller.hostname]));
   const foreign = main.incoming.filter((address) => !known.has(address));
   if (foreign.length === 0 && main.size <= Math.max(view.wanted, view.members.length)) return [];
   const params = {names: foreign.join(', ') || `size ${main.size}`, wanted: view.wanted};

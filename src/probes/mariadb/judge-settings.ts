@@ -3,6 +3,7 @@
 
 import {periodSeconds, providerOption} from '../../cluster/galera-options.ts';
 import {addressMembers, type GaleraView, isGalera, type RespondingMember} from '../../cluster/mariadb.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {GaleraFacts} from '../../core/facts/galera.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {FindingLevel} from '../../core/level.ts';
@@ -40,7 +41,9 @@ function addressFindings(view: GaleraView, host: HostName, facts: GaleraFacts): 
     ];
   }
   const unlisted = view.members
-    .filter(({controller}) => !members.includes(controller.ip_address) && !members.includes(controller.hostname))
+    .filter(
+      ({controller}) => !members.includes(replicationAddress(controller)) && !members.includes(controller.hostname),
+    )
     .map((member) => member.host);
   if (unlisted.length === 0) return [];
   const params = {names: unlisted.join(', ')};

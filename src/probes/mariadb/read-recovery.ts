@@ -1,6 +1,6 @@
 // Reads what a Galera recovery needs from one controller: the recovered seqno, the saved view, and which peers respond.
 
-import type {ClusterConfig} from '../../config/schema.ts';
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
 import type {HostName} from '../../core/service.ts';
 import type {HostReader, ReadResult} from '../../transport/host.ts';
@@ -39,19 +39,17 @@ async function checkPeers(
   signal: AbortSignal,
 ): Promise<GaleraRecoveryFacts['answers']> {
   const peers = config.nodes.controllers.filter(({hostname, services}) => services.mariadb && hostname !== own);
-  const results = await reader.readAll(
-    peers.flatMap(({ip_address}) => [
-      catalogue.galeraPeerCommand(ip_address),
-      catalogue.galeraGroupCommand(ip_address),
-    ]),
-    signal,
-  );
-  return Object.fromEntries(
-    peers.map(({hostname}, index) => [
-      hostname,
-      isPeerAlive(results[2 * index + 1]) === true || isPeerAlive(results[2 * index]),
-    ]),
-  );
+  const commands = peers.flatMap(catalogue.galeraPeerCommands);
+  const results = await reader.readAll(commands, signal);
+  const isAlive = (peer: ControllerConfig): boolean | null => {
+    const own = catalogue
+      .galeraPeerCommands(peer)
+      .map(({name}) => results[commands.findIndex((each) => each.name === name)]);
+    if (own.some((result) => isPeerAlive(result) === true)) return true;
+    // Every second result is a test of the Galera port, whose failure proves nothing.
+    return own.every((result, index) => index % 2 === 1 || isPeerAlive(result) === false) ? false : null;
+  };
+  return Object.fromEntries(peers.map((peer) => [peer.hostname, isAlive(peer)]));
 }
 
 /**

@@ -108,7 +108,7 @@ async function withCanonicalAddresses(
     signal,
   );
   const listed = (list: string): string =>
-    list.replaceAll(/[\w.-]+/g, (name) => canonicalName(known, name, 'ip_address'));
+    list.replaceAll(/[\w.-]+/g, (name) => canonicalName(known, name, 'replication'));
   const incoming = status?.['wsrep_incoming_addresses'];
   return {
     ...facts,

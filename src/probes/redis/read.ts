@@ -57,7 +57,7 @@ export const redisProbe: PerHostProbeDefinition<'redis'> = {
       return name;
     });
     const known = await withAliases(reader, config, names, signal);
-    return renameHosts(facts, (name) => canonicalName(known, name, 'ip_address'));
+    return renameHosts(facts, (name) => canonicalName(known, name, 'replication'));
   },
 };
 

@@ -4,6 +4,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {slurmStateDirectory} from '../../config/storage.ts';
 import {packageGroups} from '../../core/distribution.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
+import {serverSettingsFile} from '../../core/written-files.ts';
 import {defaultTimeoutMs, defineCommand} from '../read-kit.ts';
 
 /** The packages that the phases install or conflict with, as dpkg-query patterns. */
@@ -151,6 +152,19 @@ export function surveyRedisConfigCommand(): ReadCommand {
   return defineCommand('survey-redis-config', argv, {privileged: true, answers: [0, 1, 2]});
 }
 
+/** Reads the addresses that Redis and our Galera settings use. The pattern matches no line that holds a secret. */
+export const surveyReplicationCommand: ReadCommand = defineCommand(
+  'survey-replication',
+  [
+    'grep',
+    '-RhsE',
+    '^(wsrep_node_address|replica-announce-ip|replicaof|sentinel monitor) ',
+    '/etc/redis',
+    serverSettingsFile,
+  ],
+  {privileged: true, answers: [0, 1, 2]},
+);
+
 export function surveyTablesCommand(): ReadCommand {
   return defineCommand('survey-tables', ['nft', 'list', 'tables'], {privileged: true, timeoutMs: defaultTimeoutMs});
 }
@@ -213,6 +227,7 @@ export function surveyLocalCommands(config: ClusterConfig): readonly ReadCommand
     surveyMungeKeyCommand(),
     surveyRedisFilesCommand(),
     surveyRedisConfigCommand(),
+    surveyReplicationCommand,
     surveyTablesCommand(),
     surveyUfwCommand,
     surveyFirewalldCommand,

@@ -5,6 +5,7 @@ import type {GrafanaStatus, SurveyFacts} from '../../core/facts/survey.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {parseTables} from '../host/parse.ts';
 import {countCpus, parseMemory, parseOsRelease} from '../host/parse-system-files.ts';
+import {completeStdout} from '../option-files.ts';
 import type {PerHostProbeDefinition} from '../probe.ts';
 import type {ResultsByName} from '../read-kit.ts';
 import {linesByFile, outputIfInstalled, requiredOutput, resultsByName} from '../read-kit.ts';
@@ -109,6 +110,7 @@ type DataFacts = Pick<
   | 'slurmPrefixVersion'
   | 'redisData'
   | 'redisClusterEnabled'
+  | 'replicationAddresses'
 >;
 
 function dataFacts(results: ResultsByName, reader: HostReader, config: ClusterConfig): DataFacts {
@@ -118,12 +120,16 @@ function dataFacts(results: ResultsByName, reader: HostReader, config: ClusterCo
   const mark = outputIfInstalled(results, catalogue.surveyBrickMarkCommand(config), reader.host);
   const redisFiles = output(catalogue.surveyRedisFilesCommand());
   parse.throwIfDenied(redisFiles, reader.host);
+  // Older recordings lack this command.
+  const replication = completeStdout(results.get(catalogue.surveyReplicationCommand.name)) ?? '';
+  const replicationAddresses = [...new Set(replication.match(/\b\d+(\.\d+){3}\b/g))];
   return {
     glusterVolumes: parse.parseVolumeFiles(gluster),
     glusterPeers: parse.parsePeerFiles(gluster),
     brick: parse.classifyBrickPath(brick, mark, config.storage.gluster.brick_path, reader.host),
     mungeKeyDigest: parse.digestOf(output(catalogue.surveyMungeKeyCommand()).stdout),
     slurmPrefixVersion: prefixVersion(results, reader, config),
+    ...(replicationAddresses.length > 0 && {replicationAddresses}),
     redisData: redisFiles.stdout.trim() !== '',
     redisClusterEnabled: /cluster-enabled\s+["']?yes/.test(output(catalogue.surveyRedisConfigCommand()).stdout),
   };

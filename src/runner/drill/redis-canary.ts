@@ -1,6 +1,7 @@
 // The Redis canary writes to the current master, as a Sentinel-aware or cluster-aware client does.
 
 import {controllersWith} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {HpchaError, isHpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
@@ -93,9 +94,9 @@ async function findMaster(
 /** The Redis hosts, and those of them that are queried for the master. */
 export function redisLocations(spec: DrillSpec, deps: DrillDeps): RedisLocations {
   const {config} = deps.support;
-  const hosts = controllersWith(config, 'redis').map(({hostname, ip_address}) => ({
-    name: hostname,
-    address: ip_address,
+  const hosts = controllersWith(config, 'redis').map((controller) => ({
+    name: controller.hostname,
+    address: replicationAddress(controller),
   }));
   const queriedHosts = hosts.map(({name}) => name).filter((name) => name !== spec.target);
   return {mode: config.redis.mode, masterName: config.redis.sentinel.master_name, hosts, asked: queriedHosts};

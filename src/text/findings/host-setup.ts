@@ -58,14 +58,24 @@ export const hostSetupMessages = defineMessages({
       'nodes.controllers에 컨트롤러를 추가하거나, 2대 구성이면 witness(nodes.witness)를 추가하십시오.',
     ],
   }),
+  ReplicationNetworkChanged: refusal({
+    en: [
+      'The services on {host} replicate through {used}, but the configuration now assigns {wanted}. A deployed cluster cannot move its replication to another network.',
+      'Restore the previous storage_address, or remove it if there was none. To change networks, back up, reinstall the controllers and run restore --all.',
+    ],
+    ko: [
+      '{host}의 서비스는 {used}(으)로 복제하고 있지만 설정에는 {wanted}이(가) 지정되어 있습니다. 배포된 클러스터의 복제 네트워크는 바꿀 수 없습니다.',
+      'storage_address를 이전 값으로 되돌리거나, 원래 없었다면 지우십시오. 네트워크를 바꾸려면 백업하고 컨트롤러를 다시 설치한 뒤 restore --all을 실행하십시오.',
+    ],
+  }),
   AddressMissing: refusal({
     en: [
       'No interface on {host} has its configured address {address} (found: {found}).',
-      'Correct ip_address or the network configuration of the host.',
+      'Correct that address in the configuration file, or the network configuration of the host.',
     ],
     ko: [
       '{host}의 어떤 인터페이스에도 설정된 주소 {address}이(가) 없습니다(현재: {found}).',
-      'ip_address 또는 네트워크 설정을 고치십시오.',
+      '설정 파일의 해당 주소 또는 호스트의 네트워크 설정을 고치십시오.',
     ],
   }),
   HostNameCapitals: notice({

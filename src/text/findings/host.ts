@@ -46,6 +46,18 @@ export const hostMessages = defineMessages({
     en: 'The active slurmctld on {host} cannot write its state: its heartbeat is {age} s old, and failover starts at {limit} s',
     ko: '{host}의 활성 slurmctld가 상태를 기록하지 못합니다. 하트비트가 {age}초 지났으며 {limit}초가 되면 페일오버됩니다',
   },
+  NetworkLinkLost: {
+    en: '{host} is running, but is cut off from the {network} ({address})',
+    ko: '{host}은(는) 동작 중이지만 {network}({address})에서 단절되었습니다',
+  },
+  NetworkPathLost: {
+    en: '{host} cannot reach {peer} in the {network}',
+    ko: '{host}이(가) {network}에서 {peer}에 접근할 수 없습니다',
+  },
+  NetworkDown: {
+    en: 'No controller responds to another in the {network}, although they do in another network',
+    ko: '다른 네트워크에서는 통신이 되지만 {network}에서는 어떤 컨트롤러도 서로 응답하지 않습니다',
+  },
   SiteMountMissing: {en: '{path} is not mounted on {host}', ko: '{host}에 {path}이(가) 마운트되어 있지 않습니다'},
   SiteMountUnresponsive: {
     en: '{path} does not respond on {host}: {error}',

@@ -17,6 +17,14 @@ export const keepalivedMessages = defineMessages({
     en: 'Orphaned VIP on {host} ({interface}): keepalived is {unit}, and its last state was {state}',
     ko: 'VIP가 {host}({interface})에 남아 있습니다: keepalived {unit}, 마지막 상태 {state}',
   },
+  AdditionalVipMissing: {
+    en: '{host} holds the VIP {vip}, but not the additional VIP {address}',
+    ko: '{host}에 VIP {vip}은(는) 있지만 추가 VIP {address}이(가) 없습니다',
+  },
+  AdditionalVipMisplaced: {
+    en: '{host} has the additional VIP {address}, although it does not hold the VIP {vip}',
+    ko: '{host}에 VIP {vip}은(는) 없는데 추가 VIP {address}이(가) 있습니다',
+  },
   VipMasterWithoutAddress: {
     en: 'keepalived on {host} is MASTER, but the VIP is on none of its interfaces',
     ko: '{host}의 keepalived가 MASTER이지만 VIP가 어떤 인터페이스에도 없습니다',

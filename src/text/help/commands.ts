@@ -21,6 +21,11 @@ export type CommandHelp = {
 
 type HelpTable = Readonly<Record<string, CommandHelp>>;
 
+const otherAddressOptions = {
+  '--storage-address': {en: 'Its address in the storage network', ko: '스토리지 네트워크의 주소'},
+  '--public-address': {en: "A controller's address in the users' network", ko: '사용자 네트워크에서 컨트롤러의 주소'},
+};
+
 const runId = {
   id: {en: 'run ID or a prefix of it (default: the latest run)', ko: '실행 ID 또는 그 앞부분(기본: 가장 최근 실행)'},
 };
@@ -395,6 +400,7 @@ const maintenance: HelpTable = {
         en: 'IP address of the first host; the others get consecutive addresses',
         ko: '첫 서버의 IP 주소. 나머지는 연속된 주소를 사용',
       },
+      ...otherAddressOptions,
       '--like': {en: 'existing host whose role and settings are copied', ko: '역할과 설정을 복사할 기존 서버'},
     },
     examples: [
@@ -411,6 +417,7 @@ const maintenance: HelpTable = {
         en: 'IP address of the replacement, if it differs; needs --with',
         ko: '새 서버의 IP 주소(다를 때). --with 필요',
       },
+      ...otherAddressOptions,
     },
     examples: ['node replace server2', 'node replace server2 --with server6 --address 192.168.1.106'],
   },
@@ -446,8 +453,8 @@ const maintenance: HelpTable = {
     },
     inputs: {
       secret: {
-        en: 'database, redis, monitor, munge, web, web-ca, slurm-ca or vip-ssh',
-        ko: 'database, redis, monitor, munge, web, web-ca, slurm-ca, vip-ssh 중 하나',
+        en: 'database, redis, monitor, munge, web, second-factor, web-ca, slurm-ca, vip-ssh or backup',
+        ko: 'database, redis, monitor, munge, web, second-factor, web-ca, slurm-ca, vip-ssh, backup 중 하나',
       },
       '--from-config': {
         en: 'apply the passwords that you have set in the configuration, instead of generating them',
@@ -726,7 +733,7 @@ const internal: HelpTable = {
       ko: '내부용: setup과 reset-web-password가 쓰는 포털 계정 관리',
     },
     inputs: {
-      what: {en: 'exists, first, reset or pending', ko: 'exists, first, reset 또는 pending'},
+      what: {en: 'exists, first, reencrypt, reset or pending', ko: 'exists, first, reencrypt, reset 또는 pending'},
       user: {en: 'user name, for reset and pending', ko: '사용자 이름(reset, pending)'},
       ...webSettings,
     },

@@ -39,6 +39,18 @@ export const hostRules = {
     en: 'Warning if the mount on the host of the active slurmctld does not respond and the heartbeat is getting older.',
     ko: '경고: 활성 slurmctld 호스트의 마운트가 응답하지 않고 하트비트가 갱신되지 않는 경우.',
   },
+  NetworkLinkLost: {
+    en: 'Warning if no ping from or to a controller succeeds in one network, while it responds in another and the other controllers reach each other.',
+    ko: '경고: 한 네트워크에서 컨트롤러가 주고받는 ping이 모두 실패하지만, 다른 네트워크에서는 응답하고 나머지 컨트롤러끼리는 통신되는 경우.',
+  },
+  NetworkPathLost: {
+    en: 'Warning if a ping between two controllers fails in one network and succeeds in another, and neither is cut off completely.',
+    ko: '경고: 두 컨트롤러 사이의 ping이 한 네트워크에서는 실패하고 다른 네트워크에서는 성공하며, 어느 쪽도 완전히 단절되지는 않은 경우.',
+  },
+  NetworkDown: {
+    en: 'Every ping between running controllers fails in one network. Critical for the management and storage networks. Warning for the public network.',
+    ko: '한 네트워크에서 동작 중인 컨트롤러 사이의 ping이 모두 실패하는 경우. 심각: 관리 또는 스토리지 네트워크. 경고: 공용 네트워크.',
+  },
   SiteMountMissing: {
     en: 'One of storage.mounts is not in the mount table of a controller. Critical if it holds the home directories or the state of slurmctld. Warning otherwise.',
     ko: 'storage.mounts의 마운트가 컨트롤러의 마운트 테이블에 없는 경우. 심각: 홈 디렉터리나 slurmctld 상태가 있는 마운트인 경우. 경고: 그 밖의 경우.',

@@ -19,6 +19,14 @@ export const keepalivedRules = {
     en: 'Critical if a controller holds the VIP while keepalived is stopped there or has settled in a state other than MASTER.',
     ko: '심각: keepalived가 중지되었거나 MASTER가 아닌 상태가 지속되는 컨트롤러에 VIP가 있는 경우.',
   },
+  AdditionalVipMissing: {
+    en: 'Critical if the holder of network.vip lacks one of network.additional_vips, and no failover is in progress.',
+    ko: '심각: 페일오버 중이 아닌데 network.vip 보유자에게 network.additional_vips 중 하나가 없는 경우.',
+  },
+  AdditionalVipMisplaced: {
+    en: 'Critical if a controller has one of network.additional_vips without network.vip, and no failover is in progress.',
+    ko: '심각: 페일오버 중이 아닌데 network.vip가 없는 컨트롤러에 network.additional_vips 중 하나가 있는 경우.',
+  },
   VipMasterWithoutAddress: {
     en: 'Critical if keepalived has been MASTER for longer than the failover time and no interface has the VIP.',
     ko: '심각: keepalived가 페일오버 시간보다 오래 MASTER인데 인터페이스에 VIP가 없는 경우.',

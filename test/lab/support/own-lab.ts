@@ -87,6 +87,7 @@ export async function startLoad({lab, on, variable}: OwnLab, hosts: readonly str
     `mariadb -e 'CREATE DATABASE IF NOT EXISTS shop; CREATE TABLE IF NOT EXISTS shop.sold (id BIGINT PRIMARY KEY)'; mkdir -p /mnt/glusterfs/work`,
   );
   const acknowledged: string[] = [];
+  const origins = new Map<string, {host: string; at: number}>();
   const stores = ['row', 'key', 'file'].map((name) => ({name, at: Date.now(), gapMs: 0}));
   let next = Date.now();
   let goesOn = true;
@@ -99,7 +100,10 @@ echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work
         ({stdout}) => stdout,
         () => '',
       );
-      acknowledged.push(...(said.match(/^(row|key|file)\d+$/gm) ?? []));
+      for (const write of said.match(/^(row|key|file)\d+$/gm) ?? []) {
+        acknowledged.push(write);
+        origins.set(write, {host, at: Date.now()});
+      }
       for (const store of stores) {
         store.gapMs = Math.max(store.gapMs, Date.now() - store.at);
         if (said.includes(store.name)) store.at = Date.now();
@@ -113,7 +117,8 @@ echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work
       const from = acknowledged.length;
       await expect.poll(() => new Set(acknowledged.slice(from).map((each) => each[0])).size, {timeout: 60_000}).toBe(3);
     },
-    async end(host: string) {
+    /** An isolated Redis master accepts its own host's writes for min-replicas-max-lag, 10 s, and then loses them. */
+    async end(host: string, isolated?: {readonly host: string; readonly at: number}) {
       goesOn = false;
       await Promise.all(loops);
       const there = new Set(
@@ -124,9 +129,15 @@ echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work
           )
         ).split('\n'),
       );
-      expect(acknowledged.filter((each) => !there.has(each))).toEqual([]);
+      const lost = acknowledged.filter((each) => !there.has(each));
+      // A write is recorded when its round ends, which waits up to 9 s for the hung volume.
+      const isInRedisWindow = (write: string) =>
+        write.startsWith('key') &&
+        origins.get(write).host === isolated?.host &&
+        Math.abs(origins.get(write).at - isolated.at) < 20_000;
+      expect(lost.filter((write) => !isInRedisWindow(write))).toEqual([]);
       process.stdout.write(
-        `0 of ${acknowledged.length} acknowledged writes lost; longest without a ${stores.map(({name, gapMs}) => `${name}: ${gapMs} ms`).join(', ')}\n`,
+        `${lost.length} of ${acknowledged.length} acknowledged writes lost; longest without a ${stores.map(({name, gapMs}) => `${name}: ${gapMs} ms`).join(', ')}\n`,
       );
       // Plans promise no spare controller meanwhile, but a quorum: no store is away for longer than a failover.
       expect(stores.filter(({gapMs}) => gapMs > 45_000)).toEqual([]);

@@ -36,6 +36,18 @@ export const hostAdvice = {
     en: 'Repair the Gluster mount on the host. Afterwards check with `hpcha-tui status` that only one slurmctld is active.',
     ko: '해당 호스트의 Gluster 마운트를 복구한 뒤 `hpcha-tui status`로 활성 slurmctld가 하나뿐인지 확인하십시오.',
   },
+  NetworkLinkLost: {
+    en: 'Check the cable, the switch port and `ip address` for that address on the controller. Its services rejoin automatically when the link works again.',
+    ko: '해당 주소의 케이블과 스위치 포트, 컨트롤러의 `ip address` 출력을 확인하십시오. 링크가 복구되면 서비스가 자동으로 다시 합류합니다.',
+  },
+  NetworkPathLost: {
+    en: 'Check the switches, VLANs and firewall rules between the two controllers.',
+    ko: '두 컨트롤러 사이의 스위치, VLAN, 방화벽 규칙을 확인하십시오.',
+  },
+  NetworkDown: {
+    en: "Check that network's switch, and that it allows pings between the controllers. With two controllers, check the link of each.",
+    ko: '해당 네트워크의 스위치와 컨트롤러 간 ping 허용 여부를 확인하십시오. 컨트롤러가 두 대이면 각각의 링크를 확인하십시오.',
+  },
   SiteMountMissing: {
     en: 'Check the file server. If the mount has a `source` in the configuration, run `hpcha-tui start --phase 1`; otherwise mount it yourself.',
     ko: '파일 서버를 확인하십시오. 설정에 `source`가 있는 마운트는 `hpcha-tui start --phase 1`을 실행하고, 그 밖에는 직접 마운트하십시오.',

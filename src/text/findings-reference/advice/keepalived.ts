@@ -16,6 +16,14 @@ export const keepalivedAdvice = {
     ko: '컨트롤러 사이에 VRRP(IP 프로토콜 112)가 통과하는지 확인한 뒤 `hpcha-tui repair-vip`를 실행하십시오.',
   },
   VipOrphaned: {en: 'Run `hpcha-tui repair-vip`.', ko: '`hpcha-tui repair-vip`를 실행하십시오.'},
+  AdditionalVipMissing: {
+    en: 'If you have just added this VIP to the configuration, run `hpcha-tui setup`. Otherwise run `hpcha-tui failover-vip`, so that another controller takes all VIPs.',
+    ko: '방금 설정에 추가한 VIP라면 `hpcha-tui setup`을 실행하십시오. 그렇지 않으면 `hpcha-tui failover-vip`를 실행해 다른 컨트롤러가 모든 VIP를 맡게 하십시오.',
+  },
+  AdditionalVipMisplaced: {
+    en: 'Run `systemctl restart keepalived` on that controller. keepalived removes the address when it starts.',
+    ko: '해당 컨트롤러에서 `systemctl restart keepalived`를 실행하십시오. keepalived가 시작하면서 주소를 제거합니다.',
+  },
   VipMasterWithoutAddress: {
     en: 'Run `hpcha-tui repair-vip`. Check whether a network manager removed the VIP.',
     ko: '`hpcha-tui repair-vip`를 실행하고 네트워크 관리 도구가 VIP를 제거했는지 확인하십시오.',

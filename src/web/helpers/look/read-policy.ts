@@ -36,7 +36,7 @@ const withheld = 'monitor-secret';
 /** The policy depends only on the configuration, so it is built once per process. */
 export function readPolicy(config: ClusterConfig): ReadPolicy {
   const peers = config.nodes.controllers.map(({ip_address}) => peerPingCommand(ip_address));
-  const readCommands = [...allReadCommands(config), ...peers].filter(({name}) => name !== withheld);
+  const readCommands = [...peers, ...allReadCommands(config)].filter(({name}) => name !== withheld);
   const byWords = new Map(readCommands.map((command) => [keyOf(command.argv), command]));
   const units = new Set(readCommands.flatMap((command) => queriedUnits(command) ?? []));
   const queries = new Set([galeraStatusQuery, galeraVariablesQuery]);
