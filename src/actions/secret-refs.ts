@@ -51,3 +51,6 @@ export const vipHostKey = ref('generated.vip_ssh');
 export const webClusterKey = ref('generated.web_cluster');
 /** The key with which the root helpers of the portal authenticate each other. */
 export const webPeerKey = ref('generated.web_peer');
+
+/** Encrypts the users' TOTP keys in auth_db. */
+export const secondFactorKey: SecretRef = {secret: 'generated.web_second_factor'};

@@ -76,12 +76,14 @@ export function addAdministratorCommand(program: Command, bind: Bind): void {
       const {administratorExists, makeAdministrator} = await import('../web/auth/administrator.ts');
       if (what === 'exists') return administratorExists(file, io);
       if (what === 'first') return makeAdministrator(file, io);
+      if (what === 'reencrypt')
+        return (await import('../web/auth/second-factor/reencrypt.ts')).reencryptSecondFactors(file, io);
       if (user !== '' && (what === 'reset' || what === 'pending')) {
         const {passwordPending, resetFromStdin} = await import('../web/auth/administrator.ts');
         return what === 'reset' ? resetFromStdin(file, user, io) : passwordPending(file, user, io);
       }
       const hint =
-        'use exists, first, reset USER or pending USER; operators should run: hpcha-tui reset-web-password --user NAME';
+        'use exists, first, reencrypt, reset USER or pending USER; operators should run: hpcha-tui reset-web-password --user NAME';
       throw new HpchaError({
         code: 'usage',
         where: 'administrator',

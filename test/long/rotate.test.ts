@@ -3,10 +3,13 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
+import {parse} from 'yaml';
 import {stateDirectory} from '../../src/runner/record/run-directory.ts';
 import {type OwnLab, ownLab, startLoad} from '../lab/support/own-lab.ts';
 import {controllers} from '../lab/support/slurm-lease.ts';
-import {administrator} from '../lab/support/web-people.ts';
+import {administrator, person} from '../lab/support/web-people.ts';
+import {appCode} from '../web/support/memory-sign-in.ts';
+import {trustSnapshotStore} from './support/snapshot-store.ts';
 
 let site: OwnLab;
 /** Every value that was in use at some time. None may appear in an output or a run log. */
@@ -42,11 +45,14 @@ async function expectRedisPassword(accepted: string, refused: string) {
 }
 
 beforeAll(async () => {
-  site = await ownLab('hpcharotate', '--controllers', '3', '--compute', '1', '--traits', 'quick');
+  site = await ownLab('hpcharotate', '--controllers', '3', '--compute', '2', '--traits', 'quick');
   site.edit((file) => {
     file.setIn(['network', 'vip_ssh_port'], 22);
     file.set('users', [{name: 'kim', uid: 2001}]);
+    file.set('backup', {repository: `sftp:root@${site.net}.202:/srv/restic`, password: 'kept in the safe'});
+    file.deleteIn(['nodes', 'compute_nodes', 1]);
   });
+  await trustSnapshotStore(site);
   await site.run('setup');
 });
 afterAll(() => site.end());
@@ -133,6 +139,45 @@ describe('under load', () => {
     expect((await admin.visitor.ask('POST', '/api/auth/refresh')).status).toBe(401);
     const again = await administrator(site.config, `${site.net}.100`);
     expect((await again.visitor.ask('GET', '/api/auth/me')).status).toBe(200);
+  });
+
+  it("second-factor: a user's app still works, and a row that the old key encrypted does not", async () => {
+    const admin = await administrator(site.config, `${site.net}.100`);
+    const {visitor, name, password} = await person(admin, {name: 'lee', role: 'user', unix: null});
+    const setup = await visitor.expect(200, 'POST', '/api/auth/second-factor/start', {json: {name, password}});
+    const code = (laterMs) => appCode(String(setup.field('key')), Date.now() + laterMs);
+    await visitor.expect(200, 'POST', '/api/auth/second-factor/confirm', {
+      json: {ticket: setup.field('ticket'), code: code(0)},
+    });
+    const sql = (statement) => site.on('server1', 'mariadb -N auth_db', `SET wsrep_sync_wait = 1; ${statement}`);
+    const oldRow = await sql('SELECT encrypted_key FROM second_factors');
+    const signIn = async () =>
+      (await visitor.ask('POST', '/api/auth/login', {json: {name, password, code: code(30_000)}})).status;
+
+    const {after} = await rotate('second-factor', async () => [await stored('web_second_factor')]);
+
+    expect(await onAll((host) => site.on(host, 'cat /etc/hpcha/web/secrets/second_factor_key'))).toEqual(
+      controllers.map(() => after[0]),
+    );
+    expect(await signIn()).toBe(200);
+    await sql(`UPDATE second_factors SET last_step = 0, encrypted_key = '${oldRow}'`);
+    expect(await signIn()).toBe(401);
+  });
+
+  it('backup: only the new password opens the repository, which keeps its snapshots', async () => {
+    await site.run('backup');
+    const snapshots = (password) =>
+      site.lab.ssh(
+        'server2',
+        `RESTIC_PASSWORD='${password}' restic -r sftp:root@${site.net}.202:/srv/restic list snapshots`,
+      );
+    const {stdout: kept} = await snapshots('kept in the safe');
+
+    const {before, after} = await rotate('backup', () => [parse(readFileSync(site.config, 'utf8')).backup.password]);
+
+    expect((await snapshots(before[0])).stderr).toContain('wrong password');
+    expect([(await snapshots(after[0])).stdout, kept]).toEqual([kept, expect.stringMatching(/^\w{64}$/m)]);
+    await site.run('backup');
   });
 
   it('web-ca: only the new CA verifies the portal', async () => {

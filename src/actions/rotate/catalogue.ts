@@ -2,12 +2,14 @@
 
 import {t} from '../../text/phrases.ts';
 import {inputError} from '../input-validation.ts';
+import {backupRotation} from './backup.ts';
 import {databaseRotation} from './database.ts';
 import {vipSshRotation, webCaRotation} from './identities.ts';
 import {monitorRotation} from './monitor.ts';
 import {mungeRotation} from './munge.ts';
 import {redisRotation} from './redis.ts';
 import type {Rotation} from './rotation.ts';
+import {secondFactorRotation} from './second-factor.ts';
 import {slurmCaRotation} from './slurm-ca.ts';
 import {webRotation} from './web.ts';
 
@@ -17,9 +19,11 @@ export const rotations: ReadonlyMap<string, Rotation> = new Map([
   ['monitor', monitorRotation],
   ['munge', mungeRotation],
   ['web', webRotation],
+  ['second-factor', secondFactorRotation],
   ['web-ca', webCaRotation],
   ['slurm-ca', slurmCaRotation],
   ['vip-ssh', vipSshRotation],
+  ['backup', backupRotation],
 ]);
 
 /** Throws a usage error for any other name. */

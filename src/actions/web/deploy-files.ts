@@ -12,7 +12,15 @@ import type {RootFile} from '../file-steps.ts';
 import {directoryStep} from '../file-steps.ts';
 import {programStep} from '../program-step.ts';
 import {textWithSecrets} from '../render.ts';
-import {authPassword, redisPassword, sessionSecret, tokenSecret, webClusterKey, webPeerKey} from '../secret-refs.ts';
+import {
+  authPassword,
+  redisPassword,
+  secondFactorKey,
+  sessionSecret,
+  tokenSecret,
+  webClusterKey,
+  webPeerKey,
+} from '../secret-refs.ts';
 import {step} from '../step.ts';
 import {account, secretsDirectory, settingsDirectory, tls} from './paths.ts';
 import {settingsText} from './settings-file.ts';
@@ -81,7 +89,7 @@ export function secretFiles(config: ClusterConfig): readonly RootFile[] {
   const all: readonly (readonly [CredentialName | 'peer_key', SecretRef])[] = [
     ['jwt_seed', tokenSecret(config, `token-seed/${config.cluster.name}`)],
     ['session_key', sessionSecret(config)],
-    ['second_factor_key', {secret: 'generated.web_second_factor'}],
+    ['second_factor_key', secondFactorKey],
     ['db_auth', authPassword(config)],
     ['cluster_key', webClusterKey],
     ['peer_key', webPeerKey],

@@ -3,6 +3,12 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsRotatePhrases = definePhrases(() => ({
+  'change the password of the restic repository': 'restic 저장소의 비밀번호 변경',
+  'Nothing. Afterwards, only the new password opens the repository, including its older snapshots.':
+    '없음. 이후에는 이전 스냅샷을 포함해 새 비밀번호로만 저장소를 열 수 있습니다.',
+  'encrypt the second factors with the newest key': '2단계 인증 키를 최신 키로 암호화',
+  'Portal requests can fail during the run. After a restore of auth_db from an older backup, users need their recovery codes.':
+    '실행 중에는 포털 요청이 실패할 수 있습니다. 이전 백업에서 auth_db를 복원하면 사용자는 복구 코드를 사용해야 합니다.',
   'write the new values': '새 값 기록',
   'send the new value': '새 값 전송',
   'replace the value in {path}': '{path}의 값 교체',

@@ -42,22 +42,29 @@ export async function decryptTicket(keys: Keys, text: string): Promise<SetupTick
 }
 
 async function encrypt(keys: Keys, purpose: Purpose, payload: JWTPayload): Promise<string> {
-  return new EncryptJWT(payload).setProtectedHeader({alg: 'dir', enc: 'A256GCM'}).encrypt(await keyFor(keys, purpose));
+  const [newest] = await keysFor(keys, purpose);
+  return new EncryptJWT(payload).setProtectedHeader({alg: 'dir', enc: 'A256GCM'}).encrypt(newest);
 }
 
 async function decrypt(keys: Keys, purpose: Purpose, text: string): Promise<JWTPayload | undefined> {
-  const key = await keyFor(keys, purpose);
-  try {
-    const allowed = {keyManagementAlgorithms: ['dir'], contentEncryptionAlgorithms: ['A256GCM']};
-    return (await jwtDecrypt(text, key, {...allowed, currentDate: new Date(keys.now())})).payload;
-  } catch (error) {
-    if (error instanceof errors.JOSEError) return undefined;
-    throw error;
+  const allowed = {keyManagementAlgorithms: ['dir'], contentEncryptionAlgorithms: ['A256GCM']};
+  for (const key of await keysFor(keys, purpose)) {
+    try {
+      return (await jwtDecrypt(text, key, {...allowed, currentDate: new Date(keys.now())})).payload;
+    } catch (error) {
+      if (!(error instanceof errors.JOSEError)) throw error;
+    }
   }
+  return undefined;
 }
 
-/** The credential is separate from `web.session_secret`, so that changing that secret keeps the second factors. */
-async function keyFor({credential}: Keys, purpose: Purpose): Promise<Uint8Array> {
-  const secret = await credential('second_factor_key');
-  return new Uint8Array(hkdfSync('sha256', secret.reveal(), '', `hpcha second factor ${purpose}`, 32));
+/**
+ * The credential is separate from `web.session_secret`, so that changing that secret keeps the second factors. During a
+ * rotation it has several lines, with the newest key first.
+ */
+async function keysFor({credential}: Keys, purpose: Purpose): Promise<readonly [Uint8Array, ...Uint8Array[]]> {
+  const [newest = '', ...older] = (await credential('second_factor_key')).reveal().split('\n');
+  const derive = (secret: string): Uint8Array =>
+    new Uint8Array(hkdfSync('sha256', secret, '', `hpcha second factor ${purpose}`, 32));
+  return [derive(newest), ...older.map(derive)];
 }
