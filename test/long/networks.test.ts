@@ -20,7 +20,8 @@ let site: OwnLab;
 
 const address = (network, octet) => `${site.net.replace('10.77.', networks[network].prefix)}.${octet}`;
 const vips = () => [address('management', 100), address('public', 100)];
-const jobs = () => site.on('node001', "squeue -h -S i -o '%i %j %T'");
+/** Slurm does not save a cancellation immediately, so a test job may return after a failover. */
+const jobs = () => site.on('node001', "squeue -h -S i -o '%i %j %T' | grep -v wrap");
 
 /** Runs a command on a host without using the network. */
 async function inside(host, ...argv) {
@@ -50,6 +51,11 @@ function servingOwner(except = '') {
     }
     return first[0];
   }, soon);
+}
+
+function moveVips(owner) {
+  const target = controllers.find((host) => host !== owner);
+  return site.run(`failover-vip --to ${target}`, target);
 }
 
 const findings = async () => (await statusOf(site.config)).status.findings;
@@ -131,7 +137,7 @@ describe.each(['loses its link', 'is silently disconnected'])('if the VIP owner 
     }, soon);
     const diagnosed = seconds();
     // Only a ping can detect this fault, and a site may filter pings, so the VIPs wait for an operator.
-    if (network === 'public' && fault !== 'loses its link') await site.run('failover-vip');
+    if (network === 'public' && fault !== 'loses its link') await moveVips(owner);
     await servingOwner(owner);
     const served = seconds();
     await load.serves();
@@ -150,7 +156,7 @@ it('reports a deleted additional VIP, and failover-vip restores it', async () =>
   await site.on(owner, `ip address del ${vips()[1]}/24 dev eth2`);
   const missing = expect.objectContaining({code: 'AdditionalVipMissing', where: owner});
   await expect.poll(findings, soon).toContainEqual(missing);
-  await site.run('failover-vip');
+  await moveVips(owner);
   await servingOwner(owner);
 });
 
