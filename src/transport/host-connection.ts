@@ -31,7 +31,7 @@ export function openHostConnection(link: Link, rights: RootAccess, secrets: Secr
     inspector: inspectorOn(link, rights, services),
     writer: writerOn(link, rights, services),
     close: async () => {
-      services.close();
+      await services.close();
       await link.close();
     },
   };

@@ -88,11 +88,10 @@ export class HostServices {
     return this.#redisOn(port, 'change').command(command, timeoutMs, signal);
   }
 
-  close(): void {
-    this.#readingSql.close();
-    this.#changingSql.close();
+  async close(): Promise<void> {
     for (const client of this.#redis.values()) client.close();
     this.#redis.clear();
+    await Promise.all([this.#readingSql.close(), this.#changingSql.close()]);
   }
 
   /** unix_socket authentication uses the account of the process that opens the socket, which is sshd's or our own. */

@@ -65,7 +65,7 @@ export class RedisClient {
   }
 
   close(): void {
-    this.#warm.close();
+    void this.#warm.close();
   }
 
   #name(): string {

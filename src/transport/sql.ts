@@ -55,8 +55,8 @@ export class SqlClient {
     });
   }
 
-  close(): void {
-    this.#warm.close();
+  close(): Promise<void> {
+    return this.#warm.close();
   }
 
   async #open(signal: AbortSignal, login: Omit<SqlLogin, 'prepare'> = this.#login): Promise<OpenedClient<Connection>> {
@@ -83,7 +83,7 @@ export class SqlClient {
       await this.#step(signal, (done) => connection.connect((error) => done(error)));
       for (const sql of this.#login.prepare)
         await this.#step(signal, (done) => send(connection, sql, (error) => done(error)));
-      return {client: connection, stream, dispose};
+      return {client: connection, stream, dispose, quit: () => connection.end()};
     } catch (error) {
       dispose();
       throw error;

@@ -11,7 +11,16 @@ import {lostError, timeoutError} from './errors.ts';
 /** The timeout for SSH, the stream and the login together. */
 const openMs = 12_000;
 
-export type OpenedClient<C> = {readonly client: C; readonly stream: Duplex; dispose(): void};
+/** How long `close` waits for the server to hang up. One round trip is enough, unless the host has failed. */
+const quitMs = 200;
+
+export type OpenedClient<C> = {
+  readonly client: C;
+  readonly stream: Duplex;
+  dispose(): void;
+  /** Asks the server to close the connection. MariaDB logs a warning for one that is only dropped. */
+  quit?(): void;
+};
 
 type Live<C> = OpenedClient<C> & {broken: boolean; readonly pending: Set<(error: HpchaError) => void>};
 
@@ -24,6 +33,8 @@ export class WarmConnection<C> {
   readonly #openClient: (signal: AbortSignal) => Promise<OpenedClient<C>>;
   readonly #closing = new AbortController();
   #open: Promise<Live<C>> | undefined;
+  /** The latest connection that was opened. It may have broken since. */
+  #established: Live<C> | undefined;
 
   constructor(where: string, name: string, open: (signal: AbortSignal) => Promise<OpenedClient<C>>) {
     this.#where = where;
@@ -66,10 +77,17 @@ export class WarmConnection<C> {
     });
   }
 
-  close(): void {
+  /** Never rejects. */
+  async close(): Promise<void> {
+    const established = this.#established;
     const open = this.#open;
     this.#open = undefined;
     this.#closing.abort();
+    if (established?.quit !== undefined && !established.broken && established.pending.size === 0) {
+      const hungUp = serverHangsUp(established.stream);
+      established.quit();
+      await hungUp;
+    }
     open?.then(
       (live) => this.#drop(live, t('closed by hpcha-tui')),
       () => undefined,
@@ -96,6 +114,7 @@ export class WarmConnection<C> {
 
   #watch(opened: OpenedClient<C>): Live<C> {
     const live: Live<C> = {...opened, broken: false, pending: new Set()};
+    this.#established = live;
     const lose = (): void => this.#drop(live, t('closed by the server'));
     // An SSH channel emits `end` when the server disconnects, and `close` only after we have closed our side too.
     opened.stream.on('end', lose).on('close', lose);
@@ -110,4 +129,15 @@ export class WarmConnection<C> {
     live.dispose();
     for (const fail of [...live.pending]) fail(lostError(this.#where, concat`${this.#name}: ${why}`));
   }
+}
+
+function serverHangsUp(stream: Duplex): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, quitMs);
+    const done = (): void => {
+      clearTimeout(timer);
+      resolve();
+    };
+    stream.once('end', done).once('close', done);
+  });
 }

@@ -161,7 +161,8 @@ describe('under load', () => {
     );
     expect(await signIn()).toBe(200);
     await sql(`UPDATE second_factors SET last_step = 0, encrypted_key = '${oldRow}'`);
-    expect(await signIn()).toBe(401);
+    // The portal reports that it cannot decrypt the row.
+    expect(await signIn()).toBe(409);
   });
 
   it('backup: only the new password opens the repository, which keeps its snapshots', async () => {

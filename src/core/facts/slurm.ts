@@ -89,6 +89,8 @@ export type SlurmClusterFacts = {
   readonly nodesTotal: number;
   /** Nodes that slurmctld cannot reach (`*`), in any state. */
   readonly nodesNotResponding: number;
+  /** Working nodes that are idle in a reservation, or in a maintenance reservation (`$`). It is absent if there is none. */
+  readonly nodesReserved?: number;
   /** Nodes that cannot run jobs because they are down or not responding. */
   readonly nodesDown: number;
   /**
@@ -105,6 +107,12 @@ export type SlurmClusterFacts = {
   readonly badNodesLeftOut: number;
   /** Lines of sinfo that could not be parsed. Their nodes are not counted. */
   readonly unreadLines?: readonly string[];
+  /** The groups that slurmctld drained, as opposed to an operator. It is absent if no node is drained. */
+  readonly drainedBySlurm?: SlurmClusterFacts['badNodes'];
+  /** The active reservations. It is absent unless sinfo shows reserved nodes. `end` is in the controller's local time. */
+  readonly reservations?: readonly {readonly name: string; readonly end: string}[];
+  /** The user with the most jobs. It is read only while the job table is nearly full, when it held `of` jobs. */
+  readonly largestSubmitter?: {readonly user: string; readonly jobs: number; readonly of: number};
   readonly jobsByState: Readonly<Record<string, number>>;
   /** Present if the configuration has GPUs and sinfo reported them. */
   readonly gpus?: {readonly used: number; readonly total: number};

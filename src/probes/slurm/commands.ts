@@ -152,6 +152,25 @@ export function slurmNodesCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-nodes', argv, {timeoutMs: 3500});
 }
 
+/** Like `slurmNodesCommand`, for the drained nodes only. Each line starts with the user who set the reason. */
+export function slurmDrainsCommand(slurm: SlurmLocation): ReadCommand {
+  const argv = [slurmProgram(slurm, 'sinfo'), '-h', '-a', '-t', 'drain', '-o', '%u|%T|%D|%N|%E'] as const;
+  return defineCommand('slurm-drains', argv, {timeoutMs: 1500});
+}
+
+export function slurmReservationsCommand(slurm: SlurmLocation): ReadCommand {
+  const argv = [slurmProgram(slurm, 'scontrol'), '-o', 'show', 'reservation'] as const;
+  return defineCommand('slurm-reservations', argv, {timeoutMs: 1500});
+}
+
+/** Prints `COUNT USER`. It counts on the controller, so that a full queue is not transferred. */
+export function slurmLargestSubmitterCommand(slurm: SlurmLocation): ReadCommand {
+  const count = '"$0" -h -a -r -o %u | sort | uniq -c | sort -rn | head -n 1';
+  return defineCommand('slurm-largest-submitter', ['sh', '-c', count, slurmProgram(slurm, 'squeue')], {
+    timeoutMs: 1500,
+  });
+}
+
 export function slurmPartitionsCommand(slurm: SlurmLocation): ReadCommand {
   const argv = [slurmProgram(slurm, 'scontrol'), '-a', '-o', 'show', 'partition'] as const;
   return defineCommand('slurm-partitions', argv, {timeoutMs: 3500});
@@ -241,6 +260,9 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmLeaseCommand,
     slurmctldFilesCommand,
     slurmNodesCommand(slurm),
+    slurmDrainsCommand(slurm),
+    slurmReservationsCommand(slurm),
+    slurmLargestSubmitterCommand(slurm),
     slurmPartitionsCommand(slurm),
     slurmLoadCommand(slurm),
     slurmGpusCommand(slurm),

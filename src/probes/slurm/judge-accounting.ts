@@ -9,6 +9,7 @@ import {readingValue} from '../../core/reading.ts';
 import {isRunning} from '../../core/service.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
+import {defaultMaxJobCount} from './obstacles.ts';
 
 export function judgeAccounting(input: JudgeInput, view: SlurmView): readonly Finding[] {
   if (!input.config.slurm.accounting) return [];
@@ -90,8 +91,10 @@ function judgeQueue(input: JudgeInput, view: SlurmView, cluster: SlurmClusterFac
 /** Returns how many messages slurmctld queues before it discards them. */
 export function queueLimit(view: SlurmView, cluster: SlurmClusterFacts): number {
   const conf = view.hosts.map((host) => host.facts?.conf ?? null).find((each) => each !== null);
-  // The documented default is the larger of 10000 and MaxJobCount * 2 + nodes * 4. MaxJobCount defaults to 10000.
-  return conf?.maxDbdMessages ?? Math.max(10_000, (conf?.maxJobCount ?? 10_000) * 2 + cluster.nodesTotal * 4);
+  // The documented default is the larger of 10000 and MaxJobCount * 2 + nodes * 4.
+  return (
+    conf?.maxDbdMessages ?? Math.max(10_000, (conf?.maxJobCount ?? defaultMaxJobCount) * 2 + cluster.nodesTotal * 4)
+  );
 }
 
 /** Matches the names by which a host refers to itself. */

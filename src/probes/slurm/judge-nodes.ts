@@ -3,10 +3,14 @@
 import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import type {Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
+import {isDrained} from './obstacles.ts';
 
 export function judgeNodes(cluster: SlurmClusterFacts): readonly Finding[] {
   return [...judgeDown(cluster), ...judgeDrained(cluster), ...judgeInvalid(cluster), ...judgePartitions(cluster)];
 }
+
+/** Losing more than this share of the nodes is critical. */
+const criticalShare = 0.2;
 
 type Group = SlurmClusterFacts['badNodes'][number];
 
@@ -30,7 +34,7 @@ function judgeDown(cluster: SlurmClusterFacts): readonly Finding[] {
   const {nodesDown, nodesTotal} = cluster;
   if (nodesDown === 0 || nodesTotal === 0) return [];
   const percent = (nodesDown / nodesTotal) * 100;
-  const level = percent > 20 ? 'critical' : percent > 5 ? 'warning' : 'info';
+  const level = percent > 100 * criticalShare ? 'critical' : percent > 5 ? 'warning' : 'info';
   const groups = cluster.badNodes.filter((group) => group.state.startsWith('down') || group.state.includes('*'));
   const params = {down: nodesDown, total: nodesTotal, percent: Math.round(percent), nodes: nodeNames(groups)};
   return [finding(cluster, {code: 'SlurmNodesDown', level, params, groups})];
@@ -41,13 +45,12 @@ function nodeNames(groups: readonly Group[]): string {
   return text.length > 80 ? `${text.slice(0, 80)}…` : text;
 }
 
-/** A node drained by an operator is intended. A node drained because a job could not be killed is a fault. */
+/** A node that an operator drained is intended. A node that Slurm drained, for any reason, is a fault. */
 function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
-  const drained = cluster.badNodes.filter(
-    (group) => /^(drain|drng|fail)/.test(group.state) && !group.state.includes('*'),
-  );
+  const drained = cluster.badNodes.filter(isDrained);
   const failed = drained.filter((group) => /kill task failed/i.test(group.reason));
-  const intended = drained.filter((group) => !failed.includes(group));
+  const bySlurm = (cluster.drainedBySlurm ?? []).filter((group) => !failed.some(({reason}) => reason === group.reason));
+  const intended = drained.filter((group) => ![...failed, ...bySlurm].some(({reason}) => reason === group.reason));
   const countOf = (groups: readonly Group[]): number => groups.reduce((total, group) => total + group.count, 0);
   const report = (
     code: 'SlurmKillTaskFailed' | 'SlurmNodesDrained',
@@ -63,6 +66,11 @@ function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
   return [
     ...unread,
     ...report('SlurmKillTaskFailed', 'warning', failed),
+    ...[...Map.groupBy(bySlurm, ({reason}) => reason)].map(([reason, groups]) => {
+      const params = {count: countOf(groups), total: cluster.nodesTotal, nodes: nodeNames(groups), reason};
+      const level = countOf(bySlurm) > criticalShare * cluster.nodesTotal ? 'critical' : 'warning';
+      return finding(cluster, {code: 'SlurmNodesDrainedBySlurm', level, params, groups});
+    }),
     ...report('SlurmNodesDrained', 'info', intended),
   ];
 }

@@ -18,6 +18,7 @@ import {judgeControl} from './judge-control.ts';
 import {judgeDaemons} from './judge-daemons.ts';
 import {judgeLeaseHealth} from './judge-lease.ts';
 import {judgeNodes} from './judge-nodes.ts';
+import {judgeObstacles} from './judge-obstacles.ts';
 import {judgeStateDir} from './judge-state-directory.ts';
 
 /**
@@ -82,7 +83,9 @@ function allFindings(input: JudgeInput, view: SlurmView, control: readonly Findi
     ...(view.lease === null ? [] : judgeLeaseHealth(input, view, view.lease)),
     ...judgeFailoverTime(view),
     ...judgeAccounting(input, view),
-    ...(cluster === undefined ? judgeUnreadCluster(input, view, control) : judgeNodes(cluster)),
+    ...(cluster === undefined
+      ? judgeUnreadCluster(input, view, control)
+      : [...judgeNodes(cluster), ...judgeObstacles(cluster, view.inControl?.facts?.conf?.maxJobCount ?? undefined)]),
   ];
 }
 

@@ -9,7 +9,14 @@ const maxNodeListLength = 200;
 
 type NodeSummary = Pick<
   SlurmClusterFacts,
-  'nodesByState' | 'nodesTotal' | 'nodesNotResponding' | 'nodesDown' | 'badNodes' | 'badNodesLeftOut' | 'unreadLines'
+  | 'nodesByState'
+  | 'nodesTotal'
+  | 'nodesNotResponding'
+  | 'nodesDown'
+  | 'nodesReserved'
+  | 'badNodes'
+  | 'badNodesLeftOut'
+  | 'unreadLines'
 >;
 
 type NodeGroup = {
@@ -26,11 +33,13 @@ export function parseNodes(text: string, where: string): NodeSummary {
   const byState: Record<string, number> = {};
   for (const group of groups) byState[group.base] = (byState[group.base] ?? 0) + group.count;
   const bad = groups.filter(isBad);
+  const nodesReserved = sum(groups.filter((group) => !isBad(group) && isReserved(group)));
   return {
     nodesByState: byState,
     nodesTotal: sum(groups),
     nodesNotResponding: sum(groups.filter(isUnresponsive)),
     nodesDown: sum(groups.filter((group) => isUnresponsive(group) || group.base === 'down')),
+    ...(nodesReserved > 0 && {nodesReserved}),
     badNodes: bad.slice(0, maxNodeGroups).map((group) => ({
       node: group.nodes.length > maxNodeListLength ? `${group.nodes.slice(0, maxNodeListLength)}…` : group.nodes,
       state: `${group.base}${group.flags}`,
@@ -77,6 +86,10 @@ function sum(groups: readonly NodeGroup[]): number {
 /** `*` means that the node does not respond to slurmctld. */
 function isUnresponsive(group: NodeGroup): boolean {
   return group.flags.includes('*');
+}
+
+function isReserved({base, flags}: NodeGroup): boolean {
+  return base === 'maint' || base === 'reserved' || flags.includes('$');
 }
 
 const badStates = new Set([

@@ -15,6 +15,7 @@ import type {ReadResult} from '../../transport/host.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {slurmAccountingCommand, slurmLoadCommand, slurmNodesCommand, slurmPartitionsCommand} from './commands.ts';
 import {parseControlHost, parseLoad, parseNodes, parsePartitions} from './parse-cluster.ts';
+import {readObstacles} from './read-obstacles.ts';
 import {readUsage} from './read-usage.ts';
 
 export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
@@ -44,12 +45,14 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
         where: reader.host,
         what: t('the output of {command} is truncated', {command: commands[0].name}),
       });
+    const counts = parseLoad(completeText(load, commands[2], reader.host), reader.host);
     return {
       askedOf: reader.host,
       ...summary,
       ...usage,
       partitions: parts,
-      ...parseLoad(completeText(load, commands[2], reader.host), reader.host),
+      ...counts,
+      ...(await readObstacles(reader, {config, before}, {...summary, ...counts}, signal)),
       ...(known ?? parseAccounting(config, dbd, now())),
     };
   },

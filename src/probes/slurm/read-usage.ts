@@ -9,6 +9,7 @@ import {usageByUser} from '../../core/slurm-usage.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {completeStdout} from '../option-files.ts';
 import {slurmGpusCommand, slurmQueueCommand} from './commands.ts';
+import {countJobs} from './obstacles.ts';
 
 /** squeue makes slurmctld serialise every job, so it is skipped for longer queues. */
 const maxJobsForQueue = 2000;
@@ -25,7 +26,7 @@ export async function readUsage(
     completeStdout((await reader.readAll([command], signal))[0])
       ?.split('\n')
       .map((line) => line.split('|').map((word) => word.trim()));
-  const jobs = Object.values(before?.jobsByState ?? {}).reduce((sum, count) => sum + count, 0);
+  const jobs = before === null ? 0 : countJobs(before);
   const [groups, queue] = await Promise.all([
     nodes.compute_nodes.some(hasGpus) ? rows(slurmGpusCommand(slurm)) : undefined,
     before !== null && jobs <= maxJobsForQueue ? rows(slurmQueueCommand(slurm)) : undefined,

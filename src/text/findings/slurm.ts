@@ -125,6 +125,22 @@ export const slurmMessages = defineMessages({
     en: '{count} compute nodes are drained: {nodes}',
     ko: '계산 노드 {count}대가 drain 상태입니다: {nodes}',
   },
+  SlurmNodesDrainedBySlurm: {
+    en: 'Slurm drained {count} of {total} compute nodes with the reason "{reason}": {nodes}',
+    ko: 'Slurm이 계산 노드 {total}대 중 {count}대를 "{reason}" 사유로 drain했습니다: {nodes}',
+  },
+  SlurmJobTableFull: {
+    en: 'Slurm accepts no more jobs: it holds {jobs}, MaxJobCount is {limit}, and {owner}',
+    ko: 'Slurm이 작업을 더 받지 못합니다. 작업 {jobs}개, MaxJobCount {limit}, {owner}',
+  },
+  SlurmJobTableFilling: {
+    en: 'Slurm will soon accept no more jobs: it holds {jobs}, MaxJobCount is {limit}, and {owner}',
+    ko: 'Slurm이 곧 작업을 더 받지 못하게 됩니다. 작업 {jobs}개, MaxJobCount {limit}, {owner}',
+  },
+  SlurmAllNodesReserved: {
+    en: 'No job can start outside a reservation, because every usable node is reserved (name → end): {reservations}',
+    ko: '사용 가능한 노드가 모두 예약되어 예약 밖의 작업을 시작할 수 없습니다(이름 → 종료): {reservations}',
+  },
   SlurmKillTaskFailed: {
     en: '{count} compute nodes were drained because a job could not be killed: {nodes}',
     ko: '작업을 종료하지 못해 계산 노드 {count}대가 drain되었습니다: {nodes}',

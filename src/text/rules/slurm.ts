@@ -115,6 +115,22 @@ export const slurmRules = {
     en: 'Info if nodes are drained for a reason other than "Kill task failed".',
     ko: '정보: "Kill task failed" 이외의 사유로 drain된 노드가 있는 경우.',
   },
+  SlurmNodesDrainedBySlurm: {
+    en: 'Warning if the user slurm set the reason of a drained node, as slurmctld does after a prolog error. Critical if that affects more than 20 % of the nodes.',
+    ko: '경고: drain된 노드의 사유를 slurm 사용자가 설정한 경우(프롤로그 오류 등). 심각: 그런 노드가 20%를 넘는 경우.',
+  },
+  SlurmJobTableFull: {
+    en: 'Critical if the pending and running jobs reach 98 % of MaxJobCount. Slurm updates the count every 30 s, and leaves out finished jobs that still occupy the table.',
+    ko: '심각: 대기 및 실행 중인 작업이 MaxJobCount의 98%에 이른 경우. Slurm은 이 수를 30초마다 갱신하며, 테이블에 남아 있는 종료된 작업은 세지 않습니다.',
+  },
+  SlurmJobTableFilling: {
+    en: 'Warning if the pending and running jobs reach 80 % of MaxJobCount.',
+    ko: '경고: 대기 및 실행 중인 작업이 MaxJobCount의 80%에 이른 경우.',
+  },
+  SlurmAllNodesReserved: {
+    en: 'Warning if every node that is not down or drained is in a maintenance reservation, or idle in another one.',
+    ko: '경고: down이나 drain 상태가 아닌 모든 노드가 유지보수 예약에 속하거나 다른 예약에 묶여 유휴 상태인 경우.',
+  },
   SlurmKillTaskFailed: {
     en: 'Warning if a node is drained with the reason "Kill task failed".',
     ko: '경고: "Kill task failed" 사유로 drain된 노드가 있는 경우.',

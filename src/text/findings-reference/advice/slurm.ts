@@ -104,6 +104,22 @@ export const slurmAdvice = {
     en: 'Read the reasons with `sinfo -R`. When the nodes are ready, run `hpcha-tui slurm-node --nodes NODES --mode resume`.',
     ko: '`sinfo -R`로 사유를 확인하고 노드가 준비되면 `hpcha-tui slurm-node --nodes NODES --mode resume`을 실행하십시오.',
   },
+  SlurmNodesDrainedBySlurm: {
+    en: 'Look up the reason in the slurmd log of one of the nodes. Repair its cause, and then run `hpcha-tui slurm-node --nodes NODES --mode resume`.',
+    ko: '해당 노드의 slurmd 로그에서 사유를 확인하십시오. 원인을 해결한 뒤 `hpcha-tui slurm-node --nodes NODES --mode resume`을 실행하십시오.',
+  },
+  SlurmJobTableFull: {
+    en: 'Cancel unneeded jobs with `scancel`, or raise `MaxJobCount` under `slurm.options` and run `hpcha-tui setup`. A MaxSubmitJobs limit keeps one user from filling the table.',
+    ko: '`scancel`로 불필요한 작업을 취소하거나, `slurm.options`의 `MaxJobCount`를 늘리고 `hpcha-tui setup`을 실행하십시오. MaxSubmitJobs 제한을 두면 한 사용자가 테이블을 채우지 못합니다.',
+  },
+  SlurmJobTableFilling: {
+    en: 'Cancel unneeded jobs with `scancel`, or raise `MaxJobCount` under `slurm.options` and run `hpcha-tui setup`. A MaxSubmitJobs limit keeps one user from filling the table.',
+    ko: '`scancel`로 불필요한 작업을 취소하거나, `slurm.options`의 `MaxJobCount`를 늘리고 `hpcha-tui setup`을 실행하십시오. MaxSubmitJobs 제한을 두면 한 사용자가 테이블을 채우지 못합니다.',
+  },
+  SlurmAllNodesReserved: {
+    en: 'If the reservation is no longer needed, run `scontrol delete ReservationName=NAME`.',
+    ko: '예약이 더 필요하지 않으면 `scontrol delete ReservationName=NAME`을 실행하십시오.',
+  },
   SlurmKillTaskFailed: {
     en: 'Check the nodes for processes in state D, often caused by a hung mount. Reboot the nodes if necessary, then resume them.',
     ko: '노드에 D 상태 프로세스가 있는지 확인하십시오. 응답 없는 마운트가 흔한 원인입니다. 필요하면 재부팅한 뒤 resume하십시오.',

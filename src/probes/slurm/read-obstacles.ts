@@ -1,0 +1,56 @@
+// Reads why jobs cannot be submitted or started. Each command runs only if the summary shows such an obstacle.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
+import {sameKey} from '../../core/slurm-conf.ts';
+import type {HostReader} from '../../transport/host.ts';
+import {completeStdout} from '../option-files.ts';
+import {slurmDrainsCommand, slurmLargestSubmitterCommand, slurmReservationsCommand} from './commands.ts';
+import {countJobs, defaultMaxJobCount, isDrained, nearlyFullShare} from './obstacles.ts';
+import {parseNodes} from './parse-cluster.ts';
+
+type Summary = Pick<SlurmClusterFacts, 'badNodes' | 'nodesReserved' | 'jobsByState'>;
+type Obstacles = Pick<SlurmClusterFacts, 'drainedBySlurm' | 'reservations' | 'largestSubmitter'>;
+
+/** Omits any part whose command failed. */
+export async function readObstacles(
+  reader: HostReader,
+  {config: {slurm}, before}: {readonly config: ClusterConfig; readonly before: SlurmClusterFacts | null},
+  summary: Summary,
+  signal: AbortSignal,
+): Promise<Obstacles> {
+  const readIf = async (isNeeded: boolean, command: ReadCommand): Promise<string | null> =>
+    isNeeded ? completeStdout((await reader.readAll([command], signal))[0]) : null;
+  const jobs = countJobs(summary);
+  const limit = Object.entries(slurm.options ?? {}).find(([key]) => sameKey(key, 'MaxJobCount'))?.[1];
+  const isNearlyFull = jobs >= nearlyFullShare * Number(limit ?? defaultMaxJobCount);
+  // squeue makes slurmctld serialise every job, so it runs again only after the queue has changed by a tenth.
+  const earlier = before?.largestSubmitter;
+  const known = isNearlyFull && earlier !== undefined && Math.abs(earlier.of - jobs) < jobs / 10 ? earlier : undefined;
+  const [drains, reservations, submitter] = await Promise.all([
+    readIf(summary.badNodes.some(isDrained), slurmDrainsCommand(slurm)),
+    readIf(summary.nodesReserved !== undefined, slurmReservationsCommand(slurm)),
+    readIf(isNearlyFull && known === undefined, slurmLargestSubmitterCommand(slurm)),
+  ]);
+  const [, count, user] = /^\s*(\d+) (\S+)/.exec(submitter ?? '') ?? [];
+  const largestSubmitter = user === undefined ? known : {user, jobs: Number(count), of: jobs};
+  return {
+    ...(drains !== null && {drainedBySlurm: parseDrainsBySlurm(drains, reader.host)}),
+    ...(reservations !== null && {reservations: parseActiveReservations(reservations)}),
+    ...(largestSubmitter && {largestSubmitter}),
+  };
+}
+
+/** slurmctld records its own drains under SlurmUser, and an operator's under that operator's name. */
+export function parseDrainsBySlurm(text: string, where: string): SlurmClusterFacts['badNodes'] {
+  const lines = text.match(/(?<=^slurm\|)[A-Za-z_]+[^|A-Za-z_\n]*\|\d+\|[^|\n]*\|.*/gm) ?? [];
+  return parseNodes(lines.join('\n'), where).badNodes.filter(isDrained);
+}
+
+export function parseActiveReservations(text: string): NonNullable<SlurmClusterFacts['reservations']> {
+  return text.split('\n').flatMap((line) => {
+    const [, name, end = ''] = /^ReservationName=(\S+) .*?EndTime=(\S+) .* State=ACTIVE\b/.exec(line) ?? [];
+    return name === undefined ? [] : {name, end: end.replace('T', ' ')};
+  });
+}

@@ -1,0 +1,60 @@
+// Reads and judges what keeps jobs from being submitted or started. test/long/outages.test.ts causes each in a real Slurm.
+
+import fc from 'fast-check';
+import {expect, it} from 'vitest';
+import {judgeNodes} from '../../../src/probes/slurm/judge-nodes.ts';
+import {judgeObstacles} from '../../../src/probes/slurm/judge-obstacles.ts';
+import {parseNodes} from '../../../src/probes/slurm/parse-cluster.ts';
+import {parseActiveReservations, parseDrainsBySlurm} from '../../../src/probes/slurm/read-obstacles.ts';
+
+function judged(nodes, more = {}, limit = undefined) {
+  const cluster = {askedOf: 'server1', partitions: [], jobsByState: {}, ...parseNodes(nodes, 'server1'), ...more};
+  return [...judgeNodes(cluster), ...judgeObstacles(cluster, limit)].map(({level, code}) => `${level} ${code}`);
+}
+
+it.each([
+  [7999, undefined, []],
+  [8000, undefined, ['warning SlurmJobTableFilling']],
+  [9800, undefined, ['critical SlurmJobTableFull']],
+  [9800, 50_000, []],
+])('judges %i jobs with MaxJobCount %s', (pending, limit, expected) => {
+  expect(judged('idle|1|c1|none', {jobsByState: {pending, running: 0}}, limit)).toEqual(expected);
+});
+
+it.each([
+  ['maint|2|c[1-2]|none', ['warning SlurmAllNodesReserved']],
+  ['reserved|1|c1|none\ndrained|1|c2|fan', ['info SlurmNodesDrained', 'warning SlurmAllNodesReserved']],
+  ['mixed$|1|c1|none', ['warning SlurmAllNodesReserved']],
+  ['maint|1|c1|none\nidle|1|c2|none', []],
+])('judges the reservations of %j', (nodes, expected) => {
+  expect(judged(nodes)).toEqual(expected);
+});
+
+it.each([
+  [2, 'critical'],
+  [20, 'warning'],
+])("separates Slurm's drain from an operator's beside %i idle nodes", (idle, level) => {
+  const drains = 'slurm|drained|1|c1|Prolog error\nroot|drained|1|c2|fan\n';
+  const nodes = `${drains.replaceAll(/^\w+\|/gm, '')}idle|${idle}|others|none`;
+  expect(judged(nodes, {drainedBySlurm: parseDrainsBySlurm(drains, 'server1')})).toEqual([
+    `${level} SlurmNodesDrainedBySlurm`,
+    'info SlurmNodesDrained',
+  ]);
+});
+
+it('reads the active reservations only', () => {
+  const line = (name, state) =>
+    `ReservationName=${name} StartTime=1 EndTime=2027-01-02T03:04:05 Duration=1 State=${state} Watts=n/a`;
+  expect(parseActiveReservations(`${line('now', 'ACTIVE')}\n${line('later', 'INACTIVE')}`)).toEqual([
+    {name: 'now', end: '2027-01-02 03:04:05'},
+  ]);
+});
+
+it("never takes an operator's reason for a drain by Slurm", () => {
+  fc.assert(
+    fc.property(fc.string(), (reason) => {
+      expect(parseDrainsBySlurm(`root|drained|1|c1|${reason}\n`, 'server1')).toEqual([]);
+    }),
+    {seed: 1},
+  );
+});
