@@ -57,5 +57,5 @@ it('a full job table is critical, and the user who filled it is named', async ()
     'server1',
     `for size in 1000 100 10; do while timeout 5 ${submit} -H --array=1-$size; do :; done; done`,
   );
-  await expectOnlyProblem('critical', /accepts no more jobs.*MaxJobCount is 10000, and nobody has \d{4}/);
+  await expectOnlyProblem('critical', /accepts no more jobs.*MaxJobCount is 10000, and the user nobody has \d{4}/);
 });

@@ -20,7 +20,7 @@ function judgeJobTable(cluster: SlurmClusterFacts, limit: number): readonly Find
   const owner =
     largest === undefined
       ? t('their owners were not read')
-      : t('{user} has {jobs} of them', {user: largest.user, jobs: largest.jobs});
+      : t('the user {user} has {jobs} of them', {user: largest.user, jobs: largest.jobs});
   const evidence = {command: `sdiag on ${cluster.askedOf}`, raw: JSON.stringify(cluster.jobsByState)};
   const found = {...base, params: {jobs, limit, owner}, evidence};
   return jobs >= fullShare * limit

@@ -91,7 +91,7 @@ export const probesPhrases = definePhrases(() => ({
   '{host} still has the previous {path} cached. Mount its file system again.':
     '{host}에 이전 {path}이(가) 아직 캐시되어 있습니다. 해당 파일 시스템을 다시 마운트하세요.',
   'their owners were not read': '소유자는 확인하지 못함',
-  '{user} has {jobs} of them': '그중 {jobs}개가 {user}의 작업',
+  'the user {user} has {jobs} of them': '그중 {jobs}개가 {user}의 작업',
   'the munge key in use matches the stored key': '사용 중인 munge 키가 보관된 키와 같음',
   'the munge key in use was not created by hpcha-tui. Copy it to the new host manually: {command}':
     '사용 중인 munge 키는 hpcha-tui가 만든 것이 아닙니다. 새 서버에 직접 복사하십시오: {command}',
