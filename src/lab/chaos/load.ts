@@ -1,6 +1,7 @@
 // The load: loops inside each machine that write rows and files, submit jobs and probe slurmctld.
 
 import {spawn} from 'node:child_process';
+import {Socket} from 'node:net';
 import {createInterface} from 'node:readline';
 import {programText} from '../../assets.ts';
 import {HpchaError} from '../../core/error.ts';
@@ -53,6 +54,9 @@ export async function startLoad(campaign: Campaign, host: string): Promise<void>
     ...[prefix, campaign.sharedDirectory, JOB_LOG, LOAD_USER, ownSlurmctld, ...loadKinds(campaign, host)],
   ]);
   const child = spawn(file, args, {detached: true, env: {PATH: searchPath(process.env)}});
+  // systemd-run never exits if it misses the end of its unit, as on an overloaded host. That must not block our exit.
+  child.unref();
+  for (const pipe of [child.stdout, child.stderr]) if (pipe instanceof Socket) pipe.unref();
   const seen = {started: false, ended: false, errors: ''};
   const noteError = (error: unknown): void => {
     seen.errors += `${String(error)}\n`;
