@@ -154,6 +154,7 @@ const newer: ReadonlySet<string> = new Set([
   'slurmctld-log',
   'host-firewall',
   'slurm-conf',
+  'slurm-drains',
 ]);
 
 /** A host that responded to nothing else does not respond to these either. */

@@ -163,12 +163,10 @@ export function slurmReservationsCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-reservations', argv, {timeoutMs: 1500});
 }
 
-/** Prints `COUNT USER`. It counts on the controller, so that a full queue is not transferred. */
-export function slurmLargestSubmitterCommand(slurm: SlurmLocation): ReadCommand {
-  const count = '"$0" -h -a -r -o %u | sort | uniq -c | sort -rn | head -n 1';
-  return defineCommand('slurm-largest-submitter', ['sh', '-c', count, slurmProgram(slurm, 'squeue')], {
-    timeoutMs: 1500,
-  });
+/** Prints the owner of each job, and of each task of an array. */
+export function slurmJobOwnersCommand(slurm: SlurmLocation): ReadCommand {
+  const argv = [slurmProgram(slurm, 'squeue'), '-h', '-a', '-r', '-o', '%u'] as const;
+  return defineCommand('slurm-job-owners', argv, {timeoutMs: 1500});
 }
 
 export function slurmPartitionsCommand(slurm: SlurmLocation): ReadCommand {
@@ -262,7 +260,7 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmNodesCommand(slurm),
     slurmDrainsCommand(slurm),
     slurmReservationsCommand(slurm),
-    slurmLargestSubmitterCommand(slurm),
+    slurmJobOwnersCommand(slurm),
     slurmPartitionsCommand(slurm),
     slurmLoadCommand(slurm),
     slurmGpusCommand(slurm),

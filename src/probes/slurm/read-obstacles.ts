@@ -6,12 +6,15 @@ import type {ReadCommand} from '../../core/read-command.ts';
 import {sameKey} from '../../core/slurm-conf.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {completeStdout} from '../option-files.ts';
-import {slurmDrainsCommand, slurmLargestSubmitterCommand, slurmReservationsCommand} from './commands.ts';
+import {slurmDrainsCommand, slurmJobOwnersCommand, slurmReservationsCommand} from './commands.ts';
 import {countJobs, defaultMaxJobCount, isDrained, nearlyFullShare} from './obstacles.ts';
 import {parseNodes} from './parse-cluster.ts';
 
 type Summary = Pick<SlurmClusterFacts, 'badNodes' | 'nodesReserved' | 'jobsByState'>;
 type Obstacles = Pick<SlurmClusterFacts, 'drainedBySlurm' | 'reservations' | 'largestSubmitter'>;
+
+/** Listing more jobs would take too long, and would load slurmctld. */
+const maxJobsForOwners = 50_000;
 
 /** Omits any part whose command failed. */
 export async function readObstacles(
@@ -28,18 +31,24 @@ export async function readObstacles(
   // squeue makes slurmctld serialise every job, so it runs again only after the queue has changed by a tenth.
   const earlier = before?.largestSubmitter;
   const known = isNearlyFull && earlier !== undefined && Math.abs(earlier.of - jobs) < jobs / 10 ? earlier : undefined;
-  const [drains, reservations, submitter] = await Promise.all([
+  const [drains, reservations, owners] = await Promise.all([
     readIf(summary.badNodes.some(isDrained), slurmDrainsCommand(slurm)),
     readIf(summary.nodesReserved !== undefined, slurmReservationsCommand(slurm)),
-    readIf(isNearlyFull && known === undefined, slurmLargestSubmitterCommand(slurm)),
+    readIf(isNearlyFull && known === undefined && jobs <= maxJobsForOwners, slurmJobOwnersCommand(slurm)),
   ]);
-  const [, count, user] = /^\s*(\d+) (\S+)/.exec(submitter ?? '') ?? [];
-  const largestSubmitter = user === undefined ? known : {user, jobs: Number(count), of: jobs};
+  const largest = mostFrequentOwner(owners ?? '');
+  const largestSubmitter = largest === undefined ? known : {...largest, of: jobs};
   return {
     ...(drains !== null && {drainedBySlurm: parseDrainsBySlurm(drains, reader.host)}),
     ...(reservations !== null && {reservations: parseActiveReservations(reservations)}),
     ...(largestSubmitter && {largestSubmitter}),
   };
+}
+
+export function mostFrequentOwner(text: string): {readonly user: string; readonly jobs: number} | undefined {
+  return [...Map.groupBy(text.match(/\S+/g) ?? [], (user) => user)]
+    .map(([user, {length: jobs}]) => ({user, jobs}))
+    .toSorted((a, b) => b.jobs - a.jobs)[0];
 }
 
 /** slurmctld records its own drains under SlurmUser, and an operator's under that operator's name. */

@@ -5,7 +5,11 @@ import {expect, it} from 'vitest';
 import {judgeNodes} from '../../../src/probes/slurm/judge-nodes.ts';
 import {judgeObstacles} from '../../../src/probes/slurm/judge-obstacles.ts';
 import {parseNodes} from '../../../src/probes/slurm/parse-cluster.ts';
-import {parseActiveReservations, parseDrainsBySlurm} from '../../../src/probes/slurm/read-obstacles.ts';
+import {
+  mostFrequentOwner,
+  parseActiveReservations,
+  parseDrainsBySlurm,
+} from '../../../src/probes/slurm/read-obstacles.ts';
 
 function judged(nodes, more = {}, limit = undefined) {
   const cluster = {askedOf: 'server1', partitions: [], jobsByState: {}, ...parseNodes(nodes, 'server1'), ...more};
@@ -40,6 +44,10 @@ it.each([
     `${level} SlurmNodesDrainedBySlurm`,
     'info SlurmNodesDrained',
   ]);
+});
+
+it('finds the user with the most jobs', () => {
+  expect([mostFrequentOwner('kim\nlee\nlee\n'), mostFrequentOwner('')]).toEqual([{user: 'lee', jobs: 2}, undefined]);
 });
 
 it('reads the active reservations only', () => {
