@@ -7,6 +7,7 @@ import {readLeaseRecords} from '../lease/records.ts';
 import {createChangeLogger, errorText, log, pause} from '../runtime.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import type {NetworkGate} from './network-gate.ts';
+import {createCancellationSaver} from './save-cancellations.ts';
 import {decideServing, type ServeDecision} from './serve-decision.ts';
 import type {Slurmctld} from './slurmctld.ts';
 import type {StateSaver} from './state-saver.ts';
@@ -63,6 +64,10 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     if (isStopping) return;
     await daemon.ping();
     respondedAt = performance.now();
+  });
+  const saveCancellations = createCancellationSaver(daemon);
+  void repeat('save the cancelled jobs', 2000, async () => {
+    if (!isStopping) await saveCancellations();
   });
   void repeat('check for a switchover', 500, async () => {
     const {successor} = await readLeaseRecords(etcd);

@@ -22,7 +22,14 @@ export type Slurmctld = {
   knownJobIds(): Promise<ReadonlySet<number>>;
   /** Rejects where it does not respond. */
   ping(): Promise<void>;
+  /** The output of sdiag. */
+  statistics(): Promise<string>;
+  /** Makes it save the queue within 5 s. */
+  requestSave(): Promise<void>;
 };
+
+/** Job IDs wrap before they reach MaxJobId, and this is the largest MaxJobId that Slurm accepts. */
+const neverIssuedJobId = '67108863';
 
 export async function readSlurmAccount(): Promise<SlurmAccount> {
   const [, , uid, gid] = (await execa('getent', ['passwd', 'slurm'])).stdout.split(':');
@@ -87,8 +94,20 @@ export function startSlurmctld(settings: SupervisorSettings, account: SlurmAccou
       return new Set(listed.split(/\s+/).map(Number));
     },
     async ping() {
-      const output = await query('scontrol', 'ping');
-      if (!/ is UP/.test(output)) throw new Error(output);
+      const output = await query('scontrol', 'ping').catch((thrown: unknown) => {
+        // scontrol has sent nothing. With such a file no successor could start, so this slurmctld must keep running.
+        if (String(thrown).includes('Unable to process configuration file')) return null;
+        throw thrown;
+      });
+      if (output !== null && !/ is UP/.test(output)) throw new Error(output);
+    },
+    statistics: () => query('sdiag'),
+    // Slurm has no command for this, but it schedules a save after every requeue request, even a failed one
+    // (proc_req.c, _slurm_rpc_requeue).
+    async requestSave() {
+      await query('scontrol', 'requeue', neverIssuedJobId).catch((thrown: unknown) => {
+        if (!String(thrown).includes('Invalid job id')) throw thrown;
+      });
     },
   };
 }
