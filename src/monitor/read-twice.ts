@@ -1,9 +1,10 @@
 // Reads the cluster once, and quickly repeats the probes that showed a problem, because one bad sample is only a
 // suspicion (docs/development/services.md#second-sample).
 
+import {presenceFromPeers} from '../cluster/presence.ts';
+import type {Observed} from '../cluster/service-hosts.ts';
 import type {FindingCode} from '../core/finding.ts';
-import type {ServiceId} from '../core/service.ts';
-import {essentialServices} from '../core/service.ts';
+import {essentialServices, type HostName, majorityOf, type ServiceId} from '../core/service.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {probesForService} from '../probes/services.ts';
@@ -50,11 +51,16 @@ export async function readTwice(
   startedAt = performance.now(),
 ): Promise<JudgedSnapshot> {
   const elapsedMs = (): number => performance.now() - startedAt;
-  const first = await collect(
+  const quick = await collect(
     probes,
     {timeoutMs: firstReadMs, ...deps, afterLossUntilMs: Math.max(shortestFirstReadMs, afterLossUntilMs - elapsedMs())},
     signal,
   );
+  // A right diagnosis is worth more than a quick one. The connections are open now, so the probes get more of the time.
+  const first =
+    isMostlyTimedOut({snapshot: quick, config: deps.config}) && !signal.aborted
+      ? mergeReadings(quick, await collect(probes, {...deps, previous: quick}, signal))
+      : quick;
   const judged = judge({snapshot: first, config: deps.config, history: []});
   const again = probesToRepeat(probes, judged);
   if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondRead(finding.code))) {
@@ -73,6 +79,18 @@ export async function readTwice(
 /** The second collection gets the time that is left, so a late first one does not delay the result further. */
 export function timeoutAfterLossMs(elapsedMs: number): number {
   return Math.max(shortestSecondReadMs, Math.min(secondReadAfterLossMs, bothAfterLossUntilMs - elapsedMs));
+}
+
+/** Timeouts on most controllers, none of which is known to be down, point to an overloaded host or a slow network. */
+function isMostlyTimedOut(observed: Observed): boolean {
+  const {snapshot, config} = observed;
+  const hosts = config.nodes.controllers.map(({hostname}) => hostname);
+  const hasTimedOut = (host: HostName): boolean =>
+    Object.values(snapshot.hosts).some(
+      ({[host]: reading}) => reading?.kind === 'lost' && ['timeout', 'unreachable'].includes(reading.error.code),
+    );
+  const isDown = (host: HostName): boolean => presenceFromPeers(observed, host).presence === 'lost';
+  return hosts.filter(hasTimedOut).length >= majorityOf(hosts.length) && !hosts.some(isDown);
 }
 
 function isAnyUnreachable({controllers}: Judgement): boolean {
