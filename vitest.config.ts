@@ -3,7 +3,6 @@
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {defineConfig, type Plugin} from 'vitest/config';
-import {BaseSequencer, type TestSpecification} from 'vitest/node';
 import {patchInkRenderer} from './scripts/build/quick-drawing.ts';
 
 /** Applies the build's patch to Ink's renderer, so that tests draw frames as the built program does. */
@@ -27,17 +26,8 @@ const onLab = {
   isolate: false,
 };
 
-/** Runs the file that mostly waits first, while the labs of `machines` and `faults` keep the CPUs busy. */
-class WaitingFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const waits = ({moduleId}: TestSpecification): number => Number(moduleId.includes('lab/cluster/stop-start.'));
-    return (await super.sort(files)).toSorted((a, b) => waits(b) - waits(a));
-  }
-}
-
 export default defineConfig({
   test: {
-    sequence: {sequencer: WaitingFirst},
     // The source code sleeps with node:timers/promises, so fake timers must cover that module too.
     fakeTimers: {fakeNodeBuiltins: true},
     setupFiles: ['test/support/phrases-as-english.ts'],
@@ -109,7 +99,7 @@ export default defineConfig({
         },
       },
       {
-        // Tests with tight deadlines, on the same cluster. `npm test` runs no other lab at the same time.
+        // Tests that assert short times. They belong to the long run, because they need a machine of known speed.
         extends: true,
         test: {name: 'deadlines', include: ['test/lab/deadlines/**/*.test.ts'], ...onLab},
       },

@@ -1,4 +1,4 @@
-// `npm test`: runs the checks and all test projects in parallel lanes. The last line is `N passed, N failed`.
+// `npm test`: runs the checks and the test projects. The last line is `N passed, N failed`.
 
 import {existsSync, mkdtempSync, rmSync} from 'node:fs';
 import {cpus, tmpdir} from 'node:os';
@@ -12,10 +12,9 @@ import {type Report, type Timed, vitest} from './test/vitest.ts';
 const long = process.argv.includes('long');
 const inCi = process.env['CI'] === 'true';
 const only = process.argv.filter((word) => word.startsWith('--only=')).map((word) => word.slice('--only='.length));
-/** Each file in test/long sets up its own lab, so it is a shard that can run alone. */
-const shards = process.argv
-  .flatMap((word) => /^--shard=(.+)/.exec(word)?.slice(1) ?? [])
-  .map((name) => `test/long/${name}.test.ts`);
+/** A shard sets up its own lab, so it can run alone. It is a file in test/long or one of `longProjects`. */
+const shards = process.argv.flatMap((word) => /^--shard=(.+)/.exec(word)?.slice(1) ?? []);
+const longProjects = ['machines', 'faults', 'deadlines'];
 const tally: Tally = {passed: 0, failed: 0, failures: []};
 const unsteady: Failure[] = [];
 const times: Timed[] = [];
@@ -28,8 +27,8 @@ const busySeconds = (): number =>
   cpus().reduce((sum, {times}) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1000;
 const busyBefore = busySeconds();
 
-const onDeployedLab = ['cluster', 'deadlines', 'chaos', 'lifecycle'];
-const labProjects = long ? ['long'] : [...onDeployedLab, 'machines', 'faults'];
+const onDeployedLab = ['cluster', 'chaos', 'lifecycle'];
+const labProjects = long ? [...longProjects, 'long'] : onDeployedLab;
 const isSelected = (name: string): boolean =>
   only.length === 0 || only.includes(name) || (only.includes('lab') && labProjects.includes(name));
 
@@ -39,10 +38,10 @@ const maxRetriedFiles = 6;
 /** Each lane has its own state directory, because `runs list` and the limit of 50 runs apply to a whole directory. */
 const states = mkdtempSync(join(tmpdir(), 'hpcha-test-state-'));
 
-/** Four projects share one deployed lab, so this script takes it down instead of the projects. */
+/** Three projects share one deployed lab, so this script takes it down instead of the projects. */
 function environmentOf(name: string): NodeJS.ProcessEnv {
   if (onDeployedLab.includes(name)) return {HPCHA_KEEP_LAB: '1', XDG_STATE_HOME: join(states, 'cluster')};
-  return name === 'machines' || name === 'faults' ? {XDG_STATE_HOME: join(states, name)} : {};
+  return longProjects.includes(name) ? {XDG_STATE_HOME: join(states, name)} : {};
 }
 
 const toRetry = new Map<string, Report>();
@@ -121,13 +120,10 @@ const packaged = (words: readonly string[], niceness = 0): Promise<boolean> =>
     ...words,
   ]);
 
-/** CPU time is the bottleneck, so the tests on bare hosts run while the shared cluster is deployed. */
-async function labLanes(): Promise<void> {
-  const onMachines = Promise.all([project('machines'), project('faults')]);
+/** Two CPUs are enough for only one lab, so the projects run one after another. */
+async function sharedLabProjects(): Promise<void> {
   await wipe(labName);
-  await Promise.all([project('cluster'), onMachines]);
-  // These two assert short times, so nothing runs beside them.
-  await project('deadlines');
+  await project('cluster');
   await project('chaos');
   // The lifecycle project deletes the controllers of the shared lab, so the retries come first.
   await retryFailedFiles();
@@ -154,12 +150,15 @@ async function shortRun(): Promise<void> {
   };
   await Promise.all([withoutLab(), packages()]);
   await retryFailedFiles();
-  if ((await executableBuilt) && (await labPossible)) await labLanes();
+  if ((await executableBuilt) && (await labPossible)) await sharedLabProjects();
 }
 
 async function longRun(): Promise<void> {
   if (shards.length === 0) await checks();
-  if (isSelected('long') && (await packaged(['executable'])) && (await labIsPossible())) await project('long', shards);
+  if (!(labProjects.some(isSelected) && (await packaged(['executable'])) && (await labIsPossible()))) return;
+  for (const name of longProjects) if (shards.length === 0 || shards.includes(name)) await project(name);
+  const files = shards.filter((name) => !longProjects.includes(name)).map((name) => `test/long/${name}.test.ts`);
+  if (shards.length === 0 || files.length > 0) await project('long', files);
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {

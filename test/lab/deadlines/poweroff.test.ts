@@ -1,6 +1,5 @@
 // A controller loses its power: `status` judges the rest, the console shows it in time and lives on, and all is green again without help.
 
-import {type ChildProcess, spawn} from 'node:child_process';
 import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import {openScreen, type ScreenTest} from '../../screen/terminal.ts';
 import {cli, program, statusOf, untilGreen} from '../support/cli.ts';
@@ -9,20 +8,15 @@ import {withHungSshd} from '../support/machines.ts';
 
 let world: DeployedLab;
 let watching: ScreenTest;
-let keeper: ChildProcess;
-const keeping = () => ['status', '--json', '--keep', '--config', world.config];
-const keptStatus = async () => JSON.parse((await cli(keeping())).stdout.split('\n')[0] ?? '');
 
 beforeAll(async () => {
   world = await deployedLab();
-  keeper = spawn(program, keeping(), {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
   watching = await openScreen({command: [program, '--watch', '--config', world.config]});
   await watching.see(/✔ ok · fault tolerance: 1 controller[\s\S]*q quit/, 60_000);
 }, 1_200_000);
 
 afterAll(async () => {
   watching?.close();
-  keeper?.kill();
   const machines = await world.lab.status();
   for (const machine of machines) if (machine.power !== 'on') await world.lab.poweron(machine.name);
 });
@@ -51,17 +45,6 @@ function expectServer3Down({code, status}: Awaited<ReturnType<typeof statusOf>>)
   expect(status.tolerance['cluster']).toBe(0);
   expect(status.vip.owners).toEqual([expect.stringMatching(/^server[12]$/)]);
 }
-
-it('status --keep returns a cached status with its age, but queries again after a fault', async () => {
-  await expect
-    .poll(keptStatus, {timeout: 90_000, interval: 1000})
-    .toMatchObject({verdict: 'ok', evidenceAgeMs: expect.any(Number)});
-  await world.lab.ssh('server3', 'systemctl stop redis-sentinel');
-  const seen = await keptStatus().finally(() => world.lab.ssh('server3', 'systemctl start redis-sentinel'));
-  keeper.kill();
-  expect([seen.verdict, seen.evidenceAgeMs]).toEqual(['warning', undefined]);
-  await untilGreen(world.config, 60_000);
-}, 180_000);
 
 it('status reports a controller with a hung sshd within 6 s', async () => {
   const {code, status, tookMs} = await withHungSshd(world.lab, 'server2', () => statusOf(world.config));

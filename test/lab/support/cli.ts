@@ -105,6 +105,7 @@ export type Status = {
   readonly cluster: string;
   readonly verdict: 'ok' | 'warning' | 'critical' | 'unknown';
   readonly tolerance: Readonly<Record<string, number | null>>;
+  readonly users?: Readonly<Record<string, string>>;
   readonly vip: {readonly address: string; readonly owners: readonly string[]};
   readonly controllers: Readonly<Record<string, {readonly address: string; readonly reach: string}>>;
   readonly services: Readonly<
