@@ -9,6 +9,7 @@ import type {Language} from '../core/message.ts';
 import {formatDateTime} from '../core/quantity.ts';
 import type {ServiceId} from '../core/service.ts';
 import {services as allServices} from '../core/service.ts';
+import {activityEntries, type UserActivityLevels} from '../core/user-checks.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
 import {locateVip} from '../core/vip-location.ts';
 import {consequencesOf, headlines, incidentSummary} from '../incidents/summary.ts';
@@ -63,7 +64,15 @@ function headLines(judgement: Judgement, {language, paint, only}: StatusTextOpti
     ...(only === undefined || only === 'keepalived'
       ? [`${vipText(judgement, language)} · ${time} UTC`]
       : [`${time} UTC`]),
+    ...(judgement.users === undefined ? [] : [usersLine(judgement.users, language, paint)]),
   ];
+}
+
+function usersLine(users: UserActivityLevels, language: Language, paint: Paint): string {
+  const activities = activityEntries(users).map(
+    ([activity, level]) => `${paint.level(level, glyphs[level])} ${uiText(language, `activity.${activity}`)}`,
+  );
+  return [uiText(language, 'activity.title'), ...activities].join('  ');
 }
 
 /** As in the console's header, "no owner" is reported only if every controller was queried. */

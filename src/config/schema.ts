@@ -5,6 +5,7 @@ import * as z from 'zod';
 import {isPackageName} from '../core/distribution.ts';
 import {backupSchema} from './backup-schema.ts';
 import {databaseSchema, redisSchema} from './data-schema.ts';
+import {healthSchema} from './health-schema.ts';
 import {networkSchema} from './network-schema.ts';
 import {nodesSchema} from './nodes-schema.ts';
 import {siteKeys} from './site-schema.ts';
@@ -122,6 +123,7 @@ export const clusterSchema = z.strictObject({
     .describe('Additional packages and offline installation.'),
   ssh: sshSchema.prefault({}).describe('How hpcha-tui logs in to the hosts.'),
   thresholds: thresholdsSchema.prefault({}).describe('Limits at which status reports a problem.'),
+  health: healthSchema.optional().describe('The user checks, and the health checks of the compute nodes.'),
   units: z
     .partialRecord(
       z.enum(['mariadb', 'garb', 'redis-server', 'redis-sentinel', 'chrony', 'ssh']),

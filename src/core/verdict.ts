@@ -7,6 +7,7 @@ import type {CellLevel, Level} from './level.ts';
 import type {Message} from './message.ts';
 import type {Instant} from './reading.ts';
 import type {HostName, ServiceId} from './service.ts';
+import type {UserActivityLevels} from './user-checks.ts';
 
 /** The kind of a reading, without its value. */
 export type ReadingKind = 'none' | 'seen' | 'lost';
@@ -50,6 +51,8 @@ export type Judgement = {
     Record<HostName, {readonly address: string; readonly reach: ReadingKind; readonly confirmedLost: boolean}>
   >;
   readonly services: Readonly<Record<ServiceId, ServiceVerdict>>;
+  /** What users can do. It is absent if no controller has results of the user checks. */
+  readonly users?: UserActivityLevels;
   /** Worst first. */
   readonly findings: readonly Finding[];
   /**

@@ -3,6 +3,7 @@
 import type {Finding, FindingCode} from '../core/finding.ts';
 import {serviceNamedIn} from '../core/planned-change.ts';
 import {type HostName, mapServices, type ServiceId, services} from '../core/service.ts';
+import type {UserCheckName} from '../core/user-checks.ts';
 
 type Consequences = {
   /** The findings that mean that the service itself has failed on a controller, most specific first. */
@@ -17,14 +18,24 @@ type Consequences = {
   readonly disturbs: readonly ServiceId[];
 };
 
-export /** A failing service makes its controller fail the keepalived checks and release the VIP. */
-const vipReleaseCodes: readonly FindingCode[] = ['KeepalivedFault', 'KeepalivedCheckFailing', 'VipOnUnhealthyNode'];
+/** A failing service makes its controller fail the keepalived checks and release the VIP. */
+export const vipReleaseCodes: readonly FindingCode[] = [
+  'KeepalivedFault',
+  'KeepalivedCheckFailing',
+  'VipOnUnhealthyNode',
+];
 /** The web services report the failure of a service that they depend on. */
 const webDependencyCodes: readonly FindingCode[] = ['WebServiceDegraded', 'WebServiceFailed'];
 
 const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> = {
   glusterfs: {
-    causes: ['GlusterdDown', 'GlusterBrickDown', 'GlusterBrickUnreachable', 'GlusterMountMissing'],
+    causes: [
+      'GlusterPeerRejected',
+      'GlusterdDown',
+      'GlusterBrickDown',
+      'GlusterBrickUnreachable',
+      'GlusterMountMissing',
+    ],
     onSameHost: [
       'GlusterBrickUnseen',
       'GlusterSelfHealDown',
@@ -168,10 +179,42 @@ export const consequences = mapServices(
 export const symptomsByCause: Readonly<Partial<Record<FindingCode, readonly FindingCode[]>>> = {
   VipDuplicate: ['VipOrphaned', 'VipStaleNeighbour', 'NoTolerance'],
   DiskDatadirFull: ['DiskFull'],
+  VrrpAdvertsNotReceived: ['VipDuplicate', 'VipStaleNeighbour', 'NoTolerance'],
 };
 
+/** What the probes of the services see while a user check fails. */
+const symptomsByUserCheck: Readonly<Record<string, readonly FindingCode[]>> = {
+  slurm: ['SlurmClusterUnread', 'SlurmControlUnknown', 'SlurmctldUnasked', 'SlurmctldNotAnswering', 'NoTolerance'],
+  nodes: ['SlurmNodesDown'],
+  accounting: ['SlurmAccountingDown', 'SlurmAccountingQueue'],
+  store: ['GlusterWriteCheckStale', ...vipReleaseCodes, ...webDependencyCodes],
+  database: [
+    'GaleraDesynced',
+    'GaleraDonor',
+    'GaleraQueue',
+    'GaleraLag',
+    'SlurmAccountingDown',
+    'SlurmAccountingQueue',
+    ...webDependencyCodes,
+  ],
+  redis: webDependencyCodes,
+} satisfies Partial<Record<UserCheckName, readonly FindingCode[]>>;
+
+/** These findings name a cause that was read. Their symptoms belong to them, whichever appeared first. */
+export function isDiagnosedCause({code}: Finding): boolean {
+  return code === 'UserCheckFailed' || code === 'VrrpAdvertsNotReceived';
+}
+
+/** `key` is the key of a finding, which starts with its code. */
+export function hasSymptoms(key: string): boolean {
+  const [code = ''] = key.split('@');
+  return code === 'UserCheckFailed' || code in symptomsByCause;
+}
+
 export function isSymptomOf(cause: Finding, {code, where}: Finding): boolean {
-  return symptomsByCause[cause.code]?.includes(code) === true && [where, 'cluster'].includes(cause.where);
+  const symptoms =
+    cause.code === 'UserCheckFailed' ? symptomsByUserCheck[String(cause.params['name'])] : symptomsByCause[cause.code];
+  return symptoms?.includes(code) === true && (isDiagnosedCause(cause) || [where, 'cluster'].includes(cause.where));
 }
 
 function lasting(seconds: number, codes: readonly FindingCode[]): readonly (readonly [FindingCode, number])[] {
@@ -238,6 +281,8 @@ export const failoverGraceSeconds: ReadonlyMap<FindingCode, number> = new Map([
     'GlusterVolumeUnseen',
     'GlusterHealUnknown',
     'VipStaleNeighbour',
+    // A failed check is repeated after 10 s, so its result outlasts the fault.
+    'UserCheckUnexplained',
   ]),
 ]);
 

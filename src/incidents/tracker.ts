@@ -25,9 +25,10 @@ import {
   consequences,
   failoverGraceSeconds,
   followsFrom,
+  hasSymptoms,
+  isDiagnosedCause,
   isDisturbedBy,
   isSymptomOf,
-  symptomsByCause,
 } from './consequences.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {recoveryLimitMs} from './recovery-limit.ts';
@@ -153,13 +154,12 @@ export class IncidentTracker {
   /** Removes from `remaining` every finding that belongs to an incident. */
   #explainFindings(remaining: Set<Finding>, raw: Judgement, observed: Observed): readonly Explained[] {
     const unexplained = [...remaining]
-      .filter((each) => this.#sighting(each).witnessed)
+      .filter((each) => this.#sighting(each).witnessed || isDiagnosedCause(each))
       .map((finding): Cause => ({key: findingKey(finding), kind: 'finding', finding, scopes: []}));
     const causes = [...causesOf([...remaining], observed), ...unexplained];
     const known = this.#tracked.filter(({incident}) => this.#at - (incidentEndTime(incident) ?? this.#at) < reopenMs);
     const rank = ({key, kind, scopes}: Omit<Cause, 'finding'>): number =>
-      causeKinds.indexOf(kind) -
-      (scopes[0]?.host === 'cluster' || (key.split('@')[0] ?? '') in symptomsByCause ? 0.5 : 0);
+      causeKinds.indexOf(kind) - (scopes[0]?.host === 'cluster' || hasSymptoms(key) ? 0.5 : 0);
     const keys = new Set([...known, ...causes].sort((a, b) => rank(a) - rank(b)).map(({key}) => key));
     return [...keys].flatMap((key) => {
       const cause = causes.find(
@@ -227,7 +227,11 @@ export class IncidentTracker {
     const holds = lastPresentAt === this.#at;
     if (kind === 'blind' && holds) return true;
     if (kind === 'finding')
-      return holds && isSymptomOf(incident.cause, finding) && Math.abs(since - incident.since) < leadMs;
+      return (
+        holds &&
+        isSymptomOf(incident.cause, finding) &&
+        (isDiagnosedCause(incident.cause) || Math.abs(since - incident.since) < leadMs)
+      );
     if (kind === 'ordered' && finding.code === 'RestartPending' && since >= incident.since)
       return this.#at - lastPresentAt < failoverMs;
     if (kind === 'path')

@@ -15,6 +15,8 @@ import {clusterTolerance} from '../probes/tolerance.ts';
 import {word} from '../text/cells.ts';
 import {judgeCrossService} from './cross-service.ts';
 import {withAdoptionRemedy, withMaintenanceRemedy} from './remedies.ts';
+import {userActivityLevels} from './user-checks/activities.ts';
+import {userCheckFindings} from './user-checks/findings.ts';
 
 /**
  * The overall level is the worst of all services and findings (critical > unknown > warning > ok). A service that is
@@ -26,7 +28,9 @@ export function judge(input: JudgeInput): Judgement {
   );
   const services = mapServices((id) => withOffCells(input, id, parts[id].verdict));
   const cross = judgeCrossService(input, services);
-  const all = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
+  const ofServices = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
+  const all = [...ofServices, ...userCheckFindings(input, ofServices)];
+  const users = userActivityLevels(input, all);
   const findings = sortFindings(
     withMaintenanceRemedy(input.snapshot, isBuiltByOthers(input.snapshot) ? all.map(withAdoptionRemedy) : all),
   );
@@ -38,6 +42,7 @@ export function judge(input: JudgeInput): Judgement {
     vip: {address: input.config.network.vip, owners: vipOwners(input)},
     controllers: controllersOfJudgement(input),
     services,
+    ...(users && {users}),
     findings,
   };
 }

@@ -30,6 +30,7 @@ function statusOf(judgement: Judgement): object {
     at: new Date(judgement.at).toISOString(),
     verdict: judgement.level,
     tolerance,
+    ...(judgement.users && {users: judgement.users}),
     vip: {address: judgement.vip.address, owners: judgement.vip.owners},
     controllers: Object.fromEntries(
       Object.entries(judgement.controllers).map(([host, each]) => [

@@ -21,6 +21,7 @@ import {
   hostQueuesCommand,
   operationLockCommand,
   siteMountCommand,
+  userCheckLogsCommand,
 } from './host/commands.ts';
 import {judgeHost} from './host/judge.ts';
 import {hostProbe} from './host/read.ts';
@@ -95,6 +96,7 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
       hostFailedUnitsCommand(),
       hostQueuesCommand(),
       hostFirewallCommand,
+      userCheckLogsCommand,
       operationLockCommand,
       auditTailCommand,
     ],

@@ -17,6 +17,7 @@ import {commandLineTexts} from './phrases/command-line.ts';
 import {configPhrases} from './phrases/config.ts';
 import {consolePhrases} from './phrases/console.ts';
 import {doctorPhrases} from './phrases/doctor.ts';
+import {healthPhrases} from './phrases/health.ts';
 import {networksPhrases} from './phrases/networks.ts';
 import {probesPhrases} from './phrases/probes.ts';
 import {runnerPhrases} from './phrases/runner.ts';
@@ -41,6 +42,7 @@ const allTexts = () => ({
   ...configPhrases(),
   ...consolePhrases(),
   ...doctorPhrases(),
+  ...healthPhrases(),
   ...probesPhrases(),
   ...runnerPhrases(),
   ...sharedPhrases(),

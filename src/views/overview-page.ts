@@ -16,6 +16,7 @@ import type {Style} from './kit/style.ts';
 import {matrixRows} from './matrix.ts';
 import {serviceDetailRows} from './overview-details.ts';
 import type {Page, PageContext} from './page.ts';
+import {userActivityRows} from './user-activities.ts';
 
 /** The minimum heights on a wide screen: for findings and events, and for the service details to be shown at all. */
 const minFindingsHeight = 9;
@@ -28,7 +29,10 @@ export function overviewPage({state, style, size}: PageContext): Page {
   const selected = items[indexOfItem(topLayer(state).cursor, items)] ?? null;
   const service = services.find((one) => selected === `service:${one}`) ?? null;
   const ruled = size.height >= 16;
-  const banners = bannerRows(state, style, size.width);
+  const banners = [
+    ...bannerRows(state, style, size.width),
+    ...(ruled ? userActivityRows(state, style, size.width) : []),
+  ];
   const below = size.height - matrixHeight - banners.length - (ruled ? 1 : 0);
   const rows = [
     ...banners,

@@ -9,7 +9,7 @@ const mariadb = 'mariadb-server mariadb-accounts mariadb-join mariadb-restart ma
 const lease = 'slurm-lease-resume slurm-lease-members slurm-lease-start slurm-lease-restart';
 const stateImport = 'slurm-state-stop slurm-state slurm-state-fence';
 const slurmDaemons = `slurm-primary slurm-standbys slurm-nodes slurm-restart-accounting slurm-restart
-  slurm-restart-nodes slurm-nodes-ready`;
+  slurm-restart-nodes slurm-nodes-ready user-checks`;
 const web = 'web-administrator web-start web-restart web-proxy web-proxy-reload web-ready';
 const verify = 'verify-prove verify-see verify-clean';
 const uninstall = `uninstall-check uninstall-record uninstall-nodes stop-keepalived stop-web-front stop-web-services
@@ -44,7 +44,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     leave-vip leave-slurm leave-redis leave-gluster members-retire prepare members-bricks members-heal ${glusterfs}
     redis-files redis-start redis-sentinels redis-settings members-redis redis-restart slurm-ground slurm-munge
     slurm-state
-    members-slurmctld members-slurmdbd slurm-standbys slurm-nodes slurm-restart slurm-restart-nodes slurm-nodes-ready vip-files vip-first
+    members-slurmctld members-slurmdbd slurm-standbys slurm-nodes slurm-restart slurm-restart-nodes slurm-nodes-ready user-checks vip-files vip-first
     vip-others vip-reload ${verify} members-garb`,
   adopt: `
     adopt-begin adopt-mariadb prepare ${glusterfs} vip-files adopt-vip-standbys adopt-vip-owner vip-first vip-others
@@ -69,7 +69,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     upgrade-release prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart slurm-ground slurm-munge ${lease} upgrade-tables upgrade-empty ${stateImport} upgrade-empty-stores
     slurm-accounting slurm-cluster upgrade-name-qos slurm-primary slurm-standbys upgrade-import slurm-nodes
-    slurm-restart-accounting slurm-restart slurm-restart-nodes slurm-nodes-ready vip-files vip-first vip-others
+    slurm-restart-accounting slurm-restart slurm-restart-nodes slurm-nodes-ready user-checks vip-files vip-first vip-others
     vip-reload web-files ${web} ${verify} finished upgrade-compare`,
   'upgrade --to, start without Slurm': `
     upgrade-release prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings

@@ -1,61 +1,213 @@
-// Outages in which every daemon runs and users still cannot work. `status` must name the cause within 90 s.
+// Outages in which the daemons run and users still cannot work. `status` must name the cause within 90 s, and what it
+// tells the operator to do must repair the fault.
 
-import {afterAll, afterEach, beforeAll, expect, it, onTestFinished} from 'vitest';
+import {afterAll, afterEach, beforeAll, describe, expect, it} from 'vitest';
 import {statusOf} from '../lab/support/cli.ts';
-import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {controllers} from '../lab/support/slurm-lease.ts';
+import {asUser, nodes, outageSite, submit} from './support/outage-site.ts';
 
-let site: OwnLab;
+let site: Awaited<ReturnType<typeof outageSite>>;
 
-const submit = 'runuser -u nobody -- sbatch -Q -D /tmp -t 1 --mem=10M -o /dev/null --wrap true';
-
-function expectOnlyProblem(level, what) {
-  const problems = async () => (await statusOf(site.config)).status.findings.filter((each) => each.level !== 'info');
-  return expect
-    .poll(problems, {timeout: 90_000, interval: 3000})
-    .toMatchObject([{level, what: expect.stringMatching(what)}]);
-}
+const saying = (pattern) => expect.stringMatching(pattern);
+const failed = (level, reason, more = {}) => ({code: 'UserCheckFailed', level, params: {reason}, ...more});
+const sql = (statement) => `mariadb -Ne "${statement}"`;
+const volume = '$(gluster volume list)';
+const redis = `REDISCLI_AUTH=$(awk '/^requirepass/ {print $2}' /etc/redis/redis-6379.conf | tail -n 1 | tr -d '"') redis-cli`;
+const vipOwner = async () => (await statusOf(site.config)).status.vip.owners[0];
 
 beforeAll(async () => {
-  site = await ownLab('outages', '--controllers', '3', '--compute', '1', '--traits', 'quick');
-  await site.on(
-    'node001',
-    "printf '#!/bin/sh\\n[ ! -e /run/fail-prolog ]\\n' >/usr/local/sbin/prolog; chmod 755 /usr/local/sbin/prolog",
-  );
-  site.edit((file) => file.setIn(['slurm', 'options', 'Prolog'], '/usr/local/sbin/prolog'));
-  await site.run('setup');
-  await site.calm();
+  site = await outageSite('outages');
 });
-afterEach(() => site.on('server1', 'scancel -u nobody'));
+afterEach(() => site.on('server1', 'scancel -u nobody || true'));
 afterAll(() => site.end());
 
-it('a prolog that fails on the only node is critical, until the node is resumed', async () => {
-  await site.on('node001', `touch /run/fail-prolog; ${submit}`);
-  await expectOnlyProblem('critical', /Prolog error.*node001/);
-  await site.on('node001', 'rm /run/fail-prolog');
-  await site.run('slurm-node --nodes node001 --mode resume');
-  await site.calm();
+describe('a healthy cluster', () => {
+  it('shows that users can do everything, and its checks leave no job in the accounting', async () => {
+    await expect
+      .poll(async () => (await statusOf(site.config)).status.users, {timeout: 90_000, interval: 3000})
+      .toEqual({login: 'ok', submit: 'ok', run: 'ok', store: 'ok', database: 'ok'});
+    const jobs = () => site.on('server1', 'sacct -n -X -u nobody -o JobID');
+    const before = await jobs();
+    await site.onAll('/usr/local/lib/hpcha/user-checks job || [ $? = 77 ]');
+    expect(await jobs()).toBe(before);
+  });
+
+  it("gets no aborted connection in MariaDB's counters from status", async () => {
+    const aborted = () => site.onAll(sql("SHOW GLOBAL STATUS LIKE 'Aborted_clients'"));
+    const before = await aborted();
+    await statusOf(site.config);
+    expect(await aborted()).toEqual(before);
+  });
+
+  it('stays ok if slurm.conf differs by a comment', async () => {
+    await site.inject(
+      ['server2'],
+      'echo "# checked" >>/etc/slurm/slurm.conf',
+      'sed -i "/^# checked/d" /etc/slurm/slurm.conf',
+    );
+    const {findings} = (await statusOf(site.config)).status;
+    expect(findings.filter(({code}) => code === 'SlurmConfigDrift')).toMatchObject([{level: 'info'}]);
+  });
+
+  it('presents the same ssh host key on the VIP after a failover', async () => {
+    const key = () => site.on('node001', `ssh-keyscan -t ed25519 ${site.net}.100 2>/dev/null`);
+    const [before, owner] = [await key(), await vipOwner()];
+    const target = controllers.find((host) => host !== owner);
+    await site.run(`failover-vip --to ${target}`, target);
+    expect([before, await key()]).toEqual([saying(/ssh-ed25519/), before]);
+  });
 });
 
-it('a reservation of all nodes is a warning that names it', async () => {
-  const settings = 'starttime=now duration=infinite users=root flags=maint,ignore_jobs nodes=ALL';
-  await site.on('server1', `scontrol create reservation reservationname=forgotten ${settings}`);
-  onTestFinished(() => site.on('server1', 'scontrol delete reservationname=forgotten'));
-  await expectOnlyProblem('warning', /every usable node is reserved.*forgotten → 20/);
+describe('Slurm', () => {
+  it('a prolog that fails on all nodes is critical, until they are resumed', async () => {
+    await site.inject(nodes, 'touch /run/fail-prolog', 'rm -f /run/fail-prolog');
+    for (const node of nodes) await site.on('server1', `${submit} -w ${node}`);
+    await site.diagnosed({level: 'critical', what: saying(/2 of 2 .*Prolog error/)});
+    await site.onEach(nodes, 'rm /run/fail-prolog');
+    await site.run(`slurm-node --nodes ${nodes} --mode resume`);
+    await site.calm();
+  });
+
+  it('a reservation of all nodes is a warning that names it', async () => {
+    const settings = 'starttime=now duration=infinite users=root flags=maint,ignore_jobs nodes=ALL';
+    const [create, remove] = ['create reservation', 'delete'].map(
+      (verb) => `scontrol ${verb} reservationname=forgotten`,
+    );
+    await site.inject(['server1'], `${create} ${settings}`, remove);
+    const {status} = await site.diagnosed({level: 'warning', what: saying(/reserved: forgotten until 20/)});
+    expect(status.users.run).toBe('critical');
+  });
+
+  it('a half-written line in slurm.conf is critical, with its line number, and slurmctld keeps running', async () => {
+    const daemons = () => site.onAll('pgrep -x slurmctld || true');
+    const before = await daemons();
+    const undo = 'sed -i /node099/d /etc/slurm/slurm.conf';
+    await site.inject(controllers, 'echo "NodeName=node099 CPUs=2 CoresPerSock" >>/etc/slurm/slurm.conf', undo);
+    await site.diagnosed(failed('critical', 'slurm-conf', {what: saying(/slurm.conf line \d+/)}));
+    // The supervisor stops a slurmctld that has not responded for 32 s. The user check fails every 10 s.
+    const failures = async () => Number(await site.on('server1', "cut -d' ' -f3 /run/hpcha-user-checks/slurm"));
+    await expect.poll(failures, {timeout: 90_000, interval: 2000}).toBeGreaterThan(5);
+    expect(await daemons()).toEqual(before);
+    await site.onAll(undo);
+    await site.calm();
+  });
+
+  it('another munge key on one node is named, and phase 4 repairs it', async () => {
+    await site.on('node001', 'head -c 1024 /dev/urandom >/etc/munge/munge.key; systemctl restart munge');
+    await site.diagnosed(failed('critical', 'node-rejects', {what: saying(/munge key.*\(node001\).*start --phase 4/)}));
+    await site.run('start --phase 4');
+    await site.calm();
+  });
+
+  it('a password of slurmdbd that was changed in the database is named, and phase 2 repairs it', async () => {
+    await site.on('server1', sql("ALTER USER slurm@localhost IDENTIFIED BY 'changed by hand'"));
+    await site.diagnosed(failed('warning', 'database-login', {where: 'server2', what: saying(/start --phase 2/)}));
+    await site.run('start --phase 2');
+    await site.calm();
+    await site.on('server1', `${asUser} sacct -n -X`);
+  });
 });
 
-it("status leaves no aborted connection in MariaDB's counters", async () => {
-  const aborted = () =>
-    Promise.all(controllers.map((host) => site.on(host, `mariadb -Ne "SHOW GLOBAL STATUS LIKE 'Aborted_clients'"`)));
-  const before = await aborted();
-  await statusOf(site.config);
-  expect(await aborted()).toEqual(before);
+describe('the databases', () => {
+  it('a global read lock is critical, and killing the named session repairs it', async () => {
+    const hold = `systemd-run -q --collect --unit=outage-lock sh -c '(echo "FLUSH TABLES WITH READ LOCK;"; sleep 900) | mariadb'`;
+    await site.inject(['server2'], hold, 'systemctl stop outage-lock || true');
+    const {cause} = await site.diagnosed(failed('critical', 'database-lock', {where: 'server2'}));
+    await site.on('server2', sql(`KILL ${/session (\d+) of root/.exec(cause.what)[1]}`));
+    await site.calm();
+  });
+
+  it('leaked connections are critical', async () => {
+    const leak = `${sql('CREATE USER IF NOT EXISTS leaky@localhost; SET GLOBAL max_connections = 50')}
+      echo 'for i in $(seq 60); do sleep 900 | mariadb --no-defaults -u leaky & done; wait' >/run/leak
+      systemd-run -q --collect --unit=outage-leak sh /run/leak`;
+    const undo = `systemctl stop outage-leak; sleep 1; ${sql('SET GLOBAL max_connections = 500; DROP USER IF EXISTS leaky@localhost')}`;
+    await site.inject(['server2'], leak, undo);
+    await site.diagnosed({code: 'GaleraConnections', level: 'critical', where: 'server2'}, 'SlurmAccountingDown');
+  });
+
+  it('a server that was voted out is named, and its restart repairs it', async () => {
+    await site.on(
+      'server1',
+      sql('CREATE OR REPLACE TABLE auth_db.voted (id INT PRIMARY KEY, v INT); INSERT INTO auth_db.voted VALUES (1, 0)'),
+    );
+    await site.on(
+      'server3',
+      sql('SET wsrep_sync_wait = 1; SELECT * FROM auth_db.voted; SET wsrep_on = OFF; DELETE FROM auth_db.voted'),
+    );
+    await site.on('server1', sql('UPDATE auth_db.voted SET v = 1'));
+    await site.diagnosed({level: 'critical', where: 'server3', what: saying(/inconsistent/i)});
+    await site.on('server3', 'systemctl restart mariadb');
+    await site.calm();
+    await site.on('server1', sql('DROP TABLE auth_db.voted'));
+  });
+
+  it('a Redis that cannot save is critical', async () => {
+    const undo = `chown redis:redis /var/lib/redis; ${redis} bgsave schedule`;
+    await site.inject(
+      controllers,
+      `${redis} role | grep -qx master || exit 0; chown root:root /var/lib/redis; ${redis} bgsave`,
+      undo,
+    );
+    const findings = async () => (await statusOf(site.config)).status.findings;
+    await expect
+      .poll(findings, {timeout: 90_000, interval: 3000})
+      .toContainEqual(expect.objectContaining({level: 'critical', what: saying(/snapshot of Redis.*failed/)}));
+    await site.onAll(undo);
+    await site.calm();
+  });
 });
 
+describe('the volume', () => {
+  it('"No space left on device" is one line, although df shows free space', async () => {
+    const undo = `gluster --mode=script volume reset ${volume} storage.reserve`;
+    await site.inject(['server1'], `gluster --mode=script volume set ${volume} storage.reserve 99`, undo);
+    await site.diagnosed(failed('critical', 'no-space', {what: saying(/storage.reserve/)}));
+    await site.on('server1', undo);
+    await site.calm();
+  });
+
+  it('a rejected peer is one line, whose commands repair it', async () => {
+    await site.on(
+      'server3',
+      `echo performance.cache-size=64MB >>/var/lib/glusterd/vols/${volume}/info; systemctl restart glusterd`,
+    );
+    const {cause} = await site.diagnosed({code: 'GlusterPeerRejected', where: 'server3'});
+    const [, onGood, onRejected] = /run (gluster .*?)\. Then run (.*) on the other/.exec(cause.what);
+    await site.on('server1', onGood);
+    await site.on('server3', onRejected);
+    await site.calm();
+  });
+});
+
+describe('the VIP', () => {
+  it('an expired certificate that nginx still serves is critical, and a reload repairs it', async () => {
+    await site.onAll(`set -e; cd /etc/hpcha/web/tls; cp -a server.crt /root/valid.crt
+      openssl req -new -key server.key -subj /CN=expired | openssl x509 -req -signkey server.key -days -1 >server.crt
+      systemctl reload nginx
+      until openssl s_client -connect 127.0.0.1:443 </dev/null 2>/dev/null | grep -q 'CN *= *expired'; do sleep 0.2; done
+      mv /root/valid.crt server.crt`);
+    await site.diagnosed(
+      failed('critical', 'stale-certificate', {where: 'cluster', what: saying(/systemctl reload nginx/)}),
+    );
+    await site.onAll('systemctl reload nginx');
+    await site.calm();
+  });
+
+  it('a standby that receives no adverts is named, and stopping its keepalived leaves one owner', async () => {
+    if ((await vipOwner()) === 'server3') await site.run('failover-vip --to server1', 'server1');
+    const drop =
+      "nft 'add table inet outage; add chain inet outage i { type filter hook input priority -10; }; add rule inet outage i ip protocol 112 drop'";
+    const undo = 'nft delete table inet outage; systemctl start keepalived';
+    await site.inject(['server3'], drop, undo);
+    await site.diagnosed({code: 'VrrpAdvertsNotReceived', level: 'critical', where: 'server3', remedy: null});
+    await site.on('server3', 'systemctl stop keepalived');
+    expect((await statusOf(site.config)).status.vip.owners).toEqual([saying(/server[12]/)]);
+  });
+});
+
+// This comes last, because the cancelled jobs occupy the table for five more minutes.
 it('a full job table is critical, and the user who filled it is named', async () => {
-  await site.on(
-    'server1',
-    `for size in 1000 100 10; do while timeout 5 ${submit} -H --array=1-$size; do :; done; done`,
-  );
-  await expectOnlyProblem('critical', /accepts no more jobs.*MaxJobCount is 10000, and the user nobody has \d{4}/);
+  await site.on('server1', `for size in 1000 100 10; do while ${submit} -H --array=1-$size; do :; done; done`);
+  await site.diagnosed({level: 'critical', what: saying(/MaxJobCount is 10000, and the user nobody has \d{4}/)});
 });

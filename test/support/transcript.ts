@@ -155,6 +155,8 @@ const newer: ReadonlySet<string> = new Set([
   'host-firewall',
   'slurm-conf',
   'slurm-drains',
+  'slurm-settings',
+  'user-checks',
 ]);
 
 /** A host that responded to nothing else does not respond to these either. */

@@ -15,6 +15,8 @@ const mark = 'hpcha-gluster-write-check';
 
 /** The Gluster probe and keepalived's check read the age of this file, so they never access the mount themselves. */
 const lastWriteFile = '/run/hpcha/checks/gluster-write';
+/** Holds the error of the last write, and is empty if it succeeded. */
+export const writeErrorFile = '/run/hpcha/checks/gluster-write-error';
 
 /**
  * A probe must not write, and any process that accesses a hung mount hangs too. So one dedicated process writes, and
@@ -29,6 +31,7 @@ export function writeCheckSteps(
   const data = {
     mount: config.storage.gluster.mount_point,
     mark: lastWriteFile,
+    errorFile: writeErrorFile,
     script: writeCheckScript,
     seconds: 10,
     volume: config.storage.gluster.volume_name,

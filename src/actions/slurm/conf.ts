@@ -8,6 +8,7 @@ import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {includedPath} from '../../core/written-files.ts';
+import {nodeHealthOptions} from '../health/node-health.ts';
 import {hostnames} from '../hostnames.ts';
 import {allHostsSupport, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
@@ -60,6 +61,7 @@ export function derivedOptions(snapshot: Snapshot, config: ClusterConfig): Optio
   return {
     AccountingStoreFlags: storesScripts ? 'job_script' : undefined,
     DefMemPerCPU: defaultMemoryPerCpu(snapshot, config),
+    ...nodeHealthOptions(snapshot, config),
   };
 }
 

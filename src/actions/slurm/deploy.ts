@@ -9,6 +9,8 @@ import type {Stage, Step} from '../../core/plan.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {userChecks} from '../health/deploy-user-checks.ts';
+import {nodeHealthSteps} from '../health/node-health.ts';
 import {hostnames} from '../hostnames.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
@@ -93,6 +95,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const stateExport = stateOutOfStores(snapshot, config);
   const stateSetup = statePart(snapshot, config);
   const pam = pamAdopt(snapshot, config);
+  const checks = userChecks(config);
   return {
     kind: 'part',
     // The state leaves the stores before slurm.conf changes, and is in its place before any daemon starts.
@@ -103,6 +106,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...stateSetup.stages,
       ...daemonStages,
       ...pam.stages,
+      ...checks.stages,
     ],
     steps: [
       ...fileSteps(snapshot, config, nodes),
@@ -125,6 +129,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...stateSetup.steps,
       ...stateExport.steps,
       ...pam.steps,
+      ...checks.steps,
     ],
     notes: [
       ...notes(snapshot, config),
@@ -175,6 +180,8 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     ...noJobsOnLoginNodesSteps('slurm-try', allLoginNodes, snapshot, config),
     // These come before the units that run the supervisor.
     ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
+    // These come before the slurm.conf that names them.
+    ...nodeHealthSteps(stage, config, nodes),
     ...controllers.flatMap((controller) => {
       const host = controller.hostname;
       const isAlsoComputeNode = nodes.some((node) => isSameHost(node, controller));

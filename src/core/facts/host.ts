@@ -4,6 +4,7 @@ import type {BackupResult} from '../backup-results.ts';
 import type {Text} from '../message.ts';
 import type {PlannedChange} from '../planned-change.ts';
 import type {HostName} from '../service.ts';
+import type {UserCheckResult} from '../user-checks.ts';
 
 /** The result of logging in to a host: the user and the round-trip time. */
 export type ReachFacts = {
@@ -86,4 +87,6 @@ export type HostFacts = {
   readonly backupResults?: readonly BackupResult[];
   /** The unit of hpcha-tui's firewall is active, but its nftables table is not loaded. */
   readonly firewallFlushed?: true;
+  /** It is absent if the user checks do not run on this host. */
+  readonly userChecks?: readonly UserCheckResult[];
 };

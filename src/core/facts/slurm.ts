@@ -44,6 +44,8 @@ export type SlurmFacts = {
   /** The SHA-256 digests of munge.key and slurm.conf. */
   readonly mungeKeyDigest: string | null;
   readonly configDigest: string | null;
+  /** A digest of slurm.conf without its comments and spacing. It is absent if the file could not be read. */
+  readonly settingsDigest?: string;
   /** null if slurm.conf is missing or unreadable. */
   readonly conf: SlurmConfFacts | null;
   /**

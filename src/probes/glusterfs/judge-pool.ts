@@ -16,7 +16,7 @@ export function peerFindings(input: JudgeInput): readonly Finding[] {
   const before = input.history[0] === undefined ? undefined : peerMatrix(input.history[0], members);
   return [
     ...pairsOf(matrix.reporters).flatMap((pair) => pairFindings(input, matrix, before, pair)),
-    ...members.flatMap(({hostname}) => rejectedFindings(input, hostname)),
+    ...ofOddMember(members.flatMap(({hostname}) => rejectedFindings(input, hostname))),
   ];
 }
 
@@ -44,6 +44,14 @@ function pairFindings(
   return areDisconnected(matrix, pair) ? peerFinding('GlusterPeersApart', 'warning') : [];
 }
 
+/** Both sides reject each other. If one member rejects several peers and they reject only one, it is the one at fault. */
+function ofOddMember(rejections: readonly Finding[]): readonly Finding[] {
+  const [odd, ...others] = [...Map.groupBy(rejections, ({where}) => where).values()].filter(({length}) => length > 1);
+  const [first] = odd ?? [];
+  if (odd === undefined || first?.code !== 'GlusterPeerRejected' || others.length > 0) return rejections;
+  return [{...first, params: {...first.params, peer: odd.map(({params}) => params['peer']).join(', ')}}];
+}
+
 function rejectedFindings(input: JudgeInput, host: HostName): readonly Finding[] {
   const reading = readingOf(input.snapshot, 'glusterfs', host);
   if (reading.kind !== 'seen') return [];
@@ -54,7 +62,7 @@ function rejectedFindings(input: JudgeInput, host: HostName): readonly Finding[]
       level: 'critical',
       where: host,
       service: 'glusterfs',
-      params: {peer: peer.hostname, state: peer.state},
+      params: {peer: peer.hostname, state: peer.state, volume: input.config.storage.gluster.volume_name},
       evidence: {command: 'gluster pool list', raw: `${peer.hostname} ${peer.uuid} ${peer.state}`, at: reading.at},
     }));
 }

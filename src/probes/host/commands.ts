@@ -4,6 +4,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import type {SiteMount} from '../../config/storage-schema.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import {services, serviceTable} from '../../core/service.ts';
+import {userCheckNames, userChecksDirectory} from '../../core/user-checks.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
 import {defineCommand, systemdManagerCommand} from '../read-kit.ts';
 import {unitShowCommand} from '../units.ts';
@@ -143,6 +144,20 @@ export const hostFirewallCommand: ReadCommand = defineCommand(
   {answers: [0, 3, 4]},
 );
 
+/** Exit code 2 means that a check has no result on this host. */
+export const userChecksCommand: ReadCommand = defineCommand(
+  'user-checks',
+  ['grep', '-Hs', '', ...userCheckNames.map((name) => `${userChecksDirectory}/${name}`)],
+  {answers: [0, 1, 2]},
+);
+
+/** Runs only if a user check fails. */
+export const userCheckLogsCommand: ReadCommand = defineCommand(
+  'user-check-logs',
+  ['grep', '-Has', '', ...userCheckNames.map((name) => `${userChecksDirectory}/logs/${name}`)],
+  {privileged: true, answers: [0, 1, 2]},
+);
+
 export function hostQueuesCommand(): ReadCommand {
   return defineCommand('host-queues', ['tc', 'qdisc', 'show']);
 }
@@ -159,5 +174,6 @@ export function hostCommands(config: ClusterConfig): readonly ReadCommand[] {
     hostMarkerFilesCommand(),
     hostTablesCommand(),
     addressesCommand,
+    userChecksCommand,
   ];
 }

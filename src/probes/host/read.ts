@@ -24,6 +24,7 @@ import {
 import {parseHostFiles} from './parse-system-files.ts';
 import {readNetworkPaths} from './read-network-paths.ts';
 import {querySiteMount, withMountTable} from './read-site-mounts.ts';
+import {parseUserChecks, withLogs} from './read-user-checks.ts';
 
 export const hostProbe: PerHostProbeDefinition<'host'> = {
   per: 'host',
@@ -53,8 +54,11 @@ async function readHost(reader: HostReader, config: ClusterConfig, signal: Abort
   const markers = parseMarkerFiles(requiredOutput(results, catalogue.hostMarkerFilesCommand(), reader.host).stdout);
   const shown = requiredOutput(results, catalogue.hostUnitsCommand(), reader.host).stdout;
   const units = parseUnitShow(shown, catalogue.managedUnits, reader.host);
+  const checked = requiredOutput(results, catalogue.userChecksCommand, reader.host).stdout;
+  const userChecks = await withLogs(parseUserChecks(checked, files.uptimeSeconds), reader, signal);
   return {
     ...files,
+    ...(userChecks.length === 0 ? {} : {userChecks}),
     disks: parseDisks(
       requiredOutput(results, catalogue.hostDisksCommand(config), reader.host).stdout,
       readOnly,

@@ -3,8 +3,8 @@
 
 import type {VipHost, VipView} from '../../cluster/keepalived.ts';
 import {evidenceOf, isSettled, vipView} from '../../cluster/keepalived.ts';
-import type {Finding, FindingStatement} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
+import {galeraView} from '../../cluster/mariadb.ts';
+import {asFinding, type Finding, type FindingStatement, withoutField} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import {conditionDurationMs} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
@@ -17,7 +17,12 @@ export function judgeOwnership(input: JudgeInput, view: VipView): readonly Findi
     ...view.hosts.flatMap((host) => judgeAdditionalVips(input, view, host)),
   ];
   if (view.owners.length === 0) return [...judgeAbsence(input, view), ...inconsistencies];
-  if (view.owners.length > 1) return [judgeDuplicate(input, view), ...inconsistencies];
+  if (view.owners.length > 1) {
+    const duplicate = judgeDuplicate(input, view);
+    const causes = judgeLostAdverts(input, view);
+    // repair-vip cannot help, because such a controller takes the VIP again.
+    return [...causes, causes.length > 0 ? withoutField(duplicate, 'remedy') : duplicate, ...inconsistencies];
+  }
   return [...inconsistencies, ...judgeNeighbours(input, view)];
 }
 
@@ -72,6 +77,33 @@ function judgeDuplicate(input: JudgeInput, view: VipView): Finding {
     params: {vip: input.config.network.vip, owners: names.join(', ')},
     remedy: 'repair-vip',
   });
+}
+
+/** In a network partition, the readings of Galera show one component for about this long. */
+const partitionShowsAfterMs = 20_000;
+
+/**
+ * A MASTER steps down at the first advert of a higher priority. So of two lasting masters, the lower one receives no
+ * adverts. If Galera still connects them, the network works and only VRRP is affected.
+ */
+function judgeLostAdverts(input: JudgeInput, view: VipView): readonly Finding[] {
+  const {primaries} = galeraView(input.snapshot, input.config);
+  const [highest, ...others] = view.owners.filter(
+    (owner) =>
+      owner.facts?.vrrpState === 'MASTER' &&
+      isRunning(owner.facts.unit) &&
+      owner.facts.now - (owner.facts.lastTransitionAt ?? owner.facts.now) > partitionShowsAfterMs &&
+      primaries.some(({host}) => host === owner.host),
+  );
+  if (highest === undefined) return [];
+  return others.map(({host}) => ({
+    code: 'VrrpAdvertsNotReceived',
+    level: 'critical',
+    where: host,
+    service: 'keepalived',
+    params: {peer: highest.host},
+    evidence: evidenceOf(view),
+  }));
 }
 
 /** Finds an orphaned VIP. A killed daemon does not remove it, and a peer may then add it a second time. */

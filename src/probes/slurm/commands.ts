@@ -64,6 +64,12 @@ export function slurmConfDigestCommand(slurm: SlurmLocation): ReadCommand {
   return defineCommand('slurm-conf-digest', ['sha256sum', slurmConfPath(slurm)], {answers: [0, 1]});
 }
 
+/** Reads every line that can have an effect. It runs only when the digest of the file has changed. */
+export function slurmSettingsCommand(slurm: SlurmLocation): ReadCommand {
+  const argv = ['grep', '-aviE', '^[[:space:]]*(#|$)|Pass[[:space:]]*=', slurmConfPath(slurm)] as const;
+  return defineCommand('slurm-settings', argv, {answers: [0, 1, 2]});
+}
+
 /** Reads only the digest. The key itself never leaves the host. */
 export const mungeKeyDigestCommand: ReadCommand = defineCommand('munge-key-digest', ['sha256sum', mungeKeyPath], {
   privileged: true,
@@ -245,6 +251,7 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
       name: `slurm-include-${index}`,
     })),
     slurmConfDigestCommand(slurm),
+    slurmSettingsCommand(slurm),
     mungeKeyDigestCommand,
     slurmPingCommand(slurm),
     ...config.nodes.controllers.map(({ip_address}) => slurmOwnPingCommand(slurm, ip_address)),

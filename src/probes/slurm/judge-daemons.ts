@@ -102,9 +102,19 @@ function unitEvidence(unit: SlurmFacts['slurmctld']): NonNullable<Finding['evide
 function judgeDrift(view: SlurmView): readonly Finding[] {
   return [
     ...driftFindings(view, 'SlurmMungeKeyDrift', 'critical', (facts) => facts.mungeKeyDigest),
-    ...driftFindings(view, 'SlurmConfigDrift', 'warning', (facts) => facts.configDigest),
+    ...driftFindings(
+      view,
+      'SlurmConfigDrift',
+      haveSameSettings(view) ? 'info' : 'warning',
+      (facts) => facts.configDigest,
+    ),
     ...view.hosts.flatMap(notCompared),
   ];
+}
+
+function haveSameSettings({hosts}: SlurmView): boolean {
+  const digests = new Set(hosts.flatMap(({facts}) => (facts?.configDigest == null ? [] : [facts.settingsDigest])));
+  return digests.size === 1 && !digests.has(undefined);
 }
 
 /**
@@ -124,7 +134,7 @@ function notCompared(host: SlurmHost): readonly Finding[] {
 function driftFindings(
   view: SlurmView,
   code: CodeWith<'groups'>,
-  level: 'warning' | 'critical',
+  level: Finding['level'],
   digestOf: (facts: SlurmFacts) => string | null,
 ): readonly Finding[] {
   const known = view.hosts.flatMap((host) => {

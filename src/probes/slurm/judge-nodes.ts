@@ -3,6 +3,7 @@
 import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import type {Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
+import {healthReasonPrefix} from '../../core/node-health.ts';
 import {isDrained} from './obstacles.ts';
 
 export function judgeNodes(cluster: SlurmClusterFacts): readonly Finding[] {
@@ -50,7 +51,10 @@ function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
   const drained = cluster.badNodes.filter(isDrained);
   const failed = drained.filter((group) => /kill task failed/i.test(group.reason));
   const bySlurm = (cluster.drainedBySlurm ?? []).filter((group) => !failed.some(({reason}) => reason === group.reason));
-  const intended = drained.filter((group) => ![...failed, ...bySlurm].some(({reason}) => reason === group.reason));
+  const unhealthy = drained.filter(({reason}) => reason.startsWith(healthReasonPrefix));
+  const intended = drained.filter(
+    (group) => ![...failed, ...bySlurm, ...unhealthy].some(({reason}) => reason === group.reason),
+  );
   const countOf = (groups: readonly Group[]): number => groups.reduce((total, group) => total + group.count, 0);
   const report = (
     code: 'SlurmKillTaskFailed' | 'SlurmNodesDrained',
@@ -60,17 +64,23 @@ function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
     groups.length === 0
       ? []
       : [finding(cluster, {code, level, params: {count: countOf(groups), nodes: nodeNames(groups)}, groups})];
+  const reportByReason = (
+    code: 'SlurmNodesDrainedBySlurm' | 'SlurmNodesUnhealthy',
+    all: readonly Group[],
+  ): readonly Finding[] =>
+    [...Map.groupBy(all, ({reason}) => reason.replace(healthReasonPrefix, ''))].map(([reason, groups]) => {
+      const params = {count: countOf(groups), total: cluster.nodesTotal, nodes: nodeNames(groups), reason};
+      const level = countOf(all) > criticalShare * cluster.nodesTotal ? 'critical' : 'warning';
+      return finding(cluster, {code, level, params, groups});
+    });
   const unread = (cluster.unreadLines ?? [])
     .slice(0, 1)
     .map((line) => finding(cluster, {code: 'SlurmLineNotUnderstood', level: 'warning', params: {line}, groups: []}));
   return [
     ...unread,
     ...report('SlurmKillTaskFailed', 'warning', failed),
-    ...[...Map.groupBy(bySlurm, ({reason}) => reason)].map(([reason, groups]) => {
-      const params = {count: countOf(groups), total: cluster.nodesTotal, nodes: nodeNames(groups), reason};
-      const level = countOf(bySlurm) > criticalShare * cluster.nodesTotal ? 'critical' : 'warning';
-      return finding(cluster, {code: 'SlurmNodesDrainedBySlurm', level, params, groups});
-    }),
+    ...reportByReason('SlurmNodesDrainedBySlurm', bySlurm),
+    ...reportByReason('SlurmNodesUnhealthy', unhealthy),
     ...report('SlurmNodesDrained', 'info', intended),
   ];
 }

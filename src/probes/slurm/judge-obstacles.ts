@@ -2,6 +2,7 @@
 
 import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import type {Finding} from '../../core/finding.ts';
+import {joinTexts} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {countJobs, defaultMaxJobCount, nearlyFullShare} from './obstacles.ts';
 
@@ -32,7 +33,8 @@ function judgeReservations(cluster: SlurmClusterFacts): readonly Finding[] {
   const reserved = cluster.nodesReserved ?? 0;
   const unusable = cluster.badNodes.reduce((sum, {count}) => sum + count, 0);
   if (reserved === 0 || reserved + unusable < cluster.nodesTotal) return [];
-  const reservations = cluster.reservations?.map(({name, end}) => `${name} → ${end}`).join(', ') || '?';
+  const listed = (cluster.reservations ?? []).map(({name, end}) => t('{name} until {end}', {name, end}));
+  const reservations = listed.length === 0 ? '?' : joinTexts(listed, ', ');
   const evidence = {command: `sinfo on ${cluster.askedOf}`, raw: JSON.stringify(cluster.nodesByState)};
   return [{...base, code: 'SlurmAllNodesReserved', level: 'warning', params: {reservations}, evidence}];
 }

@@ -50,6 +50,7 @@ import {
   parseVersion,
 } from './parse.ts';
 import {parseLeaseStatus} from './read-lease.ts';
+import {readSettingsDigest} from './read-settings-digest.ts';
 
 export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
   per: 'host',
@@ -87,7 +88,9 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
     );
     const waits = results.optional(commands.files, (output) => parseUnitDependencies(output.stdout));
     const isLeased = state === leasePaths.liveState;
-    const [heartbeat, pinged] = await Promise.all([
+    const configDigest = results.optional(commands.confDigest, (output) => requireDigest(output, reader.host));
+    const [settings, heartbeat, pinged] = await Promise.all([
+      readSettingsDigest(reader, config, configDigest, signal),
       isLeased ? noHeartbeat : readHeartbeat(reader, state, fstype, signal),
       pinging,
     ]);
@@ -109,7 +112,8 @@ export const slurmProbe: PerHostProbeDefinition<'slurm'> = {
       mungeKeyDigest: conf?.withoutMunge
         ? parseDigest(await optionalOutput(reader, slurmKeyDigestCommand(slurm), signal))
         : results.optional(commands.mungeDigest, (output) => requireDigest(output, reader.host)),
-      configDigest: results.optional(commands.confDigest, (output) => requireDigest(output, reader.host)),
+      configDigest,
+      ...settings,
       conf,
       stateLocation: state === null || fstype === null ? null : {path: state, fstype},
       ...(waits == null ? {} : {waitsForMounts: waits}),

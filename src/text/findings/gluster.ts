@@ -24,10 +24,16 @@ export const glusterMessages = defineMessages({
     en: 'glusterd on {host} and on {peer} are disconnected (port 24007)',
     ko: '{host}와(과) {peer}의 glusterd 연결이 끊겼습니다(포트 24007)',
   },
-  GlusterPeerRejected: {
-    en: '{host} reports {peer} as "{state}": their volume configurations differ',
-    ko: '{host}에서 {peer}의 상태가 "{state}"입니다. 볼륨 구성이 서로 다릅니다',
-  },
+  GlusterPeerRejected: withAdvice({
+    en: [
+      'The volume configuration of {host} differs from that of {peer} ("{state}").',
+      'On a controller with the right configuration, run gluster volume set {volume} user.resync 1. Then run systemctl restart glusterd on the other one.',
+    ],
+    ko: [
+      '{host}의 볼륨 구성이 {peer}와(과) 다릅니다("{state}").',
+      '구성이 올바른 컨트롤러에서 gluster volume set {volume} user.resync 1을 실행한 뒤, 다른 쪽에서 systemctl restart glusterd를 실행하십시오.',
+    ],
+  }),
   GlusterVolumeMissing: {
     en: 'Gluster volume {volume} does not exist (existing volumes: {volumes})',
     ko: 'Gluster 볼륨 {volume}이(가) 없습니다(현재 볼륨: {volumes})',

@@ -177,4 +177,25 @@ export const hostMessages = defineMessages({
     en: 'The firewall table on {host} was flushed; database and storage ports are open to the whole network',
     ko: '{host}의 방화벽 테이블이 삭제되어 데이터베이스와 스토리지 포트가 네트워크 전체에 열려 있습니다',
   },
+  UserCheckFailed: {
+    en: '{effect}: {cause} ({hosts}). {fix} Error: "{error}"',
+    ko: '{effect}: {cause}({hosts}). {fix} 오류: "{error}"',
+  },
+  UserCheckUnexplained: withAdvice({
+    en: [
+      '{effect} ({hosts}): "{error}". The cause was not found.',
+      'Run hpcha-tui status --all to see the recent log lines.',
+    ],
+    ko: ['{effect}({hosts}): "{error}". 원인을 찾지 못했습니다.', 'hpcha-tui status --all로 최근 로그를 확인하십시오.'],
+  }),
+  UserCheckJobRefused: withAdvice({
+    en: [
+      'Whether jobs can start is not checked, because Slurm refuses the test job of the user nobody: "{error}".',
+      'Set health.user and health.job_options, and run hpcha-tui setup.',
+    ],
+    ko: [
+      'Slurm이 nobody 사용자의 테스트 작업을 거부하여 작업 시작 가능 여부를 점검하지 못합니다: "{error}".',
+      'health.user와 health.job_options를 설정하고 hpcha-tui setup을 실행하십시오.',
+    ],
+  }),
 });

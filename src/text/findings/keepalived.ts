@@ -117,4 +117,14 @@ export const keepalivedMessages = defineMessages({
     en: 'unicast_peer on {host} does not list {hosts}, which can cause a duplicate VIP',
     ko: '{host}의 unicast_peer에 {hosts}이(가) 없어 VIP가 중복될 수 있습니다',
   },
+  VrrpAdvertsNotReceived: withAdvice({
+    en: [
+      '{host} receives no VRRP adverts from {peer}, so both hold the VIP.',
+      'Run systemctl stop keepalived on {host}. Start it again when no firewall drops IP protocol 112 and both have the same virtual_router_id.',
+    ],
+    ko: [
+      '{host}이(가) {peer}의 VRRP 광고를 받지 못해 두 서버 모두 VIP를 보유합니다.',
+      '{host}에서 systemctl stop keepalived를 실행하십시오. 방화벽이 IP 프로토콜 112를 차단하지 않고 virtual_router_id가 같은지 확인한 뒤 다시 시작하십시오.',
+    ],
+  }),
 });

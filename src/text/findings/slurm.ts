@@ -138,8 +138,8 @@ export const slurmMessages = defineMessages({
     ko: 'Slurm이 곧 작업을 더 받지 못하게 됩니다. 작업 {jobs}개, MaxJobCount {limit}, {owner}',
   },
   SlurmAllNodesReserved: {
-    en: 'No job can start outside a reservation, because every usable node is reserved (name → end): {reservations}',
-    ko: '사용 가능한 노드가 모두 예약되어 예약 밖의 작업을 시작할 수 없습니다(이름 → 종료): {reservations}',
+    en: 'No job can start outside a reservation, because every usable node is reserved: {reservations}',
+    ko: '사용 가능한 노드가 모두 예약되어 예약 밖의 작업을 시작할 수 없습니다: {reservations}',
   },
   SlurmKillTaskFailed: {
     en: '{count} compute nodes were drained because a job could not be killed: {nodes}',
@@ -200,6 +200,16 @@ export const slurmMessages = defineMessages({
     ko: [
       '{host}의 slurmctld와 어카운팅 DB의 클러스터 ID가 다릅니다.',
       'DB를 새로 만들었다면 모든 slurmctld를 중지하고 {state}/clustername을 한 번 삭제하십시오.',
+    ],
+  }),
+  SlurmNodesUnhealthy: withAdvice({
+    en: [
+      'The health check drained {count} of {total} compute nodes with the reason "{reason}": {nodes}.',
+      'Repair that, and they are resumed automatically.',
+    ],
+    ko: [
+      '상태 점검이 계산 노드 {total}대 중 {count}대를 "{reason}" 사유로 drain했습니다: {nodes}.',
+      '원인을 해결하면 자동으로 재개됩니다.',
     ],
   }),
 });

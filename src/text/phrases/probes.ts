@@ -90,6 +90,7 @@ export const probesPhrases = definePhrases(() => ({
   'munge accepts its own credential': 'munge 자체 인증 성공',
   '{host} still has the previous {path} cached. Mount its file system again.':
     '{host}에 이전 {path}이(가) 아직 캐시되어 있습니다. 해당 파일 시스템을 다시 마운트하세요.',
+  '{name} until {end}': '{name}({end}까지)',
   'their owners were not read': '소유자는 확인하지 못함',
   'the user {user} has {jobs} of them': '그중 {jobs}개가 {user}의 작업',
   'the munge key in use matches the stored key': '사용 중인 munge 키가 보관된 키와 같음',

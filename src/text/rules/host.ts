@@ -161,4 +161,16 @@ export const hostRules = {
     en: 'Warning if hpcha-firewall.service is active and nft lists no table inet hpcha.',
     ko: '경고: hpcha-firewall.service가 active인데 nft에 inet hpcha 테이블이 없는 경우.',
   },
+  UserCheckFailed: {
+    en: 'Critical if a user check has failed twice in a row, and its error, a dependency or a recent log line shows the cause. Warning for the checks login and accounting.',
+    ko: '심각: 사용자 점검이 두 번 연속 실패했고 오류, 의존 항목 또는 최근 로그에서 원인이 확인된 경우. 경고: login과 accounting 점검인 경우.',
+  },
+  UserCheckUnexplained: {
+    en: 'Critical if a user check has failed twice in a row, its cause is unknown, and no other finding can explain it. Warning if it passes on another controller, and for the checks login and accounting.',
+    ko: '심각: 사용자 점검이 두 번 연속 실패했고 원인을 알 수 없으며 다른 진단 항목으로도 설명되지 않는 경우. 경고: 다른 컨트롤러에서는 통과하거나 login과 accounting 점검인 경우.',
+  },
+  UserCheckJobRefused: {
+    en: 'Info if health.user is not set and Slurm rejects the test job, as it does where every job needs an account.',
+    ko: '정보: health.user가 설정되지 않았고 Slurm이 테스트 작업을 거부한 경우(모든 작업에 계정이 필요한 사이트 등).',
+  },
 } satisfies MessagesByCode;

@@ -95,4 +95,8 @@ export const keepalivedRules = {
     en: 'Warning if unicast_peer is set and omits a controller that runs keepalived. That controller receives no advertisements and takes the VIP too.',
     ko: '경고: unicast_peer 목록에 keepalived를 실행하는 컨트롤러가 빠진 경우. 그 컨트롤러는 VRRP 광고를 받지 못해 VIP를 함께 올립니다.',
   },
+  VrrpAdvertsNotReceived: {
+    en: 'Critical if two controllers stay MASTER for 20 s although both are in the Primary component of Galera. It names the one with the lower priority.',
+    ko: '심각: 두 컨트롤러가 모두 Galera Primary 컴포넌트에 있는데도 20초 동안 MASTER인 경우. 우선순위가 낮은 컨트롤러를 표시합니다.',
+  },
 } satisfies MessagesByCode;

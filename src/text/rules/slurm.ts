@@ -84,8 +84,8 @@ export const slurmRules = {
     ko: '심각: munge.key의 다이제스트가 서로 다른 경우.',
   },
   SlurmConfigDrift: {
-    en: 'Warning if the digests of slurm.conf differ.',
-    ko: '경고: slurm.conf의 다이제스트가 서로 다른 경우.',
+    en: 'Warning if the digests of slurm.conf differ. Info if the files differ only in comments and spacing.',
+    ko: '경고: slurm.conf의 다이제스트가 서로 다른 경우. 정보: 주석과 공백만 다른 경우.',
   },
   SlurmNotCompared: {
     en: 'Info if a digest could not be read, so that a difference would not be detected.',
@@ -167,5 +167,9 @@ export const slurmRules = {
   SlurmClusterIdMismatch: {
     en: 'Warning if the fatal error of a failed slurmctld is CLUSTER ID MISMATCH.',
     ko: '경고: 실패한 slurmctld의 fatal 오류가 CLUSTER ID MISMATCH인 경우.',
+  },
+  SlurmNodesUnhealthy: {
+    en: 'Warning if the node health check has drained a node. Critical if that affects more than 20 % of the nodes. Further nodes may have the fault, because health.max_drained_percent limits the drains.',
+    ko: '경고: 노드 상태 점검이 노드를 drain한 경우. 심각: 그런 노드가 20%를 넘는 경우. health.max_drained_percent가 drain 수를 제한하므로 다른 노드에도 같은 문제가 있을 수 있습니다.',
   },
 } satisfies MessagesByCode;

@@ -66,3 +66,8 @@ it("never takes an operator's reason for a drain by Slurm", () => {
     {seed: 1},
   );
 });
+
+it('reports the nodes that the health check drained as one finding for each reason', () => {
+  const nodes = 'drained|2|c[1-2]|hpcha health: full\ndraining|1|c3|hpcha health: full\nidle|20|others|none';
+  expect(judged(nodes)).toEqual(['warning SlurmNodesUnhealthy']);
+});

@@ -20,10 +20,6 @@ export const glusterAdvice = {
     en: 'Check the network and the firewall between the two hosts. glusterd reconnects automatically.',
     ko: '두 호스트 사이의 네트워크와 방화벽을 확인하십시오. glusterd는 자동으로 다시 연결합니다.',
   },
-  GlusterPeerRejected: {
-    en: 'Read `/var/log/glusterfs/glusterd.log` on the rejected controller. hpcha-tui cannot repair it in place: reinstall it, do not probe it by hand, and run `hpcha-tui node replace HOST`.',
-    ko: '거부된 컨트롤러의 `/var/log/glusterfs/glusterd.log`를 확인하십시오. hpcha-tui는 이 상태를 그대로 복구하지 못합니다. 재설치한 뒤 직접 probe하지 말고 `hpcha-tui node replace HOST`를 실행하십시오.',
-  },
   GlusterVolumeMissing: {
     en: 'Check `storage.gluster.volume_name`. On a new cluster, `hpcha-tui start --phase 1` creates the volume.',
     ko: '`storage.gluster.volume_name`을 확인하십시오. 새 클러스터이면 `hpcha-tui start --phase 1`이 볼륨을 만듭니다.',

@@ -141,4 +141,8 @@ export const hostAdvice = {
     en: 'Run `systemctl restart hpcha-firewall` on the host. A common cause is `flush ruleset` in `/etc/nftables.conf`.',
     ko: '해당 호스트에서 `systemctl restart hpcha-firewall`을 실행하십시오. 흔한 원인은 `/etc/nftables.conf`의 `flush ruleset`입니다.',
   },
+  UserCheckFailed: {
+    en: 'The message says what to do. Afterwards, run `/usr/local/lib/hpcha/user-checks NAME` on that controller to repeat the check. The finding clears within 20 s.',
+    ko: '메시지의 조치를 따르십시오. 그런 다음 해당 컨트롤러에서 `/usr/local/lib/hpcha/user-checks NAME`으로 점검을 다시 실행할 수 있습니다. 진단 항목은 20초 안에 사라집니다.',
+  },
 } satisfies MessagesByCode;

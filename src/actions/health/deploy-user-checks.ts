@@ -1,0 +1,103 @@
+// Installs the service that runs the user checks on each controller that has Slurm.
+
+import {posix} from 'node:path';
+import {controllersWith, slurmNodes} from '../../config/hosts.ts';
+import {replicationAddress} from '../../config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {homesDirectory, isSharedOnController} from '../../config/storage.ts';
+import type {Step} from '../../core/plan.ts';
+import {failuresToConfirm, type UserCheckName, userCheckNames, userChecksDirectory} from '../../core/user-checks.ts';
+import {t} from '../../text/phrases.ts';
+import {filesStep} from '../file-steps.ts';
+import {writeErrorFile} from '../glusterfs/deploy-write-check.ts';
+import {hostnames} from '../hostnames.ts';
+import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {render} from '../render.ts';
+import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
+import {step} from '../step.ts';
+import {inServiceMarker, scriptsDirectory, systemdDirectory, tls} from '../web/paths.ts';
+
+const stage = 'user-checks';
+const mark = 'hpcha-user-checks';
+const unit = `${mark}.service`;
+const redisPort = 6379;
+const script = `${scriptsDirectory}/user-checks`;
+
+export function userChecks(config: ClusterConfig): PlanFragment {
+  const steps = controllersWith(config, 'slurm').flatMap((controller) => controllerSteps(config, controller));
+  return stageFragment(stage, t('Start the user checks'), steps, {mode: 'parallel'});
+}
+
+function controllerSteps(config: ClusterConfig, controller: ControllerConfig): readonly Step[] {
+  const on = controller.hostname;
+  const unitText = render('health/user-checks.service', {
+    script,
+    runtimeDirectory: posix.basename(userChecksDirectory),
+  });
+  return [
+    filesStep(stage, on, t('install the user checks'), [
+      {
+        path: script,
+        content: render('health/user-checks.sh', scriptData(config, controller)),
+        mode: '0755',
+        marks: [mark],
+      },
+      {path: `${systemdDirectory}/${unit}`, content: unitText, mode: '0644', marks: [mark]},
+    ]),
+    step({
+      stage,
+      on,
+      title: t('start {unit}', {unit: mark}),
+      operation: {kind: 'unit', unit, state: 'started', enabled: true, clears: [mark]},
+    }),
+    step({
+      stage,
+      on,
+      title: t('restart {unit} if its configuration has changed', {unit: mark}),
+      operation: {kind: 'restart', unit, mark, how: 'restart'},
+    }),
+  ];
+}
+
+function scriptData(config: ClusterConfig, controller: ControllerConfig): object {
+  const {user = 'nobody', job_options: jobOptions = []} = config.health ?? {};
+  const peers = config.nodes.controllers.filter(({hostname}) => hostname !== controller.hostname);
+  const homes = homesDirectory(config);
+  const {bin, logs} = slurmPaths(config);
+  return {
+    results: userChecksDirectory,
+    failuresToConfirm,
+    // Each test job uses up a job ID.
+    checks: checksOn(config, controller).map((name) => ({name, seconds: name === 'job' ? 60 : 30})),
+    user,
+    jobOptions,
+    peers: [...new Set(peers.flatMap((peer) => [peer.ip_address, replicationAddress(peer)]))],
+    peerNames: hostnames(peers),
+    slurmBin: bin,
+    slurmLogs: logs,
+    glusterMount: controller.services.glusterfs ? config.storage.gluster.mount_point : '',
+    writeErrorFile,
+    homes: isSharedOnController(config, homes, controller.hostname) ? homes : '',
+    tls,
+    inServiceMarker,
+    portalAddress: controllersWith(config, 'keepalived').length > 0 ? config.network.vip : '127.0.0.1',
+    redisConf: `/etc/redis/redis-${redisPort}.conf`,
+    redisPort,
+  };
+}
+
+function checksOn(config: ClusterConfig, {hostname, services}: ControllerConfig): readonly UserCheckName[] {
+  const hasNodes = slurmNodes(config).length > 0;
+  const applies: Readonly<Record<UserCheckName, boolean>> = {
+    login: true,
+    portal: services.web,
+    slurm: true,
+    job: hasNodes,
+    nodes: hasNodes,
+    accounting: accountingHosts(config).length > 0,
+    store: services.glusterfs || isSharedOnController(config, homesDirectory(config), hostname),
+    database: services.mariadb,
+    redis: services.redis,
+  };
+  return userCheckNames.filter((name) => applies[name] && config.health?.skip?.includes(name) !== true);
+}

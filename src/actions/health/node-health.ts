@@ -1,0 +1,94 @@
+// Installs the health checks of a compute node, and the slurm.conf settings that run them.
+
+import {hasGpus, isController, slurmNodes} from '../../config/hosts.ts';
+import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
+import {hasGluster, siteMountsOn} from '../../config/storage.ts';
+import {defaultMaxDrainedPercent, healthReasonPrefix, nodeCheckNames} from '../../core/node-health.ts';
+import type {Step} from '../../core/plan.ts';
+import {sameKey, slurmGlobals} from '../../core/slurm-conf.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {filesStep, type RootFile} from '../file-steps.ts';
+import {render} from '../render.ts';
+import {slurmPaths} from '../slurm/paths.ts';
+import {siteSlurmText} from '../slurm/site-text.ts';
+import {scriptsDirectory} from '../web/paths.ts';
+
+const healthScript = `${scriptsDirectory}/node-health`;
+/** The path in slurm.conf shows whether the site's prolog runs too, so `discover` does not lose that. */
+const prologs = {alone: `${scriptsDirectory}/node-prolog`, withSite: `${scriptsDirectory}/node-and-site-prolog`};
+
+/** A setting that the site has made in any form is left to the site. */
+export function nodeHealthOptions(
+  snapshot: Snapshot,
+  config: ClusterConfig,
+): Readonly<Record<string, string | number>> {
+  const siteKeys = [
+    ...Object.keys(config.slurm.options ?? {}),
+    ...slurmGlobals(siteSlurmText(snapshot, config)).map(([key]) => key),
+  ];
+  const isUnset = (key: string): boolean => !siteKeys.some((each) => sameKey(each, key));
+  const hasSiteProlog = config.slurm.prolog !== undefined;
+  // slurmctld sends the request to all nodes at once.
+  const interval = slurmNodes(config).length <= 1000 ? 30 : 300;
+  return {
+    ...(isUnset('HealthCheckProgram') && {HealthCheckProgram: healthScript}),
+    ...(isUnset('HealthCheckProgram') && isUnset('HealthCheckInterval') && {HealthCheckInterval: interval}),
+    ...(isUnset('Prolog') && {Prolog: hasSiteProlog ? prologs.withSite : prologs.alone}),
+    // A job is not at fault for a dead mount, so it waits for another node. A site's prolog may rely on the hold.
+    ...(isUnset('Prolog') &&
+      isUnset('SchedulerParameters') &&
+      !hasSiteProlog && {SchedulerParameters: 'nohold_on_prolog_fail'}),
+  };
+}
+
+export function nodeHealthSteps(
+  stage: string,
+  config: ClusterConfig,
+  nodes: readonly ComputeNodeConfig[],
+): readonly Step[] {
+  const percent = config.health?.max_drained_percent ?? defaultMaxDrainedPercent;
+  const maxDrained = Math.ceil((slurmNodes(config).length * percent) / 100);
+  const prolog = (path: string, siteProlog: string | null): RootFile =>
+    script(path, render('health/node-prolog.sh', {health: healthScript, siteProlog}));
+  const prologFiles = [prolog(prologs.alone, null), prolog(prologs.withSite, `${slurmPaths(config).etc}/prolog`)];
+  return nodes.map((node) =>
+    filesStep(stage, node.hostname, t('install the node health checks'), [
+      script(healthScript, render('health/node-health.sh', {...scriptData(config, node), maxDrained})),
+      ...prologFiles,
+    ]),
+  );
+}
+
+function script(path: string, content: RootFile['content']): RootFile {
+  return {path, content, mode: '0755', marks: []};
+}
+
+/** The data has no name or address of the node, so that all nodes of one kind share a step of a large plan. */
+function scriptData(config: ClusterConfig, node: ComputeNodeConfig): object {
+  const {bin, etc, spool} = slurmPaths(config);
+  const skipped = new Set<string>([
+    ...(config.health?.skip ?? []),
+    // The hosts of a lab have the hardware of the machine that runs it.
+    ...(config.lab ? ['cpus', 'memory'] : []),
+    ...(hasGpus(node) ? [] : ['gpus']),
+  ]);
+  const mountsVolume = isController(config, node)
+    ? config.nodes.controllers.some(({hostname, services}) => hostname === node.hostname && services.glusterfs)
+    : hasGluster(config);
+  const mounts = [
+    ...(mountsVolume ? [config.storage.gluster.mount_point] : []),
+    ...siteMountsOn(config, node.hostname).map(({path}) => path),
+  ];
+  return {
+    slurmBin: bin,
+    reasonPrefix: healthReasonPrefix,
+    checks: nodeCheckNames.filter((name) => !skipped.has(name)),
+    mounts: skipped.has('mounts') ? [] : mounts,
+    cpus: node.cpus ?? 0,
+    memory: node.memory ?? 0,
+    gresConf: `${etc}/gres.conf`,
+    spool,
+    controllerAddress: config.nodes.controllers[0]?.ip_address ?? '',
+  };
+}

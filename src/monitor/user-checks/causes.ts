@@ -1,0 +1,196 @@
+// Recognises why a user check fails, from its error, its failing dependencies and the daemons' log lines.
+
+import type {FindingCode} from '../../core/finding.ts';
+import type {Text} from '../../core/message.ts';
+import type {UserCheckName} from '../../core/user-checks.ts';
+import {t} from '../../text/phrases.ts';
+
+export type KnownCause = {
+  /** The parameter `reason` of the finding. Scripts may rely on it. */
+  readonly id: string;
+  /** Without it, the cause applies to every check. */
+  readonly checks?: readonly UserCheckName[];
+  readonly pattern: RegExp;
+  readonly cause: () => Text;
+  readonly fix: () => Text;
+  /** The findings that already name this cause. */
+  readonly reportedAs?: readonly FindingCode[];
+};
+
+/** The first match is reported, so a cause comes before those that it can produce. */
+export const knownCauses: readonly KnownCause[] = [
+  {
+    id: 'name-resolution',
+    pattern: /the name \S+ does not resolve|Unable to resolve "|Temporary failure in name resolution/,
+    cause: () => t('a host name does not resolve'),
+    fix: () => t('Check /etc/hosts and /etc/nsswitch.conf there.'),
+  },
+  {
+    id: 'path-mtu',
+    pattern: /packets of \d+ bytes do not reach/,
+    cause: () => t('the network drops large packets'),
+    fix: () => t('Set the same MTU on the interfaces and on the switch ports.'),
+  },
+  {
+    id: 'slurm-conf',
+    checks: ['slurm'],
+    pattern: /Parse error in file \S+ line \d+.*?(?= \w+: (error|fatal)|$)|Unable to process configuration file/,
+    cause: () => t('slurm.conf is invalid'),
+    fix: () => t('Correct that line before any Slurm daemon restarts.'),
+  },
+  {
+    id: 'munge-socket',
+    checks: ['slurm'],
+    pattern: /munge: Error: .*/,
+    cause: () => t('munge does not work'),
+    fix: () => t('Check systemctl status munge, and the permissions of /run/munge.'),
+    reportedAs: ['SlurmMungeDown'],
+  },
+  {
+    id: 'munge-clock',
+    checks: ['slurm', 'nodes', 'accounting'],
+    pattern: /(Expired|Rewound) credential/,
+    cause: () => t('munge rejects credentials because the clocks differ'),
+    fix: () => t('Check the time with chronyc tracking on these hosts.'),
+    reportedAs: ['ClockSkew'],
+  },
+  {
+    id: 'munge-key',
+    checks: ['slurm', 'nodes', 'accounting'],
+    pattern: /Munge decode failed: Invalid credential/,
+    cause: () => t('a host has another munge key'),
+    fix: () => t('Run hpcha-tui start --phase 4, which copies the key and restarts munge.'),
+    reportedAs: ['SlurmMungeKeyDrift'],
+  },
+  {
+    id: 'node-rejects',
+    checks: ['nodes'],
+    pattern: /:6818\] failed: (Zero Bytes|Protocol authentication error)/,
+    cause: () => t('slurmd rejects the requests, usually because its munge key or its clock differs'),
+    fix: () => t('Run hpcha-tui start --phase 4, which copies the munge key. If that does not help, read slurmd.log.'),
+  },
+  {
+    id: 'submit-plugin',
+    checks: ['job'],
+    pattern: /job_submit\/lua: .*\.lua:\d+: .*/,
+    cause: () => t('job_submit.lua fails'),
+    fix: () => t('Correct the script. Slurm reloads it automatically.'),
+  },
+  {
+    id: 'job-table',
+    checks: ['job'],
+    pattern: /Resource temporarily unavailable|MaxJobCount limit/,
+    cause: () => t('the job table is full'),
+    fix: () => t('Cancel unneeded jobs, or raise MaxJobCount.'),
+    reportedAs: ['SlurmJobTableFull'],
+  },
+  {
+    id: 'no-node',
+    checks: ['job'],
+    pattern: /Requested (node|partition) configuration (is )?not available|Required (node|partition) not available/,
+    cause: () => t('the default partition has no usable node'),
+    fix: () => t('Check sinfo -R, and the Default and Nodes settings of the partitions.'),
+    reportedAs: [
+      'SlurmNodesDown',
+      'SlurmNodesDrained',
+      'SlurmNodesDrainedBySlurm',
+      'SlurmNodesUnhealthy',
+      'SlurmNodesInvalid',
+      'SlurmKillTaskFailed',
+      'SlurmPartitionNotUp',
+      'SlurmAllNodesReserved',
+    ],
+  },
+  {
+    id: 'database-login',
+    checks: ['accounting'],
+    pattern: /Access denied for user.*/,
+    cause: () => t('the database refuses the login of slurmdbd'),
+    fix: () => t('Run hpcha-tui start --phase 2, which sets the configured password again.'),
+  },
+  {
+    id: 'database-connections',
+    checks: ['accounting', 'database'],
+    pattern: /Too many connections|max_user_connections/,
+    cause: () => t('the database has no free connection'),
+    fix: () => t('Find the account that holds them with SHOW PROCESSLIST.'),
+    reportedAs: ['GaleraConnections'],
+  },
+  {
+    id: 'database-lock',
+    checks: ['database'],
+    pattern: /session \d+ of .* holds a global read lock/,
+    cause: () => t('a session holds a global read lock'),
+    fix: () => t('Stop that client, or run KILL with the session number on that server.'),
+  },
+  {
+    id: 'database-read-only',
+    checks: ['database'],
+    pattern: /read_only is ON/,
+    cause: () => t('the database server is read-only'),
+    fix: () => t('Run SET GLOBAL read_only = OFF on that server.'),
+  },
+  {
+    id: 'redis-memory',
+    checks: ['redis'],
+    pattern: /OOM command not allowed.*/,
+    cause: () => t('Redis has reached maxmemory'),
+    fix: () => t('Raise maxmemory, or delete keys.'),
+  },
+  {
+    id: 'redis-clients',
+    checks: ['redis'],
+    pattern: /max number of clients reached/,
+    cause: () => t('Redis has no free connection'),
+    fix: () => t('Stop the client that holds them, or raise maxclients.'),
+  },
+  {
+    id: 'stale-certificate',
+    checks: ['portal'],
+    pattern: /nginx serves an expired certificate.*/,
+    cause: () => t('nginx has not loaded the renewed certificate'),
+    fix: () => t('Run systemctl reload nginx there.'),
+  },
+  {
+    id: 'nologin',
+    checks: ['login'],
+    pattern: /\S+nologin exists/,
+    cause: () => t('logins are disabled'),
+    fix: () => t('Delete that file, unless a shutdown is scheduled.'),
+  },
+  {
+    id: 'no-space',
+    pattern: /No space left on device/,
+    cause: () => t('there is no space left'),
+    fix: () => t('Free space or inodes. If df shows free space on the volume, check its option storage.reserve.'),
+    reportedAs: ['DiskFull', 'DiskDatadirFull'],
+  },
+  {
+    id: 'quota',
+    checks: ['store'],
+    pattern: /Disk quota exceeded/,
+    cause: () => t('a quota is exhausted'),
+    fix: () => t('Delete files, or raise the quota.'),
+  },
+  {
+    id: 'read-only',
+    checks: ['store'],
+    pattern: /Read-only file system/,
+    cause: () => t('the file system is read-only'),
+    fix: () => t('Check the mount options, and the volume option features.read-only.'),
+    reportedAs: ['GlusterQuorumLost', 'SiteMountReadOnly', 'FilesystemReadOnly'],
+  },
+  {
+    id: 'open-files',
+    pattern: /Too many open files/,
+    cause: () => t('a daemon has reached its limit of open files'),
+    fix: () => t('Raise LimitNOFILE of its unit.'),
+  },
+  {
+    id: 'permissions',
+    checks: ['store', 'slurm', 'portal'],
+    pattern: /\bPermission denied/,
+    cause: () => t('a file or directory has the wrong permissions'),
+    fix: () => t('Check the owner and mode of that path and of its parent directories.'),
+  },
+];

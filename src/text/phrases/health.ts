@@ -1,0 +1,75 @@
+// The Korean translations of the phrases about the user checks and the health checks of compute nodes.
+
+import {definePhrases} from '../../core/message-catalogue.ts';
+
+export const healthPhrases = definePhrases(() => ({
+  'Start the user checks': '사용자 점검 시작',
+  'install the user checks': '사용자 점검 설치',
+  'install the node health checks': '노드 상태 점검 설치',
+  'Users cannot log in': '사용자가 로그인할 수 없음',
+  'Users cannot open the portal': '사용자가 포털을 열 수 없음',
+  'Slurm commands fail': 'Slurm 명령 실패',
+  'A new job would not start': '새 작업을 시작할 수 없음',
+  'Compute nodes do not respond': '계산 노드 응답 없음',
+  'Accounting queries fail': '어카운팅 조회 실패',
+  'Users cannot store files': '사용자가 파일을 저장할 수 없음',
+  'Database writes fail': '데이터베이스 쓰기 실패',
+  'Redis writes fail': 'Redis 쓰기 실패',
+  'a host name does not resolve': '호스트 이름을 확인할 수 없음',
+  'Check /etc/hosts and /etc/nsswitch.conf there.': '해당 호스트의 /etc/hosts와 /etc/nsswitch.conf를 확인하십시오.',
+  'the network drops large packets': '네트워크가 큰 패킷을 버림',
+  'Set the same MTU on the interfaces and on the switch ports.': '인터페이스와 스위치 포트의 MTU를 같게 설정하십시오.',
+  'slurm.conf is invalid': 'slurm.conf가 올바르지 않음',
+  'Correct that line before any Slurm daemon restarts.': 'Slurm 데몬이 재시작되기 전에 해당 줄을 수정하십시오.',
+  'munge does not work': 'munge가 동작하지 않음',
+  'Check systemctl status munge, and the permissions of /run/munge.':
+    'systemctl status munge와 /run/munge의 권한을 확인하십시오.',
+  'munge rejects credentials because the clocks differ': '시계가 달라 munge가 자격 증명을 거부함',
+  'Check the time with chronyc tracking on these hosts.': '해당 호스트에서 chronyc tracking으로 시각을 확인하십시오.',
+  'a host has another munge key': 'munge 키가 다른 호스트가 있음',
+  'Run hpcha-tui start --phase 4, which copies the key and restarts munge.':
+    'hpcha-tui start --phase 4를 실행하면 키를 복사하고 munge를 재시작합니다.',
+  'slurmd rejects the requests, usually because its munge key or its clock differs':
+    'slurmd가 요청을 거부함. 대개 munge 키나 시계가 다르기 때문',
+  'Run hpcha-tui start --phase 4, which copies the munge key. If that does not help, read slurmd.log.':
+    'hpcha-tui start --phase 4를 실행하면 munge 키를 복사합니다. 해결되지 않으면 slurmd.log를 확인하십시오.',
+  'job_submit.lua fails': 'job_submit.lua가 실패함',
+  'Correct the script. Slurm reloads it automatically.': '스크립트를 수정하십시오. Slurm이 자동으로 다시 읽습니다.',
+  'the job table is full': '작업 테이블이 가득 참',
+  'Cancel unneeded jobs, or raise MaxJobCount.': '불필요한 작업을 취소하거나 MaxJobCount를 늘리십시오.',
+  'the default partition has no usable node': '기본 파티션에 사용할 수 있는 노드가 없음',
+  'Check sinfo -R, and the Default and Nodes settings of the partitions.':
+    'sinfo -R과 파티션의 Default, Nodes 설정을 확인하십시오.',
+  'the database refuses the login of slurmdbd': '데이터베이스가 slurmdbd의 로그인을 거부함',
+  'Run hpcha-tui start --phase 2, which sets the configured password again.':
+    'hpcha-tui start --phase 2를 실행하면 설정된 비밀번호를 다시 적용합니다.',
+  'the database has no free connection': '데이터베이스에 남은 연결이 없음',
+  'Find the account that holds them with SHOW PROCESSLIST.': 'SHOW PROCESSLIST로 연결을 점유한 계정을 찾으십시오.',
+  'a session holds a global read lock': '세션이 전역 읽기 잠금을 보유함',
+  'Stop that client, or run KILL with the session number on that server.':
+    '해당 클라이언트를 중지하거나, 그 서버에서 세션 번호로 KILL을 실행하십시오.',
+  'the database server is read-only': '데이터베이스 서버가 읽기 전용임',
+  'Run SET GLOBAL read_only = OFF on that server.': '그 서버에서 SET GLOBAL read_only = OFF를 실행하십시오.',
+  'Redis has reached maxmemory': 'Redis가 maxmemory에 도달함',
+  'Raise maxmemory, or delete keys.': 'maxmemory를 늘리거나 키를 삭제하십시오.',
+  'Redis has no free connection': 'Redis에 남은 연결이 없음',
+  'Stop the client that holds them, or raise maxclients.':
+    '연결을 점유한 클라이언트를 중지하거나 maxclients를 늘리십시오.',
+  'nginx has not loaded the renewed certificate': 'nginx가 갱신된 인증서를 읽지 않았음',
+  'Run systemctl reload nginx there.': '해당 호스트에서 systemctl reload nginx를 실행하십시오.',
+  'logins are disabled': '로그인이 차단되어 있음',
+  'Delete that file, unless a shutdown is scheduled.': '종료가 예약된 것이 아니라면 해당 파일을 삭제하십시오.',
+  'there is no space left': '남은 공간이 없음',
+  'Free space or inodes. If df shows free space on the volume, check its option storage.reserve.':
+    '공간이나 inode를 확보하십시오. df에 볼륨의 여유 공간이 보이면 storage.reserve 옵션을 확인하십시오.',
+  'a quota is exhausted': '할당량을 모두 사용함',
+  'Delete files, or raise the quota.': '파일을 삭제하거나 할당량을 늘리십시오.',
+  'the file system is read-only': '파일 시스템이 읽기 전용임',
+  'Check the mount options, and the volume option features.read-only.':
+    '마운트 옵션과 볼륨 옵션 features.read-only를 확인하십시오.',
+  'a daemon has reached its limit of open files': '데몬이 열린 파일 수 한도에 도달함',
+  'Raise LimitNOFILE of its unit.': '해당 유닛의 LimitNOFILE을 늘리십시오.',
+  'a file or directory has the wrong permissions': '파일이나 디렉터리의 권한이 올바르지 않음',
+  'Check the owner and mode of that path and of its parent directories.':
+    '해당 경로와 상위 디렉터리의 소유자와 모드를 확인하십시오.',
+}));

@@ -1,0 +1,118 @@
+// Reads and judges the results of the user checks. test/long/outages.test.ts causes the failures on real services.
+
+import fc from 'fast-check';
+import {describe, expect, it} from 'vitest';
+import {userActivityLevels} from '../../src/monitor/user-checks/activities.ts';
+import {userCheckFindings} from '../../src/monitor/user-checks/findings.ts';
+import {parseUserChecks} from '../../src/probes/host/read-user-checks.ts';
+import {findingText} from '../../src/text/findings.ts';
+import {configOf, seen} from '../probes/support/readings.ts';
+
+const passed = (name) => ({name, ageSeconds: 5, failures: 0, error: '', logs: []});
+const failed = (name, error, more = {}) => ({...passed(name), failures: 2, error, ...more});
+const other = (code, service, level = 'warning') => ({code, service, level, where: 'cluster', params: {}});
+
+/** Each argument holds the results of one controller. */
+function observed(...results) {
+  const host = Object.fromEntries(results.map((userChecks, index) => [`server${index + 1}`, seen({userChecks})]));
+  return {config: configOf(), snapshot: {hosts: {host}}};
+}
+
+const judged = (input, others = []) =>
+  userCheckFindings(input, others).map(({level, code, where, params}) =>
+    [level, code, where, params.reason ?? ''].join(' ').trim(),
+  );
+
+describe('a failed check', () => {
+  it.each([
+    ['store', 'sh: 2: cannot create /mnt/x: No space left on device', 'critical', 'no-space'],
+    ['store', "stat: cannot statx '/home/.': Permission denied", 'critical', 'permissions'],
+    ['redis', "OOM command not allowed when used memory > 'maxmemory'.", 'critical', 'redis-memory'],
+    ['login', '/etc/nologin exists', 'warning', 'nologin'],
+  ])('%s with "%s" names the cause and quotes the error', (name, error, level, reason) => {
+    const input = observed([failed(name, error)]);
+    expect(judged(input)).toEqual([`${level} UserCheckFailed server1 ${reason}`]);
+    for (const language of ['en', 'ko'])
+      expect(findingText(userCheckFindings(input, [])[0], language)).toContain(error);
+  });
+
+  it('is reported on the controller whose log shows the cause', () => {
+    const logs = ["[2026-12-29T08:20:00.000] error: 1045 Access denied for user 'slurm'@'localhost'"];
+    const input = observed([failed('accounting', 'sacct: error')], [failed('accounting', 'sacct: error', {logs})]);
+    expect(judged(input, [other('ControllerLost', 'host')])).toEqual([
+      'warning UserCheckFailed server2 database-login',
+    ]);
+  });
+
+  it('shares one finding with the other checks that have the same cause', () => {
+    const logs = ['packets of 9000 bytes do not reach 10.0.0.2'];
+    const input = observed(['login', 'portal', 'slurm'].map((name) => failed(name, 'no response', {logs})));
+    expect(judged(input)).toEqual(['critical UserCheckFailed server1 path-mtu']);
+  });
+
+  it('is not reported again if another finding names its cause', () => {
+    const input = observed([failed('database', 'ERROR 1040: Too many connections')]);
+    expect(judged(input, [other('GaleraConnections', 'mariadb')])).toEqual([]);
+  });
+
+  it.each([
+    [[], ['critical UserCheckUnexplained cluster']],
+    [
+      [other('RedisNodeDown', 'redis'), other('SlurmNodesDrained', 'slurm', 'info')],
+      ['critical UserCheckUnexplained cluster'],
+    ],
+    [[other('SlurmctldDown', 'slurm')], []],
+    [[other('ControllerLost', 'host')], []],
+  ])('without a known cause is reported unless %j explains it', (others, expected) => {
+    expect(judged(observed([failed('slurm', 'odd')], [failed('slurm', 'odd')]), others)).toEqual(expected);
+  });
+
+  it('without a known cause is a warning if it passes on another controller', () => {
+    expect(judged(observed([failed('redis', 'odd')], [passed('redis')]))).toEqual([
+      'warning UserCheckUnexplained server1',
+    ]);
+  });
+
+  it.each([{failures: 1}, {ageSeconds: 151}])('with %j is no finding, and is not shown as ok', (more) => {
+    const input = observed([failed('slurm', 'odd', more)]);
+    expect([judged(input), userActivityLevels(input, [])]).toEqual([[], {submit: 'unknown'}]);
+  });
+});
+
+it("a refusal of the test job is information for nobody, and critical for the site's own user", () => {
+  const input = observed([failed('job', 'allocation failure: Invalid account or account/partition combination')]);
+  expect([judged(input), userActivityLevels(input, [])]).toEqual([
+    ['info UserCheckJobRefused server1'],
+    {run: 'unknown'},
+  ]);
+  const withUser = {...input, config: {...input.config, health: {user: 'monitor'}}};
+  expect(judged(withUser)).toEqual(['critical UserCheckUnexplained server1']);
+});
+
+it('an activity is critical if it fails everywhere or a finding rules it out, and a warning if it fails somewhere', () => {
+  const input = observed(
+    [passed('login'), passed('job'), failed('store', 'odd'), failed('redis', 'odd')],
+    [passed('login'), failed('store', 'odd'), passed('redis')],
+  );
+  const levels = {login: 'ok', run: 'critical', store: 'critical', database: 'warning'};
+  expect(userActivityLevels(input, [other('SlurmAllNodesReserved', 'slurm')])).toEqual(levels);
+  expect(userActivityLevels(observed([]), [])).toBeUndefined();
+});
+
+describe('the result files', () => {
+  it('of format 1 give back any error text', () => {
+    fc.assert(
+      fc.property(fc.nat(1000), fc.nat(1000), fc.string(), (ageSeconds, failures, error) => {
+        const text = `/run/hpcha-user-checks/store:1 ${5000 - ageSeconds} ${failures} ${error}\n`;
+        expect(parseUserChecks(text, 5000.2)).toEqual([
+          {name: 'store', ageSeconds, failures, error: error.trim(), logs: []},
+        ]);
+      }),
+      {seed: 1},
+    );
+  });
+
+  it.each(['store:2 10 0 ', 'store:1 10', 'other:1 10 0 '])('are ignored if they read %j', (line) => {
+    expect(parseUserChecks(`/run/hpcha-user-checks/${line}\n`, 20)).toEqual([]);
+  });
+});
