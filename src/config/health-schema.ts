@@ -16,7 +16,7 @@ export const healthSchema = z.strictObject({
     .optional()
     .describe('Additional sbatch options that the test job needs at your site, such as --account=ops.'),
   skip: z
-    .array(z.enum([...userCheckNames, ...nodeCheckNames]))
+    .array(z.enum([...new Set([...userCheckNames, ...nodeCheckNames])]))
     .optional()
     .describe('User checks and node health checks that do not run.'),
   max_drained_percent: z

@@ -1,6 +1,6 @@
 // The health checks of the compute nodes (docs/operate/node-health.md).
 
-export const nodeCheckNames = ['mounts', 'cpus', 'memory', 'gpus', 'clock', 'scratch', 'link'] as const;
+export const nodeCheckNames = ['network', 'mounts', 'cpus', 'memory', 'gpus', 'clock', 'scratch', 'link'] as const;
 
 /** A node is resumed automatically only while its drain reason starts with this text. */
 export const healthReasonPrefix = 'hpcha health: ';

@@ -12,6 +12,7 @@ export const userCheckNames = [
   'store',
   'database',
   'redis',
+  'network',
 ] as const;
 export type UserCheckName = (typeof userCheckNames)[number];
 

@@ -189,6 +189,7 @@ const symptomsByUserCheck: Readonly<Record<string, readonly FindingCode[]>> = {
   accounting: ['SlurmAccountingDown', 'SlurmAccountingQueue'],
   store: ['GlusterWriteCheckStale', ...vipReleaseCodes, ...webDependencyCodes],
   database: [
+    'GaleraReadOnly',
     'GaleraDesynced',
     'GaleraDonor',
     'GaleraQueue',
@@ -197,7 +198,7 @@ const symptomsByUserCheck: Readonly<Record<string, readonly FindingCode[]>> = {
     'SlurmAccountingQueue',
     ...webDependencyCodes,
   ],
-  redis: webDependencyCodes,
+  redis: ['RedisMemoryHigh', ...webDependencyCodes],
 } satisfies Partial<Record<UserCheckName, readonly FindingCode[]>>;
 
 /** These findings name a cause that was read. Their symptoms belong to them, whichever appeared first. */

@@ -15,7 +15,17 @@ function problemOf(check, data = {}, programs = {}) {
   write('speed', `${data.speed}\n`);
   write('node-link-speed', '10000\n');
   const script = renderPlain('health/node-health.sh', {
-    ...{slurmBin: '', reasonPrefix: 'p', mounts: [], maxDrained: 1, cpus: 1, memory: 1, spool: directory},
+    ...{
+      slurmBin: '',
+      reasonPrefix: 'p',
+      mounts: [],
+      writableMounts: [],
+      mtuFunction: '',
+      maxDrained: 1,
+      cpus: 1,
+      memory: 1,
+      spool: directory,
+    },
     ...{checks: [check], gresConf: join(directory, 'gres.conf'), controllerAddress: '127.0.0.1', ...data},
   })
     .replace('PATH=', `PATH=${directory}:`)
@@ -38,8 +48,8 @@ it.each([
   ['gpus', {device: '/dev/nvidia99'}, {}, 'the GPU /dev/nvidia99 is missing'],
   ['clock', {}, chrony('0.002'), ''],
   ['clock', {}, chrony('-400.5'), 'the clock is wrong by more than 60 s'],
-  ['scratch', {}, {}, ''],
-  ['scratch', {spool: '/proc'}, {}, '/proc is full or not writable'],
+  ['scratch', {}, {setpriv: 'true'}, ''],
+  ['scratch', {spool: '/proc'}, {setpriv: 'true'}, '/proc is full or not writable'],
   ['link', {speed: 10_000}, {}, ''],
   ['link', {speed: -1}, {}, ''],
   ['link', {speed: 100}, {}, 'the link runs at 100 Mb/s instead of 10000'],

@@ -94,7 +94,7 @@ describe('Slurm', () => {
 
   it('another munge key on one node is named, and phase 4 repairs it', async () => {
     await site.on('node001', 'head -c 1024 /dev/urandom >/etc/munge/munge.key; systemctl restart munge');
-    await site.diagnosed(failed('critical', 'node-rejects', {what: saying(/munge key.*\(node001\).*start --phase 4/)}));
+    await site.diagnosed(failed('critical', 'node-rejects', {what: saying(/munge.*\(node001\).*start --phase 4/)}));
     await site.run('start --phase 4');
     await site.calm();
   });

@@ -1,6 +1,7 @@
 // Installs the service that runs the user checks on each controller that has Slurm.
 
 import {posix} from 'node:path';
+import {programText} from '../../assets.ts';
 import {controllersWith, slurmNodes} from '../../config/hosts.ts';
 import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
@@ -20,6 +21,8 @@ import {inServiceMarker, scriptsDirectory, systemdDirectory, tls} from '../web/p
 const stage = 'user-checks';
 const mark = 'hpcha-user-checks';
 const unit = `${mark}.service`;
+/** Each test job uses up a job ID. Slurm needs up to 40 s to notice a node, so that check adds little to it. */
+const intervalSeconds: Readonly<Partial<Record<UserCheckName, number>>> = {job: 60, nodes: 10};
 const redisPort = 6379;
 const script = `${scriptsDirectory}/user-checks`;
 
@@ -67,8 +70,8 @@ function scriptData(config: ClusterConfig, controller: ControllerConfig): object
   return {
     results: userChecksDirectory,
     failuresToConfirm,
-    // Each test job uses up a job ID.
-    checks: checksOn(config, controller).map((name) => ({name, seconds: name === 'job' ? 60 : 30})),
+    checks: checksOn(config, controller).map((name) => ({name, seconds: intervalSeconds[name] ?? 30})),
+    mtuFunction: programText('health/path-mtu.sh'),
     user,
     jobOptions,
     peers: [...new Set(peers.flatMap((peer) => [peer.ip_address, replicationAddress(peer)]))],
@@ -98,6 +101,7 @@ function checksOn(config: ClusterConfig, {hostname, services}: ControllerConfig)
     store: services.glusterfs || isSharedOnController(config, homesDirectory(config), hostname),
     database: services.mariadb,
     redis: services.redis,
+    network: true,
   };
   return userCheckNames.filter((name) => applies[name] && config.health?.skip?.includes(name) !== true);
 }

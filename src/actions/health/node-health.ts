@@ -1,11 +1,13 @@
 // Installs the health checks of a compute node, and the slurm.conf settings that run them.
 
+import {programText} from '../../assets.ts';
 import {hasGpus, isController, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
-import {hasGluster, siteMountsOn} from '../../config/storage.ts';
+import {hasGluster, homesDirectory, siteMountOf, siteMountsOn} from '../../config/storage.ts';
+import type {SiteMount} from '../../config/storage-schema.ts';
 import {defaultMaxDrainedPercent, healthReasonPrefix, nodeCheckNames} from '../../core/node-health.ts';
 import type {Step} from '../../core/plan.ts';
-import {sameKey, slurmGlobals} from '../../core/slurm-conf.ts';
+import {slurmGlobals, slurmValue} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
@@ -18,16 +20,17 @@ const healthScript = `${scriptsDirectory}/node-health`;
 /** The path in slurm.conf shows whether the site's prolog runs too, so `discover` does not lose that. */
 const prologs = {alone: `${scriptsDirectory}/node-prolog`, withSite: `${scriptsDirectory}/node-and-site-prolog`};
 
+function siteValue(snapshot: Snapshot, config: ClusterConfig, key: string): string | undefined {
+  const options = Object.entries(config.slurm.options ?? {}).map(([name, value]) => [name, String(value)] as const);
+  return slurmValue([...options, ...slurmGlobals(siteSlurmText(snapshot, config))], key);
+}
+
 /** A setting that the site has made in any form is left to the site. */
 export function nodeHealthOptions(
   snapshot: Snapshot,
   config: ClusterConfig,
 ): Readonly<Record<string, string | number>> {
-  const siteKeys = [
-    ...Object.keys(config.slurm.options ?? {}),
-    ...slurmGlobals(siteSlurmText(snapshot, config)).map(([key]) => key),
-  ];
-  const isUnset = (key: string): boolean => !siteKeys.some((each) => sameKey(each, key));
+  const isUnset = (key: string): boolean => siteValue(snapshot, config, key) === undefined;
   const hasSiteProlog = config.slurm.prolog !== undefined;
   // slurmctld sends the request to all nodes at once.
   const interval = slurmNodes(config).length <= 1000 ? 30 : 300;
@@ -44,6 +47,7 @@ export function nodeHealthOptions(
 
 export function nodeHealthSteps(
   stage: string,
+  snapshot: Snapshot,
   config: ClusterConfig,
   nodes: readonly ComputeNodeConfig[],
 ): readonly Step[] {
@@ -54,7 +58,7 @@ export function nodeHealthSteps(
   const prologFiles = [prolog(prologs.alone, null), prolog(prologs.withSite, `${slurmPaths(config).etc}/prolog`)];
   return nodes.map((node) =>
     filesStep(stage, node.hostname, t('install the node health checks'), [
-      script(healthScript, render('health/node-health.sh', {...scriptData(config, node), maxDrained})),
+      script(healthScript, render('health/node-health.sh', {...scriptData(snapshot, config, node), maxDrained})),
       ...prologFiles,
     ]),
   );
@@ -65,8 +69,9 @@ function script(path: string, content: RootFile['content']): RootFile {
 }
 
 /** The data has no name or address of the node, so that all nodes of one kind share a step of a large plan. */
-function scriptData(config: ClusterConfig, node: ComputeNodeConfig): object {
+function scriptData(snapshot: Snapshot, config: ClusterConfig, node: ComputeNodeConfig): object {
   const {bin, etc, spool} = slurmPaths(config);
+  const spoolDirectory = siteValue(snapshot, config, 'SlurmdSpoolDir') ?? spool;
   const skipped = new Set<string>([
     ...(config.health?.skip ?? []),
     // The hosts of a lab have the hardware of the machine that runs it.
@@ -76,19 +81,28 @@ function scriptData(config: ClusterConfig, node: ComputeNodeConfig): object {
   const mountsVolume = isController(config, node)
     ? config.nodes.controllers.some(({hostname, services}) => hostname === node.hostname && services.glusterfs)
     : hasGluster(config);
-  const mounts = [
-    ...(mountsVolume ? [config.storage.gluster.mount_point] : []),
-    ...siteMountsOn(config, node.hostname).map(({path}) => path),
-  ];
+  const mountsThat = (isWanted: (mount: SiteMount) => boolean): readonly string[] =>
+    skipped.has('mounts')
+      ? []
+      : [
+          ...(mountsVolume ? [config.storage.gluster.mount_point] : []),
+          ...siteMountsOn(config, node.hostname)
+            .filter(isWanted)
+            .map(({path}) => path),
+        ];
   return {
     slurmBin: bin,
     reasonPrefix: healthReasonPrefix,
     checks: nodeCheckNames.filter((name) => !skipped.has(name)),
-    mounts: skipped.has('mounts') ? [] : mounts,
+    mounts: mountsThat(() => true),
+    // A site may well mount its other file systems read-only on the nodes.
+    writableMounts: mountsThat((mount) => mount === siteMountOf(config, homesDirectory(config))),
+    mtuFunction: programText('health/path-mtu.sh'),
     cpus: node.cpus ?? 0,
     memory: node.memory ?? 0,
     gresConf: `${etc}/gres.conf`,
-    spool,
+    // Slurm expands %n and %h, and an empty value selects its own default.
+    spool: spoolDirectory === '' || spoolDirectory.includes('%') ? '/tmp' : spoolDirectory,
     controllerAddress: config.nodes.controllers[0]?.ip_address ?? '',
   };
 }

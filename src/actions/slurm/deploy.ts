@@ -181,7 +181,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     // These come before the units that run the supervisor.
     ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
     // These come before the slurm.conf that names them.
-    ...nodeHealthSteps(stage, config, nodes),
+    ...nodeHealthSteps(stage, snapshot, config, nodes),
     ...controllers.flatMap((controller) => {
       const host = controller.hostname;
       const isAlsoComputeNode = nodes.some((node) => isSameHost(node, controller));

@@ -34,7 +34,7 @@ export const knownCauses: readonly KnownCause[] = [
   {
     id: 'slurm-conf',
     checks: ['slurm'],
-    pattern: /Parse error in file \S+ line \d+.*?(?= \w+: (error|fatal)|$)|Unable to process configuration file/,
+    pattern: /Parse error in file \S+ line \d+/,
     cause: () => t('slurm.conf is invalid'),
     fix: () => t('Correct that line before any Slurm daemon restarts.'),
   },
@@ -43,7 +43,7 @@ export const knownCauses: readonly KnownCause[] = [
     checks: ['slurm'],
     pattern: /munge: Error: .*/,
     cause: () => t('munge does not work'),
-    fix: () => t('Check systemctl status munge, and the permissions of /run/munge.'),
+    fix: () => t('Run systemctl restart munge there, which creates its socket again.'),
     reportedAs: ['SlurmMungeDown'],
   },
   {
@@ -63,11 +63,32 @@ export const knownCauses: readonly KnownCause[] = [
     reportedAs: ['SlurmMungeKeyDrift'],
   },
   {
+    id: 'node-filtered',
+    checks: ['nodes'],
+    pattern: /port 6818 times out/,
+    cause: () => t('a firewall blocks slurmd'),
+    fix: () => t('Allow TCP port 6818 from the controllers.'),
+  },
+  {
+    id: 'node-refuses',
+    checks: ['nodes'],
+    pattern: /refuses connections to port 6818/,
+    cause: () => t('slurmd does not listen'),
+    fix: () => t('Check systemctl status slurmd, and the firewall of that node.'),
+  },
+  {
     id: 'node-rejects',
     checks: ['nodes'],
     pattern: /:6818\] failed: (Zero Bytes|Protocol authentication error)/,
-    cause: () => t('slurmd rejects the requests, usually because its munge key or its clock differs'),
+    cause: () => t('slurmd rejects the requests, usually because munge is stopped there, or its key or clock differs'),
     fix: () => t('Run hpcha-tui start --phase 4, which copies the munge key. If that does not help, read slurmd.log.'),
+  },
+  {
+    id: 'spank-plugin',
+    checks: ['job'],
+    pattern: /spank: .*(Failed to load|not found)/,
+    cause: () => t('a SPANK plugin cannot be loaded'),
+    fix: () => t('Install it, or remove it from plugstack.conf.'),
   },
   {
     id: 'submit-plugin',
@@ -118,9 +139,9 @@ export const knownCauses: readonly KnownCause[] = [
   },
   {
     id: 'database-lock',
-    checks: ['database'],
-    pattern: /session \d+ of .* holds a global read lock/,
-    cause: () => t('a session holds a global read lock'),
+    checks: ['database', 'accounting'],
+    pattern: /session \d+ of .* holds a/,
+    cause: () => t('a database session holds a lock'),
     fix: () => t('Stop that client, or run KILL with the session number on that server.'),
   },
   {

@@ -43,5 +43,6 @@ export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
     services: ['mariadb'],
     activities: ['database'],
   },
+  network: {effect: () => t('Replication can hang'), level: 'critical', services: ['host'], activities: []},
   redis: {effect: () => t('Redis writes fail'), level: 'critical', services: ['redis'], activities: ['database']},
 };

@@ -22,15 +22,15 @@ export const healthPhrases = definePhrases(() => ({
   'slurm.conf is invalid': 'slurm.conf가 올바르지 않음',
   'Correct that line before any Slurm daemon restarts.': 'Slurm 데몬이 재시작되기 전에 해당 줄을 수정하십시오.',
   'munge does not work': 'munge가 동작하지 않음',
-  'Check systemctl status munge, and the permissions of /run/munge.':
-    'systemctl status munge와 /run/munge의 권한을 확인하십시오.',
+  'Run systemctl restart munge there, which creates its socket again.':
+    '해당 호스트에서 systemctl restart munge를 실행하면 소켓이 다시 만들어집니다.',
   'munge rejects credentials because the clocks differ': '시계가 달라 munge가 자격 증명을 거부함',
   'Check the time with chronyc tracking on these hosts.': '해당 호스트에서 chronyc tracking으로 시각을 확인하십시오.',
   'a host has another munge key': 'munge 키가 다른 호스트가 있음',
   'Run hpcha-tui start --phase 4, which copies the key and restarts munge.':
     'hpcha-tui start --phase 4를 실행하면 키를 복사하고 munge를 재시작합니다.',
-  'slurmd rejects the requests, usually because its munge key or its clock differs':
-    'slurmd가 요청을 거부함. 대개 munge 키나 시계가 다르기 때문',
+  'slurmd rejects the requests, usually because munge is stopped there, or its key or clock differs':
+    'slurmd가 요청을 거부함. 대개 munge가 중지되었거나 키 또는 시계가 다르기 때문',
   'Run hpcha-tui start --phase 4, which copies the munge key. If that does not help, read slurmd.log.':
     'hpcha-tui start --phase 4를 실행하면 munge 키를 복사합니다. 해결되지 않으면 slurmd.log를 확인하십시오.',
   'job_submit.lua fails': 'job_submit.lua가 실패함',
@@ -45,7 +45,7 @@ export const healthPhrases = definePhrases(() => ({
     'hpcha-tui start --phase 2를 실행하면 설정된 비밀번호를 다시 적용합니다.',
   'the database has no free connection': '데이터베이스에 남은 연결이 없음',
   'Find the account that holds them with SHOW PROCESSLIST.': 'SHOW PROCESSLIST로 연결을 점유한 계정을 찾으십시오.',
-  'a session holds a global read lock': '세션이 전역 읽기 잠금을 보유함',
+  'a database session holds a lock': '데이터베이스 세션이 잠금을 보유함',
   'Stop that client, or run KILL with the session number on that server.':
     '해당 클라이언트를 중지하거나, 그 서버에서 세션 번호로 KILL을 실행하십시오.',
   'the database server is read-only': '데이터베이스 서버가 읽기 전용임',
@@ -72,4 +72,12 @@ export const healthPhrases = definePhrases(() => ({
   'a file or directory has the wrong permissions': '파일이나 디렉터리의 권한이 올바르지 않음',
   'Check the owner and mode of that path and of its parent directories.':
     '해당 경로와 상위 디렉터리의 소유자와 모드를 확인하십시오.',
+  'Replication can hang': '복제가 멈출 수 있음',
+  'a firewall blocks slurmd': '방화벽이 slurmd를 차단함',
+  'Allow TCP port 6818 from the controllers.': '컨트롤러에서 오는 TCP 6818 포트를 허용하십시오.',
+  'slurmd does not listen': 'slurmd가 연결을 받지 않음',
+  'Check systemctl status slurmd, and the firewall of that node.':
+    '해당 노드의 systemctl status slurmd와 방화벽을 확인하십시오.',
+  'a SPANK plugin cannot be loaded': 'SPANK 플러그인을 불러올 수 없음',
+  'Install it, or remove it from plugstack.conf.': '플러그인을 설치하거나 plugstack.conf에서 삭제하십시오.',
 }));
