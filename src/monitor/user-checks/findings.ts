@@ -2,7 +2,7 @@
 // explain it, so that the status is never ok while users are affected, and an outage is not listed twice.
 
 import type {Observed} from '../../cluster/service-hosts.ts';
-import type {Finding, FindingCode} from '../../core/finding.ts';
+import {type Finding, type FindingCode, amendFinding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import {type UserCheckName, userCheckNames} from '../../core/user-checks.ts';
 import {type KnownCause, knownCauses} from './causes.ts';
@@ -26,7 +26,7 @@ export function userCheckFindings(observed: Observed, others: readonly Finding[]
   const explained = failures.flatMap(({name, known}) =>
     known === undefined || others.some(({code}) => known.reportedAs?.includes(code))
       ? []
-      : [causeFinding(observed, name, known)],
+      : [withLevelOfNodes(causeFinding(observed, name, known), others)],
   );
   // One cause, such as a name that does not resolve, can fail several checks.
   const findings = [...Map.groupBy(explained, ({params}) => params['reason']).values()].flatMap(
@@ -70,6 +70,12 @@ function causeFinding(observed: Observed, name: UserCheckName, known: KnownCause
     code: 'UserCheckFailed',
     params: {...params, reason: known.id, cause: known.cause(), fix: known.fix(), error},
   };
+}
+
+/** A few nodes that do not respond are normal in a large cluster, and knowing the cause makes that no worse. */
+function withLevelOfNodes(finding: Finding, others: readonly Finding[]): Finding {
+  if (finding.params['name'] !== 'nodes') return finding;
+  return amendFinding(finding, {level: others.find(({code}) => code === 'SlurmNodesDown')?.level ?? 'info'});
 }
 
 /** Whether Slurm has rejected the test job by a rule of the site, which need not apply to real users. */

@@ -20,7 +20,7 @@ export type Slurmctld = {
   /** The job ID that it will issue next. Rejects where it does not respond. */
   nextJobId(): Promise<number>;
   knownJobIds(): Promise<ReadonlySet<number>>;
-  /** Rejects where it does not respond. */
+  /** Rejects where it does not respond, but not if slurm.conf is invalid. */
   ping(): Promise<void>;
   /** The output of sdiag. */
   statistics(): Promise<string>;
