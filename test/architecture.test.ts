@@ -183,6 +183,7 @@ const rooms: Readonly<Record<string, Room>> = {
 const pureConfig = new Set([
   'config/hosts.ts',
   'config/networks.ts',
+  'config/power.ts',
   'config/public-config.ts',
   'config/slurm-options.ts',
   'config/spellings.ts',

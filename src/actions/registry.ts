@@ -1,8 +1,10 @@
 // The registry of actions: the probes that each one needs, the parser of its input, and the pure function that plans
 // it.
 
+import {unreachableWithBmc} from '../cluster/powered-off.ts';
 import type {ActionInput} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
+import type {HostName} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
 import {planningProbes} from '../core/snapshot.ts';
 import type {ActionId} from '../text/action-forms.ts';
@@ -33,6 +35,8 @@ import {planRestore, restoreNeeds} from './mariadb/restore.ts';
 import {readMembershipInput} from './members/change.ts';
 import {planMembershipChange} from './members/plan.ts';
 import {withPastRunBlockers} from './past-runs.ts';
+import type {JobQuery} from './power/jobs.ts';
+import {powerPlanner} from './power/plan.ts';
 import {
   readDrill,
   readEntry,
@@ -72,6 +76,10 @@ export type Planner = {
   readonly needs: readonly ProbeId[];
   /** Whether the plan for this input needs `resticListing` in its snapshot. */
   needsResticListing?(input: ActionInput): boolean;
+  /** The hosts whose power state the plan needs, given the readings of its probes. */
+  needsPowerOf?(context: Omit<ActionContext<ActionInput>, 'overrides'>): readonly HostName[];
+  /** The command whose lines the plan needs counted as `power.jobs`, given the power states. */
+  needsJobCount?(context: Omit<ActionContext<ActionInput>, 'overrides'>): JobQuery | undefined;
   /** Throws an HpchaError with the code `usage` for invalid input. */
   plan(context: ActionContext<ActionInput>): PlanResult;
 };
@@ -99,6 +107,7 @@ const planners: Readonly<
     | 'upgrade'
     | 'uninstall'
     | 'rotate'
+    | 'power'
     | 'restore-cluster'
     | 'auto-recover-galera',
     Planner
@@ -112,7 +121,7 @@ const planners: Readonly<
   stop: planner(planningProbes, readStop, planStop),
   drill: planner(drillNeeds, readDrill, planDrill),
   test: planner(testNeeds, readTest, planTest),
-  'bootstrap-galera': planner(bootstrapNeeds, () => ({}), planBootstrap),
+  'bootstrap-galera': {...planner(bootstrapNeeds, () => ({}), planBootstrap), needsPowerOf: unreachableWithBmc},
   'auto-recover-galera': planner(bootstrapNeeds, () => ({}), planAutomaticRecovery),
   'failover-vip': planner(failoverNeeds, readTarget, planFailover),
   'switch-redis': planner(switchNeeds, readTarget, planSwitchRedis),
@@ -127,11 +136,10 @@ const planners: Readonly<
   'align-primary': planner(alignNeeds, readTarget, planAlign),
   maintenance: planner(maintenanceNeeds, readMaintenance, planMaintenance),
   'restart-galera': planner(restartGaleraNeeds, () => ({}), planRestartGalera),
-  'resolve-split-brain': planner(
-    resolveNeeds,
-    ({keep}) => (typeof keep === 'string' ? {keep} : {}),
-    planResolveSplitBrain,
-  ),
+  'resolve-split-brain': {
+    ...planner(resolveNeeds, ({keep}) => (typeof keep === 'string' ? {keep} : {}), planResolveSplitBrain),
+    needsPowerOf: unreachableWithBmc,
+  },
   'heal-gluster': planner(glusterNeeds, () => ({}), planHeal),
   'settle-gluster-entry': planner(glusterNeeds, readEntry, planSettleEntry),
   'replace-brick': planner(
@@ -159,6 +167,7 @@ const planners: Readonly<
   node: planner([...setupNeeds, 'slurmCluster'], readMembershipInput, planMembershipChange),
   upgrade: planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
   rotate: planner(rotateNeeds, readRotate, planRotate),
+  power: powerPlanner,
   uninstall: planner(setupNeeds, readUninstall, planUninstall),
 };
 

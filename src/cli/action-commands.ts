@@ -1,5 +1,5 @@
-// Defines `node`, `upgrade`, `rotate`, `uninstall` and the commands that are generated from src/text/action-forms.ts,
-// with one command per action and one option per field.
+// Defines `node`, `upgrade`, `rotate`, `uninstall`, `power` and the commands that are generated from
+// src/text/action-forms.ts, with one command per action and one option per field.
 
 import type {Command} from 'commander';
 import {nearestWord} from '../config/nearest.ts';
@@ -72,8 +72,24 @@ function addLifecycleCommands(program: Command, bind: Bind): void {
   );
 }
 
+function addPowerCommands(program: Command, bind: Bind): void {
+  const power = program.command('power');
+  bind(power.command('status [hosts]'), async (io, options, [hosts]) =>
+    (await import('./power-status.ts')).runPowerStatus(io, options, hosts),
+  );
+  const commands = [
+    ['on', power.command('on [hosts]').option('--all')],
+    ['off', power.command('off [hosts]').option('--all').option('--force')],
+  ] as const;
+  for (const [state, command] of commands)
+    bind(addRunFlags(command), async (io, options, [hosts]) =>
+      (await import('./power.ts')).runPower(io, options, state, hosts),
+    );
+}
+
 export function addActionCommands(program: Command, bind: Bind): void {
   addLifecycleCommands(program, bind);
+  addPowerCommands(program, bind);
   const generated: readonly ActionForm[] = forms;
   for (const form of generated) {
     if (form.command === 'own') continue;

@@ -4,6 +4,7 @@ import {expandHostlist} from '../core/slurm-hostlist.ts';
 import {checkHosts} from './check-hosts.ts';
 import {checkLoginNodes} from './check-login-nodes.ts';
 import {checkNetworks} from './check-networks.ts';
+import {checkPower} from './check-power.ts';
 import {checkPlaceholders, checkSecrets} from './check-secrets.ts';
 import {checkDataServices} from './check-services.ts';
 import {checkSite} from './check-site.ts';
@@ -32,6 +33,7 @@ export function checkCluster(config: ClusterConfig, source: YamlSource): readonl
   checkSlurm(config, locations, report);
   checkWeb(config, locations, report);
   checkSite(config, report);
+  checkPower(config, report);
   checkSecrets(config, report);
   checkPlaceholders(config, report);
   return messages;

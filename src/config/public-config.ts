@@ -16,10 +16,10 @@ const asRanges = memoizeByObject((nodes: ClusterConfig['nodes']['compute_nodes']
   nodes.length <= 1000 ? nodes : foldNodeRanges(nodes),
 );
 
-/** JSON with the structure of the YAML file, without any secret. Ends with a newline. */
+/** JSON with the structure of the YAML file, without any secret and without the BMCs. Ends with a newline. */
 export function publicConfigText(config: ClusterConfig): string {
   const text = JSON.stringify(
-    {...config, nodes: {...config.nodes, compute_nodes: asRanges(config.nodes.compute_nodes)}},
+    {...config, power: undefined, nodes: {...config.nodes, compute_nodes: asRanges(config.nodes.compute_nodes)}},
     function (this: Record<string, unknown>, key: string, value: unknown) {
       // `value` has already been through Secret.toJSON, but the parent object still has the Secret itself.
       return this[key] instanceof Secret ? undefined : value;
@@ -68,6 +68,7 @@ export function secretValues(config: ClusterConfig): SecretValues {
       [`alerts.${index}.body`, body] as const,
     ]),
     ['alerts.heartbeat_url', config.alerts?.heartbeat_url],
+    ...(config.power ?? []).map(({password}, index) => [`power.${index}.password`, password] as const),
   ];
   return new Map(named.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])));
 }

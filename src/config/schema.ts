@@ -8,6 +8,7 @@ import {databaseSchema, redisSchema} from './data-schema.ts';
 import {healthSchema} from './health-schema.ts';
 import {networkSchema} from './network-schema.ts';
 import {nodesSchema} from './nodes-schema.ts';
+import {powerSchema} from './power-schema.ts';
 import {siteKeys} from './site-schema.ts';
 import {slurmSchema} from './slurm-schema.ts';
 import {timeZone} from './spellings.ts';
@@ -124,6 +125,9 @@ export const clusterSchema = z.strictObject({
   ssh: sshSchema.prefault({}).describe('How hpcha-tui logs in to the hosts.'),
   thresholds: thresholdsSchema.prefault({}).describe('Limits at which status reports a problem.'),
   health: healthSchema.optional().describe('The user checks, and the health checks of the compute nodes.'),
+  power: powerSchema
+    .optional()
+    .describe('The BMCs of the hosts. If several entries name a host, the last one applies.'),
   units: z
     .partialRecord(
       z.enum(['mariadb', 'garb', 'redis-server', 'redis-sentinel', 'chrony', 'ssh']),

@@ -3,6 +3,7 @@
 
 import type {Argv} from './argv.ts';
 import type {DrillSpec} from './drill/drill.ts';
+import type {PowerState} from './power.ts';
 import type {Content} from './secret.ts';
 
 /**
@@ -240,6 +241,12 @@ export type UploadOperation = {
 /** Runs a whole drill, from the preflight check to the report (docs/development/services.md#drill-engine). */
 export type DrillOperation = {readonly kind: 'drill'; readonly spec: DrillSpec};
 
+/**
+ * Switches the host's power through its BMC. With `unchanged`, the step only waits for its checks. Unlike the other
+ * operations, it needs no connection to the host.
+ */
+export type PowerOperation = {readonly kind: 'power'; readonly state: PowerState | 'unchanged'};
+
 export type Operation =
   | FileOperation
   | FilesOperation
@@ -257,4 +264,5 @@ export type Operation =
   | VerifyOperation
   | ProgramOperation
   | UploadOperation
+  | PowerOperation
   | DrillOperation;

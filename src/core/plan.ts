@@ -91,8 +91,8 @@ export type Plan = {
   readonly notes: readonly Finding[];
   readonly evidence?: EvidenceTable;
   /**
-   * Controllers that the operator has declared to be down. The cluster lock is not acquired on them, and its majority
-   * is counted without them.
+   * Controllers that are known to be down, or that the plan powers off. The cluster lock is not acquired on them, and
+   * its majority is counted without them.
    */
   readonly without?: readonly HostName[];
   /**

@@ -10,6 +10,7 @@ import type {RedisFacts} from './facts/redis.ts';
 import type {SlurmClusterFacts, SlurmFacts} from './facts/slurm.ts';
 import type {SurveyFacts} from './facts/survey.ts';
 import type {WebFacts} from './facts/web.ts';
+import type {PowerFacts} from './power.ts';
 import {type Instant, notAsked, type Reading} from './reading.ts';
 import type {ResticListing} from './restic-snapshot.ts';
 import {essentialServices, type HostName, managedServices, services, serviceTable} from './service.ts';
@@ -56,6 +57,8 @@ export type Snapshot = {
   readonly siteFiles?: Readonly<Record<string, {readonly text?: string; readonly unreadable?: string}>>;
   /** For planning only. Absent if the action needs no list, or if no controller can use the repository. */
   readonly resticListing?: ResticListing;
+  /** For planning only. Monitoring and failover never query a BMC. */
+  readonly power?: PowerFacts;
 };
 
 /** A snapshot in which no probe has run yet. */

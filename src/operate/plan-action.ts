@@ -18,6 +18,7 @@ import {pauseUnlessAborted} from '../transport/deadlines.ts';
 import type {Transport} from '../transport/host.ts';
 import {listResticSnapshots} from './list-restic-snapshots.ts';
 import {loadReferencedRun} from './named-run.ts';
+import {countJobs, readPower} from './read-power.ts';
 
 /**
  * How long to keep probing before a refusal that rests on failed probes is accepted. A host that is up will respond
@@ -94,7 +95,7 @@ export async function probeAndPlanWithSnapshot(
   const run = await loadReferencedRun(request.input, state);
   for (let reads = 1; ; reads += 1) {
     const snapshot = {
-      ...(await withBundle(await collectSnapshot(request, deps, signal), config.packages?.offline)),
+      ...(await withBundle(await collectWithPower(request, deps, signal), config.packages?.offline)),
       siteFiles: await readSiteFiles(config),
     };
     const past = await pastOperationsRead;
@@ -103,6 +104,21 @@ export async function probeAndPlanWithSnapshot(
     if (reads > 1 && performance.now() - startedAt > probeRetryTimeMs(snapshot)) return {answer, snapshot};
     await pauseUnlessAborted(retryPauseMs, signal);
   }
+}
+
+async function collectWithPower(request: ActionRequest, deps: PlanActionDeps, signal: AbortSignal): Promise<Snapshot> {
+  const {input} = request;
+  const {config, transport} = deps;
+  const {needsPowerOf, needsJobCount} = plannerOf(request.action);
+  const snapshot = await collectSnapshot(request, deps, signal);
+  const hosts = needsPowerOf?.({snapshot, config, input}) ?? [];
+  if (hosts.length === 0) return snapshot;
+  const power = await readPower(hosts, deps, signal);
+  const query = needsJobCount?.({snapshot: {...snapshot, power}, config, input});
+  return {
+    ...snapshot,
+    power: query === undefined ? power : {...power, jobs: await countJobs(query, transport, signal)},
+  };
 }
 
 async function collectSnapshot(

@@ -30,6 +30,7 @@ export function secretNames(operation: Operation): readonly string[] {
     case 'verify':
     case 'program':
     case 'upload':
+    case 'power':
     case 'drill':
       return [];
   }

@@ -16,6 +16,7 @@ import {hostSetupMessages} from './findings/host-setup.ts';
 import {keepalivedMessages} from './findings/keepalived.ts';
 import {lifecycleMessages} from './findings/lifecycle.ts';
 import {maintenanceMessages} from './findings/maintenance.ts';
+import {powerMessages} from './findings/power.ts';
 import {redisMessages} from './findings/redis.ts';
 import {redisOperationMessages} from './findings/redis-operations.ts';
 import {runMessages} from './findings/runs.ts';
@@ -49,6 +50,7 @@ const messages = {
   ...doctorMessages,
   ...maintenanceMessages,
   ...lifecycleMessages,
+  ...powerMessages,
   ...adoptMessages,
   ...backupMessages,
   ...runMessages,

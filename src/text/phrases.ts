@@ -19,6 +19,7 @@ import {consolePhrases} from './phrases/console.ts';
 import {doctorPhrases} from './phrases/doctor.ts';
 import {healthPhrases} from './phrases/health.ts';
 import {networksPhrases} from './phrases/networks.ts';
+import {powerPhrases} from './phrases/power.ts';
 import {probesPhrases} from './phrases/probes.ts';
 import {runnerPhrases} from './phrases/runner.ts';
 import {sharedPhrases} from './phrases/shared.ts';
@@ -43,6 +44,7 @@ const allTexts = () => ({
   ...consolePhrases(),
   ...doctorPhrases(),
   ...healthPhrases(),
+  ...powerPhrases(),
   ...probesPhrases(),
   ...runnerPhrases(),
   ...sharedPhrases(),

@@ -6,6 +6,7 @@ import {HpchaError} from '../core/error.ts';
 import {Permit} from '../core/permit.ts';
 import type {SecretValues} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
+import type {Bmc} from './bmc/bmc.ts';
 import {channelGraceMs, checkArgv, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {followCommand} from './follow.ts';
 import type {ChangeOptions, HostConnection, HostInspector, HostReader, HostWriter, Output} from './host.ts';
@@ -21,15 +22,15 @@ import {LineSplitter} from './stream-buffers.ts';
 const changeGraceSeconds = 10;
 
 /** Builds the connection to a host on one link. */
-export function openHostConnection(link: Link, rights: RootAccess, secrets: SecretValues): HostConnection {
+export function openHostConnection(link: Link, rights: RootAccess, secrets: SecretValues, bmc: Bmc): HostConnection {
   const reads = new Reads(link, rights);
   const services = new HostServices(link, rights, reads, secrets);
   return {
     host: link.host,
     reader: readerOn(link, reads, services),
     follow: (command, sink, signal) => followCommand({link, rights}, command, sink, signal),
-    inspector: inspectorOn(link, rights, services),
-    writer: writerOn(link, rights, services),
+    inspector: inspectorOn(link, rights, services, bmc),
+    writer: writerOn(link, rights, services, bmc),
     close: async () => {
       await services.close();
       await link.close();
@@ -50,7 +51,7 @@ function readerOn(link: Link, reads: Reads, services: HostServices): HostReader 
   };
 }
 
-function inspectorOn(link: Link, rights: RootAccess, services: HostServices): HostInspector {
+function inspectorOn(link: Link, rights: RootAccess, services: HostServices, bmc: Bmc): HostInspector {
   return {
     host: link.host,
     readFile: async (path, signal) => (await readRootFiles(rights, link.host, [path], signal))[0] ?? null,
@@ -58,10 +59,11 @@ function inspectorOn(link: Link, rights: RootAccess, services: HostServices): Ho
     inspect: (argv, options, signal) => runAsRoot(link, rights, argv, options, signal),
     query: async (sql, signal, options) => services.queryAsRoot(sql, options?.timeoutMs ?? queryMs, signal),
     redis: async (port, command, signal) => services.redis(port, command, queryMs, signal),
+    powerState: (signal) => bmc.state(signal),
   };
 }
 
-function writerOn(link: Link, rights: RootAccess, services: HostServices): HostWriter {
+function writerOn(link: Link, rights: RootAccess, services: HostServices, bmc: Bmc): HostWriter {
   const requirePermit = (permit: Permit): void => {
     if (permit instanceof Permit) return;
     throw new HpchaError({code: 'refused', where: link.host, what: 'a change was requested without a permit'});
@@ -88,6 +90,10 @@ function writerOn(link: Link, rights: RootAccess, services: HostServices): HostW
     redis: async (port, command, permit, signal) => {
       requirePermit(permit);
       return services.changeRedis(port, command, queryMs, signal);
+    },
+    setPower: async (state, permit, signal) => {
+      requirePermit(permit);
+      await bmc.set(state, signal);
     },
   };
 }

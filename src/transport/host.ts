@@ -4,6 +4,7 @@
 import type {Argv} from '../core/argv.ts';
 import type {Check, CheckResult} from '../core/check.ts';
 import type {Permit} from '../core/permit.ts';
+import type {PowerState} from '../core/power.ts';
 import type {ReadCommand} from '../core/read-command.ts';
 import type {HostName} from '../core/service.ts';
 import type {FileRead, FileToWrite} from './root-files.ts';
@@ -97,6 +98,8 @@ export type HostWriter = {
     permit: Permit,
     signal: AbortSignal,
   ): Promise<RedisReply>;
+  /** Sends the request to the host's BMC. `off` cuts the power without a shutdown. */
+  setPower(state: PowerState, permit: Permit, signal: AbortSignal): Promise<void>;
 };
 
 /** Read-only access with root privileges. Operations use it to inspect a host before they change it. */
@@ -114,6 +117,8 @@ export type HostInspector = {
   ): Promise<Output>;
   query(sql: string, signal: AbortSignal, options?: {readonly timeoutMs?: number}): Promise<readonly SqlRow[]>;
   redis(port: number, command: readonly [string, ...string[]], signal: AbortSignal): Promise<RedisReply>;
+  /** Queries the host's BMC. Rejects if it has none, or if the BMC reports no state. */
+  powerState(signal: AbortSignal): Promise<PowerState>;
 };
 
 /** One connection to one host, shared by its reader, inspector and writer. */

@@ -1,11 +1,13 @@
 // Opens the transport to the hosts of a cluster. Each host gets one connection, on first use.
 
 import {homedir, userInfo} from 'node:os';
+import {bmcOf} from '../config/power.ts';
 import type {ClusterConfig, SshConfig} from '../config/schema.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Secret, SecretValues} from '../core/secret.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
+import {openBmc} from './bmc/open-bmc.ts';
 import type {HostConnection, Transport} from './host.ts';
 import {openHostConnection} from './host-connection.ts';
 import type {Link} from './link.ts';
@@ -45,6 +47,7 @@ export function openTransport(config: ClusterConfig, options: TransportOptions):
 
 class ClusterTransport implements Transport {
   readonly #nodes: ReadonlyMap<HostName, Node>;
+  readonly #config: ClusterConfig;
   readonly #secrets: SecretValues;
   readonly #passwords: SudoPasswords;
   readonly #routes: SshRoutes;
@@ -57,6 +60,7 @@ class ClusterTransport implements Transport {
     const {hostKey} = options;
     const withKey = (ssh: SshConfig): SshConfig => (hostKey === undefined ? ssh : {...ssh, host_key: hostKey});
     this.#nodes = new Map(nodes.map((node) => [node.hostname, {...node, ssh: withKey(node.ssh)}]));
+    this.#config = config;
     this.#secrets = options.secrets;
     this.#peers = options.peers;
     this.#login = options.login;
@@ -73,7 +77,8 @@ class ClusterTransport implements Transport {
       throw new HpchaError({code: 'bug', where: host, what: t('is not a host of this cluster')});
     }
     const link = this.#link(node);
-    const connection = openHostConnection(link, new RootAccess(link, node.ssh.become, this.#passwords), this.#secrets);
+    const rights = new RootAccess(link, node.ssh.become, this.#passwords);
+    const connection = openHostConnection(link, rights, this.#secrets, openBmc(host, bmcOf(this.#config, host)));
     this.#open.set(host, connection);
     return connection;
   }

@@ -52,7 +52,9 @@ describe('a failed check', () => {
 
   it.each(['info', 'critical'])('of the nodes is %s if their share is', (level) => {
     const input = observed([failed('nodes', 'c1', {logs: ['c1 responds to ping, but port 6818 times out']})]);
-    expect(judged(input, [other('SlurmNodesDown', 'slurm', level)])).toEqual([`${level} UserCheckFailed cluster node-filtered`]);
+    expect(judged(input, [other('SlurmNodesDown', 'slurm', level)])).toEqual([
+      `${level} UserCheckFailed cluster node-filtered`,
+    ]);
   });
 
   it('is not reported again if another finding names its cause', () => {

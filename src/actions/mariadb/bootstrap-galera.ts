@@ -4,6 +4,7 @@
 import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
 import {decideBootstrap} from '../../cluster/galera-bootstrap/decide.ts';
 import type {BootstrapDecision} from '../../cluster/galera-bootstrap/decision.ts';
+import {poweredOffNotes} from '../../cluster/galera-bootstrap/findings.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
@@ -74,8 +75,8 @@ function whyEvidence(decision: ActionableDecision): Text | undefined {
 function planFor(decision: ActionableDecision, bootstrap: BootstrapCase, config: ClusterConfig): Plan {
   const {title, danger, stages, steps, mayLose} = planContent(decision, bootstrap, config);
   const usedStages = new Set(steps.map(({stage}) => stage));
-  // A node that was not read and no longer blocks the decision was confirmed to be off by the operator. No plan may
-  // require the cluster lock on such a node.
+  // A node that was not read and no longer blocks the decision was confirmed to be off, by its BMC or by the
+  // operator. No plan may require the cluster lock on such a node.
   const confirmedOff = decision.kind === 'join' ? decision.without : bootstrap.unseen.map(({host}) => host);
   return {
     action: 'bootstrap-galera',
@@ -85,7 +86,10 @@ function planFor(decision: ActionableDecision, bootstrap: BootstrapCase, config:
     stages: stages.filter(({id}) => usedStages.has(id)),
     steps,
     mayLose,
-    notes: 'accepted' in decision ? decision.accepted.map(asWarning) : [],
+    notes: [
+      ...('accepted' in decision ? decision.accepted.map(asWarning) : []),
+      ...(decision.kind === 'join' ? [] : poweredOffNotes(bootstrap)),
+    ],
     evidence: bootstrapTable(bootstrap, 'on' in decision && typeof decision.on === 'string' ? decision.on : undefined),
     ...(confirmedOff.length === 0 ? {} : {without: confirmedOff}),
     decidedBy: decidedBy(decision, confirmedOff),

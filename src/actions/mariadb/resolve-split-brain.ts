@@ -3,7 +3,7 @@
 
 import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
 import {isPrimary, isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
-import {galeraFinding, overridable} from '../../cluster/galera-bootstrap/findings.ts';
+import {galeraFinding, overridable, poweredOffNotes} from '../../cluster/galera-bootstrap/findings.ts';
 import {highestSeqno} from '../../cluster/galera-bootstrap/join-blockers.ts';
 import {positionOf} from '../../cluster/galera-bootstrap/position.ts';
 import {primarySides, type Side} from '../../cluster/galera-bootstrap/sides.ts';
@@ -76,6 +76,7 @@ export function planResolveSplitBrain({snapshot, config, input, overrides}: Acti
       ),
       notes: [
         ...unseen.accepted.map((finding): Finding => ({...finding, level: 'warning'})),
+        ...poweredOffNotes(bootstrap),
         ...(primary.length === 0 ? [bootstrapNeededNote()] : []),
       ],
       evidence,
@@ -94,11 +95,13 @@ export function planResolveSplitBrain({snapshot, config, input, overrides}: Acti
  * no other controller.
  */
 function unreadNodeBlockers({unseen}: BootstrapCase): readonly Finding[] {
-  return unseen.map(({host, why, answersTo}) =>
-    answersTo.length > 0
-      ? galeraFinding('GaleraUnseenAlive', host, {why, names: answersTo.join(', ')})
-      : overridable(galeraFinding('GaleraSplitUnseen', host, {why})),
-  );
+  return unseen
+    .filter(({isPoweredOff}) => !isPoweredOff)
+    .map(({host, why, answersTo}) =>
+      answersTo.length > 0
+        ? galeraFinding('GaleraUnseenAlive', host, {why, names: answersTo.join(', ')})
+        : overridable(galeraFinding('GaleraSplitUnseen', host, {why})),
+    );
 }
 
 /**

@@ -2,12 +2,15 @@
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
-import type {Text} from '../../core/message.ts';
+import {concat, type Text} from '../../core/message.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
 import {galeraName} from '../galera-name.ts';
 import {arbitratorOf} from '../mariadb.ts';
+import {isConfirmedOff} from '../powered-off.ts';
+import type {Observed} from '../service-hosts.ts';
 import type {GaleraEvidence, SeenNode} from './evidence.ts';
 import {galeraEvidence} from './evidence.ts';
 import {recoveryOf} from './position.ts';
@@ -17,6 +20,8 @@ export type UnreachableNode = {
   readonly why: Text;
   /** Controllers that can connect to its database port. If there are any, it is running although SSH fails. */
   readonly answersTo: readonly HostName[];
+  /** Its BMC confirms that it is powered off, so the operator need not. */
+  readonly isPoweredOff?: true;
 };
 
 export type BootstrapCase = {
@@ -38,11 +43,22 @@ export type BootstrapCase = {
 export function bootstrapCase(snapshot: Snapshot, config: ClusterConfig, overrides: readonly string[]): BootstrapCase {
   const evidence = galeraEvidence(snapshot, config);
   const recovery = Object.fromEntries(evidence.map(({host}) => [host, recoveryOf(snapshot, host)]));
-  const given = {...bootstrapCaseFromEvidence(evidence, galeraName(config), recovery), overrides};
+  const base = bootstrapCaseFromEvidence(evidence, galeraName(config), recovery);
+  const given = {...base, overrides, unseen: base.unseen.map((node) => withBmcReport(node, {snapshot, config}))};
   const arbitrator = arbitratorOf(config)?.hostname;
   if (arbitrator === undefined) return given;
   const isDeployed = (readingValue(readingOf(snapshot, 'mariadb', arbitrator))?.arbitrator ?? null) !== null;
   return {...given, arbitrators: 1, ...(isDeployed ? {arbitrator} : {})};
+}
+
+function withBmcReport(node: UnreachableNode, observed: Observed): UnreachableNode {
+  const bmc = observed.snapshot.power?.hosts[node.host]?.bmc;
+  if (bmc === undefined) return node;
+  if (node.answersTo.length === 0 && isConfirmedOff(observed, node.host))
+    return {...node, why: t('powered off, according to its BMC'), isPoweredOff: true};
+  if (bmc.state === 'unknown') return {...node, why: concat`${node.why}; ${bmc.why}`};
+  const report = bmc.state === 'off' ? t('its BMC reports off, but the host responds') : `BMC: ${bmc.state}`;
+  return {...node, why: concat`${node.why}; ${report}`};
 }
 
 /** A case without overrides. `recovery` holds the readings that only `bootstrap-galera` collects. */

@@ -27,18 +27,27 @@ export function overridable(finding: Finding): Finding {
 }
 
 /**
- * B5: an unreachable node may be running and may have newer commits. The operator can confirm that it is powered off,
- * unless a peer can connect to its database port, which proves that it is running.
+ * B5: an unreachable node may be running and may have newer commits. Its BMC or the operator can confirm that it is
+ * powered off, unless a peer can connect to its database port, which proves that it is running.
  */
 export function unreachableNodeFindings({unseen, hosts}: BootstrapCase): readonly Finding[] {
-  const perHost = unseen.map(({host, why, answersTo}) =>
-    answersTo.length > 0
-      ? galeraFinding('GaleraUnseenAlive', host, {why, names: answersTo.join(', ')})
-      : overridable(galeraFinding('GaleraUnseen', host, {why})),
-  );
+  const perHost = unseen
+    .filter(({isPoweredOff}) => !isPoweredOff)
+    .map(({host, why, answersTo}) =>
+      answersTo.length > 0
+        ? galeraFinding('GaleraUnseenAlive', host, {why, names: answersTo.join(', ')})
+        : overridable(galeraFinding('GaleraUnseen', host, {why})),
+    );
   const reachable = hosts.length - unseen.length;
   const majority = majorityOf(hosts.length);
   if (reachable >= majority) return perHost;
   const params = {count: reachable, total: hosts.length, names: unseen.map(({host}) => host).join(', ')};
   return [...perHost, overridable(galeraFinding('GaleraBelowMajority', 'cluster', params))];
+}
+
+/** A node that is powered off cannot cause a split-brain, but it may still have commits that the others lack. */
+export function poweredOffNotes({unseen}: BootstrapCase): readonly Finding[] {
+  return unseen
+    .filter(({isPoweredOff}) => isPoweredOff)
+    .map(({host}) => ({...galeraFinding('GaleraPoweredOff', host, {}), level: 'warning'}));
 }

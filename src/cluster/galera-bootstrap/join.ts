@@ -38,7 +38,9 @@ export function decideJoin(given: BootstrapCase): BootstrapDecision | undefined 
     row: 'B1',
     primary: names,
     missing,
-    without: accepted.map(({where}) => where),
+    without: given.unseen
+      .filter(({host, isPoweredOff}) => isPoweredOff || accepted.some(({where}) => where === host))
+      .map(({host}) => host),
     accepted: unreachableNotices,
   };
 }

@@ -2,7 +2,7 @@
 // explain it, so that the status is never ok while users are affected, and an outage is not listed twice.
 
 import type {Observed} from '../../cluster/service-hosts.ts';
-import {type Finding, type FindingCode, amendFinding} from '../../core/finding.ts';
+import {amendFinding, type Finding, type FindingCode} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import {type UserCheckName, userCheckNames} from '../../core/user-checks.ts';
 import {type KnownCause, knownCauses} from './causes.ts';

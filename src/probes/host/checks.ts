@@ -1,7 +1,7 @@
 // The host checks that plans may name: units, packages, files, ports, mounts and the firewall table.
 
 import type {Argv} from '../../core/argv.ts';
-import {HpchaError} from '../../core/error.ts';
+import {HpchaError, isHpchaError} from '../../core/error.ts';
 import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
@@ -71,6 +71,21 @@ export const hostChecks = {
     const [program = 'false', ...words] = listArg(args, 'argv');
     const output = await context.inspector(context.host).inspect([program, ...words], {timeoutMs: 12_000}, signal);
     return holds(output.exitCode === 0, `${output.stdout}${output.stderr}`.trim().slice(-600));
+  },
+  /** Argument: `state`. */
+  'power-is': async (context, args, signal) => {
+    const state = await context.inspector(context.host).powerState(signal);
+    return holds(state === textArg(args, 'state'), `BMC: ${state}`);
+  },
+  /** The only sign that a host without a BMC has shut down. */
+  'ssh-closed': async (context, _args, signal) => {
+    try {
+      await context.reader(context.host).ping(signal);
+      return no(t('{host} still responds', {host: context.host}));
+    } catch (thrown) {
+      if (isHpchaError(thrown) && ['unreachable', 'timeout'].includes(thrown.code)) return yes(thrown.what);
+      throw thrown;
+    }
   },
   'path-exists': async (context, args, signal) => {
     const path = textArg(args, 'path');

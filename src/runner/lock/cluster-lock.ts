@@ -44,12 +44,21 @@ type Attempt =
 
 const timeoutMs = 20_000;
 
+/** For a plan that powers all controllers on or off. None of them is up for the whole run, so none can hold a lock. */
+const noLock: ClusterLock = {
+  hosts: [],
+  epoch: 0,
+  heartbeat: async () => ({kind: 'held'}),
+  release: async () => undefined,
+};
+
 /**
  * Acquires the lock on every reachable controller. Rejects with `locked`, naming the holder, if another run has it.
  * Rejects with `unreachable` unless a majority and all targets were locked. On rejection, the locks already acquired
  * are released.
  */
 export async function acquireLock(request: LockRequest, permit: Permit, signal: AbortSignal): Promise<ClusterLock> {
+  if (request.controllers.length === 0) return noLock;
   // A controller may hold the lock even if its response was lost, so the release goes to every controller that was
   // contacted.
   const contacted: HostConnection[] = [];

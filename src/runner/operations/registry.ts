@@ -10,6 +10,7 @@ import {fileKind, filesKind} from './files.ts';
 import {lineKind} from './line.ts';
 import {mountKind} from './mount.ts';
 import {packageKind} from './packages.ts';
+import {powerKind} from './power.ts';
 import {programKind} from './program.ts';
 import {redisKind} from './redis.ts';
 import {restartKind} from './restart.ts';
@@ -58,6 +59,8 @@ export function inspectOperation(
       return programKind.inspect(operation, context, signal);
     case 'upload':
       return uploadKind.inspect(operation, context, signal);
+    case 'power':
+      return powerKind.inspect(operation, context, signal);
     case 'drill':
       return drillKind.inspect(operation, context, signal);
   }
@@ -98,6 +101,8 @@ export function applyOperation(operation: Operation, context: ApplyContext, sign
       return programKind.apply(operation, context, signal);
     case 'upload':
       return uploadKind.apply(operation, context, signal);
+    case 'power':
+      return powerKind.apply(operation, context, signal);
     case 'drill':
       return drillKind.apply(operation, context, signal);
   }

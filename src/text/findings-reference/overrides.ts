@@ -10,6 +10,24 @@ export type Override = {
 };
 
 export const overrides: Readonly<Record<string, Override>> = {
+  PowerControllerInService: {
+    scope: 'host',
+    risk: {
+      en: 'Its services fail over, and the cluster stops if too few controllers remain.',
+      ko: '해당 호스트의 서비스가 페일오버되며, 남은 컨트롤러가 너무 적으면 클러스터가 멈춥니다.',
+    },
+  },
+  PowerJobsRunning: {
+    scope: 'cluster',
+    risk: {
+      en: 'Batch jobs start again from the beginning. Jobs that cannot be requeued are cancelled.',
+      ko: '배치 작업은 처음부터 다시 실행됩니다. 다시 큐에 넣을 수 없는 작업은 취소됩니다.',
+    },
+  },
+  PowerJobsUnknown: {
+    scope: 'cluster',
+    risk: {en: 'Any jobs on those nodes are killed.', ko: '해당 노드의 작업이 모두 강제 종료됩니다.'},
+  },
   GaleraUnseen: {
     scope: 'host',
     risk: {

@@ -4,6 +4,7 @@
 
 import type {Message, Messages} from '../../core/message.ts';
 import {exitCodeHelp} from './layout.ts';
+import {powerHelp} from './power.ts';
 
 export type CommandHelp = {
   /** A short phrase for lists of commands. */
@@ -769,6 +770,7 @@ export const commandHelp: HelpTable = {
   ...deployment,
   ...monitoring,
   ...maintenance,
+  ...powerHelp,
   ...operations,
   ...history,
   ...testing,

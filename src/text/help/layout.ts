@@ -33,7 +33,7 @@ export const commandGroups: readonly CommandGroup[] = [
   {title: {en: 'Monitor', ko: '모니터링'}, commands: ['status', 'health', 'logs', 'incidents', 'replay']},
   {
     title: {en: 'Maintenance', ko: '유지보수'},
-    commands: ['can-stop', 'maintenance', 'node', 'upgrade', 'rotate', 'restart-galera'],
+    commands: ['can-stop', 'maintenance', 'power', 'node', 'upgrade', 'rotate', 'restart-galera'],
   },
   {
     title: {en: 'Switchover', ko: '서비스 전환'},

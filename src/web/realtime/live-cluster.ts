@@ -174,8 +174,25 @@ function asConnection({connection, own}: LiveClusterDeps): HostConnection {
     host,
     reader,
     follow,
-    inspector: {host, readFile: nothing, readFiles: nothing, inspect: nothing, query: nothing, redis: nothing},
-    writer: {host, address, run: nothing, writeFile: nothing, writeFiles: nothing, sql: nothing, redis: nothing},
+    inspector: {
+      host,
+      readFile: nothing,
+      readFiles: nothing,
+      inspect: nothing,
+      query: nothing,
+      redis: nothing,
+      powerState: nothing,
+    },
+    writer: {
+      host,
+      address,
+      run: nothing,
+      writeFile: nothing,
+      writeFiles: nothing,
+      sql: nothing,
+      redis: nothing,
+      setPower: nothing,
+    },
     close: async () => undefined,
   };
 }

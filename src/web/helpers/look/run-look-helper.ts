@@ -4,6 +4,7 @@ import type {ClusterConfig} from '../../../config/schema.ts';
 import {HpchaError} from '../../../core/error.ts';
 import type {Secret} from '../../../core/secret.ts';
 import {t} from '../../../text/phrases.ts';
+import {openBmc} from '../../../transport/bmc/open-bmc.ts';
 import {openHostConnection} from '../../../transport/host-connection.ts';
 import {LocalLink} from '../../../transport/local-link.ts';
 import {RootAccess} from '../../../transport/root-rights.ts';
@@ -20,7 +21,7 @@ export async function runLookHelper(): Promise<number> {
   const link = new LocalLink(hostname, ip_address, true);
   // The helper already runs as root and needs no sudo password.
   const rights = new RootAccess(link, 'none', new SudoPasswords(undefined));
-  const connection = openHostConnection(link, rights, await redisSecret(config));
+  const connection = openHostConnection(link, rights, await redisSecret(config), openBmc(hostname, undefined));
   try {
     await serveReads(stdioStream(), connection, readPolicy(config));
     return 0;

@@ -1,0 +1,101 @@
+// Slurm's part in powering nodes off and on: the check for running jobs, and the drain and resume of the nodes.
+
+import {slurmNodes} from '../../config/hosts.ts';
+import type {Argv} from '../../core/argv.ts';
+import type {Finding} from '../../core/finding.ts';
+import {poweredOffReason, respondsToSsh} from '../../core/power.ts';
+import type {HostName} from '../../core/service.ts';
+import {compressHostlist} from '../../core/slurm-hostlist.ts';
+import {t} from '../../text/phrases.ts';
+import type {ActionContext} from '../action.ts';
+import {idempotentProgram, shellProgram, waitOnly} from '../command-operations.ts';
+import {hostnames} from '../hostnames.ts';
+import {type HostStep, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {slurmControl} from '../slurm/control.ts';
+import {slurmPaths} from '../slurm/paths.ts';
+import {check} from '../step.ts';
+import {powerOf} from './host-power.ts';
+import type {PowerInput} from './input.ts';
+
+/** A command that prints one line per job. */
+export type JobQuery = {readonly on: HostName; readonly argv: Argv};
+
+type Context = ActionContext<PowerInput>;
+
+/** Epilogs and KillWait can delay the end of a job. */
+const evictionTimeoutMs = 600_000;
+
+export function slurmNodesAmong({config}: Context, hosts: readonly HostName[]): readonly HostName[] {
+  const selected = new Set(hosts);
+  return hostnames(slurmNodes(config)).filter((host) => selected.has(host));
+}
+
+/** The selected nodes that may be running a job. */
+function nodesToEmpty(context: Context): readonly HostName[] {
+  const {snapshot, input} = context;
+  const mayRun = (host: HostName): boolean => {
+    const power = powerOf(snapshot, host);
+    return power.bmc.state === 'on' || respondsToSsh(power);
+  };
+  return input.state === 'off' ? slurmNodesAmong(context, input.hosts).filter(mayRun) : [];
+}
+
+export function jobQuery(context: Context): JobQuery | undefined {
+  const {snapshot, config} = context;
+  const nodes = nodesToEmpty(context);
+  const on = slurmControl(snapshot, config).inControl;
+  if (on === undefined || nodes.length === 0) return undefined;
+  const squeue = `${slurmPaths(config).bin}squeue`;
+  return {on, argv: [squeue, '--all', '--noheader', `--nodelist=${compressHostlist(nodes)}`, '--format=%i']};
+}
+
+export function jobBlockers(context: Context): readonly Finding[] {
+  const nodes = compressHostlist(nodesToEmpty(context));
+  const {jobs = {why: t('no active slurmctld was found')}} = context.snapshot.power ?? {};
+  const base = {level: 'critical', where: 'cluster', service: 'slurm', overridable: true} as const;
+  if (nodes === '') return [];
+  if ('why' in jobs) return [{...base, code: 'PowerJobsUnknown', params: {nodes, why: jobs.why}}];
+  return jobs.count === 0 ? [] : [{...base, code: 'PowerJobsRunning', params: {nodes, count: jobs.count}}];
+}
+
+/** A job can start between the plan and the drain, so the nodes are checked again afterwards. */
+export function emptyNodes(context: Context): PlanFragment {
+  const {snapshot, config, input, overrides} = context;
+  const on = slurmControl(snapshot, config).inControl;
+  const nodes = compressHostlist(nodesToEmpty(context));
+  if (on === undefined || nodes === '') return noStages;
+  const {bin} = slurmPaths(config);
+  const drain = nodeChange(context, 'drain', nodes);
+  const noJobs = check('command-succeeds', {argv: shellProgram('slurm/evict-jobs', 'check', bin, nodes)});
+  const evict: HostStep = {
+    on,
+    title: t('requeue or cancel the jobs on {nodes}', {nodes}),
+    operation: {...idempotentProgram('slurm/evict-jobs', 'evict', bin, nodes), tells: true},
+    // The jobs of a node that hangs never finish.
+    after: [input.force ? check('slurm-in-control', {bin}) : noJobs],
+    timeoutMs: evictionTimeoutMs,
+  };
+  const confirm: HostStep = {on, title: t('check that no job is running'), operation: waitOnly, before: [noJobs]};
+  const mayEvict = overrides.some((override) => override.startsWith('PowerJobs'));
+  return stageFragment('power-drain', t('drain the nodes'), [
+    {
+      on,
+      title: t('drain {nodes}: {why}', {nodes, why: poweredOffReason}),
+      operation: drain,
+      undo: nodeChange(context, 'resume', nodes),
+    },
+    mayEvict ? evict : confirm,
+  ]);
+}
+
+export function resumeNodes(context: Context, hosts: readonly HostName[]): PlanFragment {
+  const on = slurmControl(context.snapshot, context.config).inControl;
+  const nodes = compressHostlist(slurmNodesAmong(context, hosts));
+  if (on === undefined || nodes === '') return noStages;
+  const title = t('resume {nodes} if power off has drained them', {nodes});
+  return stageFragment('power-resume', title, [{on, title, operation: nodeChange(context, 'resume', nodes)}]);
+}
+
+function nodeChange({config}: Context, change: 'drain' | 'resume', nodes: string): HostStep['operation'] {
+  return idempotentProgram('slurm/power-nodes', 'apply', change, slurmPaths(config).bin, nodes, poweredOffReason);
+}

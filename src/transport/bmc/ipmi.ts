@@ -1,0 +1,38 @@
+// Controls a BMC over IPMI 2.0, with ipmitool.
+
+import type {BmcSettings} from '../../config/power.ts';
+import type {Bmc} from './bmc.ts';
+import {type ClientResult, runClient} from './run-client.ts';
+
+export function ipmi({host, address, port = 623, user = '', password, cipher_suite}: BmcSettings): Bmc {
+  const power = async (verb: string, signal: AbortSignal): Promise<ClientResult> => {
+    const session = ['-I', 'lanplus', '-H', address, '-p', String(port), '-U', user, '-E', '-L', 'OPERATOR'];
+    const cipher = cipher_suite === undefined ? [] : ['-C', String(cipher_suite)];
+    // The default is four tries with growing pauses, which take 20 s on a BMC that is down.
+    const retries = ['-N', '1', '-R', '2'];
+    const secret = password?.reveal() ?? '';
+    const result = await runClient(
+      {
+        host,
+        argv: ['ipmitool', ...session, ...cipher, ...retries, 'chassis', 'power', verb],
+        package: 'ipmitool',
+        // ipmitool prefers the first variable, which the operator's shell may have set for another BMC.
+        env: {IPMITOOL_PASSWORD: secret, IPMI_PASSWORD: secret},
+      },
+      signal,
+    );
+    if (result.exitCode !== 0) throw result.failure();
+    return result;
+  };
+  return {
+    async state(signal) {
+      const {stdout, failure} = await power('status', signal);
+      const state = /^Chassis Power is (on|off)$/m.exec(stdout)?.[1];
+      if (state === 'on' || state === 'off') return state;
+      throw failure();
+    },
+    async set(state, signal) {
+      await power(state, signal);
+    },
+  };
+}
