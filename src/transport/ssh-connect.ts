@@ -14,6 +14,13 @@ import type {ConnectProgress} from './ssh-errors.ts';
 import {authFailure, connectFailure, connectTimeout} from './ssh-errors.ts';
 import type {SshSettings} from './ssh-settings.ts';
 
+const sockets = new WeakMap<Client, Duplex>();
+
+/** ssh2's own `destroy` does nothing after `end`, and the socket then stays open until TCP gives up on a dead host. */
+export function destroyConnection(client: Client): void {
+  sockets.get(client)?.destroy();
+}
+
 /**
  * A dead peer is detected 4 s after its last response (ssh2 waits for count + 1 intervals), within the promised 5 s.
  */
@@ -87,6 +94,7 @@ class ConnectAttempt {
     const onTimeout = (): HpchaError => connectTimeout(this.#settings, this.#progress.stage, connectTimeoutMs);
     return bounded<Client>({signal, timeoutMs: connectTimeoutMs, where: host, onTimeout}, (resolve, reject) => {
       const socket = through ?? this.#openTcp(reject);
+      sockets.set(this.#client, socket);
       this.#listen(resolve, reject);
       const login = (): void => this.#login(socket, reject);
       if (through === undefined) socket.once('connect', login);

@@ -6,6 +6,7 @@ import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {waitFor} from './deadlines.ts';
 import {inSeconds, lostError, messageOf} from './errors.ts';
+import {destroyConnection} from './ssh-connect.ts';
 import type {ConnectProgress} from './ssh-errors.ts';
 import {connectTimeout} from './ssh-errors.ts';
 import type {SshSettings} from './ssh-settings.ts';
@@ -149,7 +150,7 @@ export class SshSession {
 function disconnect(client: Client): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(() => {
-      client.destroy();
+      destroyConnection(client);
       resolve();
     }, disconnectTimeoutMs);
     client.once('close', () => {

@@ -1,7 +1,9 @@
 // SSH against a real in-process server: what is trusted, what is refused, and that nothing hangs.
 
 import {execFileSync, spawn} from 'node:child_process';
+import {subscribe, unsubscribe} from 'node:diagnostics_channel';
 import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {connect, createServer} from 'node:net';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, describe, expect, it} from 'vitest';
@@ -429,4 +431,28 @@ describe('commands', () => {
     expect(await running).toMatchObject({code: 'unreachable'});
     expect(await failure(one.exec(echo('x'), never))).toMatchObject({code: 'cancelled'});
   });
+});
+
+it('releases its socket when the host has lost power, so that the process can exit', async () => {
+  const server = await sshd();
+  const relayed = [];
+  const relay = createServer({allowHalfOpen: true}, (inner) => {
+    const outer = connect(server.port, '127.0.0.2');
+    relayed.push(inner, outer);
+    inner.pipe(outer).pipe(inner);
+  });
+  await new Promise((resolve) => relay.listen(0, '127.0.0.2', resolve));
+  const opened = [];
+  const record = ({socket}) => opened.push(socket);
+  subscribe('net.client.socket', record);
+  closing.push(async () => {
+    unsubscribe('net.client.socket', record);
+    for (const socket of relayed) socket.destroy();
+    relay.close();
+  });
+  const connection = link(relay.address());
+  await connection.exec(echo('up'), never);
+  for (const socket of relayed) socket.unpipe().pause();
+  await connection.close();
+  expect(opened[0].destroyed).toBe(true);
 });
