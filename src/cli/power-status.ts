@@ -70,7 +70,7 @@ function toJson(rows: readonly Row[], level: FindingLevel, language: Language): 
 function toText(rows: readonly Row[], language: Language): string {
   const groups = Map.groupBy(rows, ({what}) => translate(what, language));
   const lines = [...groups].map(([what, same]) => ({
-    mark: glyphs[worstLevel(same.map(({level}) => level))],
+    mark: glyphs[same[0]?.level ?? 'unknown'],
     hosts: compressHostlist(same.map(({host}) => host)),
     what,
   }));

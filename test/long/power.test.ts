@@ -82,7 +82,7 @@ it('refuses a node with jobs, and on request requeues its batch job and cancels 
   expect(await states()).toMatchObject({node001: 'off'});
   expect(await jobs()).toBe('again PENDING');
   await site.run('power on node001');
-  await slurm('scontrol update Name=again StartTime=now');
+  await slurm('scontrol update JobId=$(squeue -h -n again -o %i) StartTime=now');
   await expect.poll(jobs, soon).toBe('again RUNNING');
   await slurm('scancel -n again');
   await expect.poll(jobs, soon).toBe('');

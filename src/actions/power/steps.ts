@@ -7,7 +7,7 @@ import type {PowerState} from '../../core/power.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {exitsZero} from '../command-operations.ts';
+import {exitsZero, shellProgram} from '../command-operations.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {check} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
@@ -33,8 +33,9 @@ export function switchPower(state: PowerState, hosts: readonly HostName[]): Plan
 
 export function awaitBoot(hosts: readonly HostName[], runsSlurmd: ReadonlySet<HostName>): PlanFragment {
   const title = t('wait for the boot');
+  const hasBooted = check('command-succeeds', {argv: shellProgram('host/has-booted')});
   const booted = (host: HostName): Check =>
-    check('unit-active', {unit: runsSlurmd.has(host) ? 'slurmd.service' : 'basic.target'});
+    runsSlurmd.has(host) ? check('unit-active', {unit: 'slurmd.service'}) : hasBooted;
   return stageFragment(
     'power-boot',
     title,

@@ -7,7 +7,9 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {execa} from 'execa';
 import {vi} from 'vitest';
+import {powerOn} from '../../../src/lab/boot.ts';
 import {hostOf, isOn, labContext} from '../../../src/lab/context.ts';
+import {withLock} from '../../../src/lab/file-lock.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
 import {labRoot} from '../../../src/lab/paths.ts';
 import type {Switch} from '../../support/redfish-mock.ts';
@@ -22,9 +24,12 @@ export async function installBmcTools() {
 
 /** Like a real BMC, it accepts a request at once and switches afterwards. */
 export function labSwitch(lab: Lab, host: string): Switch {
+  const context = () => labContext(labRoot(process.env), lab.name);
+  // `lab.poweron` would hold the lab's lock until the host's services have started, and so delay the other hosts.
+  const boot = () => withLock(lab.paths.lock, async () => powerOn(await context(), host, {awaitsUnits: false}));
   return {
-    isOn: async () => isOn(hostOf(await labContext(labRoot(process.env), lab.name), host)),
-    set: (on) => void (on ? lab.poweron(host) : lab.poweroff(host)),
+    isOn: async () => isOn(hostOf(await context(), host)),
+    set: (on) => void (on ? boot() : lab.poweroff(host)),
   };
 }
 
