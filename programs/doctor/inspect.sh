@@ -1,10 +1,10 @@
 #!/bin/sh
 # Prints what `doctor` needs to know about this host, one fact per line. It changes nothing. A fact that cannot be
 # measured is left out, and `doctor` reports it as not checked.
-# usage: BRICK-PATH|'' OWN-ADDRESS VIP|'' NAME=ADDRESS...
+# usage: BRICK-PATH|'' OWN-ADDRESS VIP|'' 'PACKAGE...' NAME=ADDRESS...
 export LC_ALL=C
-brick=$1 own=$2 vip=$3
-shift 3
+brick=$1 own=$2 vip=$3 packages=$4
+shift 4
 has_block() { grep -qs '^# BEGIN hpcha cluster' "$1"; }
 has_block /etc/hosts && echo deployed
 
@@ -42,6 +42,11 @@ fi
 if grep -qsx 'mariadbd (enforce)' /sys/kernel/security/apparmor/profiles && ! grep -qsE '^[^#]*/(dash|sh) .*x,' /etc/apparmor.d/mariadbd /etc/apparmor.d/local/mariadbd; then
   echo sst-denied
 fi
+
+echo "version kernel $(uname -r)"
+[ ! -r /sys/module/nvidia/version ] || echo "version nvidia-driver $(cat /sys/module/nvidia/version)"
+# shellcheck disable=SC2086 # The list is split into package names.
+dpkg-query -W -f 'version ${Package} ${Version} ${db:Status-Status}\n' $packages 2>/dev/null | sed -n 's/ installed$//p'
 
 # The network is measured only from a controller that has its configured address.
 device=$(ip -o -4 address show to "$own/32" | awk '{print $2; exit}')

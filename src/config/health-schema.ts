@@ -1,7 +1,7 @@
 // The `health` section: the user checks on the controllers, and the health checks of the compute nodes.
 
 import * as z from 'zod';
-import {defaultMaxDrainedPercent, nodeCheckNames} from '../core/node-health.ts';
+import {defaultMaxDrainedPercent, defaultMaxPrologSeconds, nodeCheckNames} from '../core/node-health.ts';
 import {userCheckNames} from '../core/user-checks.ts';
 
 export const healthSchema = z.strictObject({
@@ -19,6 +19,13 @@ export const healthSchema = z.strictObject({
     .array(z.enum([...new Set([...userCheckNames, ...nodeCheckNames])]))
     .optional()
     .describe('User checks and node health checks that do not run.'),
+  max_prolog_seconds: z
+    .int()
+    .min(10)
+    .optional()
+    .describe(
+      `A node is drained while a prolog or epilog runs for longer than this. Default: ${defaultMaxPrologSeconds}.`,
+    ),
   max_drained_percent: z
     .int()
     .min(0)

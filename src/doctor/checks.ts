@@ -10,6 +10,7 @@ import {services} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import type {Examination} from './inspect-hosts.ts';
 import {linkFindings, nameFindings, portFindings, vipFindings} from './judge-network.ts';
+import {peerFindings} from './judge-peers.ts';
 import * as system from './judge-system.ts';
 
 type Check = {readonly id: string; readonly title: Text; readonly judge: (given: Examination) => readonly Finding[]};
@@ -55,6 +56,7 @@ function inspectionChecks(): readonly Check[] {
     {id: 'updates', title: t('automatic updates'), judge: system.automaticUpdateFindings},
     {id: 'munge', title: t('munge has the fix for CVE-2026-25506'), judge: system.mungeFindings},
     {id: 'apparmor', title: t("MariaDB's AppArmor profile"), judge: system.appArmorFindings},
+    {id: 'peers', title: t('same kernel, driver and packages on nodes of one kind'), judge: peerFindings},
   ];
 }
 

@@ -17,6 +17,8 @@ import {type Inspection, parseInspection} from './inspection.ts';
 
 type Host = {readonly hostname: HostName; readonly ip_address: string};
 
+const comparedPackages = ['libc6', 'slurmd', 'slurm-smd-slurmd', 'munge', 'glusterfs-client'];
+
 export type InspectedHost = Inspection & {
   readonly host: HostName;
   readonly survey: SurveyFacts;
@@ -71,6 +73,7 @@ function inspectCommand({hostname, ip_address}: Host, config: ClusterConfig): Re
     isController ? config.storage.gluster.brick_path : '',
     ip_address,
     isController ? config.network.vip : '',
+    [...comparedPackages, ...(config.packages?.nodes ?? [])].join(' '),
     ...config.nodes.controllers.map((each) => `${each.hostname}=${each.ip_address}`),
   );
   return defineCommand('doctor-inspect', argv, {privileged: true, timeoutMs: 45_000});

@@ -22,6 +22,8 @@ export type Inspection = {
   readonly deniesStateTransfer: boolean;
   readonly links: ReadonlyMap<HostName, Link>;
   readonly isVipUsed: boolean | null;
+  /** The versions of the running kernel, the loaded NVIDIA driver and some installed packages. */
+  readonly versions: ReadonlyMap<string, string>;
 };
 
 export function parseInspection(text: string): Inspection {
@@ -51,5 +53,6 @@ export function parseInspection(text: string): Inspection {
       ]),
     ),
     isVipUsed: equals('vip', 'used'),
+    versions: new Map(all('version').map(([name = '', version = '']) => [name, version])),
   };
 }

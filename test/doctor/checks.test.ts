@@ -9,6 +9,7 @@ import {problemsBeforeSetup, runChecks} from '../../src/doctor/checks.ts';
 import {inspectHosts} from '../../src/doctor/inspect-hosts.ts';
 import {parseInspection} from '../../src/doctor/inspection.ts';
 import {portFindings} from '../../src/doctor/judge-network.ts';
+import {peerFindings} from '../../src/doctor/judge-peers.ts';
 import {bareSnapshot, configOf, lost, seen, survey, withReadings} from '../actions/support/cluster.ts';
 
 const config = configOf();
@@ -136,4 +137,21 @@ it('parses the same facts in any order of the lines, and ignores unknown lines',
     }),
     {seed: 35},
   );
+});
+
+it('reports a node whose versions differ from most nodes with the same hardware', () => {
+  const compute_nodes = [
+    {hostname: 'c[1-3]', ip_address: '10.0.1.1', cpus: 4, memory: 8000},
+    {hostname: 'g1', ip_address: '10.0.2.1', cpus: 4, memory: 8000, gres: 'gpu:1'},
+  ];
+  const nodes = {controllers: [{hostname: 'server1', ip_address: '10.0.0.101'}], compute_nodes};
+  const usual = 'version kernel 6.1.0-40\nversion munge 0.5.15-2';
+  const hosts = Object.entries({c1: 'version kernel 6.1.0-39', c2: usual, c3: usual, g1: 'version kernel 6.12'}).map(
+    ([host, text]) => ({host, ...parseInspection(text)}),
+  );
+  const findings = peerFindings({config: configOf(1, {nodes}), hosts});
+  expect(findings.map(({code, where, params}) => [code, where, ...Object.values(params)].join(' '))).toEqual([
+    'NodeDiffersFromPeers c1 kernel 6.1.0-39 6.1.0-40',
+    'NodeDiffersFromPeers c1 munge not installed 0.5.15-2',
+  ]);
 });

@@ -51,6 +51,15 @@ it("a site's check that fails on all nodes drains only the allowed share, and is
   await until(drains).toBe('');
 });
 
+it('a node is drained while a prolog hangs, and resumed when it has finished', async () => {
+  await site.inject(['node001'], 'touch /run/hang-prolog', 'rm -f /run/hang-prolog');
+  const id = await submitOn('node001');
+  await expect.poll(drains, {timeout: 400_000, interval: 5000}).toMatch(/node001 .*the prolog of a job has run/);
+  await site.on('node001', 'rm /run/hang-prolog');
+  await until(drains).toBe('');
+  await site.on('server1', `scancel ${id}`);
+});
+
 it("an operator's drain keeps its reason while a check fails, and stays afterwards", async () => {
   const check = '/usr/local/lib/hpcha/node-health';
   await site.inject(

@@ -5,7 +5,12 @@ import {hasGpus, isController, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {hasGluster, homesDirectory, siteMountOf, siteMountsOn} from '../../config/storage.ts';
 import type {SiteMount} from '../../config/storage-schema.ts';
-import {defaultMaxDrainedPercent, healthReasonPrefix, nodeCheckNames} from '../../core/node-health.ts';
+import {
+  defaultMaxDrainedPercent,
+  defaultMaxPrologSeconds,
+  healthReasonPrefix,
+  nodeCheckNames,
+} from '../../core/node-health.ts';
 import type {Step} from '../../core/plan.ts';
 import {slurmGlobals, slurmValue} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -98,6 +103,7 @@ function scriptData(snapshot: Snapshot, config: ClusterConfig, node: ComputeNode
     // A site may well mount its other file systems read-only on the nodes.
     writableMounts: mountsThat((mount) => mount === siteMountOf(config, homesDirectory(config))),
     mtuFunction: programText('health/path-mtu.sh'),
+    maxScriptSeconds: config.health?.max_prolog_seconds ?? defaultMaxPrologSeconds,
     cpus: node.cpus ?? 0,
     memory: node.memory ?? 0,
     gresConf: `${etc}/gres.conf`,

@@ -11,6 +11,16 @@ export const doctorMessages = defineMessages({
     ],
     ko: ['{host}을(를) 점검하지 못했습니다: {why}.', 'sudo 권한이 모두 있는 계정으로 hpcha-tui doctor를 실행하십시오.'],
   }),
+  NodeDiffersFromPeers: notice({
+    en: [
+      '{name} differs on {host}: {found}, while other nodes of this kind have {usual}.',
+      'Install the same version. A new kernel or driver also needs a reboot.',
+    ],
+    ko: [
+      '{host}의 {name}이(가) 다릅니다: {found}. 같은 종류의 다른 노드는 {usual}입니다.',
+      '같은 버전을 설치하십시오. 새 커널이나 드라이버는 재부팅도 필요합니다.',
+    ],
+  }),
   DoctorNotChecked: notice({
     en: [
       'This was not checked on {host}: {why}.',

@@ -8,6 +8,7 @@ export const doctorPhrases = definePhrases(() => ({
   'addresses, host names and firewalls': '주소, 호스트 이름, 방화벽',
   'tested platform': '테스트된 플랫폼',
   'file system of the brick': '브릭의 파일 시스템',
+  'same kernel, driver and packages on nodes of one kind': '같은 종류의 노드에서 커널, 드라이버, 패키지 일치',
   'fsync latency': 'fsync 지연 시간',
   'name resolution and /etc/hosts': '이름 해석과 /etc/hosts',
   'time synchronization': '시간 동기화',

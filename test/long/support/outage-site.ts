@@ -14,7 +14,7 @@ export const submit = `${asUser} sbatch -Q -D /tmp -t 1 --mem=10M -o /dev/null -
 export async function outageSite(name: string) {
   const site = await ownLab(name, '--controllers', '3', '--compute', '2', '--traits', 'quick');
   const prolog = join(site.lab.paths.dir, 'prolog');
-  writeFileSync(prolog, '#!/bin/sh\n[ ! -e /run/fail-prolog ]\n');
+  writeFileSync(prolog, '#!/bin/sh\nwhile [ -e /run/hang-prolog ]; do sleep 1; done\n[ ! -e /run/fail-prolog ]\n');
   site.edit((file) => {
     file.setIn(['slurm', 'prolog'], prolog);
     file.setIn(['network', 'vip_ssh_port'], 22);
