@@ -24,7 +24,7 @@ export const healthSchema = z.strictObject({
     .min(10)
     .optional()
     .describe(
-      `A node is drained while a prolog or epilog runs for longer than this. Default: ${defaultMaxPrologSeconds}.`,
+      `A node is drained while a prolog or epilog runs for longer than this, and a job that is completing for longer is reported. Default: ${defaultMaxPrologSeconds}.`,
     ),
   max_drained_percent: z
     .int()

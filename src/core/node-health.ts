@@ -8,8 +8,10 @@ export const nodeCheckNames = [
   'gpus',
   'clock',
   'munge',
+  'account',
   'scratch',
   'link',
+  'steps',
   'scripts',
 ] as const;
 

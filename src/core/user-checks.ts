@@ -8,10 +8,12 @@ export const userCheckNames = [
   'slurm',
   'job',
   'nodes',
+  'completion',
   'accounting',
   'store',
   'database',
   'redis',
+  'replica',
   'network',
 ] as const;
 export type UserCheckName = (typeof userCheckNames)[number];

@@ -25,9 +25,9 @@ it.each(furtherOutages)('$name', async ({name, hosts, fault, undo, suffers, says
     await checkNow();
     await site.calm();
   });
-  await site.onEach(hosts, fault.replace('NET', site.net));
+  await site.onEach(hosts, fault.replaceAll('NET', site.net));
   await checkNow();
-  await vi.waitFor(() => site.on(hosts[0], suffers), {timeout: 20_000, interval: 1000});
+  await vi.waitFor(() => site.on(hosts[0], suffers), {timeout: 60_000, interval: 1000});
   const causes = await vi.waitFor(
     async () => {
       const {verdict, findings} = (await statusOf(site.config)).status;

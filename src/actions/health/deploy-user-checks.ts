@@ -6,6 +6,7 @@ import {controllersWith, slurmNodes} from '../../config/hosts.ts';
 import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {homesDirectory, isSharedOnController} from '../../config/storage.ts';
+import {defaultMaxPrologSeconds} from '../../core/node-health.ts';
 import type {Step} from '../../core/plan.ts';
 import {failuresToConfirm, type UserCheckName, userCheckNames, userChecksDirectory} from '../../core/user-checks.ts';
 import {t} from '../../text/phrases.ts';
@@ -22,7 +23,7 @@ const stage = 'user-checks';
 const mark = 'hpcha-user-checks';
 const unit = `${mark}.service`;
 /** Each test job uses up a job ID. Slurm needs up to 40 s to notice a node, so that check adds little to it. */
-const intervalSeconds: Readonly<Partial<Record<UserCheckName, number>>> = {job: 60, nodes: 10};
+const intervalSeconds: Readonly<Partial<Record<UserCheckName, number>>> = {job: 60, nodes: 10, completion: 60};
 const redisPort = 6379;
 const script = `${scriptsDirectory}/user-checks`;
 
@@ -74,6 +75,7 @@ function scriptData(config: ClusterConfig, controller: ControllerConfig): object
     mtuFunction: programText('health/path-mtu.sh'),
     user,
     jobOptions,
+    maxCompletingSeconds: config.health?.max_prolog_seconds ?? defaultMaxPrologSeconds,
     peers: [...new Set(peers.flatMap((peer) => [peer.ip_address, replicationAddress(peer)]))],
     peerNames: hostnames(peers),
     slurmBin: bin,
@@ -97,10 +99,12 @@ function checksOn(config: ClusterConfig, {hostname, services}: ControllerConfig)
     slurm: true,
     job: hasNodes,
     nodes: hasNodes,
+    completion: hasNodes,
     accounting: accountingHosts(config).length > 0,
     store: services.glusterfs || isSharedOnController(config, homesDirectory(config), hostname),
     database: services.mariadb,
     redis: services.redis,
+    replica: services.redis,
     network: true,
   };
   return userCheckNames.filter((name) => applies[name] && config.health?.skip?.includes(name) !== true);

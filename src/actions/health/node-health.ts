@@ -17,6 +17,7 @@ import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
+import {slurmUid} from '../slurm/deploy-accounts.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {siteSlurmText} from '../slurm/site-text.ts';
 import {scriptsDirectory} from '../web/paths.ts';
@@ -58,12 +59,13 @@ export function nodeHealthSteps(
 ): readonly Step[] {
   const percent = config.health?.max_drained_percent ?? defaultMaxDrainedPercent;
   const maxDrained = Math.ceil((slurmNodes(config).length * percent) / 100);
+  const shared = {maxDrained, slurmUid: slurmUid(snapshot, config)};
   const prolog = (path: string, siteProlog: string | null): RootFile =>
     script(path, render('health/node-prolog.sh', {health: healthScript, siteProlog}));
   const prologFiles = [prolog(prologs.alone, null), prolog(prologs.withSite, `${slurmPaths(config).etc}/prolog`)];
   return nodes.map((node) =>
     filesStep(stage, node.hostname, t('install the node health checks'), [
-      script(healthScript, render('health/node-health.sh', {...scriptData(snapshot, config, node), maxDrained})),
+      script(healthScript, render('health/node-health.sh', {...scriptData(snapshot, config, node), ...shared})),
       ...prologFiles,
     ]),
   );

@@ -38,6 +38,11 @@ export function accountsBeforePackages(snapshot: Snapshot, config: ClusterConfig
   });
 }
 
+/** The UID that the slurm account has on every host after `setup`. */
+export function slurmUid(snapshot: Snapshot, config: ClusterConfig): number {
+  return (configuredIds(config, 'slurm') ?? commonIds(existingIds(snapshot, config, 'slurm')))?.uid ?? slurmId;
+}
+
 export function accountStep(stage: string, on: HostName, operation: UserOperation): Step {
   return step({stage, on, title: t('create the account {account}', {account: operation.name}), operation});
 }

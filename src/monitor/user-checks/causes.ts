@@ -84,6 +84,13 @@ export const knownCauses: readonly KnownCause[] = [
     fix: () => t('Run hpcha-tui start --phase 4, which copies the munge key. If that does not help, read slurmd.log.'),
   },
   {
+    id: 'stuck-completing',
+    checks: ['completion'],
+    pattern: /has been completing/,
+    cause: () => t('a node does not report the end of a job'),
+    fix: () => t('Read slurmd.log on that node, and check that it can connect to TCP port 6817 of the controllers.'),
+  },
+  {
     id: 'spank-plugin',
     checks: ['job'],
     pattern: /spank: .*(Failed to load|not found)/,
@@ -164,6 +171,20 @@ export const knownCauses: readonly KnownCause[] = [
     pattern: /max number of clients reached/,
     cause: () => t('Redis has no free connection'),
     fix: () => t('Stop the client that holds them, or raise maxclients.'),
+  },
+  {
+    id: 'redis-replica-login',
+    checks: ['replica'],
+    pattern: /Unable to AUTH to MASTER|NOAUTH/,
+    cause: () => t('the master rejects the password of the replica'),
+    fix: () => t('Set masterauth there to the requirepass of the master.'),
+  },
+  {
+    id: 'pam-module',
+    checks: ['login'],
+    pattern: /requires \S+, which is not installed/,
+    cause: () => t('a PAM module is missing'),
+    fix: () => t('Install it, or remove that line.'),
   },
   {
     id: 'stale-certificate',

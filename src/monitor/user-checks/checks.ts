@@ -25,6 +25,12 @@ export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
   slurm: {effect: () => t('Slurm commands fail'), level: 'critical', services: ['slurm'], activities: ['submit']},
   job: {effect: () => t('A new job would not start'), level: 'critical', services: ['slurm'], activities: ['run']},
   nodes: {effect: () => t('Compute nodes do not respond'), level: 'critical', services: ['slurm'], activities: []},
+  completion: {
+    effect: () => t('Jobs do not release their nodes'),
+    level: 'warning',
+    services: ['slurm'],
+    activities: [],
+  },
   accounting: {
     effect: () => t('Accounting queries fail'),
     level: 'warning',
@@ -44,5 +50,6 @@ export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
     activities: ['database'],
   },
   network: {effect: () => t('Replication can hang'), level: 'critical', services: ['host'], activities: []},
+  replica: {effect: () => t('Redis does not replicate'), level: 'warning', services: ['redis'], activities: []},
   redis: {effect: () => t('Redis writes fail'), level: 'critical', services: ['redis'], activities: ['database']},
 };

@@ -15,6 +15,16 @@ export const healthPhrases = definePhrases(() => ({
   'Users cannot store files': '사용자가 파일을 저장할 수 없음',
   'Database writes fail': '데이터베이스 쓰기 실패',
   'Redis writes fail': 'Redis 쓰기 실패',
+  'Jobs do not release their nodes': '작업이 노드를 반환하지 않음',
+  'Redis does not replicate': 'Redis 복제 중단',
+  'a node does not report the end of a job': '노드가 작업 종료를 보고하지 않음',
+  'Read slurmd.log on that node, and check that it can connect to TCP port 6817 of the controllers.':
+    '해당 노드의 slurmd.log를 읽고, 컨트롤러의 TCP 6817 포트에 접속할 수 있는지 확인하십시오.',
+  'the master rejects the password of the replica': '마스터가 복제본의 비밀번호를 거부함',
+  'Set masterauth there to the requirepass of the master.':
+    '해당 호스트의 masterauth를 마스터의 requirepass와 같게 설정하십시오.',
+  'a PAM module is missing': 'PAM 모듈이 없음',
+  'Install it, or remove that line.': '모듈을 설치하거나 해당 줄을 삭제하십시오.',
   'a host name does not resolve': '호스트 이름을 확인할 수 없음',
   'Check /etc/hosts and /etc/nsswitch.conf there.': '해당 호스트의 /etc/hosts와 /etc/nsswitch.conf를 확인하십시오.',
   'the network drops large packets': '네트워크가 큰 패킷을 버림',

@@ -183,4 +183,124 @@ export const furtherOutages = [
     suffers: '! touch /mnt/glusterfs/x',
     says: /file system is read-only/,
   },
+  {
+    name: 'nginx has run out of file descriptors',
+    source: 'hypothesis/h #6770; blekhmanlab/rxivist #210',
+    hosts: controllers,
+    fault:
+      'master=$(systemctl show -p MainPID --value nginx); prlimit --pid $master --nofile=8:; for pid in $(ps -o pid= --ppid $master); do runuser -u www-data -- prlimit --pid $pid --nofile=8:; done',
+    undo: 'systemctl restart nginx',
+    suffers: `! timeout 3 bash -c 'exec 3<>/dev/tcp/127.0.0.1/80; printf "HEAD / HTTP/1.0\\r\\n\\r\\n" >&3; grep -q ^HTTP <&3'`,
+    says: /limit of open files/,
+  },
+  {
+    name: 'the volume no longer admits the nodes',
+    source: 'gluster/glusterfs #146, #1871',
+    hosts: ['server1', 'node001', 'node002'],
+    fault: `net=NET; if [ "$(hostname -s)" = server1 ]; then volume=$(gluster volume list)
+      [ -e /run/outage-allow ] || gluster volume info $volume | sed -n 's/^auth.allow: //p' >/run/outage-allow
+      gluster --mode=script volume set $volume auth.allow 127.0.0.1,$net.100,$net.101,$net.102,$net.103; fi`,
+    undo: `if [ "$(hostname -s)" = server1 ]; then volume=$(gluster volume list)
+        if [ -s /run/outage-allow ]; then gluster --mode=script volume set $volume auth.allow "$(cat /run/outage-allow)"
+        elif [ -e /run/outage-allow ]; then gluster --mode=script volume reset $volume auth.allow; fi && rm -f /run/outage-allow
+        scancel -n outage || true
+      else
+        for n in $(seq 10); do
+          if grep -q ' /mnt/glusterfs fuse.glusterfs ' /proc/mounts && timeout 3 stat -f /mnt/glusterfs >/dev/null; then break; fi
+          umount -l /mnt/glusterfs || true; systemctl restart "$(systemd-escape --path --suffix=mount /mnt/glusterfs)" || true; sleep 2
+        done
+        systemctl start slurmd
+      fi`,
+    suffers: `! ${asUser} srun -J outage -w node001 -D /tmp -o /dev/null --mem=10M -t 1 sh -c 'grep -q " /mnt/glusterfs fuse.glusterfs " /proc/mounts && stat -f /mnt/glusterfs'`,
+    says: /auth.allow of the volume refuses/,
+  },
+  {
+    name: 'a head node looks for slurmdbd on itself',
+    source: 'Azure/az-hop #1857',
+    hosts: ['server3'],
+    fault: `[ -e /run/outage-slurm.conf ] || cp /etc/slurm/slurm.conf /run/outage-slurm.conf
+      sed -i -e 's/^AccountingStorageHost=.*/AccountingStorageHost=localhost/' -e '/^AccountingStorageBackupHost=/d' /etc/slurm/slurm.conf`,
+    undo: 'if [ -e /run/outage-slurm.conf ]; then cat /run/outage-slurm.conf >/etc/slurm/slurm.conf && rm /run/outage-slurm.conf; fi',
+    suffers: `! ${asUser} sacct -n`,
+    says: /AccountingStorageHost is localhost/,
+  },
+  {
+    name: 'munged runs but answers nobody',
+    source: 'Azure/az-hop #1298 (symptom)',
+    hosts: controllers,
+    fault: 'systemctl kill --signal=STOP munge',
+    undo: 'systemctl kill --signal=CONT munge || systemctl restart munge',
+    suffers: `! ${asUser} sinfo`,
+    says: /munge (fails|does not work)/,
+  },
+  {
+    name: 'the volume is not mounted on a node, and jobs see the empty directory',
+    source: 'gluster/glusterfs #871, #4246',
+    hosts: ['node002'],
+    fault: 'umount -l /mnt/glusterfs',
+    undo: `systemctl start "$(systemd-escape --path --suffix=mount /mnt/glusterfs)" && systemctl start slurmd`,
+    suffers: `! grep ' /mnt/glusterfs fuse.glusterfs ' /proc/mounts`,
+    says: /glusterfs does not work: it is not mounted.*node002/,
+  },
+  {
+    name: 'the partitions were left inactive',
+    source: 'aws/aws-parallelcluster #3993',
+    hosts: ['server1'],
+    fault: `sinfo -h -o '%R %a' | sort -u >/run/outage-partitions
+      while read -r name state; do scontrol update PartitionName=$name State=INACTIVE; done </run/outage-partitions`,
+    undo: `if [ -e /run/outage-partitions ]; then
+      while read -r name state; do scontrol update PartitionName=$name State=$state; done </run/outage-partitions && rm /run/outage-partitions; fi`,
+    suffers: `! ${asUser} sbatch --test-only -D /tmp -o /dev/null --mem=10M -t 1 --wrap true`,
+    says: /Partition normal is INACTIVE/,
+  },
+  {
+    name: 'the sign-in requires a PAM module that is not installed',
+    source: 'linux-pam/linux-pam #277',
+    hosts: controllers,
+    fault: `sed -i '/^@include common-auth/i auth required pam_tally.so' $(grep -l 'Sign-in to the portal' /etc/pam.d/*)`,
+    undo: `sed -i '/^auth required pam_tally.so$/d' $(grep -l 'Sign-in to the portal' /etc/pam.d/*)`,
+    suffers: `grep -r '^auth required pam_tally.so' /etc/pam.d && ! ls /lib/*/security/pam_tally.so`,
+    says: /PAM module is missing.*pam_tally.so/,
+  },
+  {
+    name: 'the user slurm has another uid on a node',
+    source: 'fgci-org/ansible-role-slurm #11',
+    hosts: ['node001'],
+    fault: `[ -e /run/outage-uid ] || id -u slurm >/run/outage-uid
+      sed -i -E 's/^(slurm:[^:]*):[0-9]+:/\\1:64999:/' /etc/passwd; systemctl restart slurmd
+      ${asUser} sbatch -J outage -w node001 -D /tmp -o /dev/null --mem=10M -t 1 --wrap true || true`,
+    undo: `if [ -e /run/outage-uid ]; then sed -i -E "s/^(slurm:[^:]*):[0-9]+:/\\1:$(cat /run/outage-uid):/" /etc/passwd && rm /run/outage-uid; fi
+      scancel -n outage || true; scontrol update NodeName=node001 State=DOWN Reason=outage; scontrol update NodeName=node001 State=RESUME
+      rm -f /tmp/outage-ran.*; systemctl restart slurmd`,
+    suffers: `mark=/tmp/outage-ran.$$; ${asUser} sbatch -J outage -w node001 -D /tmp -o /dev/null --mem=10M -t 1 --wrap "touch $mark"; sleep 5; ! rm $mark`,
+    says: /slurm does not have the UID.*node001/,
+  },
+  {
+    name: 'a cancelled job never finishes completing and blocks its node',
+    source: 'ArjunaCluster/ArjunaUsers #7, #108 (symptom)',
+    hosts: ['node001'],
+    fault: `job=$(${asUser} sbatch --parsable -J outage --exclusive -w node001 -D /tmp -o /dev/null --mem=10M -t 1 --wrap 'sleep 50')
+      for n in $(seq 30); do
+        ps -eo pid=,args= | awk -v step="[$job.batch]" '$2 == "slurmstepd:" && $3 == step {print $1}' >/run/outage-stepd
+        [ ! -s /run/outage-stepd ] || break; sleep 0.5
+      done
+      sleep 1; kill -STOP $(cat /run/outage-stepd); timeout 5 scancel $job || true
+      ${asUser} sbatch -J outage -w node001 -D /tmp -o /dev/null --mem=10M -t 1 --wrap true`,
+    undo: `if [ -e /run/outage-stepd ]; then kill -CONT $(cat /run/outage-stepd) || true; rm /run/outage-stepd; sleep 2; fi
+      scancel -n outage || true; scontrol update NodeName=node001 State=DOWN Reason=outage; scontrol update NodeName=node001 State=RESUME
+      rm -f /tmp/outage-ran.*; systemctl restart slurmd`,
+    suffers: 'squeue -h -n outage -t COMPLETING | grep .',
+    says: /slurmstepd does not respond.*node001/,
+  },
+  {
+    name: 'the Redis replicas cannot log in, and the master refuses writes without them',
+    source: 'helm/charts #11565',
+    hosts: controllers,
+    fault: `[ -e /run/outage-replicas ] || ${redis} config get min-replicas-to-write | tail -n 1 >/run/outage-replicas
+      ${redis} config set min-replicas-to-write 1; ${redis} config set masterauth outdated; ${redis} client kill type master`,
+    undo: `${redis} config get requirepass | tail -n 1 | tr -d '\\n' | ${redis} -x config set masterauth
+      if [ -e /run/outage-replicas ]; then ${redis} config set min-replicas-to-write $(cat /run/outage-replicas) && rm /run/outage-replicas; fi`,
+    suffers: `for host in server1 server2 server3; do ${redis} -h $host set outage 1 ex 5; done | grep NOREPLICAS`,
+    says: /master rejects the password of the replica/,
+  },
 ];

@@ -1,4 +1,4 @@
-// The lab of the outage tests: two compute nodes, a site prolog that can be made to fail, and one host key on the VIP.
+// The lab of the outage tests: two compute nodes, a site prolog that can be made to fail, PAM, and one host key on the VIP.
 
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -18,6 +18,7 @@ export async function outageSite(name: string) {
   site.edit((file) => {
     file.setIn(['slurm', 'prolog'], prolog);
     file.setIn(['network', 'vip_ssh_port'], 22);
+    file.setIn(['web', 'pam'], file.createNode({roles: {users: 'user'}}));
   });
   if (site.isNew) await site.run('setup');
   await site.calm();
