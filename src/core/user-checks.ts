@@ -9,6 +9,7 @@ export const userCheckNames = [
   'job',
   'nodes',
   'completion',
+  'errors',
   'accounting',
   'store',
   'database',

@@ -1,6 +1,7 @@
 // The health checks drain a faulty compute node and resume it after the repair, and leave other drains alone.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
+import {statusOf} from '../lab/support/cli.ts';
 import {asUser, nodes, outageSite} from './support/outage-site.ts';
 
 let site: Awaited<ReturnType<typeof outageSite>>;
@@ -51,13 +52,25 @@ it("a site's check that fails on all nodes drains only the allowed share, and is
   await until(drains).toBe('');
 });
 
-it('a node is drained while a prolog hangs, and resumed when it has finished', async () => {
+// Both faults take five minutes to count, so they share one test.
+it('a hung prolog drains its node, and a job that cannot report its end is named', async () => {
+  const id = await site.on(
+    'server1',
+    `${asUser} sbatch --parsable -w node002 --mem=10M -D /tmp -o /dev/null --wrap 'sleep 900'`,
+  );
+  await until(() => site.on('node002', 'pgrep -u nobody -c sleep || true')).toBe('1');
+  const block = `nft 'add table inet outage; add chain inet outage o { type filter hook output priority -10; }; add rule inet outage o tcp dport 6817 reject'`;
+  await site.inject(['node002'], block, 'nft delete table inet outage || true');
   await site.inject(['node001'], 'touch /run/hang-prolog', 'rm -f /run/hang-prolog');
-  const id = await submitOn('node001');
-  await expect.poll(drains, {timeout: 400_000, interval: 5000}).toMatch(/node001 .*the prolog of a job has run/);
-  await site.on('node001', 'rm /run/hang-prolog');
-  await until(drains).toBe('');
   await site.on('server1', `scancel ${id}`);
+  await submitOn('node001');
+  const findings = async () => (await statusOf(site.config)).status.findings.map(({what}) => what).join('\n');
+  const late = {timeout: 420_000, interval: 10_000};
+  await expect.poll(findings, late).toMatch(/the prolog of a job has run for more than 300 s": node001/);
+  await expect.poll(findings, late).toMatch(new RegExp(`job ${id} on node002 has been completing`));
+  await site.on('node001', 'rm /run/hang-prolog');
+  await site.on('node002', 'nft delete table inet outage');
+  await site.calm();
 });
 
 it("an operator's drain keeps its reason while a check fails, and stays afterwards", async () => {

@@ -2,7 +2,7 @@
 
 import {posix} from 'node:path';
 import {programText} from '../../assets.ts';
-import {controllersWith, slurmNodes} from '../../config/hosts.ts';
+import {controllersWith, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
 import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {homesDirectory, isSharedOnController} from '../../config/storage.ts';
@@ -80,6 +80,7 @@ function scriptData(config: ClusterConfig, controller: ControllerConfig): object
     peerNames: hostnames(peers),
     slurmBin: bin,
     slurmLogs: logs,
+    slurmCluster: slurmClusterName(config),
     glusterMount: controller.services.glusterfs ? config.storage.gluster.mount_point : '',
     writeErrorFile,
     homes: isSharedOnController(config, homes, controller.hostname) ? homes : '',
@@ -97,6 +98,7 @@ function checksOn(config: ClusterConfig, {hostname, services}: ControllerConfig)
     login: true,
     portal: services.web,
     slurm: true,
+    errors: true,
     job: hasNodes,
     nodes: hasNodes,
     completion: hasNodes,

@@ -137,6 +137,13 @@ export const knownCauses: readonly KnownCause[] = [
     fix: () => t('Run hpcha-tui start --phase 2, which sets the configured password again.'),
   },
   {
+    id: 'accounting-tables',
+    checks: ['accounting'],
+    pattern: /Table '\S+_job_table' (doesn't exist|is marked as crashed)/,
+    cause: () => t('slurmdbd cannot read its job tables'),
+    fix: () => t('Check the database with mariadb-check slurm_acct_db, and restore missing tables from a backup.'),
+  },
+  {
     id: 'database-connections',
     checks: ['accounting', 'database'],
     pattern: /Too many connections|max_user_connections/,
@@ -216,7 +223,7 @@ export const knownCauses: readonly KnownCause[] = [
   },
   {
     id: 'read-only',
-    checks: ['store'],
+    checks: ['store', 'errors'],
     pattern: /Read-only file system/,
     cause: () => t('the file system is read-only'),
     fix: () => t('Check the mount options, and the volume option features.read-only.'),
@@ -234,5 +241,14 @@ export const knownCauses: readonly KnownCause[] = [
     pattern: /\bPermission denied/,
     cause: () => t('a file or directory has the wrong permissions'),
     fix: () => t('Check the owner and mode of that path and of its parent directories.'),
+  },
+  {
+    id: 'portal-filtered',
+    checks: ['portal'],
+    pattern: /port 443 times out/,
+    cause: () => t('a firewall blocks HTTPS'),
+    fix: () => t('Allow TCP port 443 on the controllers.'),
+    // The kernel also drops connections that a hung nginx does not accept.
+    reportedAs: ['WebProxySilent'],
   },
 ];

@@ -31,6 +31,7 @@ export const checkMeanings: Readonly<Record<UserCheckName, CheckMeaning>> = {
     services: ['slurm'],
     activities: [],
   },
+  errors: {effect: () => t('Slurm has failed a request'), level: 'warning', services: ['slurm'], activities: []},
   accounting: {
     effect: () => t('Accounting queries fail'),
     level: 'warning',

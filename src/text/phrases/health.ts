@@ -25,6 +25,12 @@ export const healthPhrases = definePhrases(() => ({
     '해당 호스트의 masterauth를 마스터의 requirepass와 같게 설정하십시오.',
   'a PAM module is missing': 'PAM 모듈이 없음',
   'Install it, or remove that line.': '모듈을 설치하거나 해당 줄을 삭제하십시오.',
+  'Slurm has failed a request': 'Slurm이 요청 처리에 실패함',
+  'slurmdbd cannot read its job tables': 'slurmdbd가 작업 테이블을 읽지 못함',
+  'Check the database with mariadb-check slurm_acct_db, and restore missing tables from a backup.':
+    'mariadb-check slurm_acct_db로 데이터베이스를 점검하고, 없는 테이블은 백업에서 복원하십시오.',
+  'a firewall blocks HTTPS': '방화벽이 HTTPS를 차단함',
+  'Allow TCP port 443 on the controllers.': '컨트롤러에서 TCP 443 포트를 허용하십시오.',
   'a host name does not resolve': '호스트 이름을 확인할 수 없음',
   'Check /etc/hosts and /etc/nsswitch.conf there.': '해당 호스트의 /etc/hosts와 /etc/nsswitch.conf를 확인하십시오.',
   'the network drops large packets': '네트워크가 큰 패킷을 버림',

@@ -303,4 +303,84 @@ export const furtherOutages = [
     suffers: `for host in server1 server2 server3; do ${redis} -h $host set outage 1 ex 5; done | grep NOREPLICAS`,
     says: /master rejects the password of the replica/,
   },
+  {
+    name: 'slurmctld has no room for job scripts',
+    source: 'ArjunaCluster/ArjunaUsers #217',
+    hosts: controllers,
+    fault: `if ps -C slurmctld >/dev/null; then
+      state=$(sed -n 's/^StateSaveLocation=//p' /etc/slurm/slurm.conf | tr -d '"')
+      for n in 0 1 2 3 4 5 6 7 8 9; do
+        [ -d $state/hash.$n ] || install -d -o slurm -g slurm -m 700 $state/hash.$n
+        mount -t tmpfs -o size=4k,nr_inodes=1,mode=700,uid=$(id -u slurm) outage-state $state/hash.$n
+      done; fi`,
+    undo: `awk '$1 == "outage-state" {print $2}' /proc/mounts | xargs -r umount -l; scancel -n outage || true`,
+    suffers: `! ${asUser} sbatch -J outage -D /tmp -o /dev/null --mem=10M -t 1 --wrap true`,
+    says: /no space left.*hpcha-slurm/,
+  },
+  {
+    name: 'the job table of the accounting is missing',
+    source: 'giovtorres/slurm-docker-cluster #9',
+    hosts: ['server1'],
+    fault: `table=$(sed -n 's/^ClusterName=//p' /etc/slurm/slurm.conf | tr -d '"' | tr A-Z a-z)_job_table
+      mariadb slurm_acct_db -e "RENAME TABLE \\\`$table\\\` TO outage_saved"`,
+    undo: `table=$(sed -n 's/^ClusterName=//p' /etc/slurm/slurm.conf | tr -d '"' | tr A-Z a-z)_job_table
+      if mariadb -N slurm_acct_db -e "SHOW TABLES LIKE 'outage_saved'" | grep -q .; then
+        mariadb slurm_acct_db -e "DROP TABLE IF EXISTS \\\`$table\\\`; RENAME TABLE outage_saved TO \\\`$table\\\`"; fi`,
+    suffers: `! ${asUser} sacct -n 2>/run/outage-sacct || grep -i error /run/outage-sacct || ! mariadb -N slurm_acct_db -e 'SHOW TABLES' | grep '_job_table$'`,
+    says: /cannot read its job tables/,
+  },
+  {
+    name: 'a nologin file was left behind',
+    source: 'lanlin/notes #91; robertdebock/docker-ubuntu-systemd #2',
+    hosts: controllers,
+    fault: 'echo "Not ready for logins." >/run/nologin',
+    undo: 'rm -f /run/nologin',
+    suffers: `test -e /run/nologin && grep '^account.*pam_nologin' /etc/pam.d/sshd`,
+    says: /logins are disabled/,
+  },
+  {
+    name: '/dev/shm of a node is full',
+    source: 'GlobalArrays/ga #160',
+    hosts: ['node001'],
+    fault: 'mount -t tmpfs -o size=64k,mode=1777 outage-shm /dev/shm && head -c 65536 /dev/zero >/dev/shm/leftover',
+    undo: `if grep -q '^outage-shm ' /proc/mounts; then umount -l /dev/shm; fi; rm -f /dev/shm/outage`,
+    suffers: `! ${asUser} dd if=/dev/zero of=/dev/shm/outage bs=4k count=1`,
+    says: /\/dev\/shm is full.*node001/,
+  },
+  {
+    name: 'the database servers are synced but refuse queries',
+    source: 'mariadb-corporation/galera #680 (symptom)',
+    hosts: controllers,
+    fault: 'mariadb -e "SET GLOBAL wsrep_reject_queries = ALL"',
+    undo: 'mariadb -e "SET GLOBAL wsrep_reject_queries = NONE"',
+    suffers: `! timeout 5 mariadb -e 'SELECT COUNT(*) FROM slurm_acct_db.cluster_table'`,
+    says: /wsrep_reject_queries=ALL/,
+  },
+  {
+    name: 'the firewall of the storage servers keeps the nodes from the bricks',
+    source: 'gluster/glusterfs #4330',
+    hosts: controllers,
+    fault: `net=NET; nft "add table inet outage; add chain inet outage i { type filter hook input priority -10; }; add rule inet outage i ip saddr { $net.201, $net.202 } tcp dport 49152-60999 reject with tcp reset"`,
+    undo: 'nft delete table inet outage 2>/dev/null || true; scancel -n outage || true; sleep 5',
+    suffers: `! ${asUser} srun -J outage -w node001 -D /tmp -o /dev/null --mem=10M -t 1 sh -c 'grep -q " /mnt/glusterfs fuse.glusterfs " /proc/mounts && stat -f /mnt/glusterfs'`,
+    says: /no brick is reachable from this node/,
+  },
+  {
+    name: 'users cannot enter the top directory of the volume',
+    source: 'gluster/glusterfs #77, #4266',
+    hosts: ['server1'],
+    fault: '[ -e /run/outage-mode ] || stat -c %a /mnt/glusterfs >/run/outage-mode; chmod 700 /mnt/glusterfs',
+    undo: 'if [ -e /run/outage-mode ]; then chmod $(cat /run/outage-mode) /mnt/glusterfs && rm /run/outage-mode; fi',
+    suffers: `! ${asUser} ls /mnt/glusterfs`,
+    says: /wrong permissions.*glusterfs/,
+  },
+  {
+    name: 'a firewall drops HTTPS from other machines',
+    source: 'trailofbits/algo #14502',
+    hosts: controllers,
+    fault: drop('iifname != "lo" tcp dport 443').fault,
+    undo: 'nft delete table inet outage 2>/dev/null || true',
+    suffers: '! timeout 2 bash -c "</dev/tcp/server2/443"',
+    says: /firewall blocks HTTPS/,
+  },
 ];
