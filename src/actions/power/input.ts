@@ -22,7 +22,7 @@ export type PowerInput = {
 export function readPowerInput({state, hosts, all, force, part}: ActionInput, config: ClusterConfig): PowerInput {
   const isWholeSite = all === true;
   if (isWholeSite === (typeof hosts === 'string'))
-    throw inputError('power', t('give either host names or --all'), `hpcha-tui power ${String(state)} node[001-008]`);
+    throw inputError('power', t('give either host names or --all'), `hpcha-tui power ${String(state)} 'node[001-008]'`);
   if (isWholeSite && force === true)
     throw inputError('power', t('--force needs host names, because it would cut the power of running controllers'));
   return {

@@ -15,6 +15,7 @@ import {hostSetupMessages} from '../findings/host-setup.ts';
 import {keepalivedMessages} from '../findings/keepalived.ts';
 import {lifecycleMessages} from '../findings/lifecycle.ts';
 import {maintenanceMessages} from '../findings/maintenance.ts';
+import {powerMessages} from '../findings/power.ts';
 import {redisMessages} from '../findings/redis.ts';
 import {redisOperationMessages} from '../findings/redis-operations.ts';
 import {runMessages} from '../findings/runs.ts';
@@ -50,6 +51,7 @@ export const chapters: readonly Chapter[] = [
   {title: {en: 'Setup of hosts and packages', ko: '호스트와 패키지 설치'}, messages: hostSetupMessages},
   {title: {en: 'Maintenance', ko: '유지보수'}, messages: maintenanceMessages},
   {title: {en: 'Node changes and upgrades', ko: '노드 변경과 업그레이드'}, messages: lifecycleMessages},
+  {title: {en: 'Power control', ko: '전원 제어'}, messages: powerMessages},
   {title: {en: 'Adoption', ko: '기존 클러스터 인수'}, messages: adoptMessages},
   {title: {en: 'Backup and restore', ko: '백업과 복원'}, messages: backupMessages},
   {title: {en: 'Runs', ko: '실행'}, messages: runMessages},
