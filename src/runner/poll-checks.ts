@@ -1,6 +1,7 @@
 // Evaluates a step's checks, either once or repeatedly until they pass or time out. The last observation goes into the
 // run log.
 
+import {describeArgv} from '../core/argv.ts';
 import type {Check, CheckResult} from '../core/check.ts';
 import {toHpchaError} from '../core/error.ts';
 import {concat, firstLine, joinTexts, type Text} from '../core/message.ts';
@@ -119,7 +120,10 @@ async function evaluateCheck(
 }
 
 function checkText(check: Check): string {
-  const args = Object.values(check.args)
+  const [program, ...words] = Array.isArray(check.args['argv']) ? check.args['argv'] : [];
+  const args = Object.values(
+    program === undefined ? check.args : {...check.args, argv: describeArgv([program, ...words])},
+  )
     .map((value) => (Array.isArray(value) && value.length > 20 ? abbreviateList(value, 5) : String(value)))
     .join(' ');
   const name = args === '' ? check.name : `${check.name} ${args}`;
