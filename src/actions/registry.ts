@@ -78,8 +78,8 @@ export type Planner = {
   needsResticListing?(input: ActionInput): boolean;
   /** The hosts whose power state the plan needs, given the readings of its probes. */
   needsPowerOf?(context: Omit<ActionContext<ActionInput>, 'overrides'>): readonly HostName[];
-  /** The command whose lines the plan needs counted as `power.jobs`, given the power states. */
-  needsJobCount?(context: Omit<ActionContext<ActionInput>, 'overrides'>): JobQuery | undefined;
+  /** The commands whose distinct lines the plan needs counted as `power.jobs`, given the power states. */
+  needsJobCount?(context: Omit<ActionContext<ActionInput>, 'overrides'>): readonly JobQuery[];
   /** Throws an HpchaError with the code `usage` for invalid input. */
   plan(context: ActionContext<ActionInput>): PlanResult;
 };

@@ -1,7 +1,6 @@
 // `power on` and `power off`. `power on --all` powers on the controllers, starts the services, and powers on the nodes.
 
 import {hostnames} from '../actions/hostnames.ts';
-import {allHosts} from '../config/hosts.ts';
 import type {ActionInput} from '../core/action-form.ts';
 import {translate} from '../core/message.ts';
 import {planHash} from '../core/plan-hash.ts';
@@ -45,12 +44,12 @@ async function startSite(session: Session, invocation: Invocation): Promise<numb
     rolling: true,
     ...(!isLast && {prelude: true}),
   });
-  const hasNodes = allHosts(config).length > config.nodes.controllers.length;
   const controllers = part('power', {...request.input, part: 'controllers'}, false);
   // The nodes are still off, so they are left out, and so is phase 7, which would run a job.
-  const services = part('phases', {from: 1, to: 6, nodes: hostnames(config.nodes.controllers).join(',')}, !hasNodes);
-  const nodes = part('power', {...request.input, part: 'nodes'}, true);
-  for (const next of [controllers, services, ...(hasNodes ? [nodes] : [])]) {
+  const services = part('phases', {from: 1, to: 6, nodes: hostnames(config.nodes.controllers).join(',')}, false);
+  // This part has all hosts, because a controller that runs jobs must be resumed too.
+  const nodes = part('power', request.input, true);
+  for (const next of [controllers, services, nodes]) {
     if (next === services) await awaitStablePlan(session, next);
     if (session.io.signal.aborted) return 130;
     const exitCode = await planInSession(session, next, runPlan);

@@ -114,11 +114,8 @@ async function collectWithPower(request: ActionRequest, deps: PlanActionDeps, si
   const hosts = needsPowerOf?.({snapshot, config, input}) ?? [];
   if (hosts.length === 0) return snapshot;
   const power = await readPower(hosts, deps, signal);
-  const query = needsJobCount?.({snapshot: {...snapshot, power}, config, input});
-  return {
-    ...snapshot,
-    power: query === undefined ? power : {...power, jobs: await countJobs(query, transport, signal)},
-  };
+  const queries = needsJobCount?.({snapshot: {...snapshot, power}, config, input}) ?? [];
+  return {...snapshot, power: {...power, jobs: await countJobs(queries, transport, signal)}};
 }
 
 async function collectSnapshot(

@@ -15,7 +15,7 @@ import {isLocalAddress} from '../transport/local-link.ts';
 
 type Deps = {readonly config: ClusterConfig; readonly transport: Transport};
 
-const squeueTimeoutMs = 20_000;
+const jobQueryTimeoutMs = 20_000;
 
 /** Never rejects. A BMC or a host that does not respond is part of the result. */
 export async function readPower(
@@ -59,15 +59,18 @@ async function trySsh({host, reader}: HostConnection, signal: AbortSignal): Prom
 }
 
 export async function countJobs(
-  {on, argv}: JobQuery,
+  queries: readonly JobQuery[],
   transport: Transport,
   signal: AbortSignal,
 ): Promise<NonNullable<PowerFacts['jobs']>> {
   try {
-    const output = await transport.connection(on).inspector.inspect(argv, {timeoutMs: squeueTimeoutMs}, signal);
-    if (output.exitCode !== 0) return {why: commandFailed(on, argv, output).what};
-    return {count: output.stdout.split('\n').filter(Boolean).length};
+    const jobs = await mapConcurrently(queries, async ({on, argv}) => {
+      const output = await transport.connection(on).inspector.inspect(argv, {timeoutMs: jobQueryTimeoutMs}, signal);
+      if (output.exitCode !== 0) throw commandFailed(on, argv, output);
+      return output.stdout.split('\n').filter(Boolean);
+    });
+    return {count: new Set(jobs.flat()).size};
   } catch (thrown) {
-    return {why: toHpchaError(thrown, on).what};
+    return {why: toHpchaError(thrown, 'jobs').text};
   }
 }

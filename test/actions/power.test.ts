@@ -46,6 +46,14 @@ describe('power off', () => {
     expect([plan.danger, plan.steps[1].title]).toEqual(['destructive', 'requeue or cancel the jobs on node001']);
   });
 
+  it('asks the nodes for their jobs while Slurm is stopped, and refuses only if they have some', () => {
+    const base = bareSnapshot(config);
+    const snapshot = {...base, power: {hosts: {node001: states.up}}};
+    expect(plannerOf('power').needsJobCount({config, snapshot, input: offNode})).toMatchObject([{on: 'node001'}]);
+    expect(stagesOf(ask(offNode, {}, {base}))).toEqual(['power-shutdown', 'power-halt']);
+    expect(codesOf(ask(offNode, {}, {base, jobs: {count: 1}}))).toEqual(['PowerJobsWithoutSlurm']);
+  });
+
   it('never cuts the power of a hung host without --force', () => {
     expect(codesOf(ask(offNode, {node001: 'hung'}))).toEqual(['PowerNoShutdown']);
     expect(codesOf(ask(offAll, {node001: 'hung'}))).toEqual(['PowerNoShutdown']);

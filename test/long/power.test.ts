@@ -1,4 +1,5 @@
 // Power control with simulated BMCs: IPMI for server1 and server2, Redfish for server3, and a fence agent for the node.
+// server3 also runs jobs.
 
 import {execa} from 'execa';
 import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
@@ -41,7 +42,11 @@ beforeAll(async () => {
     {hosts: 'server3', ...bmcs.server3.entry},
     {hosts: 'node001', ...bmcs.node001.entry, protocol: 'agent', agent: 'fence_ipmilan', options},
   ];
-  site.edit((file) => file.set('power', file.createNode(power)));
+  site.edit((file) => {
+    file.set('power', file.createNode(power));
+    const alsoComputes = {hostname: 'server3', ip_address: `${site.net}.103`, cpus: 1, memory: 500, weight: 100};
+    if (site.isNew) file.addIn(['nodes', 'compute_nodes'], file.createNode(alsoComputes));
+  });
   if (site.isNew) await site.run('setup');
 });
 
@@ -73,8 +78,8 @@ it('has a Redfish mock that redfishtool can read and switch', async () => {
 });
 
 it('refuses a node with jobs, and on request requeues its batch job and cancels one that cannot be requeued', async () => {
-  await slurm('sbatch -J again --mem 10 -o /dev/null --wrap "sleep 900"');
-  await slurm('sbatch -J once --mem 10 --no-requeue -o /dev/null --wrap "sleep 900"');
+  await slurm('sbatch -J again -w node001 --mem 10 -o /dev/null --wrap "sleep 900"');
+  await slurm('sbatch -J once -w node001 --mem 10 --no-requeue -o /dev/null --wrap "sleep 900"');
   const jobs = () => slurm('squeue -h -n again,once -S j -o "%j %T"');
   await expect.poll(jobs, soon).toBe('again RUNNING\nonce RUNNING');
   expect(await refusal('power off node001')).toEqual(['PowerJobsRunning']);
@@ -136,10 +141,14 @@ it('takes the whole site down and up with one command each, and keeps the queue'
   await expect.poll(() => slurm('squeue -h -n running -o %T'), soon).toBe('RUNNING');
   const queue = () => slurm('squeue -h -S i -o "%i %j"');
   const before = await queue();
+  await site.run('stop --service slurm');
+  expect(await refusal('power off --all')).toEqual(['PowerJobsWithoutSlurm']);
+  await site.run('start --phase 4');
   await site.run('power off --all --override PowerJobsRunning');
   expect((await site.lab.status()).filter(({power}) => power === 'on')).toEqual([]);
   await site.run('power on --all');
   expect(await queue()).toBe(before);
+  expect(await slurm('sinfo -h -R')).toBe('');
   await site.calm();
   await slurm('scancel -n running; scontrol release jobname=kept');
   await expect.poll(queue, {...soon, timeout: 300_000}).toBe('');

@@ -18,23 +18,18 @@ export type PowerInput = {
   readonly force: boolean;
 };
 
-/** `power on --all` takes several runs, and `part` selects the hosts of one of them. */
+/** `power on --all` takes several runs, and `part` limits the first one to the controllers. */
 export function readPowerInput({state, hosts, all, force, part}: ActionInput, config: ClusterConfig): PowerInput {
   const isWholeSite = all === true;
   if (isWholeSite === (typeof hosts === 'string'))
     throw inputError('power', t('give either host names or --all'), `hpcha-tui power ${String(state)} 'node[001-008]'`);
   if (isWholeSite && force === true)
     throw inputError('power', t('--force needs host names, because it would cut the power of running controllers'));
+  const siteHosts = part === 'controllers' ? config.nodes.controllers : allHosts(config);
   return {
     state: state === 'on' ? 'on' : 'off',
-    hosts: isWholeSite ? hostsOfPart(config, part) : [...new Set(knownHosts(config, String(hosts), 'power'))],
+    hosts: isWholeSite ? hostnames(siteHosts) : [...new Set(knownHosts(config, String(hosts), 'power'))],
     isWholeSite,
     force: force === true,
   };
-}
-
-function hostsOfPart(config: ClusterConfig, part: unknown): readonly HostName[] {
-  const controllers = hostnames(config.nodes.controllers);
-  if (part === 'controllers') return controllers;
-  return hostnames(allHosts(config)).filter((host) => part !== 'nodes' || !controllers.includes(host));
 }

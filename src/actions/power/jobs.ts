@@ -40,22 +40,26 @@ function nodesToEmpty(context: Context): readonly HostName[] {
   return input.state === 'off' ? slurmNodesAmong(context, input.hosts).filter(mayRun) : [];
 }
 
-export function jobQuery(context: Context): JobQuery | undefined {
+/** Without an active slurmctld, as after `stop`, each node is asked for its job steps instead. */
+export function jobQueries(context: Context): readonly JobQuery[] {
   const {snapshot, config} = context;
   const nodes = nodesToEmpty(context);
   const on = slurmControl(snapshot, config).inControl;
-  if (on === undefined || nodes.length === 0) return undefined;
+  if (on === undefined || nodes.length === 0)
+    return nodes.map((node) => ({on: node, argv: shellProgram('slurm/job-steps')}));
   const squeue = `${slurmPaths(config).bin}squeue`;
-  return {on, argv: [squeue, '--all', '--noheader', `--nodelist=${compressHostlist(nodes)}`, '--format=%i']};
+  return [{on, argv: [squeue, '--all', '--noheader', `--nodelist=${compressHostlist(nodes)}`, '--format=%i']}];
 }
 
 export function jobBlockers(context: Context): readonly Finding[] {
+  const {snapshot, config} = context;
   const nodes = compressHostlist(nodesToEmpty(context));
-  const {jobs = {why: t('no active slurmctld was found')}} = context.snapshot.power ?? {};
+  const jobs = snapshot.power?.jobs ?? {why: t('it was not queried')};
   const base = {level: 'critical', where: 'cluster', service: 'slurm', overridable: true} as const;
-  if (nodes === '') return [];
+  if (nodes === '' || ('count' in jobs && jobs.count === 0)) return [];
   if ('why' in jobs) return [{...base, code: 'PowerJobsUnknown', params: {nodes, why: jobs.why}}];
-  return jobs.count === 0 ? [] : [{...base, code: 'PowerJobsRunning', params: {nodes, count: jobs.count}}];
+  const code = slurmControl(snapshot, config).inControl === undefined ? 'PowerJobsWithoutSlurm' : 'PowerJobsRunning';
+  return [{...base, code, params: {nodes, count: jobs.count}}];
 }
 
 /** A job can start between the plan and the drain, so the nodes are checked again afterwards. */

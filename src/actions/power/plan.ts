@@ -6,7 +6,7 @@ import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import type {Planner} from '../registry.ts';
 import {type PowerInput, readPowerInput} from './input.ts';
-import {jobQuery} from './jobs.ts';
+import {jobQueries} from './jobs.ts';
 import {planPowerOff} from './power-off.ts';
 import {planPowerOn} from './power-on.ts';
 
@@ -20,7 +20,7 @@ export const powerPlanner: Planner = {
   needsPowerOf: (context) => [
     ...new Set([...parsed(context).input.hosts, ...hostnames(context.config.nodes.controllers)]),
   ],
-  needsJobCount: (context) => jobQuery(parsed(context)),
+  needsJobCount: (context) => jobQueries(parsed(context)),
   plan(given) {
     const context = parsed(given);
     return context.input.state === 'on' ? planPowerOn(context) : planPowerOff(context);

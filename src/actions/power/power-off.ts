@@ -38,7 +38,7 @@ export function planPowerOff(context: Context): PlanResult {
   const off = controllers.filter((host) => isConfirmedOff(context, host));
   const plan: Plan = {
     action: 'power',
-    ...describe(context, accepted.length > 0),
+    ...describe(context, accepted),
     ...inSequence(emptyNodes(context), input.force ? switchPower('off', selected) : shutDown(snapshot, selected)),
     notes: [
       ...accepted.map((finding): Finding => ({...finding, level: 'warning'})),
@@ -69,18 +69,20 @@ function planNodesAndServices(
   return {kind: 'plan', plan: {...whole, ...fragments, without: off, continues: true, decidedBy: stop.plan.decidedBy}};
 }
 
-function describe({config, input}: Context, isForced: boolean): Pick<Plan, 'title' | 'danger' | 'target' | 'mayLose'> {
+function describe(
+  {config, input}: Context,
+  accepted: readonly Finding[],
+): Pick<Plan, 'title' | 'danger' | 'target' | 'mayLose'> {
   const cluster = config.cluster.name;
   const hosts = compressHostlist(input.hosts);
   const dangerous = {danger: 'destructive', target: cluster} as const;
-  const jobs: Text = t('Running jobs are requeued, or cancelled if they cannot be requeued. Pending jobs stay queued.');
   if (input.force)
     return {
       ...dangerous,
       title: t('cut the power of {hosts}', {hosts}),
       mayLose: t('Data that these hosts have not yet written to disk, and the work of their jobs.'),
     };
-  const mayLose = isForced ? jobs : t('Nothing. No job is running, and pending jobs stay queued.');
+  const mayLose = shutdownLoss(accepted);
   if (input.isWholeSite)
     return {
       ...dangerous,
@@ -88,6 +90,13 @@ function describe({config, input}: Context, isForced: boolean): Pick<Plan, 'titl
       mayLose,
     };
   return {danger: 'disruptive', target: hosts, title: t('shut down {hosts}', {hosts}), mayLose};
+}
+
+function shutdownLoss(accepted: readonly Finding[]): Text {
+  if (accepted.some(({code}) => code === 'PowerJobsRunning'))
+    return t('Running jobs are requeued, or cancelled if they cannot be requeued. Pending jobs stay queued.');
+  if (accepted.some(({service}) => service === 'slurm')) return t('The work of any running jobs.');
+  return t('Nothing. No job is running, and pending jobs stay queued.');
 }
 
 /** A shutdown needs ssh, and cutting the power needs the BMC. */

@@ -24,6 +24,10 @@ export const overrides: Readonly<Record<string, Override>> = {
       ko: '배치 작업은 처음부터 다시 실행됩니다. 다시 큐에 넣을 수 없는 작업은 취소됩니다.',
     },
   },
+  PowerJobsWithoutSlurm: {
+    scope: 'cluster',
+    risk: {en: 'The jobs are killed.', ko: '작업이 강제 종료됩니다.'},
+  },
   PowerJobsUnknown: {
     scope: 'cluster',
     risk: {en: 'Any jobs on those nodes are killed.', ko: '해당 노드의 작업이 모두 강제 종료됩니다.'},

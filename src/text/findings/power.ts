@@ -48,14 +48,24 @@ export const powerMessages = defineMessages({
       '노드를 드레인하고 기다리거나, --override PowerJobsRunning으로 배치 작업은 다시 큐에 넣고 나머지는 취소하십시오.',
     ],
   }),
+  PowerJobsWithoutSlurm: refusal({
+    en: [
+      'Jobs are running on {nodes} ({count} in total), and no slurmctld is active that could requeue them.',
+      'Start Slurm, or use --override PowerJobsWithoutSlurm to kill them.',
+    ],
+    ko: [
+      '{nodes}에서 작업이 실행 중이며(총 {count}개), 이를 다시 큐에 넣을 활성 slurmctld가 없습니다.',
+      'Slurm을 시작하거나, --override PowerJobsWithoutSlurm으로 작업을 강제 종료하십시오.',
+    ],
+  }),
   PowerJobsUnknown: refusal({
     en: [
       'It is unknown whether jobs are running on {nodes} ({why}).',
-      'Start Slurm, or use --override PowerJobsUnknown.',
+      'Remove the cause, or use --override PowerJobsUnknown.',
     ],
     ko: [
       '{nodes}에서 작업이 실행 중인지 알 수 없습니다({why}).',
-      'Slurm을 시작하거나 --override PowerJobsUnknown을 사용하십시오.',
+      '원인을 해결하거나 --override PowerJobsUnknown을 사용하십시오.',
     ],
   }),
   PowerNodesNotResumed: notice({

@@ -31,7 +31,7 @@ export const powerPhrases = definePhrases(() => ({
   'give either host names or --all': '호스트 이름과 --all 중 하나만 지정하십시오',
   '--force needs host names, because it would cut the power of running controllers':
     '실행 중인 컨트롤러의 전원까지 차단하게 되므로 --force에는 호스트 이름이 필요합니다',
-  'no active slurmctld was found': '활성 slurmctld를 찾지 못함',
+  'The work of any running jobs.': '실행 중인 작업의 진행 내용.',
   'requeue or cancel the jobs on {nodes}': '{nodes}의 작업을 다시 큐에 넣거나 취소',
   'drain the nodes': '노드 드레인',
   'resume {nodes} if power off has drained them': 'power off가 드레인한 {nodes} 재개',
