@@ -2,7 +2,7 @@
 
 import type {Finding} from '../../core/finding.ts';
 import type {FindingLevel} from '../../core/level.ts';
-import {type HostPower, hasWrongBmc} from '../../core/power.ts';
+import {type HostPower, hasWrongBmc, respondsToSsh} from '../../core/power.ts';
 import type {HostName} from '../../core/service.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
@@ -11,6 +11,10 @@ import {t} from '../../text/phrases.ts';
 export function powerOf({power}: Snapshot, host: HostName): HostPower {
   const why = t('it was not queried');
   return power?.hosts[host] ?? {bmc: {state: 'unknown', why}, sshError: {code: 'unreachable', what: why}};
+}
+
+export function isKnownToRun(power: HostPower): boolean {
+  return power.bmc.state === 'on' || respondsToSsh(power);
 }
 
 export function hasUsableBmc(power: HostPower): boolean {

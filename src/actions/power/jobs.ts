@@ -3,7 +3,7 @@
 import {slurmNodes} from '../../config/hosts.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
-import {poweredOffReason, respondsToSsh} from '../../core/power.ts';
+import {poweredOffReason} from '../../core/power.ts';
 import type {HostName} from '../../core/service.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import {t} from '../../text/phrases.ts';
@@ -14,7 +14,7 @@ import {type HostStep, noStages, type PlanFragment, stageFragment} from '../plan
 import {slurmControl} from '../slurm/control.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
-import {powerOf} from './host-power.ts';
+import {isKnownToRun, powerOf} from './host-power.ts';
 import type {PowerInput} from './input.ts';
 
 /** A command that prints one line per job. */
@@ -33,11 +33,8 @@ export function slurmNodesAmong({config}: Context, hosts: readonly HostName[]): 
 /** The selected nodes that may be running a job. */
 function nodesToEmpty(context: Context): readonly HostName[] {
   const {snapshot, input} = context;
-  const mayRun = (host: HostName): boolean => {
-    const power = powerOf(snapshot, host);
-    return power.bmc.state === 'on' || respondsToSsh(power);
-  };
-  return input.state === 'off' ? slurmNodesAmong(context, input.hosts).filter(mayRun) : [];
+  const isOn = (host: HostName): boolean => isKnownToRun(powerOf(snapshot, host));
+  return input.state === 'off' ? slurmNodesAmong(context, input.hosts).filter(isOn) : [];
 }
 
 /** Without an active slurmctld, as after `stop`, each node is asked for its job steps instead. */

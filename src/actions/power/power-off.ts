@@ -6,7 +6,7 @@ import {presenceFromPeers} from '../../cluster/presence.ts';
 import {applyOverrides, type Finding, sortFindings} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
-import {isPoweredOff, respondsToSsh} from '../../core/power.ts';
+import {isPoweredOff} from '../../core/power.ts';
 import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
@@ -17,7 +17,7 @@ import {hostnames} from '../hostnames.ts';
 import {inputError} from '../input-validation.ts';
 import {inSequence} from '../plan-fragment.ts';
 import {planStop} from '../stop.ts';
-import {powerOf, unusableBmcFindings} from './host-power.ts';
+import {isKnownToRun, powerOf, unusableBmcFindings} from './host-power.ts';
 import type {PowerInput} from './input.ts';
 import {emptyNodes, jobBlockers} from './jobs.ts';
 import {shutDown, switchPower} from './steps.ts';
@@ -109,9 +109,8 @@ function accessBlockers({snapshot, input}: Context, hosts: readonly HostName[]):
   }
   return hosts.flatMap((host): readonly Finding[] => {
     const power = powerOf(snapshot, host);
-    const isKnownToRun = power.bmc.state === 'on' || respondsToSsh(power);
     // A dead node whose BMC is dead too must not prevent the shutdown of the site.
-    if (power.sshError === null || (input.isWholeSite && !isKnownToRun)) return [];
+    if (power.sshError === null || (input.isWholeSite && !isKnownToRun(power))) return [];
     return [
       {code: 'PowerNoShutdown', level: 'critical', where: host, service: 'host', params: {why: power.sshError.what}},
     ];

@@ -5,7 +5,7 @@ import type {IncomingMessage} from 'node:http';
 import type {BmcSettings} from '../../config/power.ts';
 import {type HpchaError, isHpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
-import {abortError} from '../errors.ts';
+import {abortError, messageOf} from '../errors.ts';
 import {bmcError, bmcTimeout, bmcTimeoutMs, quoteOutput} from './bmc.ts';
 
 const maxResponseBytes = 1024 * 1024;
@@ -86,7 +86,7 @@ async function readBody(host: string, response: IncomingMessage): Promise<string
 
 function describeFailure(host: string, thrown: unknown): HpchaError {
   if (thrown instanceof SyntaxError) return bmcError(host, 'parse', t('the response is not JSON'));
-  const message = quoteOutput(thrown instanceof Error ? thrown.message : String(thrown));
+  const message = quoteOutput(messageOf(thrown));
   if (!/certificate/i.test(message)) return bmcError(host, 'unreachable', message);
   // Node appends advice about its own command line.
   const hint = t('set ca_file in the power section, or verify_certificate: false');

@@ -1,6 +1,7 @@
 // Controls a BMC over Redfish: finds its computer system, reads PowerState, and posts the reset action.
 
 import type {BmcSettings} from '../../config/power.ts';
+import {isRecord} from '../../core/json.ts';
 import {t} from '../../text/phrases.ts';
 import {type Bmc, bmcError} from './bmc.ts';
 import {redfishRequest} from './redfish-request.ts';
@@ -44,8 +45,5 @@ async function systemPath(settings: BmcSettings, signal: AbortSignal): Promise<s
 }
 
 function field(document: unknown, ...path: readonly string[]): unknown {
-  return path.reduce<unknown>(
-    (value, key) => (typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined),
-    document,
-  );
+  return path.reduce<unknown>((value, key) => (isRecord(value) ? value[key] : undefined), document);
 }
