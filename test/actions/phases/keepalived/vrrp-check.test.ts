@@ -45,6 +45,7 @@ async function run(
   name: string,
   database: string | null,
   answer = database === null ? 'exit 1' : `printf '${database}'`,
+  env = {},
 ): Promise<{readonly exit: number | null; readonly said: string}> {
   const address = peer.address();
   const port = typeof address === 'object' && address !== null ? address.port : 0;
@@ -64,7 +65,7 @@ async function run(
   writeFileSync(join(directory, 'mariadb'), `#!/bin/sh\n${answer}\n`);
   chmodSync(join(directory, 'mariadb'), 0o755);
   const child = spawn('/usr/bin/bash', [join(directory, 'vrrp-check'), name, '127.0.0.1'], {
-    env: {PATH: `${directory}:${onlyThese()}`},
+    env: {PATH: `${directory}:${onlyThese()}`, ...env},
     timeout: 10_000,
   });
   const exit = await new Promise<number | null>((resolve) => child.on('close', resolve));
@@ -99,6 +100,11 @@ test.each([
   ['is outside the primary component', rows(4, 'non-Primary')],
 ])('a database that %s releases the VIP while a peer is in service', async (_word, database) => {
   expect(await check(database)).toEqual({exit: 1, result: 'fail'});
+});
+
+test('a good response passes although bash fails to wait for the finished process, as 5.2 sometimes does', async () => {
+  const {exit, said} = await run('galera', rows(4, 'Primary'), undefined, {'BASH_FUNC_wait%%': '() { return 255; }'});
+  expect({exit, said}).toMatchObject({exit: 0, said: expect.stringMatching(/^ok/)});
 });
 
 test('a database that hangs in the middle of its answer is given up', async () => {
