@@ -18,9 +18,9 @@ import type {ExecuteDeps} from '../../src/runner/execute-plan.ts';
 import {executePlan} from '../../src/runner/execute-plan.ts';
 import {openJournal} from '../../src/runner/record/journal.ts';
 import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
-import {readActiveJobs} from '../../src/web/jobs/active-jobs.ts';
-import {makeMark} from '../../src/web/jobs/marked-rows.ts';
 import {type ListDeps, listJobs} from '../../src/web/jobs/query-jobs.ts';
+import {readActiveJobs} from '../../src/workload/active-jobs.ts';
+import {makeMark} from '../../src/workload/marked-rows.ts';
 import {bareSnapshot, configOf, planOf} from '../../test/actions/support/cluster.ts';
 
 type Work = () => unknown;

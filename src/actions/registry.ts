@@ -17,6 +17,7 @@ import {planClusterBackup} from './archive/backup.ts';
 import {planRestoreFromSnapshot, refersToSnapshot} from './archive/restore.ts';
 import {planClusterRestore} from './archive/restore-cluster.ts';
 import {drillNeeds, planDrill} from './drill.ts';
+import {planExec, readExec} from './exec.ts';
 import {planHeal} from './glusterfs/heal-gluster.ts';
 import {planReplaceBrick} from './glusterfs/replace-brick.ts';
 import {planSettleEntry} from './glusterfs/settle-entry.ts';
@@ -52,7 +53,7 @@ import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
 import {planRotate, readRotate, rotateNeeds} from './rotate/plan.ts';
 import {planSetup, setupNeeds} from './setup.ts';
 import {slurmCommandNeeds} from './slurm/command-plan.ts';
-import {planJob, readJobInput} from './slurm/jobs.ts';
+import {planJobs, readJobsInput} from './slurm/jobs.ts';
 import {planAcknowledgeLostJobs} from './slurm/lease/acknowledge-lost-jobs.ts';
 import {planRestoreState} from './slurm/lease/restore-state.ts';
 import {planMoveState} from './slurm/move-state-directory.ts';
@@ -108,6 +109,7 @@ const planners: Readonly<
     | 'uninstall'
     | 'rotate'
     | 'power'
+    | 'exec'
     | 'restore-cluster'
     | 'auto-recover-galera',
     Planner
@@ -148,7 +150,7 @@ const planners: Readonly<
     planReplaceBrick,
   ),
   'slurm-node': planner(slurmCommandNeeds, readNodeInput, planNodes),
-  'slurm-job': planner(slurmCommandNeeds, readJobInput, planJob),
+  'slurm-job': planner(slurmCommandNeeds, readJobsInput, planJobs),
   'slurm-reservation': planner(slurmCommandNeeds, readReservationInput, planReservation),
   'test-alerts': {needs: ['reach'], plan: planTestAlerts},
   silence: {needs: ['reach'], plan: planSilence},
@@ -168,6 +170,7 @@ const planners: Readonly<
   upgrade: planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
   rotate: planner(rotateNeeds, readRotate, planRotate),
   power: powerPlanner,
+  exec: planner([], readExec, planExec),
   uninstall: planner(setupNeeds, readUninstall, planUninstall),
 };
 

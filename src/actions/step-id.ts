@@ -75,6 +75,8 @@ function describe(operation: Operation, after: readonly Check[]): readonly strin
       return ['install', operation.path];
     case 'upload':
       return ['upload', basename(operation.source), operation.path];
+    case 'shell':
+      return ['shell'];
     case 'power':
       return ['power', operation.state];
     case 'drill':

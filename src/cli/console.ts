@@ -27,6 +27,17 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
       hint: t('--watch is permanently read-only; omit both options, then press o to enter operate mode'),
     });
   }
+  // The console is opened again after a command such as `node add` has changed the configuration file.
+  for (;;) {
+    let hasConfigChanged = false;
+    const exitCode = await openConsole(io, options, () => {
+      hasConfigChanged = true;
+    });
+    if (!hasConfigChanged) return exitCode;
+  }
+}
+
+async function openConsole(io: CliIo, options: CommandOptions, onConfigChanged: () => void): Promise<number> {
   const paths = options.config.length > 1 ? options.config : [options.config[0]];
   const language = languageOf(options, io.env);
   const opened: OpenCluster[] = [];
@@ -47,7 +58,7 @@ export async function runConsoleCommand(io: CliIo, options: CommandOptions): Pro
     }
     const bell = mayRing(options['bell'] !== false, io.env);
     const terminal = {stdin: process.stdin, stdout: process.stdout, stderr: process.stderr};
-    return await runConsole({sites, mode, bell, choice, terminal});
+    return await runConsole({sites, mode, bell, choice, terminal, onConfigChanged});
   } finally {
     await Promise.all(opened.map(({recorder}) => recorder.close()));
     await Promise.all(opened.map(({transport}) => transport.close()));

@@ -15,7 +15,7 @@ export function addReplayCommands(program: Command, bind: Bind): void {
       return args[0] === undefined ? listRecordings(io, options) : runReplay(io, options, args[0]);
     },
   );
-  const incidents = program.command('incidents').option('--markdown');
+  const incidents = program.command('incidents').option('--markdown').option('--local');
   const report: RunCommand = async (io, options, [id]) =>
     (await import('./incidents.ts')).runIncidents(io, options, id);
   bind(incidents, report);

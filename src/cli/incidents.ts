@@ -1,10 +1,12 @@
-// `incidents` and `incidents show`: the incidents that consoles on this host recorded. No controller is contacted.
+// `incidents` and `incidents show`: the incidents that the controllers and the consoles on this host recorded.
 
 import {findConfig} from '../config/find-config.ts';
-import {loadConfig} from '../config/load.ts';
+import {type LoadedConfig, loadConfig} from '../config/load.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Incident} from '../core/incident.ts';
+import {clusterIncidents, distinctIncidents} from '../incidents/merge-history.ts';
 import {incidentJson, incidentMarkdown, reportLines, summaryLine} from '../incidents/report.ts';
+import {readHistories} from '../report/read-history.ts';
 import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
 import {t} from '../text/phrases.ts';
@@ -13,11 +15,15 @@ import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
 import {oneConfig} from './options.ts';
+import {withSession} from './run/session.ts';
 
 /** Rejects with `usage` unless `id` matches exactly one incident. */
 export async function runIncidents(io: CliIo, options: CommandOptions, id: string | undefined): Promise<number> {
-  const {config} = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
-  const all = await incidentLog(config.cluster.name, io.env).read();
+  const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
+  const {config} = loaded;
+  const own = await incidentLog(config.cluster.name, io.env).read();
+  const all =
+    options['local'] === true ? own : distinctIncidents([await readFromControllers(io, options, loaded), own]);
   const shown = id === undefined ? all : [findIncident(all, id)];
   const voice = {language: languageOf(options, io.env), zoneOffsetMinutes: -new Date().getTimezoneOffset()};
   const incidentLines = (incident: Incident): readonly string[] => {
@@ -32,13 +38,29 @@ export async function runIncidents(io: CliIo, options: CommandOptions, id: strin
   return 0;
 }
 
+/** A controller that cannot be read is named on stderr. This is no error, because an outage is when the list is needed. */
+async function readFromControllers(
+  io: CliIo,
+  options: CommandOptions,
+  loaded: LoadedConfig,
+): Promise<readonly Incident[]> {
+  const {histories, problems} = await withSession(
+    io,
+    options,
+    ({transport}) => readHistories(loaded.config, transport, io.signal),
+    {loaded},
+  );
+  for (const what of problems) io.stderr(`${t('warning: {what}', {what})[languageOf(options, io.env)]}\n`);
+  return clusterIncidents(histories);
+}
+
 function findIncident(all: readonly Incident[], id: string): Incident {
   if (all.length === 0)
     throw new HpchaError({
       code: 'usage',
       where: 'incidents',
       what: t('no incidents have been recorded'),
-      hint: t('incidents are recorded only while the console is open on this host'),
+      hint: t('incidents are recorded by the web services on the controllers, and by an open console'),
     });
   const [only, ...others] = id === 'last' ? all.slice(0, 1) : all.filter((each) => each.id.includes(id));
   const found = others.length === 0 ? only : all.find((each) => each.id === id);

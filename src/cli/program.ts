@@ -22,6 +22,7 @@ import {addRunCommands} from './run-commands.ts';
 import {addHelperCommand} from './serve-helper.ts';
 import {refuseChangesInWatch, refuseRepeatedValues, refuseUnexpectedArguments} from './usage-guards.ts';
 import {addAdministratorCommand, addServeCommand, addWebRoundTripCommand} from './web-commands.ts';
+import {addWorkloadCommands} from './workload-commands.ts';
 
 /** Runs one command line and returns its exit code. Never throws. */
 export async function runProgram(argv: readonly string[], io: CliIo): Promise<number> {
@@ -103,6 +104,7 @@ export function buildProgram(io: CliIo, done: (exitCode: number) => void): Comma
   addReadCommands(program, bind);
   addRunCommands(program, bind);
   addActionCommands(program, bind);
+  addWorkloadCommands(program, bind);
   addConfigCommands(program, bind);
   addCompletionCommand(program, bind);
   addReplayCommands(program, bind);

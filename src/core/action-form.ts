@@ -57,6 +57,12 @@ export type ActionForm = {
    * generated, with one flag per field.
    */
   readonly command?: 'own';
+  /**
+   * The console runs this command in the terminal instead of showing a plan dialog, because it takes several runs,
+   * prompts for passwords, edits the configuration file or only prints. `id` is its first words. `positional` names the
+   * fields that follow as arguments, and the other fields become options.
+   */
+  readonly terminal?: {readonly positional: readonly string[]; readonly isReadOnly?: true};
 };
 
 /** The command-line flag of a field, such as `--to` or `--dry-node`. */

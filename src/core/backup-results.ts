@@ -18,3 +18,8 @@ export function parseBackupResult(name: string): BackupResult | undefined {
   if ((aspect !== 'content' && aspect !== 'restore') || time === undefined) return undefined;
   return {kind, aspect, passed: result === 'ok', time};
 }
+
+/** Converts a backup name such as 20261218T023000Z to milliseconds. Returns NaN for any other name. */
+export function backupTime(name: string): number {
+  return Date.parse(name.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z$/, '$1-$2-$3T$4:$5:$6Z'));
+}

@@ -56,6 +56,16 @@ export function incidentEndTime(incident: Incident): Instant | null {
   return currentStage(incident) === 'over' ? (incident.course.at(-1)?.at ?? null) : null;
 }
 
+/** Identifies an incident in the same way on all controllers, which its ID does not. */
+export function incidentKey({kind, cause}: Incident): string {
+  // Until the peers have been queried again, the incident only says that the management path is down.
+  if (cause.code === 'ManagementPathLost') return 'unseen';
+  if (kind === 'controller') return cause.where;
+  // An overloaded host makes many probes fail at the same time, so they share one key.
+  if (kind === 'path' || cause.level === 'unknown') return 'unseen';
+  return `${kind === 'service' ? cause.service : cause.code}@${cause.where}`;
+}
+
 /** An operator caused the incident on purpose. It is shown and stored, but raises no alert. */
 export function isPlannedIncident({kind}: Pick<Incident, 'kind'>): boolean {
   return kind === 'ordered' || kind === 'maintenance';

@@ -247,6 +247,12 @@ export type DrillOperation = {readonly kind: 'drill'; readonly spec: DrillSpec};
  */
 export type PowerOperation = {readonly kind: 'power'; readonly state: PowerState | 'unchanged'};
 
+/**
+ * Runs an operator's own command line with bash. Its effect cannot be inspected, so only its exit code decides the
+ * result, and its output is kept in the run log.
+ */
+export type ShellOperation = {readonly kind: 'shell'; readonly command: string; readonly user: string};
+
 export type Operation =
   | FileOperation
   | FilesOperation
@@ -265,4 +271,5 @@ export type Operation =
   | ProgramOperation
   | UploadOperation
   | PowerOperation
+  | ShellOperation
   | DrillOperation;

@@ -39,6 +39,14 @@ export function formatSeconds(ms: number): string {
   return whole < 60 ? `${whole} s` : formatDuration(whole * second);
 }
 
+/** A duration as Slurm prints it: `5:03`, `1:02:03` or `2-00:00:00`. */
+export function formatSlurmTime(seconds: number): string {
+  const ms = Math.round(seconds) * second;
+  const clock = formatClock(ms, 0);
+  if (ms >= day) return `${Math.floor(ms / day)}-${clock}`;
+  return clock.replace(/^(00:)?0?/, '');
+}
+
 /** The local time of day, such as `12:04:19`. The offset is a parameter, so that the function stays pure. */
 export function formatClock(at: Instant, zoneOffsetMinutes: number): string {
   const local = (((at + zoneOffsetMinutes * minute) % day) + day) % day;

@@ -62,6 +62,7 @@ export class ExchangeLog {
           return real.writer;
         },
         follow: (command, sink, signal) => real.follow(command, sink, signal),
+        readLarge: (command, onChunk, signal) => real.readLarge(command, onChunk, signal),
         close: () => real.close(),
       };
     };

@@ -5,6 +5,7 @@ import type {Argv} from '../core/argv.ts';
 import type {ReadCommand} from '../core/read-command.ts';
 import {generatedSecretPath} from '../core/secret.ts';
 import {services} from '../core/service.ts';
+import {historyCommand} from './history-command.ts';
 import {defineCommand} from './read-kit.ts';
 import {watchedServices} from './services.ts';
 import {streamCommands} from './streams.ts';
@@ -20,6 +21,7 @@ export function allReadCommands(config: ClusterConfig): readonly ReadCommand[] {
     ...services.flatMap((id) => watchedServices[id].commands(config)),
     ...surveyCommands(config),
     ...streamCommands,
+    historyCommand,
     monitorSecretCommand,
   ];
 }

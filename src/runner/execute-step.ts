@@ -142,7 +142,8 @@ class StepRun {
   private async afterApplyError(error: HpchaError): Promise<StepOutcome> {
     const isOutcomeUnknown = error.code === 'unreachable' || error.code === 'timeout' || error.code === 'cancelled';
     if (!isOutcomeUnknown) return {result: 'failed', saw: errorText(error)};
-    if (leavesNoChange(this.step)) return {result: 'unknown', saw: errorText(error)};
+    if (leavesNoChange(this.step) || this.step.operation.kind === 'shell')
+      return {result: 'unknown', saw: errorText(error)};
     this.progress(t('{what}; checking whether the change was applied anyway', {what: error.what}));
     const until = this.deps.clock.now() + Math.min(reconnectTimeoutMs, Math.max(0, this.remainingMs()));
     do {
@@ -235,11 +236,12 @@ class StepRun {
 
 /**
  * Whether a second inspection can confirm the change. It cannot for a restart, whose marker is removed only after the
- * checks, or for a reload, which leaves no trace.
+ * checks, for a reload, which leaves no trace, or for an operator's own command.
  */
 function isVerifiableByInspection({operation}: Step): boolean {
   return !(
     operation.kind === 'restart' ||
+    operation.kind === 'shell' ||
     operation.kind === 'verify' ||
     operation.kind === 'drill' ||
     (operation.kind === 'unit' && operation.state === 'reloaded')

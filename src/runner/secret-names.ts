@@ -31,6 +31,7 @@ export function secretNames(operation: Operation): readonly string[] {
     case 'program':
     case 'upload':
     case 'power':
+    case 'shell':
     case 'drill':
       return [];
   }

@@ -12,6 +12,7 @@ import type {RunCounts, RunEvent, RunResult} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
+import type {WorkloadData, WorkloadQuery} from '../core/workload.ts';
 import type {AlertRecord} from './alerts.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import type {ConsoleState} from './console-state.ts';
@@ -123,6 +124,16 @@ export type ConsoleDeps = {
     onLines: (lines: readonly LogLine[]) => void,
     onSource: (host: HostName, open: boolean, why: Text | null) => void,
   ): Stop;
+  /** Queries Slurm for a page of jobs or nodes. A replay has no such data. */
+  readWorkload?(query: WorkloadQuery, signal: AbortSignal): Promise<WorkloadData>;
+  /** The incidents that the controllers have recorded, and why the history of some of them could not be read. */
+  readIncidents?(): Promise<{readonly incidents: readonly Incident[]; readonly problems: readonly Text[]}>;
+  /** What a command needs to run on this cluster in the terminal. A replay cannot run any. */
+  readonly terminalCommands?: {
+    /** The options that select this cluster, and that make the command read-only in a --watch console. */
+    readonly options: readonly string[];
+    hasConfigChanged(): Promise<boolean>;
+  };
   /** The flight recorder, which receives every event that the reducer receives. */
   record?(event: ConsoleEvent): void;
   /** Saves the screen as text and the state as JSON, for a support ticket. Resolves to the path of the text. */

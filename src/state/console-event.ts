@@ -2,6 +2,7 @@
 
 import type {CommandId} from '../core/command.ts';
 import type {LogLine} from '../core/facts/log-line.ts';
+import type {Incident} from '../core/incident.ts';
 import type {Text} from '../core/message.ts';
 import type {CommandExchange} from '../core/read-command.ts';
 import type {Instant, ReadError} from '../core/reading.ts';
@@ -9,6 +10,7 @@ import type {RunEvent} from '../core/run-event.ts';
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
+import type {WorkloadData, WorkloadQuery} from '../core/workload.ts';
 import type {ActionPlan, PlanStage, RunSummary} from './console-deps.ts';
 import type {SiteSummary} from './console-state.ts';
 import type {ReadingRef} from './layers.ts';
@@ -23,6 +25,8 @@ export type Extent = {
   readonly last: number;
   /** The number of lines that Page Up and Page Down move. */
   readonly page: number;
+  /** In a grid, the number of items that Up and Down move. */
+  readonly perRow?: number;
 };
 
 export type ConsoleEvent =
@@ -46,6 +50,9 @@ export type ConsoleEvent =
     }
   | {readonly type: 'logged'; readonly lines: readonly LogLine[]}
   | {readonly type: 'log-source'; readonly host: HostName; readonly open: boolean; readonly why: Text | null}
+  | {readonly type: 'workload-read'; readonly query: WorkloadQuery; readonly data: WorkloadData; readonly at: Instant}
+  | {readonly type: 'workload-failed'; readonly query: WorkloadQuery; readonly error: ReadError}
+  | {readonly type: 'incidents-read'; readonly incidents: readonly Incident[]; readonly problems: readonly Text[]}
   | {readonly type: 'ticket-saved'; readonly path: string}
   | {readonly type: 'tick'; readonly at: Instant; readonly zoneOffsetMinutes: number}
   | {readonly type: 'resized'; readonly columns: number; readonly rows: number}

@@ -20,6 +20,7 @@ import type {PendingAction} from './reduce-evidence.ts';
 import type {ReplayView} from './replay.ts';
 import type {RunView} from './run-view.ts';
 import {type AllSeries, noSeries} from './series.ts';
+import type {Workload} from './workload.ts';
 
 /** The mode only decides what the console offers. Read-only access is enforced by the absence of an `Operator`. */
 export type Mode =
@@ -74,6 +75,8 @@ export type ConsoleState = {
   readonly alerts: readonly Alert[];
   /** Newest first, including incidents from earlier console sessions. */
   readonly incidents: readonly Incident[];
+  /** The incidents that the controllers have recorded. They are read whenever the list of incidents is opened. */
+  readonly clusterIncidents: readonly Incident[];
   readonly rung: LastBell | null;
   /** All clusters that this console watches, in command-line order. */
   readonly sites: readonly SiteSummary[];
@@ -84,6 +87,8 @@ export type ConsoleState = {
   readonly replay: ReplayView | null;
   /** Kept while the log's page is open. */
   readonly logs: Logs;
+  /** The results for the open pages of jobs and nodes, by query. */
+  readonly workload: Workload;
   readonly nextTicket: number;
   /** Counts requested redraws and retries, so that a pane that failed is mounted again. */
   readonly drawing: number;
@@ -136,12 +141,14 @@ export function initialState(given: InitialState): ConsoleState {
     history: given.history ?? [],
     alerts: given.alerts ?? [],
     incidents: given.incidents ?? [],
+    clusterIncidents: [],
     rung: null,
     sites: [],
     notice: null,
     unheard: {},
     replay: null,
     logs: noLogs,
+    workload: {},
     nextTicket: 1,
     drawing: 0,
   };

@@ -35,7 +35,7 @@ function movedBy(cursor: Cursor, delta: number, extent: Extent): Cursor {
   if (extent.items === null) {
     return {...cursor, line: clamp(Math.min(cursor.line, extent.last) + delta, extent.last)};
   }
-  const index = clamp(indexOfItem(cursor, extent.items) + delta, extent.items.length - 1);
+  const index = clamp(indexOfItem(cursor, extent.items) + delta * (extent.perRow ?? 1), extent.items.length - 1);
   return {...cursor, item: extent.items[index] ?? null};
 }
 

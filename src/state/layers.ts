@@ -7,6 +7,7 @@ import type {Finding} from '../core/finding.ts';
 import type {Instant, ReadError} from '../core/reading.ts';
 import type {HostName, ServiceId} from '../core/service.ts';
 import type {ProbeId} from '../core/snapshot.ts';
+import type {JobFileName, TableTopic} from '../core/workload.ts';
 import type {ActionPlan, PhaseRange, PlanStage} from './console-deps.ts';
 import type {ConsoleState} from './console-state.ts';
 import type {LogFilter} from './log-filter.ts';
@@ -92,7 +93,39 @@ export type LogsLayer = {
   readonly wrapped: boolean;
 };
 
+export type JobsLayer = {
+  readonly kind: 'jobs';
+  readonly cursor: Cursor;
+  /** Null shows the queue. A number shows the jobs that finished in that many days. */
+  readonly days: number | null;
+  /** The keys of the items that the operator has selected for an action. */
+  readonly marked: ReadonlySet<string>;
+};
+
+export type NodesLayer = {
+  readonly kind: 'nodes';
+  readonly cursor: Cursor;
+  readonly isGrid: boolean;
+  readonly marked: ReadonlySet<string>;
+};
+
+export type JobLayer = {
+  readonly kind: 'job';
+  readonly cursor: Cursor;
+  readonly id: string;
+  readonly file: JobFileName;
+  /** The view stays at the end of a growing file. */
+  readonly follow: boolean;
+};
+
+export type WorkloadListLayer =
+  | JobsLayer
+  | NodesLayer
+  | {readonly kind: 'slurm-table'; readonly cursor: Cursor; readonly topic: TableTopic};
+
 export type Layer =
+  | WorkloadListLayer
+  | JobLayer
   | {readonly kind: 'overview'; readonly cursor: Cursor}
   | {readonly kind: 'service'; readonly cursor: Cursor; readonly service: ServiceId}
   | {readonly kind: 'controller'; readonly cursor: Cursor; readonly host: HostName}

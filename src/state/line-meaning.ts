@@ -12,7 +12,10 @@ import {toggleOperate} from './reduce-mode.ts';
 import {openPageByName, type PageName, quit} from './reduce-pages.ts';
 import {requestPlan} from './reduce-plan.ts';
 import {openRun} from './reduce-run.ts';
+import {runInTerminal} from './reduce-terminal.ts';
+import {jobLayer} from './reduce-workload.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
+import {layerOfTab, type WorkloadTab} from './workload-tabs.ts';
 
 export type LineMeaning =
   | {readonly kind: 'page'; readonly page: PageName}
@@ -25,8 +28,11 @@ export type LineMeaning =
   | {readonly kind: 'mode'; readonly mode: 'watch' | 'operate'}
   | {readonly kind: 'refresh'}
   | {readonly kind: 'quit'}
-  /** A command that prints to stdout and has no page in the console. */
-  | {readonly kind: 'elsewhere'; readonly command: string}
+  /** A page of jobs or nodes, with the filter that the options describe. */
+  | {readonly kind: 'workload'; readonly tab: WorkloadTab; readonly filter: string; readonly days?: number}
+  | {readonly kind: 'job'; readonly id: string}
+  /** A command that has neither a page nor a dialog in the console. */
+  | {readonly kind: 'terminal'; readonly words: readonly string[]; readonly isReadOnly: boolean}
   | {readonly kind: 'wrong'; readonly what: Text};
 
 /** Handles a parsed line. An invalid one stays in the prompt to be corrected, and any other closes the prompt. */
@@ -61,8 +67,14 @@ function executeLine(state: ConsoleState, meaning: LineMeaning): Reduction {
       return withEffect(state, {type: 'refresh'});
     case 'quit':
       return quit(state);
-    case 'elsewhere':
-      return withoutEffects(notify(state, 'notice.elsewhere', {command: meaning.command}));
+    case 'workload': {
+      const {tab, filter, days} = meaning;
+      return withoutEffects(openPage(state, {...layerOfTab(tab), cursor: {...atStart, filter}, ...(days && {days})}));
+    }
+    case 'job':
+      return withoutEffects(openPage(state, jobLayer(meaning.id)));
+    case 'terminal':
+      return runInTerminal(withoutDialogs(state), meaning.words, meaning.isReadOnly);
     case 'wrong':
       return withoutEffects(notify(state, 'notice.failed', {what: meaning.what}));
   }

@@ -1,9 +1,10 @@
 // The sort orders and the text filter of lists.
 
+import {type JobOrder, jobOrders, type NodeOrder, nodeOrders} from '../core/workload-lists.ts';
 import type {UiTextId} from '../text/console.ts';
 import type {Layer} from './layers.ts';
 
-export type ListOrder = 'worst' | 'place' | 'service' | 'newest' | 'result' | 'actor' | 'name';
+export type ListOrder = 'worst' | 'place' | 'service' | 'result' | 'actor' | JobOrder | NodeOrder;
 
 /** The sort orders that `s` cycles through. The first is the default. */
 const ordersByList: Partial<Readonly<Record<Layer['kind'], readonly ListOrder[]>>> = {
@@ -13,6 +14,8 @@ const ordersByList: Partial<Readonly<Record<Layer['kind'], readonly ListOrder[]>
   runs: ['newest', 'result', 'actor'],
   events: ['newest', 'worst', 'place'],
   sites: ['worst', 'name'],
+  jobs: jobOrders,
+  nodes: nodeOrders,
 };
 
 /** The current sort order of the layer, or undefined if its list cannot be sorted. */

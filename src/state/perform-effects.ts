@@ -1,12 +1,14 @@
 // Performs the effects that the reducer returns, and dispatches their results as events. This is the only file that
 // calls the console's dependencies.
 
-import {toHpchaError} from '../core/error.ts';
+import {HpchaError, toHpchaError} from '../core/error.ts';
 import type {ReadError} from '../core/reading.ts';
+import {t} from '../text/phrases.ts';
 import type {ConsoleDeps, Stop} from './console-deps.ts';
 import type {ConsoleEvent} from './console-event.ts';
 import type {ConsoleState} from './console-state.ts';
 import type {Effect} from './reduction.ts';
+import {WorkloadPoller} from './workload-poller.ts';
 
 export type EffectTargets = {
   readonly deps: ConsoleDeps;
@@ -17,6 +19,8 @@ export type EffectTargets = {
   screen?(): {readonly text: string; readonly state: ConsoleState};
   /** Rings the bell, and sends a desktop notification if the terminal supports them. */
   ring(text: string): void;
+  /** Absent in the plain console. */
+  runInTerminal?(words: readonly string[], cluster: NonNullable<ConsoleDeps['terminalCommands']>): Promise<void>;
   /** Shows another cluster of this console. */
   enterSite(name: string): void;
 };
@@ -29,6 +33,13 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
   let following: Stop | undefined;
   let listing = false;
   const planning = new Map<number, AbortController>();
+
+  const workload = new WorkloadPoller({
+    read: deps.readWorkload ?? unavailable,
+    now: () => deps.now().at,
+    dispatch,
+    toError: readError,
+  });
 
   const listRuns = (): void => {
     // An overlapping listing is dropped, not queued.
@@ -85,6 +96,12 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
       case 'list-runs':
         listRuns();
         return;
+      case 'read-incidents':
+        deps.readIncidents?.().then(
+          (read) => dispatch({type: 'incidents-read', ...read}),
+          (thrown: unknown) => dispatch({type: 'failed', error: readError(thrown)}),
+        );
+        return;
       case 'recall': {
         const {probe, host} = effect.about;
         dispatch({type: 'recalled', about: effect.about, exchanges: deps.recall(probe, host)});
@@ -104,6 +121,14 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
       case 'close-logs':
         following?.();
         following = undefined;
+        return;
+      case 'follow-workload':
+        workload.follow(effect.query, effect.isUrgent);
+        return;
+      case 'run-in-terminal':
+        runInTerminal(targets, effect.words).catch((thrown: unknown) =>
+          dispatch({type: 'failed', error: readError(thrown)}),
+        );
         return;
       case 'save-ticket':
         saveTicket(targets);
@@ -140,6 +165,7 @@ export function performEffects(targets: EffectTargets): EffectPerformer {
   const close = (): void => {
     attached?.();
     following?.();
+    workload.follow(null);
     for (const abort of planning.values()) abort.abort();
   };
   return {perform, close};
@@ -168,6 +194,16 @@ function startRun({deps, dispatch}: EffectTargets, effect: Extract<Effect, {type
       (runId) => dispatch({type: 'run-accepted', ticket: effect.ticket, runId}),
       (thrown: unknown) => dispatch({type: 'run-declined', ticket: effect.ticket, error: readError(thrown)}),
     );
+}
+
+async function unavailable(): Promise<never> {
+  throw new HpchaError({code: 'missing', where: 'console', what: t('a recording contains no jobs or nodes')});
+}
+
+async function runInTerminal({deps, runInTerminal: run}: EffectTargets, words: readonly string[]): Promise<void> {
+  if (run !== undefined && deps.terminalCommands !== undefined) return run(words, deps.terminalCommands);
+  const what = t('run this on the command line: hpcha-tui {command}', {command: words.join(' ')});
+  throw new HpchaError({code: 'refused', where: 'console', what});
 }
 
 function saveTicket({deps, dispatch, screen}: EffectTargets): void {

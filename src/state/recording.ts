@@ -57,10 +57,13 @@ export class RecordLines {
 }
 
 const dot = '•';
+/** A key press carries the keys of its page's items, and a page of jobs can have 100,000. */
+const maxRecordedItems = 100;
 
 /**
  * The event as it is recorded. Typed or pasted text may be a password entered in the wrong window, so only its length
- * is kept. Log lines are omitted, because they remain in the controllers' systemd journals.
+ * is kept. Log lines are omitted, because they remain in the controllers' systemd journals. So are users' jobs,
+ * scripts and outputs.
  */
 function recordable(event: ConsoleEvent): ConsoleEvent | null {
   switch (event.type) {
@@ -70,7 +73,14 @@ function recordable(event: ConsoleEvent): ConsoleEvent | null {
     case 'logged':
     case 'log-source':
     case 'replayed':
+    case 'incidents-read':
+    case 'workload-read':
+    case 'workload-failed':
       return null;
+    case 'command':
+      return (event.extent.items?.length ?? 0) > maxRecordedItems
+        ? {...event, extent: {...event.extent, items: []}}
+        : event;
     default:
       return event;
   }

@@ -11,9 +11,11 @@ import {
 import type {Finding} from '../core/finding.ts';
 import {type HostName, managedServices, type ServiceId, services} from '../core/service.ts';
 import {type ConsoleState, notify, topLayer} from './console-state.ts';
-import {atStart, type Layer, type LayerOf, pushLayer, replaceTop} from './layers.ts';
+import {atStart, dropLayers, type Layer, type LayerOf, pushLayer, replaceTop} from './layers.ts';
+import {openCommandPrompt} from './prompt.ts';
 import {openPhases} from './reduce-phases.ts';
 import {requestPlan} from './reduce-plan.ts';
+import {commandWords, runInTerminal} from './reduce-terminal.ts';
 import {type Reduction, withoutEffects} from './reduction.ts';
 
 /** The service and the host under the cursor when an action was chosen. */
@@ -40,19 +42,18 @@ function actionContext(state: ConsoleState, item: string | null, finding: Findin
   return {service: pointed ?? finding?.service ?? own, host};
 }
 
-/** Sorts the menu: actions for this service first, then cluster-wide actions, then those for other services. */
-export function sortActionMenu(forms: readonly ActionForm[], service: ServiceId | null): readonly ActionForm[] {
-  if (service === null) return forms;
-  const rank = (form: ActionForm): number => (form.services.includes(service) ? 0 : form.services.length === 0 ? 1 : 2);
-  return [...forms].sort((a, b) => rank(a) - rank(b));
-}
-
 /** Starts an action with the phase selection, the prompt for its first option, or its plan. */
 export function beginAction(state: ConsoleState, id: string, context: ActionContext): Reduction {
   const form = state.summary.actions.find((one) => one.id === id);
+  if (form?.id === 'phases') return withoutEffects(openPhases(withoutMenu(state)));
+  return beginActionWith(state, id, form === undefined ? {} : prefilled(form, context));
+}
+
+/** Starts an action, and prompts only for the options that `input` lacks. */
+export function beginActionWith(state: ConsoleState, id: string, input: ActionRequest['input']): Reduction {
+  const form = state.summary.actions.find((one) => one.id === id);
   if (form === undefined) return withoutEffects(notify(state, 'notice.no-action', {action: id}));
-  if (form.id === 'phases') return withoutEffects(openPhases(withoutMenu(state)));
-  return promptForNextField(state, form, {action: id, input: prefilled(form, context), overrides: []}, 0);
+  return promptForNextField(state, form, {action: id, input, overrides: []}, 0);
 }
 
 function withoutMenu(state: ConsoleState): ConsoleState {
@@ -74,13 +75,22 @@ function promptForNextField(state: ConsoleState, form: ActionForm, request: Acti
     (field, at) => at >= from && isFieldShown(field, request.input) && request.input[field.name] === undefined,
   );
   const field = form.fields[index];
-  if (field === undefined) return requestPlan(state, request);
+  if (field === undefined) return submitForm(state, form, request);
   if (fieldChoices(state, field).length > 0) {
     return withoutEffects(pushLayer(state, {kind: 'choose', cursor: atStart, request, field: index}));
   }
   return withoutEffects(
     pushLayer(state, {kind: 'field', cursor: atStart, request, field: index, text: '', fault: false}),
   );
+}
+
+function submitForm(state: ConsoleState, form: ActionForm, request: ActionRequest): Reduction {
+  if (form.terminal === undefined) return requestPlan(state, request);
+  const isReadOnly = form.terminal.isReadOnly === true || request.input['mode'] === 'status';
+  const started = runInTerminal(state, commandWords(form, request.input), isReadOnly);
+  // If operate mode is needed first, the dialogs keep what was typed.
+  if (started.effects.length === 0) return started;
+  return {...started, state: dropLayers(started.state, ({kind}) => isActionDialog(kind))};
 }
 
 /** The values to choose from, or an empty list if the value is typed. */
@@ -158,8 +168,8 @@ export function planRemedy(state: ConsoleState, finding: Finding | undefined): R
   if (state.layers.some(({kind}) => isActionDialog(kind)))
     return withoutEffects(notify(state, 'notice.close-plan-first'));
   if (word === 'start' || word === 'setup') return startRemedy(state, finding);
-  const known = state.summary.actions.some(({id}) => id === word);
-  if (!known) return withoutEffects(notify(state, 'notice.remedy-elsewhere', {remedy: finding.remedy ?? ''}));
+  const hasDialog = state.summary.actions.some(({id, terminal}) => id === word && terminal === undefined);
+  if (!hasDialog) return withoutEffects(openCommandPrompt(state, finding.remedy));
   const host = finding.where === 'cluster' ? null : finding.where;
   return beginAction(state, word, {service: finding.service ?? null, host});
 }

@@ -21,13 +21,17 @@ import {chooseRange, openPhases} from './reduce-phases.ts';
 import {planOf, requestPlan} from './reduce-plan.ts';
 import {askToCancel, followed, openRun, undoRun} from './reduce-run.ts';
 import {editText, reducePrompt} from './reduce-text.ts';
+import {reduceWorkload} from './reduce-workload.ts';
 import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {reduceReplay} from './replay.ts';
+import {queryOf} from './workload.ts';
 
 type Command = Extract<ConsoleEvent, {type: 'command'}>;
 
 export function reduceCommand(state: ConsoleState, {id, extent}: Command): Reduction {
   if (state.prompt !== null) return reducePrompt(state, id);
+  const onWorkload = reduceWorkload(state, id, extent);
+  if (onWorkload !== undefined) return onWorkload;
   const moved = moveCursor(state, id, extent);
   if (moved !== undefined) return withoutEffects(moved);
   return (
@@ -138,6 +142,8 @@ function refresh(state: ConsoleState): Reduction {
   const about =
     layer.kind === 'reading' ? layer.about : layer.kind === 'evidence' ? readingOfFinding(layer.finding) : undefined;
   const drawn = {...state, drawing: state.drawing + 1};
+  const query = queryOf(layer);
+  if (query !== null) return withEffect(drawn, {type: 'refresh'}, {type: 'follow-workload', query, isUrgent: true});
   return about === undefined
     ? withEffect(drawn, {type: 'refresh'})
     : withEffect(drawn, {type: 'refresh'}, {type: 'recall', about});

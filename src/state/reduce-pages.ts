@@ -44,7 +44,7 @@ export function openPageByName(state: ConsoleState, page: PageName): Reduction {
     case 'events':
       return withoutEffects(layer.kind === 'events' ? state : openPage(state, {kind: 'events', cursor: atStart}));
     case 'incidents':
-      return withoutEffects(openPage(state, {kind: 'incidents', cursor: atStart}));
+      return withEffect(openPage(state, {kind: 'incidents', cursor: atStart}), {type: 'read-incidents'});
     case 'sites':
       return withoutEffects(openSites(state));
     case 'help':

@@ -25,7 +25,9 @@ export function runAccepted(state: ConsoleState, ticket: number, runId: string):
   const watched = topLayer(state);
   const stillThere = watched.kind === 'plan' && watched.ticket === ticket;
   const known = withEvidenceRun(state, ticket, runId);
-  const closed = dropLayers(known, (layer) => planDialogs.has(layer.kind));
+  // A selection that stayed would silently be the target of the next action too.
+  const layers = known.layers.map((layer) => ('marked' in layer ? {...layer, marked: new Set<string>()} : layer));
+  const closed = dropLayers({...known, layers}, (layer) => planDialogs.has(layer.kind));
   return stillThere ? openRun(closed, runId) : attach(known, runId);
 }
 

@@ -27,13 +27,15 @@ import {type Reduction, withEffect, withoutEffects} from './reduction.ts';
 import {replayed} from './replay.ts';
 import {foldRun} from './run-view.ts';
 import {recordSeries} from './series.ts';
+import {followShownWorkload, receiveWorkload} from './workload.ts';
 
 /** Returns the state after the event, and the effects to perform. */
 export function reduce(state: ConsoleState, event: ConsoleEvent): Reduction {
   const reduced = reduceEvent(state, event);
   const {state: shown, effects: logEffects} = releaseClosedLog(state, resetCaretOnFocusChange(state, reduced.state));
-  const {state: next, effects: followed} = followShownRun(shown);
-  const effects = [...reduced.effects, ...logEffects, ...followed];
+  const {state: polled, effects: polling} = followShownWorkload(state, shown);
+  const {state: next, effects: followed} = followShownRun(polled);
+  const effects = [...reduced.effects, ...logEffects, ...polling, ...followed];
   // Planning runs many probes on every controller, so it is aborted when its dialog closes.
   const awaited = new Set(ticketsAwaited(next));
   const abandoned = ticketsAwaited(state).filter((ticket) => !awaited.has(ticket) && isDialogClosed(next, ticket));
@@ -63,6 +65,14 @@ function reduceEvent(state: ConsoleState, event: ConsoleEvent): Reduction {
     case 'logged':
     case 'log-source':
       return withoutEffects(receiveLogEvent(state, event));
+    case 'workload-read':
+    case 'workload-failed':
+      return withoutEffects(receiveWorkload(state, event));
+    case 'incidents-read': {
+      const [what] = event.problems;
+      const read = {...state, clusterIncidents: event.incidents};
+      return withoutEffects(what === undefined ? read : notify(read, 'notice.failed', {what}));
+    }
     case 'replayed':
       return withoutEffects(replayed(state, event.view, event.world, event.rewound));
     case 'ticket-saved':

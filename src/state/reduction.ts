@@ -4,6 +4,7 @@
 import type {ActionRequest} from '../core/action-form.ts';
 import type {Incident} from '../core/incident.ts';
 import type {Plan} from '../core/plan.ts';
+import type {WorkloadQuery} from '../core/workload.ts';
 import type {AlertRecord} from './alerts.ts';
 import type {ConsoleState} from './console-state.ts';
 import type {ReadingRef} from './layers.ts';
@@ -29,6 +30,7 @@ export type Effect =
   | {readonly type: 'attach-run'; readonly runId: string}
   | {readonly type: 'detach-run'}
   | {readonly type: 'list-runs'}
+  | {readonly type: 'read-incidents'}
   | {readonly type: 'read-line'; readonly line: string}
   | {readonly type: 'complete-line'; readonly line: string}
   | {readonly type: 'keep-line'; readonly line: string}
@@ -42,5 +44,9 @@ export type Effect =
   | {readonly type: 'save-ticket'}
   | {readonly type: 'follow-logs'; readonly span: LogSpan}
   | {readonly type: 'close-logs'}
+  /** A null query stops the polling. `isUrgent` means that the page must not wait for the pause between two queries. */
+  | {readonly type: 'follow-workload'; readonly query: WorkloadQuery | null; readonly isUrgent: boolean}
+  /** Hands the terminal to a command of this program, and returns to the console afterwards. */
+  | {readonly type: 'run-in-terminal'; readonly words: readonly string[]}
   | {readonly type: 'redraw'}
   | {readonly type: 'quit'};

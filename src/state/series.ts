@@ -41,6 +41,7 @@ const measurements: readonly Measurement[] = [
   {service: 'redis', key: 'lagBytes', of: 'host', kind: 'gauge'},
   {service: 'slurm', key: 'dbdQueue', of: 'cluster', kind: 'gauge'},
   {service: 'slurm', key: 'jobsRunning', of: 'cluster', kind: 'gauge'},
+  {service: 'slurm', key: 'nodesBusy', of: 'cluster', kind: 'gauge'},
   {service: 'slurm', key: 'jobsPending', of: 'cluster', kind: 'gauge'},
   {service: 'host', key: 'load1', of: 'host', kind: 'gauge'},
   {service: 'host', key: 'memory_available_percent', of: 'host', kind: 'gauge'},

@@ -37,7 +37,7 @@ export function isVisibleChange(before: ConsoleState, after: ConsoleState): bool
   if (!sameValue(before.runs, after.runs, invisibleKeys)) return true;
   if (before.recalled !== after.recalled) return true;
   if (before.snapshot !== after.snapshot && showsFacts(after)) return true;
-  if (before.calm !== after.calm && isWideOverview(after)) return true;
+  if (before.calm !== after.calm && isLargeOverview(after)) return true;
   return !sameJudgement(before.judgement, after.judgement, after);
 }
 
@@ -51,6 +51,7 @@ function sameApartFromData(before: ConsoleState, after: ConsoleState): boolean {
     before.alerts === after.alerts &&
     (before.sites === after.sites || topLayer(after).kind !== 'sites') &&
     before.feed === after.feed &&
+    before.workload === after.workload &&
     before.unheard === after.unheard &&
     before.replay === after.replay &&
     before.language === after.language &&
@@ -80,6 +81,13 @@ function runIsShown(state: ConsoleState): boolean {
 /** These pages are drawn from the snapshot. screen-text.ts skips the frames that look the same. */
 function showsFacts(state: ConsoleState): boolean {
   return ['service', 'controller', 'reading'].includes(topLayer(state).kind);
+}
+
+/** From this height on, the overview also shows the workload. */
+const tallRows = 30;
+
+export function isLargeOverview(state: ConsoleState): boolean {
+  return isWideOverview(state) || (topLayer(state).kind === 'overview' && state.size.rows >= tallRows);
 }
 
 function isWideOverview(state: ConsoleState): boolean {

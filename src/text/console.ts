@@ -10,6 +10,8 @@ import {moveTexts} from './console/navigation.ts';
 import {overviewTexts, replayTexts} from './console/overview.ts';
 import {drillTexts, runTexts} from './console/runs.ts';
 import {serviceTexts} from './console/services.ts';
+import {workloadTexts} from './console/workload.ts';
+import {workloadKeyTexts} from './console/workload-keys.ts';
 
 export const uiTexts = {
   ...overviewTexts,
@@ -23,6 +25,8 @@ export const uiTexts = {
   ...keyTexts,
   ...factTexts,
   ...serviceTexts,
+  ...workloadTexts,
+  ...workloadKeyTexts,
 };
 
 export type UiTextId = keyof typeof uiTexts;

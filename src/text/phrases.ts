@@ -27,6 +27,7 @@ import {statesPhrases} from './phrases/states.ts';
 import {storagePhrases} from './phrases/storage.ts';
 import {transportPhrases} from './phrases/transport.ts';
 import {webPhrases} from './phrases/web.ts';
+import {workloadPhrases} from './phrases/workload.ts';
 
 const allTexts = () => ({
   ...commandLineTexts(),
@@ -53,6 +54,7 @@ const allTexts = () => ({
   ...storagePhrases(),
   ...transportPhrases(),
   ...webPhrases(),
+  ...workloadPhrases(),
 });
 
 export type PhraseId = keyof ReturnType<typeof allTexts>;

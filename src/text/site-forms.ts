@@ -36,7 +36,7 @@ export const siteForms = [
   },
   {
     id: 'slurm-job',
-    title: {en: 'hold, release or cancel a job', ko: 'Slurm 작업 보류/해제/취소'},
+    title: {en: 'hold, release or cancel jobs', ko: 'Slurm 작업 보류/해제/취소'},
     explain: {
       en: 'Hold, release, cancel or requeue a Slurm job, array or task, or change its limits, and verify the new state.',
       ko: 'Slurm 작업, 배열, 태스크를 보류, 해제, 취소, 재대기시키거나 제한을 바꾼 뒤 상태를 확인합니다.',
@@ -44,7 +44,12 @@ export const siteForms = [
     danger: 'disruptive',
     services: ['slurm'],
     fields: [
-      {name: 'job', kind: 'text', title: {en: 'job ID', ko: '작업 ID'}, required: true},
+      {
+        name: 'job',
+        kind: 'text',
+        title: {en: 'job IDs, separated by commas', ko: '작업 ID(여러 개는 쉼표로 구분)'},
+        required: true,
+      },
       {
         name: 'mode',
         kind: 'choice',

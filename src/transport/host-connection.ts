@@ -29,6 +29,7 @@ export function openHostConnection(link: Link, rights: RootAccess, secrets: Secr
     host: link.host,
     reader: readerOn(link, reads, services),
     follow: (command, sink, signal) => followCommand({link, rights}, command, sink, signal),
+    readLarge: (command, onChunk, signal) => reads.onOwnChannel(command, signal, onChunk),
     inspector: inspectorOn(link, rights, services, bmc),
     writer: writerOn(link, rights, services, bmc),
     close: async () => {

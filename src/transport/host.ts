@@ -130,6 +130,11 @@ export type HostConnection = {
    * is notified and the command is restarted with backoff. Connection failures never throw.
    */
   follow(command: ReadCommand, sink: StreamSink, signal: AbortSignal): void;
+  /**
+   * Runs a read command whose output may exceed the limit of 1 MiB. stdout is passed to `onChunk` unsanitised, and is
+   * empty in the result.
+   */
+  readLarge(command: ReadCommand, onChunk: (chunk: Buffer) => void, signal: AbortSignal): Promise<Output>;
   readonly inspector: HostInspector;
   readonly writer: HostWriter;
   close(): Promise<void>;

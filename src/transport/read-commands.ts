@@ -147,7 +147,7 @@ export class Reads {
     if (result.kind === 'error') throw result.error;
     if (result.kind === 'no-perl') {
       this.#hasPerl = false;
-      return this.#onOwnChannel(command, signal);
+      return this.onOwnChannel(command, signal);
     }
     const refusal = command.privileged && this.#rights.kind === 'sudo' ? sudoRefusal(result.raw) : undefined;
     if (refusal?.kind === 'denied') throw this.#rights.denied(command.argv, refusal.output);
@@ -161,7 +161,7 @@ export class Reads {
   async #withPassword(command: ReadCommand, signal: AbortSignal): Promise<Output> {
     const canUseRootAgent =
       command.privileged && this.#rights.kind === 'sudo' && this.#link.kind === 'ssh' && this.#hasPerl;
-    if (!canUseRootAgent || this.#rootAgent === 'refused') return this.#onOwnChannel(command, signal);
+    if (!canUseRootAgent || this.#rootAgent === 'refused') return this.onOwnChannel(command, signal);
     checkArgv(command.argv, this.#link.host);
     // The time for typing the password does not count against the command's timeout.
     await this.#rights.ready(signal);
@@ -169,7 +169,7 @@ export class Reads {
     const result = await outcome;
     if (result === undefined || result.kind === 'no-perl') {
       this.#rootAgent = 'refused';
-      return this.#onOwnChannel(command, signal);
+      return this.onOwnChannel(command, signal);
     }
     if (result.kind === 'error') throw result.error;
     this.#rootAgent = 'works';
@@ -177,10 +177,11 @@ export class Reads {
   }
 
   /** Runs the command on its own channel. Any sudo password goes to stdin. */
-  async #onOwnChannel(command: ReadCommand, signal: AbortSignal): Promise<Output> {
+  async onOwnChannel(command: ReadCommand, signal: AbortSignal, onStdout?: (chunk: Buffer) => void): Promise<Output> {
     checkArgv(command.argv, this.#link.host);
     const wrap = (argv: Argv): Argv => withEnvironment(withDeadline(argv, command.timeoutMs));
-    const request = {argv: command.argv, as: 'listed', timeoutMs: command.timeoutMs + channelGraceMs} as const;
+    const timeoutMs = command.timeoutMs + channelGraceMs;
+    const request = {argv: command.argv, as: 'listed', timeoutMs, ...(onStdout && {onStdout})} as const;
     const raw = command.privileged
       ? await this.#rights.run(request, signal, wrap)
       : await this.#link.exec({...request, argv: wrap(command.argv)}, signal);

@@ -3,9 +3,10 @@
 import type {ActionField, ActionForm} from '../core/action-form.ts';
 import type {Message} from '../core/message.ts';
 import type {Danger} from '../core/plan.ts';
+import {actionMenu, type MenuGroup} from '../state/action-menu.ts';
 import type {ConsoleState} from '../state/console-state.ts';
 import type {FieldLayer, LayerOf} from '../state/layers.ts';
-import {choiceItems, promptedField, requestForm, sortActionMenu} from '../state/reduce-action.ts';
+import {choiceItems, promptedField, requestForm} from '../state/reduce-action.ts';
 import {toAscii} from './kit/glyphs.ts';
 import {filteredList, type ListEntry} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, span, spread} from './kit/row.ts';
@@ -22,7 +23,8 @@ export function dangerTone(danger: Danger): Tone {
 }
 
 export function actionsPage({state, style, size}: PageContext, layer: LayerOf<'actions'>): Page {
-  const forms = sortActionMenu(state.summary.actions, layer.service);
+  const groups = actionMenu(state.summary.actions, layer.service);
+  const forms = groups.flatMap((group) => group.forms);
   const width = Math.min(size.width, 110);
   const inner = width - frameCost.columns;
   const nameWidth = Math.min(24, Math.max(8, ...forms.map(({id}) => widthOf(id))) + 2);
@@ -30,16 +32,20 @@ export function actionsPage({state, style, size}: PageContext, layer: LayerOf<'a
     size.height >= 16
       ? [...wrap(style.text('actions.explain'), inner).map((line): Row => [span(line, 'dim')]), []]
       : [];
-  const entries = forms.map(
-    (form): ListEntry => ({
-      key: `action:${form.id}`,
-      rows: (selected) => formRows(form, {selected, style, inner, nameWidth}),
-    }),
+  // A filtered menu has no headings, because the first action of a group may be hidden.
+  const heading = ({title}: MenuGroup, index: number): readonly Row[] =>
+    index === 0 && layer.cursor.filter === '' ? [[span(messageText(title, style), 'accent')]] : [];
+  const entries = groups.flatMap((group) =>
+    group.forms.map(
+      (form, index): ListEntry => ({
+        key: `action:${form.id}`,
+        rows: (selected) => [...heading(group, index), ...formRows(form, {selected, style, inner, nameWidth})],
+      }),
+    ),
   );
   const room = Math.max(2, size.height - frameCost.rows - intro.length);
   const {rows: list, items} = filteredList(entries, layer.cursor, room);
-  const {service} = layer;
-  const left = service === null ? style.text('actions.title') : style.text('actions.title-about', {service});
+  const left = style.text('actions.title');
   return {rows: frameRows({left, tone: 'accent'}, [...intro, ...list], width, style), items, last: 0};
 }
 

@@ -23,6 +23,10 @@ import {runsPage} from './runs-page.ts';
 import {servicePage} from './services/service-page.ts';
 import {sitesPage} from './sites-page.ts';
 import {planStepPage, stepPage} from './step-page.ts';
+import {jobPage} from './workload/job-page.ts';
+import {jobsPage} from './workload/jobs-page.ts';
+import {nodesPage} from './workload/nodes-page.ts';
+import {slurmTablePage} from './workload/slurm-table-page.ts';
 
 let lastPage: (PageContext & {readonly page: Page}) | undefined;
 
@@ -54,6 +58,14 @@ function pageOfLayer(context: PageContext): Page {
       return readingPage(context, layer);
     case 'evidence':
       return evidencePage(context, layer);
+    case 'jobs':
+      return jobsPage(context, layer);
+    case 'job':
+      return jobPage(context, layer);
+    case 'nodes':
+      return nodesPage(context, layer);
+    case 'slurm-table':
+      return slurmTablePage(context, layer);
     case 'runs':
       return runsPage(context, layer);
     case 'run':

@@ -46,6 +46,10 @@ export function layerName(layer: Layer, style: Style): string {
   switch (layer.kind) {
     case 'service':
       return layer.service;
+    case 'job':
+      return layer.id;
+    case 'slurm-table':
+      return style.text(`tab.${layer.topic}`);
     case 'controller':
       return layer.host;
     case 'run':

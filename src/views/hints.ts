@@ -19,7 +19,7 @@ export function hintsRow(state: ConsoleState, style: Style, width: number): Row 
   const scope = topLayer(state).kind;
   const entries = commandsIn(scope)
     .filter((entry) => entry.hint !== undefined && isUseful(entry, state))
-    .sort((a, b) => (a.hint ?? 0) - (b.hint ?? 0));
+    .sort((a, b) => rankOf(a, scope) - rankOf(b, scope));
   // Help and quit are always shown. The other hints are dropped from the right when space runs out.
   const last = entries.filter((entry) => (entry.hint ?? 0) >= 30).map((entry) => hint(entry, scope, style));
   const first = entries.filter((entry) => (entry.hint ?? 0) < 30).map((entry) => hint(entry, scope, style));
@@ -33,6 +33,17 @@ export function hintsRow(state: ConsoleState, style: Style, width: number): Row 
   return [span(' '), ...shown.flat(), ...last.flat()];
 }
 
+/** The pages for jobs and nodes have many keys of their own, which matter more than the global ones. */
+function rankOf({hint = 0, scopes, id}: CommandEntry, scope: Scope): number {
+  if (scope !== 'jobs' && scope !== 'job' && scope !== 'nodes') return hint;
+  if (id === 'filter') return 2;
+  return scopes.includes(scope) ? hint : hint + 20;
+}
+
+function isRunPage(kind: string): boolean {
+  return ['run', 'step', 'drill', 'commands', 'logs'].includes(kind);
+}
+
 function hint(entry: CommandEntry, scope: Scope, style: Style): Row {
   const key = entry.id === 'service-1' ? '1-7' : keyName(entry.keys[0] ?? '', style.glyphs.name);
   return [span(key, 'strong'), span(` ${style.text(keyTextId('hint', entry.id, scope))}  `, 'dim')];
@@ -43,6 +54,8 @@ function isUseful(entry: CommandEntry, state: ConsoleState): boolean {
   const layer = topLayer(state);
   if (entry.id.startsWith('replay-')) return state.replay !== null;
   if (state.replay !== null && (entry.id === 'operate' || entry.id === 'phases')) return false;
+  if (entry.id === 'jobs' || entry.id === 'nodes')
+    return state.replay === null && !isDialog(layer.kind) && layer.kind !== entry.id && !isRunPage(layer.kind);
   if (entry.id === 'down') return isScrolledText(layer.kind);
   if (entry.id === 'drill') return layer.kind !== 'drill' && state.run?.drill != null;
   if (entry.id === 'sites') return state.sites.length > 1;

@@ -2,6 +2,7 @@
 
 import type {Finding} from '../core/finding.ts';
 import {isPlannedIncident} from '../core/incident.ts';
+import {distinctIncidents} from '../incidents/merge-history.ts';
 import {reportSections, summaryLine} from '../incidents/report.ts';
 import type {ReportLocale} from '../incidents/summary.ts';
 import {consequencesOf, incidentSummary} from '../incidents/summary.ts';
@@ -51,7 +52,7 @@ function listPage(title: string, entries: readonly ListEntry[], cursor: Cursor, 
 
 export function incidentsPage(context: PageContext, layer: LayerOf<'incidents'>): Page {
   const {state, style} = context;
-  const entries = state.incidents.map(
+  const entries = distinctIncidents([state.clusterIncidents, state.incidents]).map(
     (incident): ListEntry => ({
       key: `incident:${incident.id}`,
       rows: (selected) => [
@@ -69,7 +70,9 @@ export function incidentsPage(context: PageContext, layer: LayerOf<'incidents'>)
 
 export function incidentPage(context: PageContext, layer: LayerOf<'incident'>): Page {
   const {state, style, size} = context;
-  const incident = [...(state.judgement?.incidents ?? []), ...state.incidents].find(({id}) => id === layer.id);
+  const incident = [...(state.judgement?.incidents ?? []), ...state.incidents, ...state.clusterIncidents].find(
+    ({id}) => id === layer.id,
+  );
   if (incident === undefined) return listPage(layer.id, [], layer.cursor, context);
   const voice = reportLocale(state, style);
   const findings = listedFindings(state).map(

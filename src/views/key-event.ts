@@ -24,8 +24,8 @@ function extentOf(state: ConsoleState, style: Style): Extent {
   const nowhere = {items: null, last: 0, page: 1} as const;
   if (layout === null) return nowhere;
   try {
-    const {items, last} = bodyPage({state, style, size: layout.body});
-    return {items, last, page: Math.max(1, layout.body.height - 2)};
+    const {items, last, perRow} = bodyPage({state, style, size: layout.body});
+    return {items, last, page: Math.max(1, layout.body.height - 2), ...(perRow && {perRow})};
   } catch {
     // PaneBoundary displays the error. The keys that leave the page must still work.
     return nowhere;

@@ -16,8 +16,10 @@ const toleranceWidth = 9;
 const minColumnWidth = 6;
 const maxColumnWidth = 40;
 const minSummaryWidth = 8;
+/** A constant, so that the columns do not move when a summary changes. */
+const typicalSummaryWidth = 52;
 /** From this width on, a failed cell has room for both its age and its last known label. */
-const minWidthForStaleAge = 110;
+const minWidthForStaleAge = 150;
 
 export type MatrixColumns = {
   readonly hosts: readonly HostName[];
@@ -32,7 +34,12 @@ export type MatrixColumns = {
  * count. `wanted` is the width of the widest label. Extra space goes to the service's summary, which is the most
  * informative part.
  */
-export function matrixColumns(hosts: readonly HostName[], width: number, wanted: number): MatrixColumns {
+export function matrixColumns(
+  hosts: readonly HostName[],
+  width: number,
+  wanted: number,
+  summaryWidth = 0,
+): MatrixColumns {
   const room = width - labelWidth - toleranceWidth;
   const capacity = Math.max(1, Math.floor(room / minColumnWidth));
   const shownHosts = hosts.length <= capacity ? hosts : hosts.slice(0, capacity - 1);
@@ -40,7 +47,10 @@ export function matrixColumns(hosts: readonly HostName[], width: number, wanted:
   const count = Math.max(1, shownHosts.length);
   const forHosts = hidden > 0 ? room - minColumnWidth : room;
   const fair = Math.floor(forHosts / count);
-  const wantedLine = width >= 76 ? Math.max(minSummaryWidth, Math.floor(width / 4)) + 2 : 0;
+  const wantedLine =
+    width >= 76
+      ? Math.max(minSummaryWidth, Math.floor(width / 4), Math.min(summaryWidth, Math.floor(width / 2))) + 2
+      : 0;
   // Space goes to the labels first, then to the summary, then to extra facts in the cells.
   const each = Math.min(maxColumnWidth, Math.max(Math.min(wanted, fair), Math.floor((forHosts - wantedLine) / count)));
   const line = room - each * shownHosts.length - (hidden > 0 ? minColumnWidth : 0) - 1;
@@ -55,7 +65,12 @@ export function matrixRows(
   selected: ServiceId | null,
   column: number,
 ): readonly Row[] {
-  const columns = matrixColumns(state.summary.controllers, width, wantedWidth(state, style, width));
+  const columns = matrixColumns(
+    state.summary.controllers,
+    width,
+    wantedWidth(state, style, width),
+    typicalSummaryWidth,
+  );
   return [headRow(state, style, columns), ...services.map((service) => serviceRow(service))];
 
   function serviceRow(service: ServiceId): Row {

@@ -1,7 +1,7 @@
 // Opens the console on a terminal and turns its input into events. This is the only file that calls Ink's render.
 
-import {render, useInput, usePaste} from 'ink';
-import {type ReactNode, useState, useSyncExternalStore} from 'react';
+import {render, useApp, useInput, usePaste} from 'ink';
+import {type ReactNode, useEffect, useState, useSyncExternalStore} from 'react';
 import type {Language} from '../core/message.ts';
 import type {Instant} from '../core/reading.ts';
 import type {ThemeName} from '../core/theme-name.ts';
@@ -13,9 +13,19 @@ import {makeStyle, type Style} from './kit/style.ts';
 import {Screen} from './screen.tsx';
 import {screenText, stablePicture} from './screen-text.ts';
 
-export type ConsoleAppProps = {readonly store: Store; readonly style: Style; readonly now: () => Instant};
+type ReleaseTerminal = (work: () => Promise<void>) => Promise<void>;
 
-export function ConsoleApp({store, style, now}: ConsoleAppProps): ReactNode {
+export type ConsoleAppProps = {
+  readonly store: Store;
+  readonly style: Style;
+  readonly now: () => Instant;
+  /** Receives Ink's function for releasing the terminal, which only a component can obtain. */
+  readonly onRelease?: (release: ReleaseTerminal) => void;
+};
+
+export function ConsoleApp({store, style, now, onRelease}: ConsoleAppProps): ReactNode {
+  const {suspendTerminal} = useApp();
+  useEffect(() => onRelease?.(suspendTerminal), [onRelease, suspendTerminal]);
   const [read] = useState(() => stablePicture(style));
   const state = useSyncExternalStore(store.subscribe, () => read(store.shown()));
   useInput((input, key) => {
@@ -53,6 +63,8 @@ export type OpenConsole = {
   text(): string;
   /** Redraws the whole screen, to remove whatever another program wrote to it. */
   redraw(): void;
+  /** Restores the normal screen and the terminal's modes while `work` runs. */
+  readonly releaseTerminal: ReleaseTerminal;
 };
 
 /** Erases the display and moves the cursor to the first cell (ECMA-48). */
@@ -62,7 +74,12 @@ const eraseAll = '\x1b[2J\x1b[H';
 export function openConsole(options: OpenConsoleOptions): OpenConsole {
   const {store, stdin, stdout, stderr} = options;
   const style = makeStyle(options);
-  const ui = render(<ConsoleApp store={store} style={style} now={options.now} />, {
+  let release: ReleaseTerminal | undefined;
+  const onRelease = (given: ReleaseTerminal): void => {
+    release = given;
+  };
+  const whole = <ConsoleApp store={store} style={style} now={options.now} onRelease={onRelease} />;
+  const ui = render(whole, {
     stdin,
     stdout,
     stderr,
@@ -80,9 +97,9 @@ export function openConsole(options: OpenConsoleOptions): OpenConsole {
     closed: ui.waitUntilExit(),
     close: () => ui.unmount(),
     text: () => screenText(store.shown(), makeStyle({...options, theme: 'mono'})),
+    releaseTerminal: async (work) => release?.(work),
     redraw() {
       // Ink skips a frame that equals the previous one, so an empty frame is rendered in between.
-      const whole = <ConsoleApp store={store} style={style} now={options.now} />;
       ui.rerender(null);
       void ui.waitUntilRenderFlush().then(() => {
         ui.clear();

@@ -39,6 +39,8 @@ export function operationLine(operation: Operation): string {
         : `verify by redis ${operation.act.port}, ${operation.act.commands.length} commands`;
     case 'upload':
       return `upload ${operation.source} to ${operation.path}`;
+    case 'shell':
+      return `run as ${operation.user}: ${operation.command}`;
     case 'power':
       return `power ${operation.state}`;
     case 'program':

@@ -5,7 +5,7 @@ import {services} from '../core/service.ts';
 import {type ConsoleState, topLayer} from '../state/console-state.ts';
 import {indexOfItem} from '../state/cursor.ts';
 import {listedFindings} from '../state/lists.ts';
-import {wideColumns} from '../state/visible-change.ts';
+import {isLargeOverview, wideColumns} from '../state/visible-change.ts';
 import {bannerRows} from './banners.ts';
 import {rootCauseSentence} from './incidents-page.ts';
 import {feedRow} from './kit/feed-rows.ts';
@@ -15,6 +15,7 @@ import {fitRow, type Row, ruleRow, type Size, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
 import {matrixRows} from './matrix.ts';
 import {serviceDetailRows} from './overview-details.ts';
+import {workloadRows} from './overview-workload.ts';
 import type {Page, PageContext} from './page.ts';
 import {userActivityRows} from './user-activities.ts';
 
@@ -33,14 +34,23 @@ export function overviewPage({state, style, size}: PageContext): Page {
     ...bannerRows(state, style, size.width),
     ...(ruled ? userActivityRows(state, style, size.width) : []),
   ];
-  const below = size.height - matrixHeight - banners.length - (ruled ? 1 : 0);
+  const room = size.height - matrixHeight - banners.length - (ruled ? 1 : 0);
+  const workload = workloadBlock({state, style, size: {width: size.width, height: room - minFindingsHeight}});
+  const below = room - workload.length;
   const rows = [
     ...banners,
     ...matrixRows(state, style, size.width, service, topLayer(state).cursor.column),
     ...(ruled ? [ruleRow(size.width, style)] : []),
+    ...workload,
     ...lowerRows({state, style, size: {width: size.width, height: below}}, selected),
   ];
   return {rows, items, last: 0};
+}
+
+/** The workload is shown completely or not at all, and never takes the rows that the findings need. */
+function workloadBlock({state, style, size}: PageContext): readonly Row[] {
+  const rows = isLargeOverview(state) ? workloadRows(state, style, size.width) : [];
+  return rows.length === 0 || rows.length >= size.height ? [] : [...rows, ruleRow(size.width, style)];
 }
 
 /** Findings above the events, or next to them on a wide screen. */

@@ -12,6 +12,8 @@ export type Page = {
   readonly items: readonly string[] | null;
   /** The largest scroll offset of a text. */
   readonly last: number;
+  /** In a grid, the number of items in a row. */
+  readonly perRow?: number;
 };
 
 /** A scrolled text, starting at the given line. The last page is always full. */

@@ -159,7 +159,7 @@ describe('wrong input', () => {
     ['status --password=secret', /unknown option '--password'\n/],
     ['discover', /^error: discover: missing required argument 'host'\n {2}do: usage: hpcha-tui discover <host> /],
     ['bundle', /missing required option: --release\n {2}do: valid values: .*Debian/],
-    ['slurm-job', /--job is required: job ID; --mode is required/],
+    ['slurm-job', /--job is required: job IDs, separated by commas; --mode is required/],
     ['start --phase 9', /the phase must be a number from 0 to 7\n {2}do: hpcha-tui help start lists the phases/],
   ])('%s is a usage error that says what is valid', async (line, expected) => {
     expect(await run(line)).toEqual({code: 64, out: '', err: expect.stringMatching(expected)});

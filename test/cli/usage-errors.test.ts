@@ -22,8 +22,8 @@ async function errorOutput(args: readonly string[]): Promise<string> {
 it.each([
   ['node add gpu01', /missing required option: --address, --like\n.*node add 'gpu01' --address IP --like node001/],
   ['logs --since 3d', /invalid value for --since: 3d\n.*the maximum is 1d/],
-  ['incidents show last', /no incidents have been recorded\n.*while the console is open/],
-  ['incidents show last --lang ko', /^오류: incidents: 기록된 장애가 없습니다\n/],
+  ['incidents show last --local', /no incidents have been recorded\n.*by an open console/],
+  ['incidents show last --local --lang ko', /^오류: incidents: 기록된 장애가 없습니다\n/],
   ['runs show --lang ko', /^오류: runs: [^a-z]+\n/],
   ['drill report', /no drill has been run from this host yet\n {2}do: hpcha-tui drill list/],
   ['config get network.vpi', /unknown configuration key network\.vpi\n.*"network\.vip"\? \(valid keys here: vip, /],

@@ -29,7 +29,11 @@ it(
       await site.on('server2', refill);
       const {verdict, findings} = (await statusOf(site.config)).status;
       const lines = findings.filter(({level}) => level !== 'info').map(({code, what}) => `${code}: ${what}`);
-      if (verdict !== 'ok') problems.push(`${new Date().toISOString()} ${verdict} ${lines.join('; ')}`);
+      if (verdict !== 'ok') {
+        problems.push(`${new Date().toISOString()} ${verdict} ${lines.join('; ')}`);
+        // The full run takes two hours, so a problem is printed when it occurs.
+        process.stdout.write(`${problems.at(-1)}\n`);
+      }
       await pause(pollIntervalMs);
     }
     const completed = Number(

@@ -3,11 +3,11 @@
 import {describe, expect, it} from 'vitest';
 import type {ActionForm} from '../../src/core/action-form.ts';
 import type {Finding} from '../../src/core/finding.ts';
+import {actionMenu} from '../../src/state/action-menu.ts';
 import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {keyFindings} from '../../src/state/lists.ts';
 import {reduce} from '../../src/state/reduce.ts';
-import {sortActionMenu} from '../../src/state/reduce-action.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildPlan, buildState} from './builders/state.ts';
 
@@ -54,11 +54,9 @@ const keyOf = (finding: Finding): string => keyFindings([finding])[0]?.key ?? ''
 
 describe('the menu of actions', () => {
   it('offers first what concerns the service under the cursor, and everything else after it', () => {
-    expect(sortActionMenu([stopAll, bootstrap, failover], 'keepalived').map(({id}) => id)).toEqual([
-      'failover-vip',
-      'stop',
-      'bootstrap-galera',
-    ]);
+    expect(
+      actionMenu([stopAll, bootstrap, failover], 'keepalived').flatMap(({forms}) => forms.map(({id}) => id)),
+    ).toEqual(['failover-vip', 'stop', 'bootstrap-galera']);
     const menu = after(console3(), [press('actions', 'service:keepalived')]);
     expect(topLayer(menu)).toMatchObject({kind: 'actions', service: 'keepalived'});
   });

@@ -60,6 +60,7 @@ function replayFaces(transcript: Transcript, giveUp: () => void): Faces {
           return refuse();
         },
         follow: refuse,
+        readLarge: refuse,
         close: refuse,
       };
     },

@@ -139,7 +139,11 @@ describe('without colour and without UTF-8', () => {
   it.each(Object.keys(everyScreen(clusters.three)))('writes no colour with NO_COLOR: %s', (screen) => {
     const {raw} = drawFrame(stateOf(80, 24, clusters.three, screen, 'en'), {theme: 'mono'});
     const sequences = new Set(raw.match(/\x1b\[[0-9;]*m/g) ?? []);
-    expect([...sequences].filter((sequence) => !['\x1b[1m', '\x1b[2m', '\x1b[22m'].includes(sequence))).toEqual([]);
+    expect(
+      [...sequences].filter(
+        (sequence) => !['\x1b[7m', '\x1b[27m', '\x1b[1m', '\x1b[2m', '\x1b[22m'].includes(sequence),
+      ),
+    ).toEqual([]);
   });
 
   it.each(Object.keys(everyScreen(clusters['wide names'])))('writes only ASCII in an ASCII locale: %s', (screen) => {

@@ -11,6 +11,7 @@ import {verbatim} from '../../src/text/cells.ts';
 import {buildDrillEvents} from '../state/builders/drill.ts';
 import {buildFinding, buildJudgement, startOfTest} from '../state/builders/judgement.ts';
 import {buildActionPlan, buildPlan, buildState} from '../state/builders/state.ts';
+import {buildJob, jobRead, jobsRead, nodesRead, readFailed, tableRead} from '../state/builders/workload.ts';
 
 export function command(id: CommandId, items: readonly string[] | null = null): ConsoleEvent {
   return {type: 'command', id, at: startOfTest, extent: {items, last: 1000, page: 10}};
@@ -171,6 +172,13 @@ export function everyScreen(hosts: readonly string[]): Readonly<Record<string, r
   });
   return {
     waiting: [],
+    'jobs, loading': [...bad, command('jobs')],
+    'jobs, failed': [...bad, command('jobs'), readFailed({kind: 'jobs', days: null})],
+    jobs: [...bad, command('jobs'), jobsRead(), command('select', ['job:12', 'job:7_2'])],
+    job: [...bad, command('jobs'), jobsRead(), command('open', ['job:9']), jobRead(buildJob('9', 'FAILED'))],
+    'node grid': [...bad, command('nodes'), nodesRead(1000)],
+    'node list': [...bad, command('nodes'), nodesRead(100), command('next'), readFailed({kind: 'nodes'})],
+    'fair share': [...bad, command('jobs'), command('previous'), tableRead('fairshare')],
     healthy: [judged(buildJudgement({hosts}))],
     troubled: bad,
     'troubled, last finding': [...bad, command('bottom', ['service:host', 'finding:Fault39End@cluster'])],

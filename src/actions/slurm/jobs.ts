@@ -1,4 +1,4 @@
-// The `slurm-job` action: holds, releases, cancels or requeues a job, or changes its limits.
+// The `slurm-job` action: holds, releases, cancels or requeues jobs, or changes their limits.
 
 import type {ActionInput} from '../../core/action-form.ts';
 import type {PlanResult} from '../../core/plan.ts';
@@ -8,6 +8,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {shellProgram} from '../command-operations.ts';
 import {inputError, requiredText} from '../input-validation.ts';
+import {step} from '../step.ts';
 import {nameListPattern, parseSettings, timePattern} from './command-input.ts';
 import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {type JobCommand, jobOperation} from './job-operation.ts';
@@ -19,6 +20,44 @@ export type JobInput = {
   readonly mode: JobCommand | 'requeue' | 'limit';
   readonly limits?: readonly string[];
 };
+
+/** More jobs than this would hold the cluster lock for minutes. An array counts as one job. */
+const maxJobsPerPlan = 500;
+
+/** Reads one job ID, or several that are separated by commas. */
+export function readJobsInput(input: ActionInput): readonly JobInput[] {
+  const list = String(input['job'] ?? '').trim();
+  const ids = parseJobId(list) === null ? [...new Set(list.match(/(?:\[[^\]]*\]|[^,])+/g))] : [];
+  if (ids.length > maxJobsPerPlan)
+    throw inputError('slurm-job', t('one plan can change at most {count} jobs', {count: maxJobsPerPlan}));
+  return ids.length === 0 ? [readJobInput(input)] : ids.map((job) => readJobInput({...input, job}));
+}
+
+/** Each job has a stage group of its own, so a job that has finished in the meantime does not stop the others. */
+export function planJobs(context: ActionContext<readonly JobInput[]>): PlanResult {
+  const results = context.input.map((input) => planJob({...context, input}));
+  const plans = results.flatMap((result) => (result.kind === 'plan' ? [result.plan] : []));
+  const [first] = plans;
+  if (results[0] !== undefined && plans.length < 2) return results[0];
+  const [input] = context.input;
+  if (first === undefined || input === undefined) throw new TypeError('no job was given');
+  const {mode} = input;
+  const jobs = {count: plans.length, jobs: context.input.map(({job}) => job).join(', ')};
+  const stageOf = (index: number): string => `job-${index + 1}`;
+  const steps = plans.flatMap((plan, index) => plan.steps.map((each) => step({...each, stage: stageOf(index)})));
+  return {
+    kind: 'plan',
+    plan: {
+      ...first,
+      title: t(`${mode} {count} jobs: {jobs}`, jobs),
+      target: `${plans.length}-jobs`,
+      stages: plans.map(({title}, index) => ({id: stageOf(index), group: stageOf(index), title, mode: 'parallel'})),
+      steps,
+      mayLose:
+        mode === 'cancel' || mode === 'requeue' ? t('Results that these jobs have not saved yet.') : first.mayLose,
+    },
+  };
+}
 
 export function planJob(context: ActionContext<JobInput>): PlanResult {
   const {job, mode} = context.input;

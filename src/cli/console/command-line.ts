@@ -11,6 +11,7 @@ import type {ConsoleSummary} from '../../state/console-deps.ts';
 import type {LineMeaning} from '../../state/line-meaning.ts';
 import type {PageName} from '../../state/reduce-pages.ts';
 import {pageNames} from '../../state/reduce-pages.ts';
+import {workloadTabs} from '../../state/workload-tabs.ts';
 import {formOf} from '../../text/action-forms.ts';
 import {t} from '../../text/phrases.ts';
 import {recognized} from '../../text/stored.ts';
@@ -24,6 +25,7 @@ import {runFlags} from '../run/run-flags.ts';
 import {addRunCommands} from '../run-commands.ts';
 import {setupRange, startRange, stopInput} from '../setup.ts';
 import {refuseRepeatedValues, refuseUnexpectedArguments} from '../usage-guards.ts';
+import {addWorkloadCommands, filterOf} from '../workload-commands.ts';
 
 /** Throws HpchaError `usage` for a quote that is not closed. */
 export function splitWords(line: string): readonly string[] {
@@ -68,7 +70,7 @@ export function readLine(line: string, summary: ConsoleSummary): LineMeaning {
       if (alone !== undefined) return alone;
     }
     if (first === 'service' || first === 'controller') return detailPage(first, second, rest, summary);
-    return meaningOfCommand(parse(words, summary));
+    return meaningOfCommand(parse(words, summary), words);
   } catch (thrown) {
     if (thrown instanceof CommanderError) {
       return isHelp(thrown) ? helpMeaning(splitWords(line)[0] ?? '') : {kind: 'wrong', what: plainMessage(thrown)};
@@ -134,12 +136,23 @@ export function commandTree(found: (parsed: ParsedCommand) => void): Command {
   addReadCommands(program, bind);
   addRunCommands(program, bind);
   addActionCommands(program, bind);
+  addWorkloadCommands(program, bind);
   addConfigCommands(program, bind);
   return refuseUnexpectedArguments(refuseRepeatedValues(program));
 }
 
-function meaningOfCommand({name, options, words}: ParsedCommand): LineMeaning {
+function meaningOfCommand({name, options, words}: ParsedCommand, line: readonly string[]): LineMeaning {
+  const tab = workloadTabs.find((each) => each === name);
+  if (tab !== undefined) return {kind: 'workload', tab: tab === 'nodes' ? 'grid' : tab, filter: filterOf(options)};
+  // These options and arguments select another action than the dialog of the same name.
+  const hasNoDialog =
+    (name === 'restore' && options['all'] === true) ||
+    (name === 'backup' && words.length > 0) ||
+    (name === 'setup' && options['nodes'] !== undefined);
+  if (hasNoDialog) return inTerminal(name, options, line);
   switch (name) {
+    case 'jobs':
+      return meaningOfJobs(options, words[0]);
     case 'status': {
       const service = services.find((one) => one === options['service']);
       return service === undefined ? {kind: 'page', page: 'overview'} : {kind: 'service', service};
@@ -156,16 +169,40 @@ function meaningOfCommand({name, options, words}: ParsedCommand): LineMeaning {
     case 'stop':
       return planRequest('stop', stopInput(options), options);
     default:
-      return meaningOfAction(name, options, words);
+      return meaningOfAction(name, options, words) ?? inTerminal(name, options, line);
   }
 }
 
+function meaningOfJobs(options: CommandOptions, id: string | undefined): LineMeaning {
+  if (id !== undefined) return {kind: 'job', id};
+  const {finished: days} = options;
+  const filter = filterOf(options);
+  return typeof days === 'number'
+    ? {kind: 'workload', tab: 'finished', filter, days}
+    : {kind: 'workload', tab: 'queue', filter};
+}
+
+/** Every other command needs operate mode, also if it writes only to this host. */
+const readOnlyCommands: ReadonlySet<string> = new Set([
+  'doctor',
+  'health',
+  'report',
+  'power status',
+  'can-stop',
+  'drill list',
+]);
+
+/** The console never starts a change without showing its plan, so --yes is refused. */
+function inTerminal(name: string, options: CommandOptions, words: readonly string[]): LineMeaning {
+  if (options['yes'] === true) return {kind: 'wrong', what: t('omit --yes; the console always asks for confirmation')};
+  const writesFile = name === 'report' && options['output'] !== undefined;
+  return {kind: 'terminal', words, isReadOnly: readOnlyCommands.has(name) && !writesFile};
+}
+
 /** A command that is named after an action. If required fields are missing, the console prompts for them. */
-function meaningOfAction(name: string, options: CommandOptions, args: readonly string[]): LineMeaning {
+function meaningOfAction(name: string, options: CommandOptions, args: readonly string[]): LineMeaning | undefined {
   const form = formOf(name) ?? formOf(name.replace(/ run$/, ''));
-  if (form === undefined) {
-    return {kind: 'elsewhere', command: [name, ...args].join(' ')};
-  }
+  if (form === undefined) return undefined;
   // In `drill run D01`, the positional argument is the action's first field.
   const [first] = form.fields;
   const given = first === undefined || args[0] === undefined ? options : {...options, [first.name]: args[0]};
@@ -212,7 +249,7 @@ function helpMeaning(word: string): LineMeaning {
   if (formOf(word) !== undefined) return {kind: 'begin', action: word};
   const group = commandTree(() => undefined).commands.find((command) => command.name() === word);
   const names = group?.commands.map((command) => command.name()) ?? [];
-  if (names.length === 0) return {kind: 'elsewhere', command: `${word} --help`};
+  if (names.length === 0) return {kind: 'terminal', words: [word, '--help'], isReadOnly: true};
   return {kind: 'wrong', what: t('{given}: expected one of {names}', {given: word, names: names.join(', ')})};
 }
 

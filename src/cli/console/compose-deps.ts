@@ -1,11 +1,12 @@
 // Builds the console's dependencies for one cluster: polling, planning, logs and runs.
 
-import type {LoadedConfig} from '../../config/load.ts';
+import {type LoadedConfig, loadConfig} from '../../config/load.ts';
 import {withEarlierDrillFindings} from '../../core/drill/last-drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
 import type {Secret} from '../../core/secret.ts';
+import {clusterIncidents} from '../../incidents/merge-history.ts';
 import {IncidentTracker} from '../../incidents/tracker.ts';
 import {ExchangeLog} from '../../monitor/exchange-log.ts';
 import {judge} from '../../monitor/judge.ts';
@@ -86,6 +87,19 @@ export function composeDeps(composition: Composition): ConsoleDeps {
         span,
         {onLines, onSource},
       ),
+    async readWorkload(query, signal) {
+      const {readWorkload} = await import('../../workload/read-workload.ts');
+      return readWorkload({config, transport: composition.transport, maySudo: !composition.watchOnly}, query, signal);
+    },
+    async readIncidents() {
+      const {readHistories} = await import('../../report/read-history.ts');
+      const {histories, problems} = await readHistories(config, composition.transport, io.signal);
+      return {incidents: clusterIncidents(histories), problems};
+    },
+    terminalCommands: {
+      options: ['--config', loaded.path, ...(composition.watchOnly ? ['--watch'] : [])],
+      hasConfigChanged: () => hasConfigChanged(loaded, io),
+    },
     record: (event) => composition.recorder.record(event),
     saveTicket: (screen, state) => saveTicket(screen, state, {env: io.env, at: Date.now()}),
     recall: (probe, host) => exchanges.recall(probe, host),
@@ -96,6 +110,13 @@ export function composeDeps(composition: Composition): ConsoleDeps {
     operator: composition.watchOnly ? null : createOperator(composition, requests),
     now: wallClock,
   };
+}
+
+/** Rejects if the file is no longer valid. The console then keeps the configuration that it has. */
+async function hasConfigChanged(before: LoadedConfig, io: CliIo): Promise<boolean> {
+  const now = await loadConfig(before.path, io.env);
+  const hasNewSecret = [...now.secrets].some(([key, secret]) => before.secrets.get(key)?.reveal() !== secret.reveal());
+  return hasNewSecret || JSON.stringify(now.config) !== JSON.stringify(before.config);
 }
 
 /** Collects fresh evidence, makes the plan and previews its steps, like a command with --dry-run. */

@@ -3,13 +3,11 @@
 import {join} from 'node:path';
 import * as z from 'zod';
 import {toHpchaError} from '../../core/error.ts';
-import {asFinding} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
-import {causeKinds, incidentStages, mergeIncidents, retainedIncidents} from '../../core/incident.ts';
+import {mergeIncidents, retainedIncidents} from '../../core/incident.ts';
 import {jsonOrUndefined, storedJson} from '../../core/json.ts';
-import type {Text} from '../../core/message.ts';
-import {isText} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
+import {storedFinding, storedIncident, storedLevel} from '../../core/stored-incident.ts';
 import {stateDirectory} from '../../runner/record/run-directory.ts';
 import type {Alert, AlertRecord} from '../../state/alerts.ts';
 import {alertLimit, foldAlerts} from '../../state/alerts.ts';
@@ -18,17 +16,7 @@ import {historyLimit} from '../../state/prompt.ts';
 import {parseAnyStored} from '../../text/stored.ts';
 import {storedLines} from './stored-lines.ts';
 
-const levels = z.enum(['ok', 'warning', 'critical', 'unknown']);
-const params = z.record(z.string(), z.union([z.custom<Text>(isText), z.number()]));
 const acknowledgement = z.object({by: z.string(), at: z.number(), comment: z.string()});
-const finding = z
-  .object({
-    code: z.string(),
-    level: z.enum(['ok', 'warning', 'critical', 'unknown', 'info']),
-    where: z.string(),
-    params,
-  })
-  .transform(asFinding);
 const subject = z.enum(['cluster', ...services]);
 const alert = z.object({
   id: z.string(),
@@ -37,8 +25,8 @@ const alert = z.object({
   latestAt: z.number(),
   times: z.number(),
   from: z.enum(['ok', 'warning', 'critical', 'unknown', 'none']),
-  level: levels,
-  finding: finding.nullable(),
+  level: storedLevel,
+  finding: storedFinding.nullable(),
   acknowledged: acknowledgement.nullable(),
 });
 const record = z.discriminatedUnion('kind', [
@@ -92,22 +80,7 @@ function fileName(cluster: string): string {
   return encodeURIComponent(cluster).replaceAll('.', '%2E').slice(0, 100);
 }
 
-const service = z.enum(services);
-const incidentLine = z.object({
-  schema: z.literal(1),
-  id: z.string(),
-  kind: z.enum(causeKinds),
-  cause: finding,
-  since: z.number(),
-  witnessed: z.boolean(),
-  confirmed: z.boolean(),
-  level: levels,
-  worst: levels,
-  course: z.array(z.object({at: z.number(), stage: z.enum(incidentStages)})),
-  consequences: z.array(z.string()),
-  moves: z.array(z.object({service, from: z.string(), to: z.string(), withinMs: z.number()})),
-  outages: z.array(z.object({service, from: z.number(), until: z.number().nullable()})),
-});
+const incidentLine = storedIncident.extend({schema: z.literal(1)});
 
 /** Appends a line whenever an incident changes. The last line of each ID is current (docs/development/formats.md). */
 export function incidentLog(cluster: string, env: Readonly<Record<string, string | undefined>>) {

@@ -1,5 +1,6 @@
 // Prepares one cluster before the console opens: its configuration, connections, passwords and recorder.
 
+import {rotations} from '../../actions/rotate/catalogue.ts';
 import {phases} from '../../actions/setup.ts';
 import {findConfig} from '../../config/find-config.ts';
 import {slurmNodes} from '../../config/hosts.ts';
@@ -16,6 +17,7 @@ import type {ConsoleDeps, ConsoleSummary} from '../../state/console-deps.ts';
 import {nodeNameLimit} from '../../state/console-deps.ts';
 import {forms} from '../../text/action-forms.ts';
 import {t} from '../../text/phrases.ts';
+import {terminalForms} from '../../text/terminal-forms.ts';
 import type {Transport} from '../../transport/host.ts';
 import {openTransport} from '../../transport/open-transport.ts';
 import type {CliIo} from '../io.ts';
@@ -135,7 +137,7 @@ export function consoleSummary({config}: LoadedConfig, actor: string): ConsoleSu
     nodes: slurmNodes(config)
       .slice(0, nodeNameLimit)
       .map(({hostname}) => hostname),
-    actions: forms,
+    actions: [...forms, ...terminalForms([...rotations.keys()])],
     phases: phases.map(({number, name, title}) => ({number, name, title})),
   };
 }

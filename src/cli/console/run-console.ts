@@ -13,6 +13,7 @@ import {keepHeapSmall, unblockTerminal} from './process-tuning.ts';
 import type {SiteFront} from './sites.ts';
 import {siteFront} from './sites.ts';
 import type {ScreenChoice} from './terminal.ts';
+import {runTerminalCommand} from './terminal-command.ts';
 
 export type ConsoleTerminal = {
   readonly stdin: NodeJS.ReadStream;
@@ -35,6 +36,8 @@ export type RunConsoleOptions = {
   readonly bell: boolean;
   readonly choice: ScreenChoice;
   readonly terminal: ConsoleTerminal;
+  /** Called before the console closes because a command has changed the configuration file. */
+  readonly onConfigChanged?: () => void;
 };
 
 /** After a signal, the process exits after this time even if the terminal has not read the final output. */
@@ -48,7 +51,9 @@ export async function runConsole(options: RunConsoleOptions): Promise<number> {
   const {terminal} = options;
   // Ink and React are imported only here, so that other commands start quickly.
   const {openConsole} = await import('../../views/open-console.tsx');
-  const isStalled = unblockTerminal(terminal.stdout, terminal.stderr);
+  const isBlocked = unblockTerminal(terminal.stdout, terminal.stderr);
+  let isReleased = false;
+  const isStalled = (): boolean => isReleased || isBlocked();
   let exitCode = 0;
   const targets: SiteTargets = {
     quit: () => ui.close(),
@@ -56,6 +61,20 @@ export async function runConsole(options: RunConsoleOptions): Promise<number> {
     screen: () => ({text: ui.text(), state: front.store.current()}),
     ring: options.bell ? ringOn(terminal.stdout, isStalled) : () => undefined,
     enterSite: (name) => front.enter(name),
+    async runInTerminal(words, cluster) {
+      isReleased = true;
+      try {
+        const print = (text: string): void => void terminal.stdout.write(text);
+        await ui.releaseTerminal(() => runTerminalCommand(cluster.options, words, options.choice.language, print));
+      } finally {
+        // Starting a child has made the terminal blocking again.
+        unblockTerminal(terminal.stdout, terminal.stderr);
+        isReleased = false;
+      }
+      if (!(await cluster.hasConfigChanged())) return;
+      options.onConfigChanged?.();
+      ui.close();
+    },
   };
   const settings = {choice: options.choice, mode: options.mode, size: terminalSize(terminal.stdout), isStalled};
   const [firstSite, ...otherSites] = options.sites;

@@ -36,6 +36,8 @@ export type AttachOptions = {
 export type RunSummary = {
   json(progress: RunProgress): object | Promise<object>;
   text(progress: RunProgress): string | Promise<string>;
+  /** Replaces the usual line for each event. */
+  showProgress?(progress: RunProgress): void;
 };
 
 /** Resolves to the run's exit code, to 3 if its Runner exited without a result, or to 130 if we detached. */
@@ -115,6 +117,10 @@ async function follow(io: CliIo, runId: string, options: AttachOptions) {
       progress = foldRunEvent(progress, followed.event);
       plan = progress.started?.plan ?? null;
       if (options.json) continue;
+      if (options.summary?.showProgress !== undefined && !options.verbose) {
+        options.summary.showProgress(progress);
+        continue;
+      }
       if (plan !== null && !options.verbose) bar ??= nodesBar(plan);
       for (const line of bar?.(followed.event) ?? eventLines(followed.event, plan, options)) io.stdout(`${line}\n`);
     }

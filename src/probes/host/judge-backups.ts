@@ -1,6 +1,6 @@
 // Judges the age, completeness and verification of backups, so that a useless backup is noticed before it is needed.
 
-import type {BackupKind, BackupResult} from '../../core/backup-results.ts';
+import {type BackupKind, type BackupResult, backupTime} from '../../core/backup-results.ts';
 import type {Finding} from '../../core/finding.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -63,9 +63,4 @@ function failureFinding({host, kind, aspect}: HostResult): Finding {
 function unverifiedFinding(kind: BackupKind): Finding {
   const params = {unit: units[kind], days: maxVerificationAgeDays};
   return {...warning, code: 'BackupUnverified', where: 'cluster', params, remedy: 'backup verify'};
-}
-
-/** Converts a backup name such as 20261218T023000Z to milliseconds. Returns NaN for any other name. */
-function backupTime(name: string): number {
-  return Date.parse(name.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z$/, '$1-$2-$3T$4:$5:$6Z'));
 }

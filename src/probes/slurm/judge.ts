@@ -8,6 +8,7 @@ import type {Finding} from '../../core/finding.ts';
 import type {Message} from '../../core/message.ts';
 import {readingValue} from '../../core/reading.ts';
 import {isRunning} from '../../core/service.ts';
+import {conditionOf} from '../../core/workload.ts';
 import {joined, word} from '../../text/cells.ts';
 import type {CellFacts} from '../cells.ts';
 import {serviceCells} from '../cells.ts';
@@ -199,6 +200,7 @@ function clusterFacts(input: JudgeInput): CellFacts {
     ...(view.lease && {leaseHolder: view.lease.holder}),
     nodesTotal: cluster?.nodesTotal ?? null,
     nodesDown: cluster?.nodesDown ?? null,
+    nodesBusy: cluster === undefined ? null : busyNodes(cluster.nodesByState),
     ...Object.fromEntries(byState),
     jobsRunning: cluster?.jobsByState['running'] ?? null,
     ...(cluster?.gpus && {gpusUsed: cluster.gpus.used, gpusTotal: cluster.gpus.total}),
@@ -208,4 +210,10 @@ function clusterFacts(input: JudgeInput): CellFacts {
     dbdQueueLimit: cluster === undefined ? null : queueLimit(view, cluster),
     dbdAnswers: cluster?.dbdAnswers ?? null,
   };
+}
+
+function busyNodes(nodesByState: Readonly<Record<string, number>>): number {
+  return Object.entries(nodesByState)
+    .filter(([state]) => ['allocated', 'mixed'].includes(conditionOf(state)))
+    .reduce((sum, [, count]) => sum + count, 0);
 }

@@ -14,6 +14,7 @@ import {powerKind} from './power.ts';
 import {programKind} from './program.ts';
 import {redisKind} from './redis.ts';
 import {restartKind} from './restart.ts';
+import {shellKind} from './shell.ts';
 import {sqlKind} from './sql.ts';
 import {unitKind} from './units.ts';
 import {uploadKind} from './upload.ts';
@@ -61,6 +62,8 @@ export function inspectOperation(
       return uploadKind.inspect(operation, context, signal);
     case 'power':
       return powerKind.inspect(operation, context, signal);
+    case 'shell':
+      return shellKind.inspect(operation, context, signal);
     case 'drill':
       return drillKind.inspect(operation, context, signal);
   }
@@ -103,6 +106,8 @@ export function applyOperation(operation: Operation, context: ApplyContext, sign
       return uploadKind.apply(operation, context, signal);
     case 'power':
       return powerKind.apply(operation, context, signal);
+    case 'shell':
+      return shellKind.apply(operation, context, signal);
     case 'drill':
       return drillKind.apply(operation, context, signal);
   }

@@ -4,7 +4,7 @@ import type {Message} from '../../core/message.ts';
 
 export const actionTexts = {
   'actions.title': {en: 'actions', ko: '운영 작업'},
-  'actions.title-about': {en: 'actions: {service} first', ko: '운영 작업: {service} 우선'},
+  'actions.for-service': {en: 'For {service}', ko: '{service} 관련'},
   'actions.explain': {
     en: 'Every action shows its plan first. Nothing changes until you confirm it.',
     ko: '먼저 계획을 보여주며, 확인하기 전에는 아무것도 바뀌지 않습니다.',
@@ -40,7 +40,6 @@ export const actionTexts = {
   'notice.no-action': {en: 'unknown action: {action}', ko: '알 수 없는 운영 작업: {action}'},
   'notice.no-remedy': {en: 'this finding has no suggested fix', ko: '이 진단 결과에는 조치가 없음'},
   'notice.close-plan-first': {en: 'close this dialog first (esc)', ko: '먼저 이 대화상자를 닫으십시오 (esc)'},
-  'notice.remedy-elsewhere': {en: 'on the command line: hpcha-tui {remedy}', ko: '명령줄에서: hpcha-tui {remedy}'},
   'notice.not-overridable': {en: 'this refusal cannot be overridden', ko: '이 거부는 강제 진행할 수 없음'},
   'notice.evidence-failed': {
     en: 'could not collect the evidence, so {action} was not planned again',

@@ -86,6 +86,7 @@ export const factTexts = {
   'fact.slurm.controllerTimeoutSeconds': {en: 'SlurmctldTimeout', ko: 'SlurmctldTimeout'},
   'fact.slurm.leaseHolder': {en: 'lease holder', ko: '리스 보유 호스트'},
   'fact.slurm.nodesTotal': {en: 'nodes', ko: '노드'},
+  'fact.slurm.nodesBusy': {en: 'nodes with jobs', ko: '작업 중인 노드'},
   'fact.slurm.nodesDown': {en: 'nodes down', ko: '다운 노드'},
 
   'fact.slurm.gpusUsed': {en: 'GPUs in use', ko: '사용 중 GPU'},

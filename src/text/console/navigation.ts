@@ -98,7 +98,6 @@ export const moveTexts = {
   'sites.verdict': {en: 'health', ko: '상태'},
   'sites.age': {en: 'age', ko: '경과'},
   'sites.here': {en: 'current', ko: '현재 화면'},
-  'notice.elsewhere': {en: 'on the command line: hpcha-tui {command}', ko: '명령줄에서: hpcha-tui {command}'},
   'notice.acknowledged-already': {en: 'already acknowledged by {by}', ko: '이미 {by}이(가) 확인 처리함'},
   'crumb.incidents': {en: 'incidents', ko: '장애 이력'},
   'crumb.incident': {en: 'incident', ko: '장애'},

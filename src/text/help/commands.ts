@@ -5,6 +5,7 @@
 import type {Message, Messages} from '../../core/message.ts';
 import {exitCodeHelp} from './layout.ts';
 import {powerHelp} from './power.ts';
+import {workloadHelp} from './workload.ts';
 
 export type CommandHelp = {
   /** A short phrase for lists of commands. */
@@ -322,12 +323,15 @@ const monitoring: HelpTable = {
     examples: ['logs --since 10min --priority warning', 'logs --unit mariadb --host server2 --follow'],
   },
   incidents: {
-    summary: {en: 'list the incidents that the console recorded', ko: '콘솔이 기록한 장애 목록'},
+    summary: {en: 'list past and current incidents', ko: '장애 이력 표시'},
     description: {
-      en: 'List the incidents that were recorded while a console was open on this host.',
-      ko: '이 서버에서 콘솔이 열려 있는 동안 기록된 장애를 표시합니다.',
+      en: 'List the incidents that the controllers recorded, and those that a console on this host recorded.',
+      ko: '컨트롤러가 기록한 장애와 이 서버의 콘솔이 기록한 장애를 표시합니다.',
     },
-    inputs: {'--markdown': {en: 'print Markdown, for a ticket', ko: '티켓에 붙여 넣을 Markdown으로 출력'}},
+    inputs: {
+      '--markdown': {en: 'print Markdown, for a ticket', ko: '티켓에 붙여 넣을 Markdown으로 출력'},
+      '--local': {en: 'do not contact the controllers', ko: '컨트롤러에 접속하지 않음'},
+    },
     examples: ['incidents'],
   },
   'incidents show': {
@@ -771,6 +775,7 @@ export const commandHelp: HelpTable = {
   ...monitoring,
   ...maintenance,
   ...powerHelp,
+  ...workloadHelp,
   ...operations,
   ...history,
   ...testing,

@@ -32,6 +32,10 @@ export const commandGroups: readonly CommandGroup[] = [
   },
   {title: {en: 'Monitor', ko: '모니터링'}, commands: ['status', 'health', 'logs', 'incidents', 'replay']},
   {
+    title: {en: 'Daily work', ko: '일상 업무'},
+    commands: ['jobs', 'nodes', 'partitions', 'reservations', 'qos', 'fairshare', 'exec', 'report'],
+  },
+  {
     title: {en: 'Maintenance', ko: '유지보수'},
     commands: ['can-stop', 'maintenance', 'power', 'node', 'upgrade', 'rotate', 'restart-galera'],
   },
@@ -80,7 +84,7 @@ export const globalOptionHelp: Messages = {
   '--json': {en: 'print the result as JSON', ko: '결과를 JSON으로 출력'},
   '--lang': {en: 'output language; default: from the locale', ko: '출력 언어. 기본값은 로캘을 따름'},
   '--no-color': {en: 'disable colours (same as NO_COLOR)', ko: '색상 사용 안 함(NO_COLOR와 같음)'},
-  '--timeout': {en: 'probe timeout for status and health', ko: 'status와 health의 조회 제한 시간'},
+  '--timeout': {en: 'time limit for status, health and exec', ko: 'status, health, exec의 제한 시간'},
   '--verbose': {en: 'print more detail', ko: '자세히 출력'},
   '--watch': {
     en: 'read-only: refuse every change; with status, refresh every 2 s',

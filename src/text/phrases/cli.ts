@@ -170,8 +170,6 @@ export const cliPhrases = definePhrases(() => ({
     '{path} 파일을 모드 0600으로 생성했습니다. {old} 파일은 그대로입니다. 다음: hpcha-tui config check --config {path}',
   '{key} is not set': '{key} 값이 설정되어 있지 않습니다',
   'no incidents have been recorded': '기록된 장애가 없습니다',
-  'incidents are recorded only while the console is open on this host':
-    '장애는 이 서버에서 콘솔이 열려 있는 동안에만 기록됩니다',
   'no recordings found in {path}': '{path}에 녹화 파일이 없습니다',
   '{host}: the log exceeds 1 MiB, so its oldest lines are missing; use a shorter --since':
     '{host}: 로그가 1 MiB를 넘어 오래된 줄이 빠졌습니다. --since를 더 짧게 지정하십시오',

@@ -18,6 +18,7 @@ export const tones = [
   'operate',
   'added',
   'removed',
+  'inverse',
 ] as const;
 
 export type Tone = (typeof tones)[number];
@@ -33,6 +34,7 @@ function sgr(on: string, off: string): (text: string) => string {
 const plain = (text: string): string => text;
 const bold = sgr('1', '22');
 const dim = sgr('2', '22');
+const inverse = sgr('7', '27');
 const boldIn = (colour: string) => sgr(`1;${colour}`, '22;39');
 
 // This theme uses the terminal's own 16-colour palette, which is readable on the background that the operator chose.
@@ -50,6 +52,7 @@ const dark: Theme = {
   operate: boldIn('33'),
   added: sgr('32', '39'),
   removed: sgr('31', '39'),
+  inverse,
 };
 
 const mono: Theme = {
@@ -66,6 +69,7 @@ const mono: Theme = {
   operate: bold,
   added: plain,
   removed: plain,
+  inverse,
 };
 
 // The palette's yellow, green and cyan are unreadable on white, so this theme uses fixed dark colours from the
@@ -85,6 +89,7 @@ const light: Theme = {
   operate: boldIn(fixed(130)),
   added: sgr(fixed(28), '39'),
   removed: sgr(fixed(160), '39'),
+  inverse,
 };
 
 /** White or black on a coloured background, for poor displays and low vision. This theme dims nothing. */
@@ -103,6 +108,7 @@ const contrast: Theme = {
   operate: onField(30, 43),
   added: boldIn('32'),
   removed: boldIn('31'),
+  inverse,
 };
 
 export const themes: Readonly<Record<ThemeName, Theme>> = {dark, light, contrast, mono};

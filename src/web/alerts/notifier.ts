@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {currentStage, type Incident, isAlarming, isPlannedIncident} from '../../core/incident.ts';
+import {currentStage, type Incident, incidentKey, isAlarming, isPlannedIncident} from '../../core/incident.ts';
 import {formatClock} from '../../core/quantity.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -44,16 +44,6 @@ const unseenMs = 300_000;
 const recurrenceMs = 60_000;
 /** A flapping service must not cause a flood when its channel recovers. Further recurrences extend the last entry. */
 const maxEntriesPerKey = 5;
-
-/** Identifies an incident in the same way on all controllers, which its ID does not. */
-function keyOf({kind, cause}: Incident): string {
-  // Until the peers have been queried again, the incident only says that the management path is down.
-  if (cause.code === 'ManagementPathLost') return 'unseen';
-  if (kind === 'controller') return cause.where;
-  // An overloaded host makes many probes fail at the same time, so they share one key.
-  if (kind === 'path' || cause.level === 'unknown') return 'unseen';
-  return `${kind === 'service' ? cause.service : cause.code}@${cause.where}`;
-}
 
 function entriesAbout(entries: readonly Entry[], {channel, key}: Pick<Entry, 'channel' | 'key'>): readonly Entry[] {
   return entries.filter((each) => each.channel === channel && each.key === key);
@@ -107,7 +97,7 @@ export class Notifier {
     const incidents = (judgement.incidents ?? []).filter(
       (each) => currentStage(each) !== 'over' && !isPlannedIncident(each),
     );
-    this.#noteSightings(new Set(incidents.map(keyOf)), isWarm);
+    this.#noteSightings(new Set(incidents.map(incidentKey)), isWarm);
     // A recovering controller does not alert: it sees problems whose cause only the others know.
     const recovering = this.#outbox.open().filter(({seenAt}) => now - seenAt < turnMs);
     const healthy = reached.filter((host) => !recovering.some(({key}) => key === host));
@@ -154,7 +144,7 @@ export class Notifier {
     const ongoing = this.#outbox.open().filter(({ended}) => !ended);
     const unrecorded = (this.#deps.config.alerts?.channels ?? []).flatMap((_, channel) =>
       incidents.flatMap((incident) => {
-        const known = entriesAbout(ongoing, {channel, key: keyOf(incident)}).at(-1);
+        const known = entriesAbout(ongoing, {channel, key: incidentKey(incident)}).at(-1);
         const entry = this.#entryFor(channel, incident, known, judgement);
         if (entry === undefined) return [];
         const patienceMs = entry.key === 'unseen' && entry.level === progress.warning ? unseenMs : 0;
@@ -168,7 +158,7 @@ export class Notifier {
   /** The entry, still without its texts, if the incident is new or has become critical. */
   #entryFor(channel: number, incident: Incident, known: Entry | undefined, judgement: Judgement): Entry | undefined {
     const {cause, since} = incident;
-    const key = keyOf(incident);
+    const key = incidentKey(incident);
     const level = incident.level === 'critical' ? progress.critical : progress.warning;
     const isNews =
       known === undefined ? currentStage(incident) === 'holds' || level === progress.critical : level > known.level;

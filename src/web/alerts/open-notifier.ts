@@ -3,6 +3,7 @@
 import {statSync} from 'node:fs';
 import {join} from 'node:path';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {realtimeStateDirectory} from '../../core/cluster-history.ts';
 import {alertChannelCheck, silencesDirectory} from '../../core/web/services.ts';
 import type {WebContext} from '../app/web-app.ts';
 import {errorFields} from '../app/web-log.ts';
@@ -15,13 +16,10 @@ import {OutboxFile} from './outbox-file.ts';
 
 export type Alerting = Pick<Notifier, 'follow' | 'hear' | 'offer'>;
 
-/** The StateDirectory of hpcha-web@realtime. */
-const stateDirectory = '/var/lib/hpcha-web/realtime';
-
 export async function openNotifier(
   config: ClusterConfig,
   context: Pick<WebContext, 'now' | 'log' | 'credential' | 'health'> & {readonly settings: {readonly node: string}},
-  directory = stateDirectory,
+  directory = realtimeStateDirectory,
 ): Promise<Alerting> {
   const {settings, now, log, credential, health} = context;
   const channels = config.alerts?.channels ?? [];

@@ -1,6 +1,6 @@
 // Caches the finished jobs from the accounting for as long as squeue shows that no other job can have finished.
 
-import type {Job} from './job.ts';
+import type {Job} from '../../core/job.ts';
 
 /** The jobs from the accounting, and how many days they cover. */
 export type EndedJobs = {readonly jobs: readonly Job[]; readonly days: number};

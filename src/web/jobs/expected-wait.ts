@@ -1,8 +1,8 @@
 // Estimates how long a new job would wait in each partition, from the start and end times that Slurm has planned.
 
 import * as z from 'zod';
+import {markedRows} from '../../workload/marked-rows.ts';
 import type {FreeResources} from './free-resources.ts';
-import {markedRows} from './marked-rows.ts';
 
 export const waitSchema = z.object({
   /** The jobs that wait only for resources. The pending tasks of an array count as one job. */

@@ -3,8 +3,8 @@
 import * as z from 'zod';
 import {parseGpus} from '../../core/slurm-conf.ts';
 import {cleanText} from '../../transport/output.ts';
+import {readMarkedRows} from '../../workload/marked-rows.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {readMarkedRows} from './marked-rows.ts';
 
 const amountSchema = z.object({free: z.number(), total: z.number()});
 type Amount = z.output<typeof amountSchema>;

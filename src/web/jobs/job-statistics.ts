@@ -1,9 +1,9 @@
 // Counts jobs by state, for each user and for the cluster.
 
 import * as z from 'zod';
-import type {JobPhase} from './job.ts';
-import {readMarkedRows} from './marked-rows.ts';
-import {phaseOf} from './slurm-values.ts';
+import type {JobPhase} from '../../core/job.ts';
+import {readMarkedRows} from '../../workload/marked-rows.ts';
+import {phaseOf} from '../../workload/slurm-values.ts';
 
 const countsSchema = z.object({waiting: z.number(), running: z.number(), ended: z.number()});
 

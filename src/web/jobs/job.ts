@@ -1,7 +1,8 @@
-// The API schemas for jobs, job IDs, list filters and submit options. The routes and the helper validate with the same
+// The API schemas for job IDs, list filters and submit options. The routes and the helper validate with the same
 // schemas.
 
 import * as z from 'zod';
+import {jobPhases} from '../../core/job.ts';
 import {slurmNamePattern} from '../../core/slurm-conf.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import {toSlurmMemory, toSlurmTime} from '../../core/slurm-units.ts';
@@ -23,9 +24,6 @@ const text = (longest: number): z.ZodString =>
     .min(1)
     .max(longest)
     .regex(/^[^\x00-\x1f\x7f-\x9f\u2028\u2029]*$/, expects('one-line'));
-
-export const jobPhases = ['waiting', 'running', 'ended'] as const;
-export type JobPhase = (typeof jobPhases)[number];
 
 /** The maximum age of finished jobs in a list. */
 export const maxDays = 366;
@@ -113,35 +111,3 @@ export type SubmitOptions = z.output<typeof submitOptionsSchema>;
 
 /** The default limit of slurmctld (max_script_size in slurm.conf). */
 export const maxScriptBytes = 4 * 1024 * 1024;
-
-export const jobSchema = z.object({
-  /** The ID as squeue prints it: `123`, `123_7`, `123_[1-9]`. */
-  id: z.string(),
-  name: z.string(),
-  user: z.string(),
-  account: z.string().nullable(),
-  partition: z.string().nullable(),
-  qos: z.string().nullable(),
-  /** Slurm's state name, such as PENDING, RUNNING or COMPLETED. */
-  state: z.string(),
-  phase: z.enum(jobPhases),
-  /** Why the job is pending. It is null in other phases. */
-  reason: z.string().nullable(),
-  nodes: z.number().nullable(),
-  cpus: z.number().nullable(),
-  memory: z.string().nullable(),
-  nodeList: z.string().nullable(),
-  timeLimitSeconds: z.number().nullable(),
-  elapsedSeconds: z.number().nullable(),
-  submittedAt: z.string().nullable(),
-  /** For a pending job, this is the expected start time, if known. */
-  startedAt: z.string().nullable(),
-  endedAt: z.string().nullable(),
-  exitCode: z.number().nullable(),
-  signal: z.number().nullable(),
-  workDir: z.string().nullable(),
-  stdout: z.string().nullable(),
-  stderr: z.string().nullable(),
-  comment: z.string().nullable(),
-});
-export type Job = z.output<typeof jobSchema>;

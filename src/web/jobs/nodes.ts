@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import {cleanText} from '../../transport/output.ts';
-import {readMarkedRows} from './marked-rows.ts';
+import {readMarkedRows} from '../../workload/marked-rows.ts';
 
 export const nodeStateSchema = z.object({
   name: z.string(),

@@ -2,8 +2,8 @@
 
 import * as z from 'zod';
 import {cleanText} from '../../transport/output.ts';
-import {readMarkedRows} from './marked-rows.ts';
-import {secondsOf} from './slurm-values.ts';
+import {readMarkedRows} from '../../workload/marked-rows.ts';
+import {secondsOf} from '../../workload/slurm-values.ts';
 
 /** A partition as reported by sinfo, for the submit form. */
 export const partitionSchema = z.object({

@@ -1,16 +1,18 @@
 // Queries Slurm for jobs as the current process user, and merges the results of slurmctld and the accounting.
 
-import {belongsTo, jobToQuery, parseJobId, type SlurmJobId} from '../../core/slurm-job.ts';
+import type {Job} from '../../core/job.ts';
+import {jobToQuery, parseJobId} from '../../core/slurm-job.ts';
 import {type Usage, usageByUser} from '../../core/slurm-usage.ts';
+import {activeJobsArgs, isPurgedJob, readActiveJobs} from '../../workload/active-jobs.ts';
+import {type EndedQuery, runSupportedSacct} from '../../workload/ended-jobs.ts';
+import {makeMark, readMarkedRows, UnreadableOutput} from '../../workload/marked-rows.ts';
+import {pickJob} from '../../workload/pick-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {activeJobsArgs, readActiveJobs} from './active-jobs.ts';
-import {endedJobsArgs, readEndedJobs} from './ended-jobs.ts';
 import type {ActiveAndEnded, CachedEnded, EndedJobs} from './ended-jobs-cache.ts';
 import {readSchedules, type Schedule, scheduleArgs} from './expected-wait.ts';
 import {type FreeResources, freeResourcesArgs, readFreeResources} from './free-resources.ts';
-import type {Job, JobFilter} from './job.ts';
+import type {JobFilter} from './job.ts';
 import {countJobs, type JobCounts, statisticsArgs} from './job-statistics.ts';
-import {makeMark, readMarkedRows} from './marked-rows.ts';
 import {type NodeState, nodeStateArgs, readNodeStates} from './nodes.ts';
 import {type Partition, partitionArgs, readPartitions} from './partitions.ts';
 import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
@@ -25,28 +27,24 @@ export async function queryActiveJobs(run: SlurmRun, only: Parameters<typeof act
   const mark = makeMark();
   const args = activeJobsArgs(mark, only);
   const output = await runSlurm(run, 'squeue', args, {mayBeCut: true});
-  if (output.code === 0) return {jobs: readActiveJobs(output.stdout, mark, output.isCut), isCut: output.isCut};
-  // squeue exits with code 1 and this message if slurmctld has already purged the job.
-  if (/invalid job id/i.test(output.stderr)) return {jobs: [], isCut: false};
+  const {stdout, isCut} = output;
+  if (output.code === 0) return {jobs: refuseIfUnreadable(() => readActiveJobs(stdout, mark, isCut)), isCut};
+  if (isPurgedJob(output.stderr)) return {jobs: [], isCut: false};
   throw slurmRefusal(output);
 }
 
-/** Directories whose sacct is older than 24.05 or 21.08, remembered for the life of the process. */
-const withoutOutputs = new Set<string>();
-const withoutSubmitLine = new Set<string>();
-
-type EndedQuery = Omit<Parameters<typeof endedJobsArgs>[1], 'hasOutputs'>;
-
 export async function queryEndedJobs(run: SlurmRun, only: EndedQuery): Promise<readonly Job[]> {
-  const mark = makeMark();
-  const hasOutputs = !withoutOutputs.has(run.bin);
-  const lacksSubmitLine = withoutSubmitLine.has(run.bin);
-  const args = endedJobsArgs(mark, {...only, hasOutputs, lacksSubmitLine});
-  const output = await runSlurm(run, 'sacct', args);
-  if (output.code === 0) return readEndedJobs(output.stdout, mark, hasOutputs);
-  if (lacksSubmitLine || !/invalid field requested/i.test(output.stderr)) throw slurmRefusal(output);
-  (hasOutputs ? withoutOutputs : withoutSubmitLine).add(run.bin);
-  return queryEndedJobs(run, only);
+  const {output, parse} = await runSupportedSacct(run.bin, only, (args) => runSlurm(run, 'sacct', args));
+  if (output.code !== 0) throw slurmRefusal(output);
+  return refuseIfUnreadable(parse);
+}
+
+function refuseIfUnreadable<T>(parse: () => T): T {
+  try {
+    return parse();
+  } catch (thrown) {
+    throw thrown instanceof UnreadableOutput ? new WebRefusal('slurm-unreadable', {command: thrown.command}) : thrown;
+  }
 }
 
 /**
@@ -108,7 +106,7 @@ async function queryRows<T>(
   const mark = makeMark();
   const output = await runSlurm(run, command, words(mark));
   if (output.code !== 0) throw slurmRefusal(output);
-  return read(output.stdout, mark);
+  return refuseIfUnreadable(() => read(output.stdout, mark));
 }
 
 export type JobPage = {
@@ -198,10 +196,7 @@ function matchesFilter(job: Job, filter: JobFilter): boolean {
 /** The collator is shared, because `localeCompare` with options creates one for every comparison. */
 const compareIds = new Intl.Collator('en', {numeric: true}).compare;
 
-/**
- * Finds a job by any form of its ID, or throws `job-unknown`. For a whole array or heterogeneous job it prefers a
- * pending part, then a running one.
- */
+/** Finds a job by any form of its ID, or throws `job-unknown`. */
 export async function queryJob(run: SlurmRun, id: string): Promise<Job> {
   const requested = parseJobId(id);
   if (requested === null) throw new WebRefusal('job-unknown', {id});
@@ -218,26 +213,4 @@ export async function queryOwnJob(run: SlurmRun, id: string): Promise<Job> {
   const job = await queryJob(run, id);
   if (job.user !== run.account.name) throw new WebRefusal('job-foreign', {id});
   return job;
-}
-
-export function pickJob(jobs: readonly Job[], requested: SlurmJobId): Job | null {
-  const meant = jobsOf(jobs, requested);
-  const same = meant.find(({id}) => isSame(parseJobId(id), requested));
-  const phases = ['waiting', 'running', 'ended'] as const;
-  return (
-    same ?? phases.map((phase) => meant.find((job) => job.phase === phase)).find((job) => job !== undefined) ?? null
-  );
-}
-
-/** Selects the rows that belong to an ID. Rows do not show a SLUID, so for one every returned row matches. */
-export function jobsOf(jobs: readonly Job[], requested: SlurmJobId): readonly Job[] {
-  if (requested.job.startsWith('s')) return jobs;
-  return jobs.filter(({id}) => {
-    const row = parseJobId(id);
-    return row !== null && belongsTo(row, requested);
-  });
-}
-
-function isSame(row: SlurmJobId | null, requested: SlurmJobId): boolean {
-  return row !== null && JSON.stringify(row.part) === JSON.stringify(requested.part);
 }

@@ -1,14 +1,16 @@
 // The jobs service's view of the Slurm queue. One unprivileged query is shared by all callers and filtered for each.
 
 import {userInfo} from 'node:os';
+import type {Job} from '../../core/job.ts';
 import {parseJobId} from '../../core/slurm-job.ts';
 import type {Usage} from '../../core/slurm-usage.ts';
+import {pickJob} from '../../workload/pick-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {WebSettings} from '../settings.ts';
 import {CachedEnded} from './ended-jobs-cache.ts';
 import type {Schedule} from './expected-wait.ts';
 import type {FreeResources} from './free-resources.ts';
-import type {Job, JobFilter} from './job.ts';
+import type {JobFilter} from './job.ts';
 import {type JobCounts, type JobStatistics, statisticsOf} from './job-statistics.ts';
 import type {NodeState} from './nodes.ts';
 import type {Partition} from './partitions.ts';
@@ -16,7 +18,6 @@ import {
   type ActiveJobs,
   type JobPage,
   listJobs,
-  pickJob,
   queryActiveJobs,
   queryFreeResources,
   queryJob,

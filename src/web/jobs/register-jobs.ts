@@ -4,6 +4,7 @@
 import multipart from '@fastify/multipart';
 import type {FastifyRequest} from 'fastify';
 import * as z from 'zod';
+import {jobPhases, jobSchema} from '../../core/job.ts';
 import {unixNamePattern} from '../../core/unix-name.ts';
 import {includesRole} from '../../core/web/accounts.ts';
 import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
@@ -13,7 +14,7 @@ import {type AsHelper, asSocketPath, connectAsHelper} from '../helpers/as/as-cli
 import {isSafeMethod} from '../session/cookies.ts';
 import {callerOf} from '../session/gate.ts';
 import {addCapacityRoute} from './capacity-route.ts';
-import {jobIdSchema, jobPhases, jobSchema, limitSchema, maxDays, maxScriptBytes} from './job.ts';
+import {jobIdSchema, limitSchema, maxDays, maxScriptBytes} from './job.ts';
 import {statisticsSchema} from './job-statistics.ts';
 import {nodeStateSchema} from './nodes.ts';
 import {partitionSchema} from './partitions.ts';

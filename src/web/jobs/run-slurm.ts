@@ -4,6 +4,7 @@ import {spawn} from 'node:child_process';
 import path from 'node:path';
 import {cleanText} from '../../transport/output.ts';
 import {BoundedBytes} from '../../transport/stream-buffers.ts';
+import {slurmOutputSettings} from '../../workload/slurm-values.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
 export type SlurmCommand = 'sbatch' | 'squeue' | 'sacct' | 'scancel' | 'scontrol' | 'sinfo';
@@ -83,9 +84,7 @@ export function environmentOf(run: SlurmRun, command: SlurmCommand, allTasks: bo
     LOGNAME: account.name,
     SHELL: account.shell,
     LANG: 'C.UTF-8',
-    // Epoch seconds avoid time zones and locales. Without a length, squeue silently truncates array task lists in the
-    // middle of a number (print.c, _print_job_job_id).
-    ...(command === 'sbatch' ? {} : {SLURM_TIME_FORMAT: '%s', SLURM_BITSTR_LEN: allTasks ? '0' : '64'}),
+    ...(command === 'sbatch' ? {} : {...slurmOutputSettings, ...(allTasks && {SLURM_BITSTR_LEN: '0'})}),
   };
 }
 

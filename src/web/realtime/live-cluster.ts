@@ -174,6 +174,7 @@ function asConnection({connection, own}: LiveClusterDeps): HostConnection {
     host,
     reader,
     follow,
+    readLarge: nothing,
     inspector: {
       host,
       readFile: nothing,

@@ -3,6 +3,7 @@
 import {randomUUID} from 'node:crypto';
 import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {realtimeStateDirectory} from '../../core/cluster-history.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
@@ -16,6 +17,7 @@ import {readRuns, watchJobs} from './derive-events.ts';
 import {startEventFollower} from './event-follower.ts';
 import {startEventPublisher} from './event-publisher.ts';
 import {type EventStore, redisEventStore} from './event-store.ts';
+import {HistoryFile} from './history-file.ts';
 import {type LiveCluster, type LiveClusterDeps, startLiveCluster} from './live-cluster.ts';
 import {LiveHub} from './live-hub.ts';
 import {PeerClient} from './peer-client.ts';
@@ -50,6 +52,9 @@ export const registerRealtime: RegisterService = async (app, context) => {
   const key = await context.credential('cluster_key');
   const notifier = config.alerts && (await (await import('../alerts/open-notifier.ts')).openNotifier(config, context));
   const helper = lookClient(own.hostname, own.ip_address, lookSocketPath);
+  const history = new HistoryFile(realtimeStateDirectory, (thrown) =>
+    log('error', 'history-file-failed', errorFields(thrown)),
+  );
   const watch: RealtimeSources['watch'] = (listener) =>
     startLiveCluster({
       config,
@@ -59,13 +64,17 @@ export const registerRealtime: RegisterService = async (app, context) => {
       ...(notifier && {notifier}),
       boot: randomUUID(),
       now,
-      listener,
+      listener(judgement, snapshot) {
+        listener(judgement, snapshot);
+        void history.record(judgement, snapshot);
+      },
       failed: (thrown) => log('error', 'bug', errorFields(thrown)),
     });
   const {reader, asked} = helper;
   const store = redisEventStore(context.redis());
   // onClose hooks run in reverse order, so the helper's users stop before the helper is closed.
   app.addHook('onClose', async () => helper.close());
+  app.addHook('onClose', () => history.close());
   await registerRealtimeWith({config, own, reader, store, asked, watch})(app, context);
 };
 

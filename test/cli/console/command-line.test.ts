@@ -75,8 +75,8 @@ describe('a command after :', () => {
     expect(read('drill run nosuch')).toMatchObject({kind: 'wrong'});
   });
 
-  it('refers to the shell for commands that only print', () => {
-    expect(read('config check')).toEqual({kind: 'elsewhere', command: 'config check'});
+  it('runs a command without a dialog in the terminal', () => {
+    expect(read('config check')).toEqual({kind: 'terminal', words: ['config', 'check'], isReadOnly: false});
   });
 });
 

@@ -1,8 +1,8 @@
 // What the accounting said is used again only while it cannot be wrong, is renewed beside the answers, and is forgotten when it fails.
 
 import {beforeEach, expect, it} from 'vitest';
+import type {Job} from '../../../src/core/job.ts';
 import {CachedEnded, type EndedJobs, freshMs, maxPollGapMs} from '../../../src/web/jobs/ended-jobs-cache.ts';
-import type {Job} from '../../../src/web/jobs/job.ts';
 
 let now: number;
 let active: readonly string[];

@@ -4,12 +4,12 @@ import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import fc from 'fast-check';
 import {expect, it, onTestFinished} from 'vitest';
-import {activeJobsArgs, readActiveJobs} from '../../../src/web/jobs/active-jobs.ts';
-import {endedJobsArgs, readEndedJobs} from '../../../src/web/jobs/ended-jobs.ts';
 import {CachedEnded} from '../../../src/web/jobs/ended-jobs-cache.ts';
-import {makeMark} from '../../../src/web/jobs/marked-rows.ts';
 import {nodeStateArgs, readNodeStates} from '../../../src/web/jobs/nodes.ts';
 import {listJobs} from '../../../src/web/jobs/query-jobs.ts';
+import {activeJobsArgs, readActiveJobs} from '../../../src/workload/active-jobs.ts';
+import {endedJobsArgs, readEndedJobs} from '../../../src/workload/ended-jobs.ts';
+import {makeMark} from '../../../src/workload/marked-rows.ts';
 
 const mark = makeMark();
 

@@ -4,15 +4,15 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {activeJobsArgs, readActiveJobs} from '../../../src/web/jobs/active-jobs.ts';
-import {endedJobsArgs, readEndedJobs} from '../../../src/web/jobs/ended-jobs.ts';
 import {jobIdSchema, submitOptionsSchema} from '../../../src/web/jobs/job.ts';
 import {countJobs, statisticsOf} from '../../../src/web/jobs/job-statistics.ts';
-import {makeMark, readMarkedRows} from '../../../src/web/jobs/marked-rows.ts';
-import {fillPattern, outputsNamed, outputsOfLine} from '../../../src/web/jobs/output-path.ts';
 import {readPartitions} from '../../../src/web/jobs/partitions.ts';
 import {checkScript, submitArgs, submittedId} from '../../../src/web/jobs/sbatch-options.ts';
-import {secondsOf} from '../../../src/web/jobs/slurm-values.ts';
+import {activeJobsArgs, readActiveJobs} from '../../../src/workload/active-jobs.ts';
+import {endedJobsArgs, readEndedJobs} from '../../../src/workload/ended-jobs.ts';
+import {makeMark, readMarkedRows, UnreadableOutput} from '../../../src/workload/marked-rows.ts';
+import {fillPattern, outputsNamed, outputsOfLine} from '../../../src/workload/output-path.ts';
+import {secondsOf} from '../../../src/workload/slurm-values.ts';
 
 const mark = '~mark~';
 /** Recorded on a controller with Slurm 22.05.8; the mark was this one instead of a random one. */
@@ -95,7 +95,7 @@ describe('half an answer', () => {
     const whole = recorded(name);
     const cut = whole.slice(0, whole.length - 20);
     const read = name === 'squeue' ? readActiveJobs : readEndedJobs;
-    expect(() => read(cut, mark)).toThrow(expect.objectContaining({refusal: 'slurm-unreadable'}));
+    expect(() => read(cut, mark)).toThrow(UnreadableOutput);
   });
 
   it('and an error text in its place neither; only no rows are no jobs', () => {

@@ -13,6 +13,7 @@ const terminalOnlyActions: ReadonlySet<string> = new Set(['drill']);
 /** Returns why the plan cannot be run from the portal, or null. `secrets` names those available to the helper. */
 export function whyNotFromWeb(plan: Plan, secrets: ReadonlySet<string>): Text | null {
   if (terminalOnlyActions.has(plan.action)) return t('a drill must be observed from outside the controllers');
+  if (plan.action === 'exec') return t('arbitrary commands must be run from a terminal');
   if (plan.danger === 'destructive') return t('destructive operations must be run from a terminal');
   const named = [...secretsOf(plan)];
   // A generated password could only be delivered in a response that other users can read.

@@ -1,16 +1,16 @@
 // Handles job requests as the user's Unix account: listing, submitting, controlling, and reading output.
 
 import {setTimeout as sleep} from 'node:timers/promises';
+import type {Job} from '../../../core/job.ts';
 import {isHeld, jobToControl, parseJobId, type SlurmJobId, tasksToQuery} from '../../../core/slurm-job.ts';
+import {jobsOf, pickJob} from '../../../workload/pick-job.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {pathOf} from '../../files/path-rules.ts';
 import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';
-import {type Job, maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
+import {maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
 import {statisticsOf} from '../../jobs/job-statistics.ts';
 import {
-  jobsOf,
   listJobs,
-  pickJob,
   queryActiveJobs,
   queryJob,
   queryOwnJob,

@@ -1,6 +1,6 @@
 // Parses Slurm's times, durations, states and exit codes.
 
-import type {JobPhase} from './job.ts';
+import type {JobPhase} from '../core/job.ts';
 
 /** Parses epoch seconds (SLURM_TIME_FORMAT=%s). Returns null for `N/A`, `Unknown` and `None`. */
 export function instantOf(word: string): string | null {
@@ -67,4 +67,33 @@ export function exitOf(word: string): {readonly exitCode: number | null; readonl
   const status = Number(word);
   const signal = status & 0x7f;
   return signal === 0 ? {exitCode: (status >> 8) & 0xff, signal: null} : {exitCode: 0, signal};
+}
+
+/**
+ * The environment in which Slurm's output is parsed. Epoch seconds avoid time zones and locales. Without a length,
+ * squeue silently truncates array task lists in the middle of a number (print.c, _print_job_job_id).
+ */
+export const slurmOutputSettings = {SLURM_TIME_FORMAT: '%s', SLURM_BITSTR_LEN: '64'} as const;
+
+/** The value of one resource in a list such as `cpu=4,mem=2G,gres/gpu=1`, or the empty string. */
+export function tresValue(tres: string, name: string): string {
+  const at = `,${tres}`.indexOf(`,${name}=`);
+  if (at < 0) return '';
+  const end = tres.indexOf(',', at);
+  return tres.slice(at + name.length + 1, end < 0 ? undefined : end);
+}
+
+/** Converts `512K` or `1.50G` to bytes. A number without a unit is in bytes already. */
+export function bytesOf(word: string): number | null {
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)([KMGTP]?)$/.exec(word) ?? [];
+  return amount === undefined
+    ? null
+    : Math.round(Number(amount) * 1024 ** (unit === '' ? 0 : 'KMGTP'.indexOf(unit) + 1));
+}
+
+/** Like `secondsOf`, for CPU times, which may have milliseconds. */
+export function cpuSecondsOf(word: string): number | null {
+  const [whole = '', fraction = '0'] = word.split('.');
+  const seconds = secondsOf(whole);
+  return seconds === null ? null : seconds + (Number(`0.${fraction}`) || 0);
 }

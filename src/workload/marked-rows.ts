@@ -1,7 +1,17 @@
 // Splits the output of Slurm's commands into rows and columns, with a delimiter that no job name can forge.
 
 import {randomBytes} from 'node:crypto';
-import {WebRefusal} from '../app/web-refusal.ts';
+import {HpchaError} from '../core/error.ts';
+import {t} from '../text/phrases.ts';
+
+export class UnreadableOutput extends HpchaError {
+  readonly command: string;
+
+  constructor(command: string) {
+    super({code: 'parse', where: 'slurm', what: t('the output of {command} cannot be parsed', {command})});
+    this.command = command;
+  }
+}
 
 /**
  * Creates an unguessable column delimiter, so that no job name can forge a column. Its characters have no meaning in
@@ -13,7 +23,7 @@ export function makeMark(): string {
 
 /**
  * Splits output into rows by counting marks, since a job name may contain newlines and any delimiter. Throws
- * `slurm-unreadable` on a partial row. With `isCut` the output is known to be truncated, and the partial row is
+ * `UnreadableOutput` on a partial row. With `isCut` the output is known to be truncated, and the partial row is
  * dropped.
  */
 export function readMarkedRows(output: string, given: Marking): readonly (readonly string[])[] {
@@ -32,8 +42,7 @@ export function* markedRows(output: string, {mark, columns, command, isCut}: Mar
     yield row;
     row = [];
   }
-  if (isCut !== true && (row.length > 0 || output.slice(from).trim() !== ''))
-    throw new WebRefusal('slurm-unreadable', {command});
+  if (isCut !== true && (row.length > 0 || output.slice(from).trim() !== '')) throw new UnreadableOutput(command);
 }
 
 type Marking = {readonly mark: string; readonly columns: number; readonly command: string; readonly isCut?: boolean};

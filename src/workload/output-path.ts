@@ -1,8 +1,8 @@
 // Determines a job's output paths by expanding Slurm's filename patterns the way slurmd does. For older accounting
 // data, the patterns come from the submit line.
 
-import {parseJobId} from '../../core/slurm-job.ts';
-import {type SbatchOptions, sbatchOptions} from './sbatch-options.ts';
+import {parseJobId} from '../core/slurm-job.ts';
+import {type SbatchOptions, sbatchOptions} from './parse-sbatch.ts';
 
 export type NamedJob = {
   /** The displayed ID, such as `12` or `12_3`. */

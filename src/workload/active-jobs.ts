@@ -1,7 +1,7 @@
 // Builds squeue queries and parses their output into jobs and job counts.
 
-import {cleanText} from '../../transport/output.ts';
-import type {Job} from './job.ts';
+import type {Job} from '../core/job.ts';
+import {cleanText} from '../transport/output.ts';
 import {markedRows} from './marked-rows.ts';
 import {outputsNamed} from './output-path.ts';
 import {exitOf, instantOf, phaseOf, secondsOf, textOrNull, timeLimitOf} from './slurm-values.ts';
@@ -57,7 +57,7 @@ export function activeJobsArgs(
   ];
 }
 
-/** Parses jobs in squeue's order. Throws `slurm-unreadable`. For `isCut`, see `readMarkedRows`. */
+/** Parses jobs in squeue's order. Throws `UnreadableOutput`. For `isCut`, see `readMarkedRows`. */
 export function readActiveJobs(output: string, mark: string, isCut = false): readonly Job[] {
   const clean: string[] = [];
   let before: readonly string[] = [];
@@ -69,6 +69,11 @@ export function readActiveJobs(output: string, mark: string, isCut = false): rea
     before = row;
     return jobOf(clean);
   });
+}
+
+/** squeue exits with code 1 and this message if slurmctld has already purged the requested job. */
+export function isPurgedJob(stderr: string): boolean {
+  return /invalid job id/i.test(stderr);
 }
 
 const columnIndex = new Map(columns.map((name, index) => [name, index]));

@@ -1,8 +1,8 @@
 // Builds sacct queries and parses their output into finished jobs.
 
-import {cleanText} from '../../transport/output.ts';
-import type {Job} from './job.ts';
-import {readMarkedRows} from './marked-rows.ts';
+import type {Job} from '../core/job.ts';
+import {cleanText} from '../transport/output.ts';
+import {makeMark, readMarkedRows} from './marked-rows.ts';
 import {outputsNamed, outputsOfLine} from './output-path.ts';
 import {exitOf, instantOf, phaseOf, stateOf, textOrNull, timeLimitOf} from './slurm-values.ts';
 
@@ -62,7 +62,29 @@ export function endedJobsArgs(
   ];
 }
 
-/** Parses finished jobs in sacct's order. Active jobs are left to squeue. Throws `slurm-unreadable`. */
+export type EndedQuery = Omit<Parameters<typeof endedJobsArgs>[1], 'hasOutputs' | 'lacksSubmitLine'>;
+
+/** Installations whose sacct is older than 24.05 or 21.08, remembered for the life of the process. */
+const withoutOutputs = new Set<string>();
+const withoutSubmitLine = new Set<string>();
+
+/** Runs sacct, and again with fewer columns if this installation rejects some. Call `parse` only after exit code 0. */
+export async function runSupportedSacct<Output extends {readonly stdout: string; readonly stderr: string}>(
+  installation: string,
+  only: EndedQuery,
+  sacct: (args: readonly string[]) => Promise<Output>,
+): Promise<{readonly output: Output; parse(): readonly Job[]}> {
+  const mark = makeMark();
+  const hasOutputs = !withoutOutputs.has(installation);
+  const lacksSubmitLine = withoutSubmitLine.has(installation);
+  const output = await sacct(endedJobsArgs(mark, {...only, hasOutputs, lacksSubmitLine}));
+  if (lacksSubmitLine || !/invalid field requested/i.test(output.stderr))
+    return {output, parse: () => readEndedJobs(output.stdout, mark, hasOutputs)};
+  (hasOutputs ? withoutOutputs : withoutSubmitLine).add(installation);
+  return runSupportedSacct(installation, only, sacct);
+}
+
+/** Parses finished jobs in sacct's order. Active jobs are left to squeue. Throws `UnreadableOutput`. */
 export function readEndedJobs(output: string, mark: string, hasOutputs = false): readonly Job[] {
   const rows = readMarkedRows(output, {mark, columns: columnsOf(hasOutputs).length, command: 'sacct'});
   return rows.map(jobOf).filter((job) => job.phase === 'ended');

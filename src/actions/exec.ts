@@ -1,0 +1,72 @@
+// The `exec` action: runs one command line on many hosts. A failure on one host does not affect the others.
+
+import {allHosts, isLoginNode, slurmNodes} from '../config/hosts.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {ActionInput} from '../core/action-form.ts';
+import type {PlanResult} from '../core/plan.ts';
+import type {HostName} from '../core/service.ts';
+import {compressHostlist, hostlistItems} from '../core/slurm-hostlist.ts';
+import {unixNamePattern} from '../core/unix-name.ts';
+import {t} from '../text/phrases.ts';
+import type {ActionContext} from './action.ts';
+import {hostnames} from './hostnames.ts';
+import {inputError, knownHosts, requiredText} from './input-validation.ts';
+import {step} from './step.ts';
+
+export type ExecInput = {
+  readonly hosts: string;
+  readonly command: string;
+  readonly user: string;
+  readonly seconds: number;
+};
+
+const maxCommandLength = 4096;
+
+export function readExec({hosts, command, user = 'root', seconds = 60}: ActionInput): ExecInput {
+  const line = requiredText('exec', 'command', command);
+  if (line.length > maxCommandLength)
+    throw inputError('exec', t('the command must not exceed {count} characters', {count: maxCommandLength}));
+  if (typeof user !== 'string' || !unixNamePattern.test(user))
+    throw inputError('exec', t('{account} is not a valid Unix account name', {account: String(user)}));
+  return {hosts: requiredText('exec', 'hosts', hosts), command: line, user, seconds: Number(seconds)};
+}
+
+/** Expands host names, ranges and groups such as `@nodes`. Throws a usage error for an unknown name or no host. */
+export function selectHosts(config: ClusterConfig, list: string): readonly HostName[] {
+  const groups = new Map([
+    ['@all', hostnames(allHosts(config))],
+    ['@controllers', hostnames(config.nodes.controllers)],
+    ['@nodes', hostnames(slurmNodes(config))],
+    ['@login', hostnames(config.nodes.compute_nodes.filter(isLoginNode))],
+  ]);
+  const hosts = hostlistItems(list).flatMap((item) => {
+    if (!item.startsWith('@')) return knownHosts(config, item, 'exec');
+    const members = groups.get(item);
+    if (members !== undefined) return members;
+    throw inputError('exec', t('{given}: must be one of {names}', {given: item, names: [...groups.keys()].join(', ')}));
+  });
+  if (hosts.length === 0) throw inputError('exec', t('{hosts} selects no host', {hosts: list}));
+  return [...new Set(hosts)];
+}
+
+export function planExec({config, input}: ActionContext<ExecInput>): PlanResult {
+  const {command, user, seconds} = input;
+  const hosts = selectHosts(config, input.hosts);
+  const title = t('run as {user}: {command}', {user, command});
+  const operation = {kind: 'shell', command, user} as const;
+  return {
+    kind: 'plan',
+    plan: {
+      action: 'exec',
+      title: t('run on {hosts} as {user}: {command}', {hosts: compressHostlist(hosts), user, command}),
+      danger: 'disruptive',
+      target: input.hosts,
+      stages: [{id: 'exec', title, mode: 'parallel'}],
+      steps: hosts.map((on) => step({stage: 'exec', on, title, operation, timeoutMs: seconds * 1000})),
+      failAlone: hosts,
+      mayLose: t('Whatever the command changes. It cannot be rolled back.'),
+      notes: [],
+      decidedBy: {},
+    },
+  };
+}

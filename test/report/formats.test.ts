@@ -1,0 +1,79 @@
+// A whole report from its sources to CSV and HTML, with names that would be formulas or markup.
+
+import {readFileSync} from 'node:fs';
+import {describe, expect, it} from 'vitest';
+import {csvField, reportCsv} from '../../src/report/csv.ts';
+import {documentOf} from '../../src/report/document.ts';
+import {reportHtml} from '../../src/report/html.ts';
+import {readReport} from '../../src/report/read-report.ts';
+import {fakeControllers} from '../workload/fake-controllers.ts';
+
+const history = readFileSync(new URL('../incidents/history-1.jsonl', import.meta.url), 'utf8');
+const start = Date.parse('2026-12-10T00:00:00+09:00') / 1000;
+const sacct = ['물리학과|kim', '=1+1|<img src=x>']
+  .map((owner, index) => `${index}|${owner}|cpu=2|${start}|${start}|${start + 5400}|00:00:00|01:30:00|180\n`)
+  .join('');
+
+function read({accounting = sacct, down = []}: {accounting?: unknown; down?: string[]} = {}) {
+  const {source} = fakeControllers(
+    (_, line) => {
+      if (line.startsWith('date -d')) return String(Date.parse(`${line.split(' ')[2]}+09:00`) / 1000);
+      if (line.startsWith('date')) return '2027-01-15T10:00:00 +0900\n';
+      if (line.startsWith('grep')) return history;
+      return line.startsWith('sacct') ? accounting : '';
+    },
+    {down},
+  );
+  return readReport({...source, state: '/nonexistent'}, {from: '2026-12', to: '2026-12'}, new AbortController().signal);
+}
+
+describe('a report', () => {
+  it('has the usage, and each incident once although three controllers recorded it', async () => {
+    const report = await read();
+    expect(report).toMatchObject({
+      problems: [],
+      zoneOffsetMinutes: 540,
+      usage: {total: {jobs: 2, cpuHours: 6, cpuEfficiencyPercent: 50}},
+    });
+    expect(report.incidents).toHaveLength(JSON.parse(history).incidents.length);
+    expect(report.availability?.[0].upMs).toBeGreaterThan(0);
+  });
+
+  it('says what is missing while slurmdbd and a controller are down, and shows no zero usage', async () => {
+    const report = await read({
+      accounting: {exitCode: 1, stderr: 'sacct: error: Connection refused'},
+      down: ['server1'],
+    });
+    const {warnings, sections} = documentOf(report, 'en');
+    expect(warnings).toEqual([
+      expect.stringContaining('usage is missing'),
+      expect.stringContaining('history on server1'),
+    ]);
+    expect(sections.map(({title}) => title)).toEqual(['Availability', 'Incidents', 'Drills', 'Backup verifications']);
+  });
+});
+
+describe('CSV', () => {
+  it('starts with a byte order mark, ends its lines with CRLF, and keeps numbers as numbers', async () => {
+    const csv = reportCsv(documentOf(await read(), 'ko'));
+    expect(csv.startsWith('\ufeff"클러스터 보고서')).toBe(true);
+    expect(csv).not.toMatch(/[^\r]\n/);
+    expect(csv).toContain('\r\n"물리학과",1,3,0,0,0,50,50\r\n');
+    expect(csv).toContain(`\r\n"'=1+1",1,3,`);
+  });
+
+  it.each(['=A1', '+1', '-1', '@SUM(1)', '\t=1', '\r=1', ' =1', '＝1'])('keeps %j from becoming a formula', (text) => {
+    expect(csvField(text)).toBe(`"'${text}"`);
+  });
+
+  it('doubles quotation marks', () => expect(csvField('a",=1')).toBe('"a"",=1"'));
+});
+
+describe('HTML', () => {
+  it("shows users' text as text, has charts, and refers to no other file", async () => {
+    const html = reportHtml(documentOf(await read(), 'en'));
+    expect(html).toContain('&#60;img src=x&#62;');
+    expect(html).not.toMatch(/<(img|script|link)|url\(|https?:/);
+    expect(html.match(/<figure>/g)).toHaveLength(3);
+  });
+});
