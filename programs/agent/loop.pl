@@ -18,6 +18,7 @@ use POSIX ();
 
 my $output_limit = shift;
 my %jobs;             # the running commands, by request id
+my @waiting;          # the requests for built-ins that have not run yet
 my %version_cache;    # the output of `PROGRAM --version`, by program
 my ($input, $output, $is_closing) = ('', '', 0);
 
@@ -145,9 +146,12 @@ sub handle_requests {
     push @requests, [$id, $timeout, map { substr($input, 0, $_, '') } @lengths];
   }
   reset_builtin_caches();
-  # Start the external commands first, so that they run while the built-ins are computed.
+  # A batch begins with the client's ping, and further requests wait for its result.
+  run_request(@{shift @requests}) while @requests && $builtin{$requests[0][2]};
+  flush_output();
+  # The external commands run while the other built-ins are computed, one in each turn of the main loop.
   run_request(@$_) for grep { !$builtin{$_->[2]} } @requests;
-  run_request(@$_) for grep { $builtin{$_->[2]} } @requests;
+  push @waiting, grep { $builtin{$_->[2]} } @requests;
 }
 
 # Waits for input or output, and returns the readable file descriptors as a bit vector.
@@ -159,7 +163,7 @@ sub wait_until_readable {
   }
   # A job whose pipes are closed is about to exit, so poll for it quickly. Other jobs only need their deadlines checked.
   my $is_any_exiting = grep { !%{$_->{pipes}} } values %jobs;
-  my $timeout = !%jobs ? undef : $is_any_exiting ? 0.01 : 0.5;
+  my $timeout = @waiting ? 0 : !%jobs ? undef : $is_any_exiting ? 0.01 : 0.5;
   return select($readable, undef, undef, $timeout) > 0 ? $readable : '';
 }
 
@@ -226,6 +230,7 @@ while (1) {
     $is_closing = 1 if defined $count && $count == 0;
     handle_requests();
   }
+  run_request(@{shift @waiting}) if @waiting;
   # Iterate over a copy, because finished jobs are deleted from the hash.
   my @running = values %jobs;
   for my $job (@running) {
