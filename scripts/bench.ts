@@ -1,6 +1,6 @@
 // `npm run bench` measures the table in docs/development/measurements.md#speed, and exits with 1 if a target is missed.
 // With `--name LAB` of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load,
-// and `--web` the web services under load.
+// `--web` the web services under load, and `--workload` the daily work with many jobs and hosts.
 
 import {mkdtempSync, rmSync} from 'node:fs';
 import {cpus} from 'node:os';
@@ -8,12 +8,13 @@ import {join} from 'node:path';
 import {parseArgs} from 'node:util';
 import {execa} from 'execa';
 import {openLab} from '../src/lab/handle.ts';
-import {labFigure, startFigures, statusFigures} from './bench/command-figures.ts';
+import {coldStatusFigures, keptStatusFigures, labFigure, startFigures} from './bench/command-figures.ts';
 import {consoleFigures} from './bench/console-figures.ts';
 import {screenFigures} from './bench/screen-figures.ts';
 import {line, measure, row} from './bench/table.ts';
 import {webFigures} from './bench/web-figures.ts';
 import {loadKinds} from './bench/web-load/load-job.ts';
+import {installWorkloadTools, workloadFigures} from './bench/workload-figures.ts';
 
 const {values: flags} = parseArgs({
   options: {
@@ -24,6 +25,8 @@ const {values: flags} = parseArgs({
     console: {type: 'boolean', default: false},
     /** Measures only the web services under load. It needs a deployed, healthy lab. */
     web: {type: 'boolean', default: false},
+    /** Measures only sbatch, the services' memory, the jobs page, `report` and `exec`. It ruins the deployed lab. */
+    workload: {type: 'boolean', default: false},
     scale: {type: 'boolean', default: false},
     /** Builds the lab in an empty directory, as on a host that never had one. */
     'new-machine': {type: 'boolean', default: false},
@@ -36,7 +39,10 @@ const {values: flags} = parseArgs({
     kinds: {type: 'string', default: loadKinds.join()},
     /** For `--web`: the duration of each round in seconds. */
     seconds: {type: 'string', default: '60'},
-    /** For `--console`: measure only these of busy, stalled, logs, changes and memory. */
+    /**
+     * For `--console`: measure only these of busy, stalled, logs, changes and memory. For `--workload`: only these of
+     * memory, sbatch, exec, jobs and report. With `--deployed`: only these of start, status, kept and screen.
+     */
     only: {type: 'string', multiple: true, default: []},
   },
 });
@@ -102,7 +108,7 @@ async function deployment(): Promise<void> {
   const raw = await rawInstall(first);
   const setup = await hpcha('setup', '--yes', '--config', await freshLab());
   if (setup.exitCode !== 0) throw new Error(setup.stdout);
-  row({what: 'setup / apt-get install', value: setup.ms / 1000, unit: 's', baseline: raw / 1000, times: 1.8});
+  row({what: 'setup / apt-get install', value: setup.ms / 1000, unit: 's', baseline: raw / 1000, times: 1.6});
   if (flags['new-machine'])
     row({
       what: 'a first lab / debootstrap and download',
@@ -120,7 +126,7 @@ if (flags.scale) {
   await import('./bench/scale.ts');
   process.exit(0);
 }
-const ready = flags.deployed || flags.console || flags.web;
+const ready = flags.deployed || flags.console || flags.web || flags.workload;
 // This variable makes every Node process read certificates at start-up, which would flatter each ratio.
 delete process.env['NODE_EXTRA_CA_CERTS'];
 const temporaryLabDirectory = flags['new-machine'] ? mkdtempSync('/var/tmp/hpcha-bench-') : null;
@@ -137,9 +143,15 @@ if (flags.web) {
   const load = {rounds: Number(flags.rounds), sockets: Number(flags.sockets), seconds: Number(flags.seconds)};
   await webFigures(given, {...load, rates, kinds});
 } else if (flags.console) await consoleFigures(given, flags.only);
-else
-  for (const figures of [startFigures, statusFigures, screenFigures])
-    await measure(figures.name, () => figures(given.lab));
+else {
+  if (flags.workload) await installWorkloadTools();
+  for (const [name, figures] of Object.entries(
+    flags.workload
+      ? workloadFigures
+      : {start: startFigures, status: coldStatusFigures, kept: keptStatusFigures, screen: screenFigures},
+  ))
+    if (flags.only.length === 0 || flags.only.includes(name)) await measure(name, () => figures(given.lab));
+}
 if (!flags.keep && !ready) await hpcha('lab', 'down', '--wipe', '--name', flags.name);
 
 if (temporaryLabDirectory !== null && !flags.keep) rmSync(temporaryLabDirectory, {recursive: true});

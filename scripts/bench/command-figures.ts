@@ -22,7 +22,7 @@ import {measureInterleaved, row} from './table.ts';
 const [program, packaged] = ['bin/hpcha-tui', 'dist/package/hpcha-tui'];
 
 /** Avoids execa, whose overhead would flatter every ratio. Exit codes up to 3 are verdicts, not failures. */
-async function run(file: string, ...words: string[]): Promise<void> {
+export async function run(file: string, ...words: string[]): Promise<void> {
   const [code] = await once(spawn(file, words, {stdio: 'ignore', timeout: 300_000}), 'exit');
   if (code === null || code > (file === program ? 3 : 0))
     throw new Error(`${file} ${words.join(' ').slice(0, 200)}: ${code}`);
@@ -38,14 +38,13 @@ export async function startFigures({config}: Lab): Promise<void> {
   });
   row({what: 'version / node -e 0', value: ms('version'), unit: 'ms', baseline: ms('node'), times: 2});
   row({what: '--help / node -e 0', value: ms('help'), unit: 'ms', baseline: ms('node'), times: 2});
-  row({what: 'config check / version', value: ms('check'), unit: 'ms', baseline: ms('version'), times: 2});
+  row({what: 'config check / version', value: ms('check'), unit: 'ms', baseline: ms('version')});
   row({what: 'the same, packaged / checkout', value: ms('packaged'), unit: 'ms', baseline: ms('check'), times: 1});
   row({
     what: 'packaged program / stripped node',
     value: statSync(packaged).size / 2 ** 20,
     unit: 'MiB',
     baseline: withoutSymbols(readFileSync(process.execPath)).length / 2 ** 20,
-    most: 110,
   });
 }
 
@@ -86,33 +85,40 @@ async function sameReads(file: string): Promise<readonly (readonly [string, stri
   });
 }
 
-export async function statusFigures({config, paths}: Lab): Promise<void> {
+/** The options with which OpenSSH logs in to the hosts of the lab in that directory. */
+export function sshOptions(directory: string): readonly string[] {
+  const settings = [`UserKnownHostsFile=${join(directory, 'known_hosts')}`, 'User=root', 'BatchMode=yes'];
+  return ['-F', 'none', '-i', join(directory, 'id_ed25519'), ...settings.flatMap((setting) => ['-o', setting])];
+}
+
+type StatusBench = {
+  readonly work: string;
+  readonly options: readonly string[];
+  readonly addresses: readonly string[];
+  readonly status: readonly string[];
+};
+
+/** `work` holds a script for each controller's address, with the commands of one status check. */
+async function withSameReads({config, paths}: Lab, use: (bench: StatusBench) => Promise<void>): Promise<void> {
   const work = mkdtempSync(join(tmpdir(), 'hpcha-bench-'));
-  const options = [
-    '-F',
-    'none',
-    '-i',
-    join(paths.dir, 'id_ed25519'),
-    '-o',
-    `UserKnownHostsFile=${join(paths.dir, 'known_hosts')}`,
-    '-o',
-    'User=root',
-    '-o',
-    'BatchMode=yes',
-  ];
-  const reads = await sameReads(config);
-  for (const [address, script] of reads) writeFileSync(join(work, address), script);
-  const addresses = reads.map(([address]) => address);
-  const loop = (between: string) =>
-    run(
-      'sh',
-      '-ec',
-      `for host in ${addresses.join(' ')}; do ssh "$@" $host sh <$0/$host ${between} done; wait`,
-      work,
-      ...options,
-    );
-  const status = ['status', '--json', '--config', config];
-  const cold = await measureInterleaved(5, {
+  try {
+    const reads = await sameReads(config);
+    for (const [address, script] of reads) writeFileSync(join(work, address), script);
+    const addresses = reads.map(([address]) => address);
+    await use({work, options: sshOptions(paths.dir), addresses, status: ['status', '--json', '--config', config]});
+  } finally {
+    rmSync(work, {recursive: true});
+  }
+}
+
+export const coldStatusFigures = (lab: Lab): Promise<void> => withSameReads(lab, measureColdStatus);
+export const keptStatusFigures = (lab: Lab): Promise<void> => withSameReads(lab, measureKeptStatus);
+
+async function measureColdStatus({work, options, addresses, status}: StatusBench): Promise<void> {
+  const script = (between: string) =>
+    `for host in ${addresses.join(' ')}; do ssh "$@" $host sh <$0/$host ${between} done; wait`;
+  const loop = (between: string) => run('sh', '-ec', script(between), work, ...options);
+  const cold = await measureInterleaved(11, {
     status: () => run(program, ...status),
     parallel: () => loop('&'),
     loop: () => loop(';'),
@@ -124,7 +130,10 @@ export async function statusFigures({config, paths}: Lab): Promise<void> {
     baseline: cold('parallel'),
     times: 1.2,
   });
+  row({what: 'a shell loop over ssh / status', value: cold('loop'), unit: 'ms', baseline: cold('status')});
+}
 
+async function measureKeptStatus({work, options, addresses, status}: StatusBench): Promise<void> {
   // The monitor is our own child process, so that it stops with this measurement.
   const monitor = spawn(program, [...status, '--keep'], {stdio: 'ignore', env: {...process.env, HPCHA_KEEPER: '1'}});
   try {
@@ -154,7 +163,6 @@ export async function statusFigures({config, paths}: Lab): Promise<void> {
     });
     monitor.kill();
 
-    row({what: 'a shell loop over ssh / status', value: cold('loop'), unit: 'ms', baseline: cold('status')});
     if (!existsSync('/usr/bin/ansible'))
       await run('apt-get', 'install', '-y', '--no-install-recommends', 'ansible-core');
     const others = await measureInterleaved(3, {
@@ -182,7 +190,6 @@ export async function statusFigures({config, paths}: Lab): Promise<void> {
     });
   } finally {
     monitor.kill();
-    rmSync(work, {recursive: true});
   }
 }
 

@@ -12,7 +12,8 @@ import {isGreen, type WatchedConsole, watchConsole} from './watched-console.ts';
 const holderOn = (screen: string): string | undefined => /VIP \S+ on (server\d+)\s/.exec(screen)?.[1];
 const cursorOn = (screen: string): string | undefined => /^ ?› (\w+ \d*)/m.exec(screen)?.[1];
 
-export async function screenFigures(lab: Lab): Promise<void> {
+/** Builds dist/bench/floor.mjs, the minimal Ink list. */
+export async function buildBaseline(): Promise<void> {
   await bundle({
     entry: 'scripts/bench/floor-list.tsx',
     name: 'floor',
@@ -21,6 +22,10 @@ export async function screenFigures(lab: Lab): Promise<void> {
     compact: true,
     plainInk: true,
   });
+}
+
+export async function screenFigures(lab: Lab): Promise<void> {
+  await buildBaseline();
   const state = mkdtempSync(join(tmpdir(), 'hpcha-bench-'));
   const options = {
     columns: 80,
@@ -50,7 +55,7 @@ export async function screenFigures(lab: Lab): Promise<void> {
   const [ui, list] = [openOurs(), openBaseline()];
   try {
     await ui.see(isGreen, 180_000);
-    await measure('keys', () => keys(ui, list));
+    await measure('keys', () => keyFigure('key to screen, p95 / Ink list', ui, list));
     await measure('idle', () => idle(ui));
     row({what: 'memory, connected / Ink list', value: ui.rssMiB(), unit: 'MiB', baseline: inkMiB, most: 150});
     await faults(ui, lab);
@@ -69,18 +74,20 @@ async function firstFrame(ui: WatchedConsole) {
 }
 
 /** Detects a key by the cursor moving off the first row or back to it, so that other screen changes are not counted. */
-async function keys(ours: WatchedConsole, baseline: WatchedConsole): Promise<void> {
-  const press = async (ui: WatchedConsole, first: RegExp): Promise<number> => {
+export async function keyFigure(what: string, ours: WatchedConsole, baseline: WatchedConsole): Promise<void> {
+  await baseline.see(/q quit/, 60_000);
+  const [ourFirst, baselineFirst] = [cursorOn(ours.screen()), cursorOn(baseline.screen())];
+  const press = async (ui: WatchedConsole, first: string | undefined): Promise<number> => {
     await pause(40);
     const [before, since] = [cursorOn(ui.screen()), performance.now()];
-    ui.press(first.test(before ?? '') ? '\x1b[B' : '\x1b[A');
+    ui.press(before === first ? '\x1b[B' : '\x1b[A');
     return ui.see((screen) => cursorOn(screen) !== before, 30_000, since);
   };
   const times = [];
   for (let round = 0; round < 120; round += 1)
-    times.push([await press(ours, /glusterfs/), await press(baseline, /row 0/)] as const);
+    times.push([await press(ours, ourFirst), await press(baseline, baselineFirst)] as const);
   row({
-    what: 'key to screen, p95 / Ink list',
+    what,
     value: quantile(
       times.map(([ms]) => ms),
       0.95,
