@@ -156,6 +156,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'state',
       'keys',
       'workload',
+      'report',
       'version.ts',
       'write-durably.ts',
     ],
@@ -273,7 +274,7 @@ function complaint(room: string, rule: Room, one: Import): string | undefined {
 }
 
 /**
- * What the pages in the browser (`web/`) may take from the program: pure parts of core and text, so that a finding is told in the very
+ * What the pages in the browser (`web/`) may take from the program: pure parts of core, text and report, so that a finding is told in the very
  * same words as in the terminal, and types of the services.
  */
 const browserPackages = [
@@ -305,11 +306,11 @@ function browserComplaint(one: Import): string | undefined {
   if (path.startsWith(`${web}/`)) return undefined;
   const room = relative(src, path).split('/')[0] ?? '';
   if (room === 'web') return one.typeOnly ? undefined : says;
-  if (room !== 'core' && room !== 'text') return says;
+  if (!['core', 'text', 'report'].includes(room)) return says;
   return one.typeOnly || reachesOnlyPure(path) ? undefined : `${says}, which needs node or zod`;
 }
 
-/** Whether that file of core and text, and all that it imports with values, can run in a browser. */
+/** Whether that file, and all that it imports with values, can run in a browser. */
 function reachesOnlyPure(path: string, seen = new Set<string>()): boolean {
   if (seen.has(path)) return true;
   seen.add(path);

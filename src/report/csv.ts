@@ -1,6 +1,6 @@
 // A report as CSV (RFC 4180), in the form that Excel opens correctly by double-click.
 
-import type {Cell, ReportDocument} from './document.ts';
+import type {Cell, ReportDocument} from './tables.ts';
 
 /** Without it, Excel reads the file in the system's code page, which garbles Korean text. */
 const byteOrderMark = '\ufeff';

@@ -1,4 +1,4 @@
-// Turns a report into titled tables in one language. The text, CSV and HTML formats all print these.
+// Turns a report into titled tables in one language.
 
 import {type Incident, incidentEndTime, isPlannedIncident} from '../core/incident.ts';
 import {type Language, translate} from '../core/message.ts';
@@ -9,36 +9,8 @@ import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
 import {reportText} from '../text/report.ts';
 import type {Report, Usage} from './report.ts';
+import type {Cell, ReportDocument, Section} from './tables.ts';
 import type {NamedFigures, UsageFigures} from './usage.ts';
-
-/** Null is a number that is not known. */
-export type Cell = string | number | null;
-
-/** A column with `decimals` holds numbers. The HTML page draws a chart of each column with `isCharted`. */
-export type Column = {readonly title: string; readonly decimals?: number; readonly isCharted?: boolean};
-
-export type Section = {
-  readonly title: string;
-  readonly note?: string;
-  readonly columns: readonly Column[];
-  readonly rows: readonly (readonly Cell[])[];
-  readonly total?: readonly Cell[];
-  /** The table is too long to read, and is meant for a spreadsheet. */
-  readonly isCsvOnly?: true;
-};
-
-export type ReportDocument = {
-  readonly language: Language;
-  readonly title: string;
-  readonly subtitle: string;
-  readonly warnings: readonly string[];
-  readonly sections: readonly Section[];
-};
-
-export function formatCell(cell: Cell, {decimals = 0}: Column): string {
-  if (typeof cell !== 'number') return cell ?? '-';
-  return cell.toLocaleString('en', {minimumFractionDigits: decimals, maximumFractionDigits: decimals});
-}
 
 export function documentOf(report: Report, language: Language): ReportDocument {
   const shorten = (time: string): string => time.slice(0, 16).replace('T', ' ');

@@ -1,9 +1,7 @@
 // A report as one HTML page with charts. It has no script and loads nothing, so it can be mailed and printed.
 
 import {reportText} from '../text/report.ts';
-import {type Cell, type Column, formatCell, type ReportDocument, type Section} from './document.ts';
-
-const maxBars = 12;
+import {type Cell, type Chart, chartsOf, formatCell, type ReportDocument, type Section} from './tables.ts';
 
 const styleSheet = `
 :root { color-scheme: light dark; --ink: #1b2430; --soft: #566273; --line: #d9dee6; --bar: #2f6fb7; --paper: #fff }
@@ -56,25 +54,19 @@ ${warnings.map((warning) => `<p class="warning">${escapeHtml(warning)}</p>\n`).j
 }
 
 function sectionHtml(section: Section, none: string): string {
-  const {title, note, columns, rows} = section;
+  const {title, note, rows} = section;
   const head = `<h2>${escapeHtml(title)}</h2>\n${note === undefined ? '' : `<p>${escapeHtml(note)}</p>\n`}`;
   if (rows.length === 0) return `${head}<p>${escapeHtml(none)}</p>\n`;
-  const charts = columns.flatMap((column, index) => (column.isCharted === true ? chartHtml(rows, column, index) : []));
+  const charts = chartsOf(section).map(chartHtml);
   return `${head}${charts.length === 0 ? '' : `<div class="charts">${charts.join('')}</div>\n`}${tableHtml(section)}`;
 }
 
-/** Shows the rows with the largest values, in the order of the table. */
-function chartHtml(rows: Section['rows'], column: Column, index: number): string {
-  const amountOf = (row: readonly Cell[]): number => Number(row[index] ?? 0);
-  const largest = rows.toSorted((a, b) => amountOf(b) - amountOf(a)).slice(0, maxBars);
-  const scale = Math.max(...largest.map(amountOf)) || 1;
-  const bars = rows
-    .filter((row) => largest.includes(row))
-    .map((row) => {
-      const bar = `<svg aria-hidden="true"><rect height="100%" width="${((100 * amountOf(row)) / scale).toFixed(2)}%"/></svg>`;
-      return `<span>${escapeHtml(String(row[0]))}</span>${bar}<span class="number">${formatCell(amountOf(row), column)}</span>`;
-    });
-  return `<figure><figcaption>${escapeHtml(column.title)}</figcaption><div class="bars">${bars.join('')}</div></figure>`;
+function chartHtml({title, bars}: Chart): string {
+  const rows = bars.map(({label, amount, percent}) => {
+    const bar = `<svg aria-hidden="true"><rect height="100%" width="${percent.toFixed(2)}%"/></svg>`;
+    return `<span>${escapeHtml(label)}</span>${bar}<span class="number">${amount}</span>`;
+  });
+  return `<figure><figcaption>${escapeHtml(title)}</figcaption><div class="bars">${rows.join('')}</div></figure>`;
 }
 
 function tableHtml({columns, rows, total}: Section): string {

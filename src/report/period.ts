@@ -3,8 +3,12 @@
 import {HpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
+import type {Month} from './usage.ts';
 
 export type PeriodOptions = {readonly from?: string | undefined; readonly to?: string | undefined};
+
+/** `start` and `end` are the limits in the controllers' local time. */
+export type LocalMonth = Month & {readonly start: string; readonly end: string};
 
 const defaultMonths = 3;
 const maxMonths = 120;
@@ -46,4 +50,12 @@ export function periodBoundaries({from, to}: PeriodOptions, now: string): readon
   for (let next = monthStart(start, 1); next < end; next = monthStart(next, 1)) boundaries.push(next);
   if (boundaries.length > maxMonths) throw usage(t('the period must not exceed {count} months', {count: maxMonths}));
   return [...boundaries, end].map(format);
+}
+
+/** `seconds` has the same instants as `boundaries`, counted from 1970. */
+export function monthsBetween(boundaries: readonly string[], seconds: readonly number[]): readonly LocalMonth[] {
+  return boundaries.slice(1).map((end, index) => {
+    const start = boundaries[index] ?? end;
+    return {name: start.slice(0, 7), start, end, from: seconds[index] ?? 0, until: seconds[index + 1] ?? 0};
+  });
 }

@@ -12,13 +12,15 @@ import {readAudit} from '../runner/audit/replicas.ts';
 import {mergeAudit} from '../runner/audit/verify.ts';
 import {t} from '../text/phrases.ts';
 import {onAnyController, type SlurmClient, type WorkloadSource} from '../workload/slurm-client.ts';
-import {checkPeriod, type PeriodOptions, periodBoundaries} from './period.ts';
+import {checkPeriod, type LocalMonth, monthsBetween, type PeriodOptions, periodBoundaries} from './period.ts';
 import {readHistories} from './read-history.ts';
-import {type LocalMonth, readUsage, type Selection} from './read-usage.ts';
+import {readUsage, type Selection} from './read-usage.ts';
 import type {DrillResult, Report, Usage} from './report.ts';
 
 /** `state` is the directory with this host's replica of the audit log. */
 export type ReportSource = WorkloadSource & {readonly state: string};
+
+const monthTimeoutMs = 15 * 60_000;
 
 /** Rejects if no controller responds. Any other failure leaves out one part of the report. */
 export async function readReport(
@@ -79,10 +81,7 @@ async function readCalendar(
   const boundaries = periodBoundaries(options, now);
   const seconds: number[] = [];
   for (const boundary of boundaries) seconds.push(Number(await date('-d', boundary, '+%s')));
-  const months = boundaries.slice(1).map((end, index) => {
-    const start = boundaries[index] ?? end;
-    return {name: start.slice(0, 7), start, end, from: seconds[index] ?? 0, until: seconds[index + 1] ?? 0};
-  });
+  const months = monthsBetween(boundaries, seconds);
   return {months, zoneOffsetMinutes: (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes))};
 }
 
@@ -94,8 +93,10 @@ async function usageOrProblem(
 ): Promise<{readonly usage: Usage | null; readonly problems: readonly Text[]}> {
   const missing = (why: Text) => ({usage: null, problems: [t('the usage is missing: {why}', {why})]});
   if (!source.config.slurm.accounting) return missing(t('this needs the accounting, but slurm.accounting is off'));
+  const read = (slurm: SlurmClient): Promise<Usage> =>
+    readUsage((args, onChunk) => slurm.run('sacct', args, {timeoutMs: monthTimeoutMs, onChunk}), months, selection);
   try {
-    return {usage: await onAnyController(source, signal, (slurm) => readUsage(slurm, months, selection)), problems: []};
+    return {usage: await onAnyController(source, signal, read), problems: []};
   } catch (thrown) {
     const error = toHpchaError(thrown, 'report');
     if (error.code === 'usage' || error.code === 'cancelled' || error.code === 'bug') throw error;

@@ -1,26 +1,20 @@
 // Reads the usage of a period from Slurm's accounting, with one call of sacct per month.
 
 import {LineSplitter} from '../transport/stream-buffers.ts';
-import type {SlurmClient} from '../workload/slurm-client.ts';
+import type {LocalMonth} from './period.ts';
 import type {Usage} from './report.ts';
-import {figuresBy, figuresOf, type Month, MonthUsage, type UsageRow, usageColumns} from './usage.ts';
+import {figuresBy, figuresOf, MonthUsage, type UsageRow, usageColumns} from './usage.ts';
 
 /** Names that are separated by commas. */
 export type Selection = {readonly user?: string | undefined; readonly account?: string | undefined};
 
-/** `start` and `end` are the limits in the controllers' local time. */
-export type LocalMonth = Month & {readonly start: string; readonly end: string};
+/** Runs sacct and passes on its output. Rejects if it fails. */
+export type RunSacct = (args: readonly string[], onChunk: (chunk: Buffer) => void) => Promise<unknown>;
 
-const monthTimeoutMs = 15 * 60_000;
-
-export async function readUsage(
-  slurm: SlurmClient,
-  months: readonly LocalMonth[],
-  selection: Selection,
-): Promise<Usage> {
+export async function readUsage(sacct: RunSacct, months: readonly LocalMonth[], selection: Selection): Promise<Usage> {
   let rows: readonly UsageRow[] = [];
   // sacct holds a whole result in memory, so the months are read one after the other.
-  for (const month of months) rows = rows.concat(await readMonth(slurm, month, selection));
+  for (const month of months) rows = rows.concat(await readMonth(sacct, month, selection));
   return {
     total: figuresOf(rows),
     months: months.map(({name}) => ({name, ...figuresOf(rows.filter(({month}) => month === name))})),
@@ -43,7 +37,7 @@ export function usageArgs(
   ];
 }
 
-async function readMonth(slurm: SlurmClient, month: LocalMonth, selection: Selection): Promise<readonly UsageRow[]> {
+async function readMonth(sacct: RunSacct, month: LocalMonth, selection: Selection): Promise<readonly UsageRow[]> {
   const usage = new MonthUsage(month);
   // An exception must not escape into the connection's event handler, so it is kept until sacct has exited.
   const failures: unknown[] = [];
@@ -54,10 +48,7 @@ async function readMonth(slurm: SlurmClient, month: LocalMonth, selection: Selec
       failures.push(thrown);
     }
   });
-  await slurm.run('sacct', usageArgs(month, selection), {
-    timeoutMs: monthTimeoutMs,
-    onChunk: (chunk) => lines.add(chunk),
-  });
+  await sacct(usageArgs(month, selection), (chunk) => lines.add(chunk));
   lines.end();
   if (failures.length > 0) throw failures[0];
   return usage.rows();

@@ -6,6 +6,7 @@ import {setTimeout as pause} from 'node:timers/promises';
 import {afterAll, beforeAll, expect, it, onTestFinished, vi} from 'vitest';
 import {cli, program} from '../lab/support/cli.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
+import {administrator, makeUnixAccount, person} from '../lab/support/web-people.ts';
 import {openScreen} from '../screen/terminal.ts';
 import {loadAccountingSql} from './support/accounting-rows.ts';
 
@@ -147,4 +148,17 @@ it('with the active controller off, the pages work in watch mode, and a new cons
   expect(readFileSync(page, 'utf8')).toMatch(
     new RegExp(`physics[^]*Availability[^]*Incidents[^]*${active}[^]*database dump`),
   );
+});
+
+it('the portal gives an administrator the same usage as the command, and a user only their own', async () => {
+  const admin = await administrator(site.config, (await json('status')).vip.address);
+  await makeUnixAccount(site.lab, 'idle', 2101);
+  const user = await person(admin, {name: 'idle', role: 'user', unix: 'idle'});
+  const period = 'from=2026-01&to=2026-02';
+  const {usage} = await json('report', '--from', '2026-01', '--to', '2026-02');
+  const all = await admin.visitor.expect(200, 'GET', `/api/monitoring/report?${period}`);
+  expect(all.field('warnings')).toEqual([]);
+  expect(all.field('sections', 0, 'total', 2)).toBe(usage.total.cpuHours);
+  const own = await user.visitor.expect(200, 'GET', `/api/jobs/report?${period}`);
+  expect(own.field('sections', 0, 'total', 1)).toBe(0);
 });

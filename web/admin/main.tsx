@@ -2,6 +2,7 @@
 
 import {
   IconBolt,
+  IconChartBar,
   IconFileText,
   IconHistory,
   IconListCheck,
@@ -10,6 +11,7 @@ import {
   IconUsers,
 } from '@tabler/icons-react';
 import {start} from '../shared/frame/start.tsx';
+import {ReportPage} from '../shared/report/report-page.tsx';
 import {ActionPage} from './actions/action-page.tsx';
 import {ActionsPage} from './actions/actions-page.tsx';
 import {ConfigPage} from './config/config-page.tsx';
@@ -46,6 +48,14 @@ start('admin', [
     key: 'r',
     role: 'operator',
     draw: ([id]) => (id === undefined ? <RunsPage /> : <RunPage id={id} />),
+  },
+  {
+    word: 'report',
+    title: 'report.cluster',
+    icon: IconChartBar,
+    key: 't',
+    role: 'operator',
+    draw: () => <ReportPage scope="cluster" />,
   },
   {word: 'users', title: 'users.title', icon: IconUsers, key: 'u', role: 'admin', draw: () => <UsersPage />},
   {word: 'logs', title: 'logs.page', icon: IconFileText, key: 'l', role: 'operator', draw: () => <LogsPage />},

@@ -2,6 +2,7 @@
 
 import {
   IconApps,
+  IconChartBar,
   IconFolder,
   IconHome,
   IconLayoutDashboard,
@@ -10,6 +11,7 @@ import {
   IconUser,
 } from '@tabler/icons-react';
 import {start} from '../shared/frame/start.tsx';
+import {ReportPage} from '../shared/report/report-page.tsx';
 import {AppsPage} from './apps/apps-page.tsx';
 import {FilesPage} from './files/files-page.tsx';
 import {JobsPage} from './jobs/jobs-page.tsx';
@@ -36,5 +38,6 @@ start('dashboard', [
   {word: 'apps', title: 'apps.title', icon: IconApps, key: 'a', draw: (words) => <AppsPage words={words} />},
   {word: 'submit', title: 'submit.title', icon: IconPlayerPlay, key: 's', draw: () => <SubmitPage />},
   {word: 'files', title: 'files.title', icon: IconFolder, key: 'f', draw: () => <FilesPage />},
+  {word: 'usage', title: 'report.own', icon: IconChartBar, key: 'u', draw: () => <ReportPage scope="own" />},
   {word: 'profile', title: 'profile.title', icon: IconUser, key: 'p', draw: () => <ProfilePage />},
 ]);

@@ -38,6 +38,8 @@ export const workloadPhrases = definePhrases(() => ({
   'a recording contains no jobs or nodes': '녹화 파일에는 작업과 노드가 없습니다',
   'run this on the command line: hpcha-tui {command}': '명령줄에서 실행하십시오: hpcha-tui {command}',
   'omit --yes; the console always asks for confirmation': '--yes를 빼십시오. 콘솔은 항상 확인을 거칩니다',
+  'the portal waits {seconds} s at most; choose a shorter period, or run hpcha-tui report':
+    '포털은 최대 {seconds}초만 기다립니다. 기간을 줄이거나 hpcha-tui report를 실행하십시오',
   'the history on {host} was not read: {why}': '{host}의 이력을 읽지 못했습니다: {why}',
   'a file is damaged, or has the format of a later version': '파일이 손상되었거나 이후 버전의 형식입니다',
   'incidents are recorded by the web services on the controllers, and by an open console':

@@ -85,6 +85,10 @@ const jobs = {
     status: 422,
     what: {en: 'Slurm rejected the request: {why}', ko: 'Slurm이 거부했습니다: {why}'},
   },
+  'report-period': {
+    status: 422,
+    what: {en: 'This period cannot be reported: {why}', ko: '이 기간은 조회할 수 없습니다: {why}'},
+  },
   'job-unsettled': {
     status: 502,
     what: {

@@ -7,6 +7,7 @@ import * as z from 'zod';
 import {jobPhases, jobSchema} from '../../core/job.ts';
 import {unixNamePattern} from '../../core/unix-name.ts';
 import {includesRole} from '../../core/web/accounts.ts';
+import {reportQuerySchema} from '../app/report-query.ts';
 import type {RegisterService, WebApp, WebContext} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import {addAppRoutes} from '../apps/register-apps.ts';
@@ -37,6 +38,7 @@ export function makeRegisterJobs(socketPath: string): RegisterService {
     const sources = {ask: connectAsHelper(context, socketPath), queue};
     addListRoutes(app, context, sources);
     addCapacityRoute(app, context, sources.ask, queue);
+    addReportRoute(app, context, sources.ask);
     addSubmitRoute(app, context, sources.ask);
     addJobRoutes(app, context, sources);
     await addAppRoutes(app, context, sources.ask);
@@ -123,6 +125,17 @@ function addListRoutes(app: WebApp, context: WebContext, {ask, queue}: Sources):
       // sinfo omits the partitions that its account may not use, so it must run as the caller.
       return ask.client.ask(ask.read(request, reply), {kind: 'partitions'}, z.array(partitionSchema));
     },
+  );
+}
+
+function addReportRoute(app: WebApp, context: WebContext, ask: AsHelper): void {
+  app.get(
+    '/report',
+    {
+      onRequest: context.gate.requireUnixAccount,
+      schema: {summary: 'Your usage by month and account', tags: ['jobs'], querystring: reportQuerySchema},
+    },
+    async (request, reply) => ask.client.ask(ask.read(request, reply), {kind: 'report', ...request.query}, z.unknown()),
   );
 }
 

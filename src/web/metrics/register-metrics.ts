@@ -13,6 +13,7 @@ import {redisAcknowledgements, serveAcknowledgements} from './acknowledgements.t
 import {serveActions} from './action-routes.ts';
 import {type FetchPeerJournal, serveLogsAndConfig} from './logs.ts';
 import type {FetchPeerRun} from './peer-runs.ts';
+import {serveReport} from './report-route.ts';
 import {serveRuns} from './runs.ts';
 import {createSnapshotSource, type SnapshotSource} from './snapshot-source.ts';
 import {serveStatus} from './status-routes.ts';
@@ -49,6 +50,7 @@ export function registerMetricsWith({config, reader, ask, act, peers}: MetricsSo
     context.health.add('realtime', {essential: true, check: async () => void (await ask())});
     serveStatus(app, context, ask);
     serveActions(app, context, act);
+    serveReport(app, context, act);
     serveRuns(app, context, reader, {act, ...(peers === undefined ? {} : {askPeer: peers.run})});
     serveLogsAndConfig(app, context, config, reader, peers?.journal);
     serveAcknowledgements(app, context, redisAcknowledgements(context.redis));

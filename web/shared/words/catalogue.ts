@@ -12,6 +12,7 @@ import {jobTexts} from './jobs.ts';
 import {monitoringTexts} from './monitoring.ts';
 import {myOverviewTexts} from './my-overview.ts';
 import {glanceTexts} from './overview.ts';
+import {reportPageTexts} from './report.ts';
 import {secondFactorTexts} from './second-factor.ts';
 import {sessionTexts} from './session.ts';
 
@@ -28,6 +29,7 @@ export const pageTexts = {
   ...fileTexts,
   ...adminTexts,
   ...chartTexts,
+  ...reportPageTexts,
 } as const;
 
 const texts = {...uiTexts, ...pageTexts};

@@ -6,7 +6,9 @@ import {type ErrorCode, HpchaError, toHpchaError} from '../../../core/error.ts';
 import type {Finding} from '../../../core/finding.ts';
 import type {Text} from '../../../core/message.ts';
 import type {EvidenceTable, Plan} from '../../../core/plan.ts';
+import type {ReportDocument} from '../../../report/tables.ts';
 import type {RunMeta} from '../../../runner/record/run-meta.ts';
+import {reportQuerySchema} from '../../app/report-query.ts';
 import {JsonLines, writeLine} from '../json-lines.ts';
 
 export const actSocketPath = '/run/hpcha/act.sock';
@@ -34,6 +36,7 @@ export const actRequestSchema = z.discriminatedUnion('ask', [
   z.strictObject({ask: z.literal('runs'), token}),
   z.strictObject({ask: z.literal('show'), token, runId}),
   z.strictObject({ask: z.literal('cancel'), token, runId}),
+  reportQuerySchema.extend({ask: z.literal('report'), token}),
 ]);
 
 export type ActRequest = z.output<typeof actRequestSchema>;
@@ -72,6 +75,7 @@ export type ActResponse =
   | {readonly kind: 'runs'; readonly runs: readonly ListedRun[]}
   | {readonly kind: 'shown'; readonly run: object}
   | {readonly kind: 'cancelling'; readonly runId: string}
+  | {readonly kind: 'report'; readonly document: ReportDocument}
   | {readonly kind: 'error'; readonly error: ActFailure};
 
 /** On an unhealthy cluster, evidence is collected twice before a plan is refused. */

@@ -12,6 +12,9 @@ import {foldRunEvent, noProgress, type RunProgress, runJson} from '../../../core
 import {Secret, type SecretValues} from '../../../core/secret.ts';
 import {probeAndPlanWithSnapshot} from '../../../operate/plan-action.ts';
 import {startRun} from '../../../operate/start-run.ts';
+import {documentOf} from '../../../report/document.ts';
+import {readReport} from '../../../report/read-report.ts';
+import type {ReportDocument} from '../../../report/tables.ts';
 import {actorText} from '../../../runner/actor.ts';
 import {systemClock} from '../../../runner/clock.ts';
 import {lockHolders, readLocks} from '../../../runner/lock/read-locks.ts';
@@ -21,6 +24,7 @@ import {stateDirectory} from '../../../runner/record/run-directory.ts';
 import {findRun, listMetas, runState} from '../../../runner/record/run-meta.ts';
 import {t} from '../../../text/phrases.ts';
 import {openTransport} from '../../../transport/open-transport.ts';
+import {reportTimeoutMs} from '../../app/report-query.ts';
 import {type Claims, verifyOperator} from '../../session/verify-token.ts';
 import {JsonLines, stdioStream, writeLine} from '../json-lines.ts';
 import {localController, publicConfig, readPeerKey, readRedisSecret} from '../this-controller.ts';
@@ -68,6 +72,8 @@ export async function handleActRequest(request: ActRequest, deps: ActDeps): Prom
     case 'cancel':
       await cancel(request.runId, claims, deps);
       return {kind: 'cancelling', runId: request.runId};
+    case 'report':
+      return {kind: 'report', document: await report(request, deps)};
   }
 }
 
@@ -143,6 +149,26 @@ async function planWithLocks(
     }));
     return {result: requested.answer, lockedBy};
   } finally {
+    await transport.close();
+  }
+}
+
+async function report({token, from, to, language}: RequestOf<'report'>, deps: ActDeps): Promise<ReportDocument> {
+  const {config, secrets, peerKey, env} = deps;
+  const transport = openTransport(config, {secrets, peers: {key: peerKey, token: new Secret(token)}});
+  const limit = new AbortController();
+  const what = t('the portal waits {seconds} s at most; choose a shorter period, or run hpcha-tui report', {
+    seconds: reportTimeoutMs / 1000,
+  });
+  const timer = setTimeout(
+    () => limit.abort(new HpchaError({code: 'timeout', where: 'report', what})),
+    reportTimeoutMs,
+  );
+  try {
+    const source = {config, transport, maySudo: true, state: stateDirectory(env)};
+    return documentOf(await readReport(source, {from, to}, limit.signal), language);
+  } finally {
+    clearTimeout(timer);
     await transport.close();
   }
 }

@@ -15,6 +15,7 @@ const quietKinds: ReadonlySet<AsRequest['kind']> = new Set<AsRequest['kind']>([
   'job',
   'stats',
   'partitions',
+  'report',
   'apps',
   'sessions',
 ]);
@@ -43,7 +44,7 @@ export function auditLine(entry: AuditEntry): string | null {
   if (outcome === 'done' && isQuiet) return null;
   const about = {
     ...('path' in request ? {path: request.path.slice(0, maxNameLength)} : {}),
-    ...('to' in request ? {to: request.to.slice(0, maxNameLength)} : {}),
+    ...(request.kind === 'move' ? {to: request.to.slice(0, maxNameLength)} : {}),
     ...('id' in request ? {id: request.id} : {}),
     ...('offset' in request && request.kind === 'upload-append' ? {offset: request.offset} : {}),
   };

@@ -9,6 +9,7 @@ import {pathOf} from '../../files/path-rules.ts';
 import {CachedEnded} from '../../jobs/ended-jobs-cache.ts';
 import {maxScriptBytes, type SubmitOptions} from '../../jobs/job.ts';
 import {statisticsOf} from '../../jobs/job-statistics.ts';
+import {readOwnReport} from '../../jobs/own-report.ts';
 import {
   listJobs,
   queryActiveJobs,
@@ -162,7 +163,18 @@ function holds(job: Job, order: JobControl, {part}: SlurmJobId): boolean {
 }
 
 export type JobRequest = AsRequestOf<
-  'submit' | 'jobs' | 'job' | 'cancel' | 'hold' | 'release' | 'requeue' | 'limit' | 'tail' | 'stats' | 'partitions'
+  | 'submit'
+  | 'jobs'
+  | 'job'
+  | 'cancel'
+  | 'hold'
+  | 'release'
+  | 'requeue'
+  | 'limit'
+  | 'tail'
+  | 'stats'
+  | 'partitions'
+  | 'report'
 >;
 
 type JobsDeps = {
@@ -200,5 +212,7 @@ export async function handleJobRequest(request: JobRequest, given: JobsDeps): Pr
       return statisticsOf(await queryStatistics(run), run.account.name);
     case 'partitions':
       return queryPartitions(run);
+    case 'report':
+      return readOwnReport(run, given.settings.cluster, request);
   }
 }

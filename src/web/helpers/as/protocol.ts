@@ -1,6 +1,7 @@
 // The schemas of the user helper's requests and responses (docs/development/web-services.md#helpers).
 
 import * as z from 'zod';
+import {reportQuerySchema} from '../../app/report-query.ts';
 import {appRequests} from '../../apps/requests.ts';
 import {listOrderFields} from '../../files/entry.ts';
 import {jobFilterSchema, jobIdSchema, limitSchema, submitOptionsSchema} from '../../jobs/job.ts';
@@ -74,6 +75,7 @@ const jobRequests = [
   }),
   z.strictObject({kind: z.literal('stats')}),
   z.strictObject({kind: z.literal('partitions')}),
+  reportQuerySchema.extend({kind: z.literal('report')}),
 ] as const;
 
 export const asRequestSchema = z.discriminatedUnion('kind', [...fileRequests, ...jobRequests, ...appRequests]);

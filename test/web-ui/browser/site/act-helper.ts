@@ -3,6 +3,7 @@
 import {HpchaError} from '../../../../src/core/error.ts';
 import type {Danger, Plan} from '../../../../src/core/plan.ts';
 import {planHash} from '../../../../src/core/plan-hash.ts';
+import {documentOf} from '../../../../src/report/document.ts';
 import type {RunMeta} from '../../../../src/runner/record/run-meta.ts';
 import type {
   ActRequest,
@@ -12,6 +13,7 @@ import type {
 } from '../../../../src/web/helpers/act/act-protocol.ts';
 import {checkConfirmation, confirmationOf, whyNotFromWeb} from '../../../../src/web/helpers/act/web-confirmation.ts';
 import type {VerifyToken} from '../../../../src/web/session/verify-token.ts';
+import {sampleReport} from './sample-report.ts';
 
 export type TestRun = {readonly meta: RunMeta; readonly plan: Plan; state: 'running' | 'ended'};
 export type ActHelper = {readonly runs: TestRun[]; readonly ask: typeof callActHelper};
@@ -62,6 +64,8 @@ export function makeActHelper(verify: VerifyToken): ActHelper {
       case 'cancel':
         find(question.runId).state = 'ended';
         return {kind: 'cancelling', runId: question.runId};
+      case 'report':
+        return {kind: 'report', document: documentOf(await sampleReport(), question.language)};
     }
   };
   return {runs, ask: answer};

@@ -79,6 +79,11 @@ const columns: Readonly<Record<string, (job: SlurmJob) => string | number>> = {
   Comment: () => '',
   Name: ({name}) => name,
   JobName: ({name}) => name,
+  AllocTRES: ({cpus, startedAt}) => (startedAt === null ? '' : `cpu=${cpus}`),
+  Eligible: ({submittedAt}) => submittedAt,
+  Suspended: () => '00:00:00',
+  TotalCPU: (job) => clock(elapsed(job)),
+  TimelimitRaw: () => 120,
 };
 
 const partition: Readonly<Record<string, string>> = {
@@ -145,7 +150,7 @@ function sacct(): void {
     const row = (option('format') ?? '').split(',').map((column) => {
       return `${columns[column]?.(job) ?? fail(`the tests' Slurm has no column ${column}`)}${mark}`;
     });
-    process.stdout.write(`${row.join('')}\n`);
+    process.stdout.write(`${words.includes('--parsable2') ? row.join('').slice(0, -1) : row.join('')}\n`);
   }
 }
 

@@ -1,0 +1,51 @@
+// Builds the report of one user's own usage. It runs as that user, so it works with Slurm's PrivateData too.
+
+import {toHpchaError} from '../../core/error.ts';
+import {translate} from '../../core/message.ts';
+import {documentOf} from '../../report/document.ts';
+import {monthsBetween, periodBoundaries} from '../../report/period.ts';
+import {type RunSacct, readUsage} from '../../report/read-usage.ts';
+import type {ReportDocument} from '../../report/tables.ts';
+import type {ReportQuery} from '../app/report-query.ts';
+import {WebRefusal} from '../app/web-refusal.ts';
+import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
+
+export async function readOwnReport(run: SlurmRun, cluster: string, query: ReportQuery): Promise<ReportDocument> {
+  const now = new Date();
+  const zoneOffsetMinutes = -now.getTimezoneOffset();
+  const boundaries = boundariesOrRefusal(query, new Date(now.getTime() + zoneOffsetMinutes * 60_000));
+  // A date without a zone is parsed as local time, which is how sacct reads it.
+  const months = monthsBetween(
+    boundaries,
+    boundaries.map((boundary) => Date.parse(boundary) / 1000),
+  );
+  const sacct: RunSacct = async (args, onChunk) => {
+    const output = await runSlurm(run, 'sacct', args);
+    if (output.code !== 0) throw slurmRefusal(output);
+    onChunk(Buffer.from(output.stdout));
+  };
+  const user = run.account.name;
+  const report = {
+    cluster,
+    from: boundaries[0] ?? '',
+    to: boundaries.at(-1) ?? '',
+    zoneOffsetMinutes,
+    selection: user,
+    usage: await readUsage(sacct, months, {user}),
+    availability: null,
+    incidents: null,
+    verifications: null,
+    drills: null,
+    problems: [],
+  };
+  return documentOf(report, query.language);
+}
+
+function boundariesOrRefusal(query: ReportQuery, wallClock: Date): readonly string[] {
+  try {
+    return periodBoundaries(query, wallClock.toISOString().slice(0, 19));
+  } catch (thrown) {
+    const {code, what} = toHpchaError(thrown, 'report');
+    throw code === 'usage' ? new WebRefusal('report-period', {why: translate(what, query.language)}) : thrown;
+  }
+}
