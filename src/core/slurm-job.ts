@@ -160,3 +160,13 @@ function overlap(a: TaskRange, b: TaskRange): boolean {
 export function isHeld(reason: string | null): boolean {
   return reason?.split(',').some((one) => one === 'JobHeldUser' || one === 'JobHeldAdmin') ?? false;
 }
+
+/** How many jobs a row of squeue stands for. It is a lower bound if squeue has truncated an array's task list. */
+export function taskCount(id: string): number {
+  const part = id.includes('[') ? parseJobId(id)?.part : undefined;
+  if (part?.kind !== 'tasks') return 1;
+  return Math.max(
+    1,
+    part.ranges.reduce((sum, {first, last, step}) => sum + Math.floor((last - first) / step) + 1, 0),
+  );
+}

@@ -10,6 +10,7 @@ import {
   jobToQuery,
   parseJobId,
   type SlurmJobId,
+  taskCount,
   tasksToQuery,
 } from '../../src/core/slurm-job.ts';
 
@@ -169,4 +170,8 @@ it('a held job is known by its reason, also where tasks wait for several', () =>
     false,
     false,
   ]);
+});
+
+it('a row of squeue counts as all the tasks that it lists', () => {
+  expect(['7', '7_2', '7_[3-200%2]', '7_[1,4-10:3]'].map(taskCount)).toEqual([1, 1, 198, 4]);
 });

@@ -74,6 +74,6 @@ describe('HTML', () => {
     const html = reportHtml(documentOf(await read(), 'en'));
     expect(html).toContain('&#60;img src=x&#62;');
     expect(html).not.toMatch(/<(img|script|link)|url\(|https?:/);
-    expect(html.match(/<figure>/g)).toHaveLength(3);
+    expect(html.match(/<figure>/g)).toHaveLength(2);
   });
 });

@@ -10,14 +10,14 @@ import {drawFrame, widerThan} from './frame.tsx';
 
 const texts = {
   en: {
-    counts: '2 running, 2 pending, 2 finished',
+    counts: '2 running, 8 pending, 2 finished',
     drained: '10 drained',
     check: 'health check failed',
     memory: '2 GiB of 8 GiB (25%)',
     stale: 'the last query failed',
   },
   ko: {
-    counts: '실행 2, 대기 2, 종료 2',
+    counts: '실행 2, 대기 8, 종료 2',
     drained: '10 드레인',
     check: '상태 검사 실패',
     memory: '8 GiB 중 2 GiB (25%)',

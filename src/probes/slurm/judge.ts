@@ -212,7 +212,9 @@ function clusterFacts(input: JudgeInput): CellFacts {
   };
 }
 
-function busyNodes(nodesByState: Readonly<Record<string, number>>): number {
+/** After a failover, slurmctld reports each node as unknown until it has registered again. */
+function busyNodes(nodesByState: Readonly<Record<string, number>>): number | null {
+  if (Object.keys(nodesByState).some((state) => /^unknown$/i.test(state))) return null;
   return Object.entries(nodesByState)
     .filter(([state]) => ['allocated', 'mixed'].includes(conditionOf(state)))
     .reduce((sum, [, count]) => sum + count, 0);

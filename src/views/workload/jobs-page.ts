@@ -3,6 +3,7 @@
 import type {Job} from '../../core/job.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
 import {formatCount} from '../../core/quantity.ts';
+import {taskCount} from '../../core/slurm-job.ts';
 import {indexOfItem} from '../../state/cursor.ts';
 import type {JobsLayer} from '../../state/layers.ts';
 import {readingFor} from '../../state/workload.ts';
@@ -42,14 +43,13 @@ export function jobTone({phase, state}: Job): Tone {
 
 const countJobs = memoizeByObject((jobs: readonly Job[]) => {
   const counts = {running: 0, waiting: 0, ended: 0, completed: 0};
-  for (const {phase, state} of jobs) {
-    counts[phase] += 1;
+  for (const {id, phase, state} of jobs) {
+    counts[phase] += phase === 'waiting' ? taskCount(id) : 1;
     if (state === 'COMPLETED') counts.completed += 1;
   }
   return counts;
 });
 
-/** The pending tasks of an array are one row, and count once. */
 function countsText(jobs: readonly Job[], {days}: JobsLayer, style: Style): string {
   const {running, waiting, ended, completed} = countJobs(jobs);
   if (days !== null)
