@@ -9,6 +9,7 @@ import {openLab} from '../src/lab/handle.ts';
 import type {WatchedConsole} from './bench/watched-console.ts';
 import {isGreen, watchConsole} from './bench/watched-console.ts';
 import {gridSvg} from './screenshot/grid-svg.ts';
+import {withSampleJobs} from './screenshot/sample-jobs.ts';
 
 const {values} = parseArgs({
   options: {name: {type: 'string', default: 'lab'}, out: {type: 'string', default: 'docs/pictures'}},
@@ -49,9 +50,14 @@ async function withConsole(argv: readonly string[], use: (ui: WatchedConsole) =>
 mkdirSync(values.out, {recursive: true});
 const lab = await openLab(values.name);
 
-await withConsole(['--config', lab.config], async (ui) => {
-  await settled(ui, isGreen);
+async function takeHealthy(ui: WatchedConsole): Promise<void> {
+  await settled(ui, (screen) => isGreen(screen) && /[2-9] running/.test(screen));
   take(ui, 'overview', 'The overview of a healthy cluster');
+  ui.press('J');
+  await settled(ui, /RUNNING[\s\S]*FAILED/);
+  take(ui, 'jobs', 'The queue, with the reason why each job waits');
+  ui.press('\x1b');
+  await settled(ui, /glusterfs/);
   ui.press('2');
   await settled(ui, (screen) => /mariadb/.test(screen) && /Synced/.test(screen) && !/not evaluated/.test(screen));
   take(ui, 'galera', 'Galera: state, members and flow control of every controller');
@@ -72,9 +78,9 @@ await withConsole(['--config', lab.config], async (ui) => {
   ui.press('L');
   await settled(ui, /3 of 3 controllers connected/);
   take(ui, 'logs', 'The merged log of all controllers');
-});
+}
 
-await withConsole(['--watch', '--config', lab.config], async (ui) => {
+async function takeControllerOff(ui: WatchedConsole): Promise<void> {
   await settled(ui, isGreen);
   const owner = /VIP \S+ on (\S+)/.exec(ui.screen())?.[1];
   if (owner === undefined) throw new Error(`no controller holds the VIP:\n${ui.screen()}`);
@@ -93,6 +99,11 @@ await withConsole(['--watch', '--config', lab.config], async (ui) => {
     await lab.poweron(owner);
   }
   await ui.see(isGreen, timeoutMs);
+}
+
+await withSampleJobs(lab, async () => {
+  await withConsole(['--config', lab.config], takeHealthy);
+  await withConsole(['--watch', '--config', lab.config], takeControllerOff);
 });
 
 await withConsole(['replay', 'examples/failover.hpcha'], async (ui) => {

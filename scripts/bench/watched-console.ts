@@ -40,7 +40,15 @@ export function watchConsole(program: string, argv: readonly string[], options: 
     name: 'xterm-256color',
     cols: columns,
     rows,
-    env: {...process.env, LANG: 'C.UTF-8', LC_ALL: 'C.UTF-8', TERM: 'xterm-256color', CI: '', ...options.env},
+    env: {
+      ...process.env,
+      LANG: 'C.UTF-8',
+      LC_ALL: 'C.UTF-8',
+      TERM: 'xterm-256color',
+      CI: '',
+      NO_COLOR: '',
+      ...options.env,
+    },
   });
   let bytes = 0;
   let pieces = 0;
