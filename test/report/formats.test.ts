@@ -1,7 +1,9 @@
 // A whole report from its sources to CSV and HTML, with names that would be formulas or markup.
 
-import {readFileSync} from 'node:fs';
-import {describe, expect, it} from 'vitest';
+import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {afterAll, describe, expect, it} from 'vitest';
 import {csvField, reportCsv} from '../../src/report/csv.ts';
 import {documentOf} from '../../src/report/document.ts';
 import {reportHtml} from '../../src/report/html.ts';
@@ -14,6 +16,9 @@ const sacct = ['물리학과|kim', '=1+1|<img src=x>']
   .map((owner, index) => `${index}|${owner}|cpu=2|${start}|${start}|${start + 5400}|00:00:00|01:30:00|180\n`)
   .join('');
 
+const state = mkdtempSync(join(tmpdir(), 'hpcha-report-'));
+afterAll(() => rmSync(state, {recursive: true}));
+
 function read({accounting = sacct, down = []}: {accounting?: unknown; down?: string[]} = {}) {
   const {source} = fakeControllers(
     (_, line) => {
@@ -24,7 +29,7 @@ function read({accounting = sacct, down = []}: {accounting?: unknown; down?: str
     },
     {down},
   );
-  return readReport({...source, state: '/nonexistent'}, {from: '2026-12', to: '2026-12'}, new AbortController().signal);
+  return readReport({...source, state}, {from: '2026-12', to: '2026-12'}, new AbortController().signal);
 }
 
 describe('a report', () => {
