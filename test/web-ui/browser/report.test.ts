@@ -19,7 +19,7 @@ async function download(page: Page, format: string): Promise<string> {
 describe.runIf(canBrowse)('reports', () => {
   const at = useSite();
 
-  it('show a user their own usage in the chosen months, and nobody else’s', async () => {
+  it('show a user only their own usage in the chosen months', async () => {
     const now = new Date();
     const start = new Date(now.getFullYear(), now.getMonth() - 6, 10);
     const month = `${start.getFullYear()}-${String(start.getMonth() + 1).padStart(2, '0')}`;

@@ -12,8 +12,6 @@ import {foldRunEvent, noProgress, type RunProgress, runJson} from '../../../core
 import {Secret, type SecretValues} from '../../../core/secret.ts';
 import {probeAndPlanWithSnapshot} from '../../../operate/plan-action.ts';
 import {startRun} from '../../../operate/start-run.ts';
-import {documentOf} from '../../../report/document.ts';
-import {readReport} from '../../../report/read-report.ts';
 import type {ReportDocument} from '../../../report/tables.ts';
 import {actorText} from '../../../runner/actor.ts';
 import {systemClock} from '../../../runner/clock.ts';
@@ -23,6 +21,7 @@ import {followJournal} from '../../../runner/record/follow-journal.ts';
 import {stateDirectory} from '../../../runner/record/run-directory.ts';
 import {findRun, listMetas, runState} from '../../../runner/record/run-meta.ts';
 import {t} from '../../../text/phrases.ts';
+import type {Transport} from '../../../transport/host.ts';
 import {openTransport} from '../../../transport/open-transport.ts';
 import {reportTimeoutMs} from '../../app/report-query.ts';
 import {type Claims, verifyOperator} from '../../session/verify-token.ts';
@@ -127,12 +126,16 @@ type Planned = {
   readonly lockedBy: Extract<PlanResponse, {kind: 'plan' | 'needs-evidence'}>['lockedBy'];
 };
 
+function openPeerTransport({config, secrets, peerKey}: ActDeps, token: string): Transport {
+  return openTransport(config, {secrets, peers: {key: peerKey, token: new Secret(token)}});
+}
+
 async function planWithLocks(
   {token, action, input}: RequestOf<'plan'> | RequestOf<'run'>,
   deps: ActDeps,
 ): Promise<Planned> {
-  const {config, secrets, peerKey, env} = deps;
-  const transport = openTransport(config, {secrets, peers: {key: peerKey, token: new Secret(token)}});
+  const {config, env} = deps;
+  const transport = openPeerTransport(deps, token);
   const signal = AbortSignal.timeout(planMs);
   const inspectors = config.nodes.controllers.map(({hostname}) => transport.connection(hostname).inspector);
   try {
@@ -154,8 +157,11 @@ async function planWithLocks(
 }
 
 async function report({token, from, to, language}: RequestOf<'report'>, deps: ActDeps): Promise<ReportDocument> {
-  const {config, secrets, peerKey, env} = deps;
-  const transport = openTransport(config, {secrets, peers: {key: peerKey, token: new Secret(token)}});
+  // A helper starts for each request, and pages poll the other requests.
+  const {readReport} = await import('../../../report/read-report.ts');
+  const {documentOf} = await import('../../../report/document.ts');
+  const {config, env} = deps;
+  const transport = openPeerTransport(deps, token);
   const limit = new AbortController();
   const what = t('the portal waits {seconds} s at most; choose a shorter period, or run hpcha-tui report', {
     seconds: reportTimeoutMs / 1000,
