@@ -12,6 +12,7 @@ import {usageArgs} from '../../src/report/read-usage.ts';
 import {activeJobsArgs, readActiveJobs} from '../../src/workload/active-jobs.ts';
 import {makeMark} from '../../src/workload/marked-rows.ts';
 import {loadAccountingSql} from '../../test/long/support/accounting-rows.ts';
+import {runOnHost} from '../run-on-host.ts';
 import {run, sshOptions} from './command-figures.ts';
 import {buildBaseline, keyFigure} from './screen-figures.ts';
 import {measureInterleaved, quantile, row} from './table.ts';
@@ -24,10 +25,9 @@ const reference = 'SLURM_CONF=/var/tmp/reference/slurm.conf';
 const referencePort = 60_001;
 const submit = 'sbatch -Q --hold -D /tmp -o /dev/null --wrap true';
 
-async function on(lab: Lab, host: string, command: string, input?: string): Promise<string> {
-  const result = await lab.ssh(host, command, {timeoutMs: 3_600_000, ...(input !== undefined && {input})});
-  if (result.exitCode !== 0) throw new Error(`${host}: ${command.slice(0, 200)}: ${result.stderr}`);
-  return result.stdout.trim();
+/** Loading the jobs takes many minutes. */
+function on(lab: Lab, host: string, command: string, input?: string): Promise<string> {
+  return runOnHost(lab, host, command, {timeoutMs: 3_600_000, ...(input !== undefined && {input})});
 }
 
 async function addressOf(lab: Lab, host: string): Promise<string> {

@@ -1,6 +1,7 @@
 // Fills the queue of a lab with the jobs of three projects, so that pictures show a cluster in use.
 
 import type {Lab} from '../../src/lab/handle.ts';
+import {runOnHost} from '../run-on-host.ts';
 
 const users = ['chem01', 'bio02', 'ml03'] as const;
 
@@ -19,21 +20,19 @@ const jobs = [
   ['bio02', '-J call-variants -t 3:00:00 --begin=now+8hours', 'sleep 900'],
 ] as const;
 
-async function run(lab: Lab, host: string, command: string): Promise<string> {
-  const {exitCode, stdout, stderr} = await lab.ssh(host, command);
-  if (exitCode !== 0) throw new Error(`${host}: ${command}: ${stderr}`);
-  return stdout;
-}
-
 export async function withSampleJobs(lab: Lab, use: () => Promise<void>): Promise<void> {
-  const nodes = (await run(lab, 'server1', 'sinfo -hN -o %N')).trim().split('\n');
+  const nodes = (await runOnHost(lab, 'server1', 'sinfo -hN -o %N')).split('\n');
   const addUsers = users.map((user, index) => `id ${user} || useradd -u ${2501 + index} ${user}`).join('\n');
-  for (const host of new Set(['server1', 'server2', 'server3', ...nodes])) await run(lab, host, addUsers);
+  for (const host of new Set(['server1', 'server2', 'server3', ...nodes])) await runOnHost(lab, host, addUsers);
   try {
     for (const [user, options, command] of jobs)
-      await run(lab, 'server1', `runuser -u ${user} -- sbatch -D /tmp -o /dev/null ${options} --wrap '${command}'`);
+      await runOnHost(
+        lab,
+        'server1',
+        `runuser -u ${user} -- sbatch -D /tmp -o /dev/null ${options} --wrap '${command}'`,
+      );
     await use();
   } finally {
-    for (const user of users) await run(lab, 'server1', `scancel -u ${user}`);
+    for (const user of users) await runOnHost(lab, 'server1', `scancel -u ${user}`);
   }
 }
