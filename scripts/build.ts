@@ -2,9 +2,17 @@
 // or React.
 
 import {rmSync} from 'node:fs';
+import {buildProgramScript} from './build/build-script.ts';
 import {bundle} from './build/bundle.ts';
 
-const result = await bundle({entry: 'src/main.ts', name: 'hpcha-tui', outdir: 'dist', split: true, compact: true});
+await buildProgramScript();
+const result = await bundle({
+  entry: 'src/launch/from-dist.ts',
+  name: 'hpcha-tui',
+  outdir: 'dist',
+  split: true,
+  compact: true,
+});
 // Clear the compile cache (see bin/hpcha-tui), which still holds the chunks of the previous build.
 rmSync('dist/compiled', {recursive: true, force: true});
 const bytes = Object.values(result.metafile.outputs).reduce((sum, output) => sum + output.bytes, 0);

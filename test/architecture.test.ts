@@ -105,6 +105,7 @@ const rooms: Readonly<Record<string, Room>> = {
   },
   // The services that run slurmctld under the lease, on the controllers.
   supervisor: {rooms: ['core', 'write-durably.ts'], packages: ['execa']},
+  launch: {rooms: ['main.ts', 'write-durably.ts'], packages: []},
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {
@@ -136,6 +137,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'workload',
       'report',
       'lab',
+      'launch',
       'version.ts',
     ],
     packages: ['commander', 'zod', 'string-width', 'env-paths', 'diff'],

@@ -118,7 +118,7 @@ async function measureColdStatus({work, options, addresses, status}: StatusBench
   const script = (between: string) =>
     `for host in ${addresses.join(' ')}; do ssh "$@" $host sh <$0/$host ${between} done; wait`;
   const loop = (between: string) => run('sh', '-ec', script(between), work, ...options);
-  const cold = await measureInterleaved(11, {
+  const cold = await measureInterleaved(31, {
     status: () => run(program, ...status),
     parallel: () => loop('&'),
     loop: () => loop(';'),

@@ -25,15 +25,20 @@ export type BundleOptions = {
   readonly split: boolean;
   /** Removes whitespace and comments. Names are kept, because the program prints some and stack traces need them. */
   readonly compact?: boolean;
+  /** Wraps the one file in a function for `runScript` (src/launch/program-script.ts). */
+  readonly asScript?: boolean;
   /** Leaves Ink unpatched, for the baseline of the bench. */
   readonly plainInk?: boolean;
 };
 
 // CommonJS packages inside an ES module still call `require` and read `__dirname` (ssh2, mysql2, iconv-lite).
-const banner = [
-  "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);",
-  'const __dirname = import.meta.dirname;',
-].join('');
+function commonJsGlobals(importMeta: string): string {
+  const createRequire = "process.getBuiltinModule('node:module').createRequire";
+  return `const require = ${createRequire}(${importMeta}.url);const __dirname = ${importMeta}.dirname;`;
+}
+
+const scriptParameter = '__importMeta';
+const scriptStart = `(async function (${scriptParameter}) {'use strict';${commonJsGlobals(scriptParameter)}`;
 
 /**
  * A run in progress still loads chunks of the build that started it. Chunk names contain a content hash, so old chunks
@@ -60,10 +65,15 @@ export async function bundle(options: BundleOptions): Promise<BuildResult<{metaf
     jsx: 'automatic',
     jsxDev: false,
     // React's development build records a performance entry per render and never drops it.
-    define: {'process.env.NODE_ENV': '"production"', 'process.env.DEV': '"false"'},
+    define: {
+      'process.env.NODE_ENV': '"production"',
+      'process.env.DEV': '"false"',
+      ...(options.asScript && {'import.meta': scriptParameter}),
+    },
     external: ['cpu-features'],
     loader: {'.node': 'empty', '.eta': 'text', '.sh': 'text'},
-    banner: {js: banner},
+    banner: {js: options.asScript ? scriptStart : commonJsGlobals('import.meta')},
+    footer: {js: options.asScript ? '})' : ''},
     plugins: [
       replaceModules({'react-devtools-core': 'export default {connectToDevTools() {}};'}),
       inlineTemplates(),

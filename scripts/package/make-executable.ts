@@ -3,12 +3,11 @@
 import {spawnSync} from 'node:child_process';
 import {chmodSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
+import {codeCacheAssetOf, compileScript, partsDirectory, scriptName} from '../../src/launch/program-script.ts';
 import {withoutLibatomic} from '../build/without-libatomic.ts';
 import {withoutSymbols} from '../build/without-symbols.ts';
 
-/** The directory in dist/ with the bundled program and the script that builds the executable without a bundler. */
-export const partsDirectory = 'executable';
-export const mainName = 'program.mjs';
+export const launcherName = 'launch';
 
 /**
  * Embeds the parts from `dist` in a copy of the current Node runtime, and returns the version that the result reports.
@@ -43,7 +42,7 @@ function build(dist: string, work: string, output: string): void {
   writeFileSync(
     config,
     JSON.stringify({
-      main: path.join(dist, partsDirectory, mainName),
+      main: path.join(dist, partsDirectory, `${launcherName}.mjs`),
       mainFormat: 'module',
       executable: runtime,
       output,
@@ -52,8 +51,11 @@ function build(dist: string, work: string, output: string): void {
       useCodeCache: true,
       // Node must not interpret any of hpcha-tui's options as its own.
       execArgvExtension: 'none',
-      // The pages of the web services (src/web/pages/register-pages.ts).
-      assets: Object.fromEntries(pageFiles(pages).map((file) => [`web/${path.relative(pages, file)}`, file])),
+      assets: {
+        ...scriptAssets(dist, work, scriptName),
+        // The pages of the web services (src/web/pages/register-pages.ts).
+        ...Object.fromEntries(pageFiles(pages).map((file) => [`web/${path.relative(pages, file)}`, file])),
+      },
     }),
   );
   const {status, stderr} = spawnSync(process.execPath, ['--build-sea', config], {encoding: 'utf8'});
@@ -62,6 +64,14 @@ function build(dist: string, work: string, output: string): void {
       `Node ${process.version} cannot build a single executable; reinstall without --omit=optional to get a Node that can`,
     );
   if (status !== 0) throw new Error(`node --build-sea exited with ${status}: ${stderr.trim()}`);
+}
+
+/** Returns the files of a script and of its code cache, which it writes to `work`. */
+function scriptAssets(dist: string, work: string, name: string): Readonly<Record<string, string>> {
+  const script = path.join(dist, partsDirectory, name);
+  const codeCache = path.join(work, codeCacheAssetOf(name));
+  writeFileSync(codeCache, compileScript(readFileSync(script, 'latin1')).createCachedData());
+  return {[name]: script, [codeCacheAssetOf(name)]: codeCache};
 }
 
 /** Each front end has its own directory. Files next to those directories are not pages. */

@@ -6,6 +6,7 @@ import {accessSync, constants, existsSync, readFileSync, statSync} from 'node:fs
 import {dirname, join} from 'node:path';
 import {isSea} from 'node:sea';
 import type {Text} from '../core/message.ts';
+import {partsDirectory, scriptName} from '../launch/program-script.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import {t} from '../text/phrases.ts';
 
@@ -79,7 +80,7 @@ function ownBuild(): Build | null {
   if (main === undefined) return null;
   const script = join(dirname(main), '..', 'scripts', 'package.ts');
   if (existsSync(script)) return {kind: 'checkout', main, script};
-  return {kind: 'package', main, maker: join(dirname(main), 'executable', 'make.mjs')};
+  return {kind: 'package', main, maker: join(dirname(main), partsDirectory, 'make.mjs')};
 }
 
 /**
@@ -89,7 +90,7 @@ function ownBuild(): Build | null {
 function executablePath(build: Build): string {
   const beside = join(dirname(build.main), 'package', 'hpcha-tui');
   if (build.kind === 'checkout' || existsSync(beside) || isWritable(dirname(build.main))) return beside;
-  const parts = readFileSync(join(dirname(build.maker), 'program.mjs'));
+  const parts = readFileSync(join(dirname(build.maker), scriptName));
   const name = createHash('sha256').update(parts).digest('hex').slice(0, 16);
   return join(stateDirectory(process.env), 'executables', name);
 }

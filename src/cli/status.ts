@@ -9,6 +9,7 @@ import {formatAge} from '../core/quantity.ts';
 import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import {IncidentTracker} from '../incidents/tracker.ts';
+import {fullStatusChannel} from '../launch/status-run.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
 import {readTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
@@ -66,6 +67,7 @@ export async function runStatus(
   // cluster.
   if (deps.signal.aborted) throw new HpchaError({code: 'cancelled', where: 'status', what: 'cancelled'});
   deps.stdout(statusOutput({...result, judgement}, deps, options));
+  if (only === undefined) fullStatusChannel.publish({});
   return exitCodeForLevel(judgement.level);
 }
 

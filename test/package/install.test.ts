@@ -50,6 +50,8 @@ function expectWorks(program: string, example: string, searched: readonly string
   const say = (...args: readonly string[]): string => run(program, args, cwd, searched);
   expect(say('version').trim()).toBe(version);
   expect(say('--help')).toContain('Usage: hpcha-tui');
+  // `status` is started from another file than the other commands.
+  expect(say('status', '--help')).toContain('--service');
   say('config', 'init');
   expect(statSync(path.join(cwd, 'my_multihead_cluster.yaml')).mode & 0o777).toBe(0o600);
   expect(say('config', 'check')).toContain(': valid.');
