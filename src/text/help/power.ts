@@ -1,10 +1,10 @@
 // The help of `power` and its subcommands.
 
-import type {CommandHelp} from './commands.ts';
+import type {HelpTable} from './command-help.ts';
 
 const hosts = {en: 'host names, or a range such as node[001-008]', ko: '호스트 이름 또는 node[001-008] 같은 범위'};
 
-export const powerHelp: Readonly<Record<string, CommandHelp>> = {
+export const powerHelp: HelpTable = {
   power: {
     summary: {en: 'power hosts or the whole cluster off and on', ko: '서버 또는 클러스터 전체의 전원 끄기와 켜기'},
     description: {

@@ -1,6 +1,6 @@
 // The help of the commands for daily work: `jobs`, `nodes`, Slurm's tables, `exec` and `report`.
 
-import type {CommandHelp} from './commands.ts';
+import type {HelpTable} from './command-help.ts';
 
 const listInputs = {
   '--partition': {en: 'only these partitions, separated by commas', ko: '이 파티션만(쉼표로 구분)'},
@@ -11,7 +11,7 @@ const listInputs = {
   '--sort': {en: 'sort order', ko: '정렬 순서'},
 };
 
-export const workloadHelp: Readonly<Record<string, CommandHelp>> = {
+export const workloadHelp: HelpTable = {
   jobs: {
     summary: {en: 'list jobs, or show one job', ko: '작업 목록 또는 작업 하나의 상세 표시'},
     description: {
