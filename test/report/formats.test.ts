@@ -4,10 +4,12 @@ import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
+import {HpchaError} from '../../src/core/error.ts';
 import {csvField, reportCsv} from '../../src/report/csv.ts';
 import {documentOf} from '../../src/report/document.ts';
 import {reportHtml} from '../../src/report/html.ts';
 import {readReport} from '../../src/report/read-report.ts';
+import {abortError} from '../../src/transport/errors.ts';
 import {fakeControllers} from '../workload/fake-controllers.ts';
 
 const history = readFileSync(new URL('../incidents/history-1.jsonl', import.meta.url), 'utf8');
@@ -19,7 +21,7 @@ const sacct = ['물리학과|kim', '=1+1|<img src=x>']
 const state = mkdtempSync(join(tmpdir(), 'hpcha-report-'));
 afterAll(() => rmSync(state, {recursive: true}));
 
-function read({accounting = sacct, down = []}: {accounting?: unknown; down?: string[]} = {}) {
+function controllers({accounting = sacct, down = []}: {accounting?: unknown; down?: string[]} = {}) {
   const {source} = fakeControllers(
     (_, line) => {
       if (line.startsWith('date -d')) return String(Date.parse(`${line.split(' ')[2]}+09:00`) / 1000);
@@ -29,8 +31,11 @@ function read({accounting = sacct, down = []}: {accounting?: unknown; down?: str
     },
     {down},
   );
-  return readReport({...source, state}, {from: '2026-12', to: '2026-12'}, new AbortController().signal);
+  return {...source, state};
 }
+
+const december = {from: '2026-12', to: '2026-12'};
+const read = (options = {}) => readReport(controllers(options), december, new AbortController().signal);
 
 describe('a report', () => {
   it('has the usage, and each incident once although three controllers recorded it', async () => {
@@ -42,6 +47,23 @@ describe('a report', () => {
     });
     expect(report.incidents).toHaveLength(JSON.parse(history).incidents.length);
     expect(report.availability?.[0].upMs).toBeGreaterThan(0);
+  });
+
+  it('keeps its other parts and names the limit if the caller stops waiting for sacct', async () => {
+    const source = controllers();
+    const limit = new AbortController();
+    const connection = (host) => ({
+      ...source.transport.connection(host),
+      async readLarge(command, onChunk, signal) {
+        if (!command.argv.includes('sacct')) return source.transport.connection(host).readLarge(command, onChunk);
+        limit.abort(new HpchaError({code: 'timeout', where: 'report', what: 'the portal waits 50 s at most'}));
+        throw abortError(signal, host);
+      },
+    });
+    const report = await readReport({...source, transport: {connection}}, december, limit.signal);
+    expect(report.usage).toBeNull();
+    expect(report.incidents).not.toBeNull();
+    expect(documentOf(report, 'en').warnings).toEqual([expect.stringMatching(/usage is missing: .*waits 50 s/)]);
   });
 
   it('says what is missing while slurmdbd and a controller are down, and shows no zero usage', async () => {

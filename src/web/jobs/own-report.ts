@@ -8,7 +8,7 @@ import {type RunSacct, readUsage} from '../../report/read-usage.ts';
 import type {ReportDocument} from '../../report/tables.ts';
 import type {ReportQuery} from '../app/report-query.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
+import {runSlurm, type SlurmRun, slurmRefusal, unreadableAsRefusal} from './run-slurm.ts';
 
 export async function readOwnReport(run: SlurmRun, cluster: string, query: ReportQuery): Promise<ReportDocument> {
   const now = new Date();
@@ -25,13 +25,16 @@ export async function readOwnReport(run: SlurmRun, cluster: string, query: Repor
     onChunk(Buffer.from(output.stdout));
   };
   const user = run.account.name;
+  const usage = await readUsage(sacct, months, {user}).catch((thrown: unknown) => {
+    throw unreadableAsRefusal(thrown);
+  });
   const report = {
     cluster,
     from: boundaries[0] ?? '',
     to: boundaries.at(-1) ?? '',
     zoneOffsetMinutes,
     selection: user,
-    usage: await readUsage(sacct, months, {user}),
+    usage,
     availability: null,
     incidents: null,
     verifications: null,

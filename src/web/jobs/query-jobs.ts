@@ -5,7 +5,7 @@ import {jobToQuery, parseJobId} from '../../core/slurm-job.ts';
 import {type Usage, usageByUser} from '../../core/slurm-usage.ts';
 import {activeJobsArgs, isPurgedJob, readActiveJobs} from '../../workload/active-jobs.ts';
 import {type EndedQuery, runSupportedSacct} from '../../workload/ended-jobs.ts';
-import {makeMark, readMarkedRows, UnreadableOutput} from '../../workload/marked-rows.ts';
+import {makeMark, readMarkedRows} from '../../workload/marked-rows.ts';
 import {pickJob} from '../../workload/pick-job.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 import type {ActiveAndEnded, CachedEnded, EndedJobs} from './ended-jobs-cache.ts';
@@ -15,7 +15,7 @@ import type {JobFilter} from './job.ts';
 import {countJobs, type JobCounts, statisticsArgs} from './job-statistics.ts';
 import {type NodeState, nodeStateArgs, readNodeStates} from './nodes.ts';
 import {type Partition, partitionArgs, readPartitions} from './partitions.ts';
-import {runSlurm, type SlurmRun, slurmRefusal} from './run-slurm.ts';
+import {runSlurm, type SlurmRun, slurmRefusal, unreadableAsRefusal} from './run-slurm.ts';
 
 /** sacct ignores this range when it is given a job ID. */
 const anyDays = 90;
@@ -43,7 +43,7 @@ function refuseIfUnreadable<T>(parse: () => T): T {
   try {
     return parse();
   } catch (thrown) {
-    throw thrown instanceof UnreadableOutput ? new WebRefusal('slurm-unreadable', {command: thrown.command}) : thrown;
+    throw unreadableAsRefusal(thrown);
   }
 }
 

@@ -4,6 +4,7 @@ import {spawn} from 'node:child_process';
 import path from 'node:path';
 import {cleanText} from '../../transport/output.ts';
 import {BoundedBytes} from '../../transport/stream-buffers.ts';
+import {UnreadableOutput} from '../../workload/marked-rows.ts';
 import {slurmOutputSettings} from '../../workload/slurm-values.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
 
@@ -96,4 +97,9 @@ export function slurmRefusal(output: SlurmOutput): WebRefusal {
   const printed = output.stderr.replaceAll(/^(sbatch|squeue|sacct|scancel|scontrol|sinfo): (error: )?/gm, '');
   const why = printed.slice(0, 500) || `exit code ${output.code}`;
   return new WebRefusal(unresponsive.test(printed) ? 'slurm-down' : 'job-refused', {why});
+}
+
+/** The parsers are shared with the console, and know no refusals. Any other error is returned unchanged. */
+export function unreadableAsRefusal(thrown: unknown): unknown {
+  return thrown instanceof UnreadableOutput ? new WebRefusal('slurm-unreadable', {command: thrown.command}) : thrown;
 }
