@@ -51,7 +51,7 @@ export const workloadTexts = {
   'node.drained': {en: 'drained', ko: '드레인'},
   'node.down': {en: 'down', ko: '중지'},
   'node.off': {en: 'powered down', ko: '전원 꺼짐'},
-  'node.other': {en: 'other', ko: '기타'},
+  'node.other': {en: 'unknown or other', ko: '미확인·기타'},
   'detail.owner': {en: 'owner', ko: '소유자'},
   'detail.owner-line': {
     en: '{user}, account {account}, partition {partition}, QOS {qos}',

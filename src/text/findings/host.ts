@@ -15,11 +15,11 @@ export const hostMessages = defineMessages({
   ManagementPathLost: withAdvice({
     en: [
       '{host} is unreachable from here ({error}), but {peers} can still reach it.',
-      'Do not treat it as down. Check sshd and the route to it.',
+      'Do not treat it as down. Check the route to it, and sshd or the service that the error names.',
     ],
     ko: [
       '여기서는 {host}에 접속할 수 없지만({error}) {peers}은(는) 통신 중입니다.',
-      '다운으로 취급하지 말고 sshd와 접속 경로를 확인하십시오.',
+      '다운으로 취급하지 마십시오. 접속 경로를 확인하고, sshd 또는 오류에 나온 서비스를 확인하십시오.',
     ],
   }),
   ControllerUnreachable: {
