@@ -104,7 +104,7 @@ const rooms: Readonly<Record<string, Room>> = {
     packages: ['execa', 'diff', 'zod', 'env-paths', '@peculiar/x509', 'reflect-metadata'],
   },
   // The services that run slurmctld under the lease, on the controllers.
-  supervisor: {rooms: ['core', 'write-durably.ts'], packages: ['execa']},
+  supervisor: {rooms: ['core', 'keep-heap-small.ts', 'write-durably.ts'], packages: ['execa']},
   launch: {rooms: ['main.ts', 'write-durably.ts'], packages: []},
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
@@ -138,6 +138,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'report',
       'lab',
       'launch',
+      'keep-heap-small.ts',
       'version.ts',
     ],
     packages: ['commander', 'zod', 'string-width', 'env-paths', 'diff'],
@@ -159,6 +160,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'keys',
       'workload',
       'report',
+      'keep-heap-small.ts',
       'version.ts',
       'write-durably.ts',
     ],
@@ -377,7 +379,15 @@ describe('the layout', () => {
   }
 
   it('has no room that these rules do not know', () => {
-    const known = new Set([...Object.keys(rooms), 'assets.ts', 'main.ts', 'version.ts', 'write-durably.ts', 'web']);
+    const known = new Set([
+      ...Object.keys(rooms),
+      'assets.ts',
+      'keep-heap-small.ts',
+      'main.ts',
+      'version.ts',
+      'write-durably.ts',
+      'web',
+    ]);
     expect(readdirSync(src).filter((name) => !known.has(name))).toEqual([]);
   });
 

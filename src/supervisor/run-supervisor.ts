@@ -4,6 +4,7 @@
 import {execa} from 'execa';
 import type {SupervisorProblem, SupervisorStatus} from '../core/facts/slurm-lease.ts';
 import {leasePaths, leaseSeconds} from '../core/slurm-lease.ts';
+import {keepHeapSmall} from '../keep-heap-small.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {HeldLease} from './lease/held-lease.ts';
@@ -18,6 +19,7 @@ const retryAfterFailureMs = 5000;
 type Attempt = {readonly lease: HeldLease} | {readonly problem: SupervisorProblem | null; readonly isTaken: boolean};
 
 export async function runSupervisor(): Promise<number> {
+  keepHeapSmall();
   const stop = terminationSignal();
   // A reload or a log rotation concerns only an active slurmctld, to which the term forwards it.
   for (const name of ['SIGHUP', 'SIGUSR2']) process.on(name, () => log(`received ${name}`));

@@ -2,6 +2,7 @@
 
 import {HpchaError} from '../core/error.ts';
 import {type WebService, type WebServiceName, webServices} from '../core/web/services.ts';
+import {keepHeapSmall} from '../keep-heap-small.ts';
 import {t} from '../text/phrases.ts';
 import {buildApp} from './app/build-app.ts';
 import {listenOn} from './app/listen.ts';
@@ -34,6 +35,8 @@ export type ServeIo = {
  */
 export async function serve(name: string, settingsFile: string, io: ServeIo): Promise<number> {
   const service = serviceNamed(name);
+  // The other services are idle between requests, and V8 then shrinks their heaps.
+  if (service.name === 'realtime') keepHeapSmall();
   const settings = await loadWebSettings(settingsFile);
   const register = await folders[service.name]?.();
   if (register === undefined) {

@@ -2,6 +2,7 @@
 // exit.
 
 import type {Incident} from '../../core/incident.ts';
+import {keepHeapSmall} from '../../keep-heap-small.ts';
 import type {Alert} from '../../state/alerts.ts';
 import type {ConsoleDeps} from '../../state/console-deps.ts';
 import {runInProgress} from '../../state/reduce-pages.ts';
@@ -9,11 +10,11 @@ import type {Store} from '../../state/store.ts';
 import {ringOn} from './bell.ts';
 import type {OpenSite, SiteTargets} from './open-site.ts';
 import {feedSite, openSite, tickMs} from './open-site.ts';
-import {keepHeapSmall, unblockTerminal} from './process-tuning.ts';
 import type {SiteFront} from './sites.ts';
 import {siteFront} from './sites.ts';
 import type {ScreenChoice} from './terminal.ts';
 import {runTerminalCommand} from './terminal-command.ts';
+import {unblockTerminal} from './unblock-terminal.ts';
 
 export type ConsoleTerminal = {
   readonly stdin: NodeJS.ReadStream;
@@ -82,7 +83,7 @@ export async function runConsole(options: RunConsoleOptions): Promise<number> {
   const sites = [first, ...otherSites.map((site) => openSite(site, settings, targets))];
   const front = siteFront(first, sites.slice(1));
   const ui = openConsole({store: front.store, now: () => first.deps.now().at, ...options.choice, ...terminal});
-  // This must follow the imports: once a flag changes, V8 rejects the cached code of modules that are loaded later.
+  // Before the imports, this would slow down the start.
   keepHeapSmall();
   const stopFeeding = sites.map((site) => feed(site, terminal));
   const stopRedrawing = redrawAfterResize(terminal.stdout, isStalled, () => ui.redraw());

@@ -4,6 +4,7 @@
 import {execa} from 'execa';
 import type {StoreStatus} from '../../core/facts/slurm-lease.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
+import {keepHeapSmall} from '../../keep-heap-small.ts';
 import {type ClusterAccess, openClusterAccess} from '../cluster-access.ts';
 import type {Etcd} from '../lease/etcd.ts';
 import {readControlRecords, readLeaseRecords, readLostJobs} from '../lease/records.ts';
@@ -18,6 +19,7 @@ const maxReports = 20;
 const shutdownGraceMs = 10_000;
 
 export async function runStore(): Promise<number> {
+  keepHeapSmall();
   const stop = terminationSignal();
   const access = await openClusterAccess();
   const {etcd, replicas} = access;

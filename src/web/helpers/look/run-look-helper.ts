@@ -3,6 +3,7 @@
 import type {ClusterConfig} from '../../../config/schema.ts';
 import {HpchaError} from '../../../core/error.ts';
 import type {Secret} from '../../../core/secret.ts';
+import {keepHeapSmall} from '../../../keep-heap-small.ts';
 import {t} from '../../../text/phrases.ts';
 import {openBmc} from '../../../transport/bmc/open-bmc.ts';
 import {openHostConnection} from '../../../transport/host-connection.ts';
@@ -16,6 +17,7 @@ import {serveReads} from './serve-reads.ts';
 
 /** Resolves to 0 when the client disconnects. Rejects with `config` if the controller has not been set up. */
 export async function runLookHelper(): Promise<number> {
+  keepHeapSmall();
   const config = await publicConfig();
   const {hostname, ip_address} = localController(config);
   const link = new LocalLink(hostname, ip_address, true);

@@ -1,17 +1,4 @@
-// Settings of the Node process for a console that runs for weeks on a head node.
-
-import {flushCompileCache} from 'node:module';
-import {setFlagsFromString} from 'node:v8';
-
-/**
- * Makes the garbage collector run more often instead of growing the young generation. `--optimize-for-size` would save
- * another 40 MiB, but makes every key press and poll use a third more CPU time.
- */
-export function keepHeapSmall(): void {
-  // Node keeps the compiled code of every file in memory until the cache is written.
-  flushCompileCache();
-  setFlagsFromString('--semi-space-growth-factor=1');
-}
+// Makes the console's writes to its terminal non-blocking.
 
 /**
  * Keeps a terminal that does not read (Ctrl-S, a frozen SSH session) from blocking the process. Node writes to
