@@ -2,10 +2,12 @@
 // or React.
 
 import {rmSync} from 'node:fs';
-import {buildProgramScript} from './build/build-script.ts';
+import {scriptName} from '../src/launch/program-script.ts';
+import {buildScript} from './build/build-script.ts';
 import {bundle} from './build/bundle.ts';
 
-await buildProgramScript();
+// `status` runs from the script.
+await buildScript(scriptName);
 const result = await bundle({
   entry: 'src/launch/from-dist.ts',
   name: 'hpcha-tui',

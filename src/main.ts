@@ -11,10 +11,8 @@ async function run(): Promise<number> {
     process.stdout.write(`${version}\n`);
     return 0;
   }
-  if (argv[0] === supervisorCommand) {
-    // Connections and timers of the services would keep the process alive.
-    process.exit(await (await import('./supervisor/commands.ts')).runSupervisorCommand(argv.slice(1)));
-  }
+  // This module exits the process itself.
+  if (argv[0] === supervisorCommand) await import('./supervisor/main.ts');
   const io = (await import('./cli/process-io.ts')).processIo();
   const keptExit = argv.includes('--keep') ? await (await import('./cli/kept-status.ts')).askKeeper(argv, io) : null;
   // systemd starts a helper for each connection.

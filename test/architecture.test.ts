@@ -105,7 +105,7 @@ const rooms: Readonly<Record<string, Room>> = {
   },
   // The services that run slurmctld under the lease, on the controllers.
   supervisor: {rooms: ['core', 'keep-heap-small.ts', 'write-durably.ts'], packages: ['execa']},
-  launch: {rooms: ['main.ts', 'write-durably.ts'], packages: []},
+  launch: {rooms: ['core', 'main.ts', 'write-durably.ts'], packages: []},
   state: {rooms: ['core', 'text', 'incidents'], packages: []},
   keys: {rooms: ['core', 'text'], packages: [], noNode: ['*']},
   views: {

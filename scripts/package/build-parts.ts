@@ -1,9 +1,9 @@
-// Builds the parts of the packages in dist/: the program as one script, its launcher, the web pages, and the script that
+// Builds the parts of the packages in dist/: the program's scripts, their launcher, the web pages, and the module that
 // combines them into an executable.
 
 import path from 'node:path';
-import {partsDirectory} from '../../src/launch/program-script.ts';
-import {buildProgramScript} from '../build/build-script.ts';
+import {partsDirectory, scriptName, supervisorScriptName} from '../../src/launch/program-script.ts';
+import {buildScript} from '../build/build-script.ts';
 import {bundle, projectRoot} from '../build/bundle.ts';
 import {buildWeb} from '../build/web.ts';
 import {launcherName} from './make-executable.ts';
@@ -12,7 +12,8 @@ export const dist = path.join(projectRoot, 'dist');
 
 export async function buildParts(): Promise<void> {
   const outdir = path.join('dist', partsDirectory);
-  await buildProgramScript();
+  await buildScript(scriptName);
+  await buildScript(supervisorScriptName);
   await bundle({entry: 'src/launch/from-executable.ts', name: launcherName, outdir, split: false, compact: true});
   await bundle({entry: 'scripts/package/make-executable.ts', name: 'make', outdir, split: false});
   await buildWeb();

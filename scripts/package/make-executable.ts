@@ -3,7 +3,13 @@
 import {spawnSync} from 'node:child_process';
 import {chmodSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
-import {codeCacheAssetOf, compileScript, partsDirectory, scriptName} from '../../src/launch/program-script.ts';
+import {
+  codeCacheAssetOf,
+  compileScript,
+  partsDirectory,
+  scriptName,
+  supervisorScriptName,
+} from '../../src/launch/program-script.ts';
 import {withoutLibatomic} from '../build/without-libatomic.ts';
 import {withoutSymbols} from '../build/without-symbols.ts';
 
@@ -53,6 +59,7 @@ function build(dist: string, work: string, output: string): void {
       execArgvExtension: 'none',
       assets: {
         ...scriptAssets(dist, work, scriptName),
+        ...scriptAssets(dist, work, supervisorScriptName),
         // The pages of the web services (src/web/pages/register-pages.ts).
         ...Object.fromEntries(pageFiles(pages).map((file) => [`web/${path.relative(pages, file)}`, file])),
       },

@@ -1,13 +1,15 @@
-// The entry point of the single executable, which has the script and its code cache as assets.
+// The entry point of the single executable, which has the scripts and their code caches as assets.
 
 import {getRawAsset} from 'node:sea';
-import {codeCacheAssetOf, compileScript, runScript, scriptName} from './program-script.ts';
+import {supervisorCommand} from '../core/slurm-lease.ts';
+import {codeCacheAssetOf, compileScript, runScript, scriptName, supervisorScriptName} from './program-script.ts';
 import {statusCachePath} from './status-run.ts';
 
-const source = Buffer.from(getRawAsset(scriptName)).toString('latin1');
-const builtInCache = new Uint8Array(getRawAsset(codeCacheAssetOf(scriptName)));
-
-const cachePath = await statusCachePath(process.argv.slice(2));
+const argv = process.argv.slice(2);
+const name = argv[0] === supervisorCommand ? supervisorScriptName : scriptName;
+const source = Buffer.from(getRawAsset(name)).toString('latin1');
+const builtInCache = new Uint8Array(getRawAsset(codeCacheAssetOf(name)));
+const cachePath = await statusCachePath(argv);
 
 if (cachePath === null) await runScript(compileScript(source, builtInCache), import.meta);
 else

@@ -95,6 +95,8 @@ describe('the npm package', () => {
     const runtime = path.join(into, 'node_modules/.bin/node');
     run(runtime, [path.join(root, 'dist/executable/make.mjs'), made], into);
     expect(run(made, ['version'], into, ['/nonexistent']).trim()).toBe(version);
+    // The Slurm services have their own script in the executable.
+    expect(spawnSync(made, ['slurm-ha'], {encoding: 'utf8'}).stderr).toMatch(/^usage: hpcha-tui slurm-ha supervise/);
     expect(readdirSync(path.dirname(made))).toEqual(['hpcha-tui']);
   });
 });
