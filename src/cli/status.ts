@@ -10,10 +10,12 @@ import type {Instant} from '../core/reading.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import {IncidentTracker} from '../incidents/tracker.ts';
 import {fullStatusChannel} from '../launch/status-run.ts';
+import type {CollectDeps} from '../monitor/collect.ts';
+import {readOneService} from '../monitor/one-service.ts';
 import type {JudgedSnapshot} from '../monitor/read-twice.ts';
 import {readTwice} from '../monitor/read-twice.ts';
 import {statusJson} from '../monitor/status-json.ts';
-import {probesForService, statusProbes} from '../probes/services.ts';
+import {statusProbes} from '../probes/services.ts';
 import {readEarlierDrills} from '../runner/drill/last-drills.ts';
 import {t} from '../text/phrases.ts';
 import type {Transport} from '../transport/host.ts';
@@ -54,9 +56,11 @@ export async function runStatus(
 ): Promise<0 | 1 | 2 | 3> {
   const named = options.service === undefined ? undefined : serviceNamed(options.service);
   const only = options.oldJson === true ? undefined : named;
-  const probes = only === undefined ? statusProbes : probesForService(only);
+  const reading = collectDeps(deps, options);
   const [result, earlierDrills] = await Promise.all([
-    readTwice(probes, collectDeps(deps, options), deps.signal, startedAt),
+    only === undefined
+      ? readTwice(statusProbes, reading, deps.signal, startedAt)
+      : readOneService(only, reading, deps.signal, startedAt),
     readEarlierDrills(deps.config.cluster.name, deps.env),
   ]);
   const judgement = withEarlierDrillFindings(
@@ -92,7 +96,7 @@ export function statusOutput(result: JudgedSnapshot, deps: StatusDeps, options: 
     : `${text}${translate(t('cached result: every controller responded just now; the oldest reading is {age} old', {age: formatAge(ageMs)}), language)}\n`;
 }
 
-function collectDeps(deps: StatusDeps, options: StatusOptions): Parameters<typeof readTwice>[1] {
+function collectDeps(deps: StatusDeps, options: StatusOptions): CollectDeps {
   const {config, transport, now} = deps;
   return {config, transport, now, ...(options.timeout === undefined ? {} : {timeoutMs: options.timeout * 1000})};
 }

@@ -9,7 +9,7 @@ import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {probesForService} from '../probes/services.ts';
 import {type CollectDeps, collect} from './collect.ts';
-import {judge} from './judge.ts';
+import {judge as judgeCluster} from './judge.ts';
 import {mergeReadings} from './merge-readings.ts';
 
 /** The timeout of the second collection. A probe that has not finished by then keeps its first reading. */
@@ -46,7 +46,7 @@ export type JudgedSnapshot = {readonly judgement: Judgement; readonly snapshot: 
  */
 export async function readTwice(
   probes: readonly ProbeId[],
-  deps: CollectDeps,
+  {judge = judgeCluster, ...deps}: CollectDeps & {readonly judge?: typeof judgeCluster},
   signal: AbortSignal,
   startedAt = performance.now(),
 ): Promise<JudgedSnapshot> {

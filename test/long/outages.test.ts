@@ -13,6 +13,7 @@ const failed = (level, reason, more = {}) => ({code: 'UserCheckFailed', level, p
 const sql = (statement) => `mariadb -Ne "${statement}"`;
 const volume = '$(gluster volume list)';
 const redis = `REDISCLI_AUTH=$(awk '/^requirepass/ {print $2}' /etc/redis/redis-6379.conf | tail -n 1 | tr -d '"') redis-cli`;
+const verdictOf = async (service) => (await statusOf(site.config, ['--service', service])).status.verdict;
 const vipOwner = async () => (await statusOf(site.config)).status.vip.owners[0];
 
 beforeAll(async () => {
@@ -163,6 +164,7 @@ describe('the volume', () => {
     const undo = `gluster --mode=script volume reset ${volume} storage.reserve`;
     await site.inject(['server1'], `gluster --mode=script volume set ${volume} storage.reserve 99`, undo);
     await site.diagnosed(failed('critical', 'no-space', {what: saying(/storage.reserve/)}));
+    expect(await verdictOf('glusterfs')).toBe('critical');
     await site.on('server1', undo);
     await site.calm();
   });
@@ -190,6 +192,7 @@ describe('the VIP', () => {
     await site.diagnosed(
       failed('critical', 'stale-certificate', {where: 'cluster', what: saying(/systemctl reload nginx/)}),
     );
+    expect([await verdictOf('web'), await verdictOf('redis')]).toEqual(['critical', 'ok']);
     await site.onAll('systemctl reload nginx');
     await site.calm();
   });

@@ -18,8 +18,12 @@ const disruptions: readonly FindingCode[] = [
   'OperationLockHeld',
 ];
 
-export function userCheckFindings(observed: Observed, others: readonly Finding[]): readonly Finding[] {
-  const failures = userCheckNames
+export function userCheckFindings(
+  observed: Observed,
+  others: readonly Finding[],
+  checks: readonly UserCheckName[] = userCheckNames,
+): readonly Finding[] {
+  const failures = checks
     .map((name) => ({name, failed: resultsOf(observed, name).filter(hasFailed)}))
     .filter(({failed}) => failed.length > 0)
     .map((failure) => ({...failure, known: knownCauseOf(failure.name, failure.failed)}));
