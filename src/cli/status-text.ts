@@ -60,12 +60,18 @@ function headLines(judgement: Judgement, {language, paint, only}: StatusTextOpti
   const verdict = paint.level(judgement.level, `${glyphs[judgement.level]} ${levelText(language, judgement.level)}`);
   const time = formatDateTime(judgement.at);
   return [
-    `${paint.bold(judgement.cluster)}  ${verdict} · ${isUndeployed(judgement) ? verdictText(language, 'bare') : toleranceText(language, judgement.tolerance)}`,
+    [`${paint.bold(judgement.cluster)}  ${verdict}`, ...toleranceParts(judgement, language, only)].join(' · '),
     ...(only === undefined || only === 'keepalived'
       ? [`${vipText(judgement, language)} · ${time} UTC`]
       : [`${time} UTC`]),
     ...(judgement.users === undefined ? [] : [usersLine(judgement.users, language, paint)]),
   ];
+}
+
+/** The probes of one service show nothing about the others, on which its fault tolerance may depend. */
+function toleranceParts(judgement: Judgement, language: Language, only: ServiceId | undefined): readonly string[] {
+  if (only !== undefined && judgement.tolerance === null) return [];
+  return [isUndeployed(judgement) ? verdictText(language, 'bare') : toleranceText(language, judgement.tolerance)];
 }
 
 function usersLine(users: UserActivityLevels, language: Language, paint: Paint): string {

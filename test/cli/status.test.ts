@@ -8,7 +8,7 @@ import {makePaint} from '../../src/cli/paint.ts';
 import {runStatus, type StatusOptions} from '../../src/cli/status.ts';
 import {statusText} from '../../src/cli/status-text.ts';
 import {HpchaError} from '../../src/core/error.ts';
-import type {Snapshot} from '../../src/core/snapshot.ts';
+import {emptySnapshot, type Snapshot} from '../../src/core/snapshot.ts';
 import {judge} from '../../src/monitor/judge.ts';
 import {statusJson} from '../../src/monitor/status-json.ts';
 import type {HostConnection} from '../../src/transport/host.ts';
@@ -49,6 +49,13 @@ describe('status as text', () => {
     expect(vipLine(level('none'))).toMatch(/ not deployed · /);
     expect(vipLine(level('ok', ['server1']), 'keepalived')).toMatch(/ on server1 · /);
     expect(vipLine(level('none'), 'slurm')).not.toContain('VIP');
+  });
+
+  it('does not call the cluster undeployed if only the hosts were queried', () => {
+    const {at, hosts} = healthy(config);
+    const empty = emptySnapshot(config.cluster.name, at);
+    const shown = judged({...empty, hosts: {...empty.hosts, reach: hosts.reach, host: hosts.host}});
+    expect(statusText(shown, {language: 'en', paint: plain, all: false, only: 'host'})).toMatch(/^test {2}✔ ok\n/);
   });
 
   it('lists what is wrong, where, and what to do', () => {
