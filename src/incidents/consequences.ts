@@ -14,7 +14,7 @@ type Consequences = {
   readonly elsewhere: readonly FindingCode[];
   /** The findings that mean that the service is unavailable everywhere. */
   readonly outage: readonly FindingCode[];
-  /** The services that fail over or stall briefly as a result; see `passingSeconds`. */
+  /** The services that fail over or stall briefly as a result; see `failoverGraceSeconds`. */
   readonly disturbs: readonly ServiceId[];
 };
 
@@ -25,7 +25,7 @@ export const vipReleaseCodes: readonly FindingCode[] = [
   'VipOnUnhealthyNode',
 ];
 /** The web services report the failure of a service that they depend on. */
-const webDependencyCodes: readonly FindingCode[] = ['WebServiceDegraded', 'WebServiceFailed'];
+export const webDependencyCodes: readonly FindingCode[] = ['WebServiceDegraded', 'WebServiceFailed'];
 
 const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> = {
   glusterfs: {
@@ -218,75 +218,6 @@ export function isSymptomOf(cause: Finding, {code, where}: Finding): boolean {
   return symptoms?.includes(code) === true && (isDiagnosedCause(cause) || [where, 'cluster'].includes(cause.where));
 }
 
-function lasting(seconds: number, codes: readonly FindingCode[]): readonly (readonly [FindingCode, number])[] {
-  return codes.map((code) => [code, seconds]);
-}
-
-/**
- * The findings that appear during an automatic failover, and for how many seconds each is at most a warning. The times
- * are about twice what the drills measure (docs/development/measurements.md). A finding that lasts longer gets its own
- * severity back and is reported separately.
- */
-export const failoverGraceSeconds: ReadonlyMap<FindingCode, number> = new Map([
-  ...lasting(5, ['VipAbsent', 'VipOwnerUnseen', 'GaleraSqlSilent']),
-  ...lasting(12, [
-    'GaleraViewsDiffer',
-    'GaleraUnknownMember',
-    'GaleraFlowControl',
-    'GaleraLinkFlaps',
-    'GaleraPeerDelayed',
-    ...vipReleaseCodes,
-  ]),
-  ...lasting(12, [
-    'RedisFailoverUnderWay',
-    'RedisMasterDownAgreed',
-    'RedisMasterSuspected',
-    'RedisMasterLost',
-    'RedisNoMaster',
-    'RedisSentinelsDisagree',
-    'RedisNoReplica',
-    'RedisWritesRefused',
-    'RedisNotAnswering',
-    'RedisClusterSlotsFailing',
-    'RedisClusterSlotsSuspected',
-    'RedisClusterDisagreement',
-  ]),
-  ...lasting(25, [
-    'RedisStaleMaster',
-    'RedisReplicaLinkDown',
-    'RedisReplicaSyncing',
-    'RedisReplicaOfAnother',
-    'RedisReplicaSilent',
-  ]),
-  ...lasting(15, [
-    'GlusterMountHung',
-    'GlusterPeerAsymmetry',
-    'SlurmStateDirUnreadable',
-    'SlurmTakeoverImminent',
-    'ReadingLost',
-    'WebServiceSilent',
-    'WebServiceNowhere',
-    ...webDependencyCodes,
-  ]),
-  ...lasting(25, [
-    'SlurmTakeoverUnderWay',
-    'SlurmHeartbeatLate',
-    'SlurmNobodyInControl',
-    'SlurmControlUnknown',
-    'SlurmControlDisputed',
-    'SlurmStateDirDiverged',
-    'SlurmLeaseVoterDown',
-    'SlurmctldNotAnswering',
-    'SlurmctldUnasked',
-    'SlurmClusterUnread',
-    'GlusterVolumeUnseen',
-    'GlusterHealUnknown',
-    'VipStaleNeighbour',
-    // A failed check is repeated after 10 s, so its result outlasts the fault.
-    'UserCheckUnexplained',
-  ]),
-]);
-
 /** A service that a cause has made unavailable on one controller, or on all of them (`cluster`). */
 export type Scope = {readonly service: ServiceId; readonly host: HostName | 'cluster'};
 
@@ -299,14 +230,6 @@ export function followsFrom({service, host}: Scope, {code, where, params}: Findi
   if (['UnitFailed', 'UnitMasked', 'RestartPending'].includes(code))
     return serviceNamedIn(String(params['unit'])) === service;
   return causes.includes(code) || onSameHost.includes(code);
-}
-
-/** Whether the finding is a transient effect of the failover that this failure triggers. */
-export function isDisturbedBy({service}: Scope, finding: Finding): boolean {
-  return (
-    failoverGraceSeconds.has(finding.code) &&
-    [service, ...consequences[service].disturbs].some((each) => each === finding.service)
-  );
 }
 
 export function outageOf({code, level}: Finding): ServiceId | undefined {

@@ -21,15 +21,8 @@ import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {type Cause, causesOf, controllerReturning} from './causes.ts';
 import {isConfirmedEachTime, isUnconfirmed} from './confirmation.ts';
-import {
-  consequences,
-  failoverGraceSeconds,
-  followsFrom,
-  hasSymptoms,
-  isDiagnosedCause,
-  isDisturbedBy,
-  isSymptomOf,
-} from './consequences.ts';
+import {consequences, followsFrom, hasSymptoms, isDiagnosedCause, isSymptomOf} from './consequences.ts';
+import {failoverGraceSeconds, isDisturbedBy} from './failover-effects.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {recoveryLimitMs} from './recovery-limit.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
