@@ -1,12 +1,11 @@
 // `config init`: creates an example configuration file.
 
 import {randomBytes} from 'node:crypto';
-import {open} from 'node:fs/promises';
 import {configFileName} from '../../config/find-config.ts';
-import {HpchaError} from '../../core/error.ts';
 import type {Language} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {CliIo} from '../io.ts';
+import {writePrivate} from './write-private.ts';
 
 /** Each occurrence in the template is replaced with 144 random bits, in characters that never need quoting. */
 const placeholder = 'change-me';
@@ -26,23 +25,8 @@ export async function runConfigInit(
 ): Promise<number> {
   const example = (await import('../../assets.ts')).templateText(templates[language]);
   const text = await adapt(example.replaceAll(placeholder, () => randomBytes(18).toString('base64url')));
-  const handle = await open(path, 'wx', 0o600).catch((cause: unknown) => {
-    const exists = cause instanceof Error && 'code' in cause && cause.code === 'EEXIST';
-    throw new HpchaError({
-      code: exists ? 'refused' : 'config',
-      where: path,
-      what: exists ? t('the file already exists; nothing was changed') : t('cannot write the file'),
-      hint: exists
-        ? t('check it with hpcha-tui config check, or choose another name: hpcha-tui config init OTHER.yaml')
-        : t('choose a directory for which you have write permission'),
-      cause,
-    });
-  });
-  try {
-    await handle.writeFile(text);
-  } finally {
-    await handle.close();
-  }
+  const hint = t('check it with hpcha-tui config check, or choose another name: hpcha-tui config init OTHER.yaml');
+  await writePrivate(path, text, false, hint);
   io.stdout(`${t('{path} was created with mode 0600. Edit it, then run: hpcha-tui config check', {path})[language]}\n`);
   return 0;
 }
