@@ -4,7 +4,7 @@ import {sortFindings} from '../core/finding.ts';
 import {worstLevel} from '../core/level.ts';
 import type {ServiceId} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
-import {userCheckNames} from '../core/user-checks.ts';
+import {type UserCheckName, userCheckNames} from '../core/user-checks.ts';
 import type {Judgement} from '../core/verdict.ts';
 import type {JudgeInput} from '../probes/judge-types.ts';
 import {probesForService} from '../probes/services.ts';
@@ -21,7 +21,8 @@ export async function readOneService(
   signal: AbortSignal,
   startedAt: number,
 ): Promise<JudgedSnapshot> {
-  if (service === 'host') return readTwice(probesForService(service), deps, signal, startedAt);
+  if (service === 'host' || checksOf(service).length === 0)
+    return readTwice(probesForService(service), deps, signal, startedAt);
   // The host probe reads the results of the user checks.
   const {judgement, snapshot} = await readTwice(
     [...probesForService(service), 'host'],
@@ -39,13 +40,16 @@ export function judgeOneService(service: ServiceId, input: JudgeInput): Judgemen
     snapshot: withoutHostProbe(input.snapshot),
     history: input.history.map(withoutHostProbe),
   });
-  const ownChecks = userCheckNames.filter((name) => checkMeanings[name].services[0] === service);
-  const failures = userCheckFindings(input, judgement.findings, ownChecks);
+  const failures = userCheckFindings(input, judgement.findings, checksOf(service));
   return {
     ...judgement,
     level: worstLevel([judgement.level, ...failures.map(({level}) => level)]),
     findings: sortFindings([...judgement.findings, ...failures]),
   };
+}
+
+function checksOf(service: ServiceId): readonly UserCheckName[] {
+  return userCheckNames.filter((name) => checkMeanings[name].services[0] === service);
 }
 
 function withoutHostProbe(snapshot: Snapshot): Snapshot {
