@@ -96,6 +96,10 @@ describe('Slurm', () => {
   it('another munge key on one node is named, and phase 4 repairs it', async () => {
     await site.on('node001', 'head -c 1024 /dev/urandom >/etc/munge/munge.key; systemctl restart munge');
     await site.diagnosed(failed('critical', 'node-rejects', {what: saying(/munge.*\(node001\).*start --phase 4/)}));
+    // An operator usually arrives after SlurmdTimeout, when slurmctld has stopped pinging the node.
+    await expect
+      .poll(() => site.on('server1', 'sinfo -h -n node001 -o %T'), {timeout: 120_000, interval: 2000})
+      .toMatch(/^down/);
     await site.run('start --phase 4');
     await site.calm();
   });

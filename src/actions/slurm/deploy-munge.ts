@@ -77,12 +77,20 @@ function keysDifferFinding(host: HostName, digest: string): Finding {
   };
 }
 
-/** Writes the key where it is missing, and starts or restarts munged with it. */
-export function mungeSteps(stage: string, situation: MungeSituation, hosts: readonly HostName[]): readonly Step[] {
-  return hosts.flatMap((on) => [...keySteps(stage, situation, on), ...unitSteps(stage, on)]);
+/**
+ * Writes the key where it is missing, and starts or restarts munged with it. Those of the `slurmdHosts` that get the key
+ * restart slurmd later. slurmctld has set them DOWN by then, and waits minutes before it contacts such a node again.
+ */
+export function mungeSteps(
+  stage: string,
+  situation: MungeSituation,
+  hosts: readonly HostName[],
+  slurmdHosts: ReadonlySet<HostName>,
+): readonly Step[] {
+  return hosts.flatMap((on) => [...keySteps(stage, situation, on, slurmdHosts.has(on)), ...unitSteps(stage, on)]);
 }
 
-function keySteps(stage: string, situation: MungeSituation, on: HostName): readonly Step[] {
+function keySteps(stage: string, situation: MungeSituation, on: HostName, runsSlurmd: boolean): readonly Step[] {
   if (situation.kind === 'complete' || situation.kind === 'contradiction') return [];
   if (situation.kind === 'missing' && !situation.hosts.includes(on)) return [];
   // If hpcha-tui did not generate the key in use, this check fails, and the operator must copy the key by hand.
@@ -100,7 +108,7 @@ function keySteps(stage: string, situation: MungeSituation, on: HostName): reado
         mode: '0400',
         owner: 'munge',
         group: 'munge',
-        marks: ['munge'],
+        marks: runsSlurmd ? ['munge', 'slurmd'] : ['munge'],
       },
       before: guard,
     }),

@@ -110,7 +110,7 @@ function planSlurm(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     ],
     steps: [
       ...fileSteps(snapshot, config, nodes),
-      ...mungeSteps('slurm-munge', munge, mungeHosts(snapshot, config)),
+      ...mungeSteps('slurm-munge', munge, mungeHosts(snapshot, config), new Set(hostnames(nodes))),
       ...accountingSteps(snapshot, config),
       ...associationSteps('slurm-cluster', config),
       ...resourceLimitSteps('slurm-limits', config),

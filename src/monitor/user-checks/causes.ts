@@ -81,7 +81,10 @@ export const knownCauses: readonly KnownCause[] = [
     checks: ['nodes'],
     pattern: /:6818\] failed: (Zero Bytes|Protocol authentication error)/,
     cause: () => t('slurmd rejects the requests, usually because munge is stopped there, or its key or clock differs'),
-    fix: () => t('Run hpcha-tui start --phase 4, which copies the munge key. If that does not help, read slurmd.log.'),
+    fix: () =>
+      t(
+        'Run hpcha-tui start --phase 4, which copies the munge key. If the node stays down, restart its slurmd and read slurmd.log.',
+      ),
   },
   {
     id: 'stuck-completing',

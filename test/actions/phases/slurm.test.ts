@@ -106,6 +106,7 @@ test('only the machine that lacks the key in use gets it, after proof that it is
     ({operation}) => operation.kind === 'file' && operation.path === keyFile,
   );
   expect(step?.before).toEqual([{name: 'munge-key-is-ours', on: 'server1', args: {file: keyFile}}]);
+  expect(step?.operation).toMatchObject({marks: ['munge', 'slurmd']});
 });
 
 test('two controllers that run Slurm with different keys are refused, each named', () => {
