@@ -1,4 +1,4 @@
-// Runs the program with the code that an earlier `status` compiled. Compiling is more than a third of its CPU time.
+// Runs the program with the code that an earlier `status` compiled. That saves a quarter of its CPU time.
 
 import {readCodeCache, writeCodeCache} from './code-cache-file.ts';
 import {buildIdOf, compileScript, runScript} from './program-script.ts';
