@@ -115,6 +115,8 @@ export type UnitOperation = {
   readonly masked?: 'runtime' | 'persistent' | false;
   /** The pending restarts that a fresh start makes unnecessary. */
   readonly clears?: readonly RestartMarkerName[];
+  /** The restarts of other units that a change of this one makes necessary. */
+  readonly marks?: readonly RestartMarkerName[];
 };
 
 /** Restarts or reloads the unit if its restart marker exists, and otherwise does nothing. */

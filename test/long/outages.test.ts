@@ -93,8 +93,11 @@ describe('Slurm', () => {
     await site.calm();
   });
 
-  it('another munge key on one node is named, and phase 4 repairs it', async () => {
-    await site.on('node001', 'head -c 1024 /dev/urandom >/etc/munge/munge.key; systemctl restart munge');
+  it.each([
+    ['another munge key', 'head -c 1024 /dev/urandom >/etc/munge/munge.key; systemctl restart munge'],
+    ['a stopped munge', 'systemctl stop munge'],
+  ])('%s on one node is named, and phase 4 repairs it', async (_fault, command) => {
+    await site.on('node001', command);
     await site.diagnosed(failed('critical', 'node-rejects', {what: saying(/munge.*\(node001\).*start --phase 4/)}));
     // An operator usually arrives after SlurmdTimeout, when slurmctld has stopped pinging the node.
     await expect

@@ -5,6 +5,7 @@ import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {RestartMarkerName} from '../../core/operation.ts';
 import type {Step} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
@@ -78,8 +79,8 @@ function keysDifferFinding(host: HostName, digest: string): Finding {
 }
 
 /**
- * Writes the key where it is missing, and starts or restarts munged with it. Those of the `slurmdHosts` that get the key
- * restart slurmd later. slurmctld has set them DOWN by then, and waits minutes before it contacts such a node again.
+ * Writes the key where it is missing, and starts or restarts munged with it. Those of the `slurmdHosts` where munge needed
+ * either repair restart slurmd later. slurmctld has set them DOWN by then, and waits minutes before it contacts them again.
  */
 export function mungeSteps(
   stage: string,
@@ -87,10 +88,18 @@ export function mungeSteps(
   hosts: readonly HostName[],
   slurmdHosts: ReadonlySet<HostName>,
 ): readonly Step[] {
-  return hosts.flatMap((on) => [...keySteps(stage, situation, on, slurmdHosts.has(on)), ...unitSteps(stage, on)]);
+  return hosts.flatMap((on) => {
+    const dependents: readonly RestartMarkerName[] = slurmdHosts.has(on) ? ['slurmd'] : [];
+    return [...keySteps(stage, situation, on, dependents), ...unitSteps(stage, on, dependents)];
+  });
 }
 
-function keySteps(stage: string, situation: MungeSituation, on: HostName, runsSlurmd: boolean): readonly Step[] {
+function keySteps(
+  stage: string,
+  situation: MungeSituation,
+  on: HostName,
+  dependents: readonly RestartMarkerName[],
+): readonly Step[] {
   if (situation.kind === 'complete' || situation.kind === 'contradiction') return [];
   if (situation.kind === 'missing' && !situation.hosts.includes(on)) return [];
   // If hpcha-tui did not generate the key in use, this check fails, and the operator must copy the key by hand.
@@ -108,21 +117,21 @@ function keySteps(stage: string, situation: MungeSituation, on: HostName, runsSl
         mode: '0400',
         owner: 'munge',
         group: 'munge',
-        marks: runsSlurmd ? ['munge', 'slurmd'] : ['munge'],
+        marks: ['munge', ...dependents],
       },
       before: guard,
     }),
   ];
 }
 
-function unitSteps(stage: string, on: HostName): readonly Step[] {
+function unitSteps(stage: string, on: HostName, dependents: readonly RestartMarkerName[]): readonly Step[] {
   const works = [check('munge-works')];
   return [
     step({
       stage,
       on,
       title: t('start munge'),
-      operation: {kind: 'unit', unit: mungeUnit, state: 'started', enabled: true, clears: ['munge']},
+      operation: {kind: 'unit', unit: mungeUnit, state: 'started', enabled: true, clears: ['munge'], marks: dependents},
       after: works,
     }),
     step({

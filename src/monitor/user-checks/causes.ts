@@ -83,7 +83,7 @@ export const knownCauses: readonly KnownCause[] = [
     cause: () => t('slurmd rejects the requests, usually because munge is stopped there, or its key or clock differs'),
     fix: () =>
       t(
-        'Run hpcha-tui start --phase 4, which copies the munge key. If the node stays down, restart its slurmd and read slurmd.log.',
+        'Run hpcha-tui start --phase 4, which starts munge and copies its key. If that does not help, read slurmd.log.',
       ),
   },
   {

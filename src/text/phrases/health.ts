@@ -47,8 +47,8 @@ export const healthPhrases = definePhrases(() => ({
     'hpcha-tui start --phase 4를 실행하면 키를 복사하고 munge를 재시작합니다.',
   'slurmd rejects the requests, usually because munge is stopped there, or its key or clock differs':
     'slurmd가 요청을 거부함. 대개 munge가 중지되었거나 키 또는 시계가 다르기 때문',
-  'Run hpcha-tui start --phase 4, which copies the munge key. If the node stays down, restart its slurmd and read slurmd.log.':
-    'hpcha-tui start --phase 4를 실행하면 munge 키를 복사합니다. 노드가 계속 다운 상태이면 그 노드의 slurmd를 재시작하고 slurmd.log를 확인하십시오.',
+  'Run hpcha-tui start --phase 4, which starts munge and copies its key. If that does not help, read slurmd.log.':
+    'hpcha-tui start --phase 4를 실행하면 munge를 시작하고 키를 복사합니다. 해결되지 않으면 slurmd.log를 확인하십시오.',
   'job_submit.lua fails': 'job_submit.lua가 실패함',
   'Correct the script. Slurm reloads it automatically.': '스크립트를 수정하십시오. Slurm이 자동으로 다시 읽습니다.',
   'the job table is full': '작업 테이블이 가득 참',
