@@ -1,13 +1,11 @@
-// Random campaigns. HPCHA_CHAOS_SEEDS=4,5,6 selects other seeds.
+// One random campaign for each seed.
 
 import {beforeAll, it} from 'vitest';
-import {expectCampaignToPass, prepareChaosLab} from '../lab/support/chaos.ts';
-
-const seeds = (process.env['HPCHA_CHAOS_SEEDS'] ?? '1').split(',');
+import {chaosSeeds, expectCampaignToPass, prepareChaosLab} from '../lab/support/chaos.ts';
 
 beforeAll(prepareChaosLab);
 
-it.each(seeds)(
+it.each(chaosSeeds)(
   'ten minutes of random faults from seed %s break no check',
   (seed) => expectCampaignToPass(['--seed', seed, '--minutes', '10']),
   3_600_000,

@@ -1,11 +1,13 @@
-// The scenarios that `npm test` leaves out.
+// Every scenario, once for each seed. The seed varies its timing.
 
-import {beforeAll, it} from 'vitest';
-import {expectCampaignToPass, prepareChaosLab} from '../lab/support/chaos.ts';
+import {beforeAll, describe, it} from 'vitest';
+import {SCENARIO_NAMES} from '../../src/lab/chaos/scenarios.ts';
+import {chaosSeeds, expectCampaignToPass, prepareChaosLab} from '../lab/support/chaos.ts';
 
 beforeAll(prepareChaosLab);
 
-it.each(['two-return', 'orderly-shutdown', 'mariadb-restart', 'staggered-power', 'frozen-controller', 'full-volume'])(
-  'after the scenario %s nothing is lost and the cluster recovers without an operator',
-  (scenario) => expectCampaignToPass(['--scenario', scenario, '--seed', '1']),
-);
+describe.each(SCENARIO_NAMES)('the scenario %s', (scenario) => {
+  it.each(chaosSeeds)('with seed %s loses nothing, and the cluster recovers without an operator', (seed) =>
+    expectCampaignToPass(['--scenario', scenario, '--seed', seed]),
+  );
+});

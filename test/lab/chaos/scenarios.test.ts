@@ -1,4 +1,4 @@
-// The faults that once lost the job queue or left the cluster down. test/long/chaos-scenarios.test.ts has the others.
+// The faults that once lost the job queue or left the cluster down. The long suite runs all scenarios.
 
 import {beforeAll, it} from 'vitest';
 import {expectCampaignToPass, prepareChaosLab} from '../support/chaos.ts';

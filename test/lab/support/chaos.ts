@@ -8,6 +8,9 @@ import {deployedLab, labName} from './deployed-lab.ts';
 const HEALTHY_SAVE = 'before-chaos';
 const CAMPAIGN_MS = 3_000_000;
 
+/** The seeds of the long suite. HPCHA_CHAOS_SEEDS=4,5,6 selects others. */
+export const chaosSeeds = (process.env['HPCHA_CHAOS_SEEDS'] ?? '1').split(',');
+
 /** Saves the healthy lab, so that a failed campaign does not also fail the ones after it. */
 export async function prepareChaosLab(): Promise<void> {
   const {lab} = await deployedLab();
