@@ -24,18 +24,26 @@ async function runCampaign(flags: readonly string[]) {
   return result;
 }
 
-/**
- * A campaign that was refused, or whose only violations come from a recovery that missed its deadline, is run once more and named as
- * unsteady, like any other test with a deadline. Lost data and two active controllers are never given a second try.
- */
-export async function expectCampaignToPass(flags: readonly string[]): Promise<void> {
-  const first = await runCampaign(flags);
-  const mayRepeat = first.exitCode !== 0 && !/^VIOLATION (?!no-recovery|not-verified)/m.test(first.stdout);
-  if (mayRepeat) process.stdout.write(`\nUNSTEADY, is run a second time: lab chaos ${flags.join(' ')}\n`);
-  const {exitCode, stdout, stderr} = mayRepeat ? await runCampaign(flags) : first;
+function expectNoViolation({exitCode, stdout, stderr}: Awaited<ReturnType<typeof runCampaign>>): void {
   expect({exitCode, stderr, violations: stdout.match(/^VIOLATION .*/gm) ?? []}).toEqual({
     exitCode: 0,
     stderr: '',
     violations: [],
   });
+}
+
+/** There is no second try, because a state that the cluster never leaves often depends on timing. */
+export async function expectCampaignToPass(flags: readonly string[]): Promise<void> {
+  expectNoViolation(await runCampaign(flags));
+}
+
+/**
+ * A campaign that was refused, or whose only violations come from a recovery that missed its deadline, is run once more and named as
+ * unsteady, like any other test with a deadline. Lost data and two active controllers are never given a second try.
+ */
+export async function expectCampaignToPassOnSlowHost(flags: readonly string[]): Promise<void> {
+  const first = await runCampaign(flags);
+  const mayRepeat = first.exitCode !== 0 && !/^VIOLATION (?!no-recovery|not-verified)/m.test(first.stdout);
+  if (mayRepeat) process.stdout.write(`\nUNSTEADY, is run a second time: lab chaos ${flags.join(' ')}\n`);
+  expectNoViolation(mayRepeat ? await runCampaign(flags) : first);
 }
