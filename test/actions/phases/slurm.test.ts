@@ -109,6 +109,13 @@ test('only the machine that lacks the key in use gets it, after proof that it is
   expect(step?.operation).toMatchObject({marks: ['munge', 'slurmd']});
 });
 
+test('starting munge marks slurmd for a restart only on a compute node', () => {
+  const hosts = partOf(slurmPhase.plan(bare, config))
+    .steps.filter(({operation}) => operation.kind === 'unit' && operation.marks?.includes('slurmd'))
+    .map(({on}) => on);
+  expect(hosts).toEqual(['node001']);
+});
+
 test('two controllers that run Slurm with different keys are refused, each named', () => {
   const snapshot = withReadings(bare, 'survey', surveys({server1: 'k', server2: 'x', server3: 'k'}, 'test'));
   expect(refusedCodes(slurmPhase.plan(snapshot, config))).toEqual([
