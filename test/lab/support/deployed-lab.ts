@@ -9,6 +9,7 @@ import {cli, type Status, untilGreen} from './cli.ts';
 
 /** Another lab may be named, so that several people can run these tests on one machine. */
 export const labName = process.env['HPCHA_TEST_LAB'] ?? 'hpchatest';
+export const labRelease = process.env['HPCHA_TEST_RELEASE'] ?? 'bookworm';
 export const cachePath = resolve(import.meta.dirname, '../../../.cache/cluster');
 const recordPath = resolve(cachePath, 'deployment.json');
 const samplesPath = resolve(cachePath, 'samples.json');
@@ -37,10 +38,8 @@ export async function deployedLab(): Promise<DeployedLab> {
   mkdirSync(cachePath, {recursive: true});
   // A lab that was named is of whichever kind it is.
   const traits = process.env['HPCHA_TEST_LAB'] === undefined ? ['--traits', 'quick'] : [];
-  const up = await cli(
-    ['lab', 'up', '--install-host-packages', '--name', labName, '--controllers', '3', '--compute', '1', ...traits],
-    {timeoutMs: 900_000},
-  );
+  const shape = ['--controllers', '3', '--compute', '1', '--release', labRelease, ...traits];
+  const up = await cli(['lab', 'up', '--install-host-packages', '--name', labName, ...shape], {timeoutMs: 900_000});
   if (up.exitCode !== 0) throw new Error(`lab up: ${up.stderr}`);
   const lab = await openLab(labName);
   const bare = (await lab.ssh('server1', 'test -e /var/lib/hpcha')).exitCode !== 0;
