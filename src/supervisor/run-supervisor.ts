@@ -5,6 +5,7 @@ import {execa} from 'execa';
 import type {SupervisorProblem, SupervisorStatus} from '../core/facts/slurm-lease.ts';
 import {leasePaths, leaseSeconds} from '../core/slurm-lease.ts';
 import {keepHeapSmall} from '../keep-heap-small.ts';
+import {RegistrationWatch} from './active/registration.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {HeldLease} from './lease/held-lease.ts';
@@ -30,6 +31,7 @@ export async function runSupervisor(): Promise<number> {
   };
   publishStatus(leasePaths.supervisorStatus, () => status);
 
+  const registration = new RegistrationWatch();
   const logChange = createChangeLogger();
   // The reason for a failed term stays visible until another host holds the lease for longer than a failing start
   // takes.
@@ -39,7 +41,7 @@ export async function runSupervisor(): Promise<number> {
     const attempt = await tryToAcquire(access);
     if ('lease' in attempt) {
       report({role: 'starting', problem: failure});
-      failure = await runTerm({...access, lease: attempt.lease, stop, report});
+      failure = await runTerm({...access, lease: attempt.lease, stop, report, registration});
       if (failure !== null) log(`this host gave up the lease: ${failure.detail}`);
       if (failure?.kind === 'quorum') failure = null;
       logChange(null);

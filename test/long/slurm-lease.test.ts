@@ -1,6 +1,7 @@
 // Repairs and changes of the lease's voters on a real cluster, each with the queue and a running job intact.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
+import {labRelease} from '../lab/support/deployed-lab.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
 
@@ -9,8 +10,17 @@ let slurm: ReturnType<typeof slurmOn>;
 let expectNothingLost: () => Promise<void>;
 
 beforeAll(async () => {
-  const release = process.env['HPCHA_TEST_RELEASE'] ?? 'bookworm';
-  site = await ownLab('hpchalease', '--controllers', '3', '--compute', '1', '--traits', 'quick', '--release', release);
+  site = await ownLab(
+    'hpchalease',
+    '--controllers',
+    '3',
+    '--compute',
+    '1',
+    '--traits',
+    'quick',
+    '--release',
+    labRelease,
+  );
   site.edit((document) => {
     for (const index of controllers.keys()) document.setIn(['nodes', 'controllers', index, 'services', 'web'], false);
   });
@@ -55,6 +65,23 @@ it('a standby takes over when the active controller loses power, and the one tha
   await site.lab.poweron(victim);
   await site.calm();
   expect(await slurm.active()).toBe(successor);
+});
+
+// A frozen controller that wakes can leave this entry behind, but only with rare timing.
+it('slurmctld restarts on the same controller if slurmdbd has another one registered, and learns what it missed', async () => {
+  const active = await slurm.active();
+  const registered = () => slurm.on(active, 'sacctmgr --noheader --parsable2 list cluster format=controlhost');
+  const standby = controllers.find((host) => host !== active);
+  const address = await slurm.on(active, `getent ahostsv4 ${standby} | awk 'NR == 1 {print $1}'`);
+  await slurm.on(active, `mariadb slurm_acct_db -e "UPDATE cluster_table SET control_host = '${address}'"`);
+  expect(await registered()).toBe(address);
+  await slurm.on(active, 'sacctmgr --immediate add account missed');
+
+  await expect.poll(registered, {timeout: 120_000, interval: 2000}).not.toBe(address);
+  await slurm.untilSucceeds('node001', 'scontrol show assoc_mgr flags=assoc | grep -q Account=missed');
+  await site.calm();
+  expect(await slurm.active()).toBe(active);
+  await expectNothingLost();
 });
 
 it('a voter that lost its etcd data and its replica joins again, and can then run slurmctld', async () => {

@@ -3,10 +3,11 @@
 
 import {stat} from 'node:fs/promises';
 import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
-import {readLeaseRecords} from '../lease/records.ts';
+import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
 import {createChangeLogger, errorText, log, pause} from '../runtime.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import type {NetworkGate} from './network-gate.ts';
+import {readRegistration} from './registration.ts';
 import {createCancellationSaver} from './save-cancellations.ts';
 import {decideServing, type ServeDecision} from './serve-decision.ts';
 import type {Slurmctld} from './slurmctld.ts';
@@ -17,6 +18,7 @@ export type GuardContext = TermContext & {
   readonly daemon: Slurmctld;
   readonly gate: NetworkGate;
   readonly saver: StateSaver;
+  readonly clusterName: string;
 };
 
 const saveEveryMs = 200;
@@ -28,13 +30,17 @@ const gateRefreshMs = 700;
  */
 const stopPatienceMs = {orderly: 30_000, failover: 5000};
 
-/** Resolves to what ended the term, after slurmctld has stopped; null where an operator did. */
+/** In a restart the other controllers leave the free lease to this one for so long. */
+const reservationSeconds = 5;
+
+/** Resolves to what ended the term, after slurmctld has stopped; null after an orderly stop. */
 export async function serveUntilEnd(context: GuardContext): Promise<SupervisorProblem | null> {
-  const {settings, etcd, lease, daemon, gate, saver, stop, report} = context;
+  const {settings, etcd, lease, daemon, gate, saver, stop, report, registration, clusterName} = context;
   const ended = new AbortController();
   let saveError: string | null = null;
   let respondedAt = performance.now();
   let isHandoverRequested = false;
+  let isRestartDue = false;
   let isStopping = false;
   let confChangedAt = 0;
 
@@ -80,6 +86,11 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     confChangedAt = ctimeMs;
   });
   void repeat('announce the term to the compute nodes', 60_000, gate.announceTerm);
+  registration.beginTerm();
+  void repeat('check the registration with slurmdbd', 10_000, async () => {
+    const found = await readRegistration(settings, clusterName);
+    if (!isStopping && registration.observe(found, performance.now())) isRestartDue = true;
+  });
 
   const decide = (): ServeDecision =>
     decideServing({
@@ -101,7 +112,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       if (daemon.exited.aborted) return {kind: 'start', detail: daemon.exitReason()};
       const {kind, problem} = decide();
       if (kind === 'resign') return problem;
-      if (stop.aborted || isHandoverRequested) return null;
+      if (stop.aborted || isHandoverRequested || isRestartDue) return null;
       const shouldPause = kind === 'pause';
       // Behind a closed gate slurmctld would go on scheduling, and would mark the nodes that it cannot reach as down.
       if (shouldPause && !isPaused) daemon.signal('SIGSTOP');
@@ -123,7 +134,8 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     const problem = await guard();
     isStopping = true;
     report({role: 'stopping', problem});
-    log(`stopping slurmctld: ${problem?.detail ?? 'requested by an operator'}`);
+    const orderlyReason = isRestartDue ? 'it has to register with slurmdbd again' : 'requested by an operator';
+    log(`stopping slurmctld: ${problem?.detail ?? orderlyReason}`);
     // In an orderly stop slurmctld first finishes what it is sending to clients and nodes.
     if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openFor(lease.remainingMs()));
     else await gate.openFor(0);
@@ -131,6 +143,8 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     ended.abort();
     await saving;
     await saveFinalState(saver, isFinal);
+    const restartsHere = problem === null && !stop.aborted && !isHandoverRequested;
+    if (restartsHere) await nameSuccessor(etcd, settings.host, reservationSeconds);
     return problem;
   } finally {
     ended.abort();

@@ -3,6 +3,7 @@
 import {existsSync} from 'node:fs';
 import {execa} from 'execa';
 import type {SupervisorProblem, SupervisorStatus} from '../../core/facts/slurm-lease.ts';
+import {slurmLines, slurmValue} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
 import type {Put} from '../lease/etcd.ts';
@@ -17,6 +18,7 @@ import {refreshDaemonConf} from './daemon-conf.ts';
 import {serveUntilEnd} from './guard.ts';
 import {installGate} from './network-gate.ts';
 import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
+import type {RegistrationWatch} from './registration.ts';
 import {isAccountingUsable, readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
 import {StateSaver} from './state-saver.ts';
 
@@ -25,12 +27,13 @@ export type TermContext = ClusterAccess & {
   /** Aborts when systemd stops the supervisor. */
   readonly stop: AbortSignal;
   readonly report: (status: SupervisorStatus) => void;
+  readonly registration: RegistrationWatch;
 };
 
 /** Loading a large state, or waiting for a slurmdbd that hangs, takes a while. */
 const startTimeoutMs = 300_000;
 
-/** Resolves to what ended the term; null where an operator did. It releases the lease in every case. */
+/** Resolves to what ended the term; null after an orderly stop. It releases the lease in every case. */
 export async function runTerm(context: TermContext): Promise<SupervisorProblem | null> {
   const {settings, replicas, lease} = context;
   let failure: SupervisorProblem['kind'] = 'host';
@@ -62,7 +65,8 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     await gate.announceTerm();
     process.on('SIGHUP', forward).on('SIGUSR2', forward);
     ensureAccountingCache(daemon);
-    return await serveUntilEnd({...context, daemon, gate, saver});
+    const clusterName = slurmValue(slurmLines(conf).flat(), 'ClusterName') ?? '';
+    return await serveUntilEnd({...context, daemon, gate, saver, clusterName});
   } catch (thrown) {
     return context.stop.aborted
       ? null

@@ -45,11 +45,11 @@ export const slurmMessages = defineMessages({
   SlurmControlDisputed: withAdvice({
     en: [
       'slurmctld is active on {heartbeat}, but {registered} is registered with slurmdbd, so changes to users and limits do not reach it.',
-      'If this persists, restart slurmctld on {heartbeat}.',
+      'If this lasts longer than two minutes, restart slurmctld on {heartbeat}.',
     ],
     ko: [
       'slurmctld는 {heartbeat}에서 활성 상태이지만 slurmdbd에는 {registered}이(가) 등록되어 있어 사용자와 제한의 변경이 전달되지 않습니다.',
-      '지속되면 {heartbeat}의 slurmctld를 재시작하십시오.',
+      '2분 넘게 지속되면 {heartbeat}의 slurmctld를 재시작하십시오.',
     ],
   }),
   SlurmStateDirDiverged: {
