@@ -1,8 +1,8 @@
 // Decides when slurmctld has to restart because slurmdbd does not have it registered.
 //
-// slurmdbd sends changes of users and limits only to the registered controller. A slurmctld registers once for each
-// connection, so it does not notice when that fails, or when a replaced slurmctld overwrites the entry. Only a restart
-// both registers it again and loads the changes that it missed.
+// In Slurm 20.11 and 22.05, slurmdbd sends changes of users and limits only to the registered controller. A slurmctld
+// registers once for each connection, so it does not notice when that fails, or when a replaced slurmctld overwrites
+// the entry. A restart both registers it again and loads the changes that it missed.
 
 import {execa} from 'execa';
 import type {SupervisorSettings} from '../../core/slurm-lease.ts';

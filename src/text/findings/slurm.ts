@@ -44,11 +44,11 @@ export const slurmMessages = defineMessages({
   }),
   SlurmControlDisputed: withAdvice({
     en: [
-      'slurmctld is active on {heartbeat}, but {registered} is registered with slurmdbd, so changes to users and limits do not reach it.',
+      'slurmctld is active on {heartbeat}, but {registered} is registered with slurmdbd, so changes to users and limits may not reach it.',
       'If this lasts longer than two minutes, restart slurmctld on {heartbeat}.',
     ],
     ko: [
-      'slurmctld는 {heartbeat}에서 활성 상태이지만 slurmdbd에는 {registered}이(가) 등록되어 있어 사용자와 제한의 변경이 전달되지 않습니다.',
+      'slurmctld는 {heartbeat}에서 활성 상태이지만 slurmdbd에는 {registered}이(가) 등록되어 있어 사용자와 제한의 변경이 전달되지 않을 수 있습니다.',
       '2분 넘게 지속되면 {heartbeat}의 slurmctld를 재시작하십시오.',
     ],
   }),
