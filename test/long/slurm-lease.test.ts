@@ -98,6 +98,9 @@ it('a voter that lost its etcd data and its replica joins again, and can then ru
 
 it('after all members lost their data, the steps of "Rebuilding etcd" keep the queue', async () => {
   for (const host of controllers) await slurm.on(host, 'systemctl stop hpcha-etcd && rm -r /var/lib/hpcha-etcd');
+  // A plan is refused while the cluster changes, so wait until the active controller has given up its lease.
+  for (const host of controllers)
+    await slurm.untilSucceeds(host, `grep -q '"role":"standby"' /run/hpcha-slurm/supervisor.json`);
   const stopped = await site.attempt('start --phase 4');
   expect(stopped.stdout + stopped.stderr).toContain('etcd names no saved state');
   await site.run('restore-slurm-state');
