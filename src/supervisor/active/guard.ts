@@ -143,7 +143,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     ended.abort();
     await saving;
     await saveFinalState(saver, isFinal);
-    const restartsHere = problem === null && !stop.aborted && !isHandoverRequested;
+    const restartsHere = isRestartDue && problem === null && !stop.aborted && !isHandoverRequested;
     if (restartsHere) await nameSuccessor(etcd, settings.host, reservationSeconds);
     return problem;
   } finally {
