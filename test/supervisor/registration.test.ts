@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import {expect, test} from 'vitest';
-import {parseRegistration, RegistrationWatch} from '../../src/supervisor/active/registration.ts';
+import {classifyRegistration, RegistrationWatch} from '../../src/supervisor/active/registration.ts';
 
 const settings = {
   host: 'server1',
@@ -18,13 +18,13 @@ test.each([
   ['', 'unknown'],
   [' Problem getting clusters from database.  Contact your admin.', 'unknown'],
 ])('the output %j means the registration %s', (output, expected) => {
-  expect(parseRegistration(output, settings)).toBe(expected);
+  expect(classifyRegistration(output, 'hpc', settings)).toBe(expected);
 });
 
 test('output without a row never causes a restart', () => {
   const withoutRow = fc.string().filter((text) => !text.includes('|'));
   fc.assert(
-    fc.property(withoutRow, (output) => parseRegistration(output, settings) === 'unknown'),
+    fc.property(withoutRow, (output) => classifyRegistration(output, 'hpc', settings) === 'unknown'),
     {seed: 1},
   );
 });

@@ -140,13 +140,3 @@ function numberAfter(text: string, pattern: RegExp): number | null {
   const found = pattern.exec(text)?.[1];
   return found === undefined ? null : Number(found);
 }
-
-/** Parses sacctmgr's `CLUSTER|CONTROLHOST` into the controller that is registered with slurmdbd, or null if none is. */
-export function parseControlHost(text: string, clusterName: string): string | null {
-  const row = text
-    .split('\n')
-    .map((line) => line.split('|'))
-    .find(([name]) => name?.toLowerCase() === clusterName.toLowerCase());
-  const host = row?.[1]?.trim();
-  return host === undefined || host === '' ? null : host;
-}

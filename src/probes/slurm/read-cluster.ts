@@ -9,12 +9,13 @@ import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
+import {parseClusterRow} from '../../core/slurm-registration.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ReadResult} from '../../transport/host.ts';
 import type {PerClusterProbeDefinition} from '../probe.ts';
 import {slurmAccountingCommand, slurmLoadCommand, slurmNodesCommand, slurmPartitionsCommand} from './commands.ts';
-import {parseControlHost, parseLoad, parseNodes, parsePartitions} from './parse-cluster.ts';
+import {parseLoad, parseNodes, parsePartitions} from './parse-cluster.ts';
 import {readObstacles} from './read-obstacles.ts';
 import {readUsage} from './read-usage.ts';
 
@@ -107,6 +108,6 @@ function parseAccounting(config: ClusterConfig, result: ReadResult | undefined, 
   // A working slurmdbd lists the cluster, so empty output is a failure.
   if (result.kind === 'error' || result.output.exitCode !== 0 || !result.output.stdout.endsWith('\n'))
     return {dbdAnswers: false, dbdControlHost: null};
-  const name = (config.slurm.cluster_name ?? config.cluster.name).toLowerCase();
-  return {dbdAnswers: true, dbdControlHost: parseControlHost(result.output.stdout, name), dbdAnsweredAt: now};
+  const row = parseClusterRow(result.output.stdout, config.slurm.cluster_name ?? config.cluster.name);
+  return {dbdAnswers: true, dbdControlHost: row?.controlHost ?? null, dbdAnsweredAt: now};
 }

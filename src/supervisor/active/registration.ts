@@ -6,6 +6,7 @@
 
 import {execa} from 'execa';
 import type {SupervisorSettings} from '../../core/slurm-lease.ts';
+import {parseClusterRow} from '../../core/slurm-registration.ts';
 
 export type Registration = 'own' | 'other' | 'none' | 'unknown';
 
@@ -21,21 +22,23 @@ const retryAfterMs = 3_600_000;
 export async function readRegistration(settings: SupervisorSettings, clusterName: string): Promise<Registration> {
   const args = ['--noheader', '--parsable2', 'list', 'cluster', `names=${clusterName}`, 'format=cluster,controlhost'];
   const options = {env: {SLURM_CONF: settings.slurmConf}, reject: false, timeout: 5000, killSignal: 'SIGKILL'} as const;
-  return parseRegistration((await execa(`${settings.bin}sacctmgr`, args, options)).stdout, settings);
+  const {stdout} = await execa(`${settings.bin}sacctmgr`, args, options);
+  return classifyRegistration(stdout, clusterName, settings);
 }
 
 /**
  * slurmdbd records the source address of the connection, which may be loopback or a second network. So an address
  * counts as this host's unless it is known to be another controller's.
  */
-export function parseRegistration(
+export function classifyRegistration(
   output: string,
+  clusterName: string,
   {host, voters}: Pick<SupervisorSettings, 'host' | 'voters'>,
 ): Registration {
-  const address = /^[^|\s]+\|(\S*)$/m.exec(output)?.[1];
-  if (address === undefined) return 'unknown';
-  if (address === '') return 'none';
-  return voters.some((voter) => voter.host !== host && voter.address === address) ? 'other' : 'own';
+  const row = parseClusterRow(output, clusterName);
+  if (row === null) return 'unknown';
+  if (row.controlHost === null) return 'none';
+  return voters.some((voter) => voter.host !== host && voter.address === row.controlHost) ? 'other' : 'own';
 }
 
 /** It outlives the terms of one supervisor, so that it remembers a restart that did not help. */

@@ -9,7 +9,7 @@ import {
   parsePing,
   parseVersion,
 } from '../../../src/probes/slurm/parse.ts';
-import {parseControlHost, parseLoad, parseNodes, parsePartitions} from '../../../src/probes/slurm/parse-cluster.ts';
+import {parseLoad, parseNodes, parsePartitions} from '../../../src/probes/slurm/parse-cluster.ts';
 
 describe('scontrol ping', () => {
   it('reads one, two and three controllers, up and down', () => {
@@ -195,11 +195,5 @@ describe('partitions, counters, accounting', () => {
     const text = 'Agent queue size:       3\nDBD Agent queue size:   17\nJobs pending:   99000\nJobs running:   1000\n';
     expect(parseLoad(text, 'h')).toEqual({jobsByState: {pending: 99_000, running: 1000}, dbdQueue: 17});
     expect(() => parseLoad('slurm_get_statistics: Unable to contact', 'h')).toThrow(/has no job counts/);
-  });
-
-  it('finds our cluster among those that slurmdbd knows, whatever its case', () => {
-    expect(parseControlHost('other|10.0.0.9\nlab|10.0.0.1\n', 'Lab')).toBe('10.0.0.1');
-    expect(parseControlHost('lab|\n', 'lab')).toBeNull();
-    expect(parseControlHost('', 'lab')).toBeNull();
   });
 });
