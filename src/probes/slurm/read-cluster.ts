@@ -2,7 +2,7 @@
 // even with 10,000 nodes and 100,000 jobs.
 
 import {slurmView} from '../../cluster/slurm.ts';
-import {controllersWith} from '../../config/hosts.ts';
+import {controllersWith, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
@@ -108,6 +108,6 @@ function parseAccounting(config: ClusterConfig, result: ReadResult | undefined, 
   // A working slurmdbd lists the cluster, so empty output is a failure.
   if (result.kind === 'error' || result.output.exitCode !== 0 || !result.output.stdout.endsWith('\n'))
     return {dbdAnswers: false, dbdControlHost: null};
-  const row = parseClusterRow(result.output.stdout, config.slurm.cluster_name ?? config.cluster.name);
+  const row = parseClusterRow(result.output.stdout, slurmClusterName(config));
   return {dbdAnswers: true, dbdControlHost: row?.controlHost ?? null, dbdAnsweredAt: now};
 }
