@@ -136,6 +136,32 @@ describe('B1: with a Primary component nothing is bootstrapped', () => {
   });
 });
 
+describe('B1a: a server was voted out', () => {
+  const votedOut = {
+    facts: running({
+      wsrep_cluster_status: 'Disconnected',
+      wsrep_local_state: '5',
+      wsrep_local_state_comment: 'Inconsistent',
+      wsrep_last_committed: '-1',
+    }),
+  };
+
+  it('restarts only that server, and says that its data is replaced', () => {
+    const plan = planOf(ask([up, up, votedOut]));
+    expect(plan).toMatchObject({danger: 'destructive', decidedBy: {row: 'B1a', on: 'server3'}});
+    expect(String(plan.mayLose)).toContain('exists only on server3');
+    expect(plan.steps.filter(({operation}) => operation.kind === 'unit')).toMatchObject([
+      {on: 'server3', operation: {state: 'stopped'}},
+      {on: 'server3', operation: {state: 'started'}},
+    ]);
+  });
+
+  it('is refused while another server is stopped or unreachable', () => {
+    for (const other of [at(7n), unseen])
+      expect(codesOf(ask([up, other, votedOut]))).toContain('GaleraBootstrapBusy@server3');
+  });
+});
+
 describe('B2: a split brain', () => {
   it('is never bootstrapped', () => {
     expect(codesOf(ask([up, {facts: running({}, historyB)}, up]))).toEqual(['GaleraBootstrapSplit@cluster']);

@@ -118,6 +118,27 @@ describe('the automatic recovery of Galera', () => {
     await own.calm();
   });
 
+  it('keeps the files of a state transfer when the power fails right after it', async () => {
+    await own.on('server3', 'systemctl stop mariadb; rm /var/lib/mysql/grastate.dat; systemctl start mariadb');
+    await own.lab.poweroff('server3');
+    await write('server1');
+    await own.lab.poweron('server3');
+    expect(await own.on('server3', 'find /var/lib/mysql -name "*.frm" -empty | wc -l')).toMatch(/^0\s*$/);
+    await expectSynced('power failure after an SST');
+    await own.calm();
+  });
+
+  it('leaves a server that was voted out to the command that status names', async () => {
+    await own.on('server3', 'mariadb -e "SET wsrep_on = OFF; DROP TABLE shop.sold"');
+    await write('server1');
+    await expect
+      .poll(async () => (await cli(['status', '--config', own.config])).stdout, patience)
+      .toMatch(/Inconsistent.*\n.*do: hpcha-tui bootstrap-galera\n/);
+    await own.run('bootstrap-galera');
+    await expectSynced('bootstrap-galera after an inconsistency');
+    await own.calm();
+  });
+
   it('does not undo stop, even after one controller has rebooted', async () => {
     await own.run('stop --service mariadb');
     await own.lab.poweroff('server1');

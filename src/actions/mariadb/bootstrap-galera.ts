@@ -1,4 +1,4 @@
-// The plan of `bootstrap-galera`: recovers a Galera cluster that has no Primary component. The decision is made in
+// The plan of `bootstrap-galera`: brings Galera servers back into a Primary component. The decision is made in
 // src/cluster/galera-bootstrap; this file turns it into a plan (docs/development/services.md#galera-bootstrap).
 
 import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
@@ -90,10 +90,14 @@ function planFor(decision: ActionableDecision, bootstrap: BootstrapCase, config:
       ...('accepted' in decision ? decision.accepted.map(asWarning) : []),
       ...(decision.kind === 'join' ? [] : poweredOffNotes(bootstrap)),
     ],
-    evidence: bootstrapTable(bootstrap, 'on' in decision && typeof decision.on === 'string' ? decision.on : undefined),
+    evidence: bootstrapTable(bootstrap, bootstrapNodeOf(decision)),
     ...(confirmedOff.length === 0 ? {} : {without: confirmedOff}),
     decidedBy: decidedBy(decision, confirmedOff),
   };
+}
+
+function bootstrapNodeOf(decision: ActionableDecision): HostName | undefined {
+  return decision.kind === 'bootstrap' || decision.kind === 'pc-bootstrap' ? decision.on : undefined;
 }
 
 type PlanContent = Pick<Plan, 'title' | 'mayLose'> & {
@@ -144,6 +148,21 @@ function planContent(decision: ActionableDecision, bootstrap: BootstrapCase, con
         stages: bootstrapStages,
         steps: joinSteps(decision, bootstrap, config),
         mayLose: t('Nothing. A Primary component already runs on {primary}, so no node is bootstrapped.', {
+          primary: decision.primary.join(', '),
+        }),
+      };
+    case 'rebuild':
+      return {
+        title: t('rebuild the database on {host} by SST', {host: decision.on}),
+        danger: 'destructive',
+        stages: [idleStage, ...bootstrapStages],
+        // Galera has cleared the server's state UUID, so its next start requests an SST.
+        steps: [
+          ...stopNonPrimarySteps([decision.on]),
+          ...joinSteps({primary: decision.primary, missing: [decision.on]}, bootstrap, config),
+        ],
+        mayLose: t('Any change that exists only on {host}. Its data is replaced with that of {primary}.', {
+          host: decision.on,
           primary: decision.primary.join(', '),
         }),
       };
@@ -247,6 +266,8 @@ function decidedBy(decision: ActionableDecision, confirmedOff: readonly HostName
     case 'await-start':
     case 'stop':
       return {...base, on: decision.on.join(' ')};
+    case 'rebuild':
+      return {...base, on: decision.on, primary: decision.primary.join(' ')};
     case 'join':
       return {...base, primary: decision.primary.join(' ')};
   }

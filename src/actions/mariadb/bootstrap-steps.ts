@@ -45,7 +45,7 @@ function arbitratorSteps({arbitrator: on}: BootstrapCase, state: 'stopped' | 'st
 }
 
 type Bootstrap = Extract<BootstrapDecision, {kind: 'bootstrap'}>;
-type Join = Extract<BootstrapDecision, {kind: 'join'}>;
+type Join = Pick<Extract<BootstrapDecision, {kind: 'join'}>, 'primary' | 'missing'>;
 
 const stages = {
   hold: {id: 'bootstrap-hold', title: t('stop and mask the other database nodes'), mode: 'parallel'},

@@ -61,6 +61,9 @@ function decisionBlockers(decision: BootstrapDecision, given: BootstrapCase): re
       const young = decision.on.filter(isYoung);
       return young.length === 0 ? [] : [stillStarting(young)];
     }
+    case 'rebuild':
+      // The SST would destroy the evidence of the cause, and a cause such as a full disk would make it repeat.
+      return [recoveryDeferred(t('{host} was voted out, and only an operator replaces its data', {host: decision.on}))];
     case 'bootstrap':
       return [...withoutPosition(decision.on, [], given), ...secondCandidate(decision.on, given)];
     case 'pc-bootstrap':

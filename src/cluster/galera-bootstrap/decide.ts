@@ -11,11 +11,13 @@ import {decideJoin} from './join.ts';
 import {decideNonPrimary} from './non-primary.ts';
 import {primarySides} from './sides.ts';
 import {decideStarting} from './starting.ts';
+import {decideRebuild} from './voted-out.ts';
 
 export function decideBootstrap(given: BootstrapCase): BootstrapDecision {
   return (
     refuseSplitBrain(given) ??
     refuseOtherDatadir(given) ??
+    decideRebuild(given) ??
     decideJoin(given) ??
     decideStarting(given) ??
     decideNonPrimary(given) ??

@@ -1,5 +1,7 @@
 // Judges the membership of the Primary component: missing, unknown and foreign members, and the arbitrator.
 
+import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
+import {decideRebuild, isInconsistent} from '../../cluster/galera-bootstrap/voted-out.ts';
 import type {GaleraView, Member, PrimaryView} from '../../cluster/mariadb.ts';
 import {arbitratorOf, isGalera, mainView, viewIncludes} from '../../cluster/mariadb.ts';
 import {presenceFromPeers} from '../../cluster/presence.ts';
@@ -13,7 +15,6 @@ import {readingOf} from '../../core/snapshot.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {findingBuilder, statusQuery} from './findings.ts';
-import {isInconsistent, remedyWhenInconsistent} from './inconsistent-node.ts';
 
 export function memberFindings(input: JudgeInput, view: GaleraView): readonly Finding[] {
   const main = mainView(view);
@@ -46,13 +47,17 @@ function judgeMember(input: JudgeInput, view: GaleraView, main: PrimaryView, mem
   if (responds && !view.primaries.some((primary) => primary.host === host)) {
     if (facts.process === 'sst' || facts.unit.active === 'activating')
       return [statusFinding('GaleraJoining', 'warning', host, {}, rawEvidence)];
-    const remedy = remedyWhenInconsistent(view, main, host);
+    const remedy = canRebuild(input, host) ? 'bootstrap-galera' : undefined;
     return [
       statusFinding('GaleraPartitionMinority', 'critical', host, {status: outsideReason(facts)}, rawEvidence, remedy),
     ];
   }
   if (responds) return [];
   return unresponsiveFindings(input, host, facts, listed, rawEvidence);
+}
+
+function canRebuild({snapshot, config}: JudgeInput, host: HostName): boolean {
+  return decideRebuild(bootstrapCase(snapshot, config, []))?.on === host;
 }
 
 /** Describes why the node is outside the Primary component: partitioned, or voted out. */

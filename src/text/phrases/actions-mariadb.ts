@@ -32,6 +32,8 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'wait for the start of MariaDB on {hosts}': '{hosts}의 MariaDB 시작 대기',
   'wait until the start succeeds, fails or is overdue': '시작이 성공, 실패하거나 제한 시간을 넘길 때까지 대기',
   '{operator} has just run bootstrap-galera': '{operator}이(가) 방금 bootstrap-galera를 실행함',
+  '{host} was voted out, and only an operator replaces its data':
+    '{host}이(가) 투표로 제외되었으며, 데이터 교체는 운영자만 할 수 있음',
   'run {run} failed less than {seconds} s ago': '실행 {run}이(가) 실패한 지 {seconds}초가 지나지 않음',
   'record the intent of the automatic recovery': '자동 복구의 수행 예정 내용 기록',
   'prevent automatic recovery of mariadb': 'mariadb 자동 복구 차단',
@@ -91,6 +93,9 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'stop the non-Primary nodes': 'non-Primary 노드 중지',
   'kill mariadb, which is stuck starting': '시작 중 멈춘 mariadb 강제 종료',
   'wait for Galera to become Primary': 'Galera가 Primary가 될 때까지 대기',
+  'rebuild the database on {host} by SST': '{host}의 데이터베이스를 SST로 재구성',
+  'Any change that exists only on {host}. Its data is replaced with that of {primary}.':
+    '{host}에만 있는 변경 내용. 이 노드의 데이터는 {primary}의 데이터로 교체됩니다.',
   'join {hosts} to the running cluster': '실행 중인 클러스터에 {hosts} 합류',
   'start {hosts} together to recover the Primary component': '{hosts}을(를) 동시에 시작해 Primary 컴포넌트 복구',
   'make the component of {hosts} Primary again': '{hosts}의 컴포넌트를 Primary로 복구',

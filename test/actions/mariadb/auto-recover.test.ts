@@ -8,7 +8,7 @@ import {mariadbDrain} from '../../../src/actions/mariadb/leave.ts';
 import {stopMariadb} from '../../../src/actions/mariadb/stop.ts';
 import {zeroUuid} from '../../../src/cluster/mariadb.ts';
 import type {PastOperation} from '../../../src/core/past-operation.ts';
-import {codesOf, configOf, historyA, historyB, planOf, rested, stopped} from '../support/cluster.ts';
+import {codesOf, configOf, historyA, historyB, planOf, rested, running, stopped} from '../support/cluster.ts';
 import {crashed, failed, marked, type Node, primary, sceneOf, unseen, waiting, withUnit} from './recovery-scene.ts';
 
 const config = configOf();
@@ -88,8 +88,12 @@ describe('the automatic recovery runs', () => {
 
 describe('the automatic recovery does nothing', () => {
   const damaged: Node = {...crashed(9n), facts: withUnit(rested(-1n, false, zeroUuid), 'failed')};
+  const votedOut: Node = {
+    facts: running({wsrep_cluster_status: 'Disconnected', wsrep_local_state_comment: 'Inconsistent'}),
+  };
 
   it.each<[string, readonly Node[], string]>([
+    ['to a server that was voted out', [primary, primary, votedOut], 'GaleraRecoveryDeferred@cluster'],
     ['while a controller is unseen', [failed(8n), failed(9n, true), unseen], 'GaleraUnseen@server3'],
     ['after stop', [failed(8n), failed(9n, true), stoppedByOperator], 'GaleraStoppedOnPurpose@server3'],
     ['during maintenance', [inMaintenance, failed(9n, true), failed(7n)], 'GaleraStoppedOnPurpose@server1'],

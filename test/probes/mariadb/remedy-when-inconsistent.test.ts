@@ -1,7 +1,6 @@
 // A node that was voted out gets a remedy only if no data can be lost by it.
 
 import {describe, expect, it} from 'vitest';
-import {remedyCommand} from '../../../src/core/finding.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {findingText} from '../../../src/text/findings.ts';
 import {all, config, verdict} from '../support/galera-members.ts';
@@ -40,9 +39,8 @@ function minority(snapshot: Snapshot) {
 }
 
 describe('a server that was voted out', () => {
-  it('is offered a valid command that restarts its database cleanly', () => {
-    expect(minority(beside(votedOut))).toEqual([['server3', 'maintenance on server3']]);
-    expect(remedyCommand('maintenance on server3')).toBe('hpcha-tui maintenance on server3');
+  it('is offered the command that rebuilds its database', () => {
+    expect(minority(beside(votedOut))).toEqual([['server3', 'bootstrap-galera']]);
   });
 
   it('is said to be Inconsistent in both languages', () => {
@@ -57,7 +55,7 @@ describe('a server that was voted out', () => {
   it('is also offered it while it still has the cluster’s state UUID and a seqno', () => {
     for (const wsrep_last_committed of ['100', '99', '18446744073709551615']) {
       const status = {...votedOut, wsrep_local_state_uuid: String(galeraStatus(config, all)['wsrep_local_state_uuid'])};
-      expect(minority(beside({...status, wsrep_last_committed}))).toEqual([['server3', 'maintenance on server3']]);
+      expect(minority(beside({...status, wsrep_last_committed}))).toEqual([['server3', 'bootstrap-galera']]);
     }
   });
 
@@ -82,9 +80,8 @@ describe('a server that was voted out', () => {
   it('is offered nothing while the others have two state UUIDs, or none is Primary', () => {
     const split = {wsrep_cluster_state_uuid: uuidB, wsrep_local_state_uuid: uuidB};
     for (const snapshot of [beside(votedOut, {}, split), beside(votedOut, {wsrep_cluster_status: 'non-Primary'})]) {
-      const {findings} = verdict(snapshot).judgement;
-      expect(findings.length).toBeGreaterThan(0);
-      expect(findings.map(({remedy}) => remedy)).not.toContain('maintenance on server3');
+      expect(verdict(snapshot).judgement.findings.length).toBeGreaterThan(0);
+      expect(minority(snapshot)).not.toContainEqual(['server3', 'bootstrap-galera']);
     }
   });
 });

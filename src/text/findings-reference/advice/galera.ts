@@ -9,8 +9,8 @@ export const galeraAdvice = {
     ko: '`hpcha-tui status`를 다시 실행하십시오. 이 항목은 사라지거나 `GaleraSplitBrain`으로 바뀝니다.',
   },
   GaleraPartitionMinority: {
-    en: 'Check the network to the other controllers on port 4567; the node rejoins automatically. If its state is Inconsistent, run `hpcha-tui maintenance on HOST`, then `hpcha-tui maintenance off HOST`.',
-    ko: '다른 컨트롤러와의 4567 포트 통신을 확인하십시오. 통신이 복구되면 자동으로 다시 합류합니다. Inconsistent 상태이면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
+    en: 'Check the network to the other controllers on port 4567; the node rejoins automatically. If its state is Inconsistent, find the cause in `journalctl -u mariadb`, then run `hpcha-tui bootstrap-galera`.',
+    ko: '다른 컨트롤러와의 4567 포트 통신을 확인하십시오. 통신이 복구되면 자동으로 다시 합류합니다. Inconsistent 상태이면 `journalctl -u mariadb`에서 원인을 찾은 뒤 `hpcha-tui bootstrap-galera`를 실행하십시오.',
   },
   GaleraNodeDown: {
     en: 'Read `journalctl -u mariadb` on the host and fix the cause. Then run `hpcha-tui start --phase 2`.',
@@ -57,8 +57,8 @@ export const galeraAdvice = {
     ko: '해당 호스트에서 `journalctl -u mariadb`를 확인하십시오. 상태가 지속되면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
   },
   GaleraInconsistent: {
-    en: 'Find the cause in `journalctl -u mariadb`, for example a full disk. When the other nodes are Synced, run `hpcha-tui maintenance on HOST`, then `hpcha-tui maintenance off HOST`.',
-    ko: '`journalctl -u mariadb`에서 디스크 부족 등의 원인을 찾으십시오. 다른 노드가 Synced이면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
+    en: 'Find the cause in `journalctl -u mariadb`, for example a full disk. When the other nodes are Synced, run `hpcha-tui bootstrap-galera`.',
+    ko: '`journalctl -u mariadb`에서 디스크 부족 등의 원인을 찾으십시오. 다른 노드가 Synced이면 `hpcha-tui bootstrap-galera`를 실행하십시오.',
   },
   GaleraNotReady: {
     en: 'Clients get "WSREP has not yet prepared node for application use". Check the network to the other controllers on port 4567, and read `journalctl -u mariadb`.',

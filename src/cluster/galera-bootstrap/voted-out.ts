@@ -1,0 +1,44 @@
+// Row B1a of docs/development/services.md#galera-bootstrap: a server that Galera voted out as inconsistent is
+// restarted, so that it receives an SST.
+
+import {type Status, zeroUuid} from '../mariadb.ts';
+import type {BootstrapCase} from './bootstrap-case.ts';
+import type {BootstrapDecision} from './decision.ts';
+import {isSynced, reportedStateUuid} from './evidence.ts';
+import {highestSeqno} from './join-blockers.ts';
+import {primarySides} from './sides.ts';
+
+/** Whether the other nodes voted this one out, as happens with a full disk or a damaged table. */
+export function isInconsistent(status: Status): boolean {
+  const words = [status['wsrep_local_state_comment'], status['wsrep_cluster_status']];
+  return words.some((word) => /^Inconsistent/i.test(word ?? ''));
+}
+
+/**
+ * Returns undefined if the server may have the best data. An SST is safe only if every other server is Synced in one
+ * Primary component, and this server has no other state UUID and no higher seqno.
+ */
+export function decideRebuild({hosts, seen}: BootstrapCase): Extract<BootstrapDecision, {kind: 'rebuild'}> | undefined {
+  const synced = seen.filter(({facts}) => isSynced(facts));
+  const [donor] = synced;
+  const outside = seen.find((node) => !synced.includes(node));
+  if (donor === undefined || outside === undefined || synced.length !== hosts.length - 1) return undefined;
+  const {status} = outside.facts;
+  if (status === null || !isInconsistent(status) || primarySides(synced).length !== 1) return undefined;
+  if (hasOtherStateUuid(status, reportedStateUuid(donor.facts)) || mayBeAhead(status, highestSeqno(synced)))
+    return undefined;
+  return {kind: 'rebuild', row: 'B1a', on: outside.host, primary: synced.map(({host}) => host)};
+}
+
+/** Galera clears the state UUID of an inconsistent node. Any UUID that remains must be the cluster's. */
+function hasOtherStateUuid(status: Status, clusterUuid: string | undefined): boolean {
+  const own = [status['wsrep_local_state_uuid'], status['wsrep_cluster_state_uuid']];
+  return own.some((uuid) => ![undefined, '', zeroUuid, clusterUuid].includes(uuid));
+}
+
+/** -1 and 2^64-1 mean that the seqno was cleared. A seqno that cannot be parsed could be ahead. */
+function mayBeAhead(status: Status, clusterSeqno: bigint): boolean {
+  const own = status['wsrep_last_committed'] ?? '';
+  if (own === '-1' || own === '18446744073709551615') return false;
+  return !/^\d+$/.test(own) || BigInt(own) > clusterSeqno;
+}
