@@ -6,6 +6,8 @@ import {cli} from './cli.ts';
 import {deployedLab, labName} from './deployed-lab.ts';
 
 const HEALTHY_SAVE = 'before-chaos';
+/** `lab restore` of this save brings back the logs of the latest failed campaign. */
+const FAILED_SAVE = 'failed-chaos';
 const CAMPAIGN_MS = 3_000_000;
 
 /** The seeds of the long suite. HPCHA_CHAOS_SEEDS=4,5,6 selects others. */
@@ -20,7 +22,11 @@ export async function prepareChaosLab(): Promise<void> {
 async function runCampaign(flags: readonly string[]) {
   const result = await cli(['lab', 'chaos', '--name', labName, ...flags], {timeoutMs: CAMPAIGN_MS});
   process.stdout.write(result.stdout + result.stderr);
-  if (result.exitCode !== 0) await (await openLab(labName)).restore(HEALTHY_SAVE);
+  if (result.exitCode !== 0) {
+    const lab = await openLab(labName);
+    await lab.save(FAILED_SAVE);
+    await lab.restore(HEALTHY_SAVE);
+  }
   return result;
 }
 
