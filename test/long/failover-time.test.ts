@@ -9,7 +9,7 @@ import {drillsOn} from './support/drill-runs.ts';
 
 let world: DeployedLab;
 const {untilWell, run} = drillsOn(() => world.config);
-const targetsMs = {keepalived: 1_000, mariadb: 3_000, redis: 4_000, glusterfs: 5_000, slurm: 15_000};
+const targetsMs = {keepalived: 1_000, mariadb: 3_000, redis: 4_000, glusterfs: 5_000, slurm: 15_000, web: 1_000};
 
 beforeAll(async () => {
   world = await deployedLab();
