@@ -2,6 +2,7 @@
 
 import type {GaleraFacts} from '../core/facts/galera.ts';
 import type {HostName} from '../core/service.ts';
+import {committedSeqno, parseSeqno} from './galera-seqno.ts';
 import {inPrimary} from './mariadb.ts';
 
 export type ReturnForecast =
@@ -51,8 +52,9 @@ export function forecastReturn(subject: ForecastHost, all: readonly ForecastHost
 function donorOf({host, facts}: ForecastHost): Donor | undefined {
   const {status} = facts;
   if (status === null || !inPrimary(status)) return undefined;
-  const committed = seqnoOf(status['wsrep_last_committed']);
-  const downTo = seqnoOf(status['wsrep_local_cached_downto']);
+  const committed = committedSeqno(status);
+  // An empty gcache reports 2^64-1, which correctly makes that server unable to provide any IST.
+  const downTo = parseSeqno(status['wsrep_local_cached_downto']);
   const uuid = status['wsrep_cluster_state_uuid'];
   if (committed === undefined || downTo === undefined || uuid === undefined) return undefined;
   return {host, uuid, committed, downTo};
@@ -60,14 +62,9 @@ function donorOf({host, facts}: ForecastHost): Donor | undefined {
 
 /** The position from the running server, or else from the grastate.dat of a clean shutdown. */
 function positionOf({status, grastate}: GaleraFacts): {readonly uuid: string; readonly seqno: bigint} | undefined {
-  const committed = seqnoOf(status?.['wsrep_last_committed']);
+  const committed = committedSeqno(status);
   const uuid = status?.['wsrep_local_state_uuid'] ?? status?.['wsrep_cluster_state_uuid'];
   if (committed !== undefined && uuid !== undefined) return {uuid, seqno: committed};
   if (grastate === null || grastate === 'malformed' || grastate.seqno < 0n) return undefined;
   return {uuid: grastate.uuid, seqno: grastate.seqno};
-}
-
-/** An empty gcache reports 2^64-1, which correctly makes that server unable to provide any IST. */
-function seqnoOf(text: string | undefined): bigint | undefined {
-  return text === undefined || !/^\d+$/.test(text) ? undefined : BigInt(text);
 }

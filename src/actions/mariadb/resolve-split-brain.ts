@@ -4,9 +4,9 @@
 import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
 import {isPrimary, isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraFinding, overridable, poweredOffNotes} from '../../cluster/galera-bootstrap/findings.ts';
-import {highestSeqno} from '../../cluster/galera-bootstrap/join-blockers.ts';
 import {positionOf} from '../../cluster/galera-bootstrap/position.ts';
 import {primarySides, type Side} from '../../cluster/galera-bootstrap/sides.ts';
+import {highestSeqno} from '../../cluster/galera-seqno.ts';
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';

@@ -1,6 +1,7 @@
 // Checks that a stopped server can join a Primary component without losing data that only it has.
 
 import type {Finding} from '../../core/finding.ts';
+import {highestSeqno} from '../galera-seqno.ts';
 import type {SeenNode} from './evidence.ts';
 import {reportedStateUuid, shortUuid} from './evidence.ts';
 import {galeraFinding} from './findings.ts';
@@ -20,14 +21,6 @@ export function joinBlockers({host, facts}: SeenNode, seqno: bigint, primary: re
   return committed >= 0n && seqno > committed
     ? [galeraFinding('GaleraAheadOfCluster', host, {own: String(seqno), cluster: String(committed)}, splitBrainRemedy)]
     : [];
-}
-
-/** The highest committed seqno of these servers, or -1 if none reports one. */
-export function highestSeqno(nodes: readonly SeenNode[]): bigint {
-  return nodes
-    .map(({facts}) => facts.status?.['wsrep_last_committed'] ?? '')
-    .map((text) => (/^\d+$/.test(text) ? BigInt(text) : -1n))
-    .reduce((a, b) => (a > b ? a : b), -1n);
 }
 
 const splitBrainRemedy = 'resolve-split-brain';

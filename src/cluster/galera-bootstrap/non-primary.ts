@@ -4,6 +4,7 @@
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
+import {committedSeqno} from '../galera-seqno.ts';
 import {settingsBlockers} from './at-rest.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
@@ -18,7 +19,7 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
   const running = given.seen.filter(({facts}) => isUp(facts));
   if (running.length === 0) return undefined;
   const stopped = given.seen.filter((each) => !running.includes(each));
-  const positions = running.map((node) => ({node, seqno: lastCommitted(node)}));
+  const positions = running.map((node) => ({node, seqno: committedSeqno(node.facts.status) ?? -1n}));
   const best = positions.reduce((a, b) => (b.seqno > a.seqno ? b : a));
   const commonBlockers = [
     ...unreachableNodeFindings(given),
@@ -66,11 +67,6 @@ export function decideNonPrimary(given: BootstrapCase): BootstrapDecision | unde
     without: given.unseen.map(({host}) => host),
     accepted,
   };
-}
-
-function lastCommitted({facts}: SeenNode): bigint {
-  const text = facts.status?.['wsrep_last_committed'] ?? '';
-  return /^\d+$/.test(text) ? BigInt(text) : -1n;
 }
 
 /**

@@ -1,11 +1,11 @@
 // Row B1a of docs/development/services.md#galera-bootstrap: a server that Galera voted out as inconsistent is
 // restarted, so that it receives an SST.
 
+import {highestSeqno, parseSeqno} from '../galera-seqno.ts';
 import {type Status, zeroUuid} from '../mariadb.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
 import {isSynced, reportedStateUuid} from './evidence.ts';
-import {highestSeqno} from './join-blockers.ts';
 import {primarySides} from './sides.ts';
 
 /** Whether the other nodes voted this one out, as happens with a full disk or a damaged table. */
@@ -40,5 +40,6 @@ function hasOtherStateUuid(status: Status, clusterUuid: string | undefined): boo
 function mayBeAhead(status: Status, clusterSeqno: bigint): boolean {
   const own = status['wsrep_last_committed'] ?? '';
   if (own === '-1' || own === '18446744073709551615') return false;
-  return !/^\d+$/.test(own) || BigInt(own) > clusterSeqno;
+  const seqno = parseSeqno(own);
+  return seqno === undefined || seqno > clusterSeqno;
 }

@@ -1,5 +1,6 @@
 // The Galera checks that plans may name. Running servers are queried by SQL, and stopped ones by their files.
 
+import {committedSeqno} from '../../cluster/galera-seqno.ts';
 import {incomingHosts, inPrimary, zeroUuid} from '../../cluster/mariadb.ts';
 import type {CheckResult} from '../../core/check.ts';
 import {t} from '../../text/phrases.ts';
@@ -77,9 +78,9 @@ export const galeraChecks = {
   'galera-reached': async (context, args, signal) => {
     const status = await statusOf(context, signal);
     const uuid = status['wsrep_cluster_state_uuid'] ?? '';
-    const committed = status['wsrep_last_committed'] ?? '';
-    const hasReachedSeqno = /^\d+$/.test(committed) && BigInt(committed) >= BigInt(textArg(args, 'seqno'));
-    return holds(uuid === textArg(args, 'uuid') && hasReachedSeqno, `${uuid.slice(0, 8)} at ${committed || '?'}`);
+    const committed = committedSeqno(status);
+    const hasReachedSeqno = committed !== undefined && committed >= BigInt(textArg(args, 'seqno'));
+    return holds(uuid === textArg(args, 'uuid') && hasReachedSeqno, `${uuid.slice(0, 8)} at ${committed ?? '?'}`);
   },
 
   /** Argument: `old`, a state UUID. Holds if the node now has a different one. */

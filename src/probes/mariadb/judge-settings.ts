@@ -2,6 +2,7 @@
 // docs/development/services.md#posture-lints).
 
 import {periodSeconds, providerOption} from '../../cluster/galera-options.ts';
+import {committedSeqno} from '../../cluster/galera-seqno.ts';
 import {addressMembers, type GaleraView, isGalera, type RespondingMember} from '../../cluster/mariadb.ts';
 import {replicationAddress} from '../../config/networks.ts';
 import type {GaleraFacts} from '../../core/facts/galera.ts';
@@ -152,10 +153,7 @@ const settingFinding = findingBuilder('grep wsrep /etc/mysql; SHOW GLOBAL VARIAB
 
 /** Returns the difference between the highest and lowest committed seqno. It is meaningful only for one state UUID. */
 export function commitSpread(members: readonly RespondingMember[]): bigint | null {
-  const positions = members.flatMap(({status}) => {
-    const text = status['wsrep_last_committed'] ?? '';
-    return /^\d+$/.test(text) ? [BigInt(text)] : [];
-  });
+  const positions = members.flatMap(({status}) => committedSeqno(status) ?? []);
   // Math.max does not accept bigint.
   const sorted = positions.sort((a, b) => (a === b ? 0 : a < b ? -1 : 1));
   const [least, most] = [sorted[0], sorted.at(-1)];

@@ -1,6 +1,7 @@
 // The MariaDB Galera page: each member's view of the cluster, its replication progress, and how it would rejoin.
 
 import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../cluster/galera-forecast.ts';
+import {committedSeqno} from '../../cluster/galera-seqno.ts';
 import type {GaleraFacts} from '../../core/facts/galera.ts';
 import {formatCount} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
@@ -45,7 +46,7 @@ function groupRows(context: SectionContext): readonly HostRow<'mariadb'>[] {
     row('uuid', title('cluster_uuid'), ({status}) => orDash(status?.['wsrep_cluster_state_uuid']?.slice(0, 8), style)),
     row('view', style.text('galera.view'), ({status}) => orDash(status?.['wsrep_cluster_conf_id'], style)),
     row('committed', title('last_committed'), ({status}) => grouped(status?.['wsrep_last_committed'], style)),
-    row('behind', style.text('galera.behind'), ({status}) => commitsBehind(context, status?.['wsrep_last_committed'])),
+    row('behind', style.text('galera.behind'), ({status}) => commitsBehind(context, committedSeqno(status))),
   ];
 }
 
@@ -136,16 +137,15 @@ function withoutCommonPrefix(names: readonly string[], hosts: readonly HostName[
 }
 
 /** The number of commits by which this member trails the most advanced one that was read. */
-function commitsBehind({state, style}: SectionContext, committed: string | undefined): FactText {
+function commitsBehind({state, style}: SectionContext, committed: bigint | undefined): FactText {
   const {snapshot} = state;
-  if (committed === undefined || !/^\d+$/.test(committed) || snapshot === null) return orDash(null, style);
+  if (committed === undefined || snapshot === null) return orDash(null, style);
   const all = state.summary.controllers.flatMap((host) => {
     const reading = readingOf(snapshot, 'mariadb', host);
-    const seqno = reading.kind === 'seen' ? reading.value.status?.['wsrep_last_committed'] : undefined;
-    return seqno !== undefined && /^\d+$/.test(seqno) ? [BigInt(seqno)] : [];
+    return reading.kind === 'seen' ? (committedSeqno(reading.value.status) ?? []) : [];
   });
   const newest = all.reduce((most, one) => (one > most ? one : most), 0n);
-  const missing = newest - BigInt(committed);
+  const missing = newest - committed;
   return missing <= 0n ? text('0') : text(formatCount(Number(missing)));
 }
 
