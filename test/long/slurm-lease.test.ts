@@ -1,6 +1,7 @@
 // Repairs and changes of the lease's voters on a real cluster, each with the queue and a running job intact.
 
-import {afterAll, beforeAll, expect, it} from 'vitest';
+import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
+import {leasePaths} from '../../src/core/slurm-lease.ts';
 import {labRelease} from '../lab/support/deployed-lab.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
@@ -81,6 +82,38 @@ it('slurmctld restarts on the same controller if slurmdbd has another one regist
   await slurm.untilSucceeds('node001', 'scontrol show assoc_mgr flags=assoc | grep -q Account=missed');
   await site.calm();
   expect(await slurm.active()).toBe(active);
+  await expectNothingLost();
+});
+
+// Seed 26 of the random campaign found this with a job that started 0.3 s before slurmctld was killed.
+it('a node that refuses the second launch of a job after a failover is undrained, and runs the job', async () => {
+  const victim = await slurm.active();
+  const id = await slurm.on(
+    'node001',
+    `sbatch --parsable --hold --mem=10 -o /dev/null -D /tmp --wrap 'echo $$ $PPID >/tmp/pids-$SLURM_JOB_ID; exec sleep 600'`,
+  );
+  onTestFinished(() => slurm.on('node001', `scancel ${id}`));
+  await slurm.untilSaved(id);
+  // slurmctld cannot save while a directory has the name of its temporary file.
+  await slurm.on(victim, `mkdir ${leasePaths.liveState}/job_state.new && scontrol release ${id}`);
+  await slurm.untilSucceeds('node001', `test -s /tmp/pids-${id}`);
+  // Only slurmd may remember the job. The successor would abort a step that still runs, and then there is no duplicate.
+  await slurm.on('node001', `kill -KILL $(awk '{print $2, $1}' /tmp/pids-${id}) && rm /tmp/pids-${id}`);
+  await slurm.on(victim, 'kill -KILL $(pgrep -x slurmctld)');
+  const successor = await slurm.active(controllers.filter((host) => host !== victim));
+  const nodeState = () => slurm.on('node001', 'sinfo --noheader --format=%T');
+  await expect.poll(nodeState, {timeout: 60_000}).toBe('mixed');
+
+  await slurm.on('node001', `scontrol release ${id}`);
+  await slurm.untilSucceeds(
+    successor,
+    `sed -n '/release hold on JobId=${id} /,$p' /var/log/slurm/slurmctld.log | grep -aq 'Duplicate jobid'`,
+  );
+  await expect.poll(nodeState, {timeout: 30_000}).toBe('mixed');
+  // Slurm delays a requeued job by two minutes.
+  await slurm.untilSucceeds('node001', `scontrol update JobId=${id} StartTime=now`);
+  await slurm.untilSucceeds('node001', `test -s /tmp/pids-${id}`);
+  await site.calm();
   await expectNothingLost();
 });
 

@@ -6,6 +6,7 @@ import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
 import {createChangeLogger, errorText, log, pause} from '../runtime.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
+import {undrainAfterDuplicateLaunch} from './duplicate-launch.ts';
 import type {NetworkGate} from './network-gate.ts';
 import {readRegistration} from './registration.ts';
 import {createCancellationSaver} from './save-cancellations.ts';
@@ -74,6 +75,9 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   const saveCancellations = createCancellationSaver(daemon);
   void repeat('save the cancelled jobs', 2000, async () => {
     if (!isStopping) await saveCancellations();
+  });
+  void repeat('undrain the nodes that refused a duplicate job', 10_000, async () => {
+    if (!isStopping) await undrainAfterDuplicateLaunch(daemon);
   });
   void repeat('check for a switchover', 500, async () => {
     const {successor} = await readLeaseRecords(etcd);

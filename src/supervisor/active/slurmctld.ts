@@ -1,4 +1,4 @@
-// The slurmctld process, and the queries with which the supervisor inspects it.
+// The slurmctld process, and the commands that the supervisor sends to it.
 
 import {spawn} from 'node:child_process';
 import {createInterface} from 'node:readline';
@@ -26,6 +26,10 @@ export type Slurmctld = {
   statistics(): Promise<string>;
   /** Makes it save the queue within 5 s. */
   requestSave(): Promise<void>;
+  /** One line `USER|HOSTLIST|REASON` for each group of drained nodes. USER is who set the reason. */
+  drainedNodes(): Promise<string>;
+  /** Unlike RESUME, this leaves a node that is also down as it is. */
+  undrain(hostlist: string): Promise<void>;
 };
 
 /** Job IDs wrap before they reach MaxJobId, and this is the largest MaxJobId that Slurm accepts. */
@@ -108,6 +112,10 @@ export function startSlurmctld(settings: SupervisorSettings, account: SlurmAccou
       await query('scontrol', 'requeue', neverIssuedJobId).catch((thrown: unknown) => {
         if (!String(thrown).includes('Invalid job id')) throw thrown;
       });
+    },
+    drainedNodes: () => query('sinfo', '--noheader', '--all', '--states=drain', '--format=%u|%N|%E'),
+    async undrain(hostlist) {
+      await query('scontrol', 'update', `NodeName=${hostlist}`, 'State=UNDRAIN');
     },
   };
 }
