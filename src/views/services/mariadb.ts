@@ -1,7 +1,7 @@
 // The MariaDB Galera page: each member's view of the cluster, its replication progress, and how it would rejoin.
 
 import {type ForecastHost, forecastReturn, type ReturnForecast} from '../../cluster/galera-forecast.ts';
-import {committedSeqno} from '../../cluster/galera-seqno.ts';
+import {committedSeqno, highestSeqno} from '../../cluster/galera-seqno.ts';
 import type {GaleraFacts} from '../../core/facts/galera.ts';
 import {formatCount} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
@@ -140,12 +140,11 @@ function withoutCommonPrefix(names: readonly string[], hosts: readonly HostName[
 function commitsBehind({state, style}: SectionContext, committed: bigint | undefined): FactText {
   const {snapshot} = state;
   if (committed === undefined || snapshot === null) return orDash(null, style);
-  const all = state.summary.controllers.flatMap((host) => {
+  const servers = state.summary.controllers.flatMap((host) => {
     const reading = readingOf(snapshot, 'mariadb', host);
-    return reading.kind === 'seen' ? (committedSeqno(reading.value.status) ?? []) : [];
+    return reading.kind === 'seen' ? [{facts: reading.value}] : [];
   });
-  const newest = all.reduce((most, one) => (one > most ? one : most), 0n);
-  const missing = newest - committed;
+  const missing = highestSeqno(servers) - committed;
   return missing <= 0n ? text('0') : text(formatCount(Number(missing)));
 }
 
