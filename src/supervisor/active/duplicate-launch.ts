@@ -8,7 +8,8 @@ import {log} from '../runtime.ts';
 import type {Slurmctld} from './slurmctld.ts';
 
 export async function undrainAfterDuplicateLaunch(daemon: Pick<Slurmctld, 'drainedNodes' | 'undrain'>): Promise<void> {
-  // A drain by an operator or by the health check is recorded under another user, and it replaces this reason.
+  // An operator's drain replaces this user and reason, so it stays. The health check leaves Slurm's reason as it is,
+  // and drains a faulty node at its next run.
   const hostlists = (await daemon.drainedNodes()).match(/(?<=^slurm\|)[^|\s]+(?=\|Duplicate jobid$)/gm);
   if (hostlists === null) return;
   const nodes = hostlists.join(',');
