@@ -20,6 +20,8 @@ export class FakeHost {
   readonly files = new Map<string, FakeFile>();
   readonly directories = new Map<string, string>();
   readonly units = new Map<string, {active: string; file: string; pid: number}>();
+  /** Units whose files are newer than what systemd has loaded. */
+  readonly editedUnits = new Set<string>();
   /** Units that a start of this one starts as well. */
   readonly wants = new Map<string, readonly string[]>();
   readonly packages = new Set<string>();
@@ -149,6 +151,7 @@ export class FakeHost {
         return [
           ...['LoadState=loaded', `ActiveState=${unit.active}`],
           ...[`UnitFileState=${unit.file}`, `MainPID=${unit.pid}`],
+          `NeedDaemonReload=${this.editedUnits.has(name) ? 'yes' : 'no'}`,
         ].join('\n');
       });
       return output(0, blocks.join('\n\n'));

@@ -207,6 +207,20 @@ describe('unit', () => {
     ]);
   });
 
+  it.each(['enabled', 'disabled', 'masked'])(
+    'reloads systemd once before it starts an edited unit that is %s',
+    async (file) => {
+      const {cluster, host} = one();
+      Object.assign(host.unit('x'), {file});
+      host.editedUnits.add('x');
+      await converge(cluster, {kind: 'unit', unit: 'x', state: 'started', enabled: true, masked: false});
+      expect(host.writes.filter((write) => /daemon-reload|start/.test(write))).toEqual([
+        'systemctl daemon-reload',
+        'systemctl start x',
+      ]);
+    },
+  );
+
   it('treats a failed unit as stopped, and an activating one as not started', async () => {
     const {cluster, host} = one();
     host.unit('x').active = 'failed';

@@ -21,14 +21,14 @@ export const unitKind: OperationKind<UnitOperation> = {
 
   async apply(desired, context, signal) {
     const current = await readTargetState(desired, context.inspector, signal);
-    if ([current.unit, ...current.members].some(({needReload}) => needReload)) {
+    const changes = changesFor(desired, current);
+    // A daemon reload takes seconds on a busy host, so edited unit files and these changes share one.
+    const lastUnloaded = changes.findLast((change) => change === 'unmask' || change === 'enable');
+    if (lastUnloaded === undefined && [current.unit, ...current.members].some(({needReload}) => needReload)) {
       await runOrThrow(context, ['systemctl', 'daemon-reload'], signal);
     }
-    const changes = changesFor(desired, current);
-    const lastUnloaded = changes.findLast((change) => change === 'unmask' || change === 'enable');
     for (const change of changes) {
       await applyUnitChange(change, desired, context, signal);
-      // A daemon reload takes seconds on a busy host, so these changes share one.
       if (change === lastUnloaded) await runOrThrow(context, ['systemctl', 'daemon-reload'], signal);
     }
     // systemctl does not sync its links, which lie in several directories. A power failure would undo the change.
