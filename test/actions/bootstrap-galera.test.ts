@@ -190,8 +190,8 @@ describe('B3: a server that is still starting', () => {
     expect(codesOf(ask([waits, waits, unseen]))).toEqual(['GaleraUnseen@server3']);
     const plan = evidenceOf(ask([waits, waits, unseen], ['GaleraUnseen:server3']));
     expect(plan).toMatchObject({without: ['server3'], decidedBy: {row: 'B3', on: 'server1 server2'}});
-    const title = 'kill mariadb, which is stuck starting';
-    expect(stepTitles(plan.steps)).toEqual([title, title]);
+    const [kill, recover] = ['kill mariadb, which is stuck starting', 'recover the seqno (galera_recovery)'];
+    expect(stepTitles(plan.steps)).toEqual([kill, kill, recover, recover]);
     // All three may still find each other.
     expect(ask([waits, waits, waits]).kind).toBe('refusal');
     const receives = {...waits, facts: {...starting, process: 'sst' as const}};

@@ -86,6 +86,10 @@ describe('the automatic recovery of Galera', () => {
     await failOneAfterAnother();
     await Promise.all(nodes.map((host, index) => pause(25_000 * index).then(() => own.lab.poweron(host))));
     await expectSynced('staggered power failure');
+    // Each run locks and probes all controllers, so the seqnos are recovered by the run that kills the servers.
+    const log = await outputOf('server1', recoveryLog);
+    expect(log).toContain('stop non-Primary MariaDB');
+    expect(log).not.toContain('recover the seqno');
     await own.calm();
   });
 

@@ -120,9 +120,11 @@ function planContent(decision: ActionableDecision, bootstrap: BootstrapCase, con
       return {
         title: t('stop non-Primary MariaDB on {hosts}', {hosts: decision.on.join(', ')}),
         danger: 'disruptive',
-        stages: [idleStage],
+        stages: [idleStage, recoverStage],
         steps:
-          decision.row === 'B3' ? killWaitingSteps(decision.on, decision.viewTried) : stopNonPrimarySteps(decision.on),
+          decision.row === 'B3'
+            ? [...killWaitingSteps(decision.on, decision.viewTried), ...recoverSeqnoSteps(decision.thenRecover ?? [])]
+            : stopNonPrimarySteps(decision.on),
         mayLose: t('Nothing. These servers serve no clients, and their data is kept.'),
       };
     case 'wait':

@@ -30,6 +30,8 @@ export type BootstrapDecision =
        * The saved view with which all servers have waited together. Starting them together again (B10) would not help.
        */
       readonly viewTried?: string;
+      /** The nodes whose positions row B11 would ask for next. The same plan recovers them, which saves a run. */
+      readonly thenRecover?: readonly HostName[];
     }
   /** B3: servers that have just started either find a Primary component or give up within `startWindowSeconds`. */
   | {readonly kind: 'await-start'; readonly row: 'B3'; readonly on: readonly HostName[]}

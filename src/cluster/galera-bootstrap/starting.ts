@@ -1,7 +1,9 @@
 // Row B3 of docs/development/services.md#galera-bootstrap: no server is Primary, and some run without answering SQL.
 
 import {applyOverrides} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {decideAtRest} from './at-rest.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
 import {isStarting, isUp, type SeenNode, stateOf} from './evidence.ts';
@@ -28,8 +30,22 @@ export function decideStarting(given: BootstrapCase): BootstrapDecision | undefi
   const on = busy.map(({host}) => host);
   const why = t('{hosts} are waiting for missing members of their last Primary component', {hosts: on.join(', ')});
   const [view] = savedViewIds(given);
-  const waitedTogether = busy.length === given.hosts.length && view !== undefined;
-  return {kind: 'stop', row: 'B3', on, why, ...(waitedTogether ? {viewTried: view} : {})};
+  const tried = busy.length === given.hosts.length && view !== undefined ? {viewTried: view} : {};
+  return {kind: 'stop', row: 'B3', on, why, ...tried, thenRecover: unknownAfterKill(on, tried, given)};
+}
+
+/** Killing a waiting server changes nothing on its disk, so the rows for stopped servers can be applied in advance. */
+function unknownAfterKill(
+  killed: readonly HostName[],
+  tried: {readonly viewTried?: string},
+  given: BootstrapCase,
+): readonly HostName[] {
+  if (given.seen.some(({host, facts}) => isUp(facts) && !killed.includes(host))) return [];
+  const recovery = Object.fromEntries(
+    Object.entries(given.recovery).map(([host, facts]) => [host, facts && {...facts, ...tried}]),
+  );
+  const next = decideAtRest({...given, recovery});
+  return next.kind === 'recover' ? next.on : [];
 }
 
 function hasJustStarted({host, facts}: SeenNode, {recovery}: BootstrapCase): boolean {

@@ -20,6 +20,9 @@ const ask = (nodes: readonly Node[], past: readonly PastOperation[] = []) =>
 const afterShutdown = [failed(8n), failed(9n, true), failed(7n)];
 const stoppedByOperator: Node = {facts: rested(8n, false)};
 const inMaintenance: Node = {facts: withUnit(rested(8n, false), 'inactive', 'masked-runtime')};
+const withOtherUuid: Node = {facts: withUnit(rested(3n, false, historyB), 'failed')};
+const nonPrimary: Node = {facts: running({wsrep_cluster_status: 'non-Primary'})};
+const crashedWithView: Node = {...crashed(), recovery: {savedView: {id: 'abc', members: [...'abc']}}};
 
 function run(action: string, result: string, secondsAgo: number): PastOperation {
   const at = sceneOf([], config).at - secondsAgo * 1000;
@@ -53,6 +56,24 @@ describe('the automatic recovery runs', () => {
     if (automatic.kind === 'refusal' || manual.kind === 'refusal') throw new Error('refused');
     expect(automatic.plan).toMatchObject({action: 'auto-recover-galera', decidedBy});
     expect(automatic.plan.steps.filter(({stage}) => stage !== 'galera-intent')).toEqual(manual.plan.steps);
+  });
+
+  it.each([
+    ['all wait with different views', [waiting('abc', 70), waiting('bc', 45), waiting('bc', 20)], [1, 2, 3]],
+    ['all have waited with one view', [waiting('abc', 70), waiting('abc', 70), waiting('abc', 70)], [1, 2, 3]],
+    ['one has crashed', [waiting('abc', 70), waiting('abc', 70), crashed()], [1, 2, 3]],
+    ['one has stopped cleanly', [waiting('abc', 70), waiting('abc', 70), failed(7n)], [1, 2]],
+    ['one has another state UUID', [waiting('abc', 70), waiting('abc', 70), withOtherUuid], []],
+    ['one answers SQL', [waiting('abc', 70), waiting('abc', 70), nonPrimary], []],
+    ['the saved view can be restored', [waiting('abc', 70), waiting('abc', 70), crashedWithView], []],
+  ])('the kill and the recovery of unknown seqnos in one plan: %s', (_name, nodes, recovered) => {
+    const result = ask(nodes);
+    if (result.kind === 'refusal') throw new Error('refused');
+    const {stages, steps} = result.plan;
+    expect(steps.filter(({stage}) => stage === 'galera-recover').map(({on}) => on)).toEqual(
+      recovered.map((number) => `server${number}`),
+    );
+    expect(stages.slice(0, 2).map(({id}) => id)).toEqual(['galera-intent', 'galera-idle']);
   });
 
   it('a join that leaves out the controller in maintenance', () => {
@@ -98,11 +119,7 @@ describe('the automatic recovery does nothing', () => {
     ['after stop', [failed(8n), failed(9n, true), stoppedByOperator], 'GaleraStoppedOnPurpose@server3'],
     ['during maintenance', [inMaintenance, failed(9n, true), failed(7n)], 'GaleraStoppedOnPurpose@server1'],
     ['to a stopped server beside a Primary', [primary, primary, stoppedByOperator], 'GaleraStoppedOnPurpose@server3'],
-    [
-      'with two state UUIDs',
-      [failed(8n), failed(9n), {facts: withUnit(rested(3n, false, historyB), 'failed')}],
-      'GaleraHistoriesApart@cluster',
-    ],
+    ['with two state UUIDs', [failed(8n), failed(9n), withOtherUuid], 'GaleraHistoriesApart@cluster'],
     ['where the furthest node is damaged', [damaged, failed(8n), failed(7n)], 'GaleraLeaderDamaged@server1'],
     [
       'where a data directory is empty',
