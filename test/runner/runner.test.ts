@@ -160,6 +160,30 @@ describe('the lock', () => {
     expect(names.map((name) => cluster.host(name).lock?.id ?? null)).toEqual([null, null, 'fff000']);
   });
 
+  it('is requested from the first controller alone, and then from the others together', async () => {
+    const cluster = new FakeCluster(...names);
+    const requests = [];
+    const lastAsked = Promise.withResolvers();
+    for (const name of names) {
+      cluster.host(name).beforeWrite = async (label) => {
+        if (label !== 'hpcha-lock abc123') return;
+        requests.push({name, firstIsLocked: cluster.host('a').lock !== null});
+        if (name === 'b') await lastAsked.promise;
+        if (name === 'c') lastAsked.resolve();
+      };
+    }
+    expect((await run(cluster, onePlan())).result).toBe('done');
+    expect(requests).toEqual(names.map((name) => ({name, firstIsLocked: name !== 'a'})));
+  });
+
+  it('is not requested from the others if the first controller that responds is locked', async () => {
+    const cluster = new FakeCluster(...names);
+    cluster.host('a').reachable = false;
+    cluster.host('b').lock = {id: held.opId, json: JSON.stringify(held)};
+    expect((await run(cluster, onePlan())).end?.stop?.code).toBe('locked');
+    expect(cluster.host('c').writes).not.toContain('hpcha-lock abc123');
+  });
+
   it('is refused where a controller that the plan changes cannot be reached', async () => {
     const cluster = new FakeCluster(...names);
     cluster.host('b').reachable = false;

@@ -63,13 +63,11 @@ export async function acquireLock(request: LockRequest, permit: Permit, signal: 
   // contacted.
   const contacted: HostConnection[] = [];
   try {
-    const attempts: Attempt[] = [];
-    for (const connection of request.controllers) {
+    const attempts = await acquireOnAll(request.controllers, (connection) => {
       contacted.push(connection);
-      const attempt = await acquireOn(connection, request.record, permit, signal);
-      attempts.push(attempt);
-      if (attempt.kind === 'busy') throw await describeHolderError(request, signal);
-    }
+      return acquireOn(connection, request.record, permit, signal);
+    });
+    if (attempts.some(({kind}) => kind === 'busy')) throw await describeHolderError(request, signal);
     assertEnoughLocked(request, attempts);
     const epoch = Math.max(...attempts.map((attempt) => (attempt.kind === 'held' ? attempt.epoch : 0))) + 1;
     const record = {...request.record, epoch};
@@ -81,6 +79,23 @@ export async function acquireLock(request: LockRequest, permit: Permit, signal: 
     await releaseAll(contacted, request.record.opId, permit, AbortSignal.timeout(timeoutMs));
     throw thrown;
   }
+}
+
+/**
+ * The first controller that responds decides between concurrent runs. The others are then asked together, because each
+ * connection can take seconds. All requests end before this settles, so that none can arrive after a release.
+ */
+async function acquireOnAll(
+  [first, ...others]: readonly HostConnection[],
+  acquire: (connection: HostConnection) => Promise<Attempt>,
+): Promise<readonly Attempt[]> {
+  if (first === undefined) return [];
+  const attempt = await acquire(first);
+  if (attempt.kind === 'busy') return [attempt];
+  if (attempt.kind === 'lost') return [attempt, ...(await acquireOnAll(others, acquire))];
+  const pending = others.map(acquire);
+  await Promise.allSettled(pending);
+  return [attempt, ...(await Promise.all(pending))];
 }
 
 async function acquireOn(
