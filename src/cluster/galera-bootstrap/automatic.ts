@@ -93,9 +93,7 @@ function secondCandidate(candidate: HostName, {hosts, recovery}: BootstrapCase):
 }
 
 function stillStarting(hosts: readonly HostName[]): Finding {
-  return recoveryDeferred(
-    t('MariaDB on {hosts} has just started and may still find a Primary component', {hosts: hosts.join(', ')}),
-  );
+  return galeraFinding('GaleraStillStarting', 'cluster', {hosts: hosts.join(', ')});
 }
 
 export function recoveryDeferred(why: Text): Finding {

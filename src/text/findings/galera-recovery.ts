@@ -123,6 +123,16 @@ export const galeraRecoveryMessages = defineMessages({
     en: ['The automatic recovery of Galera is waiting: {why}.', 'If this persists, run hpcha-tui bootstrap-galera.'],
     ko: ['Galera 자동 복구가 대기 중입니다: {why}.', '지속되면 hpcha-tui bootstrap-galera를 실행하십시오.'],
   }),
+  GaleraStillStarting: refusal({
+    en: [
+      'The automatic recovery of Galera is waiting: MariaDB on {hosts} has just started and may still find a Primary component.',
+      'If this persists, run hpcha-tui bootstrap-galera.',
+    ],
+    ko: [
+      'Galera 자동 복구가 대기 중입니다. {hosts}의 MariaDB가 방금 시작되어 아직 Primary 컴포넌트를 찾을 수 있습니다.',
+      '지속되면 hpcha-tui bootstrap-galera를 실행하십시오.',
+    ],
+  }),
   GaleraPositionUnproven: refusal({
     en: [
       '{host} has no seqno, so it cannot be verified that {candidate} has every commit.',

@@ -8,6 +8,7 @@ import {mariadbDrain} from '../../../src/actions/mariadb/leave.ts';
 import {stopMariadb} from '../../../src/actions/mariadb/stop.ts';
 import {zeroUuid} from '../../../src/cluster/mariadb.ts';
 import type {PastOperation} from '../../../src/core/past-operation.ts';
+import {planAfterStart} from '../../../src/web/helpers/galera/plan-after-start.ts';
 import {codesOf, configOf, historyA, historyB, planOf, rested, running, stopped} from '../support/cluster.ts';
 import {crashed, failed, marked, type Node, primary, sceneOf, unseen, waiting, withUnit} from './recovery-scene.ts';
 
@@ -107,6 +108,35 @@ describe('the automatic recovery runs', () => {
   });
 });
 
+describe('an attempt of the automatic recovery', () => {
+  async function attempt(nodesAfter) {
+    let now = 0;
+    const clock = {
+      now: () => now,
+      sleep: async (ms) => {
+        now += ms;
+      },
+    };
+    const result = await planAfterStart(async () => ask(nodesAfter(now / 1000)), clock);
+    return {result, seconds: now / 1000};
+  }
+
+  it('plans the recovery as soon as the last server has had its time', async () => {
+    const {result, seconds} = await attempt((age) => [waiting('abc', 70), waiting('bc', 45), waiting('bc', age)]);
+    expect([result.kind, seconds]).toEqual(['needs-evidence', 15]);
+  });
+
+  it('ends after a minute if a server keeps restarting', async () => {
+    const {result, seconds} = await attempt(() => [waiting('abc', 70), waiting('bc', 45), waiting('bc', 2)]);
+    expect([codesOf(result), seconds]).toEqual([['GaleraStillStarting@cluster'], 60]);
+  });
+
+  it('ends at once if there is another obstacle too', async () => {
+    const {result, seconds} = await attempt(() => [waiting('abc', 70), waiting('bc', 2), stoppedByOperator]);
+    expect([codesOf(result), seconds]).toEqual([['GaleraStoppedOnPurpose@server3', 'GaleraStillStarting@cluster'], 0]);
+  });
+});
+
 describe('the automatic recovery does nothing', () => {
   const damaged: Node = {...crashed(9n), facts: withUnit(rested(-1n, false, zeroUuid), 'failed')};
   const votedOut: Node = {
@@ -139,12 +169,12 @@ describe('the automatic recovery does nothing', () => {
     [
       'while servers with one view may still meet',
       [waiting('abc', 40), waiting('abc', 30), waiting('abc', 20)],
-      'GaleraRecoveryDeferred@cluster',
+      'GaleraStillStarting@cluster',
     ],
     [
       'just after the last server has started',
       [waiting('abc', 50), waiting('bc', 25), waiting('bc', 2)],
-      'GaleraRecoveryDeferred@cluster',
+      'GaleraStillStarting@cluster',
     ],
   ])('%s', (_name, nodes, code) => {
     expect(codesOf(ask(nodes))).toEqual([code]);

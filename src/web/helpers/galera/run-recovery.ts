@@ -11,7 +11,7 @@ import {
   recoveryStateDirectory,
   runInProgressFile,
 } from '../../../core/galera-recovery.ts';
-import type {Plan} from '../../../core/plan.ts';
+import type {Plan, PlanResult} from '../../../core/plan.ts';
 import {foldRunEvent, noProgress} from '../../../core/run-progress.ts';
 import {Secret} from '../../../core/secret.ts';
 import type {HostName} from '../../../core/service.ts';
@@ -28,6 +28,7 @@ import {openTransport} from '../../../transport/open-transport.ts';
 import type {PeerAccess} from '../../../transport/peer-link.ts';
 import {localController} from '../this-controller.ts';
 import {isAbandoned, isOwnLock} from './abandoned-lock.ts';
+import {planAfterStart} from './plan-after-start.ts';
 import {readRecoverySettings} from './recovery-settings.ts';
 
 type Recovery = {
@@ -59,10 +60,11 @@ export async function runGaleraRecovery(): Promise<number> {
 
 async function recover(recovery: Recovery): Promise<number> {
   const {config, transport, env} = recovery;
+  const plan = (): Promise<PlanResult> =>
+    probeAndPlan(request, {config, transport, state: stateDirectory(env)}, AbortSignal.timeout(planTimeoutMs));
   for (let runs = 0; runs < maxRuns; runs += 1) {
-    const signal = AbortSignal.timeout(planTimeoutMs);
-    if (await isLocked(recovery, signal)) return 75;
-    const response = await probeAndPlan(request, {config, transport, state: stateDirectory(env)}, signal);
+    if (await isLocked(recovery, AbortSignal.timeout(planTimeoutMs))) return 75;
+    const response = await planAfterStart(plan, systemClock);
     if (response.kind === 'refusal') {
       for (const finding of response.findings) log(`No automatic action (${finding.code}): ${findingText(finding)}`);
       return 77;

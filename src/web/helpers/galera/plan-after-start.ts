@@ -1,0 +1,24 @@
+// Delays the plan of an automatic recovery until the servers have finished starting.
+
+import {startWindowSeconds} from '../../../cluster/galera-bootstrap/starting.ts';
+import type {PlanResult} from '../../../core/plan.ts';
+import type {Clock} from '../../../runner/clock.ts';
+
+const pollMs = 3_000;
+
+/**
+ * Plans again while the only obstacle is a server that has just started. Leaving that to the next attempt would add the
+ * watch's pause and a program start on every controller, which takes up to 40 s on busy hosts.
+ */
+export async function planAfterStart(plan: () => Promise<PlanResult>, clock: Clock): Promise<PlanResult> {
+  const deadline = clock.now() + startWindowSeconds * 1000;
+  for (;;) {
+    const result = await plan();
+    if (!isWaitingForStart(result) || clock.now() >= deadline) return result;
+    await clock.sleep(pollMs, new AbortController().signal);
+  }
+}
+
+function isWaitingForStart(result: PlanResult): boolean {
+  return result.kind === 'refusal' && result.findings.every(({code}) => code === 'GaleraStillStarting');
+}
