@@ -51,6 +51,8 @@ export function galeraLinesCommand(): ReadCommand {
 
 /** The file in which MariaDB 10.11.18 stores the request made by `galera_new_cluster`. */
 export const bootstrapEnvironment = '/run/mysqld/wsrep-new-cluster';
+/** The name of the request that older versions of `galera_new_cluster` store in systemd's environment. */
+export const bootstrapVariable = 'systemd environment: _WSREP_NEW_CLUSTER';
 export const optionRoots = ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql', bootstrapEnvironment] as const;
 
 /** Reads the groups, includes and relevant options from these files and directories. */

@@ -8,11 +8,13 @@ import {replicationAddress} from '../../config/networks.ts';
 import type {GaleraFacts} from '../../core/facts/galera.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {FindingLevel} from '../../core/level.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {canShareGaleraCluster} from '../../core/upgrade-compatibility.ts';
 import {confirmation} from '../debounce.ts';
 import type {JudgeInput} from '../judge-types.ts';
+import {bootstrapEnvironment, bootstrapFlag, bootstrapVariable} from './commands.ts';
 import {findingBuilder} from './findings.ts';
 
 export function postureFindings(input: JudgeInput, view: GaleraView): readonly Finding[] {
@@ -53,15 +55,25 @@ function addressFindings(view: GaleraView, host: HostName, facts: GaleraFacts): 
   ];
 }
 
-/** The flag exists briefly during a normal bootstrap, so it counts as a leftover only in the second sample. */
+/** `galera_new_cluster` sets one of these and removes it when the server has started, which can take minutes. */
+const bootstrapRequests: readonly string[] = [bootstrapFlag, bootstrapEnvironment, bootstrapVariable];
+
+function leftoversOf(snapshot: Snapshot, host: HostName, facts: GaleraFacts): readonly string[] {
+  const isLocked = readingValue(readingOf(snapshot, 'host', host))?.locked === true;
+  const isStartedByRun = isLocked && facts.unit.active === 'activating';
+  return facts.bootstrapLeftovers.filter((leftover) => !(isStartedByRun && bootstrapRequests.includes(leftover)));
+}
+
+/** A request also exists briefly before and after the start, so it is critical only in the second sample. */
 function leftoverFindings(input: JudgeInput, host: HostName, facts: GaleraFacts): readonly Finding[] {
-  if (facts.bootstrapLeftovers.length === 0) return [];
+  const leftovers = leftoversOf(input.snapshot, host, facts);
+  if (leftovers.length === 0) return [];
   const leftoverBefore = confirmation(input, (earlier) => {
     const reading = readingOf(earlier, 'mariadb', host);
-    return reading.kind === 'seen' ? reading.value.bootstrapLeftovers.length > 0 : undefined;
+    return reading.kind === 'seen' ? leftoversOf(earlier, host, reading.value).length > 0 : undefined;
   });
   const level = leftoverBefore === 'confirmed' ? 'critical' : 'warning';
-  const what = facts.bootstrapLeftovers.join('; ');
+  const what = leftovers.join('; ');
   return [settingFinding('GaleraStaleBootstrap', level, host, {what}, what)];
 }
 

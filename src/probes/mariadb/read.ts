@@ -187,7 +187,7 @@ function fileFacts(
       ...(listing.bootstrapFlag ? [catalogue.bootstrapFlag] : []),
       ...(isBootstrapRequested ? [catalogue.bootstrapEnvironment] : []),
       ...settings.newCluster,
-      ...(bootstrapsByEnvironment(environment) ? ['systemd environment: _WSREP_NEW_CLUSTER'] : []),
+      ...(bootstrapsByEnvironment(environment) ? [catalogue.bootstrapVariable] : []),
     ],
     datadir: datadirState(listing, joined),
     databases: listing.present ? listing.databases : null,

@@ -12,6 +12,7 @@ import {
   galeraStatus,
   gluster,
   healthy,
+  hostFacts,
   nonPrimary,
   peer,
   seen,
@@ -243,6 +244,31 @@ describe('Galera', () => {
     });
     expect(verdict(left).codes).toEqual(['warning GaleraStaleBootstrap server1']);
     expect(verdict(left, [left]).codes).toEqual(['critical GaleraStaleBootstrap server1']);
+  });
+
+  it.each([
+    ['/run/mariadb-wsrep-new-cluster', 'activating', true, false],
+    ['/run/mysqld/wsrep-new-cluster', 'activating', true, false],
+    ['systemd environment: _WSREP_NEW_CLUSTER', 'activating', true, false],
+    ['/run/mysqld/wsrep-new-cluster', 'activating', false, true],
+    ['/run/mysqld/wsrep-new-cluster', 'failed', true, true],
+    ['/etc/mysql/my.cnf', 'activating', true, true],
+  ])(
+    '%s with MariaDB %s and the cluster lock held (%s) is reported as a leftover: %s',
+    (what, active, locked, isLeft) => {
+      const facts = galera(config, null, {unit: unit('mariadb.service', active), bootstrapLeftovers: [what]});
+      const snapshot = withHost(withGalera({server1: facts}), 'host', {server1: seen(hostFacts('server1', {locked}))});
+      expect(verdict(snapshot, [snapshot]).codes.includes('critical GaleraStaleBootstrap server1')).toBe(isLeft);
+    },
+  );
+
+  it('a request that outlasts the start by one sample is only a warning', () => {
+    const bootstrapLeftovers = ['/run/mysqld/wsrep-new-cluster'];
+    const locked = withHost(healthy(config), 'host', {server1: seen(hostFacts('server1', {locked: true}))});
+    const starting = galera(config, null, {unit: unit('mariadb.service', 'activating'), bootstrapLeftovers});
+    const started = galera(config, galeraStatus(config, all), {bootstrapLeftovers});
+    const {codes} = verdict(withGalera({server1: started}, locked), [withGalera({server1: starting}, locked)]);
+    expect(codes).toContain('warning GaleraStaleBootstrap server1');
   });
 
   it('an arbitrator counts in the size without an address, and a missing one is reported', () => {
