@@ -1,8 +1,10 @@
 // The decision table exercised for real; after each recovery every acknowledged row is there.
 
+import {execa} from 'execa';
 import {afterEach, beforeAll, describe, expect, it} from 'vitest';
+import {inHost} from '../../src/lab/context.ts';
 import type {Lab} from '../../src/lab/handle.ts';
-import {cli, untilGreen} from '../lab/support/cli.ts';
+import {cli, untilCalm} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {
   bootstrap,
@@ -21,7 +23,7 @@ let yes: readonly string[] = [];
 beforeAll(async () => {
   ({lab} = await deployedLab());
   yes = confirmed((await lab.state()).name);
-  await untilGreen(lab.config, 60_000);
+  await untilCalm(lab.config, 60_000);
 });
 
 afterEach(async () => {
@@ -131,7 +133,7 @@ describe('Galera recovery on real controllers', () => {
     const result = await bootstrap(lab.config, ...yes, '--override', 'GaleraUnseen:server3');
     expect(result.stdout).toContain('kill mariadb, which is stuck starting');
     await lab.poweron('server3');
-    await untilGreen(lab.config, 120_000);
+    await untilCalm(lab.config, 120_000);
     await expectRecovered(lab, result, 'server1');
   });
 
@@ -147,7 +149,7 @@ describe('Galera recovery on real controllers', () => {
     await untilWritten(lab, 'server1', 50);
     await stopWriting(lab, 'server1');
     await lab.poweron('server3');
-    await untilGreen(lab.config, 120_000);
+    await untilCalm(lab.config, 120_000);
     await expectRecovered(lab, result, 'server1');
     const own = await lab.ssh('server3', 'mariadb -N -B -e "SELECT COUNT(*) FROM hpcha_test.rows WHERE id < 0"');
     expect(own.stdout.trim()).toBe('0');
@@ -158,7 +160,9 @@ describe('Galera recovery on real controllers', () => {
     await startWriting(lab, 'server1');
     await untilWritten(lab, 'server1', 20);
     for (const host of nodes) await lab.cut(host);
-    await untilLonely();
+    await expect
+      .poll(() => Promise.all(nodes.map(clusterStatusOn)), {timeout: 60_000, interval: 500})
+      .toEqual(nodes.map(() => 'non-Primary'));
     await lab.poweroff('server3');
     for (const host of ['server1', 'server2']) await lab.mend(host);
     await untilReached('server1');
@@ -171,10 +175,8 @@ describe('Galera recovery on real controllers', () => {
     expect(await startTimes()).not.toEqual(started);
     await lab.mend('server3');
     await lab.poweron('server3');
-    await expectRecovered(lab, result, 'server1').catch(async () => {
-      await untilGreen(lab.config, 120_000);
-      await expectRecovered(lab, result, 'server1');
-    });
+    await untilCalm(lab.config, 120_000);
+    await expectRecovered(lab, result, 'server1');
   });
 });
 
@@ -187,10 +189,11 @@ async function untilReached(host: string): Promise<void> {
   throw new Error(`${host} does not come back`);
 }
 
-/** By the lab's own side door: ssh is cut. All have noticed when the suspect timeouts are over. */
-async function untilLonely(): Promise<void> {
-  const end = performance.now() + 5000;
-  while (performance.now() < end) await new Promise((resolve) => setTimeout(resolve, 500));
+/** Enters the host's namespaces, because ssh does not work while its link is cut. */
+async function clusterStatusOn(host: string): Promise<string> {
+  const {leader} = (await lab.state()).machines.find(({name}) => name === host);
+  const [file, ...args] = inHost(leader.pid, ['mariadb', '-NBe', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"]);
+  return (await execa(file, args)).stdout.split('\t')[1];
 }
 
 async function startTimes(): Promise<readonly string[]> {

@@ -2,7 +2,7 @@
 
 import {expect} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
-import {type CliResult, cli, untilGreen} from './cli.ts';
+import {type CliResult, cli, untilCalm} from './cli.ts';
 import {missingRows} from './written-rows.ts';
 
 export const nodes = ['server1', 'server2', 'server3'] as const;
@@ -42,5 +42,6 @@ export async function expectRecovered(lab: Lab, result: CliResult, writer: strin
   expect(result.exitCode).toBe(0);
   for (const node of nodes)
     expect(await missingRows(lab, writer, node), `acknowledged rows missing on ${node}`).toEqual([]);
-  await untilGreen(lab.config, 90_000);
+  // The VIP follows the database, so several recoveries in a row rightly cause the warning VipFlapping.
+  await untilCalm(lab.config, 90_000);
 }
