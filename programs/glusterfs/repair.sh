@@ -244,6 +244,30 @@ repair_pass() {
   for path in "${!unreadable[@]}"; do printf '%s\0' "$path"; done >"$state/unreadable"
 }
 
+local_handle() { printf %s "$own_brick/.glusterfs/${1:0:2}/${1:2:2}/$1"; }
+
+# Prints the path, from the volume's root, of the file with the GFID $1. Prints nothing if the local brick lacks it.
+path_of_gfid() {
+  local file attribute link directory
+  file=$(local_handle "$1")
+  # A file records PARENT_GFID/NAME for each of its names. The handle of a directory is a symbolic link to it.
+  attribute=$(getfattr -h -m '^trusted\.gfid2path\.' -- "$file" 2>/dev/null | grep -m 1 '^trusted\.') || return 0
+  IFS= read -rd '' link < <(getfattr -h --absolute-names --only-values -n "$attribute" -- "$file")
+  IFS= read -rd '' directory < <(realpath -qze --relative-to="$own_brick" -- "$(local_handle "${link%%/*}")") || return 0
+  if [ "$directory" = . ]; then printf '/%s\0' "${link#*/}"; else printf '/%s/%s\0' "$directory" "${link#*/}"; fi
+}
+
+# A brick that lacks the GFID handle of an entry does not know that the entry is pending. So the entries listed in the
+# file $1 are written to the volume, where restore-handles.sh on each controller reads them.
+publish_unhealed() {
+  local entry
+  $has_all_bricks && [ -s "$1" ] || return 0
+  while IFS= read -r entry; do
+    if [[ $entry =~ ^\<gfid:([0-9a-f-]{36})\>$ ]]; then path_of_gfid "${BASH_REMATCH[1]}"; else printf '%s\0' "$entry"; fi
+  done <"$1" >"$work/unhealed"
+  timeout -k 1 20 dd status=none if="$work/unhealed" of="$mount/.hpcha/unhealed.$host"
+}
+
 # Entries that were pending in two passes in a row go to $work/lasting; files that are being written come and go.
 # Progress is that one of them has healed, or that Gluster is healing something now.
 track_progress() {
@@ -317,6 +341,7 @@ check() {
   track_progress
   # While a long heal makes progress, only a sample of its entries is examined.
   if $has_progress; then shuf -n 50 "$work/lasting"; else shuf -n 1000 "$work/lasting"; fi >"$work/sample"
+  publish_unhealed "$work/sample"
   repair_pass "$work/sample"
   # The daemon starts a heal when it is told to, and otherwise only after cluster.heal-timeout.
   if $has_all_bricks && { $changed || [ -s "$work/pending" ]; }; then gluster_cli volume heal "$volume" >/dev/null; fi
@@ -331,7 +356,10 @@ heal() {
     read_pending
     track_progress
     shuf -n 200 "$work/lasting" >"$work/sample"
-    if is_mounted; then answer_scan_requests && repair_pass "$work/sample"; fi
+    if is_mounted; then
+      publish_unhealed "$work/sample"
+      answer_scan_requests && repair_pass "$work/sample"
+    fi
     if $has_progress && $has_all_bricks && [ -s "$work/pending" ]; then last_progress=$SECONDS; fi
     if $has_all_bricks && [ ! -s "$work/pending" ] && [ ${#unreadable[@]} = 0 ]; then break; fi
     say "$(wc -l <"$work/pending") entries to heal, ${#unreadable[@]} unreadable, last progress $((SECONDS - last_progress)) s ago"

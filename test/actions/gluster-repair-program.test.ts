@@ -1,7 +1,17 @@
 // Runs programs/glusterfs/repair.sh on three directories as bricks. Hard links stand for equal GFIDs.
 
 import {spawnSync} from 'node:child_process';
-import {globSync, linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync} from 'node:fs';
+import {
+  globSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
@@ -113,6 +123,27 @@ it('a check counts a pending entry as stalled only after the given time without 
   };
   mkdirSync(join(root, 'state'));
   expect(['600', '600', '600', '0'].map(stalled)).toEqual(['0', '0', '0', '1']);
+});
+
+it('a check publishes the paths of the entries that stay pending, also where Gluster prints only a GFID', () => {
+  const [file, directory, unknown] = ['aabb', 'ccdd', 'eeff'].map(
+    (start) => `${start}0000-0000-0000-0000-000000000000`,
+  );
+  for (const each of ['work', '.glusterfs/cc/dd', '.glusterfs/indices/xattrop'])
+    mkdirSync(join(root, 'brick0', each), {recursive: true});
+  symlinkSync('../../../work', join(root, 'brick0/.glusterfs/cc/dd', directory));
+  writeFileSync(join(root, 'brick0/.glusterfs/indices/xattrop', file), '');
+  const getfattr = `case "$*" in
+    *--only-values*) printf %s "${directory}/a file" ;;
+    *${file}) echo trusted.gfid2path.1 ;;
+  esac`;
+  writeFileSync(join(root, 'bin/getfattr'), `#!/bin/sh\n${getfattr}\n`, {mode: 0o755});
+  writeFileSync(join(root, 'pending'), `/other\n<gfid:${file}> \n<gfid:${unknown}> \n`);
+  const lists = () => globSync(join(root, 'mount/.hpcha/unhealed.*')).map((list) => readFileSync(list, 'utf8'));
+  run('check');
+  expect(lists()).toEqual([]);
+  run('check');
+  expect(lists().map((text) => text.split('\0').sort())).toEqual([['', '/other', '/work/a file']]);
 });
 
 it('a check also works without that time, as the loop of an earlier version calls it', () => {

@@ -134,6 +134,20 @@ describe('power failures', () => {
   });
 });
 
+describe('a full disk', () => {
+  it('heals a file that was left on one brick without its GFID handle', async () => {
+    const directory = `handles-${runId}`;
+    const file = `${directory}/'a file'`;
+    await gluster.on(node, `mkdir ${mount}/${directory} && touch ${mount}/${file}`);
+    await gluster.on('server1', `find ${brick}/.glusterfs -samefile ${brick}/${file} -delete`);
+    await gluster.on(node, `echo written >>${mount}/${file}`);
+    await gluster.untilRecovered(directory);
+    expect(await gluster.on('server1', `cat ${brick}/${file}`)).toBe('written');
+    const log = await gluster.on('server1', 'journalctl -u hpcha-gluster-repair --output cat');
+    expect(log).toContain(`restored the missing GFID handle of /${directory}/a\\ file`);
+  });
+});
+
 describe('a mismatch that needs an operator', () => {
   it('is critical in status, and heal-gluster stops and names the command that repairs it', async () => {
     const directory = `disputed-${runId}`;

@@ -16,6 +16,7 @@ import {brickOwners} from './volume-shape.ts';
 const mark = 'hpcha-gluster-repair';
 const unit = 'hpcha-gluster-repair.service';
 const repairScript = '/usr/local/lib/hpcha/gluster-repair';
+const handlesScript = '/usr/local/lib/hpcha/gluster-restore-handles';
 const loopScript = '/usr/local/lib/hpcha/gluster-repair-loop';
 const guardScript = '/usr/local/lib/hpcha/gluster-guard-store';
 const store = '/var/lib/glusterd';
@@ -32,10 +33,12 @@ export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
 }
 
 export function repairSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const isReplicated = config.storage.gluster.replica_count > 1;
+  const {replica_count, mount_point, brick_path} = config.storage.gluster;
+  const isReplicated = replica_count > 1;
   const stallSeconds = Math.ceil(config.thresholds.heal_pending_warning_minutes * 60);
   const loop = render('glusterfs/repair-loop.sh', {
     saveStore: [guardScript, 'save', store, storeBackup],
+    restoreHandles: [handlesScript, mount_point, brick_path],
     check: isReplicated ? [repairScript, ...repairArguments('check', config), String(stallSeconds)] : [],
     seconds: 20,
   });
@@ -46,7 +49,8 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
   });
   return [
     ...(brickOwners(config).some(({hostname}) => hostname === on) ? [syncDirectoriesStep(stage, on, config)] : []),
-    writeStep(stage, on, repairScript, [`#!/bin/bash\n# Written by hpcha-tui.\n${repairProgramText}\n`], [], '0755'),
+    writeStep(stage, on, repairScript, [bashScript(repairProgramText)], [], '0755'),
+    writeStep(stage, on, handlesScript, [bashScript(programText('glusterfs/restore-handles.sh'))], [], '0755'),
     writeStep(stage, on, loopScript, loop, [mark], '0755'),
     writeStep(stage, on, `/etc/systemd/system/${unit}`, service, [mark]),
     step({
@@ -63,6 +67,10 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
       operation: {kind: 'restart', unit, mark, how: 'restart'},
     }),
   ];
+}
+
+function bashScript(text: string): string {
+  return `#!/bin/bash\n# Written by hpcha-tui.\n${text}\n`;
 }
 
 function syncDirectoriesStep(stage: string, on: HostName, config: ClusterConfig): Step {
