@@ -24,7 +24,7 @@ const storeBackup = '/var/lib/hpcha/glusterd-store.tar';
 
 /** Written before glusterd is started, so that `start` also repairs a store that has empty files. */
 export function storeGuardSteps(stage: string, on: HostName): readonly Step[] {
-  const guardText = `#!/bin/sh\n# Written by hpcha-tui.\n${programText('glusterfs/guard-store.sh')}\n`;
+  const guardText = scriptFile('sh', programText('glusterfs/guard-store.sh'));
   const dropIn = render('glusterfs/glusterd-power.conf', {guard: guardScript, store, copy: storeBackup});
   return [
     writeStep(stage, on, guardScript, [guardText], [], '0755'),
@@ -49,8 +49,8 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
   });
   return [
     ...(brickOwners(config).some(({hostname}) => hostname === on) ? [syncDirectoriesStep(stage, on, config)] : []),
-    writeStep(stage, on, repairScript, [bashScript(repairProgramText)], [], '0755'),
-    writeStep(stage, on, handlesScript, [bashScript(programText('glusterfs/restore-handles.sh'))], [], '0755'),
+    writeStep(stage, on, repairScript, [scriptFile('bash', repairProgramText)], [], '0755'),
+    writeStep(stage, on, handlesScript, [scriptFile('bash', programText('glusterfs/restore-handles.sh'))], [], '0755'),
     writeStep(stage, on, loopScript, loop, [mark], '0755'),
     writeStep(stage, on, `/etc/systemd/system/${unit}`, service, [mark]),
     step({
@@ -69,8 +69,8 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
   ];
 }
 
-function bashScript(text: string): string {
-  return `#!/bin/bash\n# Written by hpcha-tui.\n${text}\n`;
+function scriptFile(shell: 'sh' | 'bash', text: string): string {
+  return `#!/bin/${shell}\n# Written by hpcha-tui.\n${text}\n`;
 }
 
 function syncDirectoriesStep(stage: string, on: HostName, config: ClusterConfig): Step {
