@@ -136,8 +136,8 @@ export const galeraRules = {
     ko: '경고: wsrep_cluster_address에 빠진 데이터베이스 서버가 있는 경우.',
   },
   GaleraStaleBootstrap: {
-    en: 'Warning if a leftover setting would turn a start into a bootstrap. Critical if two samples show it. The request of a bootstrap that a run is carrying out is not reported.',
-    ko: '경고: 시작을 부트스트랩으로 바꾸는 설정이 남아 있는 경우. 심각: 두 번 연속 측정된 경우. 실행 중인 작업이 수행하는 부트스트랩의 요청은 보고하지 않습니다.',
+    en: 'Warning if a leftover setting would turn a start into a bootstrap. Critical if two samples show it. While hpcha-tui bootstraps a server, the temporary flag of galera_new_cluster is not reported.',
+    ko: '경고: 시작을 부트스트랩으로 바꾸는 설정이 남아 있는 경우. 심각: 두 번 연속 측정된 경우. hpcha-tui가 서버를 부트스트랩하는 동안에는 galera_new_cluster의 임시 플래그를 보고하지 않습니다.',
   },
   GaleraIgnoresQuorum: {
     en: 'Critical if pc.ignore_quorum or pc.ignore_sb is enabled.',
