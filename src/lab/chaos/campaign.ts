@@ -59,7 +59,7 @@ async function runEpisodes(
   // The stable period after the job's start also lets Slurm save that start before the next fault.
   const startJob = async () => {
     const job = await startLongJob(campaign);
-    if ((await awaitStable(campaign, watch, READY_MS)) === undefined)
+    if ((await awaitStable(campaign, watch, (since) => since + READY_MS)) === undefined)
       throw notHealthy(campaign, currentProblems(campaign, watch, job.startedAt));
     return job;
   };

@@ -6,9 +6,11 @@ import {USER_OPERATIONS} from './checks/verdict.ts';
 import type {OperationKind, Recovery} from './history.ts';
 import {loadKinds} from './load.ts';
 import {operate} from './operator.ts';
+import {lastProgressAt} from './progress.ts';
 import {describeProblems, problemsOf, type Status, type StatusWatch} from './status-watch.ts';
 
-const AUTOMATIC_MS = 240_000;
+/** How long an automatic recovery may go without progress. Its total time depends on the CPUs that the lab gets. */
+const STALLED_MS = 240_000;
 const AFTER_COMMAND_MS = 120_000;
 /** Longer than the services need to notice a fault, and than Slurm needs to save its state. */
 const STABLE_MS = 10_000;
@@ -37,11 +39,14 @@ export function currentProblems(campaign: Campaign, watch: StatusWatch, since: n
   return [...describeProblems(status), ...failing];
 }
 
-/** Returns the moment since which the cluster has been without problems, or undefined if it did not stay so in time. */
+/**
+ * Returns the moment since which the cluster has been without problems, or undefined if it did not stay so in time.
+ * `deadline` is asked again whenever it has passed, so it can move.
+ */
 export async function awaitStable(
   campaign: Campaign,
   watch: StatusWatch,
-  timeoutMs: number,
+  deadline: (start: number) => number,
 ): Promise<number | undefined> {
   const start = Date.now();
   let lastProblemAt = start;
@@ -49,7 +54,11 @@ export async function awaitStable(
     if (currentProblems(campaign, watch, start).length > 0) lastProblemAt = Date.now();
     return Date.now() - lastProblemAt >= STABLE_MS;
   };
-  return (await holdsWithin(campaign, timeoutMs + STABLE_MS, isStable)) ? lastProblemAt : undefined;
+  for (;;) {
+    const remainingMs = deadline(start) + STABLE_MS - Date.now();
+    if (remainingMs <= 0) return undefined;
+    if (await holdsWithin(campaign, remainingMs, isStable)) return lastProblemAt;
+  }
 }
 
 /** The first hpcha-tui command in the findings, which `status` lists worst first. */
@@ -66,12 +75,13 @@ export async function awaitRecovery(
   {episode, allowsOperator}: {readonly episode: number; readonly allowsOperator: boolean},
 ): Promise<Recovery> {
   const start = Date.now();
-  let okSince = await awaitStable(campaign, watch, AUTOMATIC_MS);
+  const stalledAt = (since: number): number => lastProgressAt(campaign.history.operations, since) + STALLED_MS;
+  let okSince = await awaitStable(campaign, watch, stalledAt);
   const status = watch.latest();
   const words = okSince === undefined && allowsOperator && status !== undefined ? namedCommand(status) : undefined;
   if (words !== undefined) {
     await operate(campaign, words);
-    okSince = await awaitStable(campaign, watch, AFTER_COMMAND_MS);
+    okSince = await awaitStable(campaign, watch, (since) => since + AFTER_COMMAND_MS);
   }
   const command = words === undefined ? {} : {command: `hpcha-tui ${words.join(' ')}`};
   if (okSince !== undefined) return {episode, ...command, recovered: true, tookMs: okSince - start};
