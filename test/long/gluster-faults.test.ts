@@ -176,6 +176,30 @@ describe('a mismatch that needs an operator', () => {
   });
 });
 
+describe('bricks', () => {
+  const endBrick = (signal: string): Promise<string> =>
+    gluster.on('server3', `pid=$(pgrep -x glusterfsd) && kill -${signal} $pid && tail --pid=$pid -f /dev/null`);
+  const lastWriteCheck = 'stat -c %Y /run/hpcha/checks/gluster-write';
+
+  it('restarts a brick that crashed, and copies to it what was written meanwhile', async () => {
+    await endBrick('KILL');
+    await gluster.on('server1', `echo written >${mount}/crash-${runId}`);
+    await gluster.until('server3', `pgrep -x glusterfsd && grep -q written ${brick}/crash-${runId}`);
+  });
+
+  it('leaves a brick down that was stopped in an orderly way', async () => {
+    await endBrick('TERM');
+    // The service looks at the brick before each write check.
+    for (let round = 0; round < 3; round++) {
+      const previous = await gluster.on('server3', lastWriteCheck);
+      await gluster.until('server3', `[ $(${lastWriteCheck}) -gt ${previous} ]`);
+    }
+    expect(await gluster.on('server3', 'pgrep -xc glusterfsd || true')).toBe('0');
+    await gluster.on('server3', 'gluster --mode=script volume start data_volume force');
+    await gluster.until('server3', 'pgrep -x glusterfsd');
+  });
+});
+
 describe('mounts', () => {
   const killClient = `kill -9 $(ps -ww -C glusterfs -o pid=,args= | awk '$NF == "${mount}" {print $1}')`;
   const slurmd = (property: string): Promise<string> =>

@@ -23,12 +23,13 @@ async function on(host: string, command: string): Promise<string> {
   return stdout.trim();
 }
 
-const killBrick = (host: string): Promise<string> =>
-  on(host, 'kill -9 $(pgrep -x glusterfsd); while pgrep -x glusterfsd >/dev/null; do sleep 0.2; done');
+/** A brick that is stopped in an orderly way is not restarted automatically. */
+const stopBrick = (host: string): Promise<string> =>
+  on(host, 'kill $(pgrep -x glusterfsd); while pgrep -x glusterfsd >/dev/null; do sleep 0.2; done');
 
 describe('heal-gluster', () => {
-  it('starts a dead brick and copies a real backlog to it', async () => {
-    await killBrick('server3');
+  it('starts a stopped brick and copies a real backlog to it', async () => {
+    await stopBrick('server3');
     await on(
       'server1',
       `mkdir -p ${mount}/heal-test && cd ${mount}/heal-test && for i in $(seq 200); do echo $i > f$i; done`,
@@ -65,7 +66,7 @@ describe('replace-brick', () => {
       'server1',
       `mkdir -p ${mount}/replace-test && cd ${mount}/replace-test && for i in $(seq 50); do echo $i > f$i; done`,
     );
-    await killBrick('server3');
+    await stopBrick('server3');
     await on('server3', `rm -rf ${brick}`);
     await acted(lab.config, cluster, 'replace-brick', '--host', 'server3');
     expect(Number(await on('server3', `ls ${brick}/replace-test | wc -l`))).toBe(50);
