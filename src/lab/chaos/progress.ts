@@ -10,7 +10,7 @@ import type {Operation} from './history.ts';
 export function lastProgressAt(operations: readonly Operation[], since: number): number {
   const firstSuccesses = new Map<string, number>();
   for (const {host, kind, start, end, acknowledged} of operations) {
-    if (!acknowledged || start < since || !USER_OPERATIONS.includes(kind)) continue;
+    if (!acknowledged || start < since || !USER_OPERATIONS.some((each) => each === kind)) continue;
     const key = `${host} ${kind}`;
     firstSuccesses.set(key, Math.min(end, firstSuccesses.get(key) ?? end));
   }
