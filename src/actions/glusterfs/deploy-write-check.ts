@@ -1,4 +1,5 @@
 // Installs the write check: a service that writes to the mount every few seconds and records its last success.
+// The same service restarts the local brick if it has crashed.
 
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
@@ -6,7 +7,7 @@ import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {allHostsSupport} from '../platform.ts';
-import {render} from '../render.ts';
+import {render, renderPlain} from '../render.ts';
 import {check, step} from '../step.ts';
 
 export const writeCheckUnit = 'hpcha-gluster-write-check.service';
@@ -34,8 +35,10 @@ export function writeCheckSteps(
     errorFile: writeErrorFile,
     script: writeCheckScript,
     seconds: 10,
-    volume: config.storage.gluster.volume_name,
-    wrongPort: !allHostsSupport(snapshot, [on], 'brickPortRecord'),
+    brickRestart: renderPlain('glusterfs/restart-brick.sh', {
+      volume: config.storage.gluster.volume_name,
+      wrongPort: !allHostsSupport(snapshot, [on], 'brickPortRecord'),
+    }),
   };
   const owned = {owner: 'root', group: 'root', marks: [mark]};
   return [
