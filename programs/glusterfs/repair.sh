@@ -1,5 +1,6 @@
 # Repairs what Gluster's self-heal daemon leaves behind, and keeps every version that it discards
 # (docs/volume-repair.md). It needs bash, and runs as root on a controller that has the volume mounted.
+# The functions of repair-handles.sh are sent in front of it.
 # shellcheck shell=bash
 #
 # usage: VERB VOLUME MOUNT_POINT BRICK_PATH STATE_DIRECTORY RUN_DIRECTORY [ARGUMENT...]
@@ -53,7 +54,7 @@ open_views() {
     printf '%s\n' 'volume brick' 'type protocol/client' "option remote-host ${bricks[index]%%:/*}" \
       "option remote-subvolume /${bricks[index]#*:/}" 'option transport-type socket' 'option ping-timeout 10' \
       end-volume >"$work/view$index.vol"
-    glusterfs --no-daemon --read-only --attribute-timeout=0 --entry-timeout=0 --log-level=ERROR \
+    glusterfs --no-daemon --read-only --aux-gfid-mount --attribute-timeout=0 --entry-timeout=0 --log-level=ERROR \
       --log-file="$work/view$index.log" --volfile="$work/view$index.vol" "$work/view$index" 9>&- >&2 &
     view_pids+=($!)
   done
@@ -104,6 +105,12 @@ choose_winner() {
   echo "$newest"
 }
 
+keep_version() {
+  local source=$1 place=$2 path=$3
+  mkdir -p -- "$place${path%/*}" && cp -dRT --preserve=mode,ownership,timestamps -- "$source" "$place$path" &&
+    find "$place$path" -type f -exec sync -- {} + && date -u +%FT%TZ >"$place.time" && sync -- "$place.time"
+}
+
 # Copies each version of the path that differs from the winner's to the volume, and syncs it. Nothing is discarded
 # unless this succeeds. A repair that is tried again finds its copy by the GFID and does not make a second one.
 keep_losers() {
@@ -117,9 +124,7 @@ keep_losers() {
       continue
     fi
     place=$kept/${bricks[index]%%:/*}-${ids[index]}-${mtimes[index]}
-    mkdir -p -- "$place${path%/*}" && cp -dRT --preserve=mode,ownership,timestamps -- "$source" "$place$path" &&
-      find "$place$path" -type f -exec sync -- {} + && date -u +%FT%TZ >"$place.time" && sync -- "$place.time" ||
-      return 1
+    keep_version "$source" "$place" "$path" || return 1
     say "kept the version of ${bricks[index]%%:/*} as $place$path"
   done
 }
@@ -223,6 +228,7 @@ answer_scan_requests() {
 repair_pass() {
   local path
   changed=false unreadable=()
+  publish_unhealed "$1"
   { cat "$state/unreadable"; find_logged_eio; tr '\n' '\0' <"$1"; } | grep -z '^/' | sort -zu >"$work/paths"
   # Gluster resolves a mismatch only while all bricks are connected. Until then the suspects are remembered.
   if $has_all_bricks && { [ -s "$work/paths" ] || [ -s "$state/suspects" ]; }; then
@@ -236,36 +242,13 @@ repair_pass() {
         fail "the brick ${bricks[path]} disconnected during the repair"
     done
     : >"$state/suspects"
-    close_views
   fi
+  [ ! -s "$1" ] || remove_nameless_handles
+  close_views
   while IFS= read -rd '' path <&3; do
     ! answers_eio "$path" || unreadable[$path]=1
   done 3<"$work/paths"
   for path in "${!unreadable[@]}"; do printf '%s\0' "$path"; done >"$state/unreadable"
-}
-
-local_handle() { printf %s "$own_brick/.glusterfs/${1:0:2}/${1:2:2}/$1"; }
-
-# Prints the path, from the volume's root, of the file with the GFID $1. Prints nothing if the local brick lacks it.
-path_of_gfid() {
-  local file attribute link directory
-  file=$(local_handle "$1")
-  # A file records PARENT_GFID/NAME for each of its names. The handle of a directory is a symbolic link to it.
-  attribute=$(getfattr -h -m '^trusted\.gfid2path\.' -- "$file" 2>/dev/null | grep -m 1 '^trusted\.') || return 0
-  IFS= read -rd '' link < <(getfattr -h --absolute-names --only-values -n "$attribute" -- "$file")
-  IFS= read -rd '' directory < <(realpath -qze --relative-to="$own_brick" -- "$(local_handle "${link%%/*}")") || return 0
-  if [ "$directory" = . ]; then printf '/%s\0' "${link#*/}"; else printf '/%s/%s\0' "$directory" "${link#*/}"; fi
-}
-
-# A brick that lacks the GFID handle of an entry does not know that the entry is pending. So the entries listed in the
-# file $1 are written to the volume, where restore-handles.sh on each controller reads them.
-publish_unhealed() {
-  local entry
-  $has_all_bricks && [ -s "$1" ] || return 0
-  while IFS= read -r entry; do
-    if [[ $entry =~ ^\<gfid:([0-9a-f-]{36})\>$ ]]; then path_of_gfid "${BASH_REMATCH[1]}"; else printf '%s\0' "$entry"; fi
-  done <"$1" >"$work/unhealed"
-  timeout -k 1 20 dd status=none if="$work/unhealed" of="$mount/.hpcha/unhealed.$host"
 }
 
 # Entries that were pending in two passes in a row go to $work/lasting; files that are being written come and go.
@@ -341,7 +324,6 @@ check() {
   track_progress
   # While a long heal makes progress, only a sample of its entries is examined.
   if $has_progress; then shuf -n 50 "$work/lasting"; else shuf -n 1000 "$work/lasting"; fi >"$work/sample"
-  publish_unhealed "$work/sample"
   repair_pass "$work/sample"
   # The daemon starts a heal when it is told to, and otherwise only after cluster.heal-timeout.
   if $has_all_bricks && { $changed || [ -s "$work/pending" ]; }; then gluster_cli volume heal "$volume" >/dev/null; fi
@@ -356,10 +338,7 @@ heal() {
     read_pending
     track_progress
     shuf -n 200 "$work/lasting" >"$work/sample"
-    if is_mounted; then
-      publish_unhealed "$work/sample"
-      answer_scan_requests && repair_pass "$work/sample"
-    fi
+    if is_mounted; then answer_scan_requests && repair_pass "$work/sample"; fi
     if $has_progress && $has_all_bricks && [ -s "$work/pending" ]; then last_progress=$SECONDS; fi
     if $has_all_bricks && [ ! -s "$work/pending" ] && [ ${#unreadable[@]} = 0 ]; then break; fi
     say "$(wc -l <"$work/pending") entries to heal, ${#unreadable[@]} unreadable, last progress $((SECONDS - last_progress)) s ago"

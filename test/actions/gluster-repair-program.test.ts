@@ -2,6 +2,7 @@
 
 import {spawnSync} from 'node:child_process';
 import {
+  existsSync,
   globSync,
   linkSync,
   mkdirSync,
@@ -144,6 +145,39 @@ it('a check publishes the paths of the entries that stay pending, also where Glu
   expect(lists()).toEqual([]);
   run('check');
   expect(lists().map((text) => text.split('\0').sort())).toEqual([['', '/other', '/work/a file']]);
+});
+
+describe('a pending GFID handle without a name', () => {
+  const gfid = 'aabb0000-0000-0000-0000-000000000000';
+  const handle = () => join(root, 'brick0/.glusterfs/aa/bb', gfid);
+  const lacking = 'stat: No such file or directory';
+
+  /** Runs two checks, in which the view of each brick gives one of these results for the GFID's link count. */
+  function checkWith(...results: readonly string[]) {
+    for (const each of ['aa/bb', 'indices/xattrop'])
+      mkdirSync(join(root, 'brick0/.glusterfs', each), {recursive: true});
+    writeFileSync(handle(), 'old');
+    writeFileSync(join(root, 'brick0/.glusterfs/indices/xattrop', gfid), '');
+    writeFileSync(join(root, 'pending'), `<gfid:${gfid}> \n`);
+    const cases = results.map((result, brick) => `*view${brick}/.gfid/${gfid}) echo '${result}' ;;`).join(' ');
+    const stat = `#!/bin/sh\ncase "$*" in ${cases} *) exec /usr/bin/stat "$@" ;; esac\n`;
+    writeFileSync(join(root, 'bin/stat'), stat, {mode: 0o755});
+    expect(run('check').kept).toEqual([]);
+    return {kept: run('check').kept, hasHandle: existsSync(handle())};
+  }
+
+  it.each([lacking, '0'])('is kept and removed in the second check if another brick answers "%s"', (result) => {
+    expect(checkWith('0', result, lacking)).toEqual({kept: ['old'], hasHandle: false});
+  });
+
+  it.each(['1', 'stat: Transport endpoint is not connected', ''])('stays if another brick answers "%s"', (result) => {
+    expect(checkWith('0', lacking, result)).toEqual({kept: [], hasHandle: true});
+  });
+
+  it('stays if it cannot be kept', () => {
+    writeFileSync(join(root, 'mount/.hpcha/kept'), '');
+    expect(checkWith('0', lacking, lacking)).toEqual({kept: [], hasHandle: true});
+  });
 });
 
 it('a check also works without that time, as the loop of an earlier version calls it', () => {

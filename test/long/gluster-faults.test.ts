@@ -148,6 +148,32 @@ describe('a full disk', () => {
   });
 });
 
+describe('a GFID handle without a name', () => {
+  /** Leaves the handle on these hosts, marked as newer than server1's replica, and nothing of the file elsewhere. */
+  async function leaveHandle(path: string, hosts: readonly string[]): Promise<void> {
+    const file = `${brick}/${path}`;
+    for (const host of controllers) {
+      const markAsPending = `setfattr -n trusted.afr.data_volume-client-0 -v 0x000000010000000000000000 $handle &&
+        touch ${brick}/.glusterfs/indices/xattrop/\${handle##*/}`;
+      const findHandle = `handle=$(find ${brick}/.glusterfs -samefile ${file})`;
+      await gluster.on(host, `${findHandle} && rm ${file} && ${hosts.includes(host) ? markAsPending : 'rm $handle'}`);
+    }
+  }
+
+  it.each([
+    {bricks: 'one brick', hosts: ['server3']},
+    {bricks: 'two bricks', hosts: ['server2', 'server3']},
+  ])('is removed from $bricks, and its content is kept', async ({hosts}) => {
+    const directory = `nameless-${hosts.length}-${runId}`;
+    const file = `${directory}/'a file'`;
+    await gluster.on(node, `mkdir ${mount}/${directory} && echo old >${mount}/${file} && sync ${mount}/${file}`);
+    await gluster.until('server1', "! gluster volume heal data_volume info | grep -qE '^(/|<)'");
+    await leaveHandle(file, hosts);
+    for (const host of hosts) await gluster.until(node, `grep -qx old ${mount}/.hpcha/kept/${host}-*/${file}`);
+    await gluster.untilRecovered(directory);
+  });
+});
+
 describe('a mismatch that needs an operator', () => {
   it('is critical in status, and heal-gluster stops and names the command that repairs it', async () => {
     const directory = `disputed-${runId}`;
@@ -182,8 +208,14 @@ describe('bricks', () => {
   const lastWriteCheck = 'stat -c %Y /run/hpcha/checks/gluster-write';
 
   it('restarts a brick that crashed, and copies to it what was written meanwhile', async () => {
+    // The service is paused, so that the write comes before the restart.
+    const signalService = (signal: string) =>
+      gluster.on('server3', `kill -${signal} $(systemctl show --value -p MainPID hpcha-gluster-write-check)`);
+    await signalService('STOP');
     await endBrick('KILL');
     await gluster.on('server1', `echo written >${mount}/crash-${runId}`);
+    await gluster.on('server3', `test ! -e ${brick}/crash-${runId}`);
+    await signalService('CONT');
     await gluster.until('server3', `pgrep -x glusterfsd && grep -q written ${brick}/crash-${runId}`);
   });
 

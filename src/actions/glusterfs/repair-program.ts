@@ -6,7 +6,7 @@ import {type Argv, script} from '../../core/argv.ts';
 
 export const repairStateDirectory = '/var/lib/hpcha/gluster-repair';
 
-export const repairProgramText = programText('glusterfs/repair.sh');
+export const repairProgramText = ['glusterfs/repair-handles.sh', 'glusterfs/repair.sh'].map(programText).join('\n');
 
 type RepairVerb = 'check' | 'heal' | 'settle';
 
