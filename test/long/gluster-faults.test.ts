@@ -233,7 +233,8 @@ describe('bricks', () => {
 });
 
 describe('mounts', () => {
-  const killClient = `kill -9 $(ps -ww -C glusterfs -o pid=,args= | awk '$NF == "${mount}" {print $1}')`;
+  const clientPid = `$(ps -ww -C glusterfs -o pid=,args= | awk '$NF == "${mount}" {print $1}')`;
+  const killClient = `kill -9 ${clientPid}`;
   const slurmd = (property: string): Promise<string> =>
     gluster.on(node, `systemctl show --value -p ${property} slurmd`);
 
@@ -242,6 +243,40 @@ describe('mounts', () => {
     await gluster.on(host, killClient);
     await gluster.untilWritable([host]);
     expect(await gluster.on(host, 'systemctl is-active load-holder')).toBe('active');
+  });
+
+  it.each([
+    {kind: 'delete', command: 'rm file other', left: ''},
+    {kind: 'rename', command: 'mv other file', left: 'file'},
+  ])('finishes a $kind that one brick delays for a client that then dies', async ({kind, command, left}) => {
+    const directory = `locked-${kind}-${runId}`;
+    const start = `systemd-run --collect -p WorkingDirectory=${mount}/${directory}`;
+    const removal = `removal-${kind}-${runId}`;
+    const others = ['server1', 'server3'];
+    await gluster.on(node, `mkdir ${mount}/${directory} && echo other >${mount}/${directory}/other`);
+    // A client keeps its lock on a file for as long as writes follow each other. Only server2 is left with that lock.
+    await gluster.on(node, `${start} --unit=load-writer dd if=/dev/zero of=file bs=1`);
+    await gluster.until('server2', `test -s ${brick}/${directory}/file`);
+    await gluster.on(node, `kill -STOP ${clientPid}`);
+    const rules = `table inet partition {
+      chain out { type filter hook output priority -50; ip daddr {${others.join(', ')}} drop; }
+    }\n`;
+    await gluster.on(node, 'nft -f -', rules);
+    const nodeAddress = await gluster.on(node, "hostname -i | cut -d' ' -f1");
+    for (const host of others) await gluster.until(host, `! ss -Htnp dst ${nodeAddress} | grep -q glusterfsd`);
+    await gluster.on('server1', `${start} --unit=${removal} ${command}`);
+    await gluster.until('server1', `! test -s ${brick}/${directory}/file || ! test -e ${brick}/${directory}/other`);
+    expect(await gluster.on('server1', `systemctl is-active ${removal}`)).toBe('active');
+    // Healing the file would resume the removal. After a partition the directory is pending too. The self-heal daemon
+    // takes it first, and waits for the removal.
+    const markAsPending = `setfattr -n trusted.afr.data_volume-client-0 -v 0x000000010000000000000001 ${directory} &&
+      touch .glusterfs/indices/xattrop/$(find .glusterfs -lname '*/${directory}' -printf %f)`;
+    await gluster.on('server2', `cd ${brick} && ${markAsPending}`);
+
+    await gluster.on(node, `${killClient} && nft delete table inet partition`);
+    await gluster.until('server1', `! systemctl is-active ${removal}`, 70_000);
+    expect(await gluster.on('server2', `ls ${brick}/${directory}`)).toBe(left);
+    await gluster.untilRecovered(directory);
   });
 
   it('starts slurmd only once the mount works, and never stops it with the mount', async () => {

@@ -1,6 +1,7 @@
 // Steps that let a controller recover its part of the volume without an operator (docs/volume-repair.md).
 
 import {programText} from '../../assets.ts';
+import {glusterNameOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -17,6 +18,7 @@ const mark = 'hpcha-gluster-repair';
 const unit = 'hpcha-gluster-repair.service';
 const repairScript = '/usr/local/lib/hpcha/gluster-repair';
 const handlesScript = '/usr/local/lib/hpcha/gluster-restore-handles';
+const wakeScript = '/usr/local/lib/hpcha/gluster-wake-removals';
 const loopScript = '/usr/local/lib/hpcha/gluster-repair-loop';
 const guardScript = '/usr/local/lib/hpcha/gluster-guard-store';
 const store = '/var/lib/glusterd';
@@ -39,6 +41,7 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
   const loop = render('glusterfs/repair-loop.sh', {
     saveStore: [guardScript, 'save', store, storeBackup],
     restoreHandles: [handlesScript, mount_point, brick_path],
+    wakeRemovals: [wakeScript, glusterNameOf(config, on), brick_path, '/run/hpcha'],
     check: isReplicated ? [repairScript, ...repairArguments('check', config), String(stallSeconds)] : [],
     seconds: 20,
   });
@@ -51,6 +54,7 @@ export function repairSteps(stage: string, on: HostName, config: ClusterConfig):
     ...(brickOwners(config).some(({hostname}) => hostname === on) ? [syncDirectoriesStep(stage, on, config)] : []),
     writeStep(stage, on, repairScript, [scriptFile('bash', repairProgramText)], [], '0755'),
     writeStep(stage, on, handlesScript, [scriptFile('bash', programText('glusterfs/restore-handles.sh'))], [], '0755'),
+    writeStep(stage, on, wakeScript, [scriptFile('bash', programText('glusterfs/wake-removals.sh'))], [mark], '0755'),
     writeStep(stage, on, loopScript, loop, [mark], '0755'),
     writeStep(stage, on, `/etc/systemd/system/${unit}`, service, [mark]),
     step({
