@@ -44,6 +44,11 @@ async function powerOn(hosts: readonly string[]): Promise<void> {
   for (const host of hosts) await gluster.lab.poweron(host);
 }
 
+/** After a restart of a brick, a client may write to the other bricks before it has connected to that one again. */
+function untilHealed(): Promise<void> {
+  return gluster.until('server1', "[ $(gluster volume heal data_volume info | grep -c '^Number of entries: 0') = 3 ]");
+}
+
 function changeGfid(host: string, path: string): Promise<string> {
   const program = readFileSync(new URL('support/change-gfid.py', import.meta.url), 'utf8');
   return gluster.on(host, `python3 - ${brick} '${path}'`, program);
@@ -123,6 +128,7 @@ describe('power failures', () => {
   it('repairs a file that one brick has in an older version, before anybody reads it', async () => {
     const directory = `silent-${runId}`;
     await gluster.on(node, `mkdir ${mount}/${directory} && echo new >${mount}/${directory}/'a file'`);
+    await untilHealed();
     await gluster.on('server3', `cd ${brick}/${directory} && rm 'a file' && echo old >'a file'`);
     await changeGfid('server3', `${directory}/a file`);
     await gluster.on('server3', `sync -f ${brick}`);
@@ -167,7 +173,7 @@ describe('a GFID handle without a name', () => {
     const directory = `nameless-${hosts.length}-${runId}`;
     const file = `${directory}/'a file'`;
     await gluster.on(node, `mkdir ${mount}/${directory} && echo old >${mount}/${file} && sync ${mount}/${file}`);
-    await gluster.until('server1', "! gluster volume heal data_volume info | grep -qE '^(/|<)'");
+    await untilHealed();
     await leaveHandle(file, hosts);
     for (const host of hosts) await gluster.until(node, `grep -qx old ${mount}/.hpcha/kept/${host}-*/${file}`);
     await gluster.untilRecovered(directory);
