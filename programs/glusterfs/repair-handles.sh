@@ -1,5 +1,5 @@
 # The functions of repair.sh that deal with GFID handles (docs/volume-repair.md#missing-handles). A brick reaches each
-# file through its handle, the hard link .glusterfs/AA/BB/GFID.
+# file through its handle, the hard link .glusterfs/AA/BB/GFID. It needs bash.
 # shellcheck shell=bash
 local_handle() { printf %s "$own_brick/.glusterfs/${1:0:2}/${1:2:2}/$1"; }
 
