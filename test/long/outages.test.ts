@@ -50,6 +50,27 @@ describe('a healthy cluster', () => {
     expect(findings.filter(({code}) => code === 'SlurmConfigDrift')).toMatchObject([{level: 'info'}]);
   });
 
+  it('passes its checks while users keep the CPUs of a controller busy', async () => {
+    const busyLoops = "sh -c 'for n in $(seq 30); do yes >/dev/null & done; wait'";
+    await site.inject(['server2'], `systemd-run --collect --unit busy ${busyLoops}`, 'systemctl stop busy || true');
+    const since = Number(await site.on('server2', 'cut -d. -f1 /proc/uptime'));
+    // A result has the fields: format, uptime, failures, error. A check that began without the load ends within 10 s.
+    const failuresUnderLoad = () =>
+      site.on('server2', `cd /run/hpcha-user-checks; awk '$2 > ${since + 10} {print $3}' login portal slurm database`);
+    const counts = async () => (await failuresUnderLoad()).trim().split('\n');
+    await expect.poll(counts, {timeout: 120_000, interval: 5000}).toHaveLength(4);
+    expect(await counts()).toEqual(['0', '0', '0', '0']);
+  });
+
+  it('does not blame a name in /etc/hosts while the name server is unresponsive', async () => {
+    const dropDns = 'table inet no_dns { chain input { type filter hook input priority 0; udp dport 53 drop; }; }';
+    await site.inject(['server2'], `echo '${dropDns}' | nft -f -`, 'nft delete table inet no_dns || true');
+    const diagnosis = () => site.on('server2', '/usr/local/lib/hpcha/user-checks dependencies login');
+    expect(await diagnosis()).toBe('');
+    await site.inject(['server2'], "sed -i '/ server3$/s/^/#/' /etc/hosts", "sed -i '/ server3$/s/^#//' /etc/hosts");
+    expect(await diagnosis()).toContain('the name server3 does not resolve');
+  });
+
   it('presents the same ssh host key on the VIP after a failover', async () => {
     const key = () => site.on('node001', `ssh-keyscan -t ed25519 ${site.net}.100 2>/dev/null`);
     const [before, owner] = [await key(), await vipOwner()];
