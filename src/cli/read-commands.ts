@@ -6,6 +6,7 @@ import type {Command} from 'commander';
 import {Option} from 'commander';
 import {findConfig} from '../config/find-config.ts';
 import {HpchaError} from '../core/error.ts';
+import {restAfterProbeMs} from '../monitor/probe-rest.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
@@ -101,9 +102,12 @@ async function readStatus(io: CliIo, options: CommandOptions): Promise<number> {
     // The operator has been waiting since the process started, which can take seconds on a busy controller.
     let exitCode = await runStatus(deps, settings, 0);
     if (exitCode === 0) await keeper?.startKeeper(argv, io);
-    while (options.watch && (await pause(refreshIntervalMs, io.signal))) {
+    let restMs = 0;
+    while (options.watch && (await pause(Math.max(refreshIntervalMs, restMs), io.signal))) {
       if (!options.json && !settings.oldJson) io.stdout('\n');
+      const startedAt = performance.now();
       exitCode = await runStatus(deps, settings);
+      restMs = restAfterProbeMs(performance.now() - startedAt);
     }
     return exitCode;
   });

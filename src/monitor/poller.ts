@@ -1,10 +1,11 @@
-// Polls each probe at its own interval until it is stopped. A probe never overlaps itself, and a first failure is
-// retried sooner.
+// Polls each probe at its own interval until it is stopped. A probe never overlaps itself, a first failure is
+// retried sooner, and a slow probe is repeated later.
 
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {confirmationTasks} from '../incidents/confirmation.ts';
 import {startCadence} from './cadence.ts';
+import {restAfterProbeMs} from './probe-rest.ts';
 import {keepHistory, priorHistory} from './snapshot-history.ts';
 
 /** One probe on one controller, or one probe of the cluster. */
@@ -48,7 +49,7 @@ export type PollerOptions = {
 export type Poller = {
   stop(): void;
   refresh(): void;
-  /** Runs these tasks (by default all) now, and again a little later when the change has settled. */
+  /** Runs these tasks (by default all) as soon as they have rested, and again a little later when the change has settled. */
   poke(keys?: readonly string[]): void;
   snapshot(): Snapshot;
   /** Whether every task has succeeded and no repeat after a change is pending. */
@@ -67,10 +68,12 @@ type TaskState = {
   timer?: NodeJS.Timeout;
   busy: boolean;
   answered: boolean;
-  again: boolean;
+  /** What has asked for another run during the current one. A poke, unlike a refresh, waits for `restsUntil`. */
+  again: 'refresh' | 'poke' | null;
   /** How many of the repeats after a poke are still pending. */
   settling: number;
   askedAt: number;
+  restsUntil: number;
 };
 
 /**
@@ -107,7 +110,7 @@ export function startPoller(options: PollerOptions): Poller {
   const poll = async (task: PollTask, state: TaskState): Promise<void> => {
     // A task that is still running is not started twice. It runs again as soon as it has finished.
     if (state.busy) {
-      state.again = true;
+      state.again = 'refresh';
       return;
     }
     clearTimeout(state.timer);
@@ -125,10 +128,16 @@ export function startPoller(options: PollerOptions): Poller {
     if (abort.signal.aborted) return;
     neverFinished.delete(task);
     cadence.request(neverFinished.size === 0);
-    const isFirstFailure = before && !state.answered;
+    scheduleNext(task, state, before && !state.answered);
+  };
+
+  const scheduleNext = (task: PollTask, state: TaskState, isFirstFailure: boolean): void => {
+    const isUrgent = isFirstFailure || state.again === 'refresh';
+    const restMs = isUrgent ? 0 : restAfterProbeMs(performance.now() - state.askedAt);
     const delay = state.again ? 0 : isFirstFailure ? Math.min(confirmMs, task.intervalMs) : nextDelay(task, state);
-    state.again = false;
-    state.timer = setTimeout(() => void poll(task, state), delay);
+    state.again = null;
+    state.restsUntil = performance.now() + restMs;
+    state.timer = setTimeout(() => void poll(task, state), Math.max(delay, restMs));
   };
 
   const nextDelay = (task: PollTask, state: TaskState): number => {
@@ -145,16 +154,16 @@ export function startPoller(options: PollerOptions): Poller {
   const poke = (task: PollTask, state: TaskState): void => {
     state.settling = settleMs.length;
     if (state.busy) {
-      state.again = true;
+      state.again ??= 'poke';
       return;
     }
     clearTimeout(state.timer);
-    const wait = Math.max(0, pokeGapMs - (performance.now() - state.askedAt));
+    const wait = Math.max(0, Math.max(state.askedAt + pokeGapMs, state.restsUntil) - performance.now());
     state.timer = setTimeout(() => void poll(task, state), wait);
   };
 
   for (const task of options.tasks) {
-    const state: TaskState = {busy: false, answered: true, again: false, settling: 0, askedAt: 0};
+    const state: TaskState = {busy: false, answered: true, again: null, settling: 0, askedAt: 0, restsUntil: 0};
     states.set(task, state);
     void poll(task, state);
   }

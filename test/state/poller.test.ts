@@ -250,3 +250,38 @@ describe('a change that was told', () => {
     expect(asked.slice(1).map((at) => at % 10_000)).toEqual(Array.from({length: 6}, () => 3333));
   });
 });
+
+describe('a controller that responds slowly', () => {
+  it.each([true, false])(
+    'is probed for at most half of the time while changes keep coming (answered: %s)',
+    async (answered) => {
+      const tookMs = 2000;
+      const {task, asked} = fakeTask(() => ({answered, tookMs}), 1000);
+      const {poller} = poll([task]);
+      for (let second = 0; second < 60; second += 1) {
+        poller.poke();
+        await vi.advanceTimersByTimeAsync(1000);
+      }
+      poller.stop();
+      expect(asked.length * tookMs).toBeLessThanOrEqual(30_000);
+      expect(asked.length).toBeGreaterThanOrEqual(10);
+    },
+  );
+
+  it('is probed again within 5 s, however long the probe took', async () => {
+    const {task, asked} = fakeTask(() => ({answered: true, tookMs: 20_000}), 1000);
+    const {poller} = poll([task]);
+    await vi.advanceTimersByTimeAsync(25_000);
+    poller.stop();
+    expect(asked).toHaveLength(2);
+  });
+
+  it('is probed immediately when the operator refreshes', async () => {
+    const {task, asked} = fakeTask(() => ({answered: true, tookMs: 3000}), 1000);
+    const {poller} = poll([task]);
+    await vi.advanceTimersByTimeAsync(3100);
+    poller.refresh();
+    poller.stop();
+    expect(asked).toHaveLength(2);
+  });
+});

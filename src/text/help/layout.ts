@@ -87,8 +87,8 @@ export const globalOptionHelp: Messages = {
   '--timeout': {en: 'time limit for status, health and exec', ko: 'status, health, exec의 제한 시간'},
   '--verbose': {en: 'print more detail', ko: '자세히 출력'},
   '--watch': {
-    en: 'read-only: refuse every change; with status, refresh every 2 s',
-    ko: '보기 전용: 모든 변경 거부. status에서는 2초마다 다시 조회',
+    en: 'read-only: refuse every change; with status, repeat after 2 to 5 s',
+    ko: '보기 전용: 모든 변경 거부. status에서는 2~5초 뒤 다시 조회',
   },
   '--version': {en: 'print the version', ko: '버전 출력'},
 };

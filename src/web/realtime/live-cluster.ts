@@ -4,8 +4,8 @@
 import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
-import type {HostName} from '../../core/service.ts';
-import {type PerClusterProbe, readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {essentialServices, type HostName} from '../../core/service.ts';
+import {clusterProbes, type PerClusterProbe, readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import {IncidentTracker} from '../../incidents/tracker.ts';
 import {judge} from '../../monitor/judge.ts';
@@ -59,12 +59,18 @@ export function startLiveCluster(deps: LiveClusterDeps): LiveCluster {
     }),
   );
   const poke = (keys: readonly string[] | undefined): void => poller.poke(keys);
+  // The probes of the host and of the web services are the most expensive, and they do not observe other controllers.
+  const affectedByPeers = [
+    ...essentialServices.map((id) => `${id}@${own.hostname}`),
+    ...clusterProbes,
+    ...deps.peers.map(({peer}) => `peer@${peer.hostname}`),
+  ];
   const tracker = new IncidentTracker(config);
   const poller: Poller = startPoller({
     tasks: [
       ...hostPollTasks([own], {config, transport, now}),
       ...shared,
-      ...deps.peers.map((peer) => peerTask(peer, deps, () => poke(undefined))),
+      ...deps.peers.map((peer) => peerTask(peer, deps, () => poke(affectedByPeers))),
       ...withoutWeb(deps).map((host) => unresponsiveTask(host, deps)),
     ],
     initial: initialSnapshot({config, now}),
@@ -115,7 +121,7 @@ function heartbeatLateMs({config, own}: LiveClusterDeps): number {
   return Math.round((names.indexOf(own.hostname) / names.length) * shortest);
 }
 
-/** Fetches all of a peer's new readings. If the peer reports a change, the local probes run early as well. */
+/** Fetches all of a peer's new readings. `onChange` is called if the peer reports a change. */
 function peerTask(peer: PeerClient, {config, now, notifier}: LiveClusterDeps, onChange: () => void): PollTask {
   const {hostname} = peer.peer;
   const controller = config.nodes.controllers.find((each) => each.hostname === hostname);
