@@ -55,7 +55,14 @@ const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> 
     disturbs: ['slurm', 'keepalived', 'web'],
   },
   mariadb: {
-    causes: ['GaleraAllDown', 'GaleraNodeDown', 'GaleraUnknownMember', 'GaleraSqlSilent', 'GaleraPartitionMinority'],
+    causes: [
+      'GaleraAllDown',
+      'GaleraNodeDown',
+      'GaleraUnknownMember',
+      'GaleraSqlSilent',
+      'GaleraPartitionMinority',
+      'GaleraStalled',
+    ],
     onSameHost: [
       'GaleraNodeLost',
       'GaleraJoining',
@@ -64,6 +71,7 @@ const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> 
       'GaleraArbitratorMissing',
       'GaleraNotDeployedHere',
       'GaleraQueue',
+      'GaleraFlowControl',
       ...vipReleaseCodes,
       ...webDependencyCodes,
     ],

@@ -7,7 +7,9 @@ import type {FindingCode} from '../core/finding.ts';
 import {essentialServices, type HostName, majorityOf, type ServiceId} from '../core/service.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
+import {stallConfirmationMs} from '../probes/mariadb/judge-stall.ts';
 import {probesForService} from '../probes/services.ts';
+import {pauseUnlessAborted} from '../transport/deadlines.ts';
 import {type CollectDeps, collect} from './collect.ts';
 import {judge as judgeCluster} from './judge.ts';
 import {mergeReadings} from './merge-readings.ts';
@@ -66,6 +68,7 @@ export async function readTwice(
   if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondRead(finding.code))) {
     return {judgement: judged, snapshot: first};
   }
+  if (judged.findings.some(({code}) => code === 'GaleraStalled')) await pauseUnlessAborted(stallConfirmationMs, signal);
   if (again.length === 0 || signal.aborted) return {judgement: judged, snapshot: first};
   const limit = isAnyUnreachable(judged) ? timeoutAfterLossMs(elapsedMs()) : secondReadMs;
   const timeoutMs = Math.min(limit, deps.timeoutMs ?? limit);
@@ -109,6 +112,7 @@ const codesNeedingSecondSample: ReadonlySet<FindingCode> = new Set<FindingCode>(
   'GaleraPeerDelayed',
   'GaleraDesynced',
   'GaleraLag',
+  'GaleraStalled',
 ]);
 
 function probesToRepeat(probes: readonly ProbeId[], judged: Judgement): readonly ProbeId[] {

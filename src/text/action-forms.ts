@@ -137,8 +137,8 @@ export const galeraForms = [
     id: 'bootstrap-galera',
     title: {en: 'bootstrap Galera', ko: 'Galera 부트스트랩'},
     explain: {
-      en: 'Recover a Galera cluster that has no Primary component by bootstrapping the most advanced node. Refused if that node cannot be determined. If a Primary component exists, it only starts stopped nodes or rebuilds an inconsistent one.',
-      ko: 'Primary 컴포넌트가 없는 Galera 클러스터를 가장 앞선 노드에서 부트스트랩해 복구합니다. 그 노드를 확정할 수 없으면 거부합니다. Primary 컴포넌트가 있으면 중지된 노드를 시작하거나 데이터가 불일치하는 노드를 재구성하기만 합니다.',
+      en: 'Recover a Galera cluster that has no Primary component by bootstrapping the most advanced node. Refused if that node cannot be determined. If a Primary component exists, it only starts stopped nodes, rebuilds an inconsistent one or restarts a stalled one.',
+      ko: 'Primary 컴포넌트가 없는 Galera 클러스터를 가장 앞선 노드에서 부트스트랩해 복구합니다. 그 노드를 확정할 수 없으면 거부합니다. Primary 컴포넌트가 있으면 중지된 노드를 시작하거나 데이터가 불일치하는 노드를 재구성하거나 변경 적용이 멈춘 노드를 재시작하기만 합니다.',
     },
     danger: 'destructive',
     services: ['mariadb'],

@@ -143,6 +143,27 @@ describe('the automatic recovery of Galera', () => {
     await own.calm();
   });
 
+  it('leaves a server that applies no changes to the command that status names', async () => {
+    // Galera cannot abort a session that is outside replication, so the applier waits for its lock.
+    const lock = 'SET wsrep_on = OFF; BEGIN; SELECT * FROM shop.sold FOR UPDATE; DO SLEEP(900)';
+    await own.on('server2', `systemd-run --collect --unit lock-holder mariadb -e '${lock}'`);
+    await expect.poll(() => outputOf('server2', 'mariadb -e "SHOW PROCESSLIST"'), patience).toContain('User sleep');
+    const blocksWrites = async () => {
+      const before = acknowledged.length;
+      await write('server1');
+      return acknowledged.length === before;
+    };
+    await expect.poll(blocksWrites, {...patience, interval: 10}).toBe(true);
+    expect((await cli(['status', '--config', own.config])).stdout).toMatch(
+      /critical +server2 .*GaleraStalled\n.*do: hpcha-tui bootstrap-galera\n/,
+    );
+    await own.run('bootstrap-galera');
+    await expectSynced('bootstrap-galera after a stall');
+    expect(await blocksWrites()).toBe(false);
+    expect(await own.on('server2', 'cat /var/lib/hpcha/galera/stalled.txt')).toContain('DO SLEEP(900)');
+    await own.calm();
+  });
+
   it('does not undo stop, even after one controller has rebooted', async () => {
     await own.run('stop --service mariadb');
     await own.lab.poweroff('server1');

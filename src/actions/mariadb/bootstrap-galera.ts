@@ -16,6 +16,7 @@ import type {ActionContext} from '../action.ts';
 import {bootstrapStages, bootstrapSteps, joinSteps} from './bootstrap-steps.ts';
 import {bootstrapTable} from './bootstrap-table.ts';
 import {pcBootstrapStages, pcBootstrapSteps, pcRecoveryStages, pcRecoverySteps} from './component-steps.ts';
+import {killStalledStep, stalledStage} from './kill-stalled-step.ts';
 import {awaitStartSteps, recoverSeqnoSteps, recoverStage, waitStage, waitSteps} from './recover-steps.ts';
 import {idleStage, killWaitingSteps, stopNonPrimarySteps} from './stop-idle-steps.ts';
 
@@ -168,6 +169,20 @@ function planContent(decision: ActionableDecision, bootstrap: BootstrapCase, con
           primary: decision.primary.join(', '),
         }),
       };
+    case 'kill-stalled':
+      return {
+        title: t('restart the stalled MariaDB on {host}', {host: decision.on}),
+        danger: 'disruptive',
+        stages: [stalledStage, ...bootstrapStages],
+        steps: [
+          killStalledStep(decision.on, decision.seqno),
+          ...joinSteps({primary: decision.primary, missing: [decision.on]}, bootstrap, config),
+        ],
+        mayLose: t('No commit, because {primary} are ahead. The sessions on {host} are disconnected.', {
+          host: decision.on,
+          primary: decision.primary.join(', '),
+        }),
+      };
     case 'pc-recovery':
       return {
         title: t('start {hosts} together to recover the Primary component', {hosts: decision.hosts.join(', ')}),
@@ -270,6 +285,8 @@ function decidedBy(decision: ActionableDecision, confirmedOff: readonly HostName
       return {...base, on: decision.on.join(' ')};
     case 'rebuild':
       return {...base, on: decision.on, primary: decision.primary.join(' ')};
+    case 'kill-stalled':
+      return {...base, on: decision.on, seqno: String(decision.seqno)};
     case 'join':
       return {...base, primary: decision.primary.join(' ')};
   }

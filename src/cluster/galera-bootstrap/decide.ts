@@ -10,6 +10,7 @@ import {galeraFinding} from './findings.ts';
 import {decideJoin} from './join.ts';
 import {decideNonPrimary} from './non-primary.ts';
 import {primarySides} from './sides.ts';
+import {decideKillStalled} from './stalled.ts';
 import {decideStarting} from './starting.ts';
 import {decideRebuild} from './voted-out.ts';
 
@@ -18,6 +19,7 @@ export function decideBootstrap(given: BootstrapCase): BootstrapDecision {
     refuseSplitBrain(given) ??
     refuseOtherDatadir(given) ??
     decideRebuild(given) ??
+    decideKillStalled(given) ??
     decideJoin(given) ??
     decideStarting(given) ??
     decideNonPrimary(given) ??

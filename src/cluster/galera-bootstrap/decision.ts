@@ -18,6 +18,14 @@ export type BootstrapDecision =
     } & AcceptedRisks)
   /** B1a: this server was voted out. It is restarted, and an SST replaces its data. */
   | {readonly kind: 'rebuild'; readonly row: 'B1a'; readonly on: HostName; readonly primary: readonly HostName[]}
+  /** B1b: this server has stopped applying changes at `seqno`. It is killed and started again. */
+  | {
+      readonly kind: 'kill-stalled';
+      readonly row: 'B1b';
+      readonly on: HostName;
+      readonly seqno: bigint;
+      readonly primary: readonly HostName[];
+    }
   /** B11: the positions of these nodes must be recovered before a decision is possible. */
   | {readonly kind: 'recover'; readonly row: 'B11'; readonly on: readonly HostName[]}
   /** These servers are running without serving. They are stopped so that all positions can be compared. */

@@ -21,7 +21,8 @@ export function flowControlShare(input: JudgeInput, host: HostName): number | nu
     const before = flowControlSample(earlier, host);
     if (before === null || now.at - before.at < minSampleIntervalMs) continue;
     const paused = now.pausedNs - before.pausedNs;
-    return paused < 0n ? null : Number(paused) / 1e6 / (now.at - before.at);
+    // The times of the readings are not exactly those at which the server took its counter.
+    return paused < 0n ? null : Math.min(1, Number(paused) / 1e6 / (now.at - before.at));
   }
   return null;
 }

@@ -10,6 +10,7 @@ import {nodeFinding} from './findings.ts';
 import {flowControlShare} from './flow-control.ts';
 import {donorFindings} from './judge-donor.ts';
 import {linkFindings} from './judge-links.ts';
+import {stallFindings} from './judge-stall.ts';
 
 /** A rule returns undefined for a healthy status. With `needsConfirmation`, it must also match the previous sample. */
 type Rule = {
@@ -41,6 +42,7 @@ export function nodeFindings(input: JudgeInput, view: GaleraView, speaker: Respo
     ...donorFindings(input, view, speaker),
     ...linkFindings(input, speaker),
     ...flowFindings(input, speaker),
+    ...stallFindings(input, view, speaker),
     ...connectionFindings(speaker),
   ];
 }

@@ -93,6 +93,12 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'stop the non-Primary nodes': 'non-Primary 노드 중지',
   'kill mariadb, which is stuck starting': '시작 중 멈춘 mariadb 강제 종료',
   'wait for Galera to become Primary': 'Galera가 Primary가 될 때까지 대기',
+  '{host} has stalled, and only an operator kills it': '{host}의 변경 적용이 멈췄으며, 강제 종료는 운영자만 할 수 있음',
+  'restart the stalled MariaDB on {host}': '{host}에서 변경 적용이 멈춘 MariaDB 재시작',
+  'stop the stalled server': '변경 적용이 멈춘 서버 중지',
+  'kill mariadb if it applies nothing for {seconds} s': '{seconds}초 동안 변경을 적용하지 않으면 mariadb 강제 종료',
+  'No commit, because {primary} are ahead. The sessions on {host} are disconnected.':
+    '{primary}이(가) 앞서 있으므로 커밋은 손실되지 않습니다. {host}의 세션은 연결이 끊어집니다.',
   'rebuild the database on {host} by SST': '{host}의 데이터베이스를 SST로 재구성',
   'Any change that exists only on {host}. Its data is replaced with that of {primary}.':
     '{host}에만 있는 변경 내용. 이 노드의 데이터는 {primary}의 데이터로 교체됩니다.',

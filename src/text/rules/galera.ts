@@ -115,6 +115,10 @@ export const galeraRules = {
     en: 'Warning if wsrep_desync_count is above 0 in two samples, and either wsrep_desync is ON or no node is joining and no transfer is running.',
     ko: '경고: wsrep_desync_count가 두 번의 측정에서 0보다 크고, wsrep_desync가 ON이거나 합류 중인 노드도 상태 전송도 없는 경우.',
   },
+  GaleraStalled: {
+    en: 'Critical if wsrep_flow_control_requested is true and wsrep_last_committed is unchanged in two samples at least 2 s apart, while another node is ahead.',
+    ko: '심각: 2초 이상 간격의 두 측정에서 wsrep_flow_control_requested가 true이고 wsrep_last_committed가 같으며, 다른 노드가 앞서 있는 경우.',
+  },
   GaleraFlowControl: {
     en: 'Warning if flow control paused the node for more than 5 % of the time between two samples. Critical above 25 %, unless the node is a donor.',
     ko: '경고: 두 측정 사이에 흐름 제어로 중지된 시간이 5%를 넘는 경우. 심각: 도너가 아닌데 25%를 넘는 경우.',

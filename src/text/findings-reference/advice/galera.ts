@@ -84,6 +84,10 @@ export const galeraAdvice = {
     en: 'Find the slow node (the one with the longest `wsrep_local_recv_queue`) and check its disk and load.',
     ko: '`wsrep_local_recv_queue`가 가장 긴 노드를 찾아 디스크와 부하를 확인하십시오.',
   },
+  GaleraStalled: {
+    en: 'Run `SHOW PROCESSLIST` on that host. Wait for a large change, or kill the session that holds a lock. If neither applies, run `hpcha-tui bootstrap-galera`, which restarts that server.',
+    ko: '해당 호스트에서 `SHOW PROCESSLIST`를 실행하십시오. 큰 변경을 적용 중이면 기다리고, 잠금을 잡은 세션이 있으면 종료하십시오. 둘 다 아니면 `hpcha-tui bootstrap-galera`로 그 서버를 재시작하십시오.',
+  },
   GaleraConnections: {
     en: 'Find the client that holds the connections with `SHOW PROCESSLIST`, or raise `max_connections`.',
     ko: '`SHOW PROCESSLIST`로 연결을 점유한 클라이언트를 찾거나 `max_connections`를 늘리십시오.',

@@ -1,0 +1,31 @@
+// The step that kills a server which has stopped applying changes (docs/database-recovery.md#restart-a-stalled-server).
+
+import type {Stage, Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {shellProgram} from '../command-operations.ts';
+import {check, step} from '../step.ts';
+import {mariadbUnit} from './server.ts';
+
+export const stalledStage: Stage = {id: 'galera-stalled', title: t('stop the stalled server'), mode: 'parallel'};
+
+const watchSeconds = 15;
+const reportFile = '/var/lib/hpcha/galera/stalled.txt';
+
+export function killStalledStep(on: HostName, seqno: bigint): Step {
+  return step({
+    stage: stalledStage.id,
+    on,
+    title: t('kill mariadb if it applies nothing for {seconds} s', {seconds: watchSeconds}),
+    operation: {
+      kind: 'exec',
+      argv: shellProgram('mariadb/kill-stalled', String(seqno), String(watchSeconds), reportFile),
+      unless: {
+        argv: ['systemctl', 'show', '--value', '-p', 'ActiveState', mariadbUnit],
+        expect: {kind: 'stdout-matches', pattern: '^(inactive|failed)$'},
+      },
+    },
+    after: [check('galera-at-rest')],
+    timeoutMs: 120_000,
+  });
+}
