@@ -9,7 +9,6 @@ import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
 import {stallConfirmationMs} from '../probes/mariadb/judge-stall.ts';
 import {probesForService} from '../probes/services.ts';
-import {pauseUnlessAborted} from '../transport/deadlines.ts';
 import {type CollectDeps, collect} from './collect.ts';
 import {judge as judgeCluster} from './judge.ts';
 import {mergeReadings} from './merge-readings.ts';
@@ -68,7 +67,8 @@ export async function readTwice(
   if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondRead(finding.code))) {
     return {judgement: judged, snapshot: first};
   }
-  if (judged.findings.some(({code}) => code === 'GaleraStalled')) await pauseUnlessAborted(stallConfirmationMs, signal);
+  if (judged.findings.some(({code}) => code === 'GaleraStalled'))
+    await new Promise((resolve) => setTimeout(resolve, stallConfirmationMs));
   if (again.length === 0 || signal.aborted) return {judgement: judged, snapshot: first};
   const limit = isAnyUnreachable(judged) ? timeoutAfterLossMs(elapsedMs()) : secondReadMs;
   const timeoutMs = Math.min(limit, deps.timeoutMs ?? limit);
