@@ -72,6 +72,7 @@ function hostTask<P extends PerHostProbe>(
     key: `${id}@${host}`,
     intervalMs: definition.intervalMs,
     watchedMs: definition.watchedMs,
+    isPing: id === 'reach',
     async read(snapshot, outer) {
       const reach = readingOf(snapshot, 'reach', host);
       // A controller that does not respond to the ping gets no other probes until it does.

@@ -15,6 +15,8 @@ export type PollTask = {
   readonly intervalMs: number;
   /** The longer interval that applies while an event stream reports changes (`isWatched`) and polling is a fallback. */
   readonly watchedMs?: number | undefined;
+  /** A ping costs the host almost nothing and shows when it is back, so it does not rest after a slow run. */
+  readonly isPing?: boolean;
   /**
    * Runs the probe once, within its timeout. `fold` puts the reading into a snapshot. A failure is a `lost` reading
    * with `answered` false, not a rejection.
@@ -132,7 +134,7 @@ export function startPoller(options: PollerOptions): Poller {
   };
 
   const scheduleNext = (task: PollTask, state: TaskState, isFirstFailure: boolean): void => {
-    const isUrgent = isFirstFailure || state.again === 'refresh';
+    const isUrgent = isFirstFailure || state.again === 'refresh' || task.isPing === true;
     const restMs = isUrgent ? 0 : restAfterProbeMs(performance.now() - state.askedAt);
     const delay = state.again ? 0 : isFirstFailure ? Math.min(confirmMs, task.intervalMs) : nextDelay(task, state);
     state.again = null;

@@ -276,6 +276,14 @@ describe('a controller that responds slowly', () => {
     expect(asked).toHaveLength(2);
   });
 
+  it('is pinged at the normal interval, because its other probes wait for the ping', async () => {
+    const {task, asked} = fakeTask(() => ({answered: false, tookMs: 3000}), 2000, 'reach@server1');
+    const {poller} = poll([{...task, isPing: true}]);
+    await vi.advanceTimersByTimeAsync(9000);
+    poller.stop();
+    expect(asked.map((at) => at - asked[0])).toEqual([0, 3400, 8400]);
+  });
+
   it('is probed immediately when the operator refreshes', async () => {
     const {task, asked} = fakeTask(() => ({answered: true, tookMs: 3000}), 1000);
     const {poller} = poll([task]);

@@ -129,6 +129,7 @@ function peerTask(peer: PeerClient, {config, now, notifier}: LiveClusterDeps, on
   return {
     key: `peer@${hostname}`,
     intervalMs: peerMs,
+    isPing: true,
     async read(_snapshot, signal) {
       try {
         const response = await peer.ask(signal);
