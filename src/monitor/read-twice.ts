@@ -67,9 +67,9 @@ export async function readTwice(
   if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondRead(finding.code))) {
     return {judgement: judged, snapshot: first};
   }
+  if (again.length === 0 || signal.aborted) return {judgement: judged, snapshot: first};
   if (judged.findings.some(({code}) => code === 'GaleraStalled'))
     await new Promise((resolve) => setTimeout(resolve, stallConfirmationMs));
-  if (again.length === 0 || signal.aborted) return {judgement: judged, snapshot: first};
   const limit = isAnyUnreachable(judged) ? timeoutAfterLossMs(elapsedMs()) : secondReadMs;
   const timeoutMs = Math.min(limit, deps.timeoutMs ?? limit);
   const second = mergeReadings(

@@ -178,7 +178,7 @@ function planContent(decision: ActionableDecision, bootstrap: BootstrapCase, con
           killStalledStep(decision.on, decision.seqno),
           ...joinSteps({primary: decision.primary, missing: [decision.on]}, bootstrap, config),
         ],
-        mayLose: t('No commit, because {primary} are ahead. The sessions on {host} are disconnected.', {
+        mayLose: t('No committed data, because {primary} have all of it. The sessions on {host} are disconnected.', {
           host: decision.on,
           primary: decision.primary.join(', '),
         }),

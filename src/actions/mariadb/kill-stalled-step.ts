@@ -5,7 +5,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {shellProgram} from '../command-operations.ts';
 import {check, step} from '../step.ts';
-import {mariadbUnit} from './server.ts';
+import {isStoppedAlready} from './server.ts';
 
 export const stalledStage: Stage = {id: 'galera-stalled', title: t('stop the stalled server'), mode: 'parallel'};
 
@@ -20,10 +20,7 @@ export function killStalledStep(on: HostName, seqno: bigint): Step {
     operation: {
       kind: 'exec',
       argv: shellProgram('mariadb/kill-stalled', String(seqno), String(watchSeconds), reportFile),
-      unless: {
-        argv: ['systemctl', 'show', '--value', '-p', 'ActiveState', mariadbUnit],
-        expect: {kind: 'stdout-matches', pattern: '^(inactive|failed)$'},
-      },
+      unless: isStoppedAlready,
     },
     after: [check('galera-at-rest')],
     timeoutMs: 120_000,

@@ -23,3 +23,9 @@ export const isPrimaryAlready: ExecOperation['unless'] = {
   argv: ['mariadb', '-N', '-B', '-e', "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_status'"],
   expect: {kind: 'stdout-matches', pattern: '^wsrep_cluster_status\\s+Primary$'},
 };
+
+/** The `unless` of every operation that kills the server. */
+export const isStoppedAlready: ExecOperation['unless'] = {
+  argv: ['systemctl', 'show', '--value', '-p', 'ActiveState', mariadbUnit],
+  expect: {kind: 'stdout-matches', pattern: '^(inactive|failed)$'},
+};

@@ -6,7 +6,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, step} from '../step.ts';
 import {recordViewTriedStep} from './component-steps.ts';
-import {mariadbUnit} from './server.ts';
+import {isStoppedAlready, mariadbUnit} from './server.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
 export const idleStage: Stage = {id: 'galera-idle', title: t('stop the non-Primary nodes'), mode: 'parallel'};
@@ -42,10 +42,7 @@ export function killWaitingSteps(hosts: readonly HostName[], viewTried?: string)
       operation: {
         kind: 'exec',
         argv: ['sh', '-c', killScript, 'hpcha-galera-end'],
-        unless: {
-          argv: ['systemctl', 'show', '--value', '-p', 'ActiveState', mariadbUnit],
-          expect: {kind: 'stdout-matches', pattern: '^(inactive|failed)$'},
-        },
+        unless: isStoppedAlready,
       },
       after: [check('galera-at-rest')],
     }),

@@ -97,7 +97,7 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'restart the stalled MariaDB on {host}': '{host}에서 변경 적용이 멈춘 MariaDB 재시작',
   'stop the stalled server': '변경 적용이 멈춘 서버 중지',
   'kill mariadb if it applies nothing for {seconds} s': '{seconds}초 동안 변경을 적용하지 않으면 mariadb 강제 종료',
-  'No commit, because {primary} are ahead. The sessions on {host} are disconnected.':
+  'No committed data, because {primary} have all of it. The sessions on {host} are disconnected.':
     '{primary}이(가) 앞서 있으므로 커밋은 손실되지 않습니다. {host}의 세션은 연결이 끊어집니다.',
   'rebuild the database on {host} by SST': '{host}의 데이터베이스를 SST로 재구성',
   'Any change that exists only on {host}. Its data is replaced with that of {primary}.':
