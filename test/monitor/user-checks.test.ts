@@ -106,6 +106,12 @@ it('an activity is critical if it fails everywhere or a finding rules it out, an
   expect(userActivityLevels(observed([]), [])).toBeUndefined();
 });
 
+it('a stall of Galera rules out the databases once it is confirmed, although their check passes', () => {
+  const during = (level) =>
+    userActivityLevels(observed([passed('database')]), [other('GaleraStalled', 'mariadb', level)]);
+  expect([during('info'), during('critical')]).toEqual([{database: 'ok'}, {database: 'critical'}]);
+});
+
 describe('the result files', () => {
   it('of format 1 give back any error text', () => {
     fc.assert(

@@ -14,21 +14,25 @@ import {checkMeanings} from './checks.ts';
 import {isRefusedByPolicy} from './findings.ts';
 import {hasFailed, isRecent, resultsOf} from './results.ts';
 
-/** A result can be a minute old, so these findings override it. Slurm also accepts a job that must wait for years. */
+/**
+ * A result can be a minute old, so these findings override it. Slurm also accepts a job that must wait for years, and
+ * the database check replicates nothing.
+ */
 const blockers: Readonly<Record<UserActivity, readonly FindingCode[]>> = {
   login: ['VipAbsent'],
   submit: ['SlurmNoController', 'SlurmLeaseNoQuorum', 'SlurmJobTableFull'],
   run: ['SlurmNoController', 'SlurmLeaseNoQuorum', 'SlurmAllNodesReserved'],
   store: ['GlusterQuorumLost', 'GlusterVolumeStopped'],
-  database: ['GaleraAllDown', 'RedisNoMaster'],
+  database: ['GaleraAllDown', 'GaleraStalled', 'RedisNoMaster'],
 };
 
 /** Returns undefined if no controller has a result, as on a cluster that other tools have built. */
 export function userActivityLevels(observed: Observed, findings: readonly Finding[]): UserActivityLevels | undefined {
   const checked = userCheckNames.filter((name) => resultsOf(observed, name).length > 0);
   if (checked.length === 0) return undefined;
+  const problems = findings.filter(({level}) => level !== 'info');
   const levels = userActivities.flatMap((activity): readonly (readonly [UserActivity, Level])[] => {
-    if (findings.some(({code}) => blockers[activity].includes(code))) return [[activity, 'critical']];
+    if (problems.some(({code}) => blockers[activity].includes(code))) return [[activity, 'critical']];
     const names = checked.filter((name) => checkMeanings[name].activities.includes(activity));
     return names.length === 0 ? [] : [[activity, worstLevel(names.map((name) => checkLevel(observed, name)))]];
   });
