@@ -156,6 +156,13 @@ describe('B1a: a server was voted out', () => {
     ]);
   });
 
+  it('rebuilds two such servers from the one that remains', () => {
+    const plan = planOf(ask([votedOut, up, votedOut]));
+    expect(plan).toMatchObject({danger: 'destructive', decidedBy: {on: 'server1 server3', primary: 'server2'}});
+    expect(String(plan.mayLose)).toContain('exists only on server1, server3');
+    expect(plan.steps.filter(({on, operation}) => operation.kind === 'unit' && on === 'server2')).toEqual([]);
+  });
+
   it('is refused while another server is stopped or unreachable', () => {
     for (const other of [at(7n), unseen])
       expect(codesOf(ask([up, other, votedOut]))).toContain('GaleraBootstrapBusy@server3');

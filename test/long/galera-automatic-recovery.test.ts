@@ -132,16 +132,24 @@ describe('the automatic recovery of Galera', () => {
     await own.calm();
   });
 
-  it('leaves a server that was voted out to the command that status names', async () => {
-    await own.on('server3', 'mariadb -e "SET wsrep_on = OFF; DROP TABLE shop.sold"');
-    await write('server1');
-    await expect
-      .poll(async () => (await cli(['status', '--config', own.config])).stdout, patience)
-      .toMatch(/Inconsistent.*\n.*do: hpcha-tui bootstrap-galera\n/);
-    await own.run('bootstrap-galera');
-    await expectSynced('bootstrap-galera after an inconsistency');
-    await own.calm();
-  });
+  it.each([[['server3']], [['server3', 'server2']]])(
+    'leaves voted-out %j to the command that status names',
+    async (hosts) => {
+      for (const host of hosts) {
+        await own.on(host, 'mariadb -e "SET wsrep_on = OFF; DROP TABLE shop.sold"');
+        await write('server1');
+        await expect
+          .poll(() => outputOf(host, `mariadb -e "SHOW STATUS LIKE 'wsrep_cluster_status'"`), patience)
+          .toContain('Disconnected');
+      }
+      await expect
+        .poll(async () => (await cli(['status', '--config', own.config])).stdout, patience)
+        .toMatch(/Inconsistent.*\n.*do: hpcha-tui bootstrap-galera\n/);
+      await own.run('bootstrap-galera');
+      await expectSynced('bootstrap-galera after an inconsistency');
+      await own.calm();
+    },
+  );
 
   it('leaves a server that applies no changes to the command that status names', async () => {
     // Galera cannot abort a session that is outside replication, so the applier waits for its lock.

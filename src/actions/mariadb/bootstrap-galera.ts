@@ -156,16 +156,16 @@ function planContent(decision: ActionableDecision, bootstrap: BootstrapCase, con
       };
     case 'rebuild':
       return {
-        title: t('rebuild the database on {host} by SST', {host: decision.on}),
+        title: t('rebuild the database on {host} by SST', {host: decision.on.join(', ')}),
         danger: 'destructive',
         stages: [idleStage, ...bootstrapStages],
         // Galera has cleared the server's state UUID, so its next start requests an SST.
         steps: [
-          ...stopNonPrimarySteps([decision.on]),
-          ...joinSteps({primary: decision.primary, missing: [decision.on]}, bootstrap, config),
+          ...stopNonPrimarySteps(decision.on),
+          ...joinSteps({primary: decision.primary, missing: decision.on}, bootstrap, config),
         ],
-        mayLose: t('Any change that exists only on {host}. Its data is replaced with that of {primary}.', {
-          host: decision.on,
+        mayLose: t('Any change that exists only on {host}. The data there is replaced with that of {primary}.', {
+          host: decision.on.join(', '),
           primary: decision.primary.join(', '),
         }),
       };
@@ -284,7 +284,7 @@ function decidedBy(decision: ActionableDecision, confirmedOff: readonly HostName
     case 'stop':
       return {...base, on: decision.on.join(' ')};
     case 'rebuild':
-      return {...base, on: decision.on, primary: decision.primary.join(' ')};
+      return {...base, on: decision.on.join(' '), primary: decision.primary.join(' ')};
     case 'kill-stalled':
       return {...base, on: decision.on, seqno: String(decision.seqno)};
     case 'join':

@@ -63,7 +63,9 @@ function decisionBlockers(decision: BootstrapDecision, given: BootstrapCase): re
     }
     case 'rebuild':
       // The SST would destroy the evidence of the cause, and a cause such as a full disk would make it repeat.
-      return [recoveryDeferred(t('{host} was voted out, and only an operator replaces its data', {host: decision.on}))];
+      return decision.on.map((host) =>
+        recoveryDeferred(t('{host} was voted out, and only an operator replaces its data', {host})),
+      );
     case 'kill-stalled':
       // The server may be working on one large change, or waiting for a lock that an operator holds on purpose.
       return [recoveryDeferred(t('{host} has stalled, and only an operator kills it', {host: decision.on}))];

@@ -17,7 +17,12 @@ export type BootstrapDecision =
       readonly missing: readonly HostName[];
     } & AcceptedRisks)
   /** B1a: this server was voted out. It is restarted, and an SST replaces its data. */
-  | {readonly kind: 'rebuild'; readonly row: 'B1a'; readonly on: HostName; readonly primary: readonly HostName[]}
+  | {
+      readonly kind: 'rebuild';
+      readonly row: 'B1a';
+      readonly on: readonly HostName[];
+      readonly primary: readonly HostName[];
+    }
   /** B1b: this server has stopped applying changes at `seqno`. It is killed and started again. */
   | {
       readonly kind: 'kill-stalled';

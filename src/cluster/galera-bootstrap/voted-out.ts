@@ -15,19 +15,21 @@ export function isInconsistent(status: Status): boolean {
 }
 
 /**
- * Returns undefined if the server may have the best data. An SST is safe only if every other server is Synced in one
- * Primary component, and this server has no other state UUID and no higher seqno.
+ * Returns undefined if a voted-out server may have the best data. An SST is safe only if every server that was not
+ * voted out is Synced in one Primary component, and no voted-out server has another state UUID or a higher seqno.
  */
 export function decideRebuild({hosts, seen}: BootstrapCase): Extract<BootstrapDecision, {kind: 'rebuild'}> | undefined {
   const synced = seen.filter(({facts}) => isSynced(facts));
   const [donor] = synced;
-  const outside = seen.find((node) => !synced.includes(node));
-  if (donor === undefined || outside === undefined || synced.length !== hosts.length - 1) return undefined;
-  const {status} = outside.facts;
-  if (status === null || !isInconsistent(status) || primarySides(synced).length !== 1) return undefined;
-  if (hasOtherStateUuid(status, reportedStateUuid(donor.facts)) || mayBeAhead(status, highestSeqno(synced)))
-    return undefined;
-  return {kind: 'rebuild', row: 'B1a', on: outside.host, primary: synced.map(({host}) => host)};
+  if (donor === undefined || primarySides(synced).length !== 1) return undefined;
+  const isReplaceable = (status: Status): boolean =>
+    isInconsistent(status) &&
+    !hasOtherStateUuid(status, reportedStateUuid(donor.facts)) &&
+    !mayBeAhead(status, highestSeqno(synced));
+  const outside = seen.filter((node) => !synced.includes(node));
+  const replaceable = outside.filter(({facts: {status}}) => status !== null && isReplaceable(status));
+  if (replaceable.length === 0 || synced.length + replaceable.length !== hosts.length) return undefined;
+  return {kind: 'rebuild', row: 'B1a', on: replaceable.map(({host}) => host), primary: synced.map(({host}) => host)};
 }
 
 /** Galera clears the state UUID of an inconsistent node. Any UUID that remains must be the cluster's. */

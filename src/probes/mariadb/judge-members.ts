@@ -57,7 +57,7 @@ function judgeMember(input: JudgeInput, view: GaleraView, main: PrimaryView, mem
 }
 
 function canRebuild({snapshot, config}: JudgeInput, host: HostName): boolean {
-  return decideRebuild(bootstrapCase(snapshot, config, []))?.on === host;
+  return decideRebuild(bootstrapCase(snapshot, config, []))?.on.includes(host) === true;
 }
 
 /** Describes why the node is outside the Primary component: partitioned, or voted out. */

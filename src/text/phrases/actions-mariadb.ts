@@ -100,8 +100,8 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'No committed data, because {primary} have all of it. The sessions on {host} are disconnected.':
     '{primary}이(가) 앞서 있으므로 커밋은 손실되지 않습니다. {host}의 세션은 연결이 끊어집니다.',
   'rebuild the database on {host} by SST': '{host}의 데이터베이스를 SST로 재구성',
-  'Any change that exists only on {host}. Its data is replaced with that of {primary}.':
-    '{host}에만 있는 변경 내용. 이 노드의 데이터는 {primary}의 데이터로 교체됩니다.',
+  'Any change that exists only on {host}. The data there is replaced with that of {primary}.':
+    '{host}에만 있는 변경 내용. 해당 노드의 데이터는 {primary}의 데이터로 교체됩니다.',
   'join {hosts} to the running cluster': '실행 중인 클러스터에 {hosts} 합류',
   'start {hosts} together to recover the Primary component': '{hosts}을(를) 동시에 시작해 Primary 컴포넌트 복구',
   'make the component of {hosts} Primary again': '{hosts}의 컴포넌트를 Primary로 복구',

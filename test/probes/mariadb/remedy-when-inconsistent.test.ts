@@ -71,7 +71,14 @@ describe('a server that was voted out', () => {
   it('is offered nothing while another server is not Synced in that component', () => {
     const donor = {wsrep_local_state: '2', wsrep_local_state_comment: 'Donor/Desynced'};
     expect(minority(beside(votedOut, {}, donor))).toEqual([['server3', undefined]]);
+  });
+
+  it('is offered it together with a second such server, unless one of them may be ahead', () => {
     expect(minority(beside(votedOut, {}, null))).toEqual([
+      ['server2', 'bootstrap-galera'],
+      ['server3', 'bootstrap-galera'],
+    ]);
+    expect(minority(beside({...votedOut, wsrep_last_committed: '101'}, {}, null))).toEqual([
       ['server2', undefined],
       ['server3', undefined],
     ]);

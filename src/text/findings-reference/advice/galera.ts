@@ -57,8 +57,8 @@ export const galeraAdvice = {
     ko: '해당 호스트에서 `journalctl -u mariadb`를 확인하십시오. 상태가 지속되면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
   },
   GaleraInconsistent: {
-    en: 'Find the cause in `journalctl -u mariadb`, for example a full disk. When the other nodes are Synced, run `hpcha-tui bootstrap-galera`.',
-    ko: '`journalctl -u mariadb`에서 디스크 부족 등의 원인을 찾으십시오. 다른 노드가 Synced이면 `hpcha-tui bootstrap-galera`를 실행하십시오.',
+    en: 'Find the cause in `journalctl -u mariadb`, for example a full disk. When all nodes that are not Inconsistent are Synced, run `hpcha-tui bootstrap-galera`.',
+    ko: '`journalctl -u mariadb`에서 디스크 부족 등의 원인을 찾으십시오. Inconsistent가 아닌 노드가 모두 Synced이면 `hpcha-tui bootstrap-galera`를 실행하십시오.',
   },
   GaleraNotReady: {
     en: 'Clients get "WSREP has not yet prepared node for application use". Check the network to the other controllers on port 4567, and read `journalctl -u mariadb`.',
