@@ -4,7 +4,7 @@
 # Prints one line per operation: KIND KEY START END EXIT-CODE OUTPUT.
 prefix=$1 directory=$2 job_log=$3 user=$4 own_slurmctld=$5; shift 5
 
-as_user() { setpriv --reuid "$user" --regid "$user" --clear-groups "$@"; }
+as_user() { USER=$user setpriv --reuid "$user" --regid "$user" --clear-groups "$@"; }
 
 # The time limit frees the CPU of a job whose end Slurm had not saved before a failover.
 submit() {
