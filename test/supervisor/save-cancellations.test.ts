@@ -7,7 +7,8 @@ const line = (name, count) => `\t${name.padEnd(40)}( 5032) count:${count}      a
 
 function saverOf(...outputs) {
   const requestSave = vi.fn(async () => undefined);
-  return {requestSave, poll: createCancellationSaver({statistics: async () => outputs.shift(), requestSave})};
+  const save = createCancellationSaver({requestSave});
+  return {requestSave, poll: () => save(outputs.shift())};
 }
 
 it.each(['REQUEST_KILL_JOB', 'REQUEST_KILL_JOBS', 'REQUEST_CANCEL_JOB_STEP'])('saves once after %s', async (name) => {

@@ -5,6 +5,7 @@ import {stat} from 'node:fs/promises';
 import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
 import {createChangeLogger, errorText, log, pause} from '../runtime.ts';
+import {createAccountingGuard} from './accounting-connection.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import {undrainAfterDuplicateLaunch} from './duplicate-launch.ts';
 import type {NetworkGate} from './network-gate.ts';
@@ -44,6 +45,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   let isRestartDue = false;
   let isStopping = false;
   let confChangedAt = 0;
+  let statistics = '';
 
   async function repeat(duty: string, everyMs: number, work: () => Promise<void>): Promise<void> {
     const logFailure = createChangeLogger();
@@ -74,8 +76,16 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   });
   const saveCancellations = createCancellationSaver(daemon);
   void repeat('save the cancelled jobs', 2000, async () => {
-    if (!isStopping) await saveCancellations();
+    if (isStopping) return;
+    statistics = await daemon.statistics();
+    await saveCancellations(statistics);
   });
+  // This does not wait for sdiag, which hangs if slurmctld holds its locks while it waits for slurmdbd.
+  const guardAccounting = createAccountingGuard(
+    gate,
+    settings.voters.map(({address}) => address),
+  );
+  void repeat('check the connection to slurmdbd', 5000, () => guardAccounting(statistics));
   void repeat('undrain the nodes that refused a duplicate job', 10_000, async () => {
     if (!isStopping) await undrainAfterDuplicateLaunch(daemon);
   });

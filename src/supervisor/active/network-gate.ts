@@ -18,6 +18,10 @@ const supervisorMark = '0x68706368';
 /** Compute nodes compare 15 bits. Beyond that all terms are equal, which fences nothing and blocks nothing. */
 const maxToken = 0x7fff;
 
+function accountingRefusal(uid: number): string {
+  return `tcp dport 6819 meta skuid ${uid} tcp flags syn reject with tcp reset`;
+}
+
 /**
  * The supervisor's own queries run as root with Slurm's group. They pass a closed gate, so that it can inspect what was
  * loaded.
@@ -28,6 +32,7 @@ function gateRules(term: number, {uid, gid}: SlurmAccount): string {
 delete table ${table}
 table ${table} {
   set open { type inet_proto; flags timeout; }
+  set refused_accounting { type ipv4_addr; flags timeout; }
   chain input {
     type filter hook input priority -10; policy accept;
     tcp dport 6817 ct mark != ${supervisorMark} meta l4proto != @open reject with tcp reset
@@ -37,6 +42,7 @@ table ${table} {
   chain output {
     type filter hook output priority -10; policy accept;
     jump starting
+    ip daddr @refused_accounting ${accountingRefusal(uid)}
     oifname "lo" tcp dport 6817 meta skuid 0 meta skgid ${gid} ct mark set ${supervisorMark}
     tcp sport 6817 tcp flags & rst == 0 ct mark != ${supervisorMark} meta l4proto != @open drop
     tcp dport 6818 meta skuid ${uid} meta l4proto != @open drop
@@ -55,6 +61,8 @@ export type NetworkGate = {
    * nodes.
    */
   announceTerm(): Promise<void>;
+  /** Makes new connections to the slurmdbd at that address fail immediately. */
+  refuseAccounting(address: string, ms: number): Promise<void>;
 };
 
 /**
@@ -64,7 +72,7 @@ export type NetworkGate = {
  */
 export async function installGate(term: number, account: SlurmAccount, hidesAccounting: boolean): Promise<NetworkGate> {
   const rules = gateRules(term, account);
-  const refusal = `add rule ${table} starting tcp dport 6819 meta skuid ${account.uid} tcp flags syn reject with tcp reset\n`;
+  const refusal = `add rule ${table} starting ${accountingRefusal(account.uid)}\n`;
   await nft(hidesAccounting ? rules + refusal : rules);
   return {
     async openFor(ms) {
@@ -81,6 +89,7 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
       const addresses = (await readFile(leasePaths.nodeAddresses, 'utf8')).split('\n').filter(Boolean);
       await mapConcurrently(addresses, 256, knock);
     },
+    refuseAccounting: (address, ms) => nft(`add element ${table} refused_accounting { ${address} timeout ${ms}ms }`),
   };
 }
 

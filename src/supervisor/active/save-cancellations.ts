@@ -3,11 +3,11 @@
 
 import type {Slurmctld} from './slurmctld.ts';
 
-/** Returns a function that requests a save if slurmctld has handled a cancellation since its last call. */
-export function createCancellationSaver(daemon: Pick<Slurmctld, 'statistics' | 'requestSave'>): () => Promise<void> {
+/** Returns a function that requests a save if the output of sdiag shows a cancellation since its last call. */
+export function createCancellationSaver(daemon: Pick<Slurmctld, 'requestSave'>): (statistics: string) => Promise<void> {
   let savedCounts = '';
-  return async () => {
-    const counts = cancellationCounts(await daemon.statistics());
+  return async (statistics) => {
+    const counts = cancellationCounts(statistics);
     if (counts === savedCounts) return;
     await daemon.requestSave();
     savedCounts = counts;
