@@ -21,6 +21,7 @@ import {hostsFileSteps} from './deploy-hosts-file.ts';
 import {limitSteps} from './deploy-limits.ts';
 import {siteSteps, userFindings} from './deploy-site.ts';
 import {siteFirewallSteps} from './deploy-site-firewall.ts';
+import {tcpTimeoutSteps} from './deploy-tcp-timeout.ts';
 import {timeSteps} from './deploy-time.ts';
 import {timezoneSteps} from './deploy-timezone.ts';
 import {minimumFindings} from './minimum-requirements.ts';
@@ -77,6 +78,7 @@ function hostSteps(host: HostName, snapshot: Snapshot, config: ClusterConfig): r
     ...firewallSteps(stage.id, host, config, {cloudInit}),
     ...automaticUpdateSteps(stage.id, host),
     ...limitSteps(stage.id, host, container),
+    ...(controller ? tcpTimeoutSteps(stage.id, host) : []),
     ...(controller ? logSteps(stage.id, host) : []),
   ];
 }

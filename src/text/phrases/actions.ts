@@ -197,6 +197,7 @@ export const actionsPhrases = definePhrases(() => ({
   'raise the resource limits of login sessions': '로그인 세션의 자원 한도 상향',
   'reserve the port range of the Gluster bricks': 'Gluster 브릭의 포트 범위 예약',
   'write the sysctl settings': 'sysctl 설정 파일 생성',
+  'shorten the TCP timeout for unreachable hosts': '접속할 수 없는 호스트에 대한 TCP 제한 시간 단축',
   'apply the sysctl settings': 'sysctl 설정 적용',
   'write the nftables rules': 'nftables 규칙 파일 생성',
   'write the firewall unit': '방화벽 유닛 파일 생성',

@@ -1,0 +1,23 @@
+// Steps that make a controller close its connections to a host that has stopped acknowledging data.
+//
+// TCP keepalive works only on an idle connection. With data in flight, Linux retries for about 15 minutes. glusterd
+// counts the host as connected for that long, and every `gluster volume` command waits for it.
+
+import type {Step} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import {writeStep} from '../file-steps.ts';
+import {applySysctlStep} from './apply-sysctl.ts';
+
+/** This takes about 100 s, the shortest time that RFC 1122 recommends. */
+const retransmissions = 8;
+
+/** The setting belongs to the network namespace, so it applies in a container too. */
+export function tcpTimeoutSteps(stage: string, on: HostName): readonly Step[] {
+  const path = '/etc/sysctl.d/90-hpcha-tcp.conf';
+  const text = `# Written by hpcha-tui.\nnet.ipv4.tcp_retries2 = ${retransmissions}\n`;
+  return [
+    writeStep(stage, on, path, [text]),
+    applySysctlStep(stage, on, t('shorten the TCP timeout for unreachable hosts'), {path, text}),
+  ];
+}
