@@ -10,7 +10,6 @@ import type {ClusterConfig} from '../config/schema.ts';
 import {readSiteFiles} from '../config/site-files.ts';
 import type {ActionInput, ActionRequest} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
-import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {type CollectDeps, collect} from '../monitor/collect.ts';
 import {pastOperations} from '../runner/audit/past-operations.ts';
@@ -18,33 +17,8 @@ import {pauseUnlessAborted} from '../transport/deadlines.ts';
 import type {Transport} from '../transport/host.ts';
 import {listResticSnapshots} from './list-restic-snapshots.ts';
 import {loadReferencedRun} from './named-run.ts';
+import {shouldProbeAgain} from './probe-again.ts';
 import {countJobs, readPower} from './read-power.ts';
-
-/**
- * How long to keep probing before a refusal that rests on failed probes is accepted. A host that is up will respond
- * eventually, as will its services. A host whose state is unknown gets the time of a slow login.
- */
-const retryTimeMs = {up: 30_000, unknown: 10_000, down: 0} as const;
-
-/**
- * The retry time in milliseconds, counted from the first probe. With 0, there is still one retry.
- *
- * A controller that timed out but responds to its peers' pings is busy, not down. If no controller was reached, there
- * are no pings to go by, and a congested network looks the same as an outage.
- */
-export function probeRetryTimeMs(snapshot: Snapshot): number {
-  const reach = Object.entries(snapshot.hosts.reach);
-  const peerPings = (host: HostName): readonly boolean[] =>
-    reach.flatMap(([, reading]) => (reading.kind === 'seen' ? (reading.value.hears?.[host] ?? []) : []));
-  const each = reach.map(([host, reading]): keyof typeof retryTimeMs => {
-    if (reading.kind !== 'lost') return 'up';
-    if (reading.error.code !== 'timeout') return 'down';
-    const pings = peerPings(host);
-    if (pings.includes(true)) return 'up';
-    return pings.includes(false) ? 'down' : 'unknown';
-  });
-  return Math.min(retryTimeMs.up, ...each.map((state) => retryTimeMs[state]));
-}
 
 export type {ActionRequest} from '../core/action-form.ts';
 
@@ -77,10 +51,7 @@ export async function probeAndPlan(
   return (await probeAndPlanWithSnapshot(request, deps, signal)).answer;
 }
 
-/**
- * Also returns the snapshot. If the action refuses while some probes have failed, the cluster is probed again, because
- * one slow probe on a busy host should not block an operation.
- */
+/** Also returns the snapshot. */
 export async function probeAndPlanWithSnapshot(
   request: ActionRequest,
   deps: PlanActionDeps,
@@ -100,8 +71,8 @@ export async function probeAndPlanWithSnapshot(
     };
     const past = await pastOperationsRead;
     const answer = runPlanner(request, snapshot, config, {past, ...run});
-    if (answer.kind !== 'refusal' || !hasFailedReadings(snapshot) || signal.aborted) return {answer, snapshot};
-    if (reads > 1 && performance.now() - startedAt > probeRetryTimeMs(snapshot)) return {answer, snapshot};
+    const attempt = {isRefusal: answer.kind === 'refusal', reads, elapsedMs: performance.now() - startedAt};
+    if (signal.aborted || !shouldProbeAgain(snapshot, config, attempt)) return {answer, snapshot};
     await pauseUnlessAborted(retryPauseMs, signal);
   }
 }
@@ -142,11 +113,6 @@ export function withSelectedNodes(config: ClusterConfig, {action, input}: Action
     ...config,
     nodes: {...config.nodes, compute_nodes: config.nodes.compute_nodes.filter(({hostname}) => wanted.has(hostname))},
   };
-}
-
-function hasFailedReadings(snapshot: Snapshot): boolean {
-  const perHost = Object.values(snapshot.hosts).flatMap((column) => Object.values(column));
-  return [...perHost, ...Object.values(snapshot.shared)].some((reading) => reading.kind === 'lost');
 }
 
 function runPlanner(

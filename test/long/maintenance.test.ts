@@ -105,3 +105,12 @@ describe('maintenance of the controller with all active roles', () => {
     expect(masked.stdout).toBe('');
   });
 });
+
+it('maintenance off succeeds although the first login to another controller is slow', async () => {
+  await untilCalm(lab.config, 120_000);
+  const delayOnce = `flock /run/slow-login sh -c '[ ! -e /etc/ssh/sshrc ] || sleep 4; rm -f /etc/ssh/sshrc'\n`;
+  expect((await lab.ssh('server2', 'cat >/etc/ssh/sshrc', {input: delayOnce})).exitCode).toBe(0);
+  const confirmed = ['--yes', '--confirm', 'server1', '--reason', 'a long test', '--config', lab.config];
+  const {exitCode, stderr} = await cli(['maintenance', 'off', 'server1', ...confirmed], {timeoutMs: 300_000});
+  expect(exitCode, stderr).toBe(0);
+});
