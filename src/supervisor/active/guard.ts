@@ -132,7 +132,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       if (shouldPause && !isPaused) daemon.signal('SIGSTOP');
       if (shouldPause !== isPaused || performance.now() - gateRefreshedAt > gateRefreshMs) {
         gateRefreshedAt = performance.now();
-        await gate.openFor(shouldPause ? 0 : lease.remainingMs());
+        await (shouldPause ? gate.close() : gate.openDuring(lease));
       }
       if (isPaused && !shouldPause) daemon.signal('SIGCONT');
       if (shouldPause) respondedAt = performance.now();
@@ -151,8 +151,8 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     const orderlyReason = isRestartDue ? 'it has to register with slurmdbd again' : 'requested by an operator';
     log(`stopping slurmctld: ${problem?.detail ?? orderlyReason}`);
     // In an orderly stop slurmctld first finishes what it is sending to clients and nodes.
-    if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openFor(lease.remainingMs()));
-    else await gate.openFor(0);
+    if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openDuring(lease));
+    else await gate.close();
     const isFinal = await daemon.stop(problem === null ? stopPatienceMs.orderly : stopPatienceMs.failover);
     ended.abort();
     await saving;

@@ -1,14 +1,19 @@
 // The nftables table that decides whether this host's slurmctld can talk to clients and compute nodes.
 //
-// The gate is a set element with a timeout, so the kernel closes it even if the supervisor hangs. A paused virtual
-// machine has a paused kernel too. For that case each connection to slurmd carries the term, and compute nodes drop a
-// term lower than one they have seen.
+// The gate depends on a timer, which is a set element with a timeout, so the kernel closes it even if the supervisor
+// hangs. A timeout counts from the moment when nft runs, and on a frozen host that may be after the lease has ended.
+// So a spare timer is started first, and the gate switches to it only if the lease still outlasts it. A switch that is
+// delayed finds the timer expired.
+//
+// A paused virtual machine has a paused kernel too. For that case each connection to slurmd carries the term, and
+// compute nodes drop a term lower than one they have seen.
 
 import {readFile} from 'node:fs/promises';
 import {connect} from 'node:net';
 import {execa} from 'execa';
 import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
 import {mapConcurrently} from '../files.ts';
+import {type HeldLease, safetyMarginMs} from '../lease/held-lease.ts';
 
 export type SlurmAccount = {readonly uid: number; readonly gid: number};
 
@@ -31,11 +36,15 @@ function gateRules(term: number, {uid, gid}: SlurmAccount): string {
   return `table ${table}
 delete table ${table}
 table ${table} {
-  set open { type inet_proto; flags timeout; }
+  set timer0 { type inet_proto; flags timeout; }
+  set timer1 { type inet_proto; flags timeout; }
   set refused_accounting { type ipv4_addr; flags timeout; }
+  chain pass_if_open {
+  }
   chain input {
     type filter hook input priority -10; policy accept;
-    tcp dport 6817 ct mark != ${supervisorMark} meta l4proto != @open reject with tcp reset
+    tcp dport 6817 jump pass_if_open
+    tcp dport 6817 ct mark != ${supervisorMark} reject with tcp reset
   }
   chain starting {
   }
@@ -44,18 +53,20 @@ table ${table} {
     jump starting
     ip daddr @refused_accounting ${accountingRefusal(uid)}
     oifname "lo" tcp dport 6817 meta skuid 0 meta skgid ${gid} ct mark set ${supervisorMark}
-    tcp sport 6817 tcp flags & rst == 0 ct mark != ${supervisorMark} meta l4proto != @open drop
-    tcp dport 6818 meta skuid ${uid} meta l4proto != @open drop
     tcp dport 6818 meta skuid ${uid} ${stamp}
     tcp dport ${leasePorts.fence} meta skuid 0 ${stamp}
+    jump pass_if_open
+    tcp sport 6817 tcp flags & rst == 0 ct mark != ${supervisorMark} drop
+    tcp dport 6818 meta skuid ${uid} drop
   }
 }
 `;
 }
 
 export type NetworkGate = {
-  /** Zero or less closes it. */
-  openFor(ms: number): Promise<void>;
+  /** Opens the gate for the time that remains of the lease, or closes it if none remains. */
+  openDuring(lease: Pick<HeldLease, 'remainingMs'>): Promise<void>;
+  close(): Promise<void>;
   /**
    * Sends the term to every compute node. slurmctld itself contacts most nodes of a large cluster only through other
    * nodes.
@@ -74,17 +85,28 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
   const rules = gateRules(term, account);
   const refusal = `add rule ${table} starting ${accountingRefusal(account.uid)}\n`;
   await nft(hidesAccounting ? rules + refusal : rules);
+  const closing = `flush chain ${table} starting\nflush chain ${table} pass_if_open\n`;
+  // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, the second
+  // attempt fails as well.
+  const change = (commands: string): Promise<void> => nft(commands).catch(() => nft(rules + commands));
+  let spare = 0;
   return {
-    async openFor(ms) {
-      const element = ms >= 1 ? `add element ${table} open { tcp timeout ${Math.floor(ms)}ms }\n` : '';
-      try {
-        await nft(`flush chain ${table} starting\nflush set ${table} open\n${element}`);
-      } catch {
-        // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, this fails
-        // as well.
-        await nft(rules + element);
+    async openDuring(lease) {
+      for (let ms = lease.remainingMs(); ms >= 1; ms = lease.remainingMs()) {
+        const timer = `timer${spare}`;
+        await change(
+          `flush set ${table} ${timer}\nadd element ${table} ${timer} { tcp timeout ${Math.floor(ms)}ms }\n`,
+        );
+        const remainingMs = lease.remainingMs();
+        const leaseOutlastsTimer = remainingMs > 0 && remainingMs + safetyMarginMs >= ms;
+        if (!leaseOutlastsTimer) continue;
+        await change(`${closing}add rule ${table} pass_if_open meta l4proto @${timer} accept\n`);
+        spare = 1 - spare;
+        return;
       }
+      await change(closing);
     },
+    close: () => change(closing),
     async announceTerm() {
       const addresses = (await readFile(leasePaths.nodeAddresses, 'utf8')).split('\n').filter(Boolean);
       await mapConcurrently(addresses, 256, knock);

@@ -13,7 +13,7 @@ import {type ControlRecords, controlPrefix, controlRecordsOf, type Holder, headK
 const renewEveryMs = 700;
 
 /** etcd checks for expired leases twice a second, and we stop trusting ours that much earlier. */
-const safetyMarginMs = 500;
+export const safetyMarginMs = 500;
 
 export class HeldLease {
   readonly holder: Holder;

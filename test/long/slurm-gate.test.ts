@@ -1,0 +1,38 @@
+// A controller that is frozen while it renews its network gate does not open the gate when it wakes. Seed 46 of the
+// random campaign found this.
+
+import {expect, it} from 'vitest';
+import {untilCalm} from '../lab/support/cli.ts';
+import {deployedLab} from '../lab/support/deployed-lab.ts';
+import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
+
+/** Stops the supervisor at its first nft command with that word, and holds the command until it is woken. */
+const freezingNft = (word: string) => `#!/bin/sh
+case $1 in *hpcha_slurm*${word}*) ;; *) exec /usr/sbin/nft "$@" ;; esac
+rm "$0"
+kill -STOP $PPID
+until rm /run/wake-nft 2>/dev/null; do sleep 0.1; done
+/usr/sbin/nft "$@" && touch /run/nft-ran
+`;
+
+it.each(['timeout', 'accept'])(
+  'a replaced slurmctld stays unreachable after a delayed nft command with "%s"',
+  async (word) => {
+    const {lab} = await deployedLab();
+    const slurm = slurmOn(lab);
+    const victim = await slurm.active();
+    const connect = `bash -c 'exec 3<>/dev/tcp/${victim}/6817' && echo open || echo closed`;
+    expect(await slurm.on(victim, connect)).toBe('open');
+    const install = 'cd /usr/local/sbin && cat >nft.new && chmod +x nft.new && mv nft.new nft';
+    expect((await lab.ssh(victim, install, {input: freezingNft(word)})).exitCode).toBe(0);
+    try {
+      await slurm.active(controllers.filter((host) => host !== victim));
+      await slurm.on(victim, 'pgrep -x slurmctld');
+      const wake = 'touch /run/wake-nft; until rm /run/nft-ran 2>/dev/null; do sleep 0.1; done';
+      expect(await slurm.on(victim, `${wake}; ${connect}`)).toBe('closed');
+    } finally {
+      await slurm.on(victim, 'rm -f /usr/local/sbin/nft; systemctl kill --kill-who=main --signal=CONT slurmctld');
+    }
+    await untilCalm(lab.config, 240_000);
+  },
+);
