@@ -1,8 +1,9 @@
-// The step that applies a file in /etc/sysctl.d, unless the kernel already has its values.
+// Steps that write and apply a file in /etc/sysctl.d, unless the kernel already has its values.
 
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {writeStep} from '../file-steps.ts';
 import {step} from '../step.ts';
 
 type SysctlFile = {readonly path: string; readonly text: string};
@@ -21,4 +22,14 @@ export function applySysctlStep(stage: string, on: HostName, title: Text, {path,
       unless: {argv: ['sysctl', '-n', ...names], expect: {kind: 'stdout-is', text: values}},
     },
   });
+}
+
+export function sysctlSettingSteps(
+  stage: string,
+  on: HostName,
+  title: Text,
+  {path, setting}: {readonly path: string; readonly setting: string},
+): readonly Step[] {
+  const text = `# Written by hpcha-tui.\n${setting}\n`;
+  return [writeStep(stage, on, path, [text]), applySysctlStep(stage, on, title, {path, text})];
 }

@@ -12,7 +12,7 @@ import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
 import {peerPort} from '../web/paths.ts';
-import {applySysctlStep} from './apply-sysctl.ts';
+import {sysctlSettingSteps} from './apply-sysctl.ts';
 
 const unit = 'hpcha-firewall.service';
 const mark = 'hpcha-firewall';
@@ -116,12 +116,10 @@ export function firewallSteps(
 
 /** On a controller that runs jobs, the kernel must not give their listeners a port that the firewall guards. */
 function reserveBrickPortSteps(stage: string, on: HostName): readonly Step[] {
-  const path = '/etc/sysctl.d/90-hpcha-brick-ports.conf';
-  const text = `# Written by hpcha-tui.\nnet.ipv4.ip_local_reserved_ports = ${brickPorts}\n`;
-  return [
-    writeStep(stage, on, path, [text]),
-    applySysctlStep(stage, on, t('reserve the port range of the Gluster bricks'), {path, text}),
-  ];
+  return sysctlSettingSteps(stage, on, t('reserve the port range of the Gluster bricks'), {
+    path: '/etc/sysctl.d/90-hpcha-brick-ports.conf',
+    setting: `net.ipv4.ip_local_reserved_ports = ${brickPorts}`,
+  });
 }
 
 /** Handles a rule set that was flushed while our unit is still active. */

@@ -6,18 +6,15 @@
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {writeStep} from '../file-steps.ts';
-import {applySysctlStep} from './apply-sysctl.ts';
+import {sysctlSettingSteps} from './apply-sysctl.ts';
 
 /** This takes about 100 s, the shortest time that RFC 1122 recommends. */
 const retransmissions = 8;
 
 /** The setting belongs to the network namespace, so it applies in a container too. */
 export function tcpTimeoutSteps(stage: string, on: HostName): readonly Step[] {
-  const path = '/etc/sysctl.d/90-hpcha-tcp.conf';
-  const text = `# Written by hpcha-tui.\nnet.ipv4.tcp_retries2 = ${retransmissions}\n`;
-  return [
-    writeStep(stage, on, path, [text]),
-    applySysctlStep(stage, on, t('shorten the TCP timeout for unreachable hosts'), {path, text}),
-  ];
+  return sysctlSettingSteps(stage, on, t('shorten the TCP timeout for unreachable hosts'), {
+    path: '/etc/sysctl.d/90-hpcha-tcp.conf',
+    setting: `net.ipv4.tcp_retries2 = ${retransmissions}`,
+  });
 }
