@@ -14,6 +14,7 @@ import {execa} from 'execa';
 import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
 import {mapConcurrently} from '../files.ts';
 import {type HeldLease, safetyMarginMs} from '../lease/held-lease.ts';
+import {errorText, log} from '../runtime.ts';
 
 export type SlurmAccount = {readonly uid: number; readonly gid: number};
 
@@ -88,7 +89,11 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
   const closing = `flush chain ${table} starting\nflush chain ${table} pass_if_open\n`;
   // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, the second
   // attempt fails as well.
-  const change = (commands: string): Promise<void> => nft(commands).catch(() => nft(rules + commands));
+  const change = (commands: string): Promise<void> =>
+    nft(commands).catch((thrown: unknown) => {
+      log(`loading the nftables table ${table} again, because a change failed: ${errorText(thrown)}`);
+      return nft(rules + commands);
+    });
   let spare = 0;
   return {
     async openDuring(lease) {
