@@ -16,7 +16,7 @@ export type BootstrapDecision =
       readonly primary: readonly HostName[];
       readonly missing: readonly HostName[];
     } & AcceptedRisks)
-  /** B1a: this server was voted out. It is restarted, and an SST replaces its data. */
+  /** B1a: these servers were voted out. They are restarted, and an SST replaces their data. */
   | {
       readonly kind: 'rebuild';
       readonly row: 'B1a';
