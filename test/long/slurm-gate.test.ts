@@ -1,5 +1,4 @@
-// A controller that is frozen while it renews its network gate does not open the gate when it wakes. Seed 46 of the
-// random campaign found this.
+// The nftables tables that stop a replaced slurmctld: the gate on its controller, and the fence on compute nodes.
 
 import {expect, it} from 'vitest';
 import {untilCalm} from '../lab/support/cli.ts';
@@ -15,6 +14,7 @@ until rm /run/wake-nft 2>/dev/null; do sleep 0.1; done
 /usr/sbin/nft "$@" && touch /run/nft-ran
 `;
 
+// Seed 46 of the random campaign found this.
 it.each(['timeout', 'accept'])(
   'a replaced slurmctld stays unreachable after a delayed nft command with "%s"',
   async (word) => {
@@ -36,3 +36,21 @@ it.each(['timeout', 'accept'])(
     await untilCalm(lab.config, 240_000);
   },
 );
+
+it('the gate and the fence return after `nft flush ruleset`, and slurmctld keeps running', async () => {
+  const {lab} = await deployedLab();
+  const slurm = slurmOn(lab);
+  // A lower term exists only after a switchover.
+  const standby = await slurm.active();
+  await slurm.on(standby, 'systemctl restart slurmctld');
+  const active = await slurm.active();
+  const pid = await slurm.on(active, 'pgrep -x slurmctld');
+  for (const host of [active, 'node001']) await slurm.on(host, 'nft flush ruleset && systemctl reload hpcha-firewall');
+
+  await slurm.untilSucceeds(active, 'nft list chain inet hpcha_slurm pass_if_open | grep -q accept');
+  await slurm.expectRuns((await slurm.submitHeld('flushed', 1))[0]);
+  const term = await slurm.term(active);
+  await expect.poll(() => slurm.passesFence(standby, term - 1), {timeout: 80_000, interval: 2000}).toBe(false);
+  expect(await slurm.passesFence(standby, term)).toBe(true);
+  expect(await slurm.on(active, 'pgrep -x slurmctld')).toBe(pid);
+});

@@ -6,7 +6,6 @@ import {isOnGluster, mountPointOf} from '../../config/storage.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {writeStep} from '../file-steps.ts';
@@ -16,7 +15,8 @@ import {slurmDatabasePassword} from '../secret-refs.ts';
 import {step} from '../step.ts';
 import {withOptions} from './conf.ts';
 import {failureScript, gateCommand, guardSteps, isGuarded, retryUnit} from './deploy-guards.ts';
-import {fenceRules, leaseUnitData} from './lease/deploy-lease.ts';
+import {fence, fenceSteps} from './lease/deploy-fence.ts';
+import {leaseUnitData} from './lease/deploy-lease.ts';
 import {accountingHosts, type SlurmPaths, slurmPaths} from './paths.ts';
 
 export type Daemon = 'slurmctld' | 'slurmdbd' | 'slurmd';
@@ -117,8 +117,7 @@ export function unitSteps(
   const prefixSteps = paths.prefix === null ? [] : prefixUnitSteps(stage, on, paths, daemon);
   const path = `${system}/${daemon}.service.d/hpcha.conf`;
   const dropIn = writeStep(stage, on, path, dropInText(on, config, daemon), [daemon]);
-  if (daemon === 'slurmd' && hasSlurmLease(config))
-    return [...prefixSteps, writeStep(stage, on, leasePaths.fenceRules, fenceRules(config), [daemon]), dropIn];
+  if (daemon === 'slurmd' && hasSlurmLease(config)) return [...prefixSteps, ...fenceSteps(stage, on, config), dropIn];
   if (daemon !== 'slurmctld' || hasSlurmLease(config)) return [...prefixSteps, dropIn];
   const retry = writeStep(stage, on, `${system}/${retryUnit}`, render('slurm/slurmctld-retry.service', {}), []);
   return [...prefixSteps, retry, ...guardSteps(stage, on, snapshot, config), dropIn];
@@ -163,7 +162,7 @@ function dropInText(on: HostName, config: ClusterConfig, daemon: Daemon): Conten
   return render('slurm/daemon-unit.conf', {
     after: daemon === 'slurmdbd' ? ' mariadb.service' : ' remote-fs.target',
     waitsForDatabase: daemon === 'slurmdbd',
-    fenceRules: daemon === 'slurmd' && hasSlurmLease(config) ? leasePaths.fenceRules : '',
+    fence: daemon === 'slurmd' && hasSlurmLease(config) ? fence : null,
   });
 }
 

@@ -115,12 +115,8 @@ it('a job that waited for slurmdbd when slurmctld crashed can be released, and i
 it('a compute node drops connections that carry a lower term, and no others', async () => {
   const active = await slurm.active();
   const standby = controllers.find((host) => host !== active);
-  const term = Number.parseInt(JSON.parse(await slurm.on(active, 'cat /run/hpcha-slurm/store.json')).head.name, 10);
-  const connects = async (token: number) => {
-    const rule = `table inet test { chain out { type filter hook output priority 0; tcp dport 6818 tcp flags syn tcp urgptr set ${token}; }; }`;
-    const attempt = "timeout 1 bash -c ': >/dev/tcp/node001/6818' && echo yes";
-    return (await slurm.on(standby, `nft '${rule}'; ${attempt}; nft delete table inet test`)) === 'yes';
-  };
+  const term = await slurm.term(active);
+  const connects = (token: number) => slurm.passesFence(standby, token);
   expect([await connects(term - 1), await connects(1), await connects(term), await connects(0)]).toEqual([
     false,
     false,

@@ -1,6 +1,6 @@
 // Deploys what the Slurm lease needs on every voter: certificates, etcd and the state store (docs/slurm-failover.md).
 
-import {controllersWith, leaseVoters, slurmNodes} from '../../../config/hosts.ts';
+import {leaseVoters, slurmNodes} from '../../../config/hosts.ts';
 import type {ClusterConfig, ControllerConfig} from '../../../config/schema.ts';
 import {script} from '../../../core/argv.ts';
 import type {Check} from '../../../core/check.ts';
@@ -185,10 +185,4 @@ export function leaseServices(config: ClusterConfig): PlanFragment {
       {mode: 'rolling'},
     ),
   );
-}
-
-/** The rules are loaded whenever slurmd starts. */
-export function fenceRules(config: ClusterConfig): ReturnType<typeof render> {
-  const controllers = controllersWith(config, 'slurm').map(({ip_address}) => ip_address);
-  return render('slurm/fence.nft', {controllers, port: leasePorts.fence});
 }
