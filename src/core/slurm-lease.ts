@@ -19,6 +19,9 @@ export const leasePaths = {
   storeStatus: '/run/hpcha-slurm/store.json',
 } as const;
 
+/** The supervisor and the store publish their status twice a second. An older one belongs to a hung process. */
+export const maxStatusAgeSeconds = 5;
+
 /** Nothing listens on `fence`: a connection attempt to it carries the current term to a compute node. */
 export const leasePorts = {etcdClient: 5012, etcdPeer: 5013, store: 5014, fence: 5015} as const;
 

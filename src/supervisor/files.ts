@@ -23,6 +23,6 @@ export async function mapConcurrently<Item, Result>(
   const worker = async (): Promise<void> => {
     for (const [index, item] of queue) results[index] = await work(item);
   };
-  await Promise.all(Array.from({length: limit}, worker));
+  await Promise.all(Array.from({length: Math.min(limit, items.length)}, worker));
   return results;
 }

@@ -65,6 +65,16 @@ export const SCENARIOS = {
     ];
   },
   'frozen-controller': (random) => freeze(random, 'active'),
+  // The partition outlasts SlurmdTimeout and the round of pings that follows it.
+  'unreachable-node': (random) => [
+    {
+      kind: 'partition',
+      host: 'active',
+      peers: ['node'],
+      drops: 'both',
+      during: [wait(random.between(100, 120)), {kind: 'expect', service: 'slurm'}],
+    },
+  ],
   // Killing slurmctld shows whether the jobs that it accepted on the full volume were saved.
   'full-volume': (random) => [
     {

@@ -3,12 +3,9 @@
 import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
 import {type SlurmLeaseFacts, supervisorProblems, supervisorRoles} from '../../core/facts/slurm-lease.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
+import {leasePaths, maxStatusAgeSeconds} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import {linesByFile} from '../read-kit.ts';
-
-/** Both publish twice a second. An older status belongs to a hung process. */
-const maxStatusAgeSeconds = 5;
 
 const published = {format: z.literal(1), uptime: z.number()};
 const generation = z.object({

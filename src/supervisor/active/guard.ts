@@ -5,7 +5,9 @@ import {stat} from 'node:fs/promises';
 import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
 import {createChangeLogger, errorText, log, pause} from '../runtime.ts';
+import {unreachableFromHere} from '../slurmd-reach.ts';
 import {createAccountingGuard} from './accounting-connection.ts';
+import {createStandbyComparison, type Successor} from './better-standby.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import {undrainAfterDuplicateLaunch} from './duplicate-launch.ts';
 import type {NetworkGate} from './network-gate.ts';
@@ -32,7 +34,7 @@ const gateRefreshMs = 700;
  */
 const stopPatienceMs = {orderly: 30_000, failover: 5000};
 
-/** In a restart the other controllers leave the free lease to this one for so long. */
+/** The other controllers leave the free lease to the chosen successor for so long. */
 const reservationSeconds = 5;
 
 /** Resolves to what ended the term, after slurmctld has stopped; null after an orderly stop. */
@@ -42,7 +44,8 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   let saveError: string | null = null;
   let respondedAt = performance.now();
   let isHandoverRequested = false;
-  let isRestartDue = false;
+  // The supervisor's own reason for an orderly stop. For a restart, the successor is this controller.
+  let chosen = null as Successor | null;
   let isStopping = false;
   let confChangedAt = 0;
   let statistics = '';
@@ -103,7 +106,12 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   registration.beginTerm();
   void repeat('check the registration with slurmdbd', 10_000, async () => {
     const found = await readRegistration(settings, clusterName);
-    if (!isStopping && registration.observe(found, performance.now())) isRestartDue = true;
+    if (!isStopping && registration.observe(found, performance.now()))
+      chosen ??= {host: settings.host, reason: 'it has to register with slurmdbd again'};
+  });
+  const findBetterStandby = createStandbyComparison(daemon, unreachableFromHere, context.standbys);
+  void repeat('compare which controllers reach the compute nodes', 5000, async () => {
+    if (!isStopping) chosen = (await findBetterStandby()) ?? chosen;
   });
 
   const decide = (): ServeDecision =>
@@ -126,7 +134,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       if (daemon.exited.aborted) return {kind: 'start', detail: daemon.exitReason()};
       const {kind, problem} = decide();
       if (kind === 'resign') return problem;
-      if (stop.aborted || isHandoverRequested || isRestartDue) return null;
+      if (stop.aborted || isHandoverRequested || chosen !== null) return null;
       const shouldPause = kind === 'pause';
       // Behind a closed gate slurmctld would go on scheduling, and would mark the nodes that it cannot reach as down.
       if (shouldPause && !isPaused) daemon.signal('SIGSTOP');
@@ -148,8 +156,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     const problem = await guard();
     isStopping = true;
     report({role: 'stopping', problem});
-    const orderlyReason = isRestartDue ? 'it has to register with slurmdbd again' : 'requested by an operator';
-    log(`stopping slurmctld: ${problem?.detail ?? orderlyReason}`);
+    log(`stopping slurmctld: ${problem?.detail ?? chosen?.reason ?? 'requested by an operator'}`);
     // In an orderly stop slurmctld first finishes what it is sending to clients and nodes.
     if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openDuring(lease));
     else await gate.close();
@@ -157,8 +164,8 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     ended.abort();
     await saving;
     await saveFinalState(saver, isFinal);
-    const restartsHere = isRestartDue && problem === null && !stop.aborted && !isHandoverRequested;
-    if (restartsHere) await nameSuccessor(etcd, settings.host, reservationSeconds);
+    const isOverruled = problem !== null || stop.aborted || isHandoverRequested;
+    if (chosen !== null && !isOverruled) await nameSuccessor(etcd, chosen.host, reservationSeconds);
     return problem;
   } finally {
     ended.abort();

@@ -9,12 +9,12 @@
 // compute nodes drop a term lower than one they have seen.
 
 import {readFile} from 'node:fs/promises';
-import {connect} from 'node:net';
 import {execa} from 'execa';
 import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
 import {mapConcurrently} from '../files.ts';
 import {type HeldLease, safetyMarginMs} from '../lease/held-lease.ts';
 import {errorText, log} from '../runtime.ts';
+import {acceptsConnection} from '../slurmd-reach.ts';
 
 export type SlurmAccount = {readonly uid: number; readonly gid: number};
 
@@ -114,7 +114,8 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
     close: () => change(closing),
     async announceTerm() {
       const addresses = (await readFile(leasePaths.nodeAddresses, 'utf8')).split('\n').filter(Boolean);
-      await mapConcurrently(addresses, 256, knock);
+      // The first packet is the whole message. Nothing listens on the port, so a refusal is the normal result.
+      await mapConcurrently(addresses, 256, (address) => acceptsConnection(address, leasePorts.fence, 200));
     },
     refuseAccounting: (address, ms) => nft(`add element ${table} refused_accounting { ${address} timeout ${ms}ms }`),
   };
@@ -126,13 +127,4 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
  */
 async function nft(commands: string): Promise<void> {
   await execa('nft', [commands], {timeout: 10_000});
-}
-
-/** The first packet is the whole message. Nothing listens on the port, so a refusal is the normal result. */
-function knock(address: string): Promise<void> {
-  return new Promise((resolve) => {
-    const socket = connect({host: address, port: leasePorts.fence, timeout: 200});
-    for (const event of ['connect', 'timeout', 'error']) socket.on(event, () => socket.destroy());
-    socket.on('close', () => resolve());
-  });
 }

@@ -28,6 +28,8 @@ export type Slurmctld = {
   requestSave(): Promise<void>;
   /** One line `USER|HOSTLIST|REASON` for each group of drained nodes. USER is who set the reason. */
   drainedNodes(): Promise<string>;
+  /** One line `ADDRESS STATE` for each node and partition. */
+  nodeStates(which: 'all' | 'unresponsive'): Promise<string>;
   /** Unlike RESUME, this leaves a node that is also down as it is. */
   undrain(hostlist: string): Promise<void>;
 };
@@ -114,6 +116,8 @@ export function startSlurmctld(settings: SupervisorSettings, account: SlurmAccou
       });
     },
     drainedNodes: () => query('sinfo', '--noheader', '--all', '--states=drain', '--format=%u|%N|%E'),
+    nodeStates: (which) =>
+      query('sinfo', '--noheader', '--all', '--Node', '--format=%o %t', ...(which === 'all' ? [] : ['--dead'])),
     async undrain(hostlist) {
       await query('scontrol', 'update', `NodeName=${hostlist}`, 'State=UNDRAIN');
     },

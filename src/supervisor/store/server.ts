@@ -1,5 +1,5 @@
-// Serves this host's replica to the other controllers. Only a client with a certificate of the cluster's CA can
-// connect.
+// Serves this host's replica, its vote and its view of the compute nodes to the other controllers. Only a client with a
+// certificate of the cluster's CA can connect.
 
 import {once} from 'node:events';
 import {createServer, type Server} from 'node:https';
@@ -7,6 +7,7 @@ import {buffer} from 'node:stream/consumers';
 import {leasePorts} from '../../core/slurm-lease.ts';
 import type {HttpResponse} from '../https-client.ts';
 import {type Credentials, errorText} from '../runtime.ts';
+import {unreachableAsStandby, unreachableNodesPath} from '../slurmd-reach.ts';
 import {isPackId, packIdOf} from '../state/pack.ts';
 import type {LocalStore} from './local-store.ts';
 
@@ -26,6 +27,8 @@ export async function handleStoreRequest(
   if (method === 'GET' && path === '/generations') return respond(200, JSON.stringify(await store.generations()));
   if (method === 'GET' && path === '/tails')
     return respond(200, JSON.stringify((await store.tails()).map(({generation}) => generation)));
+  if (method === 'POST' && path === unreachableNodesPath)
+    return respond(200, JSON.stringify(await unreachableAsStandby(JSON.parse(body.toString()))));
   const id = path.replace(/^\/packs\//, '');
   if (!isPackId(id)) return respond(404, 'no such path');
   if (method === 'GET') {
