@@ -4,10 +4,10 @@ import {rm} from 'node:fs/promises';
 import {HpchaError} from '../core/error.ts';
 import {removeCgroups} from './cgroups.ts';
 import {hostOf, type LabContext, pathsOfHost, withoutProcesses} from './context.ts';
+import {controlDisk} from './control-disk.ts';
 import {diskReleased} from './disk.ts';
 import {findByArgument, findLeader, findNsenterProcesses, isRunning, signalProcess} from './host-process.ts';
 import {portState, setPort, unplug} from './network.ts';
-import {dropPageCache} from './page-cache.ts';
 import type {HostState} from './state.ts';
 import {pressPowerButton} from './vm.ts';
 import {waitUntil} from './wait-until.ts';
@@ -26,7 +26,8 @@ export async function powerOffAll(
 ): Promise<void> {
   const hosts = await disconnect(context, names);
   onCut();
-  await Promise.all(hosts.map((host) => dropPageCache(host, pathsOfHost(context, host))));
+  // This comes before the kill, because the kernel writes everything out when the last process releases the mounts.
+  await Promise.all(hosts.map((host) => controlDisk('shutdown', host, pathsOfHost(context, host))));
   await kill(context, hosts);
 }
 
@@ -54,6 +55,8 @@ async function disconnect(context: LabContext, names: readonly string[]): Promis
 
 /** Kills PID 1, because killing nspawn would leave the host running. */
 async function kill(context: LabContext, hosts: readonly HostState[]): Promise<void> {
+  // A process that waits for a frozen file system cannot be killed.
+  await Promise.all(hosts.map((host) => controlDisk('thaw', host, pathsOfHost(context, host))));
   await Promise.all(hosts.map((host) => signalProcess(host.leader, 'SIGKILL')));
   await Promise.all(hosts.map((host) => releaseResources(context, host.name)));
 }

@@ -44,6 +44,8 @@ export function describeStep(step: Step, roles: Roles): string {
       return `freeze of ${roles[step.host]}`;
     case 'full-disk':
       return `full disk on ${roles[step.host]}`;
+    case 'hung-disk':
+      return `hung disk on ${roles[step.host]}`;
     case 'full-volume':
       return 'volume filled by a user';
   }

@@ -11,7 +11,7 @@ import {allHosts, type Campaign, holdsWithin, runOn, uninterruptible} from './ca
 import {describeStep, hostsOf, type Roles} from './describe-step.ts';
 import {acknowledged} from './history.ts';
 import {lastActive, startLoad} from './load.ts';
-import {fillDisk, fillVolume, freeDisk, freeVolume, killDaemon, setFrozen} from './machine-faults.ts';
+import {fillDisk, fillVolume, freeDisk, freeVolume, killDaemon, setDiskHung, setFrozen} from './machine-faults.ts';
 import {dropPackets, packetLossRules, partitionRules} from './network-faults.ts';
 import {operate} from './operator.ts';
 import {DAEMONS, type Episode, type LastingFault, type Step} from './schedule.ts';
@@ -124,6 +124,8 @@ function setFault(campaign: Campaign, roles: Roles, fault: LastingFault, holds: 
       return drop(packetLossRules(host, without(allHosts(campaign)), fault.percent));
     case 'freeze':
       return setFrozen(campaign, host, holds);
+    case 'hung-disk':
+      return setDiskHung(campaign.lab, host, holds);
     case 'full-disk':
       return holds ? fillDisk(campaign, host) : freeDisk(campaign, host);
   }

@@ -75,6 +75,9 @@ export const SCENARIOS = {
       during: [wait(random.between(100, 120)), {kind: 'expect', service: 'slurm'}],
     },
   ],
+  'hung-disk': (random) => [
+    {kind: 'hung-disk', host: 'active', during: [wait(random.between(5, 15)), {kind: 'expect', service: 'slurm'}]},
+  ],
   // Killing slurmctld shows whether the jobs that it accepted on the full volume were saved.
   'full-volume': (random) => [
     {

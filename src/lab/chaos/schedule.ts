@@ -29,7 +29,7 @@ export type LastingFault = {readonly during: readonly Step[]} & (
   | {readonly kind: 'partition'; readonly host: Target; readonly peers: Targets; readonly drops: Direction}
   | {readonly kind: 'packet-loss'; readonly host: Target; readonly percent: number}
   | {readonly kind: 'freeze'; readonly host: Target}
-  | {readonly kind: 'full-disk'; readonly host: Target}
+  | {readonly kind: 'full-disk' | 'hung-disk'; readonly host: Target}
   | {readonly kind: 'full-volume'}
 );
 

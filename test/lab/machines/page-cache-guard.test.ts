@@ -4,8 +4,8 @@ import {mkdir, mkdtemp, symlink, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
+import {controlFileSystem} from '../../../src/lab/control-disk.ts';
 import {removeTree} from '../../../src/lab/mounts.ts';
-import {dropUnsyncedData} from '../../../src/lab/page-cache.ts';
 import {run} from '../../../src/lab/run-program.ts';
 
 const scratch = await mkdtemp(join(tmpdir(), 'hpcha-guard-'));
@@ -30,15 +30,15 @@ describe('dropping unsynced data', () => {
     ['is on another image', 'other', /backed by .*other\.img/],
     ['is a link from the right image to another', 'own/link', /backed by .*other\.img/],
   ])('is refused for a directory that %s, which stays writable', async (_, directory, reason) => {
-    await expect(dropUnsyncedData(at(directory), at('own.img'))).rejects.toMatchObject({
+    await expect(controlFileSystem('shutdown', at(directory), at('own.img'))).rejects.toMatchObject({
       code: 'refused',
       message: expect.stringMatching(reason),
     });
     await writeFile(at(`${directory}/file`), 'written', {flush: true});
   });
 
-  it('stops the file system of the named image', async () => {
-    await dropUnsyncedData(at('own'), at('own.img'));
+  it('stops the file system of the named image even if it is frozen, and a repeated thaw is harmless', async () => {
+    for (const verb of ['freeze', 'shutdown', 'thaw', 'thaw']) await controlFileSystem(verb, at('own'), at('own.img'));
     await expect(writeFile(at('own/file'), 'written')).rejects.toMatchObject({code: 'EIO'});
   });
 });

@@ -1,13 +1,17 @@
-# Shuts down the ext4 file system that holds DIRECTORY without flushing its journal, so that unsynced data is lost.
-# usage: DIRECTORY IMAGE. Exit 3: DIRECTORY does not exist. Exit 77: it is not on a loop device backed by IMAGE.
+# Controls the ext4 file system that holds DIRECTORY. `shutdown` does not flush its journal, so unsynced data is lost.
+# After `freeze`, every write hangs until `thaw`.
+# usage: shutdown|freeze|thaw DIRECTORY IMAGE
+# Exit 3: DIRECTORY does not exist. Exit 77: it is not on a loop device backed by IMAGE.
 #
 # The same call would stop a file system of the host. So the device is read from the open descriptor, and the call is
 # made on that descriptor: no change of a path or a mount can come between the check and the call.
 use strict;
 use warnings;
 
-my ($directory, $image) = @ARGV;
-my $EXT4_IOC_SHUTDOWN = 0x8004587D;
+my ($verb, $directory, $image) = @ARGV;
+# EXT4_IOC_SHUTDOWN, FIFREEZE and FITHAW.
+my %requests = (shutdown => 0x8004587D, freeze => 0xC0045877, thaw => 0xC0045878);
+my $request = $requests{$verb} // die "unknown verb: $verb\n";
 my $EXT4_GOING_FLAGS_NOLOGFLUSH = 2;
 
 sub refuse { print STDERR "$directory is not on $image: $_[0]\n"; exit 77 }
@@ -28,4 +32,6 @@ my @image = stat($image) or refuse("cannot stat the image: $!");
 refuse("device $major:$minor is backed by $backing") if $backing[0] != $image[0] || $backing[1] != $image[1];
 
 my $flags = pack('L', $EXT4_GOING_FLAGS_NOLOGFLUSH);
-ioctl($opened, $EXT4_IOC_SHUTDOWN, $flags) or die "cannot shut down the file system of $image: $!\n";
+exit 0 if ioctl($opened, $request, $flags);
+my $was_not_frozen = $verb eq 'thaw' && $!{EINVAL};
+die "$!\n" unless $was_not_frozen;

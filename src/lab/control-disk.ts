@@ -1,4 +1,4 @@
-// Handles a host's unsynced data: a power failure drops it, and a sync writes it to the host's disk image.
+// Controls the file system on a host's disk image: drops its unsynced data, writes that out, or makes writes hang.
 
 import {programText} from '../assets.ts';
 import {HpchaError} from '../core/error.ts';
@@ -10,26 +10,28 @@ import type {HostState} from './state.ts';
 const EXIT_NO_DIRECTORY = 3;
 const EXIT_REFUSED = 77;
 
+/** `shutdown` discards what was not synced. After `freeze`, every write hangs until `thaw`. */
+type DiskVerb = 'shutdown' | 'freeze' | 'thaw';
+
 /**
- * Stops the file system that holds `directory` and discards what was not synced. Throws `refused`, and changes nothing,
- * unless that file system is on a loop device backed by `image`. A directory that does not exist has nothing to lose.
+ * Acts on the file system that holds `directory`, if that exists. Throws `refused`, and changes nothing, unless the
+ * file system is on a loop device backed by `image`.
  */
-export async function dropUnsyncedData(directory: string, image: string): Promise<void> {
-  const {exitCode, stderr} = await attempt(['perl', '-e', programText('lab/drop-unsynced.pl'), directory, image]);
+export async function controlFileSystem(verb: DiskVerb, directory: string, image: string): Promise<void> {
+  const {exitCode, stderr} = await attempt(['perl', '-e', programText('lab/control-disk.pl'), verb, directory, image]);
   if (exitCode === 0 || exitCode === EXIT_NO_DIRECTORY) return;
   throw new HpchaError({
     code: exitCode === EXIT_REFUSED ? 'refused' : 'command',
     where: image,
-    what: `unsynced data was not dropped: ${lastLines(stderr, 2)}`,
+    what: `the ${verb} of its file system failed: ${lastLines(stderr, 2)}`,
   });
 }
 
-/** Must run before PID 1 is killed: the kernel writes everything out when the last process releases the mounts. */
-export async function dropPageCache(host: HostState, paths: HostPaths): Promise<void> {
+export async function controlDisk(verb: DiskVerb, host: HostState, paths: HostPaths): Promise<void> {
   // Without PID 1 the launcher may not have mounted the disk yet.
   if (!(await isRunning(host.leader))) return;
   const disk = await mountedDisk(host, paths);
-  if (disk !== undefined) await dropUnsyncedData(disk, paths.image);
+  if (disk !== undefined) await controlFileSystem(verb, disk, paths.image);
 }
 
 /** Syncs only this host's disk. A plain `sync` would also write out the page cache of every other host. */
