@@ -22,6 +22,9 @@ export const leasePaths = {
 /** The supervisor and the store publish their status twice a second. An older one belongs to a hung process. */
 export const maxStatusAgeSeconds = 5;
 
+/** A disk that completes no write for this long has failed, and is not merely busy. */
+export const maxDiskFaultSeconds = 30;
+
 /** Nothing listens on `fence`: a connection attempt to it carries the current term to a compute node. */
 export const leasePorts = {etcdClient: 5012, etcdPeer: 5013, store: 5014, fence: 5015} as const;
 

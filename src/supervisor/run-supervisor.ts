@@ -3,11 +3,12 @@
 
 import {execa} from 'execa';
 import type {SupervisorProblem, SupervisorStatus} from '../core/facts/slurm-lease.ts';
-import {leasePaths, leaseSeconds} from '../core/slurm-lease.ts';
+import {leasePaths, leaseSeconds, maxDiskFaultSeconds} from '../core/slurm-lease.ts';
 import {keepHeapSmall} from '../keep-heap-small.ts';
 import {RegistrationWatch} from './active/registration.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
+import {type DiskFault, watchDisk} from './disk-watch.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {readLeaseRecords} from './lease/records.ts';
 import {createChangeLogger, errorText, log, pause, publishStatus, terminationSignal} from './runtime.ts';
@@ -29,7 +30,8 @@ export async function runSupervisor(): Promise<number> {
   const report = (next: SupervisorStatus): void => {
     status = next;
   };
-  publishStatus(leasePaths.supervisorStatus, () => status);
+  const diskFault = watchDisk(leasePaths.data, stop);
+  publishStatus(leasePaths.supervisorStatus, () => withDiskFault(status, diskFault()));
 
   const registration = new RegistrationWatch();
   const logChange = createChangeLogger();
@@ -38,10 +40,10 @@ export async function runSupervisor(): Promise<number> {
   let failure: SupervisorProblem | null = null;
   let freeAt = performance.now();
   while (!stop.aborted) {
-    const attempt = await tryToAcquire(access);
+    const attempt = await tryToAcquire(access, diskFault());
     if ('lease' in attempt) {
       report({role: 'starting', problem: failure});
-      failure = await runTerm({...access, lease: attempt.lease, stop, report, registration});
+      failure = await runTerm({...access, lease: attempt.lease, stop, report, registration, diskFault});
       if (failure !== null) log(`this host gave up the lease: ${failure.detail}`);
       if (failure?.kind === 'quorum') failure = null;
       logChange(null);
@@ -59,12 +61,19 @@ export async function runSupervisor(): Promise<number> {
   return 0;
 }
 
+/** The term cannot report a hung disk, because it hangs too. */
+function withDiskFault(status: SupervisorStatus, fault: DiskFault | null): SupervisorStatus {
+  if (fault === null || fault.ms <= maxDiskFaultSeconds * 1000) return status;
+  return {...status, problem: {kind: 'save', detail: fault.detail}, ...(fault.isHung && {isDiskHung: true})};
+}
+
 /** A held lease is never contested, so a controller that returns does not take control back. */
-async function tryToAcquire({settings, etcd}: ClusterAccess): Promise<Attempt> {
+async function tryToAcquire({settings, etcd}: ClusterAccess, diskFault: DiskFault | null): Promise<Attempt> {
   try {
     const {holder, successor} = await readLeaseRecords(etcd);
     const isForAnother = successor !== null && successor !== settings.host;
     if (holder !== null || isForAnother) return {problem: null, isTaken: holder !== null};
+    if (diskFault !== null) return {problem: {kind: 'save', detail: diskFault.detail}, isTaken: false};
     const munge = await execa('munge', ['--no-input'], {reject: false, timeout: 5000});
     if (munge.failed) return {problem: {kind: 'host', detail: munge.stderr || 'munge fails'}, isTaken: false};
     const lease = await HeldLease.acquire(etcd, settings.host, leaseSeconds(settings.controllerTimeoutSeconds));

@@ -13,7 +13,12 @@ export type SupervisorRole = (typeof supervisorRoles)[number];
 export const supervisorProblems = ['quorum', 'host', 'state', 'start', 'save'] as const;
 export type SupervisorProblem = {readonly kind: (typeof supervisorProblems)[number]; readonly detail: string};
 
-export type SupervisorStatus = {readonly role: SupervisorRole; readonly problem: SupervisorProblem | null};
+export type SupervisorStatus = {
+  readonly role: SupervisorRole;
+  readonly problem: SupervisorProblem | null;
+  /** A test write has been unfinished for `maxDiskFaultSeconds`. */
+  readonly isDiskHung?: true;
+};
 
 export type GenerationSummary = {
   /** `TERM-SEQUENCE`. */

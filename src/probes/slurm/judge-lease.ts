@@ -7,7 +7,7 @@ import {leaseVoters} from '../../config/hosts.ts';
 import {type LostJobsReport, timeText} from '../../core/facts/slurm-lease.ts';
 import type {Finding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
-import {leaseSeconds} from '../../core/slurm-lease.ts';
+import {leasePaths, leaseSeconds, maxDiskFaultSeconds} from '../../core/slurm-lease.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 const service = 'slurm';
@@ -51,7 +51,11 @@ function judgeActiveHost(
 }
 
 function judgeSupervisor({host: where, facts}: SlurmHost, isServing: boolean): readonly Finding[] {
-  const {problem = null, role} = facts?.lease?.supervisor ?? {};
+  const {problem = null, role, isDiskHung} = facts?.lease?.supervisor ?? {};
+  if (isDiskHung) {
+    const params = {path: leasePaths.data, seconds: maxDiskFaultSeconds};
+    return [{service, where, level: 'critical', code: 'SlurmDiskHung', params}];
+  }
   // A missing majority is reported once for the cluster, or for the voter that is cut off.
   if (problem === null || problem.kind === 'quorum') return [];
   const level = isServing && role === 'standby' ? 'warning' : 'critical';

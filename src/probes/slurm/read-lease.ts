@@ -19,6 +19,7 @@ const supervisorSchema = z.object({
   ...published,
   role: z.enum(supervisorRoles),
   problem: z.object({kind: z.enum(supervisorProblems), detail: z.string()}).nullable(),
+  isDiskHung: z.literal(true).exactOptional(),
 });
 
 const storeSchema = z.object({

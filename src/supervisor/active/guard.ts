@@ -34,6 +34,12 @@ const gateRefreshMs = 700;
  */
 const stopPatienceMs = {orderly: 30_000, failover: 5000};
 
+/** The lease waits this long for the stop and the final save, which never finish on a disk that hangs. */
+const handoverLimitMs = {orderly: 90_000, failover: 20_000};
+
+/** One round of the guard runs nft, which has a shorter timeout unless it hangs in the kernel. */
+const guardRoundLimitMs = 60_000;
+
 /** The other controllers leave the free lease to the chosen successor for so long. */
 const reservationSeconds = 5;
 
@@ -119,6 +125,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       hasLeaseExpired: lease.ended.aborted,
       leaseRemainingMs: lease.remainingMs(),
       renewalError: lease.renewalError,
+      diskFault: context.diskFault(),
       saveDelayMs: saver.delayMs(),
       saveError,
       unsavedJobMs: saver.unsavedJobMs(),
@@ -131,6 +138,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     let isPaused = false;
     let gateRefreshedAt = Number.NEGATIVE_INFINITY;
     for (;;) {
+      lease.keepFor(guardRoundLimitMs);
       if (daemon.exited.aborted) return {kind: 'start', detail: daemon.exitReason()};
       const {kind, problem} = decide();
       if (kind === 'resign') return problem;
@@ -154,13 +162,15 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
 
   try {
     const problem = await guard();
+    const manner = problem === null ? 'orderly' : 'failover';
+    lease.keepFor(handoverLimitMs[manner]);
     isStopping = true;
     report({role: 'stopping', problem});
     log(`stopping slurmctld: ${problem?.detail ?? chosen?.reason ?? 'requested by an operator'}`);
     // In an orderly stop slurmctld first finishes what it is sending to clients and nodes.
     if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openDuring(lease));
     else await gate.close();
-    const isFinal = await daemon.stop(problem === null ? stopPatienceMs.orderly : stopPatienceMs.failover);
+    const isFinal = await daemon.stop(stopPatienceMs[manner]);
     ended.abort();
     await saving;
     await saveFinalState(saver, isFinal);

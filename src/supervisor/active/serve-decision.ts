@@ -1,12 +1,15 @@
 // Whether the lease holder's slurmctld may serve now, has to pause, or has to give way to another controller.
 
 import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
+import {maxDiskFaultSeconds} from '../../core/slurm-lease.ts';
+import type {DiskFault} from '../disk-watch.ts';
 
 export type Conditions = {
   readonly hasLeaseExpired: boolean;
   /** Zero or less: the lease could not be renewed in time, and another host may hold it. */
   readonly leaseRemainingMs: number;
   readonly renewalError: string | null;
+  readonly diskFault: DiskFault | null;
   readonly saveDelayMs: number;
   readonly saveError: string | null;
   readonly unsavedJobMs: number;
@@ -29,6 +32,8 @@ const [lateJobSaveMs, maxJobSaveMs] = [20_000, 90_000];
 
 export function decideServing(now: Conditions): ServeDecision {
   if (now.hasLeaseExpired) return {kind: 'resign', problem: {kind: 'quorum', detail: 'the lease has expired'}};
+  if (now.diskFault !== null && now.diskFault.ms > maxDiskFaultSeconds * 1000)
+    return {kind: 'resign', problem: {kind: 'save', detail: now.diskFault.detail}};
   if (now.leaseRemainingMs <= 0) {
     const detail = `the lease cannot be renewed: ${now.renewalError ?? 'etcd does not respond'}`;
     return {kind: -now.leaseRemainingMs > maxPauseMs ? 'resign' : 'pause', problem: {kind: 'quorum', detail}};

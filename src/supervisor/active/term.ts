@@ -6,6 +6,7 @@ import type {SupervisorProblem, SupervisorStatus} from '../../core/facts/slurm-l
 import {slurmLines, slurmValue} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
+import type {DiskWatch} from '../disk-watch.ts';
 import type {Put} from '../lease/etcd.ts';
 import type {HeldLease} from '../lease/held-lease.ts';
 import {lostJobsPut} from '../lease/records.ts';
@@ -28,6 +29,7 @@ export type TermContext = ClusterAccess & {
   readonly stop: AbortSignal;
   readonly report: (status: SupervisorStatus) => void;
   readonly registration: RegistrationWatch;
+  readonly diskFault: DiskWatch;
 };
 
 /** Loading a large state, or waiting for a slurmdbd that hangs, takes a while. */
@@ -40,6 +42,7 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
   let daemon: Slurmctld | undefined;
   const forward = (name: NodeJS.Signals): void => daemon?.signal(name);
   try {
+    lease.keepFor(startTimeoutMs);
     const head = lease.inheritedHead;
     if (head === null) throw new DamagedStateError('etcd names no saved state');
     const [conf, account] = await Promise.all([refreshDaemonConf(settings), readSlurmAccount()]);
@@ -53,6 +56,7 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
     await execa('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
     const gate = await installGate(term, account, !hasAccounting && prepared.nextJobId !== null);
+    lease.keepFor(startTimeoutMs);
     daemon = startSlurmctld(settings, account);
     await confirmLoadedState(context, daemon, prepared);
     const lostJobs = await reportLostJobs(context, daemon, prepared);

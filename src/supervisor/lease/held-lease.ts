@@ -26,6 +26,7 @@ export class HeldLease {
   readonly #trustMs: number;
   readonly #ended = new AbortController();
   #renewedAt: number;
+  #renewsUntil = Number.POSITIVE_INFINITY;
   #headRevision: string;
 
   /** Resolves to null where another host holds the lease. */
@@ -55,7 +56,7 @@ export class HeldLease {
     void this.#renewUntilEnded();
   }
 
-  /** Aborts when the lease was released, or when etcd reported that it is no longer ours. */
+  /** Aborts when the lease was released or left to expire, or when etcd reported that it is no longer ours. */
   get ended(): AbortSignal {
     return this.#ended.signal;
   }
@@ -63,6 +64,14 @@ export class HeldLease {
   /** For how much longer no other host can hold the lease. Zero or less means that this is not known. */
   remainingMs(): number {
     return this.ended.aborted ? 0 : this.#renewedAt + this.#trustMs - performance.now();
+  }
+
+  /**
+   * Leaves the lease to expire after that time, unless this is called again. Renewals need only the network, so a
+   * holder that hangs in the kernel would otherwise keep the lease forever.
+   */
+  keepFor(ms: number): void {
+    this.#renewsUntil = performance.now() + ms;
   }
 
   /** Makes the generation the last saved one. After a rejection it is safe to commit it, or a later one, again. */
@@ -96,6 +105,12 @@ export class HeldLease {
   /** A renewal does not wait for the one before it, which may be stuck on a member that is down. */
   async #renewUntilEnded(): Promise<void> {
     while (!this.ended.aborted) {
+      if (performance.now() > this.#renewsUntil) {
+        // It is not revoked, because the gate may be open for the rest of the lease.
+        this.#ended.abort();
+        log('the lease is left to expire, because this controller makes no progress');
+        return;
+      }
       void this.#renew();
       await pause(renewEveryMs, this.ended);
     }

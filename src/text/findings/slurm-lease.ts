@@ -44,6 +44,16 @@ export const slurmLeaseMessages = defineMessages({
     en: "{host} has no complete replica of Slurm's last saved state: {detail}",
     ko: '{host}에 마지막으로 저장된 Slurm 상태의 완전한 복제본이 없습니다: {detail}',
   },
+  SlurmDiskHung: withAdvice({
+    en: [
+      'The disk of {host} hangs: a write to {path} has not finished within {seconds} s.',
+      'It can block the volume and the database on all hosts. Read dmesg there, and power it off if the other controllers are healthy.',
+    ],
+    ko: [
+      '{host}의 디스크가 응답하지 않습니다. {path}에 대한 쓰기가 {seconds}초 안에 끝나지 않았습니다.',
+      '모든 호스트에서 볼륨과 데이터베이스가 멈출 수 있습니다. 해당 호스트의 dmesg를 확인하고, 다른 컨트롤러가 정상이면 전원을 끄십시오.',
+    ],
+  }),
   SlurmDiskReserveInUse: withAdvice({
     en: [
       'The file system of /var/lib/hpcha-slurm on {host} is nearly full, and Slurm is using its reserved space.',

@@ -31,6 +31,10 @@ export const slurmLeaseRules = {
     en: 'Warning if the state store cannot fetch or write a part of the last saved generation.',
     ko: '경고: 상태 저장소가 마지막으로 저장된 세대의 일부를 가져오거나 기록하지 못하는 경우.',
   },
+  SlurmDiskHung: {
+    en: "Critical if a synced test write of Slurm's supervisor has been unfinished for 30 s, also on a standby.",
+    ko: '심각: Slurm 슈퍼바이저의 동기 쓰기 테스트가 30초 동안 끝나지 않는 경우(대기 컨트롤러 포함).',
+  },
   SlurmDiskReserveInUse: {
     en: 'Warning if the reserve file is smaller than its full size, which is 5 % of the file system and at most 2 GiB.',
     ko: '경고: 예약 파일이 원래 크기(파일 시스템의 5%, 최대 2 GiB)보다 작은 경우.',

@@ -69,6 +69,11 @@ test.each([
     {on: {server3: {store: {replicaError: 'ENOSPC'}}}},
     ['warning SlurmReplicaIncomplete server3'],
   ],
+  [
+    'the disk of a standby hangs',
+    {on: {server3: {supervisor: {isDiskHung: true}}}},
+    ['critical SlurmDiskHung server3'],
+  ],
   ['a disk is full', {on: {server3: {store: {usesReserve: true}}}}, ['warning SlurmDiskReserveInUse server3']],
   ['a failover lost jobs', {store: {lostJobs: [lostJobs]}}, ['info SlurmJobsNotSaved cluster acknowledge-lost-jobs']],
   [

@@ -1,0 +1,49 @@
+// Tests continuously whether this host can write to the disk that holds Slurm's state.
+//
+// Saves cannot show that. If the disk hangs or is read-only, slurmctld changes no file, so nothing needs to be saved,
+// and it still responds to pings.
+
+import {rm, writeFile} from 'node:fs/promises';
+import {errorText, pause} from './runtime.ts';
+
+export type DiskFault = {
+  /** The time since the first write that has not succeeded. */
+  readonly ms: number;
+  /** A write is unfinished, and none has returned an error. */
+  readonly isHung: boolean;
+  readonly detail: string;
+};
+
+/** Returns null while the disk works. */
+export type DiskWatch = () => DiskFault | null;
+
+const writeEveryMs = 2000;
+
+/** A busy disk may take this long, and a full one gets a slice of the reserve within this time. */
+const toleratedMs = 5000;
+
+/** The file is new each time, because Slurm also needs free inodes. */
+async function writeTestFile(directory: string): Promise<void> {
+  const path = `${directory}/write-test`;
+  await writeFile(path, 'test\n', {flush: true});
+  await rm(path);
+}
+
+export function watchDisk(directory: string, stop: AbortSignal, write = writeTestFile): DiskWatch {
+  let failingSince: number | null = null;
+  let error: string | null = null;
+  async function writeUntilStopped(): Promise<void> {
+    while (!stop.aborted) {
+      failingSince ??= performance.now();
+      error = await write(directory).then(() => null, errorText);
+      if (error === null) failingSince = null;
+      await pause(writeEveryMs, stop);
+    }
+  }
+  void writeUntilStopped();
+  return () => {
+    const ms = failingSince === null ? 0 : performance.now() - failingSince;
+    if (ms <= toleratedMs) return null;
+    return {ms, isHung: error === null, detail: error ?? `a write to ${directory} does not finish`};
+  };
+}
