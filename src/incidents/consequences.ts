@@ -140,6 +140,7 @@ const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> 
       'KeepalivedStateUnknown',
       'VipOrphaned',
       'VipMaintenance',
+      'VipMasterWithoutAddress',
       'VipStaleNeighbour',
       ...vipReleaseCodes,
     ],

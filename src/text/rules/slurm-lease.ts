@@ -16,8 +16,8 @@ export const slurmLeaseRules = {
     ko: '경고: slurmctld.service가 실행 중인데 슈퍼바이저 상태가 없거나 5초보다 오래된 경우.',
   },
   SlurmStateNotSaved: {
-    en: 'Critical if a save has not reached a majority for 5 s, or an accepted job is not in job_state after 20 s. Warning once another controller has taken over.',
-    ko: '심각: 저장이 5초 동안 과반수에 도달하지 못하거나 접수된 작업이 20초 뒤에도 job_state에 없는 경우. 경고: 다른 컨트롤러로 페일오버된 뒤.',
+    en: 'Critical if a save has not reached a majority for 5 s, test writes to the disk have failed for 30 s, or an accepted job is not in job_state after 20 s. Warning once another controller has taken over.',
+    ko: '심각: 저장이 5초 동안 과반수에 도달하지 못하거나, 디스크 쓰기 테스트가 30초 동안 실패하거나, 접수된 작업이 20초 뒤에도 job_state에 없는 경우. 경고: 다른 컨트롤러로 페일오버된 뒤.',
   },
   SlurmStateDamaged: {
     en: 'Critical if the last saved generation is missing, has a wrong checksum on every reachable host, or is rejected by slurmctld. Warning while another controller serves.',
