@@ -64,6 +64,26 @@ export function pause(ms: number, signal?: AbortSignal): Promise<void> {
   });
 }
 
+type Repeat = (
+  duty: string,
+  everyMs: number,
+  work: () => Promise<void>,
+  report?: (error: string | null) => void,
+) => Promise<void>;
+
+/** Returns a function that repeats a duty until the signal aborts, and logs each new error. */
+export function repeatUntil(signal: AbortSignal): Repeat {
+  return async (duty, everyMs, work, report) => {
+    const logFailure = createChangeLogger();
+    while (!signal.aborted) {
+      const error = await work().then(() => null, errorText);
+      logFailure(error && `cannot ${duty}: ${error}`);
+      report?.(error);
+      await pause(everyMs, signal);
+    }
+  };
+}
+
 /**
  * Publishes `current()` twice a second until the process exits. The uptime in it lets a reader recognize the status of
  * a process that hangs. The writes are synchronous because the file is in memory, while the thread pool may be waiting

@@ -40,8 +40,7 @@ it('slurmctld moves to the only controller that reaches the node, also after an 
   await slurm.untilSucceeds(successor, nodeResponds);
   await expectLongJobRuns();
 
-  await slurm.on(victim, `/usr/local/lib/hpcha/hpcha-tui slurm-ha switchover ${victim}`);
-  await slurm.active([victim]);
+  await slurm.switchOver(victim);
   await slurm.active([successor]);
   await slurm.expectRuns((await slurm.submitHeld('unreachable', 1))[0]);
   await expectLongJobRuns();

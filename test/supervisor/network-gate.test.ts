@@ -15,7 +15,7 @@ async function commandsOf(...renewals) {
     vi.unstubAllEnvs();
     rmSync(directory, {recursive: true});
   });
-  const gate = await installGate(1, {uid: 1, gid: 1}, false);
+  const gate = await installGate(1, {uid: 1, gid: 1});
   for (const times of renewals) await gate.openDuring({remainingMs: () => times.shift()});
   return readFileSync(join(directory, 'nft.log'), 'utf8').match(/timer\d \{ tcp timeout \d+|@timer\d/g);
 }

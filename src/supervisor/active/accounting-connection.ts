@@ -5,6 +5,7 @@
 // broken connection it queues its records instead, and sends the unanswered ones again.
 
 import {execa} from 'execa';
+import type {SupervisorSettings} from '../../core/slurm-lease.ts';
 import {log} from '../runtime.ts';
 import type {NetworkGate} from './network-gate.ts';
 
@@ -15,6 +16,8 @@ export type AccountingConnection = {
   /** slurmctld has sent data since it last received any. */
   readonly hasSentLast: boolean;
 };
+
+export const accountingCheckMs = 5000;
 
 const firstPatienceMs = 20_000;
 
@@ -63,21 +66,20 @@ async function listSockets(...options: readonly string[]): Promise<string> {
   return (await execa('ss', ['--no-header', '--tcp', '--numeric', '--ipv4', ...options], {timeout: 10_000})).stdout;
 }
 
-/** Returns a function that takes the latest output of sdiag. Only connections to `controllers` are reset. */
+/** Returns a check that is told whether slurmctld has more to send. Only connections to the voters are reset. */
 export function createAccountingGuard(
-  gate: Pick<NetworkGate, 'refuseAccounting'>,
-  controllers: readonly string[],
-): (sdiagOutput: string) => Promise<void> {
+  refuse: NetworkGate['refuseAccounting'],
+  {voters}: SupervisorSettings,
+): (hasQueue: boolean) => Promise<void> {
   const watch = new AccountingWatch();
-  return async (sdiagOutput) => {
+  return async (hasQueue) => {
     const sockets = await listSockets('--info', '--processes', 'state', 'established', 'dport = :6819');
     const connection = parseConnections(sockets).find(
-      ({peer}) => controllers.includes(peer) || peer.startsWith('127.'),
+      ({peer}) => voters.some(({address}) => address === peer) || peer.startsWith('127.'),
     );
-    if (connection === undefined || !watch.observe(connection, hasQueuedRecords(sdiagOutput), performance.now()))
-      return;
+    if (connection === undefined || !watch.observe(connection, hasQueue, performance.now())) return;
     const {peer, localPort} = connection;
-    await gate.refuseAccounting(peer, refusalMs);
+    await refuse(peer, refusalMs);
     const closed = await listSockets('--kill', `dst ${peer}:6819 and sport = :${localPort}`);
     if (closed === '') throw new Error(`ss --kill did not close the connection to ${peer}`);
     log(`slurmdbd on ${peer} does not respond, so slurmctld's connection to it was reset`);

@@ -4,9 +4,9 @@
 import {stat} from 'node:fs/promises';
 import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
-import {createChangeLogger, errorText, log, pause} from '../runtime.ts';
+import {errorText, log, pause, repeatUntil} from '../runtime.ts';
 import {unreachableFromHere} from '../slurmd-reach.ts';
-import {createAccountingGuard} from './accounting-connection.ts';
+import {accountingCheckMs, createAccountingGuard, hasQueuedRecords} from './accounting-connection.ts';
 import {createStandbyComparison, type Successor} from './better-standby.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import {undrainAfterDuplicateLaunch} from './duplicate-launch.ts';
@@ -56,19 +56,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   let confChangedAt = 0;
   let statistics = '';
 
-  async function repeat(duty: string, everyMs: number, work: () => Promise<void>): Promise<void> {
-    const logFailure = createChangeLogger();
-    while (!ended.signal.aborted) {
-      logFailure(
-        await work().then(
-          () => null,
-          (thrown: unknown) => `cannot ${duty}: ${errorText(thrown)}`,
-        ),
-      );
-      await pause(everyMs, ended.signal);
-    }
-  }
-
+  const repeat = repeatUntil(ended.signal);
   const saving = repeat('save the state', saveEveryMs, async () => {
     try {
       await saver.save();
@@ -90,11 +78,10 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     await saveCancellations(statistics);
   });
   // This does not wait for sdiag, which hangs if slurmctld holds its locks while it waits for slurmdbd.
-  const guardAccounting = createAccountingGuard(
-    gate,
-    settings.voters.map(({address}) => address),
+  const guardAccounting = createAccountingGuard(gate.refuseAccounting, settings);
+  void repeat('check the connection to slurmdbd', accountingCheckMs, () =>
+    guardAccounting(hasQueuedRecords(statistics)),
   );
-  void repeat('check the connection to slurmdbd', 5000, () => guardAccounting(statistics));
   void repeat('undrain the nodes that refused a duplicate job', 10_000, async () => {
     if (!isStopping) await undrainAfterDuplicateLaunch(daemon);
   });

@@ -75,17 +75,17 @@ export type NetworkGate = {
   announceTerm(): Promise<void>;
   /** Makes new connections to the slurmdbd at that address fail immediately. */
   refuseAccounting(address: string, ms: number): Promise<void>;
+  /**
+   * Refuses connections to every slurmdbd until the gate first opens. slurmctld then starts from its cached
+   * associations, whereas it exits or waits where slurmdbd responds and its database does not.
+   */
+  hideAccounting(): Promise<void>;
 };
 
-/**
- * Installs the gate, closed. `hidesAccounting` refuses connections to slurmdbd until the gate first opens. slurmctld
- * then starts from its cached associations, whereas it exits or waits where slurmdbd responds and its database does
- * not.
- */
-export async function installGate(term: number, account: SlurmAccount, hidesAccounting: boolean): Promise<NetworkGate> {
+/** Installs the gate, closed. */
+export async function installGate(term: number, account: SlurmAccount): Promise<NetworkGate> {
   const rules = gateRules(term, account);
-  const refusal = `add rule ${table} starting ${accountingRefusal(account.uid)}\n`;
-  await nft(hidesAccounting ? rules + refusal : rules);
+  await nft(rules);
   const closing = `flush chain ${table} starting\nflush chain ${table} pass_if_open\n`;
   // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, the second
   // attempt fails as well.
@@ -118,6 +118,7 @@ export async function installGate(term: number, account: SlurmAccount, hidesAcco
       await mapConcurrently(addresses, 256, (address) => acceptsConnection(address, leasePorts.fence, 200));
     },
     refuseAccounting: (address, ms) => nft(`add element ${table} refused_accounting { ${address} timeout ${ms}ms }`),
+    hideAccounting: () => nft(`add rule ${table} starting ${accountingRefusal(account.uid)}`),
   };
 }
 

@@ -10,14 +10,15 @@ import type {DiskWatch} from '../disk-watch.ts';
 import type {Put} from '../lease/etcd.ts';
 import type {HeldLease} from '../lease/held-lease.ts';
 import {lostJobsPut} from '../lease/records.ts';
-import {errorText, log, pause} from '../runtime.ts';
+import {errorText, log, pause, repeatUntil} from '../runtime.ts';
 import {DamagedStateError} from '../state/damage.ts';
 import {generationName} from '../state/generation.ts';
 import {jobIdRangeOf} from '../state/job-ids.ts';
 import {keepLostJobs} from '../state/lost-jobs.ts';
+import {accountingCheckMs, createAccountingGuard} from './accounting-connection.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import {serveUntilEnd} from './guard.ts';
-import {installGate} from './network-gate.ts';
+import {installGate, type NetworkGate} from './network-gate.ts';
 import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
 import type {RegistrationWatch} from './registration.ts';
 import {isAccountingUsable, readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
@@ -55,10 +56,13 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     const term = prepared.source.term + 1;
     log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
     await execa('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
-    const gate = await installGate(term, account, !hasAccounting && prepared.nextJobId !== null);
+    const gate = await installGate(term, account);
+    const hasAccountingCache = prepared.nextJobId !== null;
+    if (hasAccountingCache && !hasAccounting) await gate.hideAccounting();
     lease.keepFor(startTimeoutMs);
     daemon = startSlurmctld(settings, account);
-    await confirmLoadedState(context, daemon, prepared);
+    const loading = confirmLoadedState(context, daemon, prepared);
+    await (hasAccountingCache ? limitWaitForAccounting(context, gate, loading) : loading);
     const lostJobs = await reportLostJobs(context, daemon, prepared);
 
     failure = 'save';
@@ -81,6 +85,21 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     await lease.release();
     await retireState(leasePaths.liveState);
   }
+}
+
+/**
+ * A database that blocks only writes passes the test before the start. slurmctld then waits for its registration, and
+ * continues from its cache once that connection is reset.
+ */
+async function limitWaitForAccounting(
+  {settings}: TermContext,
+  gate: NetworkGate,
+  loading: Promise<void>,
+): Promise<void> {
+  const loaded = new AbortController();
+  const guardAccounting = createAccountingGuard(gate.hideAccounting, settings);
+  void repeatUntil(loaded.signal)('check the connection to slurmdbd', accountingCheckMs, () => guardAccounting(true));
+  await loading.finally(() => loaded.abort());
 }
 
 /**

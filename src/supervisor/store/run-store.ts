@@ -8,7 +8,7 @@ import {keepHeapSmall} from '../../keep-heap-small.ts';
 import {type ClusterAccess, openClusterAccess} from '../cluster-access.ts';
 import type {Etcd} from '../lease/etcd.ts';
 import {readControlRecords, readLeaseRecords, readLostJobs} from '../lease/records.ts';
-import {createChangeLogger, errorText, pause, publishStatus, terminationSignal} from '../runtime.ts';
+import {pause, publishStatus, repeatUntil, terminationSignal} from '../runtime.ts';
 import {type Generation, summaryOf} from '../state/generation.ts';
 import {adjustReserve} from './disk-reserve.ts';
 import {replicateHead, scrubHead, settleTails, summarizeGenerations, verifyGenerations} from './follow-head.ts';
@@ -36,21 +36,8 @@ export async function runStore(): Promise<number> {
   };
   publishStatus(leasePaths.storeStatus, () => status);
 
-  /** The duties do not wait for each other: a peer that hangs must not delay the release of disk space. */
-  async function repeat(
-    duty: string,
-    everyMs: number,
-    work: () => Promise<void>,
-    report: (error: string | null) => void = () => undefined,
-  ): Promise<void> {
-    const logFailure = createChangeLogger();
-    while (!stop.aborted) {
-      const error = await work().then(() => null, errorText);
-      logFailure(error && `cannot ${duty}: ${error}`);
-      report(error);
-      await pause(everyMs, stop);
-    }
-  }
+  // The duties do not wait for each other: a peer that hangs must not delay the release of disk space.
+  const repeat = repeatUntil(stop);
 
   async function readRecords(): Promise<void> {
     const readAt = Date.now();

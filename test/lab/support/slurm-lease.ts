@@ -30,6 +30,10 @@ export function slurmOn(lab: Lab) {
     on,
     active,
     untilSucceeds,
+    async switchOver(host: string) {
+      await on(host, `/usr/local/lib/hpcha/hpcha-tui slurm-ha switchover ${host}`);
+      await active([host]);
+    },
     submitHeld: async (name: string, count: number) =>
       (
         await on(
