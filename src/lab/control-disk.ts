@@ -14,12 +14,14 @@ const EXIT_REFUSED = 77;
 type DiskVerb = 'shutdown' | 'freeze' | 'thaw';
 
 /**
- * Acts on the file system that holds `directory`, if that exists. Throws `refused`, and changes nothing, unless the
- * file system is on a loop device backed by `image`.
+ * Acts on the file system that holds `directory`, if that exists. It changes nothing unless the file system is on a
+ * loop device backed by `image`, and `shutdown` and `freeze` then throw `refused`.
  */
 export async function controlFileSystem(verb: DiskVerb, directory: string, image: string): Promise<void> {
   const {exitCode, stderr} = await attempt(['perl', '-e', programText('lab/control-disk.pl'), verb, directory, image]);
   if (exitCode === 0 || exitCode === EXIT_NO_DIRECTORY) return;
+  // A host whose image was deleted must still be stoppable, and every stop begins with a thaw.
+  if (verb === 'thaw' && exitCode === EXIT_REFUSED) return;
   throw new HpchaError({
     code: exitCode === EXIT_REFUSED ? 'refused' : 'command',
     where: image,

@@ -53,10 +53,15 @@ async function disconnect(context: LabContext, names: readonly string[]): Promis
   return hosts;
 }
 
+/** A process that waits for a frozen file system cannot be killed. */
+export function thawDisk(context: LabContext, name: string): Promise<void> {
+  const host = hostOf(context, name);
+  return controlDisk('thaw', host, pathsOfHost(context, host));
+}
+
 /** Kills PID 1, because killing nspawn would leave the host running. */
 async function kill(context: LabContext, hosts: readonly HostState[]): Promise<void> {
-  // A process that waits for a frozen file system cannot be killed.
-  await Promise.all(hosts.map((host) => controlDisk('thaw', host, pathsOfHost(context, host))));
+  await Promise.all(hosts.map(({name}) => thawDisk(context, name)));
   await Promise.all(hosts.map((host) => signalProcess(host.leader, 'SIGKILL')));
   await Promise.all(hosts.map((host) => releaseResources(context, host.name)));
 }
