@@ -33,7 +33,7 @@ export function arbitratorSteps(
   const content = render('mariadb/garb', {
     nodes: nodes.join(' '),
     cluster: galeraName(config),
-    options: `gmcast.listen_addr=tcp://0.0.0.0:4567; ${evsOptions(config).join('; ')}`,
+    options: `gmcast.listen_addr=tcp://0.0.0.0:4567; ${evsOptions.join('; ')}`,
   });
   const hasJoined = [check('unit-active', {unit}), checkOn(primaryHost, 'galera-size', {size: galeraSize(config)})];
   return [

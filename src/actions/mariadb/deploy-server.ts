@@ -130,7 +130,7 @@ export function serverSettings(controller: ControllerConfig, snapshot: Snapshot,
     options: Object.entries(config.database.options ?? {}),
     snapshotIsolation: allHostsSupport(snapshot, [controller.hostname], 'snapshotIsolation'),
     bufferPool: config.database.buffer_pool ?? bufferPoolSize(snapshot, controller.hostname, config),
-    providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions(config)].join('; '),
+    providerOptions: [`gcache.size=${gcache}`, 'gcache.recover=yes', ...evsOptions].join('; '),
   };
 }
 

@@ -2,7 +2,7 @@
 // order.
 
 import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
-import {arbitratorOf} from '../../cluster/mariadb.ts';
+import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
 import {controllerNamed, controllersWith, slurmNodes} from '../../config/hosts.ts';
 import type {Text} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
@@ -17,7 +17,7 @@ import {t} from '../../text/phrases.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';
-import {largeClusterEvsOptions} from '../mariadb/evs-options.ts';
+import {viewChangeOptions} from '../mariadb/evs-options.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
 import {inSequence, noStages, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
@@ -57,10 +57,12 @@ export function drainRemovedComputeNodes({
   );
 }
 
-/** Sets the EVS timeouts on the running nodes, without a restart, before the membership changes. */
+/**
+ * Earlier builds deployed EVS timeouts that are far too short for more than three members. This sets the current ones
+ * without a restart, before the membership changes.
+ */
 export function raiseGaleraTimeouts({snapshot, target, changesControllers}: MembershipChange): PlanFragment {
-  const options = largeClusterEvsOptions(target);
-  if (!changesControllers || options === undefined) return noStages;
+  if (!changesControllers || galeraSize(target) <= 3) return noStages;
   const title = t('set the Galera membership timeouts');
   return stageFragment(
     'members-galera',
@@ -70,7 +72,7 @@ export function raiseGaleraTimeouts({snapshot, target, changesControllers}: Memb
       .map(({host}) => ({
         on: host,
         title,
-        operation: idempotentProgram('mariadb/provider-options', 'set', ...options),
+        operation: idempotentProgram('mariadb/provider-options', 'set', ...viewChangeOptions),
       })),
   );
 }
