@@ -2,6 +2,7 @@
 
 import {programText} from '../assets.ts';
 import {HpchaError} from '../core/error.ts';
+import {hostOf, type LabContext, pathsOfHost} from './context.ts';
 import {isRunning} from './host-process.ts';
 import type {HostPaths} from './naming.ts';
 import {attempt, lastLines, run} from './run-program.ts';
@@ -34,6 +35,12 @@ export async function controlDisk(verb: DiskVerb, host: HostState, paths: HostPa
   if (!(await isRunning(host.leader))) return;
   const disk = await mountedDisk(host, paths);
   if (disk !== undefined) await controlFileSystem(verb, disk, paths.image);
+}
+
+/** Writes hang as on a stalled RAID controller. Their processes cannot be killed until the disk is thawed. */
+export function setDiskHung(lab: LabContext, name: string, isHung: boolean): Promise<void> {
+  const host = hostOf(lab, name);
+  return controlDisk(isHung ? 'freeze' : 'thaw', host, pathsOfHost(lab, host));
 }
 
 /** Syncs only this host's disk. A plain `sync` would also write out the page cache of every other host. */

@@ -4,7 +4,7 @@ import {rm} from 'node:fs/promises';
 import {HpchaError} from '../core/error.ts';
 import {removeCgroups} from './cgroups.ts';
 import {hostOf, type LabContext, pathsOfHost, withoutProcesses} from './context.ts';
-import {controlDisk} from './control-disk.ts';
+import {controlDisk, setDiskHung} from './control-disk.ts';
 import {diskReleased} from './disk.ts';
 import {findByArgument, findLeader, findNsenterProcesses, isRunning, signalProcess} from './host-process.ts';
 import {portState, setPort, unplug} from './network.ts';
@@ -53,15 +53,9 @@ async function disconnect(context: LabContext, names: readonly string[]): Promis
   return hosts;
 }
 
-/** A process that waits for a frozen file system cannot be killed. */
-export function thawDisk(context: LabContext, name: string): Promise<void> {
-  const host = hostOf(context, name);
-  return controlDisk('thaw', host, pathsOfHost(context, host));
-}
-
 /** Kills PID 1, because killing nspawn would leave the host running. */
 async function kill(context: LabContext, hosts: readonly HostState[]): Promise<void> {
-  await Promise.all(hosts.map(({name}) => thawDisk(context, name)));
+  await Promise.all(hosts.map(({name}) => setDiskHung(context, name, false)));
   await Promise.all(hosts.map((host) => signalProcess(host.leader, 'SIGKILL')));
   await Promise.all(hosts.map((host) => releaseResources(context, host.name)));
 }

@@ -1,12 +1,13 @@
 // Takes a whole lab down and removes its resources from the local machine.
 
 import {type LabContext, labContext} from './context.ts';
+import {setDiskHung} from './control-disk.ts';
 import {withLock} from './file-lock.ts';
 import {restoreLimits} from './kernel-limits.ts';
 import {removeTree} from './mounts.ts';
 import {anySwitch, removeSwitch} from './network.ts';
 import {GLOBAL_LOCK, type LabRoot} from './paths.ts';
-import {releaseResources, shutDown, thawDisk} from './power-off.ts';
+import {releaseResources, shutDown} from './power-off.ts';
 import type {Progress} from './progress.ts';
 import {assertRootOnLinux} from './requirements.ts';
 
@@ -31,7 +32,7 @@ export async function takeDown(root: LabRoot, name: string, wipe: boolean, progr
 }
 
 async function stopForDown(context: LabContext, name: string, wipe: boolean, progress: Progress): Promise<void> {
-  await thawDisk(context, name);
+  await setDiskHung(context, name, false);
   const orderly = wipe || (await shutDown(context, name, SHUTDOWN_MS));
   if (!orderly) progress(`${name}: did not shut down within ${SHUTDOWN_MS / 1000} s, so it was powered off`);
   await releaseResources(context, name);

@@ -1,11 +1,10 @@
-// Faults inside a machine: a freeze, a killed daemon, a hung disk, a full disk or volume.
+// Faults inside a machine: a freeze, a killed daemon, a full disk or volume.
 
 import {writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {programText} from '../../assets.ts';
 import {HpchaError} from '../../core/error.ts';
-import {hostOf, type LabContext, pathsOfHost} from '../context.ts';
-import {controlDisk} from '../control-disk.ts';
+import {hostOf} from '../context.ts';
 import {fileExists} from '../missing.ts';
 import {asUser, attemptOn, type Campaign, failureOf, holdsWithin, LOCAL_DIRECTORY, runOn} from './campaign-context.ts';
 import {DAEMONS, type Daemon} from './schedule.ts';
@@ -20,12 +19,6 @@ export async function setFrozen({lab}: Campaign, host: string, frozen: boolean):
     if (await fileExists(control)) return writeFile(control, frozen ? '1' : '0');
   }
   if (frozen) throw new HpchaError({code: 'missing', where: host, what: 'cannot be frozen: cgroup v2 is not mounted'});
-}
-
-/** Writes hang as on a stalled RAID controller, and cannot be killed. Reads still work. */
-export function setDiskHung(lab: LabContext, name: string, isHung: boolean): Promise<void> {
-  const host = hostOf(lab, name);
-  return controlDisk(isHung ? 'freeze' : 'thaw', host, pathsOfHost(lab, host));
 }
 
 /** Returns false if the host does not run that daemon. */

@@ -3,6 +3,7 @@
 import {setTimeout as delay} from 'node:timers/promises';
 import {powerOn} from '../boot.ts';
 import {hostOf, isOn} from '../context.ts';
+import {setDiskHung} from '../control-disk.ts';
 import {setLink} from '../handle.ts';
 import {powerOffAll, shutDown} from '../power-off.ts';
 import {sshBanner} from '../ssh-banner.ts';
@@ -11,7 +12,7 @@ import {allHosts, type Campaign, holdsWithin, runOn, uninterruptible} from './ca
 import {describeStep, hostsOf, type Roles} from './describe-step.ts';
 import {acknowledged} from './history.ts';
 import {lastActive, startLoad} from './load.ts';
-import {fillDisk, fillVolume, freeDisk, freeVolume, killDaemon, setDiskHung, setFrozen} from './machine-faults.ts';
+import {fillDisk, fillVolume, freeDisk, freeVolume, killDaemon, setFrozen} from './machine-faults.ts';
 import {dropPackets, packetLossRules, partitionRules} from './network-faults.ts';
 import {operate} from './operator.ts';
 import {DAEMONS, type Episode, type LastingFault, type Step} from './schedule.ts';
