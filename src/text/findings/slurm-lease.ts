@@ -47,7 +47,7 @@ export const slurmLeaseMessages = defineMessages({
   SlurmDiskHung: withAdvice({
     en: [
       'The disk of {host} hangs: a write to {path} has not finished within {seconds} s.',
-      'It can block the volume and the database on all hosts. Read dmesg there, and power it off if the other controllers are healthy.',
+      'This can block the volume and the database on all hosts. Read dmesg on that controller. If the other controllers are healthy, power that controller off.',
     ],
     ko: [
       '{host}의 디스크가 응답하지 않습니다. {path}에 대한 쓰기가 {seconds}초 안에 끝나지 않았습니다.',
