@@ -5,7 +5,7 @@ import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
 import {galeraEvidence, isStarting} from '../../cluster/galera-bootstrap/evidence.ts';
 import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
 import {galeraName} from '../../cluster/galera-name.ts';
-import type {GaleraView, Member} from '../../cluster/mariadb.ts';
+import type {GaleraView, Member, PrimaryView} from '../../cluster/mariadb.ts';
 import {galeraView, isGalera, mainView} from '../../cluster/mariadb.ts';
 import {presenceFromPeers} from '../../cluster/presence.ts';
 import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
@@ -58,11 +58,13 @@ function differentStateUuidsFinding(view: GaleraView): Finding {
  * Two Primary views with one state UUID also occur briefly during a view change. A second sample confirms split brain.
  */
 function twoPrimaries(input: JudgeInput, view: GaleraView): readonly Finding[] {
-  if (!looksPartitioned(view)) return [];
+  const claimedMembers = view.views.reduce((total, {size}) => total + size, 0);
+  const hasOutdatedView = view.views.length > 1 && claimedMembers > view.wanted;
+  if (!hasOutdatedView && !hasDisjointViews(view)) return [];
   const raw = view.views.map((each) => `${each.hosts.join(',')}: ${each.key} size ${each.size}`).join('\n');
   const names = view.views.map((each) => each.hosts.join('+')).join(' / ');
-  const before = (earlier: Snapshot): boolean => looksPartitioned(withoutJoiners(galeraView(earlier, input.config)));
-  return looksPartitioned(withoutJoiners(view)) && confirmation(input, before) === 'confirmed'
+  const before = (earlier: Snapshot): boolean => hasDisjointViews(withoutJoiners(galeraView(earlier, input.config)));
+  return hasDisjointViews(withoutJoiners(view)) && confirmation(input, before) === 'confirmed'
     ? [clusterFinding('GaleraSplitBrain', 'critical', {kind: 'TwoPrimariesSameHistory', names}, raw)]
     : [clusterFinding('GaleraViewsDiffer', 'warning', {names}, raw)];
 }
@@ -73,13 +75,14 @@ function withoutJoiners(view: GaleraView): GaleraView {
   return {...view, views: view.views.filter(({hosts}) => hosts.some((host) => members.includes(host)))};
 }
 
-/** Whether there are several views whose members are disjoint, or whose sizes add up to more than the cluster has. */
-function looksPartitioned(view: GaleraView): boolean {
-  if (view.views.length < 2) return false;
-  const all = view.views.flatMap((each) => each.incoming);
-  const disjoint = new Set(all).size === all.length;
-  const sum = view.views.reduce((total, each) => total + each.size, 0);
-  return disjoint || sum > view.wanted;
+/**
+ * A component commits only with all of its members, so two views that share a member cannot both accept writes. One of
+ * them is outdated: a server shows a new view only after it has applied every earlier transaction.
+ */
+function hasDisjointViews({views}: GaleraView): boolean {
+  const shareMember = (a: PrimaryView, b: PrimaryView): boolean =>
+    a.incoming.some((member) => b.incoming.includes(member));
+  return views.some((a) => views.some((b) => a !== b && !shareMember(a, b)));
 }
 
 function nonPrimary({snapshot, config}: JudgeInput, view: GaleraView): Finding {

@@ -19,8 +19,8 @@ export const galeraMessages = defineMessages({
     ],
   }),
   GaleraViewsDiffer: {
-    en: 'Primary members report different member lists ({names}): a view change or the start of a split-brain',
-    ko: 'Primary 멤버들의 멤버 목록이 다릅니다({names}). 뷰 변경 중이거나 스플릿 브레인의 시작입니다',
+    en: 'Primary members report different member lists ({names}): a view change, a blocked server or the start of a split-brain',
+    ko: 'Primary 멤버들의 멤버 목록이 다릅니다({names}). 뷰 변경 중이거나, 서버가 멈춰 있거나, 스플릿 브레인의 시작입니다',
   },
   GaleraNonPrimary: withAdvice({
     en: [

@@ -12,8 +12,8 @@ export const galeraRules = {
     ko: '심각: Primary 멤버의 state UUID가 서로 다르거나, 겹치지 않는 Primary 뷰 두 개가 두 번 연속 측정된 경우. joiner의 뷰는 제외합니다.',
   },
   GaleraViewsDiffer: {
-    en: 'Warning if one sample shows two disjoint Primary views. A normal view change can cause this briefly, so the next sample decides.',
-    ko: '경고: 겹치지 않는 Primary 뷰가 한 번 측정된 경우. 정상적인 뷰 변경 중에도 잠시 나타나므로 다음 측정으로 판정합니다.',
+    en: 'Warning if one sample shows two disjoint Primary views, or while a server shows an outdated view. A normal view change can cause both briefly.',
+    ko: '경고: 겹치지 않는 Primary 뷰가 한 번 측정되었거나 서버가 이전 뷰를 표시하는 경우. 둘 다 정상적인 뷰 변경 중에도 잠시 나타날 수 있습니다.',
   },
   GaleraNonPrimary: {
     en: 'Critical if servers respond and none of them is in a Primary component.',

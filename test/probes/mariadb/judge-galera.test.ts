@@ -124,6 +124,24 @@ describe('Galera', () => {
     expect(verdict(rejoining, [rejoining]).codes.join()).not.toContain('SplitBrain');
   });
 
+  it('a blocked server that still shows the view before its eviction is no split brain', () => {
+    const blocked = galera(config, galeraStatus(config, all, {wsrep_cluster_conf_id: '7'}));
+    const current = galera(config, galeraStatus(config, ['server2', 'server3'], {wsrep_cluster_conf_id: '8'}));
+    const evicted = withGalera({server1: blocked, server2: current, server3: current});
+    const {codes} = verdict(evicted, [evicted]);
+    expect(codes.join()).not.toContain('SplitBrain');
+    expect(codes).toContain('warning GaleraViewsDiffer cluster');
+  });
+
+  it('an old view that lists both sides does not hide their split brain', () => {
+    const split = withGalera({
+      server1: galera(config, galeraStatus(config, ['server1'], {wsrep_cluster_conf_id: '8'})),
+      server2: galera(config, galeraStatus(config, ['server2'], {wsrep_cluster_conf_id: '8'})),
+      server3: galera(config, galeraStatus(config, all, {wsrep_cluster_conf_id: '7'})),
+    });
+    expect(verdict(split, [split]).codes).toContain('critical GaleraSplitBrain cluster');
+  });
+
   it('members in the middle of a view change are no split brain, however often seen', () => {
     const before = galeraStatus(config, all, {wsrep_cluster_conf_id: '7', wsrep_cluster_size: '1'});
     const after = galeraStatus(config, all, {wsrep_cluster_conf_id: '8', wsrep_cluster_size: '2'});

@@ -5,8 +5,8 @@ import type {MessagesByCode} from '../../findings.ts';
 export const galeraAdvice = {
   GaleraNotDeployedHere: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
   GaleraViewsDiffer: {
-    en: 'Run `hpcha-tui status` again. The finding either clears or becomes `GaleraSplitBrain`.',
-    ko: '`hpcha-tui status`를 다시 실행하십시오. 이 항목은 사라지거나 `GaleraSplitBrain`으로 바뀝니다.',
+    en: 'Run `hpcha-tui status` again. A split-brain is then reported as `GaleraSplitBrain`. If this finding stays, check the disk and `SHOW PROCESSLIST` on the server with the lowest `wsrep_cluster_conf_id`.',
+    ko: '`hpcha-tui status`를 다시 실행하십시오. 스플릿 브레인이면 `GaleraSplitBrain`으로 보고됩니다. 이 항목이 계속되면 `wsrep_cluster_conf_id`가 가장 낮은 서버의 디스크와 `SHOW PROCESSLIST`를 확인하십시오.',
   },
   GaleraPartitionMinority: {
     en: 'Check the network to the other controllers on port 4567; the node rejoins automatically. If its state is Inconsistent, find the cause in `journalctl -u mariadb`, then run `hpcha-tui bootstrap-galera`.',
