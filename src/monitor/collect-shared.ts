@@ -78,9 +78,9 @@ function readFrom<P extends PerClusterProbe>(
   const {config, ownReports, now, previous} = deps;
   const known: Reading<PerClusterFacts[P]> = previous.shared[id];
   const before = known.kind === 'seen' ? known.value : null;
+  const context = {config, ownReports, now, before, timeoutMs};
   return attemptRead<PerClusterFacts[P]>(
-    async (signal) =>
-      perClusterProbes[id].read(deps.transport.connection(host).reader, {config, ownReports, now, before}, signal),
+    async (signal) => perClusterProbes[id].read(deps.transport.connection(host).reader, context, signal),
     {where: host, timeoutMs, now: deps.now, signal: deps.gate.signalFor(host, 'shared')},
   );
 }

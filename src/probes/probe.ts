@@ -47,6 +47,8 @@ export type OwnReports = Readonly<Record<HostName, Reading<GlusterFacts>>>;
 export type ClusterProbeContext<P extends PerClusterProbe = PerClusterProbe> = {
   readonly config: ClusterConfig;
   readonly now: () => Instant;
+  /** The time after which this read is cancelled. It can be less than the probe's own timeout. */
+  readonly timeoutMs: number;
   /** Lets a cluster-wide probe reuse the per-host readings instead of querying the hosts again. */
   ownReports(): Promise<OwnReports>;
   /** The previous result of this probe, for parts that need not be read every time. Null before the first result. */

@@ -58,18 +58,20 @@ type Count = (brick: Volume['bricks'][number]) => number | null;
 
 /**
  * Counts entries across the volume. Every good brick of a replica set lists the same entries, so each set contributes
- * its largest count. Returns null if a connected brick reported no count, because unknown is not 0.
+ * its largest count. Returns null if a connected brick reported no count, or no brick did, because unknown is not 0.
  */
 export function countEntries(volume: Volume, count: Count): number | null {
   let sum = 0;
   for (const set of brickSets(volume.bricks, volume)) {
     if (set.some((brick) => brick.online && brick.untold !== true && count(brick) === null)) return null;
+    if (set.every((brick) => count(brick) === null)) return null;
     sum += Math.max(0, ...set.map((brick) => count(brick) ?? 0));
   }
   return sum;
 }
 
 function healFindings(input: JudgeInput, volume: Volume): readonly Finding[] {
+  if (volume.bricks.every((brick) => !brick.online)) return [];
   const split = volume.bricks.filter((brick) => (brick.splitBrain ?? 0) > 0);
   const pending = countEntries(volume, (brick) => brick.healPending);
   const splitFindings = split.map((brick) =>

@@ -29,6 +29,11 @@ import {
 
 const maxLockAttempts = 4;
 
+/** glfsheal is slow during a heal. The probe stops waiting for it this early, to return the brick states. */
+const returnMarginMs = 200;
+/** A read with less time than this times out instead, so that a quick second sample does not replace known counts. */
+const shortestCountMs = 3_000;
+
 export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   per: 'cluster',
   id: 'glusterVolume',
@@ -39,6 +44,7 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
   observers,
   isRepresentative: seesMajorityOfBricks,
   read: async (reader, context, signal) => {
+    const countDeadline = context.now() + Math.max(shortestCountMs, context.timeoutMs - returnMarginMs);
     const [files, own] = await Promise.all([
       reader.readAll([catalogue.glusterVolumeFilesCommand()], signal),
       Promise.race([context.ownReports(), pause(quickReportsMs, signal).then(() => null)]),
@@ -51,7 +57,7 @@ export const glusterVolumeProbe: PerClusterProbeDefinition<'glusterVolume'> = {
     const inferred = own === null ? null : inferHealCounts(volumes, own, reader.host, {...context, config});
     const healthy = inferred === null ? null : healthyVolumeFacts(volumes, inferred.counts, reader, config);
     if (inferred !== null && healthy !== null) return {...healthy, nothingPendingAt: inferred.since};
-    const byClient = await readWithGlfsheal(volumes, reader, config, signal);
+    const byClient = await readWithGlfsheal(volumes, reader, config, countDeadline - context.now(), signal);
     return byClient === 'not-deployed' || !hasNoPendingHeals(byClient)
       ? byClient
       : {...byClient, nothingPendingAt: context.now()};
@@ -73,9 +79,11 @@ async function readWithGlfsheal(
   volumes: readonly VolumeInfo[],
   reader: HostReader,
   config: ClusterConfig,
+  countTimeoutMs: number,
   signal: AbortSignal,
 ): Promise<GlusterVolumeFacts | 'not-deployed'> {
-  const heal = readHealSummary(reader, config, signal);
+  const countTimeout = pause(Math.max(0, countTimeoutMs), signal).then(() => null);
+  const heal = Promise.race([readHealSummary(reader, config, signal), countTimeout]);
   // The code below may throw before it awaits this promise. Where it is awaited, its rejection is handled.
   heal.catch(() => undefined);
   const early = await Promise.race([heal, pause(quickHealMs, signal).then(() => 'slow' as const)]);

@@ -2,7 +2,9 @@
 
 import {peerMatrix} from '../../cluster/gluster-peers.ts';
 import {brickSets, hostTolerance, serverQuorumTolerance} from '../../cluster/glusterfs.ts';
-import {controllersWith} from '../../config/hosts.ts';
+import {brickControllers, controllersWith} from '../../config/hosts.ts';
+import type {GlusterFacts} from '../../core/facts/gluster.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
@@ -18,11 +20,12 @@ export function glusterTolerance(input: JudgeInput, volume: Volume | null, brick
   if (volume === null) return toleranceFromProcesses(input, bricks, pool);
   if (!volume.started) return 0;
   const pending = countEntries(volume, (brick) => brick.healPending);
+  const hasStaleReplicas = pending === null ? indexStates(input).includes('entries') : pending > 0;
   const sets = brickSets(reachedBricks(input, volume), volume).map((set) => hostTolerance(set, volume));
   const slack = Math.min(...sets, ...(volume.options['cluster.server-quorum-type'] === 'server' ? [pool ?? 0] : []));
   // With stale replicas or no spare ones, no failure is tolerated. With spare replicas of unknown freshness, the
   // tolerance is unknown.
-  if (slack === 0 || (pending ?? 0) > 0) return 0;
+  if (slack === 0 || hasStaleReplicas) return 0;
   return pending === null ? null : slack;
 }
 
@@ -33,10 +36,22 @@ function reachedBricks({snapshot}: JudgeInput, {bricks}: Volume): Volume['bricks
   );
 }
 
-/** The volume could not be read, but its processes were. A conservative estimate is more useful than none. */
+/** The volume could not be read, so the estimate uses the bricks' processes and heal indexes. */
 function toleranceFromProcesses(input: JudgeInput, bricks: BrickView, pool: number | null): number | null {
   if (input.snapshot.shared.glusterVolume.kind !== 'lost' || bricks.total === 0) return null;
-  return Math.min(votesAboveMajority(bricks.online, bricks.total), pool ?? 0);
+  const slack = Math.min(votesAboveMajority(bricks.online, bricks.total), pool ?? 0);
+  const indexes = indexStates(input);
+  if (slack === 0 || indexes.includes('entries')) return 0;
+  return indexes.includes('unread') ? null : slack;
+}
+
+type IndexState = NonNullable<GlusterFacts['brickIndex']>['pending'] | 'unread';
+
+/** What each brick's own heal index contains. `entries` means that another brick has missed writes. */
+function indexStates({snapshot, config}: JudgeInput): readonly IndexState[] {
+  return brickControllers(config).map(
+    ({hostname}) => readingValue(readingOf(snapshot, 'glusterfs', hostname))?.brickIndex?.pending ?? 'unread',
+  );
 }
 
 /** Uses the peer count of the best-connected controller. Returns null if no glusterd responded. */

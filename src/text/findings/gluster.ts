@@ -65,8 +65,8 @@ export const glusterMessages = defineMessages({
     ko: '{volume}의 항목 {count}개가 자가 복구(heal) 대기 중입니다. 일부 복제본이 최신이 아닙니다',
   },
   GlusterHealUnknown: {
-    en: 'The heal state of {volume} is unknown: an online brick did not report its number of pending entries',
-    ko: '{volume}의 자가 복구 상태를 알 수 없습니다. 일부 온라인 브릭에서 대기 항목 수를 읽지 못했습니다',
+    en: 'The heal state of {volume} is unknown: the pending entries of an online brick could not be counted, which is common while files are being healed',
+    ko: '{volume}의 자가 복구 상태를 알 수 없습니다. 일부 온라인 브릭에서 대기 항목 수를 읽지 못했습니다. 자가 복구 중에 흔히 나타납니다',
   },
   GlusterSplitBrainFiles: {
     en: '{count} entries of {volume} are in split-brain on {host}; an operator must choose the replica to keep',

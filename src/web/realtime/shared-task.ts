@@ -51,9 +51,10 @@ export function sharedTask<P extends PerClusterProbe>(id: P, deps: SharedTaskDep
       if (!ours) return {answered: true, fold: (latest) => latest};
       const ownReports = async () => snapshot.hosts.glusterfs;
       const before = known.kind === 'seen' ? known.value : null;
+      const {timeoutMs} = definition;
       const reading = await attemptRead<PerClusterFacts[P]>(
-        async (limit) => definition.read(reader, {config, ownReports, now, before}, limit),
-        {where: node, timeoutMs: definition.timeoutMs, now, signal},
+        async (limit) => definition.read(reader, {config, ownReports, now, before, timeoutMs}, limit),
+        {where: node, timeoutMs, now, signal},
       );
       return {
         answered: reading.kind !== 'lost',

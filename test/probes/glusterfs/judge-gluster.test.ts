@@ -91,6 +91,14 @@ describe('GlusterFS', () => {
     expect(codes).toContain('critical GlusterQuorumLost cluster');
   });
 
+  it('does not show "heal 0" if every brick is offline', () => {
+    const offline = {online: false, healPending: null, splitBrain: null};
+    const bricks = ['server1', 'server2', 'server3'].map((host) => brick(host, offline));
+    const {gluster: service, codes} = verdict(withVolume(healthy(config), seen(volume(config, {bricks}))));
+    expect(service.line.en).toBe('0 of 3 bricks, heal unknown');
+    expect(codes.join()).not.toContain('GlusterHealUnknown');
+  });
+
   it('a connected brick without a heal count makes the state unknown, never zero', () => {
     const bricks = [brick('server1'), brick('server2', {healPending: null}), brick('server3')];
     const {gluster: service, codes} = verdict(withVolume(healthy(config), seen(volume(config, {bricks}))));
@@ -166,6 +174,14 @@ describe('GlusterFS', () => {
     const {gluster: service, codes} = verdict(withVolume(healthy(config), lost('no answer within 3.5 s')));
     expect(codes).toContain('unknown GlusterVolumeUnseen cluster');
     expect(service).toMatchObject({level: 'unknown', tolerance: 1});
+  });
+
+  it.each([
+    ['lists entries to heal', {path: config.storage.gluster.brick_path, pending: 'entries'}, 0],
+    ['was not read', null, null],
+  ])('an unread volume promises no tolerance if the index of a brick %s', (_state, brickIndex, tolerance) => {
+    const snapshot = withVolume(withGluster('server2', {brickIndex}), lost());
+    expect(verdict(snapshot).gluster.tolerance).toBe(tolerance);
   });
 
   it('a volume that does not respond just after a controller failure is judged by its mounts', () => {
