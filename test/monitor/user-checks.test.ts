@@ -23,6 +23,15 @@ const judged = (input, others = []) =>
     [level, code, where, params.reason ?? ''].join(' ').trim(),
   );
 
+it.each([
+  ['GaleraNonPrimary', 'critical', 'database', 'database'],
+  ['GaleraUnobservable', 'unknown', 'database', 'database'],
+  ['RedisWritesRefused', 'critical', 'redis', 'database'],
+  ['SlurmNobodyInControl', 'critical', 'slurm', 'submit'],
+])('%s makes the activity %s although the %s check passed just before', (code, level, check, activity) => {
+  expect(userActivityLevels(observed([passed(check)]), [other(code, undefined, level)])[activity]).toBe(level);
+});
+
 describe('a failed check', () => {
   it.each([
     ['store', 'sh: 2: cannot create /mnt/x: No space left on device', 'critical', 'no-space'],

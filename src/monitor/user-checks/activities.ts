@@ -10,6 +10,7 @@ import {
   userActivities,
   userCheckNames,
 } from '../../core/user-checks.ts';
+import {consequences} from '../../incidents/consequences.ts';
 import {checkMeanings} from './checks.ts';
 import {isRefusedByPolicy} from './findings.ts';
 import {hasFailed, isRecent, resultsOf} from './results.ts';
@@ -19,11 +20,11 @@ import {hasFailed, isRecent, resultsOf} from './results.ts';
  * the database check replicates nothing.
  */
 const blockers: Readonly<Record<UserActivity, readonly FindingCode[]>> = {
-  login: ['VipAbsent'],
-  submit: ['SlurmNoController', 'SlurmLeaseNoQuorum', 'SlurmJobTableFull'],
-  run: ['SlurmNoController', 'SlurmLeaseNoQuorum', 'SlurmAllNodesReserved'],
-  store: ['GlusterQuorumLost', 'GlusterVolumeStopped'],
-  database: ['GaleraAllDown', 'GaleraStalled', 'RedisNoMaster'],
+  login: consequences.keepalived.outage,
+  submit: [...consequences.slurm.outage, 'SlurmJobTableFull'],
+  run: [...consequences.slurm.outage, 'SlurmAllNodesReserved'],
+  store: consequences.glusterfs.outage,
+  database: [...consequences.mariadb.outage, ...consequences.redis.outage, 'GaleraStalled'],
 };
 
 /** Returns undefined if no controller has a result, as on a cluster that other tools have built. */
@@ -32,9 +33,14 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
   if (checked.length === 0) return undefined;
   const problems = findings.filter(({level}) => level !== 'info');
   const levels = userActivities.flatMap((activity): readonly (readonly [UserActivity, Level])[] => {
-    if (problems.some(({code}) => blockers[activity].includes(code))) return [[activity, 'critical']];
-    const names = checked.filter((name) => checkMeanings[name].activities.includes(activity));
-    return names.length === 0 ? [] : [[activity, worstLevel(names.map((name) => checkLevel(observed, name)))]];
+    const byFindings = problems
+      .filter(({code}) => blockers[activity].includes(code))
+      .map(({level}): Level => (level === 'unknown' ? 'unknown' : 'critical'));
+    const byChecks = checked
+      .filter((name) => checkMeanings[name].activities.includes(activity))
+      .map((name) => checkLevel(observed, name));
+    const all = [...byFindings, ...byChecks];
+    return all.length === 0 ? [] : [[activity, worstLevel(all)]];
   });
   return Object.fromEntries(levels);
 }
