@@ -63,7 +63,7 @@ function judgeDaemon(view: VipView, host: VipHost): readonly Finding[] {
     report('VipMaintenance', 'warning', {owner: facts.maintenance.owner, reason: facts.maintenance.reason, minutes});
   }
   if (facts.transitions10min !== null && facts.transitions10min > 2) {
-    report('VipFlapping', 'warning', {count: facts.transitions10min}, 'maintenance');
+    report('VipFlapping', 'warning', {count: facts.transitions10min}, `maintenance on ${host.host}`);
   }
   return found;
 }
