@@ -2,12 +2,12 @@
 
 import type {Observed} from '../cluster/service-hosts.ts';
 import type {Finding, FindingCode} from '../core/finding.ts';
-import type {CauseKind} from '../core/incident.ts';
+import {type CauseKind, causeKinds} from '../core/incident.ts';
 import {readingValue} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {Scope} from './consequences.ts';
-import {consequences} from './consequences.ts';
+import {consequences, hasSymptoms} from './consequences.ts';
 
 export type Cause = {
   /** Identifies the cause for the whole duration of its incident. */
@@ -54,6 +54,14 @@ export function causesOf(findings: readonly Finding[], observed: Observed): read
       ),
     ),
   ];
+}
+
+/** The cause with the lowest rank claims its consequences first. */
+export function causeRank({key, kind, scopes}: Omit<Cause, 'finding'>): number {
+  // A lost majority stops services, which would otherwise count as causes themselves.
+  const scopeKind = key.startsWith('ControllerMajorityLost@') ? 'service' : kind;
+  const isWidestOfKind = scopes[0]?.host === 'cluster' || hasSymptoms(key);
+  return causeKinds.indexOf(scopeKind) - (isWidestOfKind ? 0.5 : 0);
 }
 
 function allUnreachable({snapshot, config}: Observed): readonly Cause[] {

@@ -187,6 +187,21 @@ export const consequences = mapServices(
 /** Faults that several rules detect: the most specific code, and the other codes that describe the same fault. */
 export const symptomsByCause: Readonly<Partial<Record<FindingCode, readonly FindingCode[]>>> = {
   VipDuplicate: ['VipOrphaned', 'VipStaleNeighbour', 'NoTolerance'],
+  // glusterd stops its brick without server quorum, and slurmdbd waits for the database.
+  ControllerMajorityLost: [
+    'GlusterBrickDown',
+    'GlusterMountMissing',
+    'GlusterMountHung',
+    'GlusterWriteCheckStale',
+    'RedisNoQuorum',
+    'RedisNoReplica',
+    'RedisReplicaLinkDown',
+    'RedisClusterStateFail',
+    'SlurmdbdDown',
+    'WebServiceSilent',
+    ...vipReleaseCodes,
+    ...webDependencyCodes,
+  ],
   DiskDatadirFull: ['DiskFull'],
   VrrpAdvertsNotReceived: ['VipDuplicate', 'VipStaleNeighbour', 'NoTolerance'],
 };
@@ -212,7 +227,7 @@ const symptomsByUserCheck: Readonly<Record<string, readonly FindingCode[]>> = {
 
 /** These findings name a cause that was read. Their symptoms belong to them, whichever appeared first. */
 export function isDiagnosedCause({code}: Finding): boolean {
-  return code === 'UserCheckFailed' || code === 'VrrpAdvertsNotReceived';
+  return code === 'UserCheckFailed' || code === 'VrrpAdvertsNotReceived' || code === 'ControllerMajorityLost';
 }
 
 /** `key` is the key of a finding, which starts with its code. */

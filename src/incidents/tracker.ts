@@ -6,7 +6,6 @@ import type {ClusterConfig} from '../config/schema.ts';
 import {amendFinding, type Finding, findingKey, withoutField} from '../core/finding.ts';
 import {
   type CauseKind,
-  causeKinds,
   currentStage,
   type Incident,
   type IncidentStage,
@@ -19,9 +18,9 @@ import type {Instant} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {type Cause, causesOf, controllerReturning} from './causes.ts';
+import {type Cause, causeRank, causesOf, controllerReturning} from './causes.ts';
 import {isConfirmedEachTime, isUnconfirmed} from './confirmation.ts';
-import {consequences, followsFrom, hasSymptoms, isDiagnosedCause, isSymptomOf} from './consequences.ts';
+import {consequences, followsFrom, isDiagnosedCause, isSymptomOf} from './consequences.ts';
 import {failoverGraceSeconds, isDisturbedBy} from './failover-effects.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {recoveryLimitMs} from './recovery-limit.ts';
@@ -151,9 +150,7 @@ export class IncidentTracker {
       .map((finding): Cause => ({key: findingKey(finding), kind: 'finding', finding, scopes: []}));
     const causes = [...causesOf([...remaining], observed), ...unexplained];
     const known = this.#tracked.filter(({incident}) => this.#at - (incidentEndTime(incident) ?? this.#at) < reopenMs);
-    const rank = ({key, kind, scopes}: Omit<Cause, 'finding'>): number =>
-      causeKinds.indexOf(kind) - (scopes[0]?.host === 'cluster' || hasSymptoms(key) ? 0.5 : 0);
-    const keys = new Set([...known, ...causes].sort((a, b) => rank(a) - rank(b)).map(({key}) => key));
+    const keys = new Set([...known, ...causes].sort((a, b) => causeRank(a) - causeRank(b)).map(({key}) => key));
     return [...keys].flatMap((key) => {
       const cause = causes.find(
         (each) => each.key === key && (remaining.has(each.finding) || !raw.findings.includes(each.finding)),
@@ -223,6 +220,7 @@ export class IncidentTracker {
       return (
         holds &&
         isSymptomOf(incident.cause, finding) &&
+        !this.#hasOwnAlert(finding, incident) &&
         (isDiagnosedCause(incident.cause) || Math.abs(since - incident.since) < leadMs)
       );
     if (kind === 'ordered' && finding.code === 'RestartPending' && since >= incident.since)
@@ -237,20 +235,13 @@ export class IncidentTracker {
         since >= incident.since - leadMs
       );
     if (since < incident.since - leadMs || (incident.witnessed && !witnessed)) return false;
-    const isReported = this.#tracked.some(
-      (each) =>
-        each.kind === 'service' &&
-        each.incident.id !== incident.id &&
-        isAlarming(each.incident) &&
-        findingKey(each.incident.cause) === findingKey(finding),
-    );
     // Neither a planned operation nor a boot explains a failed unit.
     const isCrash = finding.params['state'] === 'failed' && kind !== 'service';
     const isNewFault =
       currentStage(incident) === 'over' &&
       !holds &&
       services.some((each) => consequences[each].causes.includes(finding.code));
-    if (isReported || isCrash || isNewFault) return false;
+    if (this.#hasOwnAlert(finding, incident) || isCrash || isNewFault) return false;
     if (finding.code === 'VipDuplicate')
       return (
         holds &&
@@ -261,6 +252,17 @@ export class IncidentTracker {
     if (scopes.some((scope) => followsFrom(scope, finding))) return true;
     const isNearChange = !holds || kind === 'ordered' || since - changedAt < failoverMs;
     return isNearChange && this.#isPassing(finding) && scopes.some((scope) => isDisturbedBy(scope, finding));
+  }
+
+  /** Whether the finding is a service failure that another incident has already reported. */
+  #hasOwnAlert(finding: Finding, {id}: Incident): boolean {
+    return this.#tracked.some(
+      ({kind, incident}) =>
+        kind === 'service' &&
+        incident.id !== id &&
+        isAlarming(incident) &&
+        findingKey(incident.cause) === findingKey(finding),
+    );
   }
 
   #advanceIncident(

@@ -14,6 +14,7 @@ import {watchedServices} from '../probes/services.ts';
 import {clusterTolerance} from '../probes/tolerance.ts';
 import {word} from '../text/cells.ts';
 import {judgeCrossService} from './cross-service.ts';
+import {withMajorityLoss} from './majority-loss.ts';
 import {withAdoptionRemedy, withMaintenanceRemedy} from './remedies.ts';
 import {userActivityLevels} from './user-checks/activities.ts';
 import {userCheckFindings} from './user-checks/findings.ts';
@@ -31,9 +32,8 @@ export function judge(input: JudgeInput): Judgement {
   const ofServices = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
   const all = [...ofServices, ...userCheckFindings(input, ofServices)];
   const users = userActivityLevels(input, all);
-  const findings = sortFindings(
-    withMaintenanceRemedy(input.snapshot, isBuiltByOthers(input.snapshot) ? all.map(withAdoptionRemedy) : all),
-  );
+  const advised = isBuiltByOthers(input.snapshot) ? all.map(withAdoptionRemedy) : all;
+  const findings = sortFindings(withMajorityLoss(input.config, withMaintenanceRemedy(input.snapshot, advised)));
   return {
     cluster: input.config.cluster.name,
     at: input.snapshot.at,

@@ -120,7 +120,9 @@ function judgeMasterless(input: JudgeInput, view: SentinelView): readonly Findin
 /** Clients have no master between the failure of one and the sentinels' agreement on the next. */
 function judgeElectedMasterDown(view: SentinelView, named: RedisHost): Finding {
   const promoted = view.claimants.map((host) => host.host).join(', ');
-  if (promoted !== '') {
+  // A former master also boots with that role. Without a quorum, no failover will confirm it.
+  const canFailOver = view.reports.some(({sentinel}) => sentinel.quorumCheck?.startsWith('OK'));
+  if (promoted !== '' && canFailOver) {
     return clusterFinding(view, {
       code: 'RedisFailoverUnderWay',
       level: 'critical',

@@ -8,6 +8,16 @@ export const hostMessages = defineMessages({
     en: '{service} on {host} could not be read: {error}',
     ko: '{host}의 {service} 상태를 읽지 못했습니다: {error}',
   },
+  ControllerMajorityLost: withAdvice({
+    en: [
+      'Quorum is lost: it needs {needed} of {total} controllers, and {names} cannot be reached.',
+      'Power on or reconnect the missing controllers before you change anything else.',
+    ],
+    ko: [
+      '쿼럼을 잃었습니다. 컨트롤러 {total}대 중 {needed}대가 필요하지만 {names}에 접속할 수 없습니다.',
+      '다른 조치보다 먼저 해당 컨트롤러의 전원을 켜거나 네트워크를 복구하십시오.',
+    ],
+  }),
   ControllerLost: {
     en: '{host} is down or isolated: it is unreachable from here ({error}) and from {peers}',
     ko: '{host}이(가) 다운되었거나 단절되었습니다. 이 호스트({error})와 {peers}에서 모두 접속할 수 없습니다',

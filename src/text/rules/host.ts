@@ -7,6 +7,10 @@ export const hostRules = {
     en: 'Unknown if the controller responds but this probe failed.',
     ko: '확인 불가: 컨트롤러는 응답하지만 이 프로브가 실패한 경우.',
   },
+  ControllerMajorityLost: {
+    en: 'Critical if at least half of the controllers are down or isolated, and a service on the others has no quorum. After a network failure, the unreachable controllers may still be serving.',
+    ko: '심각: 컨트롤러의 절반 이상이 다운 또는 단절되고 나머지 컨트롤러의 서비스에 쿼럼이 없는 경우. 네트워크 장애라면 접속되지 않는 컨트롤러가 계속 서비스 중일 수 있습니다.',
+  },
   ControllerLost: {
     en: 'Warning if the controller is unreachable and its peers confirm this (through Galera, Redis, Slurm, Gluster or ping). Without fencing, a powered-off host cannot be distinguished from an isolated one.',
     ko: '경고: 컨트롤러에 접속할 수 없고 다른 컨트롤러도 이를 확인한 경우(Galera, Redis, Slurm, Gluster, ping). 펜싱 없이는 전원 꺼짐과 네트워크 단절을 구별할 수 없습니다.',

@@ -90,8 +90,8 @@ export const redisRules = {
     ko: '심각: 마스터가 될 수 있는 인스턴스를 모두 조회했으나 마스터가 없는 경우.',
   },
   RedisFailoverUnderWay: {
-    en: 'Critical if a replica has become master and the sentinels still report the old master, which is down.',
-    ko: '심각: 복제본이 마스터가 되었으나 센티널은 아직 다운된 이전 마스터를 보고하는 경우.',
+    en: 'Critical if a replica has become master and the sentinels still report the old master, which is down. At least one sentinel must have a quorum.',
+    ko: '심각: 복제본이 마스터가 되었으나 센티널은 아직 다운된 이전 마스터를 보고하는 경우. 쿼럼이 있는 센티널이 하나 이상 있어야 합니다.',
   },
   RedisMasterLost: {
     en: 'Critical if the master that the sentinels report is on a controller that is down, and no replica has been promoted.',

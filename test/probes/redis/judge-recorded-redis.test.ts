@@ -49,6 +49,15 @@ describe('Redis with sentinels, as recorded', () => {
     expect(said.found).not.toContain('warning RedisStaleMaster server3');
   });
 
+  it('does not announce a failover while no sentinel has a quorum for one', async () => {
+    const recorded = JSON.stringify(transcriptOf('redis', 'sentinel-master-just-stopped'));
+    const transcript = JSON.parse(recorded.replaceAll(/"OK \d usable[^"]*"/g, '"NOQUORUM 1 usable Sentinels."'));
+    const snapshot = await snapshotOf('redis', transcript, sentinel);
+    const {found} = saidBy(judgeRedis({snapshot, config: sentinel, history: []}));
+    expect(found).toContain('critical RedisNoMaster cluster');
+    expect(found).not.toContain('critical RedisFailoverUnderWay cluster');
+  });
+
   it('serves again after the failover, with the old master as the only loss', async () => {
     const said = await say('sentinel-failed-over');
     expect(said).toMatchObject({level: 'warning', tolerance: 0, words: {server1: 'down', server3: 'master'}});
