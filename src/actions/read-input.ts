@@ -16,11 +16,12 @@ import type {TestInput} from './test.ts';
 import {isUserName, type ResetInput} from './web/reset-web-password.ts';
 
 /** `skip` is a string of numbers separated by spaces, because an input value cannot be a list. */
-export function readRange({from, to, skip = ''}: ActionInput): PhaseRange {
+export function readRange({from, to, skip = '', degraded}: ActionInput): PhaseRange {
   const skipped = splitOnSpaces(skip).map(Number);
   if (!skipped.every(isPhase))
     throw inputError('phases', t('{given}: a phase must be a number from 0 to 7', {given: String(skip)}));
-  if (isPhase(from) && isPhase(to) && from <= to) return skipped.length === 0 ? {from, to} : {from, to, skip: skipped};
+  if (isPhase(from) && isPhase(to) && from <= to)
+    return {from, to, ...(skipped.length > 0 && {skip: skipped}), ...(degraded === true && {degraded})};
   throw inputError(
     'phases',
     t('phases {from} to {to}: expected two numbers from 0 to 7 in ascending order', {

@@ -5,11 +5,12 @@ import {isController} from '../config/hosts.ts';
 import {applyOverrides, type Finding, isOverridden, sortFindings} from '../core/finding.ts';
 import type {Text} from '../core/message.ts';
 import type {Danger, Plan, PlanResult, Stage, Step} from '../core/plan.ts';
-import {managedServices} from '../core/service.ts';
+import {type ManagedService, managedServices} from '../core/service.ts';
 import {type ProbeId, planningProbes} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import {checkSftpHostKey} from './archive/host-key.ts';
+import {planDegradedStart} from './degraded-start/plan.ts';
 import {handEditFindings, handEdits} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {hostnames} from './hostnames.ts';
@@ -31,13 +32,26 @@ export const phases: readonly Phase[] = [
   verifyPhase,
 ];
 
-/** `skip` lists phases within the range that are omitted. */
-export type PhaseRange = {readonly from: number; readonly to: number; readonly skip?: readonly number[]};
+/** `skip` lists phases within the range that are omitted. With `degraded`, their services are only started. */
+export type PhaseRange = {
+  readonly from: number;
+  readonly to: number;
+  readonly skip?: readonly number[];
+  readonly degraded?: true;
+};
 
 export const allPhases: PhaseRange = {from: 0, to: 7};
 
 /** The probes whose readings must be fresh when phases are planned. */
 export const setupNeeds: readonly ProbeId[] = [...planningProbes, 'survey', 'glusterVolume'];
+
+function phasesIn({from, to, skip = []}: PhaseRange): readonly Phase[] {
+  return phases.filter(({number}) => number >= from && number <= to && !skip.includes(number));
+}
+
+function servicesIn(range: PhaseRange): readonly ManagedService[] {
+  return managedServices.filter((id) => phasesIn(range).includes(operatedServices[id].deploy));
+}
 
 /**
  * Plans the phases `from` to `to` (inclusive) for every enabled service. The same plan works on new hosts and on a
@@ -45,11 +59,8 @@ export const setupNeeds: readonly ProbeId[] = [...planningProbes, 'survey', 'glu
  */
 export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
   const {snapshot, config, input, overrides} = context;
-  const chosen = phases.filter(
-    ({number}) => number >= input.from && number <= input.to && input.skip?.includes(number) !== true,
-  );
-  const wanted = managedServices.filter((id) => chosen.includes(operatedServices[id].deploy));
-  const platform = platformRefusals(snapshot, config, wanted);
+  const chosen = phasesIn(input);
+  const platform = platformRefusals(snapshot, config, servicesIn(input));
   if (platform.length > 0) return {kind: 'refusal', findings: sortFindings(platform)};
   const parts = chosen.map((phase) => ({phase, part: phase.plan(snapshot, config)}));
   const blockers = parts
@@ -69,11 +80,14 @@ export function planSetup(context: ActionContext<PhaseRange>, ownWork?: string):
     (finding) => !isOverridden(finding, context.overrides),
   );
   if (findings.length > 0) return {kind: 'refusal', findings};
-  if (!isBuiltByOthers(context.snapshot)) return refuseOverwritingHandEdits(planPhases(context), context);
-  return {
-    kind: 'refusal',
-    findings: [{code: 'ClusterOfOthers', level: 'critical', where: 'cluster', params: {}, remedy: 'adopt'}],
-  };
+  if (isBuiltByOthers(context.snapshot)) {
+    return {
+      kind: 'refusal',
+      findings: [{code: 'ClusterOfOthers', level: 'critical', where: 'cluster', params: {}, remedy: 'adopt'}],
+    };
+  }
+  if (context.input.degraded) return planDegradedStart(context, servicesIn(context.input));
+  return refuseOverwritingHandEdits(planPhases(context), context);
 }
 
 function refuseOverwritingHandEdits(result: PlanResult, {snapshot, overrides}: ActionContext<PhaseRange>): PlanResult {

@@ -15,6 +15,7 @@ export function addRunCommands(program: Command, bind: Bind): void {
   );
   bind(
     addRunFlags(program.command('start'))
+      .option('--degraded')
       .option('--phase <n>')
       .option('--start-phase <n>')
       .option('--end-phase <n>')

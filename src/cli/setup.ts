@@ -1,6 +1,6 @@
 // The commands `setup`, `start` and `stop`.
 
-import {HpchaError} from '../core/error.ts';
+import {HpchaError, isHpchaError} from '../core/error.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
@@ -39,12 +39,16 @@ export function setupRange(options: CommandOptions): PhasesInput {
 export async function runStart(io: CliIo, options: CommandOptions): Promise<number> {
   const flags = runFlags(options);
   const input = startRange(options);
-  return (await import('./first-contact.ts')).runWithFirstContact(io, {
-    request: {action: 'phases', input, overrides: flags.overrides},
-    options,
-    flags,
-    rolling: true,
-  });
+  const request = {action: 'phases', input, overrides: flags.overrides};
+  try {
+    return await (await import('./first-contact.ts')).runWithFirstContact(io, {request, options, flags, rolling: true});
+  } catch (cause) {
+    if (!isHpchaError(cause) || !['unreachable', 'timeout'].includes(cause.code)) throw cause;
+    const hint = input.degraded
+      ? t('check power, network and SSH; --degraded needs a majority of the controllers, and the others must be down')
+      : t('check power, network and SSH; if a controller stays down, run hpcha-tui start --degraded');
+    throw new HpchaError({code: cause.code, where: cause.where, what: cause.what, hint, cause});
+  }
 }
 
 /** `--phase N`, or `--start-phase A --end-phase B`, which default to 0 and 7. */
@@ -60,7 +64,8 @@ export function startRange(options: CommandOptions): PhasesInput {
     });
   }
   const range = one === undefined ? {from: from ?? 0, to: to ?? 7} : {from: one, to: one};
-  if (range.from <= range.to) return withoutSkipped(range, options);
+  if (range.from <= range.to)
+    return {...withoutSkipped(range, options), ...(options['degraded'] === true && {degraded: true})};
   throw new HpchaError({
     code: 'usage',
     where: 'start',

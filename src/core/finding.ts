@@ -113,6 +113,9 @@ export function isOverridden({code, where, overridable}: Finding, overrides: rea
   return overrides.includes(`${code}:${where}`) || (where === 'cluster' && overrides.includes(code));
 }
 
+/** The remedy that replaces `start` while a controller is down. */
+export const degradedStart = 'start --degraded';
+
 export type OverrideResult = {
   /** The findings that still block the action. */
   readonly blockers: readonly Finding[];

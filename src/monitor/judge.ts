@@ -15,7 +15,7 @@ import {clusterTolerance} from '../probes/tolerance.ts';
 import {word} from '../text/cells.ts';
 import {judgeCrossService} from './cross-service.ts';
 import {withMajorityLoss} from './majority-loss.ts';
-import {withAdoptionRemedy, withMaintenanceRemedy} from './remedies.ts';
+import {withAdoptionRemedy, withDegradedRemedy, withMaintenanceRemedy} from './remedies.ts';
 import {userActivityLevels} from './user-checks/activities.ts';
 import {userCheckFindings} from './user-checks/findings.ts';
 
@@ -32,8 +32,7 @@ export function judge(input: JudgeInput): Judgement {
   const ofServices = [...Object.values(parts).flatMap((part) => part.findings), ...cross];
   const all = [...ofServices, ...userCheckFindings(input, ofServices)];
   const users = userActivityLevels(input, all);
-  const advised = isBuiltByOthers(input.snapshot) ? all.map(withAdoptionRemedy) : all;
-  const findings = sortFindings(withMajorityLoss(input.config, withMaintenanceRemedy(input.snapshot, advised)));
+  const findings = sortFindings(withMajorityLoss(input.config, withUsableRemedies(input, all)));
   return {
     cluster: input.config.cluster.name,
     at: input.snapshot.at,
@@ -45,6 +44,11 @@ export function judge(input: JudgeInput): Judgement {
     ...(users && {users}),
     findings,
   };
+}
+
+function withUsableRemedies({snapshot, config}: JudgeInput, findings: readonly Finding[]): readonly Finding[] {
+  const forOwner = isBuiltByOthers(snapshot) ? findings.map(withAdoptionRemedy) : findings;
+  return withDegradedRemedy(config, withMaintenanceRemedy(snapshot, forOwner));
 }
 
 /**

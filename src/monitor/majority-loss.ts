@@ -2,7 +2,7 @@
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {type Finding, type FindingCode, withoutField} from '../core/finding.ts';
-import {majorityOf} from '../core/service.ts';
+import {type HostName, majorityOf} from '../core/service.ts';
 
 const noQuorumCodes: readonly FindingCode[] = [
   'GaleraMembersMissing',
@@ -12,19 +12,24 @@ const noQuorumCodes: readonly FindingCode[] = [
   'SlurmLeaseNoQuorum',
 ];
 
-/** Neither command can restore a quorum, so naming them would lead away from the missing controllers. */
-const futileRemedies: readonly (string | undefined)[] = ['start', 'failover-vip'];
+export function downControllers(findings: readonly Finding[]): readonly HostName[] {
+  return findings.filter(({code}) => code === 'ControllerLost').map(({where}) => where);
+}
+
+export function leavesMajority({nodes: {controllers}}: ClusterConfig, downHosts: readonly HostName[]): boolean {
+  return controllers.length - downHosts.length >= majorityOf(controllers.length);
+}
 
 /** A service can run on only some of the controllers, so one must confirm that it has lost its quorum. */
 export function withMajorityLoss(config: ClusterConfig, findings: readonly Finding[]): readonly Finding[] {
-  const downHosts = findings.filter(({code}) => code === 'ControllerLost').map(({where}) => where);
+  const downHosts = downControllers(findings);
   const total = config.nodes.controllers.length;
-  const hasMajority = total - downHosts.length >= majorityOf(total);
   const lacksQuorum = findings.some(({code, level}) => level === 'critical' && noQuorumCodes.includes(code));
-  if (hasMajority || !lacksQuorum) return findings;
+  if (leavesMajority(config, downHosts) || !lacksQuorum) return findings;
   const params = {names: downHosts.join(', '), needed: majorityOf(total), total};
   return [
     {code: 'ControllerMajorityLost', level: 'critical', where: 'cluster', service: 'host', params},
-    ...findings.map((each) => (futileRemedies.includes(each.remedy) ? withoutField(each, 'remedy') : each)),
+    // No other controller is healthier than the VIP's owner.
+    ...findings.map((each) => (each.remedy === 'failover-vip' ? withoutField(each, 'remedy') : each)),
   ];
 }

@@ -1,8 +1,11 @@
-// Replaces the remedy of a finding where `start` is wrong: in maintenance, and on a cluster that is not adopted yet.
+// Replaces the remedy of a finding where `start` is wrong: in maintenance, while a controller is down, and on a cluster
+// that is not adopted yet.
 
-import {amendFinding, type Finding, withoutField} from '../core/finding.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import {amendFinding, degradedStart, type Finding, type FindingCode, withoutField} from '../core/finding.ts';
 import {readingValue} from '../core/reading.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import {downControllers, leavesMajority} from './majority-loss.ts';
 
 /** `start` would start services that an operator has stopped on purpose, so the remedy is `maintenance off`. */
 export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Finding[]): readonly Finding[] {
@@ -11,6 +14,41 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
     if (where === 'cluster' || (remedy !== 'start' && code !== 'VipMaintenance')) return finding;
     const flag = readingValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
     return flag === null ? finding : amendFinding(finding, {remedy: `maintenance off ${where}`});
+  });
+}
+
+/** The findings that only need a stopped service to be started. */
+const stoppedServiceCodes: readonly FindingCode[] = [
+  'GlusterdDown',
+  'GlusterBrickDown',
+  'GlusterSelfHealDown',
+  'GlusterQuorumLost',
+  'GlusterVolumeStopped',
+  'GlusterMountMissing',
+  'GaleraArbitratorMissing',
+  'RedisNodeDown',
+  'SlurmctldDown',
+  'SlurmdbdDown',
+  'SlurmMungeDown',
+  'SlurmNoController',
+  'SlurmLeaseNoQuorum',
+  'SlurmLeaseVoterDown',
+  'KeepalivedDown',
+  'WebProxyDown',
+  'WebServiceDown',
+];
+
+/** `start` needs every controller. While one is down, a majority can start its services but not change its settings. */
+export function withDegradedRemedy(config: ClusterConfig, findings: readonly Finding[]): readonly Finding[] {
+  const downHosts = downControllers(findings);
+  if (downHosts.length === 0) return findings;
+  return findings.map((finding) => {
+    const {remedy, where, code} = finding;
+    if (remedy !== 'start') return finding;
+    const canStart = leavesMajority(config, downHosts) && !downHosts.includes(where);
+    if (canStart && code === 'GaleraNodeDown') return amendFinding(finding, {remedy: 'bootstrap-galera'});
+    if (canStart && stoppedServiceCodes.includes(code)) return amendFinding(finding, {remedy: degradedStart});
+    return withoutField(finding, 'remedy');
   });
 }
 

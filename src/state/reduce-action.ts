@@ -8,7 +8,7 @@ import {
   type ActionValue,
   isFieldShown,
 } from '../core/action-form.ts';
-import type {Finding} from '../core/finding.ts';
+import {degradedStart, type Finding} from '../core/finding.ts';
 import {type HostName, managedServices, type ServiceId, services} from '../core/service.ts';
 import {type ConsoleState, notify, topLayer} from './console-state.ts';
 import {atStart, dropLayers, type Layer, type LayerOf, pushLayer, replaceTop} from './layers.ts';
@@ -167,6 +167,7 @@ export function planRemedy(state: ConsoleState, finding: Finding | undefined): R
   if (finding === undefined || word === undefined) return withoutEffects(notify(state, 'notice.no-remedy'));
   if (state.layers.some(({kind}) => isActionDialog(kind)))
     return withoutEffects(notify(state, 'notice.close-plan-first'));
+  if (finding.remedy === degradedStart) return withoutEffects(openCommandPrompt(state, degradedStart));
   if (word === 'start' || word === 'setup') return startRemedy(state, finding);
   const hasDialog = state.summary.actions.some(({id, terminal}) => id === word && terminal === undefined);
   if (!hasDialog) return withoutEffects(openCommandPrompt(state, finding.remedy));

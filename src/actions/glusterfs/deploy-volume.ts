@@ -8,6 +8,7 @@ import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {hostnames} from '../hostnames.ts';
 import {check, checkOn, step} from '../step.ts';
 import {volumeOptions} from './volume-options.ts';
 import {brickOwners, configuredShape, withGlusterNames} from './volume-shape.ts';
@@ -40,13 +41,14 @@ export function volumeSteps(
   config: ClusterConfig,
   {exists, blank, granular}: VolumeStatus,
 ): readonly Step[] {
+  const owners = hostnames(brickOwners(config));
   return [
     ...(exists ? [] : [createStep(stage, on, config)]),
     ...(controllersWith(config, 'glusterfs').length >= 3 ? [quorumRatioStep(stage, on)] : []),
     optionStep(stage, on, config),
     startStep(stage, on, config, blank),
     // A blank brick stays offline until it is replaced. The other bricks serve without it.
-    ...(blank ? [] : [startOfflineBricksStep(stage, on, config)]),
+    ...(blank ? [] : [startBricksStep(stage, on, config, {checked: owners, online: owners.length})]),
     ...(config.storage.gluster.replica_count === 1 || granular === null
       ? []
       : [granularHealStep(stage, on, config, granular)]),
@@ -65,14 +67,21 @@ function startStep(stage: string, on: HostName, config: ClusterConfig, blank: bo
       argv: gluster('volume', 'start', volume, ...(blank ? ['force'] : [])),
       unless: {argv: volumeInfo(volume), expect: containsLines(['Status: Started'])},
     },
-    before: blank ? noBrickIsBlank(config) : [],
+    before: blank ? noBrickIsBlank(config, hostnames(brickOwners(config))) : [],
     timeoutMs: 180_000,
   });
 }
 
-function startOfflineBricksStep(stage: string, on: HostName, config: ClusterConfig): Step {
+/** `checked` are the hosts on which a brick could start, and `online` is the number of bricks to expect afterwards. */
+type BrickStart = {readonly checked: readonly HostName[]; readonly online: number};
+
+export function startBricksStep(
+  stage: string,
+  on: HostName,
+  config: ClusterConfig,
+  {checked, online: bricks}: BrickStart,
+): Step {
   const volume = config.storage.gluster.volume_name;
-  const bricks = configuredShape(config).bricks.length;
   return step({
     stage,
     on,
@@ -82,16 +91,16 @@ function startOfflineBricksStep(stage: string, on: HostName, config: ClusterConf
       argv: gluster('volume', 'start', volume, 'force'),
       unless: {argv: ['gluster', '--xml', 'volume', 'status', volume], expect: allOnline(bricks)},
     },
-    before: noBrickIsBlank(config),
+    before: noBrickIsBlank(config, checked),
     after: [check('gluster-bricks-online', {volume, bricks})],
     timeoutMs: 180_000,
   });
 }
 
 /** A forced start marks an empty directory as a brick and never heals it (glusterd_op_stage_start_volume). */
-function noBrickIsBlank(config: ClusterConfig): readonly Check[] {
+function noBrickIsBlank(config: ClusterConfig, hosts: readonly HostName[]): readonly Check[] {
   const path = config.storage.gluster.brick_path;
-  return brickOwners(config).map(({hostname}) => checkOn(hostname, 'gluster-brick-known', {path}));
+  return hosts.map((host) => checkOn(host, 'gluster-brick-known', {path}));
 }
 
 function createStep(stage: string, on: HostName, config: ClusterConfig): Step {

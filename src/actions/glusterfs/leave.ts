@@ -76,24 +76,29 @@ function withHealWaitLast(steps: readonly Step[], allBricksOnline: boolean): rea
   return [...acts, ...(allBricksOnline ? waits.map((each) => step({...each, stage: 'return-heal'})) : [])];
 }
 
+export function startMountStep(stage: string, on: HostName, config: ClusterConfig): Step {
+  const {mount_point: path, volume_name: volume} = config.storage.gluster;
+  return step({
+    stage,
+    on,
+    title: t('mount the volume'),
+    operation: {
+      kind: 'exec',
+      // Mount through systemd. A client started in our SSH session would exit with it, before slurmctld has saved its
+      // state.
+      argv: script('hpcha-mount', 'systemctl start "$(systemd-escape --path --suffix=mount "$1")"', path),
+      unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [0]}},
+    },
+    before: [check('gluster-volume-started', {volume})],
+    after: [check('mounted', {path, fstype: 'fuse.glusterfs'})],
+  });
+}
+
 function returnGluster(on: HostName, config: ClusterConfig): readonly Step[] {
-  const {mount_point: path, volume_name: volume, brick_path: brick} = config.storage.gluster;
+  const {volume_name: volume, brick_path: brick} = config.storage.gluster;
   return [
     unmaskAndStartUnitStep('return-gluster', on, 'glusterd.service', []),
-    step({
-      stage: 'return-gluster',
-      on,
-      title: t('mount the volume'),
-      operation: {
-        kind: 'exec',
-        // Mount through systemd. A client started in our SSH session would exit with it, before slurmctld has saved its
-        // state.
-        argv: script('hpcha-mount', 'systemctl start "$(systemd-escape --path --suffix=mount "$1")"', path),
-        unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [0]}},
-      },
-      before: [check('gluster-volume-started', {volume})],
-      after: [check('mounted', {path, fstype: 'fuse.glusterfs'})],
-    }),
+    startMountStep('return-gluster', on, config),
     unmaskAndStartUnitStep('return-gluster', on, writeCheckUnit, []),
     step({
       stage: 'return-gluster',

@@ -104,17 +104,22 @@ function socketUnit(name: HelperName): string {
   return `hpcha-${name}.socket`;
 }
 
+export function startHelpersStep(stage: string, config: ClusterConfig, controller: ControllerConfig): Step {
+  const members = socketsOn(config, controller).map(socketUnit);
+  return step({
+    stage,
+    on: controller.hostname,
+    title: t('start the helper sockets'),
+    operation: {kind: 'unit', unit: helpersTarget, members, state: 'started', enabled: true, clears: [helpersMark]},
+  });
+}
+
 /** Starts and enables the helper sockets. */
 export function helperSteps(stage: string, config: ClusterConfig, controller: ControllerConfig): readonly Step[] {
   const [on, unit] = [controller.hostname, helpersTarget];
   const members = socketsOn(config, controller).map(socketUnit);
   return [
-    step({
-      stage,
-      on,
-      title: t('start the helper sockets'),
-      operation: {kind: 'unit', unit, members, state: 'started', enabled: true, clears: [helpersMark]},
-    }),
+    startHelpersStep(stage, config, controller),
     step({
       stage,
       on,

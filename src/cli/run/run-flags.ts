@@ -46,7 +46,12 @@ export function phaseNumber(text: unknown, flag: string): number | undefined {
 }
 
 /** The input of the `phases` action. `skip` is a space-separated list of numbers. */
-export type PhasesInput = {readonly from: number; readonly to: number; readonly skip?: string};
+export type PhasesInput = {
+  readonly from: number;
+  readonly to: number;
+  readonly skip?: string;
+  readonly degraded?: true;
+};
 
 /** Applies `--skip-phase` to a range. Throws a usage error if no phase remains. */
 export function withoutSkipped(

@@ -4,6 +4,7 @@ import {programText} from '../../assets.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {CheckResult} from '../../core/check.ts';
 import {isHpchaError} from '../../core/error.ts';
+import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
@@ -28,13 +29,27 @@ async function volumeNamed(context: CheckContext, name: string, signal: AbortSig
   return volumes.find((volume) => volume.name === name);
 }
 
+async function countPeers(
+  context: CheckContext,
+  signal: AbortSignal,
+): Promise<{readonly connected: number; readonly total: number; readonly saw: Text}> {
+  const {peers} = parsePool(await glusterXml(context, ['pool', 'list'], signal), context.host);
+  const states = peers.map((peer) => `${peer.hostname} ${peer.connected ? 'connected' : 'disconnected'}`).join(', ');
+  const connected = peers.filter((peer) => peer.connected).length;
+  return {connected, total: peers.length, saw: states || t('no peers in the pool')};
+}
+
 export const glusterChecks = {
   /** Argument: `count`. Holds if at least that many peers are connected and none is disconnected. */
   'gluster-peers-connected': async (context, args, signal) => {
-    const {peers} = parsePool(await glusterXml(context, ['pool', 'list'], signal), context.host);
-    const connected = peers.filter((peer) => peer.connected).length;
-    const saw = peers.map((peer) => `${peer.hostname} ${peer.connected ? 'connected' : 'disconnected'}`).join(', ');
-    return holds(connected === peers.length && connected >= numberArg(args, 'count'), saw || t('no peers in the pool'));
+    const {connected, total, saw} = await countPeers(context, signal);
+    return holds(connected === total && connected >= numberArg(args, 'count'), saw);
+  },
+
+  /** Argument: `count`. Holds if at least that many peers are connected, even if others are not. */
+  'gluster-peers-at-least': async (context, args, signal) => {
+    const {connected, saw} = await countPeers(context, signal);
+    return holds(connected >= numberArg(args, 'count'), saw);
   },
 
   /** Argument: `volume`. */

@@ -36,8 +36,7 @@ function judgeActiveHost(
   if (!lease.hasQuorum) {
     // The controllers that were read may be the minority, while the unreachable ones serve.
     const level = view.hosts.some((host) => mayBeAlive(input, host)) ? 'unknown' : 'critical';
-    // `start` needs every controller. While one is down, the remedy is to power it on.
-    const remedy = view.hosts.every(({facts}) => facts !== null) ? {remedy: 'start'} : {};
+    const remedy = level === 'critical' ? {remedy: 'start'} : {};
     return [{...onCluster, code: 'SlurmLeaseNoQuorum', level, params: lease.votes, ...remedy}];
   }
   const holder = view.hosts.find(({host}) => host === lease.holder);

@@ -14,6 +14,16 @@ export const hostSetupMessages = defineMessages({
       '연결을 복구한 뒤 다시 실행하십시오.',
     ],
   }),
+  StartSkipsDatabase: notice({
+    en: [
+      'MariaDB on {names} is not in a Primary component, and this run does not start it.',
+      'Run hpcha-tui bootstrap-galera afterwards.',
+    ],
+    ko: [
+      '{names}의 MariaDB는 Primary 컴포넌트에 속해 있지 않으며 이번 실행에서 시작하지 않습니다.',
+      '이어서 hpcha-tui bootstrap-galera를 실행하십시오.',
+    ],
+  }),
   ComputeNodeSkipped: notice({
     en: ['Compute node {host} is skipped in this run: {why}.', 'Run the same command again when it is available.'],
     ko: ['계산 노드 {host}은(는) 이번 실행에서 제외됩니다: {why}.', '복구되면 같은 명령을 다시 실행하십시오.'],

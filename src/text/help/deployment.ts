@@ -32,12 +32,16 @@ export const deploymentHelp: HelpTable = {
       ko: '중지된 서비스를 시작합니다. setup과 같은 단계를 실행하므로 설정과 다른 부분은 설치하거나 다시 설정합니다. 단계는 0 준비, 1 glusterfs, 2 mariadb, 3 redis, 4 slurm, 5 keepalived, 6 web, 7 검증입니다.',
     },
     inputs: {
+      '--degraded': {
+        en: 'while a controller is down: start the services on the others, except MariaDB, and change no configuration',
+        ko: '컨트롤러가 다운된 동안 나머지 컨트롤러에서 MariaDB를 제외한 서비스를 시작(설정은 적용하지 않음)',
+      },
       '--phase': {en: 'run only this phase', ko: '이 단계만 실행'},
       '--start-phase': {en: 'first phase (default: 0)', ko: '첫 단계(기본: 0)'},
       '--end-phase': {en: 'last phase (default: 7)', ko: '마지막 단계(기본: 7)'},
       ...skipPhase,
     },
-    examples: ['start', 'start --phase 4', 'start --start-phase 2 --end-phase 5 --dry-run'],
+    examples: ['start', 'start --degraded', 'start --phase 4', 'start --start-phase 2 --end-phase 5 --dry-run'],
   },
   stop: {
     summary: {en: 'stop all services, or one, in a safe order', ko: '전체 또는 서비스 하나를 안전한 순서로 중지'},

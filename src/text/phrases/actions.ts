@@ -9,6 +9,9 @@ export const actionsPhrases = definePhrases(() => ({
   'Nothing. {action} is allowed again, and will start from the state that this run left behind.':
     '없음. {action}을(를) 다시 실행할 수 있게 되며, 이 실행이 남긴 상태에서 시작합니다.',
   'move the VIP and the active slurmctld to {host}': 'VIP와 활성 slurmctld를 {host}(으)로 이동',
+  'start the stopped services on {hosts}': '{hosts}에서 중지된 서비스 시작',
+  'Redis loses any writes that only a missing controller has. No configuration is changed.':
+    '다운된 컨트롤러에만 있는 Redis 쓰기는 유실됩니다. 설정은 변경하지 않습니다.',
   'the host was not probed': '호스트를 조회하지 않음',
   'drill {drill} on {host}: {title}': '훈련 {drill}, 대상 {host}: {title}',
   'it is not a controller of this cluster': '이 클러스터의 컨트롤러가 아님',

@@ -1,6 +1,6 @@
 // Draws a finding as a few lines, and formats its suggested fix.
 
-import type {Finding} from '../../core/finding.ts';
+import {degradedStart, type Finding} from '../../core/finding.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
 import {cell, type Row, rowWidth, span} from './row.ts';
 import type {Style} from './style.ts';
@@ -54,6 +54,7 @@ function lineTone(finding: Finding): 'critical' | 'plain' {
  */
 export function remedyText(remedy: string, state: ConsoleState, style: Style): string {
   const [word = ''] = remedy.split(' ', 1);
+  if (remedy === degradedStart) return style.text('remedy.other', {remedy});
   if (word === 'start' || word === 'setup') return style.text('remedy.start');
   const form = state.summary.actions.find(({id}) => id === word);
   if (form === undefined) return style.text('remedy.other', {remedy});
