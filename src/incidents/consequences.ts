@@ -57,6 +57,8 @@ const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> 
   mariadb: {
     causes: [
       'GaleraAllDown',
+      'GaleraWaitsForPrimary',
+      'GaleraNonPrimary',
       'GaleraNodeDown',
       'GaleraUnknownMember',
       'GaleraSqlSilent',
