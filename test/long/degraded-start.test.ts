@@ -11,6 +11,7 @@ let lab: Lab;
 let cluster = '';
 let job = '';
 
+const controllers = ['server1', 'server2', 'server3'];
 const file = '/mnt/glusterfs/degraded-start';
 const slowly = {timeout: 180_000, interval: 3000};
 const status = async () => (await statusOf(lab.config)).status;
@@ -80,4 +81,20 @@ it('lets the missing controller rejoin without a command, with the data that was
   await untilCalm(lab.config, 420_000);
   expect(await on(lab, 'server1', `cat ${file}; squeue -h -j ${job} -o %T`)).toBe('before\nduring\nPENDING');
   expect(await sql('server1', 'SELECT id FROM kept.t')).toBe('1\n2');
+});
+
+it('starts after a planned shutdown from which only two controllers boot', async () => {
+  await acted(lab.config, cluster, 'stop');
+  for (const host of controllers) await on(lab, host, 'sync');
+  await lab.poweroff(controllers);
+  for (const host of ['server2', 'server3']) await lab.poweron(host);
+
+  await runRemedyOf('GlusterVolumeStopped', 'cluster', 'start --degraded');
+  await runRemedyOf('GaleraMembersMissing', 'cluster', 'bootstrap-galera --override GaleraUnseen:server1');
+  await expectUsersToWork();
+  expect(await on(lab, 'node001', `head -1 ${file}; squeue -h -j ${job} -o %T`)).toBe('before\nPENDING');
+  expect(await sql('server3', 'SELECT MIN(id) FROM kept.t')).toBe('1');
+
+  await lab.poweron('server1');
+  await untilCalm(lab.config, 420_000);
 });
