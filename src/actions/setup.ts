@@ -10,7 +10,7 @@ import {type ProbeId, planningProbes} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import type {ActionContext} from './action.ts';
 import {checkSftpHostKey} from './archive/host-key.ts';
-import {planDegradedStart} from './degraded-start/plan.ts';
+import {planDegradedStart} from './degraded-start.ts';
 import {handEditFindings, handEdits} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {hostnames} from './hostnames.ts';

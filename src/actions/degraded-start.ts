@@ -1,20 +1,20 @@
 // Plans `start --degraded`, which starts the stopped services while a minority of the controllers is down. It writes no
 // configuration, because the missing controllers would return with a different one.
 
-import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
-import {presenceFromPeers} from '../../cluster/presence.ts';
-import type {Observed} from '../../cluster/service-hosts.ts';
-import type {Finding} from '../../core/finding.ts';
-import type {PlanResult} from '../../core/plan.ts';
-import {readingValue} from '../../core/reading.ts';
-import {type HostName, type ManagedService, majorityOf} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
-import {t} from '../../text/phrases.ts';
-import {hostnames} from '../hostnames.ts';
-import {inSequence} from '../plan-fragment.ts';
-import {surveyOf} from '../platform.ts';
-import {unreachableController} from '../platform-findings.ts';
-import {serviceStarts} from './service-starts.ts';
+import {galeraEvidence, isPrimary} from '../cluster/galera-bootstrap/evidence.ts';
+import {presenceFromPeers} from '../cluster/presence.ts';
+import type {Observed} from '../cluster/service-hosts.ts';
+import type {Finding} from '../core/finding.ts';
+import type {PlanResult} from '../core/plan.ts';
+import {readingValue} from '../core/reading.ts';
+import {type HostName, type ManagedService, majorityOf} from '../core/service.ts';
+import {readingOf} from '../core/snapshot.ts';
+import {t} from '../text/phrases.ts';
+import {hostnames} from './hostnames.ts';
+import {inSequence, noStages} from './plan-fragment.ts';
+import {surveyOf} from './platform.ts';
+import {unreachableController} from './platform-findings.ts';
+import {operatedServices} from './services.ts';
 
 export function planDegradedStart(observed: Observed, services: readonly ManagedService[]): PlanResult {
   const {snapshot, config} = observed;
@@ -29,7 +29,7 @@ export function planDegradedStart(observed: Observed, services: readonly Managed
   const hosts = reached.filter((host) => readingValue(readingOf(snapshot, 'keepalived', host))?.maintenance == null);
   // Each service is a group, so one that cannot start does not keep the others down.
   const fragments = services.map((group) => {
-    const {stages, steps} = serviceStarts[group]({snapshot, config, hosts, reached});
+    const {stages, steps} = operatedServices[group].start?.({snapshot, config, hosts, reached}) ?? noStages;
     return {stages: stages.map((stage) => ({...stage, group})), steps};
   });
   return {
