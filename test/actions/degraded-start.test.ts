@@ -57,6 +57,15 @@ describe('the plan', () => {
     expect(new Set(steps.map(({on}) => on))).toEqual(new Set(['server1', 'server3']));
   });
 
+  it('says which database servers it leaves to bootstrap-galera', () => {
+    const snapshot = servingCluster();
+    const server2 = seen({...snapshot.hosts.mariadb.server2.value, process: 'none', status: null});
+    expect(planOf(plan(snapshot)).notes).toEqual([]);
+    expect(planOf(plan(withReadings(snapshot, 'mariadb', {server2}))).notes).toMatchObject([
+      {code: 'StartSkipsDatabase', params: {names: 'server2'}},
+    ]);
+  });
+
   it('is refused without a majority', () => {
     expect(codesOf(plan(withUnreachable(['server2', 'server3'])))).toEqual([
       'ControllerUnseen@server2',

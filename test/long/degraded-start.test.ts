@@ -87,7 +87,10 @@ it('starts after a planned shutdown from which only two controllers boot', async
   await acted(lab.config, cluster, 'stop');
   for (const host of controllers) await on(lab, host, 'sync');
   await lab.poweroff(controllers);
-  for (const host of ['server2', 'server3']) await lab.poweron(host);
+  await lab.poweron('server2');
+  await expect.poll(async () => (await status()).findings[0]?.code, slowly).toBe('ControllerMajorityLost');
+  expect((await act(lab.config, cluster, 'start', '--degraded')).exitCode).toBe(69);
+  await lab.poweron('server3');
 
   await runRemedyOf('GlusterVolumeStopped', 'cluster', 'start --degraded');
   await runRemedyOf('GaleraMembersMissing', 'cluster', 'bootstrap-galera --override GaleraUnseen:server1');
