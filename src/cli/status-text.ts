@@ -144,7 +144,10 @@ function findingLines(judgement: Judgement, options: StatusTextOptions): readonl
   const {findings} = judgement;
   if (findings.length === 0) return [];
   const voice = {language: options.language, zoneOffsetMinutes: 0};
-  const blocks = headlines(judgement).flatMap((head) => {
+  const heads = headlines(judgement);
+  const omitted = options.all ? [] : repeatedNotes(heads);
+  const blocks = heads.flatMap((head) => {
+    if (omitted.includes(head)) return [];
     const effects = consequencesOf(head.heads, judgement);
     // Critical consequences are always shown, even without --all.
     const shown = effects.filter(({level}) => options.all || level === 'critical');
@@ -156,7 +159,18 @@ function findingLines(judgement: Judgement, options: StatusTextOptions): readonl
       ...(rest.length === 0 ? [] : [options.paint.dim(`    ${count} (--all): ${rest.join(' ')}`)]),
     ];
   });
-  return ['', ...blocks];
+  const omittedLines = [...Map.groupBy(omitted, ({code}) => code)].map(([code, {length: count}]) =>
+    options.paint.dim(`${incidentText(options.language, 'similar', {count})} (--all): ${code}`),
+  );
+  return ['', ...blocks, ...omittedLines];
+}
+
+const maxNotesOfOneCode = 3;
+
+/** Each failover can add a note about lost jobs. Many of them would scroll the verdict off the terminal. */
+function repeatedNotes(heads: readonly Finding[]): readonly Finding[] {
+  const notes = heads.filter(({level}) => level === 'info');
+  return [...Map.groupBy(notes, ({code}) => code).values()].flatMap((same) => same.slice(maxNotesOfOneCode));
 }
 
 function findingBlock(

@@ -41,6 +41,7 @@ export const incidentText = defineTexts({
     ko: '{what}: {stage}. {services}을(를) 기다립니다. 보통 2분 안에 끝나며 데이터가 많으면 더 걸립니다',
   },
   consequences: {en: 'related findings: {count}', ko: '관련 항목 {count}건'},
+  similar: {en: 'similar findings: {count}', ko: '비슷한 항목 {count}건'},
   title: {en: 'incidents', ko: '장애 이력'},
   'title.cause': {en: 'Cause', ko: '원인'},
   'title.course': {en: 'Timeline', ko: '타임라인'},
