@@ -84,6 +84,9 @@ it('lets the missing controller rejoin without a command, with the data that was
 });
 
 it('starts after a planned shutdown from which only two controllers boot', async () => {
+  // Like a health check, this process keeps the mount busy just when `stop` unmounts it.
+  const holdMount = 'while systemctl is-active -q hpcha-gluster-write-check; do sleep 0.5; done; sleep 5';
+  await on(lab, 'server3', `systemd-run -q --collect --working-directory=/mnt/glusterfs sh -c '${holdMount}'`);
   await acted(lab.config, cluster, 'stop');
   for (const host of controllers) await on(lab, host, 'sync');
   await lab.poweroff(controllers);

@@ -15,28 +15,18 @@ import {check, checkOn, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {writeCheckUnit} from './deploy-write-check.ts';
 import {volumeEffects} from './effects.ts';
+import {unmountStep} from './stop.ts';
 
 /**
  * Stopping glusterd leaves its brick and self-heal daemon running. They are stopped too, so that the disk can be
  * serviced.
  */
 function leaveGluster(on: HostName, config: ClusterConfig): readonly Step[] {
-  const path = config.storage.gluster.mount_point;
   const [other] = otherControllers(config, 'glusterfs', on);
   return [
     ...(other === undefined ? [] : [awaitHealedStep(on, other, config)]),
     stopAndMaskUnitStep('leave-gluster', on, writeCheckUnit),
-    step({
-      stage: 'leave-gluster',
-      on,
-      title: t('unmount the volume'),
-      operation: {
-        kind: 'exec',
-        argv: script('hpcha-unmount', programText('glusterfs/unmount.sh'), path),
-        unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [1]}},
-      },
-      after: [check('not-mounted', {path})],
-    }),
+    step({...unmountStep(on, config), stage: 'leave-gluster'}),
     stopAndMaskUnitStep('leave-gluster', on, 'glusterd.service'),
     step({
       stage: 'leave-gluster',

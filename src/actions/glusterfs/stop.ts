@@ -1,7 +1,9 @@
 // GlusterFS's share of `stop`: unmounts the volume, stops it, and stops glusterd.
 
+import {programText} from '../../assets.ts';
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {script} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
@@ -55,7 +57,7 @@ export function unmountStep(on: HostName, config: ClusterConfig): Step {
     title: t('unmount the volume'),
     operation: {
       kind: 'exec',
-      argv: ['umount', path],
+      argv: script('hpcha-unmount', programText('glusterfs/unmount.sh'), path),
       unless: {argv: ['grep', '-q', ` ${path} fuse.glusterfs `, '/proc/mounts'], expect: {kind: 'exit', codes: [1]}},
     },
     after: [check('not-mounted', {path})],
