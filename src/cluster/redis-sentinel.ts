@@ -128,3 +128,8 @@ export function neededSentinels(view: SentinelView): number {
 export function namedHost(view: SentinelView): RedisHost | undefined {
   return view.named.length === 1 ? hostAt(view.hosts, view.named[0]) : undefined;
 }
+
+/** Whether this reply to `SENTINEL CKQUORUM` says that a failover is possible. A missing reply does not. */
+export function confirmsQuorum(reply: string | null | undefined): boolean {
+  return reply?.startsWith('OK') === true;
+}

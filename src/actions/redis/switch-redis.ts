@@ -2,6 +2,7 @@
 // (docs/development/services.md#redis-cluster).
 
 import {isReplica} from '../../cluster/redis.ts';
+import {confirmsQuorum} from '../../cluster/redis-sentinel.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
@@ -86,7 +87,7 @@ function targetBlockers(
 
 /** Sentinels promote a replica only with a majority of all the sentinels that they know. */
 function quorumBlockers(nodes: readonly RedisNode[]): readonly Finding[] {
-  const withoutQuorum = nodes.filter(({facts}) => facts?.sentinel?.quorumCheck?.startsWith('OK') !== true);
+  const withoutQuorum = nodes.filter(({facts}) => !confirmsQuorum(facts?.sentinel?.quorumCheck));
   const majority = majorityOf(nodes.length);
   if (nodes.length - withoutQuorum.length >= majority) return [];
   return withoutQuorum.map(

@@ -1,5 +1,6 @@
 // The Redis and Sentinel checks that plans may name.
 
+import {confirmsQuorum} from '../../cluster/redis-sentinel.ts';
 import type {Check, CheckResult} from '../../core/check.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
@@ -93,7 +94,7 @@ async function sentinelAgrees(context: CheckContext, args: Args, signal: AbortSi
   const complete = Number(master['num-other-sentinels']) >= others && Number(master['num-slaves']) >= others;
   if (master['flags'] !== 'master' || !complete) return no(saw);
   const quorum = String(await query('CKQUORUM'));
-  return holds(quorum.startsWith('OK'), `${saw}; ${quorum}`);
+  return holds(confirmsQuorum(quorum), `${saw}; ${quorum}`);
 }
 
 /** Arguments: `role`, and `port` (default 6379). Holds if the instance reports that role. */

@@ -13,7 +13,7 @@ import {
   roleOf,
 } from '../../cluster/redis.ts';
 import type {SentinelView} from '../../cluster/redis-sentinel.ts';
-import {namedHost, sentinelsReportOn, sentinelView} from '../../cluster/redis-sentinel.ts';
+import {confirmsQuorum, namedHost, sentinelsReportOn, sentinelView} from '../../cluster/redis-sentinel.ts';
 import type {Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
@@ -121,7 +121,7 @@ function judgeMasterless(input: JudgeInput, view: SentinelView): readonly Findin
 function judgeElectedMasterDown(view: SentinelView, named: RedisHost): Finding {
   const promoted = view.claimants.map((host) => host.host).join(', ');
   // A former master also boots with that role. Without a quorum, no failover will confirm it.
-  const canFailOver = view.reports.some(({sentinel}) => sentinel.quorumCheck?.startsWith('OK'));
+  const canFailOver = view.reports.some(({sentinel}) => confirmsQuorum(sentinel.quorumCheck));
   if (promoted !== '' && canFailOver) {
     return clusterFinding(view, {
       code: 'RedisFailoverUnderWay',

@@ -5,7 +5,7 @@ import {presenceFromPeers} from '../../cluster/presence.ts';
 import type {RedisHost} from '../../cluster/redis.ts';
 import {nameOf, numberIn, sentinelOf} from '../../cluster/redis.ts';
 import type {SentinelView} from '../../cluster/redis-sentinel.ts';
-import {isDownFlagged, neededSentinels} from '../../cluster/redis-sentinel.ts';
+import {confirmsQuorum, isDownFlagged, neededSentinels} from '../../cluster/redis-sentinel.ts';
 import type {SentinelFacts} from '../../core/facts/redis.ts';
 import type {Evidence, Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
@@ -60,7 +60,7 @@ function judgeSentinel(view: SentinelView, host: RedisHost, sentinel: SentinelFa
 }
 
 function judgeQuorum(host: RedisHost, answer: string): readonly Finding[] {
-  if (answer.startsWith('OK')) return [];
+  if (confirmsQuorum(answer)) return [];
   const evidence = {command: 'SENTINEL CKQUORUM', raw: answer};
   return [sentinelFinding(host, {code: 'RedisNoQuorum', level: 'critical', params: {answer}, evidence})];
 }

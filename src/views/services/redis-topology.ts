@@ -1,5 +1,6 @@
 // The Redis topology as each Sentinel or cluster node reports it, and the slot map.
 
+import {confirmsQuorum} from '../../cluster/redis-sentinel.ts';
 import type {RedisClusterNodeFacts, RedisFacts, SentinelFacts} from '../../core/facts/redis.ts';
 import {formatCount} from '../../core/quantity.ts';
 import type {HostName} from '../../core/service.ts';
@@ -54,7 +55,7 @@ function sentinelCells(context: SectionContext, sentinel: SentinelFacts | null):
   }
   const flags = (master['flags'] ?? '').split(',').filter((flag) => flag !== 'master' && flag !== '');
   const others = Number(master['num-other-sentinels']);
-  const able = quorumCheck === null ? null : quorumCheck.startsWith('OK');
+  const able = quorumCheck === null ? null : confirmsQuorum(quorumCheck);
   return [
     {text: nameOfAddress(context, master['ip'] ?? '?')},
     flags.length === 0 ? {text: style.text('redis.says-up')} : {text: flags.join(' '), tone: 'warning'},
