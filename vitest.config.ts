@@ -99,6 +99,11 @@ export default defineConfig({
         },
       },
       {
+        // Further commands on such a cluster. They belong to the long run, because CI has no time for them.
+        extends: true,
+        test: {name: 'operations', include: ['test/lab/operations/**/*.test.ts'], ...onLab},
+      },
+      {
         // Tests that assert short times. They belong to the long run, because they need a machine of known speed.
         extends: true,
         test: {name: 'deadlines', include: ['test/lab/deadlines/**/*.test.ts'], ...onLab},

@@ -14,7 +14,7 @@ const inCi = process.env['CI'] === 'true';
 const only = process.argv.filter((word) => word.startsWith('--only=')).map((word) => word.slice('--only='.length));
 /** A shard sets up its own lab, so it can run alone. It is a file in test/long or one of `longProjects`. */
 const shards = process.argv.flatMap((word) => /^--shard=(.+)/.exec(word)?.slice(1) ?? []);
-const longProjects = ['machines', 'faults', 'deadlines'];
+const longProjects = ['machines', 'faults', 'operations', 'deadlines'];
 const tally: Tally = {passed: 0, failed: 0, failures: []};
 const unsteady: Failure[] = [];
 const times: Timed[] = [];

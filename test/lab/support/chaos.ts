@@ -22,11 +22,6 @@ export async function prepareChaosLab(): Promise<void> {
 async function runCampaign(flags: readonly string[]) {
   const result = await cli(['lab', 'chaos', '--name', labName, ...flags], {timeoutMs: CAMPAIGN_MS});
   process.stdout.write(result.stdout + result.stderr);
-  if (result.exitCode !== 0) {
-    const lab = await openLab(labName);
-    await lab.save(FAILED_SAVE);
-    await lab.restore(HEALTHY_SAVE);
-  }
   return result;
 }
 
@@ -40,7 +35,13 @@ function expectNoViolation({exitCode, stdout, stderr}: Awaited<ReturnType<typeof
 
 /** There is no second try, because a state that the cluster never leaves often depends on timing. */
 export async function expectCampaignToPass(flags: readonly string[]): Promise<void> {
-  expectNoViolation(await runCampaign(flags));
+  const result = await runCampaign(flags);
+  if (result.exitCode !== 0) {
+    const lab = await openLab(labName);
+    await lab.save(FAILED_SAVE);
+    await lab.restore(HEALTHY_SAVE);
+  }
+  expectNoViolation(result);
 }
 
 /**
