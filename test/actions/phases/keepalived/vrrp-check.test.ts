@@ -21,10 +21,12 @@ import {renderPlain} from '../../../../src/actions/render.ts';
 let directory: string;
 let peer: Server;
 let says: string;
+let peers: readonly string[];
 
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), 'vrrp-check-'));
   says = 'in-service';
+  peers = ['127.0.0.1'];
   peer = createServer((socket) => socket.end(`${says}\n`));
   await new Promise<void>((resolve) => peer.listen(0, '127.0.0.1', resolve));
 });
@@ -64,7 +66,7 @@ async function run(
   );
   writeFileSync(join(directory, 'mariadb'), `#!/bin/sh\n${answer}\n`);
   chmodSync(join(directory, 'mariadb'), 0o755);
-  const child = spawn('/usr/bin/bash', [join(directory, 'vrrp-check'), name, '127.0.0.1'], {
+  const child = spawn('/usr/bin/bash', [join(directory, 'vrrp-check'), name, ...peers], {
     env: {PATH: `${directory}:${onlyThese()}`, ...env},
     timeout: 10_000,
   });
@@ -120,6 +122,17 @@ test.each(['failing', 'maintenance', ''])(
     expect(await check(null)).toEqual({exit: 0, result: 'fail'});
   },
 );
+
+// keepalived fails a check after 5 s, so the timeouts of dead peers must not add up.
+test('all peers are queried at the same time, and one that is in service is enough', async () => {
+  peers = Array(4).fill('127.0.0.1');
+  const open = new Set();
+  peer.removeAllListeners('connection').on('connection', (socket) => {
+    open.add(socket.resume().on('end', () => open.delete(socket)));
+    if (open.size === peers.length) socket.end('in-service\n');
+  });
+  expect(await check(null)).toEqual({exit: 1, result: 'fail'});
+});
 
 test('nginx that does not answer gives the address away while web is in service and a peer is better off', async () => {
   writeFileSync(join(directory, 'in-service'), '');
