@@ -156,6 +156,26 @@ describe('heal-gluster', () => {
     expect(asked(off)).toEqual(['gluster-brick-known server1', 'gluster-brick-known server2']);
   });
 
+  describe('while server3 is down', () => {
+    const peers = [{uuid: 'c', hostname: 'server3', connected: false, state: ''}];
+    const withoutServer3 = (first) => {
+      const apart = {server1: seen({...gluster(), peers}), server2: seen({...gluster(), peers})};
+      const snapshot = withReadings(withBricks(first, {}, {online: false}), 'glusterfs', apart);
+      return withReadings(snapshot, 'reach', {server3: lost('no answer')});
+    };
+
+    it('starts the other bricks, and does not wait for a heal that cannot finish', () => {
+      const {steps, notes} = planOf(heal(withoutServer3({online: false})));
+      expect(stepTitles(steps)).toEqual(['start the bricks of server1']);
+      expect(steps[0].after).toMatchObject([{name: 'gluster-bricks-online', args: {bricks: 2}}]);
+      expect(notes).toMatchObject([{code: 'GlusterHealNeedsHost', level: 'warning', where: 'server3'}]);
+    });
+
+    it('is refused if the other bricks are online', () => {
+      expect(codesOf(heal(withoutServer3({})))).toEqual(['GlusterHealNeedsHost@server3']);
+    });
+  });
+
   it('also repairs on a controller that reports unreadable entries', () => {
     const repair = {result: 'checked', ageSeconds: 1, unreadable: 1, stalled: 0, kept: 0} as const;
     const {steps} = planOf(heal(withReadings(withBricks(), 'glusterfs', {server3: seen({...gluster(), repair})})));

@@ -2,7 +2,7 @@
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
-import {act, acted} from '../lab/support/acts.ts';
+import {act, acted, refusedFor} from '../lab/support/acts.ts';
 import {statusOf, untilCalm} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {on} from '../lab/support/run-on.ts';
@@ -60,6 +60,7 @@ it('starts a stopped cluster although one controller does not return', async () 
   expect(refused.exitCode).toBe(69);
   expect(refused.stderr).toContain('start --degraded');
 
+  await expect.poll(async () => (await status()).users.store, slowly).toBe('critical');
   await runRemedyOf('GlusterdDown', 'server2', 'start --degraded');
   expect(await on(lab, 'server2', `cat ${file}; squeue -h -j ${job} -o %T`)).toBe('before\nPENDING');
   await runRemedyOf('GaleraMembersMissing', 'cluster', 'bootstrap-galera --override GaleraUnseen:server1');
@@ -74,6 +75,14 @@ it('starts single services that were stopped on a remaining controller, and then
   await runRemedyOf('GaleraNodeDown', 'server3', 'bootstrap-galera');
   await expectUsersToWork();
   expect((await acted(lab.config, cluster, 'start', '--degraded')).stdout).toMatch(/^0 changed/m);
+});
+
+it('heal-gluster starts a killed brick, and is then refused because the heal needs the missing controller', async () => {
+  await on(lab, 'server3', 'kill -KILL $(pgrep -x glusterfsd)');
+  await expect.poll(async () => (await status()).findings.map(({code}) => code), slowly).toContain('GlusterQuorumLost');
+  await acted(lab.config, cluster, 'heal-gluster');
+  await expectUsersToWork();
+  await refusedFor(lab.config, cluster, ['heal-gluster'], [/cannot finish while server1 is down/]);
 });
 
 it('lets the missing controller rejoin without a command, with the data that was written meanwhile', async () => {

@@ -1,7 +1,7 @@
 // The plan of `heal-gluster`: starts offline bricks, repairs GFID mismatches and waits for self-heal to finish.
 
 import {findPeerEntry} from '../../cluster/gluster-peers.ts';
-import type {Check} from '../../core/check.ts';
+import {amendFinding} from '../../core/finding.ts';
 import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -22,13 +22,18 @@ export function planHeal(context: ActionContext<object>): PlanResult {
   if ('code' in seen) return refused(seen);
   const {volume, askedOf} = seen;
   const splitBricks = volume.bricks.filter(({splitBrain}) => (splitBrain ?? 0) > 0);
-  const offline = volume.bricks.filter(({online, untold}) => !online && untold !== true);
+  const missing = volume.bricks.filter(({online, host}) => !online && isCutOff(context, host, askedOf));
+  const available = volume.bricks.filter((brick) => !missing.includes(brick));
+  const offline = available.filter(({online, untold}) => !online && untold !== true);
   if (splitBricks.length > 0) {
     const findings = splitBricks.map(({host, splitBrain}) =>
       blocker('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name}),
     );
     return {kind: 'refusal', findings, evidence: brickTable(volume)};
   }
+  const needsHosts = missing.map(({host}) => blocker('GlusterHealNeedsHost', host));
+  if (missing.length > 0 && offline.length === 0)
+    return {kind: 'refusal', findings: needsHosts, evidence: brickTable(volume)};
   const stages: readonly Stage[] = [
     {id: 'heal-bricks', title: t('start offline bricks'), mode: 'parallel'},
     {id: 'heal-run', title: t('heal the volume'), mode: 'rolling'},
@@ -47,12 +52,13 @@ export function planHeal(context: ActionContext<object>): PlanResult {
               kind: 'verify',
               act: {via: 'exec', argv: ['gluster', '--mode=script', 'volume', 'start', volume.name, 'force']},
             },
-            before: noBrickIsBlank(context, offline, askedOf),
-            after: [check('gluster-bricks-online', {volume: volume.name, bricks: volume.bricks.length})],
+            // A forced start would treat an empty directory as a complete brick.
+            before: offline.map(({host, path}) => checkOn(host, 'gluster-brick-known', {path})),
+            after: [check('gluster-bricks-online', {volume: volume.name, bricks: available.length})],
             timeoutMs: 120_000,
           }),
         ]),
-    ...healSteps(context, volume, askedOf),
+    ...(missing.length > 0 ? [] : healSteps(context, volume, askedOf)),
   ];
   return {
     kind: 'plan',
@@ -64,9 +70,9 @@ export function planHeal(context: ActionContext<object>): PlanResult {
       stages: stages.filter(({id}) => steps.some(({stage}) => stage === id)),
       steps,
       mayLose: t('Nothing. A version of a file that a repair replaces is kept in {path}.', {path: keptPath(context)}),
-      notes: [],
+      notes: needsHosts.map((each) => amendFinding(each, {level: 'warning'})),
       evidence: brickTable(volume),
-      decidedBy: {offline: bricks},
+      decidedBy: {offline: bricks, missing: missing.map(({host}) => host).join(', ')},
     },
   };
 }
@@ -97,25 +103,10 @@ function healSteps(context: ActionContext<object>, volume: Volume, askedOf: Host
   ];
 }
 
-/**
- * A forced start would treat an empty directory as a complete brick, so every offline brick is checked first. The
- * exception is a controller that is both disconnected from this glusterd and unreachable for us. Nothing starts there,
- * and requiring its check would make it impossible to start the other bricks.
- */
-function noBrickIsBlank(
-  {snapshot, config}: ActionContext<object>,
-  offline: Volume['bricks'],
-  askedOf: HostName,
-): readonly Check[] {
+/** Whether a controller is both disconnected from that glusterd and unreachable for us. No brick can start there. */
+function isCutOff({snapshot, config}: ActionContext<object>, host: HostName, askedOf: HostName): boolean {
   const peers = readingValue(readingOf(snapshot, 'glusterfs', askedOf))?.peers ?? [];
-  const isCutOff = (host: HostName): boolean => {
-    const controller = config.nodes.controllers.find(({hostname}) => hostname === host);
-    const peer = controller === undefined ? undefined : findPeerEntry(peers, controller, null);
-    const isDisconnected = peer?.connected === false;
-    const isUnreachable = readingOf(snapshot, 'reach', host).kind !== 'seen';
-    return isDisconnected && isUnreachable;
-  };
-  return offline
-    .filter(({host}) => !isCutOff(host))
-    .map(({host, path}) => checkOn(host, 'gluster-brick-known', {path}));
+  const controller = config.nodes.controllers.find(({hostname}) => hostname === host);
+  const peer = controller === undefined ? undefined : findPeerEntry(peers, controller, null);
+  return peer?.connected === false && readingOf(snapshot, 'reach', host).kind !== 'seen';
 }

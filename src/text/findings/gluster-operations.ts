@@ -121,6 +121,16 @@ export const glusterOperationMessages = defineMessages({
       '전원, 네트워크, SSH를 확인한 뒤 이 명령을 다시 실행하십시오.',
     ],
   }),
+  GlusterHealNeedsHost: refusal({
+    en: [
+      'Self-heal cannot finish while {host} is down.',
+      'Bring {host} back, and its brick heals automatically. If it is lost for good, run hpcha-tui node replace {host}.',
+    ],
+    ko: [
+      '{host}이(가) 다운된 동안에는 자가 복구를 끝낼 수 없습니다.',
+      '{host}을(를) 복구하면 브릭이 자동으로 동기화됩니다. 복구할 수 없으면 hpcha-tui node replace {host}을(를) 실행하십시오.',
+    ],
+  }),
   GlusterEntriesSplit: refusal({
     en: [
       '{count} entries on {host} are in split-brain, which self-heal cannot resolve.',
