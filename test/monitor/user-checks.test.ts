@@ -32,6 +32,14 @@ it.each([
   expect(userActivityLevels(observed([passed(check)]), [other(code, undefined, level)])[activity]).toBe(level);
 });
 
+it.each([
+  [['server1'], 'warning'],
+  [['server1', 'server2'], 'critical'],
+])('storing files without the mount on %s is %s, although no write has failed', (hosts, level) => {
+  const unmounted = hosts.map((where) => ({...other('GlusterMountMissing', 'glusterfs'), where}));
+  expect(userActivityLevels(observed([passed('store')], [passed('store')]), unmounted).store).toBe(level);
+});
+
 describe('a failed check', () => {
   it.each([
     ['store', 'sh: 2: cannot create /mnt/x: No space left on device', 'critical', 'no-space'],

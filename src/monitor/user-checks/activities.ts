@@ -4,6 +4,7 @@ import type {Observed} from '../../cluster/service-hosts.ts';
 import type {Finding, FindingCode} from '../../core/finding.ts';
 import {type Level, worstLevel} from '../../core/level.ts';
 import {
+  failuresToConfirm,
   type UserActivity,
   type UserActivityLevels,
   type UserCheckName,
@@ -13,7 +14,7 @@ import {
 import {consequences} from '../../incidents/consequences.ts';
 import {checkMeanings} from './checks.ts';
 import {isRefusedByPolicy} from './findings.ts';
-import {hasFailed, isRecent, resultsOf} from './results.ts';
+import {type HostResult, hasFailed, isRecent, resultsOf} from './results.ts';
 
 /**
  * A result can be a minute old, so these findings override it. Slurm also accepts a job that must wait for years, and
@@ -38,15 +39,23 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
       .map(({level}): Level => (level === 'unknown' ? 'unknown' : 'critical'));
     const byChecks = checked
       .filter((name) => checkMeanings[name].activities.includes(activity))
-      .map((name) => checkLevel(observed, name));
+      .map((name) => checkLevel(usableResults(observed, name, problems)));
     const all = [...byFindings, ...byChecks];
     return all.length === 0 ? [] : [[activity, worstLevel(all)]];
   });
   return Object.fromEntries(levels);
 }
 
-function checkLevel(observed: Observed, name: UserCheckName): Level {
-  const results = resultsOf(observed, name).filter((each) => isRecent(each) && !isRefusedByPolicy(observed, each));
+function usableResults(observed: Observed, name: UserCheckName, problems: readonly Finding[]): readonly HostResult[] {
+  // Without the mount no write is attempted, so none fails.
+  const lacksMount = ({host}: HostResult): boolean =>
+    problems.some(({code, where}) => code === 'GlusterMountMissing' && where === host);
+  return resultsOf(observed, name)
+    .filter((each) => isRecent(each) && !isRefusedByPolicy(observed, each))
+    .map((each) => (name === 'store' && lacksMount(each) ? {...each, failures: failuresToConfirm} : each));
+}
+
+function checkLevel(results: readonly HostResult[]): Level {
   if (results.some(hasFailed)) return results.some(({failures}) => failures === 0) ? 'warning' : 'critical';
   return results.length > 0 && results.every(({failures}) => failures === 0) ? 'ok' : 'unknown';
 }
