@@ -30,6 +30,7 @@ export const webDependencyCodes: readonly FindingCode[] = ['WebServiceDegraded',
 const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> = {
   glusterfs: {
     causes: [
+      'GlusterVolumeStopped',
       'GlusterPeerRejected',
       'GlusterdDown',
       'GlusterBrickDown',

@@ -18,21 +18,17 @@ import type {Instant} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {type Cause, causeRank, causesOf, controllerReturning} from './causes.ts';
+import {type Candidate, isConsequence, keysByPriority, leadMs, type Sighting, type Tracked} from './attribution.ts';
+import {type Cause, causesOf, controllerReturning} from './causes.ts';
 import {isConfirmedEachTime, isUnconfirmed} from './confirmation.ts';
-import {consequences, followsFrom, isDiagnosedCause, isSymptomOf} from './consequences.ts';
-import {failoverGraceSeconds, isDisturbedBy} from './failover-effects.ts';
+import {consequences, isDiagnosedCause} from './consequences.ts';
+import {failoverGraceSeconds} from './failover-effects.ts';
 import {levelOverTime, withFindings} from './levels.ts';
-import {recoveryLimitMs} from './recovery-limit.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
 import {outagesAfter, stageOfRecovery, timelineWith} from './timeline.ts';
 
 /** A finding that reappears within this time is treated as continuous. */
 const flickerMs = 5000;
-/** A consequence may be observed this long before its cause. */
-const leadMs = 15_000;
-/** A failover is attributed to a cause that appeared or cleared at most this long before. */
-const failoverMs = 60_000;
 /** A cause that recurs within this time, such as a flapping link, continues the same incident. */
 const reopenMs = 60_000;
 /**
@@ -48,17 +44,6 @@ const confirmMs: Readonly<Record<CauseKind, number>> = {
   finding: 10_000,
 };
 
-/** When a finding first and last appeared. `witnessed` is false if it already existed in the first judgement. */
-type Sighting = {readonly since: Instant; readonly lastAt: Instant; readonly witnessed: boolean};
-type Tracked = Omit<Cause, 'finding'> & {
-  readonly incident: Incident;
-  /** When the cause was last observed. */
-  readonly lastPresentAt: Instant;
-  /** When the cause last appeared, recurred or spread to another service. */
-  readonly changedAt: Instant;
-  /** When the cause began or last recurred. Failover times are counted from here. */
-  readonly beganAt: Instant;
-};
 type Moved = Omit<RoleFailover, 'withinMs'> & {readonly at: Instant};
 
 export class IncidentTracker {
@@ -150,8 +135,7 @@ export class IncidentTracker {
       .map((finding): Cause => ({key: findingKey(finding), kind: 'finding', finding, scopes: []}));
     const causes = [...causesOf([...remaining], observed), ...unexplained];
     const known = this.#tracked.filter(({incident}) => this.#at - (incidentEndTime(incident) ?? this.#at) < reopenMs);
-    const keys = new Set([...known, ...causes].sort((a, b) => causeRank(a) - causeRank(b)).map(({key}) => key));
-    return [...keys].flatMap((key) => {
+    return keysByPriority(known, causes, this.#at).flatMap((key) => {
       const cause = causes.find(
         (each) => each.key === key && (remaining.has(each.finding) || !raw.findings.includes(each.finding)),
       );
@@ -212,49 +196,11 @@ export class IncidentTracker {
     return Math.min(since, (key.startsWith('controller@') ? lastSeen(observed, finding.where) : undefined) ?? since);
   }
 
-  #isConsequence({kind, scopes, incident, lastPresentAt, changedAt}: Tracked, finding: Finding): boolean {
-    const {since, witnessed} = this.#sighting(finding);
-    const holds = lastPresentAt === this.#at;
-    if (kind === 'blind' && holds) return true;
-    if (kind === 'finding')
-      return (
-        holds &&
-        isSymptomOf(incident.cause, finding) &&
-        !this.#hasOwnAlert(finding, incident) &&
-        (isDiagnosedCause(incident.cause) || Math.abs(since - incident.since) < leadMs)
-      );
-    if (kind === 'ordered' && finding.code === 'RestartPending' && since >= incident.since)
-      return this.#at - lastPresentAt < failoverMs;
-    if (kind === 'path')
-      return finding.level === 'unknown'
-        ? [incident.cause.where, 'cluster'].includes(finding.where)
-        : holds && finding.code === 'NoTolerance';
-    if (finding.code === 'NoTolerance')
-      return (
-        (holds || this.#at - lastPresentAt < failoverMs || currentStage(incident) !== 'over') &&
-        since >= incident.since - leadMs
-      );
-    if (since < incident.since - leadMs || (incident.witnessed && !witnessed)) return false;
-    // Neither a planned operation nor a boot explains a failed unit.
-    const isCrash = finding.params['state'] === 'failed' && kind !== 'service';
-    const isNewFault =
-      currentStage(incident) === 'over' &&
-      !holds &&
-      services.some((each) => consequences[each].causes.includes(finding.code));
-    if (this.#hasOwnAlert(finding, incident) || isCrash || isNewFault) return false;
-    if (finding.code === 'VipDuplicate')
-      return (
-        holds &&
-        ['KeepalivedDown', 'NodePartitioned'].includes(incident.cause.code) &&
-        String(finding.params['owners']).split(', ').includes(incident.cause.where)
-      );
-    if (!holds && this.#at - lastPresentAt > recoveryLimitMs(kind, finding)) return false;
-    if (scopes.some((scope) => followsFrom(scope, finding))) return true;
-    const isNearChange = !holds || kind === 'ordered' || since - changedAt < failoverMs;
-    return isNearChange && this.#isPassing(finding) && scopes.some((scope) => isDisturbedBy(scope, finding));
+  #candidate(finding: Finding, incident: Incident): Candidate {
+    const hasOwnAlert = this.#hasOwnAlert(finding, incident);
+    return {...this.#sighting(finding), finding, isPassing: this.#isPassing(finding), hasOwnAlert};
   }
 
-  /** Whether the finding is a service failure that another incident has already reported. */
   #hasOwnAlert(finding: Finding, {id}: Incident): boolean {
     return this.#tracked.some(
       ({kind, incident}) =>
@@ -274,7 +220,7 @@ export class IncidentTracker {
     const at = this.#at;
     const {kind, incident: old} = tracked;
     const isFound = found !== undefined && remaining.delete(found);
-    const effects = [...remaining].filter((each) => this.#isConsequence(tracked, each));
+    const effects = [...remaining].filter((each) => isConsequence(tracked, this.#candidate(each, old), at));
     for (const each of effects) remaining.delete(each);
     const isOver = !isFound && effects.length === 0;
     if (isOver && !old.confirmed && kind !== 'ordered') return undefined;
