@@ -1,6 +1,7 @@
 // The commands `setup`, `start` and `stop`.
 
 import {HpchaError, isHpchaError} from '../core/error.ts';
+import {concat} from '../core/message.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import type {CliIo} from './io.ts';
@@ -44,9 +45,10 @@ export async function runStart(io: CliIo, options: CommandOptions): Promise<numb
     return await (await import('./first-contact.ts')).runWithFirstContact(io, {request, options, flags, rolling: true});
   } catch (cause) {
     if (!isHpchaError(cause) || !['unreachable', 'timeout'].includes(cause.code)) throw cause;
-    const hint = input.degraded
-      ? t('check power, network and SSH; --degraded needs a majority of the controllers, and the others must be down')
-      : t('check power, network and SSH; if a controller stays down, run hpcha-tui start --degraded');
+    const aboutDegraded = input.degraded
+      ? t('--degraded needs a majority of the controllers, and the others must be down')
+      : t('if a controller stays down, run hpcha-tui start --degraded');
+    const hint = cause.hint === undefined ? aboutDegraded : concat`${cause.hint}; ${aboutDegraded}`;
     throw new HpchaError({code: cause.code, where: cause.where, what: cause.what, hint, cause});
   }
 }

@@ -107,6 +107,13 @@ describe('remedies', () => {
     expect(effects).toMatchObject([{request: {action: 'phases', input: {from: phase, to: phase}}}]);
   });
 
+  it('put start --degraded on the command line, because the dialog of start needs every controller', () => {
+    const finding = buildFinding('GlusterdDown', {remedy: 'start --degraded', service: 'glusterfs'});
+    const {state, effects} = reduce(console3('watch', [finding]), press('remedy', keyOf(finding)));
+    expect(effects).toEqual([]);
+    expect(state.prompt).toMatchObject({kind: 'command', text: 'start --degraded'});
+  });
+
   it('say so where there is none', () => {
     const finding = buildFinding('Odd', {});
     const state = after(console3('watch', [finding]), [press('remedy', keyOf(finding))]);

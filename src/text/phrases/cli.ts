@@ -63,10 +63,10 @@ export const cliPhrases = definePhrases(() => ({
     'sudo NOPASSWD나 ssh-agent를 설정하거나, 다시 실행해 계획을 만드는 동안 입력하십시오',
   '--skip-base and --skip-multihead together skip every phase':
     '--skip-base와 --skip-multihead를 함께 쓰면 실행할 단계가 없습니다',
-  'check power, network and SSH; --degraded needs a majority of the controllers, and the others must be down':
-    '전원, 네트워크, SSH를 확인하십시오. --degraded는 컨트롤러 과반수에 접속되고 나머지가 다운된 경우에만 사용할 수 있습니다',
-  'check power, network and SSH; if a controller stays down, run hpcha-tui start --degraded':
-    '전원, 네트워크, SSH를 확인하십시오. 컨트롤러가 복구되지 않으면 hpcha-tui start --degraded를 실행하십시오',
+  '--degraded needs a majority of the controllers, and the others must be down':
+    '--degraded는 컨트롤러 과반수에 접속되고 나머지가 다운된 경우에만 사용할 수 있습니다',
+  'if a controller stays down, run hpcha-tui start --degraded':
+    '컨트롤러가 복구되지 않으면 hpcha-tui start --degraded를 실행하십시오',
   '--phase cannot be combined with --start-phase or --end-phase':
     '--phase는 --start-phase, --end-phase와 함께 쓸 수 없습니다',
   '--start-phase {from} is greater than --end-phase {to}': '시작({from}단계)이 끝({to}단계)보다 뒤입니다',
