@@ -132,6 +132,24 @@ describe('the automatic recovery of Galera', () => {
     await own.calm();
   });
 
+  it('ends a server that is told to stop while it joins, which can then join again', async () => {
+    await own.on('server3', 'systemctl stop mariadb');
+    await write('server1');
+    // The service is held, so that it cannot kill the server before that has joined.
+    const stopWhileJoining = `has_open() { ls -l /proc/$(systemctl show --value -p MainPID mariadb)/fd 2>/dev/null | grep -q $1; }
+      systemctl stop hpcha-galera-recovery; systemctl start --no-block mariadb
+      until has_open galera.cache; do sleep 0.02; done; systemctl stop --no-block mariadb
+      until has_open ibdata1; do sleep 0.2; done; systemctl start hpcha-galera-recovery`;
+    await own.on('server3', stopWhileJoining);
+    await expect
+      .poll(() => outputOf('server3', 'systemctl is-active mariadb'), {...patience, timeout: 90_000})
+      .toBe('inactive');
+    expect(await outputOf('server3', recoveryLog)).toContain('has not begun to shut down');
+    await own.on('server3', 'systemctl start mariadb');
+    await expectSynced('stop during a join');
+    await own.calm();
+  });
+
   it.each([[['server3']], [['server3', 'server2']]])(
     'leaves voted-out %j to the command that status names',
     async (hosts) => {
