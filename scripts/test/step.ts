@@ -1,6 +1,7 @@
 // Runs a program concurrently with others, and prefixes each line of its output with a name.
 
 import {spawn} from 'node:child_process';
+import {existsSync, readFileSync} from 'node:fs';
 import {createInterface} from 'node:readline';
 import type {Failure} from './failure-list.ts';
 
@@ -18,8 +19,17 @@ export function secondsSinceStart(): number {
   return Math.round((Date.now() - started) / 1000);
 }
 
+/** The CPU time that a hypervisor has withheld since the boot. It is the eighth number of /proc/stat, in 1/100 s. */
+function stolenSeconds(): number {
+  return existsSync('/proc/stat') ? Number(readFileSync('/proc/stat', 'utf8').split(/\s+/)[8]) / 100 : 0;
+}
+
+const stolenBefore = stolenSeconds();
+
+/** Each line has the stolen time, because a run that is killed at its time limit prints no summary. */
 export function say(line: string): void {
-  process.stdout.write(`==> [${secondsSinceStart()}s] ${line}\n`);
+  const stolen = Math.round(stolenSeconds() - stolenBefore);
+  process.stdout.write(`==> [${secondsSinceStart()}s${stolen > 0 ? `, ${stolen}s of CPU stolen` : ''}] ${line}\n`);
 }
 
 /** Returns the exit code, or 1 if the program cannot be started or is killed by a signal. */
