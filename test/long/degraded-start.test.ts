@@ -77,8 +77,9 @@ it('starts single services that were stopped on a remaining controller, and then
   expect((await acted(lab.config, cluster, 'start', '--degraded')).stdout).toMatch(/^0 changed/m);
 });
 
-it('heal-gluster starts a killed brick, and is then refused because the heal needs the missing controller', async () => {
-  await on(lab, 'server3', 'kill -KILL $(pgrep -x glusterfsd)');
+it('heal-gluster starts a stopped brick, and is then refused because the heal needs the missing controller', async () => {
+  // After SIGKILL, the brick would be restarted automatically.
+  await on(lab, 'server3', 'kill -TERM $(pgrep -x glusterfsd)');
   await expect.poll(async () => (await status()).findings.map(({code}) => code), slowly).toContain('GlusterQuorumLost');
   await acted(lab.config, cluster, 'heal-gluster');
   await expectUsersToWork();
