@@ -137,9 +137,9 @@ describe('the automatic recovery of Galera', () => {
     await write('server1');
     // The service is held, so that it cannot kill the server before that has joined.
     const stopWhileJoining = `has_open() { ls -l /proc/$(systemctl show --value -p MainPID mariadb)/fd 2>/dev/null | grep -q $1; }
-      systemctl stop hpcha-galera-recovery; systemctl start --no-block mariadb
+      systemctl kill --signal=STOP hpcha-galera-recovery; systemctl start --no-block mariadb
       until has_open galera.cache; do sleep 0.02; done; systemctl stop --no-block mariadb
-      until has_open ibdata1; do sleep 0.2; done; systemctl start hpcha-galera-recovery`;
+      until has_open ibdata1; do sleep 0.2; done; systemctl kill --signal=CONT hpcha-galera-recovery`;
     await own.on('server3', stopWhileJoining);
     await expect
       .poll(() => outputOf('server3', 'systemctl is-active mariadb'), {...patience, timeout: 90_000})
