@@ -124,11 +124,11 @@ export const glusterOperationMessages = defineMessages({
   GlusterHealNeedsHost: refusal({
     en: [
       'Self-heal cannot finish while {host} is down.',
-      'Bring {host} back, and its brick heals automatically. If it is lost for good, run hpcha-tui node replace {host}.',
+      'Bring {host} back, and its brick heals automatically. If it cannot be repaired, reinstall it and run hpcha-tui node replace {host}.',
     ],
     ko: [
       '{host}이(가) 다운된 동안에는 자가 복구를 끝낼 수 없습니다.',
-      '{host}을(를) 복구하면 브릭이 자동으로 동기화됩니다. 복구할 수 없으면 hpcha-tui node replace {host}을(를) 실행하십시오.',
+      '{host}을(를) 복구하면 브릭이 자동으로 동기화됩니다. 복구할 수 없으면 운영체제를 다시 설치한 뒤 hpcha-tui node replace {host}을(를) 실행하십시오.',
     ],
   }),
   GlusterEntriesSplit: refusal({

@@ -80,7 +80,7 @@ function onlyThese(): string {
   const programs = join(directory, 'programs');
   if (!existsSync(programs)) {
     mkdirSync(programs);
-    for (const name of ['timeout', 'bash', 'stat', 'mv', 'mkdir', 'cat'])
+    for (const name of ['timeout', 'bash', 'stat', 'mv', 'mkdir'])
       symlinkSync(`/usr/bin/${name}`, join(programs, name));
   }
   return programs;
