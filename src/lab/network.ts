@@ -163,7 +163,7 @@ export async function unplug(index: number, paths: HostPaths): Promise<void> {
 /** Sets the switch side of a host's links down or up, and waits until the kernel reports that state. */
 export async function setPort(index: number, paths: HostPaths, to: 'up' | 'down'): Promise<void> {
   const space = switchNamespace(index);
-  await run(['ip', '-n', space, 'link', 'set', paths.port, to]);
+  await setMainPort(index, paths, to);
   // A host that an older version booted has fewer ports.
   for (const port of otherPorts(paths))
     if (await linkExists(port, ['-n', space])) await run(['ip', '-n', space, 'link', 'set', port, to]);
@@ -172,6 +172,11 @@ export async function setPort(index: number, paths: HostPaths, to: 'up' | 'down'
     where: space,
     timeoutMs: 5000,
   });
+}
+
+/** Switches only the port of the cluster's main network, and does not wait for its new state. */
+export async function setMainPort(index: number, paths: HostPaths, to: 'up' | 'down'): Promise<void> {
+  await run(['ip', '-n', switchNamespace(index), 'link', 'set', paths.port, to]);
 }
 
 function otherPorts(paths: HostPaths): readonly string[] {

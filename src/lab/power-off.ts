@@ -7,7 +7,8 @@ import {hostOf, type LabContext, pathsOfHost, withoutProcesses} from './context.
 import {controlDisk, setDiskHung} from './control-disk.ts';
 import {diskReleased} from './disk.ts';
 import {findByArgument, findLeader, findNsenterProcesses, isRunning, signalProcess} from './host-process.ts';
-import {portState, setPort, unplug} from './network.ts';
+import type {HostPaths} from './naming.ts';
+import {portState, setMainPort, setPort, unplug} from './network.ts';
 import type {HostState} from './state.ts';
 import {pressPowerButton} from './vm.ts';
 import {waitUntil} from './wait-until.ts';
@@ -19,13 +20,8 @@ const SIGNAL_POWEROFF = 34 + 4;
  * Simulates a simultaneous power failure of several hosts, which lose their unsynced data. `onCut` is called when all
  * links are down. Failure detection times are measured from that moment.
  */
-export async function powerOffAll(
-  context: LabContext,
-  names: readonly string[],
-  onCut = (): void => undefined,
-): Promise<void> {
-  const hosts = await disconnect(context, names);
-  onCut();
+export async function powerOffAll(context: LabContext, names: readonly string[], onCut?: () => void): Promise<void> {
+  const hosts = await disconnect(context, names, onCut);
   // This comes before the kill, because the kernel writes everything out when the last process releases the mounts.
   await Promise.all(hosts.map((host) => controlDisk('shutdown', host, pathsOfHost(context, host))));
   await kill(context, hosts);
@@ -40,16 +36,21 @@ export async function haltAll(context: LabContext, names: readonly string[]): Pr
  * The links are cut first. Otherwise the kernel would send RSTs for the killed processes, and peers would notice the
  * failure unrealistically early.
  */
-async function disconnect(context: LabContext, names: readonly string[]): Promise<readonly HostState[]> {
+async function disconnect(
+  context: LabContext,
+  names: readonly string[],
+  onCut?: () => void,
+): Promise<readonly HostState[]> {
   const {index} = context.store.get();
   const hosts = [...new Set(names)].map((name) => hostOf(context, name));
   for (const {name} of hosts) await context.store.changeHost(name, (old) => ({...old, power: 'off'}));
-  await Promise.all(
-    hosts.map(async (host) => {
-      const paths = pathsOfHost(context, host);
-      if ((await portState(index, paths)) === 'up') await setPort(index, paths, 'down');
-    }),
-  );
+  const connected: HostPaths[] = [];
+  for (const paths of hosts.map((host) => pathsOfHost(context, host)))
+    if ((await portState(index, paths)) === 'up') connected.push(paths);
+  // Downtime is measured from `onCut`, so it must not wait for the other ports.
+  await Promise.all(connected.map((paths) => setMainPort(index, paths, 'down')));
+  onCut?.();
+  await Promise.all(connected.map((paths) => setPort(index, paths, 'down')));
   return hosts;
 }
 
