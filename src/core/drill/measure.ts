@@ -51,7 +51,9 @@ export function measureStream(attempts: readonly Attempt[], periodMs: number, mo
   }
   const gaps = gapsAfter(ordered, injectAt, moments.endAt);
   const limit = interruptionLimit(ordered, injectAt, periodMs);
-  const interruptions = gaps.filter((gap) => durationMs(gap) > limit || hasFailure(ordered, gap));
+  const failures = failureTimes(ordered, injectAt);
+  const hasFailure = ({from, to}: Interval): boolean => failures.some((at) => at >= from && at < to);
+  const interruptions = gaps.filter((gap) => durationMs(gap) > limit || hasFailure(gap));
   const until = moments.restoreAt ?? moments.endAt;
   const during = interruptions.filter(({from}) => from < until);
   const failbacks = interruptions.filter(({from}) => from >= until);
@@ -86,10 +88,12 @@ function interruptionLimit(ordered: readonly Attempt[], injectAt: number, period
   return Math.max(minInterruptionMs, 3 * periodMs + slow, 1.5 * Math.max(0, ...pauses));
 }
 
-function hasFailure(ordered: readonly Attempt[], gap: Interval): boolean {
-  return ordered.some(
-    ({result, to, from}) => result !== 'ok' && to > gap.from && to <= gap.to && from >= gap.from - 5_000,
-  );
+/**
+ * A failed attempt counts from its start, or from the fault if that is later. Attempts can overlap, so it may reach its
+ * timeout long after the service has recovered.
+ */
+function failureTimes(attempts: readonly Attempt[], injectAt: number): readonly number[] {
+  return attempts.filter(({result, to}) => result !== 'ok' && to > injectAt).map(({from}) => Math.max(from, injectAt));
 }
 
 /**

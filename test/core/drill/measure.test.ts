@@ -56,6 +56,26 @@ describe('recovery time', () => {
     expect(measure([...before, hung, ...after])).toMatchObject({rtoMs: 3300, failed: 0, longestGapMs: 3300});
   });
 
+  it.each([400, 1_500])('ends while overlapping attempts still wait for their timeout of %i ms', (timeoutMs) => {
+    const attempts = stream({until: 9_900}, {until: 10_700, result: 'fail'}, {until: 45_000}).map((attempt) =>
+      attempt.result === 'ok' ? attempt : {...attempt, to: attempt.from + timeoutMs},
+    );
+    expect(measure(attempts)).toMatchObject({rtoMs: 705, interruptions: [{from: 10_000, to: 10_705}], failed: 8});
+  });
+
+  it('counts an overlapping attempt that starts after the recovery and fails', () => {
+    const attempts = stream({until: 10_000}, {until: 10_700, result: 'fail'}, {until: 45_000});
+    const lost: Attempt = {stream: 's', seq: 0, from: 12_050, to: 13_550, result: 'fail'};
+    expect(measure([...attempts, lost]).rtoMs).toBe(2105);
+  });
+
+  it('counts an attempt that the fault interrupted, and none that had failed before', () => {
+    const attempts = stream({until: 45_000});
+    const failed: Attempt = {stream: 's', seq: 0, from: 9_950, to: 9_990, result: 'fail'};
+    expect(measure([...attempts, failed]).rtoMs).toBe(0);
+    expect(measure([...attempts, {...failed, to: 10_002}]).rtoMs).toBe(5);
+  });
+
   it('is the length of an interruption that began long after the fault', () => {
     const attempts = stream({until: 18_000}, {until: 18_800, result: 'fail'}, {until: 45_000});
     expect(measure(attempts).rtoMs).toBe(900);
