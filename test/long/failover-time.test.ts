@@ -44,7 +44,10 @@ it('the median of five failures meets each target, and no acknowledged Galera or
     await makeEtcdLeader(await gatherActiveRoles(world.config));
     await untilWell();
     const report = await run('D14');
-    const figures = report.services.map((each) => `${each.service} ${worstRto(each)} ms ${JSON.stringify(each.loss)}`);
+    const figures = report.services.map(
+      (each) =>
+        `${each.service} ${worstRto(each)} ms (longest ${each.longestInterruptionMs} ms) ${JSON.stringify(each.loss)}`,
+    );
     process.stdout.write(`D14: ${figures.join(', ')}; healthy after ${report.healMs} ms\n`);
     reports.push(report);
   }

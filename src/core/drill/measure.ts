@@ -36,8 +36,14 @@ const minInterruptionMs = 300;
 /**
  * The recovery time runs from the fault to the first acknowledgement of the first stable period after the interruption.
  * Only the times of acknowledgements count, so an attempt that hangs and then succeeds is an interruption too.
+ * `knownOutages` are times at which the stream cannot have worked. They count however irregular its baseline was.
  */
-export function measureStream(attempts: readonly Attempt[], periodMs: number, moments: DrillMoments): StreamMeasure {
+export function measureStream(
+  attempts: readonly Attempt[],
+  periodMs: number,
+  moments: DrillMoments,
+  knownOutages: readonly Interval[] = [],
+): StreamMeasure {
   const ordered = attempts.toSorted((a, b) => a.to - b.to);
   const {injectAt} = moments;
   const counts = {
@@ -51,7 +57,7 @@ export function measureStream(attempts: readonly Attempt[], periodMs: number, mo
   }
   const gaps = gapsAfter(ordered, injectAt, moments.endAt);
   const limit = interruptionLimit(ordered, injectAt, periodMs);
-  const failures = failureTimes(ordered, injectAt);
+  const failures = [...failureTimes(ordered, injectAt), ...knownOutages.map(({from, to}) => (from + to) / 2)];
   const hasFailure = ({from, to}: Interval): boolean => failures.some((at) => at >= from && at < to);
   const interruptions = gaps.filter((gap) => durationMs(gap) > limit || hasFailure(gap));
   const until = moments.restoreAt ?? moments.endAt;
@@ -147,7 +153,7 @@ export function isStable(attempts: readonly Attempt[], now: number, periodMs: nu
   return stableCount >= stabilityThreshold.acks && newest.to - oldest.to >= stabilityThreshold.spanMs - 2 * periodMs;
 }
 
-function durationMs({from, to}: Interval): number {
+export function durationMs({from, to}: Interval): number {
   return to - from;
 }
 

@@ -4,8 +4,8 @@ import type {Finding} from '../finding.ts';
 import type {Params, Text} from '../message.ts';
 import type {HostName, ServiceId} from '../service.ts';
 import type {Attempt} from './attempt.ts';
-import type {CanaryService, DrillClass, DrillSpec, DrillState, StreamSpec} from './drill.ts';
-import {type DrillMoments, measureStream, type StreamMeasure} from './measure.ts';
+import type {CanaryRoute, CanaryService, DrillClass, DrillSpec, DrillState, StreamSpec} from './drill.ts';
+import {type DrillMoments, durationMs, measureStream, type StreamMeasure} from './measure.ts';
 import {buildTimeline, type Timeline} from './timeline.ts';
 import {type FinalReads, findLostWrites, type WriteLoss} from './write-loss.ts';
 
@@ -17,6 +17,8 @@ export type ServiceReport = {
    * The worst recovery time per observer: 0 if not interrupted, null if not recovered, absent if not measured there.
    */
   readonly rtoMs: {readonly console?: number | null; readonly controller?: number | null};
+  /** The longest interruption that began while the fault was active. Reports of earlier versions lack it. */
+  readonly longestInterruptionMs?: number;
   readonly predictedMs: number | null;
   readonly aimMs: number | null;
   /** null if the service's canary writes nothing, as for the VIP, or if no node could be read at the end. */
@@ -73,16 +75,20 @@ export type DrillMeasurements = {
   readonly controllerWatched: boolean;
 };
 
+const routesThroughVip: readonly CanaryRoute['kind'][] = ['sql-vip', 'web', 'ssh'];
+
 export function serviceReports({spec, moments, attempts, reads, controllerWatched}: DrillMeasurements): {
   readonly services: readonly ServiceReport[];
   readonly streams: readonly StreamReport[];
 } {
   const byStream = Map.groupBy(attempts, ({stream}) => stream);
   const watched = spec.streams.filter(({vantage}) => vantage === 'console' || controllerWatched);
-  const streams = watched.map((stream): StreamReport => {
-    const measure = measureStream(byStream.get(stream.id) ?? [], stream.periodMs, moments);
-    return {...stream, measure};
-  });
+  const measure = ({id, periodMs, way, vantage}: StreamSpec): StreamMeasure => {
+    const vip = watched.find((each) => each.way.kind === 'knock' && each.vantage === vantage);
+    const vipOutages = vip !== undefined && routesThroughVip.includes(way.kind) ? measure(vip).interruptions : [];
+    return measureStream(byStream.get(id) ?? [], periodMs, moments, vipOutages);
+  };
+  const streams = watched.map((stream): StreamReport => ({...stream, measure: measure(stream)}));
   const byService = Map.groupBy(streams, ({service}) => service);
   const services = [...byService].map(([service, list]): ServiceReport => {
     const own = list.flatMap(({id}) => byStream.get(id) ?? []);
@@ -91,11 +97,12 @@ export function serviceReports({spec, moments, attempts, reads, controllerWatche
     return {
       service,
       rtoMs: {...worstRtoByObserver(list, 'console'), ...worstRtoByObserver(list, 'controller')},
+      longestInterruptionMs: Math.max(0, ...list.flatMap((each) => each.measure.interruptions.map(durationMs))),
       predictedMs: spec.predicted[service] ?? null,
       aimMs: spec.aims[service] ?? null,
       loss: loss === null ? null : lossCounts(loss),
       ...(finals !== undefined && loss === null && own.some(({result}) => result === 'ok') ? {unread: true} : {}),
-      failbacks: Math.max(0, ...list.map(({measure}) => measure.failbacks.length)),
+      failbacks: Math.max(0, ...list.map((each) => each.measure.failbacks.length)),
     };
   });
   return {services, streams};
@@ -132,13 +139,13 @@ function serviceOfFindings(service: CanaryService): ServiceId {
 }
 
 function rtoFindings({drill, target}: DrillSpec, report: ServiceReport): readonly Finding[] {
-  const {service, predictedMs, aimMs} = report;
+  const {service, predictedMs, aimMs, longestInterruptionMs = 0} = report;
   const rto = worstRto(report);
   const base = {where: target, service: serviceOfFindings(service)};
   if (rto === null) return [{code: 'DrillNotRecovered', level: 'critical', ...base, params: {service, drill}}];
   const found: Finding[] = [];
   const params = {service, drill, measured: seconds(rto)};
-  if (predictedMs !== null && rto > predictedMs * 1.5 + 500) {
+  if (predictedMs !== null && isMuchLonger(rto, predictedMs)) {
     found.push({
       code: 'DrillRtoDisagrees',
       level: 'warning',
@@ -149,7 +156,15 @@ function rtoFindings({drill, target}: DrillSpec, report: ServiceReport): readonl
   if (aimMs !== null && rto > aimMs) {
     found.push({code: 'DrillRtoOverAim', level: 'warning', ...base, params: {...params, aim: seconds(aimMs)}});
   }
+  if (isMuchLonger(longestInterruptionMs, rto)) {
+    const longest = seconds(longestInterruptionMs);
+    found.push({code: 'DrillInterruptedAgain', level: 'warning', ...base, params: {...params, longest}});
+  }
   return found;
+}
+
+function isMuchLonger(actualMs: number, expectedMs: number): boolean {
+  return actualMs > expectedMs * 1.5 + 500;
 }
 
 function lossFindings({drill, target, lossless}: DrillSpec, report: ServiceReport): readonly Finding[] {

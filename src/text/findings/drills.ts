@@ -100,6 +100,11 @@ export const drillMessages = defineMessages({
     en: '{drill}: {service} took {measured} to recover, but the configuration predicts {predicted}.',
     ko: '{drill}: {service} 복구에 {measured} 걸렸습니다. 설정으로 예측한 값은 {predicted}입니다.',
   },
+  DrillInterruptedAgain: {
+    kind: 'drill',
+    en: '{drill}: {service} recovered after {measured}, but was interrupted again for {longest}.',
+    ko: '{drill}: {service} 서비스가 {measured} 만에 복구되었지만 다시 {longest} 동안 중단되었습니다.',
+  },
   DrillRtoOverAim: {
     kind: 'drill',
     en: '{drill}: {service} took {measured} to recover; the target is {aim}.',

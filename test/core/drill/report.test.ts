@@ -64,6 +64,36 @@ describe('recovery', () => {
     expect(findings[0]?.params).toMatchObject({measured: '3.6 s', predicted: '2.0 s'});
   });
 
+  it('that is followed by a much longer interruption gives a warning', () => {
+    const withSecond = (lengthMs) =>
+      attempts(2_000).map((each) =>
+        each.from >= 20_000 && each.from < 20_000 + lengthMs ? {...each, result: 'fail'} : each,
+      );
+    expect(found(withSecond(3_000))).toEqual([]);
+    const findings = found(withSecond(8_000));
+    expect(codes(findings)).toEqual([`warning DrillInterruptedAgain ${spec.target}`]);
+    expect(findings[0]?.params).toMatchObject({measured: '2.0 s', longest: '8.1 s'});
+  });
+
+  it('behind the VIP includes the move of the VIP, even if the baseline had longer pauses', () => {
+    const vip = streamOf('keepalived', 'console');
+    const web: StreamSpec = {...vip, id: 'web', service: 'web', way: {kind: 'web'}};
+    const withPauses = ({id}) =>
+      attempts(800, id).filter(({result, from}) => result === 'ok' && (from < 2_000 || from > 3_500));
+    const {services} = serviceReports({
+      spec: {...spec, streams: [vip, web, here]},
+      attempts: [...attempts(700, vip.id), ...withPauses(web), ...withPauses(here)],
+      moments,
+      reads: {},
+      controllerWatched: false,
+    });
+    expect(services.map(({service, rtoMs}) => `${service} ${rtoMs.console}`)).toEqual([
+      'keepalived 705',
+      'web 805',
+      'mariadb 0',
+    ]);
+  });
+
   it('that misses its target gives a separate warning', () => {
     const unpredicted: DrillSpec = {...spec, predicted: {}};
     expect(found(attempts(4_900), {spec: unpredicted})).toEqual([]);

@@ -15,6 +15,10 @@ export const drillAdvice = {
     en: "Read the timeline in `hpcha-tui drill report`, check the controllers' load, and repeat the drill.",
     ko: '`hpcha-tui drill report`의 타임라인과 컨트롤러의 부하를 확인한 뒤 훈련을 반복하십시오.',
   },
+  DrillInterruptedAgain: {
+    en: "Find the time of the interruption in `hpcha-tui drill report`. Then check the service's log and the load of the remaining controllers at that time.",
+    ko: '`hpcha-tui drill report`에서 중단된 시각을 찾은 뒤, 그 시각의 서비스 로그와 남은 컨트롤러의 부하를 확인하십시오.',
+  },
   DrillRtoOverAim: {
     en: "Read the timeline in `hpcha-tui drill report`, and check the service's failure detection timeouts.",
     ko: '`hpcha-tui drill report`의 타임라인과 서비스의 장애 감지 시간 설정을 확인하십시오.',
