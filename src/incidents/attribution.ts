@@ -44,9 +44,15 @@ export type Candidate = Sighting & {
  */
 export function keysByPriority(known: readonly Tracked[], causes: readonly Cause[], at: Instant): readonly string[] {
   const hasOutageEnded = known.some(({kind, lastPresentAt}) => kind === 'blind' && at - lastPresentAt > bootSpreadMs);
-  const lasting = hasOutageEnded ? causes.filter(({finding}) => needOperator.includes(finding.code)) : [];
+  // A planned operation stays ahead of the services that it has stopped.
+  const ahead =
+    hasOutageEnded && causes.some(isLasting) ? causes.filter((each) => isLasting(each) || each.kind === 'ordered') : [];
   const ranked = [...known, ...causes].sort((a, b) => causeRank(a) - causeRank(b));
-  return [...new Set([...lasting, ...ranked].map(({key}) => key))];
+  return [...new Set([...ahead, ...ranked].map(({key}) => key))];
+}
+
+function isLasting({kind, finding}: Cause): boolean {
+  return kind === 'ordered' ? finding.params['action'] === 'stop' : needOperator.includes(finding.code);
 }
 
 export function isConsequence(cause: Tracked, candidate: Candidate, at: Instant): boolean {

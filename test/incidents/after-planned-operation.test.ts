@@ -1,12 +1,9 @@
 // A planned operation raises no alert, so it must not hide a service that is still down after it has finished.
 
-import {join} from 'node:path';
 import {expect, it} from 'vitest';
-import {readRecording} from '../../src/cli/read-recording.ts';
-import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
 import {isAlarming} from '../../src/core/incident.ts';
 import {withHostReading} from '../../src/core/snapshot.ts';
-import {shiftTimes} from './shift-times.ts';
+import {openRecording} from './rearranged-recording.ts';
 
 const operationEndsAt = 20;
 
@@ -19,20 +16,15 @@ function duringSetup(snapshot) {
 
 /** Repeats a healthy and a faulty snapshot of the recording, one per second. Returns the second of the first alert. */
 async function firstAlert(name: string, code: string, fault: {from: number; until: number}) {
-  const recording = await readRecording(join(import.meta.dirname, `recorded/${name}.hpcha`));
-  const judged = judgeRecording(recording, name).moments.map(({today}) => today);
-  const eventAt = ({at}) => recording.events.findLast(({event}) => event.snapshot?.at === at).event;
-  const healthy = eventAt(judged.find(({level}) => level === 'ok'));
-  const faulty = eventAt(judged.findLast(({findings}) => findings.some((each) => each.code === code)));
-  const start = healthy.snapshot.at;
-  const events = Array.from({length: 90}, (_, second) => {
-    const {snapshot} = second >= fault.from && second < fault.until ? faulty : healthy;
-    const shifted = shiftTimes(snapshot, start + second * 1000 - snapshot.at);
-    return {event: {...healthy, snapshot: second < operationEndsAt ? duringSetup(shifted) : shifted}};
+  const {healthy, snapshotsWith, judgeEachSecond} = await openRecording(name);
+  const faulty = snapshotsWith(code).at(-1);
+  const snapshots = Array.from({length: 90}, (_, second) => {
+    const snapshot = second >= fault.from && second < fault.until ? faulty : healthy;
+    return second < operationEndsAt ? duringSetup(snapshot) : snapshot;
   });
-  const moments = judgeRecording({...recording, events}, name).moments.map(({today}) => today);
+  const moments = judgeEachSecond(snapshots);
   const alerted = moments.find(({incidents}) => incidents.some((each) => isAlarming(each) && each.cause.code === code));
-  return alerted === undefined ? undefined : (alerted.at - start) / 1000;
+  return alerted === undefined ? undefined : (alerted.at - healthy.at) / 1000;
 }
 
 it.each([

@@ -1,0 +1,24 @@
+// Rearranges the snapshots of a recording, and judges the new sequence.
+
+import {join} from 'node:path';
+import {readRecording} from '../../src/cli/read-recording.ts';
+import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
+import {shiftTimes} from './shift-times.ts';
+
+export async function openRecording(name: string) {
+  const recording = await readRecording(join(import.meta.dirname, `recorded/${name}.hpcha`));
+  const judge = (events) => judgeRecording({...recording, events}, name).moments.map(({today}) => today);
+  const judged = judge(recording.events);
+  const eventAt = ({at}) => recording.events.findLast(({event}) => event.snapshot?.at === at).event;
+  const healthy = eventAt(judged.find(({level}) => level === 'ok'));
+  const atSecond = (snapshot, second) => ({
+    event: {...healthy, snapshot: shiftTimes(snapshot, healthy.snapshot.at + second * 1000 - snapshot.at)},
+  });
+  return {
+    healthy: healthy.snapshot,
+    snapshotsWith: (code: string) =>
+      judged.filter(({findings}) => findings.some((each) => each.code === code)).map((each) => eventAt(each).snapshot),
+    /** Judges one snapshot per second, starting at the time of `healthy`. */
+    judgeEachSecond: (snapshots) => judge(snapshots.map(atSecond)),
+  };
+}
