@@ -208,12 +208,15 @@ describe('settle-gluster-entry', () => {
   it('uses the named brick as the source, and passes the path as one argument', () => {
     const plan = planOf(settle(withBricks({splitBrain: 1}), 'server3'));
     expect(plan.danger).toBe('destructive');
-    expect(plan.steps[0]?.operation).toMatchObject({act: {argv: expect.arrayContaining(['server3:/brick', '/a b'])}});
+    expect(plan.steps[0]?.operation).toMatchObject({
+      kind: 'exec',
+      argv: expect.arrayContaining(['server3:/brick', '/a b']),
+    });
   });
 
   it('names the brick as it is registered, even by IP address', () => {
     const plan = planOf(settle(withBricks({splitBrain: 1, registeredAs: '10.0.0.101:/brick'}), 'server1'));
-    expect(plan.steps[0]?.operation).toMatchObject({act: {argv: expect.arrayContaining(['10.0.0.101:/brick'])}});
+    expect(plan.steps[0]?.operation).toMatchObject({argv: expect.arrayContaining(['10.0.0.101:/brick'])});
   });
 
   it('accepts an entry that Gluster counts only as waiting to be healed', () => {

@@ -8,6 +8,7 @@ import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
+import {runAlways, waitOnly} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
@@ -48,10 +49,7 @@ export function planHeal(context: ActionContext<object>): PlanResult {
             stage: 'heal-bricks',
             on: askedOf,
             title: t('start the bricks of {hosts}', {hosts: bricks}),
-            operation: {
-              kind: 'verify',
-              act: {via: 'exec', argv: ['gluster', '--mode=script', 'volume', 'start', volume.name, 'force']},
-            },
+            ...runAlways(['gluster', '--mode=script', 'volume', 'start', volume.name, 'force']),
             // A forced start would treat an empty directory as a complete brick.
             before: offline.map(({host, path}) => checkOn(host, 'gluster-brick-known', {path})),
             after: [check('gluster-bricks-online', {volume: volume.name, bricks: available.length})],
@@ -96,7 +94,7 @@ function healSteps(context: ActionContext<object>, volume: Volume, askedOf: Host
       stage: 'heal-confirm',
       on: askedOf,
       title: t('confirm that nothing is left to heal'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
+      operation: waitOnly,
       after: [check('gluster-heal-zero', {volume: volume.name})],
       timeoutMs: stallSeconds * 1000,
     }),

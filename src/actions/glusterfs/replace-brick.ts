@@ -8,7 +8,7 @@ import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {exitsZero, shellProgram} from '../command-operations.ts';
+import {exitsZero, runAlways, shellProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {blocker, brickName, brickTable, healTimeoutMs, observedVolume, refused, type Volume} from './volume.ts';
 
@@ -65,7 +65,7 @@ function replacePlan(config: ClusterConfig, volume: Volume, brick: Volume['brick
         stage: 'brick-reset',
         on: commandHost,
         title: t('start reset-brick for {brick}', {brick: name}),
-        operation: {kind: 'verify', act: {via: 'exec', argv: gluster('reset-brick', volume.name, name, 'start')}},
+        ...runAlways(gluster('reset-brick', volume.name, name, 'start')),
         before: [
           checkOn(brick.host, 'gluster-brick-unused', {path: brick.path}),
           checkOn(brick.host, 'gluster-brick-disk', {path: brick.path, others}),

@@ -5,6 +5,7 @@ import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
+import {runAlways} from '../command-operations.ts';
 import {step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
@@ -50,7 +51,7 @@ export function planSettleEntry(context: ActionContext<SettleInput>): PlanResult
           stage: 'settle',
           on: askedOf,
           title: t('heal {path} from {source}', {source, path: input.path}),
-          operation: {kind: 'verify', act: {via: 'exec', argv: repairCommand('settle', config, input.path, source)}},
+          ...runAlways(repairCommand('settle', config, input.path, source)),
           // The other versions are copied first, and may be large.
           timeoutMs: healTimeoutMs,
         }),
