@@ -8,6 +8,7 @@ import {type Cause, causeRank} from './causes.ts';
 import {consequences, followsFrom, isDiagnosedCause, isSymptomOf} from './consequences.ts';
 import {isDisturbedBy} from './failover-effects.ts';
 import {recoveryLimitMs} from './recovery-limit.ts';
+import type {Sighting} from './sightings.ts';
 
 /** A consequence may be observed this long before its cause. */
 export const leadMs = 15_000;
@@ -18,8 +19,6 @@ const bootSpreadMs = 15_000;
 /** The controllers that have returned from an outage cannot repair these. */
 const needOperator: readonly FindingCode[] = ['ControllerLost', 'GlusterVolumeStopped'];
 
-/** When a finding first and last appeared. `witnessed` is false if it already existed in the first judgement. */
-export type Sighting = {readonly since: Instant; readonly lastAt: Instant; readonly witnessed: boolean};
 export type Tracked = Omit<Cause, 'finding'> & {
   readonly incident: Incident;
   /** When the cause was last observed. */

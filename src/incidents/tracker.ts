@@ -18,17 +18,14 @@ import type {Instant} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {type Candidate, isConsequence, keysByPriority, leadMs, type Sighting, type Tracked} from './attribution.ts';
+import {type Candidate, isConsequence, keysByPriority, leadMs, type Tracked} from './attribution.ts';
 import {type Cause, causesOf, controllerReturning} from './causes.ts';
-import {isConfirmedEachTime, isUnconfirmed} from './confirmation.ts';
 import {consequences, isDiagnosedCause} from './consequences.ts';
-import {failoverGraceSeconds} from './failover-effects.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
+import {flickerMs, Sightings} from './sightings.ts';
 import {outagesAfter, stageOfRecovery, timelineWith} from './timeline.ts';
 
-/** A finding that reappears within this time is treated as continuous. */
-const flickerMs = 5000;
 /** A cause that recurs within this time, such as a flapping link, continues the same incident. */
 const reopenMs = 60_000;
 /**
@@ -48,9 +45,8 @@ type Moved = Omit<RoleFailover, 'withinMs'> & {readonly at: Instant};
 
 export class IncidentTracker {
   readonly #config: ClusterConfig;
-  readonly #sightings = new Map<string, Sighting>();
+  readonly #sightings = new Sightings();
   #tracked: readonly Tracked[] = [];
-  #last: Judgement | null = null;
   #holders: Roles = {};
   #moved: readonly Moved[] = [];
   #at: Instant = 0;
@@ -67,13 +63,14 @@ export class IncidentTracker {
   follow(raw: Judgement, snapshot: Snapshot): Judgement {
     const observed = {snapshot, config: this.#config};
     this.#at = raw.at;
-    this.#recordSightings(raw.findings, observed);
-    const suspected = this.#suspected(raw.findings, snapshot);
+    this.#sightings.record(raw.findings, raw.at);
+    this.#recordMoves(observed);
+    const suspected = this.#sightings.suspected(raw.findings, snapshot);
     const remaining = new Set(raw.findings.filter((each) => each.level !== 'info' && !suspected.includes(each)));
     const explained = this.#explainFindings(remaining, raw, observed);
     this.#tracked = explained.map(({tracked}) => tracked);
     const rest = [...remaining].map((each) =>
-      amendFinding(each, {level: levelOverTime(each, raw, this.#isPassing(each))}),
+      amendFinding(each, {level: levelOverTime(each, raw, this.#sightings.isPassing(each))}),
     );
     const findings = [
       ...explained.flatMap((each) => each.findings),
@@ -82,30 +79,10 @@ export class IncidentTracker {
     ];
     const isVipInDoubt = suspected.some(({code}) => code === 'VipDuplicate' || code === 'VipAbsent');
     const vip = isVipInDoubt ? vipWhileUnconfirmed(raw.vip, this.#holders.keepalived) : raw.vip;
-    this.#last = {...withFindings(raw, findings), vip, incidents: this.#tracked.map(({incident}) => incident)};
-    return this.#last;
+    return {...withFindings(raw, findings), vip, incidents: this.#tracked.map(({incident}) => incident)};
   }
 
-  /** The unconfirmed findings, and a `NoTolerance` that appeared with them, since it comes from the same readings. */
-  #suspected(findings: readonly Finding[], snapshot: Snapshot): readonly Finding[] {
-    const since = (finding: Finding): Instant => this.#sighting(finding).since;
-    const open = findings.filter(
-      (each) => this.#sighting(each).witnessed && isUnconfirmed(each, since(each), snapshot),
-    );
-    return [
-      ...open,
-      ...findings.filter((each) => each.code === 'NoTolerance' && open.some((other) => since(other) === since(each))),
-    ];
-  }
-
-  #recordSightings(findings: readonly Finding[], observed: Observed): void {
-    const at = this.#at;
-    for (const [key, {lastAt}] of this.#sightings) {
-      const wasAway = lastAt !== this.#last?.at;
-      if (wasAway && (at - lastAt > flickerMs || isConfirmedEachTime(key))) this.#sightings.delete(key);
-    }
-    for (const finding of findings)
-      if (finding.level !== 'info') this.#sightings.set(findingKey(finding), {...this.#sighting(finding), lastAt: at});
+  #recordMoves(observed: Observed): void {
     const holders = holdersOf(observed);
     const moved = services.flatMap((service): readonly Moved[] => {
       const [from, to] = [this.#holders[service], holders[service]];
@@ -113,25 +90,14 @@ export class IncidentTracker {
         ? []
         : [{service, from, to, at: takenAt(observed, service, to)}];
     });
-    this.#moved = [...this.#moved.filter((each) => at - each.at < leadMs), ...moved];
+    this.#moved = [...this.#moved.filter((each) => this.#at - each.at < leadMs), ...moved];
     this.#holders = {...this.#holders, ...holders};
-  }
-
-  #sighting(finding: Finding): Sighting {
-    return (
-      this.#sightings.get(findingKey(finding)) ?? {since: this.#at, lastAt: this.#at, witnessed: this.#last !== null}
-    );
-  }
-
-  #isPassing(finding: Finding): boolean {
-    const {since, witnessed} = this.#sighting(finding);
-    return witnessed && this.#at - since < (failoverGraceSeconds.get(finding.code) ?? 0) * 1000;
   }
 
   /** Removes from `remaining` every finding that belongs to an incident. */
   #explainFindings(remaining: Set<Finding>, raw: Judgement, observed: Observed): readonly Explained[] {
     const unexplained = [...remaining]
-      .filter((each) => this.#sighting(each).witnessed || isDiagnosedCause(each))
+      .filter((each) => this.#sightings.of(each).witnessed || isDiagnosedCause(each))
       .map((finding): Cause => ({key: findingKey(finding), kind: 'finding', finding, scopes: []}));
     const causes = [...causesOf([...remaining], observed), ...unexplained];
     const known = this.#tracked.filter(({incident}) => this.#at - (incidentEndTime(incident) ?? this.#at) < reopenMs);
@@ -169,7 +135,7 @@ export class IncidentTracker {
       const beganAt = currentStage(old.incident) === 'holds' ? old.beganAt : this.#beginning(cause, observed);
       return {...cause, scopes, incident, beganAt, lastPresentAt: at, changedAt: isSame ? old.changedAt : at};
     }
-    const {witnessed} = this.#sighting(cause.finding);
+    const {witnessed} = this.#sightings.of(cause.finding);
     const since = this.#beginning(cause, observed);
     const id = incidentId(since, cause.key);
     const blank = {
@@ -192,13 +158,13 @@ export class IncidentTracker {
 
   /** A controller failed when it last responded, which is some seconds before a probe times out. */
   #beginning({key, finding}: Cause, observed: Observed): Instant {
-    const {since} = this.#sighting(finding);
+    const {since} = this.#sightings.of(finding);
     return Math.min(since, (key.startsWith('controller@') ? lastSeen(observed, finding.where) : undefined) ?? since);
   }
 
   #candidate(finding: Finding, incident: Incident): Candidate {
     const hasOwnAlert = this.#hasOwnAlert(finding, incident);
-    return {...this.#sighting(finding), finding, isPassing: this.#isPassing(finding), hasOwnAlert};
+    return {...this.#sightings.of(finding), finding, isPassing: this.#sightings.isPassing(finding), hasOwnAlert};
   }
 
   #hasOwnAlert(finding: Finding, {id}: Incident): boolean {
@@ -235,7 +201,9 @@ export class IncidentTracker {
       ? []
       : [amendFinding(head, {heads: old.id}), ...effects.map((each) => amendFinding(each, {follows: old.id}))];
     const findings = marked.map((each) =>
-      amendFinding(each, {level: levelOverTime(each, raw, this.#isPassing(each) || isStillStarting(old, stage, each))}),
+      amendFinding(each, {
+        level: levelOverTime(each, raw, this.#sightings.isPassing(each) || isStillStarting(old, stage, each)),
+      }),
     );
     const level = worstLevel(findings.map((each) => each.level));
     const delayMs =
@@ -260,7 +228,7 @@ export class IncidentTracker {
         old.confirmed ||
         (!isOver &&
           (!old.witnessed || at - tracked.changedAt >= delayMs) &&
-          !(kind === 'finding' && this.#isPassing(head))),
+          !(kind === 'finding' && this.#sightings.isPassing(head))),
       level,
       worst: worstLevel([old.worst, level]),
       course: timelineWith(old, stage, at),
@@ -269,7 +237,7 @@ export class IncidentTracker {
         ...old.moves,
         ...moves.map(({at: then, ...move}) => ({...move, withinMs: Math.max(100, then - tracked.beganAt)})),
       ],
-      outages: outagesAfter(old.outages, findings, at, (each) => this.#sighting(each).since),
+      outages: outagesAfter(old.outages, findings, at, (each) => this.#sightings.of(each).since),
     };
     return {tracked: {...tracked, incident}, findings};
   }
