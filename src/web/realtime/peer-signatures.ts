@@ -76,7 +76,10 @@ export class RequestVerifier {
       throw refused('readings', t('{host} is not a controller of this cluster', {host: node}));
     const now = this.#now();
     if (!(Math.abs(now - Number(time)) <= windowMs))
-      throw refused('readings', `the request is ${Math.round((now - Number(time)) / 1000)} s old; check the clocks`);
+      throw refused(
+        'readings',
+        `the request is ${Math.round((now - Number(time)) / 1000)} s old; it was delayed, or the clocks differ`,
+      );
     this.#remember(nonce, now);
     return nonce;
   }
