@@ -35,8 +35,8 @@ describe('heal-gluster', () => {
       `mkdir -p ${mount}/heal-test && cd ${mount}/heal-test && for i in $(seq 200); do echo $i > f$i; done`,
     );
     expect(Number(await on('server3', `ls ${brick}/heal-test 2>/dev/null | wc -l`))).toBe(0);
-    const {stdout, stderr} = await acted(lab.config, cluster, 'heal-gluster');
-    expect(stdout + stderr).toContain('steps: 1 changed');
+    const {stdout} = await acted(lab.config, cluster, 'heal-gluster');
+    expect(stdout).toMatch(/^1 changed/m);
     expect(Number(await on('server3', `ls ${brick}/heal-test | wc -l`))).toBe(200);
     expect(await on('server3', `cat ${brick}/heal-test/f200`)).toBe('200');
     await on('server1', `rm -rf ${mount}/heal-test`);
