@@ -2,17 +2,9 @@
 
 import {expect, it} from 'vitest';
 import {isAlarming} from '../../src/core/incident.ts';
-import {withHostReading} from '../../src/core/snapshot.ts';
-import {openRecording} from './rearranged-recording.ts';
+import {duringOperation, openRecording} from './rearranged-recording.ts';
 
 const operationEndsAt = 20;
-
-function duringSetup(snapshot) {
-  return Object.entries(snapshot.hosts.host).reduce((each, [host, reading]) => {
-    const value = {...reading.value, orders: [{service: 'host', action: 'setup'}]};
-    return withHostReading(each, 'host', host, {...reading, value});
-  }, snapshot);
-}
 
 /** Repeats a healthy and a faulty snapshot of the recording, one per second. Returns the second of the first alert. */
 async function firstAlert(name: string, code: string, fault: {from: number; until: number}) {
@@ -20,7 +12,7 @@ async function firstAlert(name: string, code: string, fault: {from: number; unti
   const faulty = snapshotsWith(code).at(-1);
   const snapshots = Array.from({length: 90}, (_, second) => {
     const snapshot = second >= fault.from && second < fault.until ? faulty : healthy;
-    return second < operationEndsAt ? duringSetup(snapshot) : snapshot;
+    return second < operationEndsAt ? duringOperation(snapshot, {service: 'host', action: 'setup'}) : snapshot;
   });
   const moments = judgeEachSecond(snapshots);
   const alerted = moments.find(({incidents}) => incidents.some((each) => isAlarming(each) && each.cause.code === code));

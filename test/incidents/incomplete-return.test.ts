@@ -2,10 +2,9 @@
 
 import {expect, it} from 'vitest';
 import {isAlarming} from '../../src/core/incident.ts';
-import {withHostReading} from '../../src/core/snapshot.ts';
 import {headlines} from '../../src/incidents/summary.ts';
 import {lost} from '../probes/support/readings.ts';
-import {openRecording} from './rearranged-recording.ts';
+import {duringOperation, openRecording} from './rearranged-recording.ts';
 
 const {healthy, snapshotsWith, judgeEachSecond} = await openRecording('power-off-owner');
 
@@ -28,13 +27,6 @@ function withVolumeStopped() {
   return {...healthy, shared: {...healthy.shared, glusterVolume: {...reading, value}}};
 }
 
-function stoppedDuring(action: string) {
-  return Object.entries(healthy.hosts.host).reduce((each, [host, reading]) => {
-    const value = {...reading.value, orders: [{service: 'glusterfs', action}]};
-    return withHostReading(each, 'host', host, {...reading, value});
-  }, withVolumeStopped());
-}
-
 const outage = [healthy, ...Array(20).fill(withAllUnreachable())];
 
 it.each([
@@ -55,7 +47,7 @@ it.each([
   const moments = judgeEachSecond([
     ...outage,
     ...Array(seconds).fill(healthy),
-    ...Array(20).fill(stoppedDuring(action)),
+    ...Array(20).fill(duringOperation(withVolumeStopped(), {service: 'glusterfs', action})),
   ]);
 
   const alerts = moments.flatMap(({incidents}) => incidents.filter(isAlarming).map(({cause}) => cause.code));

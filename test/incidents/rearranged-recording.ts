@@ -3,7 +3,16 @@
 import {join} from 'node:path';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
+import {withHostReading} from '../../src/core/snapshot.ts';
 import {shiftTimes} from './shift-times.ts';
+
+/** Marks a planned operation on every controller. */
+export function duringOperation(snapshot, order) {
+  return Object.entries(snapshot.hosts.host).reduce((each, [host, reading]) => {
+    const value = {...reading.value, orders: [order]};
+    return withHostReading(each, 'host', host, {...reading, value});
+  }, snapshot);
+}
 
 export async function openRecording(name: string) {
   const recording = await readRecording(join(import.meta.dirname, `recorded/${name}.hpcha`));
