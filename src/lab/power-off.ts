@@ -18,7 +18,7 @@ const SIGNAL_POWEROFF = 34 + 4;
 
 /**
  * Simulates a simultaneous power failure of several hosts, which lose their unsynced data. `onCut` is called when all
- * links are down. Failure detection times are measured from that moment.
+ * of them have left the main network. Failure detection times are measured from that moment.
  */
 export async function powerOffAll(context: LabContext, names: readonly string[], onCut?: () => void): Promise<void> {
   const hosts = await disconnect(context, names, onCut);
