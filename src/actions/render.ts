@@ -5,6 +5,7 @@ import {Eta} from 'eta/core';
 import {templateText} from '../assets.ts';
 import {quote} from '../core/quoting.ts';
 import type {Content, SecretForm, SecretRef} from '../core/secret.ts';
+import {cpuPriority} from './cpu-priority.ts';
 
 // These private-use characters delimit a secret reference during rendering. A value that contains one is rejected.
 const markerStart = '\uE000';
@@ -15,14 +16,14 @@ const marker = /\uE000([^\uE001]*)\uE001/;
 const eta = new Eta({autoEscape: false, autoTrim: false, autoFilter: true, filterFunction: printable, useWith: false});
 
 /**
- * Renders `templates/NAME.eta` with `data`, which the template calls `it`. `it.quote` quotes user-supplied values. A
- * SecretRef anywhere in the data remains a reference. Throws if the template uses a missing value, so that `undefined`
- * never ends up in a configuration file.
+ * Renders `templates/NAME.eta` with `data`, which the template calls `it`. `it.quote` quotes user-supplied values, and
+ * `it.cpuPriority` sets a unit's priority. A SecretRef anywhere in the data remains a reference. Throws if the template
+ * uses a missing value, so that `undefined` never ends up in a configuration file.
  */
 export function render(name: string, data: object): Content {
   const last = lastRendered.get(name);
   if (last !== undefined && isDeepStrictEqual(last.data, data)) return last.text;
-  const text = splitSecrets(eta.renderString(templateText(name), {...(withMarkers(data) as object), quote}));
+  const text = splitSecrets(eta.renderString(templateText(name), {...(withMarkers(data) as object), quote, cpuPriority}));
   lastRendered.set(name, {data, text});
   return text;
 }

@@ -7,6 +7,7 @@ import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {shellProgram} from '../command-operations.ts';
+import {cpuPrioritySettings} from '../cpu-priority.ts';
 import {check, step} from '../step.ts';
 import {seqnoRecoveryTimeoutMs} from './timeouts.ts';
 
@@ -40,7 +41,7 @@ export function recoverSeqnoSteps(hosts: readonly HostName[]): readonly Step[] {
             '--wait',
             '--collect',
             '--pipe',
-            `--nice=${galeraNice}`,
+            ...cpuPrioritySettings(galeraNice).map((setting) => `--property=${setting}`),
             '--unit=hpcha-galera-recover',
             'sh',
             '-c',
