@@ -13,6 +13,19 @@ export function controllersWith(config: ClusterConfig, service: ManagedService):
   return config.nodes.controllers.filter((controller) => controller.services[service]);
 }
 
+/**
+ * The slurmdbd hosts, active first, or none without accounting. They are the first two controllers that have both Slurm
+ * and a database, and the active one writes to its local database. The second controller is the active one, so that
+ * losing the primary slurmctld does not also interrupt accounting, which the standby would have to wait for.
+ */
+export function accountingHosts(config: ClusterConfig): readonly ControllerConfig[] {
+  if (!config.slurm.accounting) return [];
+  return controllersWith(config, 'slurm')
+    .filter(({services}) => services.mariadb)
+    .slice(0, 2)
+    .reverse();
+}
+
 type Host = {readonly hostname: HostName; readonly ip_address: string};
 
 /** A controller and a compute node with the same name and address are one host with two roles. */

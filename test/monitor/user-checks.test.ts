@@ -40,6 +40,13 @@ it.each([
   expect(userActivityLevels(observed([passed('store')], [passed('store')]), unmounted).store).toBe(level);
 });
 
+it('running jobs is unknown until the controller that took over slurmctld has checked it', () => {
+  const input = observed([], [passed('slurm')], [passed('slurm')]);
+  expect(userActivityLevels(input, [])).toMatchObject({submit: 'ok', run: 'unknown'});
+  const withoutCheck = {...input, config: {...input.config, health: {skip: ['job']}}};
+  expect(userActivityLevels(withoutCheck, [])).not.toHaveProperty('run');
+});
+
 describe('a failed check', () => {
   it.each([
     ['store', 'sh: 2: cannot create /mnt/x: No space left on device', 'critical', 'no-space'],
@@ -99,16 +106,13 @@ describe('a failed check', () => {
 
   it.each([{failures: 1}, {ageSeconds: 151}])('with %j is no finding, and is not shown as ok', (more) => {
     const input = observed([failed('slurm', 'odd', more)]);
-    expect([judged(input), userActivityLevels(input, [])]).toEqual([[], {submit: 'unknown'}]);
+    expect([judged(input), userActivityLevels(input, []).submit]).toEqual([[], 'unknown']);
   });
 });
 
 it("a refusal of the test job is information for nobody, and critical for the site's own user", () => {
   const input = observed([failed('job', 'allocation failure: Invalid account or account/partition combination')]);
-  expect([judged(input), userActivityLevels(input, [])]).toEqual([
-    ['info UserCheckJobRefused server1'],
-    {run: 'unknown'},
-  ]);
+  expect([judged(input), userActivityLevels(input, []).run]).toEqual([['info UserCheckJobRefused server1'], 'unknown']);
   const withUser = {...input, config: {...input.config, health: {user: 'monitor'}}};
   expect(judged(withUser)).toEqual(['critical UserCheckUnexplained server1']);
 });
@@ -118,15 +122,15 @@ it('an activity is critical if it fails everywhere or a finding rules it out, an
     [passed('login'), passed('job'), failed('store', 'odd'), failed('redis', 'odd')],
     [passed('login'), failed('store', 'odd'), passed('redis')],
   );
-  const levels = {login: 'ok', run: 'critical', store: 'critical', database: 'warning'};
+  const levels = {login: 'ok', submit: 'unknown', run: 'critical', store: 'critical', database: 'warning'};
   expect(userActivityLevels(input, [other('SlurmAllNodesReserved', 'slurm')])).toEqual(levels);
   expect(userActivityLevels(observed([]), [])).toBeUndefined();
 });
 
 it('a stall of Galera rules out the databases once it is confirmed, although their check passes', () => {
   const during = (level) =>
-    userActivityLevels(observed([passed('database')]), [other('GaleraStalled', 'mariadb', level)]);
-  expect([during('info'), during('critical')]).toEqual([{database: 'ok'}, {database: 'critical'}]);
+    userActivityLevels(observed([passed('database')]), [other('GaleraStalled', 'mariadb', level)]).database;
+  expect([during('info'), during('critical')]).toEqual(['ok', 'critical']);
 });
 
 describe('the result files', () => {

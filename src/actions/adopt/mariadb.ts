@@ -1,6 +1,6 @@
 // The stages that adopt an existing Galera cluster.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith} from '../../config/hosts.ts';
 import {replicationAddress} from '../../config/networks.ts';
 import type {Content} from '../../core/secret.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
@@ -8,7 +8,6 @@ import {t} from '../../text/phrases.ts';
 import {noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {textWithSecrets} from '../render.ts';
 import {databasePassword} from '../secret-refs.ts';
-import {accountingHosts} from '../slurm/paths.ts';
 import {type Adoption, type AdoptionStep, hostsWith} from './adoption.ts';
 
 /** This runs first, because a server that restarts with an empty gcomm:// bootstraps a second cluster. */

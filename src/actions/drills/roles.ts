@@ -5,6 +5,7 @@ import {redisHosts} from '../../cluster/redis.ts';
 import {clusterView} from '../../cluster/redis-cluster.ts';
 import {sentinelView} from '../../cluster/redis-sentinel.ts';
 import {slurmView} from '../../cluster/slurm.ts';
+import {accountingHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
 import {readingValue} from '../../core/reading.ts';
@@ -12,7 +13,6 @@ import type {HostName} from '../../core/service.ts';
 import {isRunning} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {accountingHosts} from '../slurm/paths.ts';
 
 /** A role is null if no controller has it, if several do, or if it could not be read. */
 export type Roles = {

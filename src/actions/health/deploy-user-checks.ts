@@ -2,20 +2,21 @@
 
 import {posix} from 'node:path';
 import {programText} from '../../assets.ts';
-import {controllersWith, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
+import {controllersWith, slurmClusterName} from '../../config/hosts.ts';
 import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {homesDirectory, isSharedOnController} from '../../config/storage.ts';
+import {userChecksOn} from '../../config/user-checks.ts';
 import {defaultMaxPrologSeconds} from '../../core/node-health.ts';
 import type {Step} from '../../core/plan.ts';
-import {failuresToConfirm, type UserCheckName, userCheckNames, userChecksDirectory} from '../../core/user-checks.ts';
+import {failuresToConfirm, type UserCheckName, userChecksDirectory} from '../../core/user-checks.ts';
 import {t} from '../../text/phrases.ts';
 import {filesStep} from '../file-steps.ts';
 import {writeErrorFile} from '../glusterfs/deploy-write-check.ts';
 import {hostnames} from '../hostnames.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {render} from '../render.ts';
-import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {step} from '../step.ts';
 import {inServiceMarker, scriptsDirectory, systemdDirectory, tls} from '../web/paths.ts';
 
@@ -71,7 +72,7 @@ function scriptData(config: ClusterConfig, controller: ControllerConfig): object
   return {
     results: userChecksDirectory,
     failuresToConfirm,
-    checks: checksOn(config, controller).map((name) => ({name, seconds: intervalSeconds[name] ?? 30})),
+    checks: userChecksOn(config, controller).map((name) => ({name, seconds: intervalSeconds[name] ?? 30})),
     mtuFunction: programText('health/path-mtu.sh'),
     user,
     jobOptions,
@@ -90,24 +91,4 @@ function scriptData(config: ClusterConfig, controller: ControllerConfig): object
     redisConf: `/etc/redis/redis-${redisPort}.conf`,
     redisPort,
   };
-}
-
-function checksOn(config: ClusterConfig, {hostname, services}: ControllerConfig): readonly UserCheckName[] {
-  const hasNodes = slurmNodes(config).length > 0;
-  const applies: Readonly<Record<UserCheckName, boolean>> = {
-    login: true,
-    portal: services.web,
-    slurm: true,
-    errors: true,
-    job: hasNodes,
-    nodes: hasNodes,
-    completion: hasNodes,
-    accounting: accountingHosts(config).length > 0,
-    store: services.glusterfs || isSharedOnController(config, homesDirectory(config), hostname),
-    database: services.mariadb,
-    redis: services.redis,
-    replica: services.redis,
-    network: true,
-  };
-  return userCheckNames.filter((name) => applies[name] && config.health?.skip?.includes(name) !== true);
 }

@@ -3,7 +3,7 @@
 
 import {galeraEvidence, isPrimary} from '../../cluster/galera-bootstrap/evidence.ts';
 import {arbitratorOf, galeraSize} from '../../cluster/mariadb.ts';
-import {controllerNamed, controllersWith, slurmNodes} from '../../config/hosts.ts';
+import {accountingHosts, controllerNamed, controllersWith, slurmNodes} from '../../config/hosts.ts';
 import type {Text} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {PlanResult, Step} from '../../core/plan.ts';
@@ -23,7 +23,6 @@ import {inSequence, noStages, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {runsAnyService} from '../runs-any-service.ts';
 import {drainSteps} from '../slurm/leave-node.ts';
-import {accountingHosts} from '../slurm/paths.ts';
 import {stopSlurm} from '../slurm/stop.ts';
 import type {StepSpec} from '../step.ts';
 import {check} from '../step.ts';

@@ -1,6 +1,6 @@
 // Rotates the passwords of the MariaDB accounts. An account accepts both passwords until its clients have the new one.
 
-import {controllersWith} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {SecretRef} from '../../core/secret.ts';
 import {lastWrittenDirectory} from '../../core/written-files.ts';
@@ -12,7 +12,7 @@ import {recoveryKey} from '../mariadb/deploy-recovery.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {authPassword, galeraRecoveryKey, slurmDatabasePassword} from '../secret-refs.ts';
 import {accountingRestarts} from '../slurm/deploy-daemons.ts';
-import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
 import {newValue, type Rotation, replaceLine, stagedPath, stageValue, writeNewValues} from './rotation.ts';
 import {switchWebServices} from './web.ts';

@@ -1,6 +1,14 @@
 // Builds slurm.conf from the configuration and from what the hosts support. Every host gets the same text.
 
-import {controllersWith, gresOf, hasGpus, hasSlurmLease, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
+import {
+  accountingHosts,
+  controllersWith,
+  gresOf,
+  hasGpus,
+  hasSlurmLease,
+  slurmClusterName,
+  slurmNodes,
+} from '../../config/hosts.ts';
 import type {ClusterConfig, SlurmNodeConfig} from '../../config/schema.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -13,7 +21,7 @@ import {hostnames} from '../hostnames.ts';
 import {allHostsSupport, surveyOf} from '../platform.ts';
 import {renderPlain} from '../render.ts';
 import {defaultMemoryPerCpu} from './default-memory.ts';
-import {accountingHosts, slurmPaths, stateSaveLocation} from './paths.ts';
+import {slurmPaths, stateSaveLocation} from './paths.ts';
 
 export type Tracking = 'cgroup' | 'linuxproc';
 

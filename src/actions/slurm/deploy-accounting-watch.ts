@@ -1,6 +1,7 @@
 // Installs a watchdog that lets the standby slurmdbd take over when the active one loses power. Some versions of
 // slurmdbd do not notice that themselves.
 
+import {accountingHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -9,7 +10,6 @@ import {t} from '../../text/phrases.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
-import {accountingHosts} from './paths.ts';
 
 const script = '/usr/local/lib/hpcha/slurmdbd-watch';
 const unit = 'hpcha-slurmdbd-watch.service';

@@ -1,5 +1,6 @@
 // Steps that create the configured QOS, Slurm accounts and user associations.
 
+import {accountingHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
@@ -7,7 +8,7 @@ import {accountsParentsFirst} from '../../core/slurm-account-order.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {step} from '../step.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {slurmPaths} from './paths.ts';
 
 type Entity = {
   readonly title: Text;

@@ -1,6 +1,6 @@
 // Steps that start and restart Slurm's daemons in order: slurmdbd, the primary slurmctld, the standbys, then slurmd.
 
-import {controllersWith, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
@@ -14,7 +14,7 @@ import {slurmControl} from './control.ts';
 import type {Daemon} from './deploy-files.ts';
 import type {FirstController} from './first-controller.ts';
 import {supervisorIsReady} from './lease/command.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {slurmPaths} from './paths.ts';
 
 /** The first start creates the accounting tables, which takes a while on a slow disk. */
 const accountingTimeoutMs = 180_000;

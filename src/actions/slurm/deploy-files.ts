@@ -1,6 +1,6 @@
 // Steps that write Slurm's files on one host: slurm.conf, slurmdbd.conf, directories and systemd units.
 
-import {hasSlurmLease} from '../../config/hosts.ts';
+import {accountingHosts, hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isOnGluster, mountPointOf} from '../../config/storage.ts';
 import type {Step} from '../../core/plan.ts';
@@ -17,7 +17,7 @@ import {withOptions} from './conf.ts';
 import {failureScript, gateCommand, guardSteps, isGuarded, retryUnit} from './deploy-guards.ts';
 import {fence, fenceSteps} from './lease/deploy-fence.ts';
 import {leaseUnitData} from './lease/deploy-lease.ts';
-import {accountingHosts, type SlurmPaths, slurmPaths} from './paths.ts';
+import {type SlurmPaths, slurmPaths} from './paths.ts';
 
 export type Daemon = 'slurmctld' | 'slurmdbd' | 'slurmd';
 

@@ -1,7 +1,7 @@
 // Guards for a cluster with two controllers, which is too small for the lease. A gate delays the start of the primary
 // slurmctld, and a watchdog runs beside each slurmctld, so that only one is active.
 
-import {controllersWith, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith, hasSlurmLease, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -12,7 +12,7 @@ import {exitsZero} from '../command-operations.ts';
 import {allHostsSupport} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {slurmPaths} from './paths.ts';
 
 const scripts = '/usr/local/lib/hpcha';
 const watchUnit = 'hpcha-slurmctld-watch.service';

@@ -1,7 +1,7 @@
 // The conditions under which phase 4 refuses to change Slurm, such as another cluster's state or conflicting munge
 // keys.
 
-import {controllersWith, hasSlurmLease, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith, hasSlurmLease, slurmClusterName, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isSharedOnController, mountPointOf} from '../../config/storage.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -14,7 +14,7 @@ import {accountRefusals} from './deploy-accounts.ts';
 import {mungeSituation} from './deploy-munge.ts';
 import {pamAdoptRefusals} from './deploy-pam-adopt.ts';
 import {siteRefusals} from './deploy-site.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {slurmPaths} from './paths.ts';
 
 /** Every reason to refuse, on every controller. */
 export function slurmRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {

@@ -1,6 +1,6 @@
 // Phase 4: deploys Slurm with redundant controllers, accounting on Galera, and the compute nodes.
 
-import {controllersWith, hasSlurmLease, isLoginNode, isSameHost} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith, hasSlurmLease, isLoginNode, isSameHost} from '../../config/hosts.ts';
 import type {ClusterConfig, ComputeNodeConfig} from '../../config/schema.ts';
 import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {PackageSet} from '../../core/distribution.ts';
@@ -47,7 +47,7 @@ import {siteFileSteps} from './deploy-site.ts';
 import {firstController, primaryStaysMaskedNotes} from './first-controller.ts';
 import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
 import {resetFenceTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {slurmPaths} from './paths.ts';
 import {validationSteps} from './validate-settings.ts';
 
 const validationStage: Stage = {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'};

@@ -1,5 +1,6 @@
 // Takes one controller out of Slurm for maintenance, predicts the effect of that, and lets it rejoin.
 
+import {accountingHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
@@ -14,7 +15,7 @@ import {mountChecks} from '../storage/mount-checks.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
 import {supervisorIsReady} from './lease/command.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {slurmPaths} from './paths.ts';
 import {nextStandby} from './takeover-slurm.ts';
 
 function slurmEffects(

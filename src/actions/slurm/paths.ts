@@ -1,7 +1,7 @@
 // Where Slurm's programs and files are: the distribution's packages or an existing installation under slurm.prefix.
 
-import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
-import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {hasSlurmLease} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import {slurmStateDirectory} from '../../config/storage.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {slurmConfigDirectory} from '../../core/written-files.ts';
@@ -37,17 +37,4 @@ export function slurmPaths(config: ClusterConfig): SlurmPaths {
 
 export function stateSaveLocation(config: ClusterConfig): string {
   return hasSlurmLease(config) ? leasePaths.liveState : slurmPaths(config).state;
-}
-
-/**
- * The slurmdbd hosts, active first, or none without accounting. They are the first two controllers that have both Slurm
- * and a database, and the active one writes to its local database. The second controller is the active one, so that
- * losing the primary slurmctld does not also interrupt accounting, which the standby would have to wait for.
- */
-export function accountingHosts(config: ClusterConfig): readonly ControllerConfig[] {
-  if (!config.slurm.accounting) return [];
-  return controllersWith(config, 'slurm')
-    .filter(({services}) => services.mariadb)
-    .slice(0, 2)
-    .reverse();
 }

@@ -1,6 +1,6 @@
 // Starts the lease, munge and the Slurm daemons for `start --degraded`.
 
-import {controllersWith, isComputeNode, leaseVoters} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith, isComputeNode, leaseVoters} from '../../config/hosts.ts';
 import {leaseUnits} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
@@ -9,7 +9,7 @@ import {check} from '../step.ts';
 import {mountChecks} from '../storage/mount-checks.ts';
 import {slurmControl} from './control.ts';
 import {mungeUnit} from './deploy-munge.ts';
-import {accountingHosts, slurmPaths} from './paths.ts';
+import {slurmPaths} from './paths.ts';
 
 export function startSlurm({snapshot, config, hosts}: StartContext): PlanFragment {
   const members = among(hosts, controllersWith(config, 'slurm'));

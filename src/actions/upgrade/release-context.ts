@@ -1,6 +1,6 @@
 // The planning context of a release upgrade, and the facts that its parts derive from it.
 
-import {controllersWith, slurmClusterName} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith, slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Versions} from '../../core/capabilities.ts';
@@ -12,7 +12,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {shellProgram} from '../command-operations.ts';
 import {distributionOn} from '../platform.ts';
-import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 
 export type ReleaseContext = ActionContext<{readonly to: string; readonly emptyQueue: boolean; readonly mark: string}>;
 export function blockingJobStates(emptyQueue: boolean): readonly string[] {

@@ -1,12 +1,13 @@
 // The stages that run before a release upgrade stops the cluster: backup, heal, and closing the Slurm partitions.
 
+import {accountingHosts} from '../../config/hosts.ts';
 import {t} from '../../text/phrases.ts';
 import {runAlways, shellProgram, waitOnly} from '../command-operations.ts';
 import {brickOwners} from '../glusterfs/volume-shape.ts';
 import {hostnames} from '../hostnames.ts';
 import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
-import {accountingHosts, slurmPaths} from '../slurm/paths.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
 import type {ReleaseContext} from './release-context.ts';
 import {accountingCommand, blockingJobStates, slurmAdminHost} from './release-context.ts';

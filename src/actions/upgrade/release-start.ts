@@ -1,7 +1,7 @@
 // The last run of a release upgrade. It starts the cluster on the new release with the plan of `setup`, and converts
 // the data on the way.
 
-import {controllersWith, hasSlurmLease} from '../../config/hosts.ts';
+import {accountingHosts, controllersWith, hasSlurmLease} from '../../config/hosts.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -14,7 +14,6 @@ import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fr
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {emptyStores} from '../slurm/lease/move-state.ts';
-import {accountingHosts} from '../slurm/paths.ts';
 import type {ReleaseContext} from './release-context.ts';
 import {accountingCommand, slurmAdminHost} from './release-context.ts';
 

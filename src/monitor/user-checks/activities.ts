@@ -1,6 +1,8 @@
 // Summarises the user checks: whether users can log in, submit and run jobs, store files and use the databases.
 
 import type {Observed} from '../../cluster/service-hosts.ts';
+import {controllersWith} from '../../config/hosts.ts';
+import {userChecksOn} from '../../config/user-checks.ts';
 import type {Finding, FindingCode} from '../../core/finding.ts';
 import {type Level, worstLevel} from '../../core/level.ts';
 import {
@@ -33,6 +35,9 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
   const checked = userCheckNames.filter((name) => resultsOf(observed, name).length > 0);
   if (checked.length === 0) return undefined;
   const problems = findings.filter(({level}) => level !== 'info');
+  const expected = controllersWith(observed.config, 'slurm')
+    .flatMap((controller) => userChecksOn(observed.config, controller))
+    .flatMap((name) => checkMeanings[name].activities);
   const levels = userActivities.flatMap((activity): readonly (readonly [UserActivity, Level])[] => {
     const byFindings = problems
       .filter(({code}) => blockers[activity].includes(code))
@@ -41,7 +46,8 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
       .filter((name) => checkMeanings[name].activities.includes(activity))
       .map((name) => checkLevel(usableResults(observed, name, problems)));
     const all = [...byFindings, ...byChecks];
-    return all.length === 0 ? [] : [[activity, worstLevel(all)]];
+    if (all.length > 0) return [[activity, worstLevel(all)]];
+    return expected.includes(activity) ? [[activity, 'unknown']] : [];
   });
   return Object.fromEntries(levels);
 }
