@@ -6,6 +6,7 @@ import {currentStage} from '../core/incident.ts';
 import {readingValue} from '../core/reading.ts';
 import {majorityOf} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
+import type {UserActivityLevels} from '../core/user-checks.ts';
 import type {Judgement} from '../core/verdict.ts';
 
 /** Judgements arrive about once a second. After a longer pause, the time in between counts as not observed. */
@@ -26,11 +27,19 @@ export function recordHistory(history: History, judgement: Judgement, snapshot: 
   };
 }
 
+/**
+ * Running jobs counts only when it fails. It stays unknown at a site that refuses the test job, and submitting jobs
+ * already shows whether Slurm was observed.
+ */
+function availabilityOf({run, ...others}: UserActivityLevels): ObservedPeriod['users'] {
+  const levels = Object.values(others);
+  if ([run, ...levels].includes('critical')) return 'down';
+  return levels.length === 0 || levels.includes('unknown') ? 'unknown' : 'up';
+}
+
 function withObservation(periods: readonly ObservedPeriod[], judgement: Judgement): readonly ObservedPeriod[] {
   const {at} = judgement;
-  const levels = Object.values(judgement.users ?? {});
-  const isUnknown = levels.length === 0 || levels.includes('unknown');
-  const users = levels.includes('critical') ? 'down' : isUnknown ? 'unknown' : 'up';
+  const users = availabilityOf(judgement.users ?? {});
   const controllers = Object.values(judgement.controllers);
   const hasMajority = controllers.filter(({reach}) => reach === 'seen').length >= majorityOf(controllers.length);
   const current = {from: at, until: at, users, hasMajority} as const;

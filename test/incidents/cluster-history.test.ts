@@ -71,6 +71,15 @@ describe('availability', () => {
     expect(availabilityIn([history, history], always)).toEqual({upMs: 190_000, downMs: 60_000, unobservedMs: 350_000});
   });
 
+  it.each([
+    [{submit: 'ok', run: 'unknown'}, 'up'],
+    [{submit: 'ok', run: 'critical'}, 'down'],
+    [{submit: 'unknown', run: 'unknown'}, 'unknown'],
+    [{run: 'unknown'}, 'unknown'],
+  ])('with %j is %s, because a site may refuse the test job', (users, expected) => {
+    expect(recordHistory(emptyHistory, {...judged(0), users}, snapshot).periods).toMatchObject([{users: expected}]);
+  });
+
   it('covers nothing before the first observation', () => {
     expect(availabilityIn([observe([100, 200, 'ok'])], {from: 0, until: at(50)})).toEqual({
       upMs: 0,
