@@ -23,7 +23,9 @@ const eta = new Eta({autoEscape: false, autoTrim: false, autoFilter: true, filte
 export function render(name: string, data: object): Content {
   const last = lastRendered.get(name);
   if (last !== undefined && isDeepStrictEqual(last.data, data)) return last.text;
-  const text = splitSecrets(eta.renderString(templateText(name), {...(withMarkers(data) as object), quote, cpuPriority}));
+  const text = splitSecrets(
+    eta.renderString(templateText(name), {...(withMarkers(data) as object), quote, cpuPriority}),
+  );
   lastRendered.set(name, {data, text});
   return text;
 }

@@ -87,6 +87,18 @@ it('setup applies all site-specific settings', async () => {
   ).toBe('science||20|9|high,normal\n|kim|1|9|high,normal');
 });
 
+it('counts as available although its rules refuse the test job', async () => {
+  const codes = async () => (await statusOf(site.config)).status.findings.map(({code}) => code);
+  await expect.poll(codes, soon).toContain('UserCheckJobRefused');
+  const availableMs = async () => {
+    const {stdout} = await cli(['report', '--json', '--config', site.config]);
+    return (JSON.parse(stdout).availability ?? []).reduce((sum, {upMs}) => sum + upMs, 0);
+  };
+  const before = await availableMs();
+  // The controllers write their history once a minute.
+  await expect.poll(availableMs, {timeout: 180_000, interval: 10_000}).toBeGreaterThan(before + 30_000);
+});
+
 it('gives a job exactly its GPUs, once the driver has made their files', async () => {
   // The numbers of /dev/full and /dev/random: they can be opened, and no job needs them.
   await site.on(
