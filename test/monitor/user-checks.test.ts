@@ -60,6 +60,14 @@ describe('a failed check', () => {
       expect(findingText(userCheckFindings(input, [])[0], language)).toContain(error);
   });
 
+  it('means a full job table only if sbatch itself reports the temporary error', () => {
+    const logs = ['error: Sending message type DBD_REGISTER_CTLD: 11: Resource temporarily unavailable'];
+    const drained = observed([failed('job', 'allocation failure: odd', {logs})]);
+    expect(judged(drained, [other('SlurmNodesDrainedBySlurm', 'slurm')])).toEqual([]);
+    const full = observed([failed('job', 'allocation failure: Resource temporarily unavailable')]);
+    expect(judged(full)).toEqual(['critical UserCheckFailed server1 job-table']);
+  });
+
   it('is reported on the controller whose log shows the cause', () => {
     const logs = ["[2026-12-29T08:20:00.000] error: 1045 Access denied for user 'slurm'@'localhost'"];
     const input = observed([failed('accounting', 'sacct: error')], [failed('accounting', 'sacct: error', {logs})]);

@@ -110,7 +110,7 @@ export const knownCauses: readonly KnownCause[] = [
   {
     id: 'job-table',
     checks: ['job'],
-    pattern: /Resource temporarily unavailable|MaxJobCount limit/,
+    pattern: /allocation failure: Resource temporarily unavailable|MaxJobCount limit/,
     cause: () => t('the job table is full'),
     fix: () => t('Cancel unneeded jobs, or raise MaxJobCount.'),
     reportedAs: ['SlurmJobTableFull'],
