@@ -204,6 +204,7 @@ const pureConfig = new Set([
   'config/storage.ts',
   'config/portal-storage.ts',
   'config/trusted-hosts.ts',
+  'config/user-checks.ts',
   'assets.ts',
 ]);
 
