@@ -10,6 +10,7 @@ import {configOf, seen} from '../probes/support/readings.ts';
 
 const passed = (name) => ({name, ageSeconds: 5, failures: 0, error: '', logs: []});
 const failed = (name, error, more = {}) => ({...passed(name), failures: 2, error, ...more});
+const allUnknown = {login: 'unknown', submit: 'unknown', run: 'unknown', store: 'unknown', database: 'unknown'};
 const other = (code, service, level = 'warning') => ({code, service, level, where: 'cluster', params: {}});
 
 /** Each argument holds the results of one controller. */
@@ -114,13 +115,13 @@ describe('a failed check', () => {
 
   it.each([{failures: 1}, {ageSeconds: 151}])('with %j is no finding, and is not shown as ok', (more) => {
     const input = observed([failed('slurm', 'odd', more)]);
-    expect([judged(input), userActivityLevels(input, []).submit]).toEqual([[], 'unknown']);
+    expect([judged(input), userActivityLevels(input, [])]).toEqual([[], allUnknown]);
   });
 });
 
 it("a refusal of the test job is information for nobody, and critical for the site's own user", () => {
   const input = observed([failed('job', 'allocation failure: Invalid account or account/partition combination')]);
-  expect([judged(input), userActivityLevels(input, []).run]).toEqual([['info UserCheckJobRefused server1'], 'unknown']);
+  expect([judged(input), userActivityLevels(input, [])]).toEqual([['info UserCheckJobRefused server1'], allUnknown]);
   const withUser = {...input, config: {...input.config, health: {user: 'monitor'}}};
   expect(judged(withUser)).toEqual(['critical UserCheckUnexplained server1']);
 });
@@ -137,8 +138,11 @@ it('an activity is critical if it fails everywhere or a finding rules it out, an
 
 it('a stall of Galera rules out the databases once it is confirmed, although their check passes', () => {
   const during = (level) =>
-    userActivityLevels(observed([passed('database')]), [other('GaleraStalled', 'mariadb', level)]).database;
-  expect([during('info'), during('critical')]).toEqual(['ok', 'critical']);
+    userActivityLevels(observed([passed('database')]), [other('GaleraStalled', 'mariadb', level)]);
+  expect([during('info'), during('critical')]).toEqual([
+    {...allUnknown, database: 'ok'},
+    {...allUnknown, database: 'critical'},
+  ]);
 });
 
 describe('the result files', () => {
