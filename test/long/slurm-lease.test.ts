@@ -85,12 +85,14 @@ it('slurmctld restarts on the same controller if slurmdbd has another one regist
   await expectNothingLost();
 });
 
-// Seed 26 of the random campaign found this with a job that started 0.3 s before slurmctld was killed.
-it('a node that refuses the second launch of a job after a failover is undrained, and runs the job', async () => {
+const nodeState = () => slurm.on('node001', 'sinfo --noheader --format=%T');
+
+/** Starts a job that no saved state has as running, and resolves to its ID after the next slurmctld has launched it too. */
+async function launchTwice(requeueOption) {
   const victim = await slurm.active();
   const id = await slurm.on(
     'node001',
-    `sbatch --parsable --hold --mem=10 -o /dev/null -D /tmp --wrap 'echo $$ $PPID >/tmp/pids-$SLURM_JOB_ID; exec sleep 600'`,
+    `sbatch --parsable --hold ${requeueOption} --mem=10 -o /dev/null -D /tmp --wrap 'echo $$ $PPID >/tmp/pids-$SLURM_JOB_ID; exec sleep 600'`,
   );
   onTestFinished(() => slurm.on('node001', `scancel ${id}`));
   await slurm.untilSaved(id);
@@ -101,18 +103,32 @@ it('a node that refuses the second launch of a job after a failover is undrained
   await slurm.on('node001', `kill -KILL $(awk '{print $2, $1}' /tmp/pids-${id}) && rm /tmp/pids-${id}`);
   await slurm.on(victim, 'kill -KILL $(pgrep -x slurmctld)');
   const successor = await slurm.active(controllers.filter((host) => host !== victim));
-  const nodeState = () => slurm.on('node001', 'sinfo --noheader --format=%T');
   await expect.poll(nodeState, {timeout: 60_000}).toBe('mixed');
 
   await slurm.on('node001', `scontrol release ${id}`);
   await slurm.untilSucceeds(
     successor,
-    `sed -n '/release hold on JobId=${id} /,$p' /var/log/slurm/slurmctld.log | grep -aq 'Duplicate jobid'`,
+    `sed -n '/release hold on JobId=${id} /,$p' /var/log/slurm/slurmctld.log | grep -aq 'node001 state set to DRAIN'`,
   );
+  return id;
+}
+
+// Seed 26 of the random campaign found this with a job that started 0.3 s before slurmctld was killed.
+it('a node that refuses the second launch of a job after a failover is undrained, and runs the job', async () => {
+  const id = await launchTwice('--requeue');
   await expect.poll(nodeState, {timeout: 30_000}).toBe('mixed');
   // Slurm delays a requeued job by two minutes.
   await slurm.untilSucceeds('node001', `scontrol update JobId=${id} StartTime=now`);
   await slurm.untilSucceeds('node001', `test -s /tmp/pids-${id}`);
+  await site.calm();
+  await expectNothingLost();
+});
+
+// Seed 61 found this on Debian 11, whose slurmd reports such a job in another way.
+it('a node that refuses the second launch of a job with --no-requeue is undrained, and runs other jobs', async () => {
+  await launchTwice('--no-requeue');
+  await expect.poll(nodeState, {timeout: 30_000}).toBe('mixed');
+  expect(await slurm.on('node001', 'srun --immediate=20 --mem=10 -D /tmp hostname')).toBe('node001');
   await site.calm();
   await expectNothingLost();
 });

@@ -6,6 +6,7 @@ import {execa} from 'execa';
 import type {SupervisorSettings} from '../../core/slurm-lease.ts';
 import {daemonConfPath} from './daemon-conf.ts';
 import type {SlurmAccount} from './network-gate.ts';
+import {watchDuplicateLaunches} from './slurmd-errors.ts';
 
 export type Slurmctld = {
   /** Aborts when the process has exited. */
@@ -28,6 +29,8 @@ export type Slurmctld = {
   requestSave(): Promise<void>;
   /** One line `USER|HOSTLIST|REASON` for each group of drained nodes. USER is who set the reason. */
   drainedNodes(): Promise<string>;
+  /** Whether the node has reported a duplicate job ID to this process, and no other error that drains it. */
+  reportedOnlyDuplicates(node: string): boolean;
   /** One line `ADDRESS STATE` for each node and partition. */
   nodeStates(which: 'all' | 'unresponsive'): Promise<string>;
   /** Unlike RESUME, this leaves a node that is also down as it is. */
@@ -59,8 +62,10 @@ export function startSlurmctld(settings: SupervisorSettings, account: SlurmAccou
   });
   const exit = new AbortController();
   let lastFatal = '';
+  const duplicates = watchDuplicateLaunches();
   createInterface({input: child.stderr}).on('line', (line) => {
     process.stderr.write(`${line}\n`);
+    duplicates.readLogLine(line);
     if (line.includes('fatal: ')) lastFatal = line.slice(line.indexOf('fatal: ')).slice(0, 300);
   });
   const exited = new Promise<void>((resolve) => {
@@ -116,6 +121,7 @@ export function startSlurmctld(settings: SupervisorSettings, account: SlurmAccou
       });
     },
     drainedNodes: () => query('sinfo', '--noheader', '--all', '--states=drain', '--format=%u|%N|%E'),
+    reportedOnlyDuplicates: duplicates.reportedOnlyDuplicates,
     nodeStates: (which) =>
       query('sinfo', '--noheader', '--all', '--Node', '--format=%o %t', ...(which === 'all' ? [] : ['--dead'])),
     async undrain(hostlist) {

@@ -105,8 +105,8 @@ export const slurmAdvice = {
     ko: '`sinfo -R`로 사유를 확인하고 노드가 준비되면 `hpcha-tui slurm-node --nodes NODES --mode resume`을 실행하십시오.',
   },
   SlurmNodesDrainedBySlurm: {
-    en: 'Look up the reason in the slurmd log of one of the nodes. Repair its cause, and then run `hpcha-tui slurm-node --nodes NODES --mode resume`. "Duplicate jobid" after a failover needs no repair. With the Slurm lease, such a node is undrained automatically. Slurm 20.11 reports that case as "batch job complete failure", and you must resume the node yourself.',
-    ko: '해당 노드의 slurmd 로그에서 사유를 확인하십시오. 원인을 해결한 뒤 `hpcha-tui slurm-node --nodes NODES --mode resume`을 실행하십시오. 페일오버 직후의 "Duplicate jobid"는 해결할 원인이 없습니다. Slurm 리스를 쓰는 클러스터에서는 이 노드의 drain이 자동으로 해제됩니다. Slurm 20.11은 이 경우를 "batch job complete failure"로 표시하므로 노드를 직접 재개해야 합니다.',
+    en: 'Look up the reason in the slurmd log of one of the nodes. Repair its cause, and then run `hpcha-tui slurm-node --nodes NODES --mode resume`. "Duplicate jobid" after a failover needs no repair. With the Slurm lease, such a node is undrained automatically. Before Slurm 20.11.5, that case can also have the reason "batch job complete failure", with "Duplicate job id" in slurmctld.log.',
+    ko: '해당 노드의 slurmd 로그에서 사유를 확인하십시오. 원인을 해결한 뒤 `hpcha-tui slurm-node --nodes NODES --mode resume`을 실행하십시오. 페일오버 직후의 "Duplicate jobid"는 해결할 원인이 없습니다. Slurm 리스를 쓰는 클러스터에서는 이 노드의 drain이 자동으로 해제됩니다. Slurm 20.11.5 이전 버전에서는 이 경우의 사유가 "batch job complete failure"일 수도 있으며, 이때는 slurmctld.log에 "Duplicate job id"가 남습니다.',
   },
   SlurmJobTableFull: {
     en: 'Cancel unneeded jobs with `scancel`, or raise `MaxJobCount` under `slurm.options` and run `hpcha-tui setup`. A MaxSubmitJobs limit keeps one user from filling the table.',
