@@ -96,7 +96,7 @@ export type SlurmClusterFacts = {
   /** Nodes that cannot run jobs because they are down or not responding. */
   readonly nodesDown: number;
   /**
-   * Up to 50 groups of nodes that are down, drained or failing, with the reason. `node` can be a hostlist such as
+   * All groups of nodes that are down, drained or failing, with the reason. `node` can be a hostlist such as
    * `c[1-9]`.
    */
   readonly badNodes: readonly {
@@ -105,12 +105,14 @@ export type SlurmClusterFacts = {
     readonly reason: string;
     readonly count: number;
   }[];
-  /** The number of groups that did not fit into `badNodes`. */
-  readonly badNodesLeftOut: number;
+  /** The number of groups that `badNodes` lacks. Only recordings of earlier versions have it. */
+  readonly badNodesLeftOut?: number;
   /** Lines of sinfo that could not be parsed. Their nodes are not counted. */
   readonly unreadLines?: readonly string[];
   /** The groups that slurmctld drained, as opposed to an operator. It is absent if no node is drained. */
   readonly drainedBySlurm?: SlurmClusterFacts['badNodes'];
+  /** Nodes are drained, but the query for `drainedBySlurm` failed. */
+  readonly isDrainOriginUnknown?: true;
   /** The active reservations. It is absent unless sinfo shows reserved nodes. `end` is in the controller's local time. */
   readonly reservations?: readonly {readonly name: string; readonly end: string}[];
   /** The user with the most jobs. It is read only while the job table is nearly full, when it held `of` jobs. */

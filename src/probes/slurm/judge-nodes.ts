@@ -4,7 +4,7 @@ import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import type {Finding, FindingStatement} from '../../core/finding.ts';
 import {asFinding} from '../../core/finding.ts';
 import {healthReasonPrefix} from '../../core/node-health.ts';
-import {isDrained} from './obstacles.ts';
+import {countNodes, isDrained} from './obstacles.ts';
 
 export function judgeNodes(cluster: SlurmClusterFacts): readonly Finding[] {
   return [...judgeDown(cluster), ...judgeDrained(cluster), ...judgeInvalid(cluster), ...judgePartitions(cluster)];
@@ -13,13 +13,19 @@ export function judgeNodes(cluster: SlurmClusterFacts): readonly Finding[] {
 /** Losing more than this share of the nodes is critical. */
 const criticalShare = 0.2;
 
+/** Every node can have its own reason. All of them count, but only this many are listed. */
+const maxListedReasons = 50;
+
 type Group = SlurmClusterFacts['badNodes'][number];
 
 function finding(
   cluster: SlurmClusterFacts,
   given: FindingStatement & Pick<Finding, 'level'> & {readonly groups: readonly Group[]},
 ): Finding {
-  const raw = given.groups.map((group) => `${group.state}|${group.count}|${group.node}|${group.reason}`).join('\n');
+  const raw = given.groups
+    .slice(0, maxListedReasons)
+    .map((group) => `${group.state}|${group.count}|${group.node}|${group.reason}`)
+    .join('\n');
   return asFinding({
     code: given.code,
     level: given.level,
@@ -52,27 +58,28 @@ function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
   const failed = drained.filter((group) => /kill task failed/i.test(group.reason));
   const bySlurm = (cluster.drainedBySlurm ?? []).filter((group) => !failed.some(({reason}) => reason === group.reason));
   const unhealthy = drained.filter(({reason}) => reason.startsWith(healthReasonPrefix));
-  const intended = drained.filter(
-    (group) => ![...failed, ...bySlurm, ...unhealthy].some(({reason}) => reason === group.reason),
-  );
-  const countOf = (groups: readonly Group[]): number => groups.reduce((total, group) => total + group.count, 0);
+  const faultReasons = new Set([...failed, ...bySlurm, ...unhealthy].map(({reason}) => reason));
+  const others = drained.filter(({reason}) => !faultReasons.has(reason));
   const report = (
-    code: 'SlurmKillTaskFailed' | 'SlurmNodesDrained',
-    level: 'info' | 'warning',
+    code: 'SlurmKillTaskFailed' | 'SlurmNodesDrained' | 'SlurmDrainOriginUnknown',
+    level: Finding['level'],
     groups: readonly Group[],
   ): readonly Finding[] =>
     groups.length === 0
       ? []
-      : [finding(cluster, {code, level, params: {count: countOf(groups), nodes: nodeNames(groups)}, groups})];
+      : [finding(cluster, {code, level, params: {count: countNodes(groups), nodes: nodeNames(groups)}, groups})];
   const reportByReason = (
     code: 'SlurmNodesDrainedBySlurm' | 'SlurmNodesUnhealthy',
     all: readonly Group[],
   ): readonly Finding[] =>
-    [...Map.groupBy(all, ({reason}) => reason.replace(healthReasonPrefix, ''))].map(([reason, groups]) => {
-      const params = {count: countOf(groups), total: cluster.nodesTotal, nodes: nodeNames(groups), reason};
-      const level = countOf(all) > criticalShare * cluster.nodesTotal ? 'critical' : 'warning';
-      return finding(cluster, {code, level, params, groups});
-    });
+    [...Map.groupBy(all, ({reason}) => reason.replace(healthReasonPrefix, ''))]
+      .toSorted(([, a], [, b]) => countNodes(b) - countNodes(a))
+      .slice(0, maxListedReasons)
+      .map(([reason, groups]) => {
+        const params = {count: countNodes(groups), total: cluster.nodesTotal, nodes: nodeNames(groups), reason};
+        const level = countNodes(all) > criticalShare * cluster.nodesTotal ? 'critical' : 'warning';
+        return finding(cluster, {code, level, params, groups});
+      });
   const unread = (cluster.unreadLines ?? [])
     .slice(0, 1)
     .map((line) => finding(cluster, {code: 'SlurmLineNotUnderstood', level: 'warning', params: {line}, groups: []}));
@@ -81,7 +88,8 @@ function judgeDrained(cluster: SlurmClusterFacts): readonly Finding[] {
     ...report('SlurmKillTaskFailed', 'warning', failed),
     ...reportByReason('SlurmNodesDrainedBySlurm', bySlurm),
     ...reportByReason('SlurmNodesUnhealthy', unhealthy),
-    ...report('SlurmNodesDrained', 'info', intended),
+    ...report('SlurmNodesDrained', 'info', others),
+    ...report('SlurmDrainOriginUnknown', 'unknown', cluster.isDrainOriginUnknown ? others : []),
   ];
 }
 

@@ -4,7 +4,7 @@ import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import type {Finding} from '../../core/finding.ts';
 import {joinTexts} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
-import {countJobs, defaultMaxJobCount, nearlyFullShare} from './obstacles.ts';
+import {countJobs, countUsableNodes, defaultMaxJobCount, nearlyFullShare} from './obstacles.ts';
 
 /** Finished jobs fill the rest of the table. */
 const fullShare = 0.98;
@@ -31,8 +31,7 @@ function judgeJobTable(cluster: SlurmClusterFacts, limit: number): readonly Find
 
 function judgeReservations(cluster: SlurmClusterFacts): readonly Finding[] {
   const reserved = cluster.nodesReserved ?? 0;
-  const unusable = cluster.badNodes.reduce((sum, {count}) => sum + count, 0);
-  if (reserved === 0 || reserved + unusable < cluster.nodesTotal) return [];
+  if (reserved === 0 || reserved < countUsableNodes(cluster)) return [];
   const listed = (cluster.reservations ?? []).map(({name, end}) => t('{name} until {end}', {name, end}));
   const reservations = listed.length === 0 ? '?' : joinTexts(listed, ', ');
   const evidence = {command: `sinfo on ${cluster.askedOf}`, raw: JSON.stringify(cluster.nodesByState)};

@@ -21,6 +21,7 @@ import {judgeLeaseHealth} from './judge-lease.ts';
 import {judgeNodes} from './judge-nodes.ts';
 import {judgeObstacles} from './judge-obstacles.ts';
 import {judgeStateDir} from './judge-state-directory.ts';
+import {countUsableNodes} from './obstacles.ts';
 
 /**
  * Slurm's default is 120 s. With healthy shared state, 30 s or less is reasonable
@@ -183,7 +184,7 @@ function summaryLine(input: JudgeInput, view: SlurmView): Message {
   const nodes =
     cluster === undefined
       ? word('slurm.nodes-unread')
-      : word('slurm.nodes', {up: cluster.nodesTotal - cluster.nodesDown, total: cluster.nodesTotal});
+      : word('slurm.nodes', {up: countUsableNodes(cluster), total: cluster.nodesTotal});
   return joined([control, word('slurm.standbys', {count: standbys}), nodes]);
 }
 

@@ -10,6 +10,15 @@ export function countJobs({jobsByState}: Pick<SlurmClusterFacts, 'jobsByState'>)
   return Object.values(jobsByState).reduce((sum, count) => sum + count, 0);
 }
 
+export function countNodes(groups: SlurmClusterFacts['badNodes']): number {
+  return groups.reduce((sum, {count}) => sum + count, 0);
+}
+
+/** In a recording of an earlier version, `badNodes` can lack some of the nodes that are down. */
+export function countUsableNodes({nodesTotal, nodesDown, badNodes}: SlurmClusterFacts): number {
+  return nodesTotal - Math.max(nodesDown, countNodes(badNodes));
+}
+
 /** A node that does not respond counts as down instead. */
 export function isDrained({state}: SlurmClusterFacts['badNodes'][number]): boolean {
   return /^(drain|drng|fail)/.test(state) && !state.includes('*');

@@ -4,19 +4,11 @@ import {HpchaError} from '../../core/error.ts';
 import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import {t} from '../../text/phrases.ts';
 
-const maxNodeGroups = 50;
 const maxNodeListLength = 200;
 
 type NodeSummary = Pick<
   SlurmClusterFacts,
-  | 'nodesByState'
-  | 'nodesTotal'
-  | 'nodesNotResponding'
-  | 'nodesDown'
-  | 'nodesReserved'
-  | 'badNodes'
-  | 'badNodesLeftOut'
-  | 'unreadLines'
+  'nodesByState' | 'nodesTotal' | 'nodesNotResponding' | 'nodesDown' | 'nodesReserved' | 'badNodes' | 'unreadLines'
 >;
 
 type NodeGroup = {
@@ -40,13 +32,12 @@ export function parseNodes(text: string, where: string): NodeSummary {
     nodesNotResponding: sum(groups.filter(isUnresponsive)),
     nodesDown: sum(groups.filter((group) => isUnresponsive(group) || group.base === 'down')),
     ...(nodesReserved > 0 && {nodesReserved}),
-    badNodes: bad.slice(0, maxNodeGroups).map((group) => ({
+    badNodes: bad.map((group) => ({
       node: group.nodes.length > maxNodeListLength ? `${group.nodes.slice(0, maxNodeListLength)}…` : group.nodes,
       state: `${group.base}${group.flags}`,
       reason: group.reason,
       count: group.count,
     })),
-    badNodesLeftOut: Math.max(0, bad.length - maxNodeGroups),
     ...(unread.length === 0 ? {} : {unreadLines: unread.slice(0, 5)}),
   };
 }

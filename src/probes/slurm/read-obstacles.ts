@@ -1,5 +1,6 @@
 // Reads why jobs cannot be submitted or started. Each command runs only if the summary shows such an obstacle.
 
+import {isDeepStrictEqual} from 'node:util';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
@@ -11,12 +12,15 @@ import {countJobs, defaultMaxJobCount, isDrained, nearlyFullShare} from './obsta
 import {parseNodes} from './parse-cluster.ts';
 
 type Summary = Pick<SlurmClusterFacts, 'badNodes' | 'nodesReserved' | 'jobsByState'>;
-type Obstacles = Pick<SlurmClusterFacts, 'drainedBySlurm' | 'reservations' | 'largestSubmitter'>;
+type Obstacles = Pick<
+  SlurmClusterFacts,
+  'drainedBySlurm' | 'isDrainOriginUnknown' | 'reservations' | 'largestSubmitter'
+>;
 
 /** Listing more jobs would take too long, and would load slurmctld. */
 const maxJobsForOwners = 50_000;
 
-/** Omits any part whose command failed. */
+/** Omits the reservations or the largest submitter if that command failed. */
 export async function readObstacles(
   reader: HostReader,
   {config: {slurm}, before}: {readonly config: ClusterConfig; readonly before: SlurmClusterFacts | null},
@@ -39,10 +43,21 @@ export async function readObstacles(
   const largest = mostFrequentOwner(owners ?? '');
   const largestSubmitter = largest === undefined ? known : {...largest, of: jobs};
   return {
-    ...(drains !== null && {drainedBySlurm: parseDrainsBySlurm(drains, reader.host)}),
+    ...(drains === null
+      ? earlierDrainOrigin(summary, before)
+      : {drainedBySlurm: parseDrainsBySlurm(drains, reader.host)}),
     ...(reservations !== null && {reservations: parseActiveReservations(reservations)}),
     ...(largestSubmitter && {largestSubmitter}),
   };
+}
+
+/** The previous reading holds while the same nodes are drained for the same reasons. */
+function earlierDrainOrigin(summary: Summary, before: SlurmClusterFacts | null): Obstacles {
+  const drained = summary.badNodes.filter(isDrained);
+  if (drained.length === 0) return {};
+  return before?.drainedBySlurm !== undefined && isDeepStrictEqual(drained, before.badNodes.filter(isDrained))
+    ? {drainedBySlurm: before.drainedBySlurm}
+    : {isDrainOriginUnknown: true};
 }
 
 export function mostFrequentOwner(text: string): {readonly user: string; readonly jobs: number} | undefined {

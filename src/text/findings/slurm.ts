@@ -129,6 +129,10 @@ export const slurmMessages = defineMessages({
     en: 'Slurm drained {count} of {total} compute nodes with the reason "{reason}": {nodes}',
     ko: 'Slurm이 계산 노드 {total}대 중 {count}대를 "{reason}" 사유로 drain했습니다: {nodes}',
   },
+  SlurmDrainOriginUnknown: {
+    en: 'Cannot tell whether an operator or a fault drained {count} compute nodes: {nodes}',
+    ko: '계산 노드 {count}대를 운영자가 drain했는지 장애로 drain되었는지 알 수 없습니다: {nodes}',
+  },
   SlurmJobTableFull: {
     en: 'Slurm accepts no more jobs: it holds {jobs}, MaxJobCount is {limit}, and {owner}',
     ko: 'Slurm이 작업을 더 받지 못합니다. 작업 {jobs}개, MaxJobCount {limit}, {owner}',

@@ -119,6 +119,10 @@ export const slurmRules = {
     en: 'Warning if the user slurm set the reason of a drained node, as slurmctld does after a prolog error. Critical if that affects more than 20 % of the nodes.',
     ko: '경고: drain된 노드의 사유를 slurm 사용자가 설정한 경우(프롤로그 오류 등). 심각: 그런 노드가 20%를 넘는 경우.',
   },
+  SlurmDrainOriginUnknown: {
+    en: 'Unknown if nodes are drained, and the sinfo query for who drained them fails or times out.',
+    ko: '확인 불가: drain된 노드가 있고, 누가 drain했는지 묻는 sinfo 조회가 실패하거나 시간 초과된 경우.',
+  },
   SlurmJobTableFull: {
     en: 'Critical if the pending and running jobs reach 98 % of MaxJobCount. Slurm updates the count every 30 s, and leaves out finished jobs that still occupy the table.',
     ko: '심각: 대기 및 실행 중인 작업이 MaxJobCount의 98%에 이른 경우. Slurm은 이 수를 30초마다 갱신하며, 테이블에 남아 있는 종료된 작업은 세지 않습니다.',

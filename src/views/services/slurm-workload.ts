@@ -60,6 +60,8 @@ function shareLines(
   return tableLines(columns, rows, style);
 }
 
+const maxNodeGroups = 50;
+
 export function unavailableNodeLines({style}: SectionContext, facts: SlurmClusterFacts, dimmed: Dim): readonly Line[] {
   if (facts.badNodes.length === 0) return [];
   const columns = [
@@ -68,11 +70,11 @@ export function unavailableNodeLines({style}: SectionContext, facts: SlurmCluste
     {title: style.text('slurm.count'), align: 'right' as const},
     {title: style.text('slurm.reason'), grow: true as const},
   ];
-  const rows = facts.badNodes.map(({node, state, reason, count: nodes}) => ({
+  const rows = facts.badNodes.slice(0, maxNodeGroups).map(({node, state, reason, count: nodes}) => ({
     key: readingItem('slurm', 'cluster', `bad ${node}`),
     cells: dimmed([{text: node, tone: 'strong'}, {text: state, tone: 'warning'}, count(nodes, style), {text: reason}]),
   }));
-  const more = facts.badNodesLeftOut;
+  const more = facts.badNodes.length - rows.length + (facts.badNodesLeftOut ?? 0);
   const rest: readonly Line[] =
     more > 0 ? [{key: null, row: () => [span(style.text('slurm.left-out', {count: more}), 'dim')]}] : [];
   return [...tableLines(columns, rows, style), ...rest];

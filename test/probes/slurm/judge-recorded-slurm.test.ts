@@ -117,7 +117,11 @@ describe('compute nodes, as recorded', () => {
   });
 
   it('drained by an operator are not a fault', async () => {
-    expect(await say('node-drained')).toMatchObject({level: 'ok', found: ['info SlurmNodesDrained cluster']});
+    expect(await say('node-drained')).toMatchObject({
+      level: 'ok',
+      line: expect.stringContaining('0 of 1 nodes'),
+      found: ['info SlurmNodesDrained cluster'],
+    });
   });
 });
 

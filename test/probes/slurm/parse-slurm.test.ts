@@ -154,7 +154,6 @@ describe('sinfo grouped by state and reason', () => {
       nodesTotal: 1000,
       nodesNotResponding: 11,
       nodesDown: 15,
-      badNodesLeftOut: 0,
     });
     expect(parseNodes(text, 'h').badNodes).toContainEqual({
       node: 'c[0991-0994]',
@@ -164,11 +163,11 @@ describe('sinfo grouped by state and reason', () => {
     });
   });
 
-  it('keeps at most fifty groups and short lists, and says how many it left out', () => {
+  it('keeps every group, and shortens long node lists', () => {
     const line = (index: number): string => `down|1|${'n'.repeat(300)}|reason ${index}`;
     const read = parseNodes(Array.from({length: 70}, (_, index) => line(index)).join('\n'), 'h');
-    expect(read).toMatchObject({nodesDown: 70, badNodesLeftOut: 20});
-    expect(read.badNodes).toHaveLength(50);
+    expect(read).toMatchObject({nodesDown: 70});
+    expect(read.badNodes).toHaveLength(70);
     expect(read.badNodes.every((each) => each.node.length <= 201)).toBe(true);
   });
 

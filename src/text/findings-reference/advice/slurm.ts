@@ -108,6 +108,10 @@ export const slurmAdvice = {
     en: 'Look up the reason in the slurmd log of one of the nodes. Repair its cause, and then run `hpcha-tui slurm-node --nodes NODES --mode resume`. "Duplicate jobid" after a failover needs no repair. With the Slurm lease, such a node is undrained automatically. Before Slurm 20.11.5, that case can also have the reason "batch job complete failure", with "Duplicate job id" in slurmctld.log.',
     ko: '해당 노드의 slurmd 로그에서 사유를 확인하십시오. 원인을 해결한 뒤 `hpcha-tui slurm-node --nodes NODES --mode resume`을 실행하십시오. 페일오버 직후의 "Duplicate jobid"는 해결할 원인이 없습니다. Slurm 리스를 쓰는 클러스터에서는 이 노드의 drain이 자동으로 해제됩니다. Slurm 20.11.5 이전 버전에서는 이 경우의 사유가 "batch job complete failure"일 수도 있으며, 이때는 slurmctld.log에 "Duplicate job id"가 남습니다.',
   },
+  SlurmDrainOriginUnknown: {
+    en: 'Run `sinfo -R`. If it shows the user slurm, Slurm drained the node because of a fault.',
+    ko: '`sinfo -R`을 실행하십시오. 사용자가 slurm이면 Slurm이 장애 때문에 노드를 drain한 것입니다.',
+  },
   SlurmJobTableFull: {
     en: 'Cancel unneeded jobs with `scancel`, or raise `MaxJobCount` under `slurm.options` and run `hpcha-tui setup`. A MaxSubmitJobs limit keeps one user from filling the table.',
     ko: '`scancel`로 불필요한 작업을 취소하거나, `slurm.options`의 `MaxJobCount`를 늘리고 `hpcha-tui setup`을 실행하십시오. MaxSubmitJobs 제한을 두면 한 사용자가 테이블을 채우지 못합니다.',
