@@ -5,9 +5,11 @@ import {join} from 'node:path';
 import {SMTPServer} from 'smtp-server';
 import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
 import type {Finding} from '../../src/core/finding.ts';
+import {userChecksDirectory} from '../../src/core/user-checks.ts';
 import {cli, statusOf} from '../lab/support/cli.ts';
 import type {OwnLab} from '../lab/support/own-lab.ts';
 import {ownLab, startLoad} from '../lab/support/own-lab.ts';
+import {slurmOn} from '../lab/support/slurm-lease.ts';
 import {openSite, signInOn} from '../lab/support/web-browser.ts';
 import {administrator, person} from '../lab/support/web-people.ts';
 
@@ -40,6 +42,12 @@ beforeAll(async () => {
   const files = {
     'prolog.sh': '\uFEFF#!/bin/sh\r\necho $SLURM_JOB_USER >/run/prolog\r\n',
     'topology.conf': 'SwitchName=s1 Nodes=node001',
+    'submit.lua': `function slurm_job_submit(job)
+  if job.name == 'breaks-lua' or io.open('/run/break-lua') then error('a bug of the site') end
+  return slurm.SUCCESS
+end
+function slurm_job_modify() return slurm.SUCCESS end
+`,
     'more.conf': 'MessageTimeout=11',
     'own.nginx': 'location = /own { return 200 "ours"; }',
     'images/a b.sif': 'x'.repeat(3_000_000),
@@ -54,6 +62,7 @@ beforeAll(async () => {
       'nodes.compute_nodes.0.weight': 5,
       slurm: {
         prolog: 'prolog.sh',
+        job_submit: 'submit.lua',
         topology: 'topology.conf',
         include: ['more.conf'],
         options: {AccountingStorageEnforce: 'limits,qos'},
@@ -87,8 +96,9 @@ it('setup applies all site-specific settings', async () => {
   ).toBe('science||20|9|high,normal\n|kim|1|9|high,normal');
 });
 
+const codes = async () => (await statusOf(site.config)).status.findings.map(({code}) => code);
+
 it('counts as available although its rules refuse the test job', async () => {
-  const codes = async () => (await statusOf(site.config)).status.findings.map(({code}) => code);
   await expect.poll(codes, soon).toContain('UserCheckJobRefused');
   const availableMs = async () => {
     const {stdout} = await cli(['report', '--json', '--config', site.config]);
@@ -97,6 +107,29 @@ it('counts as available although its rules refuse the test job', async () => {
   const before = await availableMs();
   // The controllers write their history once a minute.
   await expect.poll(availableMs, {timeout: 180_000, interval: 10_000}).toBeGreaterThan(before + 30_000);
+});
+
+it("does not blame the refusal of the test job on an error of somebody else's job", async () => {
+  await expect.poll(codes, soon).toContain('UserCheckJobRefused');
+  const active = await slurmOn(site.lab).active(['server1', 'server2']);
+  await asKim('! sbatch --job-name=breaks-lua --wrap true');
+  await site.on(active, "grep -aq 'error: .*a bug of the site' /var/log/slurm/slurmctld.log");
+  // The log is read at every third attempt, and the job may have been submitted during one.
+  const attempts = async () => Number(await site.on(active, `cut -d ' ' -f 3 ${userChecksDirectory}/job`));
+  await expect.poll(attempts, soon).toBeGreaterThan((await attempts()) + 4);
+  expect(await codes()).toContain('UserCheckJobRefused');
+});
+
+it('names job_submit.lua if it fails for the test job', async () => {
+  const onControllers = (command) => Promise.all(['server1', 'server2'].map((host) => site.on(host, command)));
+  const reasons = async () => (await statusOf(site.config)).status.findings.map(({params}) => params.reason);
+  await onControllers('touch /run/break-lua');
+  try {
+    await expect.poll(reasons, soon).toContain('submit-plugin');
+  } finally {
+    await onControllers('rm /run/break-lua');
+  }
+  await expect.poll(codes, soon).toContain('UserCheckJobRefused');
 });
 
 it('gives a job exactly its GPUs, once the driver has made their files', async () => {
