@@ -90,7 +90,7 @@ const cutSeconds = 90;
 const cutSsh = `set -e
 nft -f - <<'RULES'
 table inet hpcha_test_cut {
-  chain in { type filter hook input priority -310; policy accept; tcp dport 22 drop; }
+  chain input { type filter hook input priority -310; policy accept; tcp dport 22 drop; }
 }
 RULES
 systemd-run --quiet --collect --on-active=${cutSeconds} nft delete table inet hpcha_test_cut`;

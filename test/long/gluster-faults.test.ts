@@ -59,8 +59,8 @@ describe('partitions', () => {
     const directory = `partial-${runId}`;
     const peer = await gluster.on('server2', "hostname -i | cut -d' ' -f1");
     const rules = `table inet partition {
-      chain in { type filter hook input priority -50; ip saddr ${peer} drop; }
-      chain out { type filter hook output priority -50; ip daddr ${peer} drop; }
+      chain input { type filter hook input priority -50; ip saddr ${peer} drop; }
+      chain output { type filter hook output priority -50; ip daddr ${peer} drop; }
     }\n`;
     await gluster.startLoad('server1', 'slurm', directory, 'state');
     await gluster.startLoad('server2', 'slurm', directory, 'state');
@@ -265,7 +265,7 @@ describe('mounts', () => {
     await gluster.until('server2', `test -s ${brick}/${directory}/file`);
     await gluster.on(node, `kill -STOP ${clientPid}`);
     const rules = `table inet partition {
-      chain out { type filter hook output priority -50; ip daddr {${others.join(', ')}} drop; }
+      chain output { type filter hook output priority -50; ip daddr {${others.join(', ')}} drop; }
     }\n`;
     await gluster.on(node, 'nft -f -', rules);
     const nodeAddress = await gluster.on(node, "hostname -i | cut -d' ' -f1");

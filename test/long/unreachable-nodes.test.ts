@@ -25,7 +25,7 @@ async function blockSlurmdFrom(hosts: readonly string[]) {
   const {machines} = await lab.state();
   const addresses = machines.filter(({name}) => hosts.includes(name)).map(({address}) => address);
   const rule = `ip saddr { ${addresses.join(', ')} } tcp dport 6818 drop`;
-  await slurm.on('node001', `nft 'table inet test { chain in { type filter hook input priority 0; ${rule}; }; }'`);
+  await slurm.on('node001', `nft 'table inet test { chain input { type filter hook input priority 0; ${rule}; }; }'`);
   onTestFinished(async () => void (await slurm.on('node001', 'nft delete table inet test')));
 }
 

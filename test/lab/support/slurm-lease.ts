@@ -62,7 +62,7 @@ export function slurmOn(lab: Lab) {
       Number.parseInt(JSON.parse(await on(host, 'cat /run/hpcha-slurm/store.json')).head.name, 10),
     /** Whether slurmd accepts a connection from that controller if it carries the term. */
     async passesFence(host: string, term: number) {
-      const rule = `table inet test { chain out { type filter hook output priority 0; tcp dport 6818 tcp flags syn tcp urgptr set ${term}; }; }`;
+      const rule = `table inet test { chain output { type filter hook output priority 0; tcp dport 6818 tcp flags syn tcp urgptr set ${term}; }; }`;
       const attempt = "timeout 1 bash -c ': >/dev/tcp/node001/6818' && echo yes";
       return (await on(host, `nft '${rule}'; ${attempt}; nft delete table inet test`)) === 'yes';
     },
