@@ -74,8 +74,8 @@ export function partition(peers: readonly string[]): Fault {
 echo injecting
 nft -f - <<'RULES'
 table inet hpcha_drill {
-  chain in { type filter hook input priority -300; policy accept; tcp dport 22 accept; tcp sport 22 accept; ip saddr { ${set} } drop; }
-  chain out { type filter hook output priority -300; policy accept; tcp dport 22 accept; tcp sport 22 accept; ip daddr { ${set} } drop; }
+  chain input { type filter hook input priority -300; policy accept; tcp dport 22 accept; tcp sport 22 accept; ip saddr { ${set} } drop; }
+  chain output { type filter hook output priority -300; policy accept; tcp dport 22 accept; tcp sport 22 accept; ip daddr { ${set} } drop; }
 }
 RULES`,
     restore: 'nft delete table inet hpcha_drill 2>/dev/null || true',
