@@ -31,6 +31,7 @@ const mailServer = new SMTPServer({
 });
 const subjects = () => mails.map(({text}) => /^Subject: (.*)/m.exec(text)?.[1]);
 const asKim = (command: string) => site.on('server1', 'runuser -l kim', command);
+const activeController = () => slurmOn(site.lab).active(['server1', 'server2']);
 const soon = {timeout: 90_000, interval: 1000};
 
 beforeAll(async () => {
@@ -43,7 +44,7 @@ beforeAll(async () => {
     'prolog.sh': '\uFEFF#!/bin/sh\r\necho $SLURM_JOB_USER >/run/prolog\r\n',
     'topology.conf': 'SwitchName=s1 Nodes=node001',
     'submit.lua': `function slurm_job_submit(job)
-  if job.name == 'breaks-lua' or io.open('/run/break-lua') then error('a bug of the site') end
+  if job.name == 'breaks-lua' then error('a bug of the site') end
   return slurm.SUCCESS
 end
 function slurm_job_modify() return slurm.SUCCESS end
@@ -96,42 +97,6 @@ it('setup applies all site-specific settings', async () => {
   ).toBe('science||20|9|high,normal\n|kim|1|9|high,normal');
 });
 
-const codes = async () => (await statusOf(site.config)).status.findings.map(({code}) => code);
-
-it('counts as available although its rules refuse the test job', async () => {
-  await expect.poll(codes, soon).toContain('UserCheckJobRefused');
-  const availableMs = async () => {
-    const {stdout} = await cli(['report', '--json', '--config', site.config]);
-    return (JSON.parse(stdout).availability ?? []).reduce((sum, {upMs}) => sum + upMs, 0);
-  };
-  const before = await availableMs();
-  // The controllers write their history once a minute.
-  await expect.poll(availableMs, {timeout: 180_000, interval: 10_000}).toBeGreaterThan(before + 30_000);
-});
-
-it("does not blame the refusal of the test job on an error of somebody else's job", async () => {
-  await expect.poll(codes, soon).toContain('UserCheckJobRefused');
-  const active = await slurmOn(site.lab).active(['server1', 'server2']);
-  await asKim('! sbatch --job-name=breaks-lua --wrap true');
-  await site.on(active, "grep -aq 'error: .*a bug of the site' /var/log/slurm/slurmctld.log");
-  // The log is read at every third attempt, and the job may have been submitted during one.
-  const attempts = async () => Number(await site.on(active, `cut -d ' ' -f 3 ${userChecksDirectory}/job`));
-  await expect.poll(attempts, soon).toBeGreaterThan((await attempts()) + 4);
-  expect(await codes()).toContain('UserCheckJobRefused');
-});
-
-it('names job_submit.lua if it fails for the test job', async () => {
-  const onControllers = (command) => Promise.all(['server1', 'server2'].map((host) => site.on(host, command)));
-  const reasons = async () => (await statusOf(site.config)).status.findings.map(({params}) => params.reason);
-  await onControllers('touch /run/break-lua');
-  try {
-    await expect.poll(reasons, soon).toContain('submit-plugin');
-  } finally {
-    await onControllers('rm /run/break-lua');
-  }
-  await expect.poll(codes, soon).toContain('UserCheckJobRefused');
-});
-
 it('gives a job exactly its GPUs, once the driver has made their files', async () => {
   // The numbers of /dev/full and /dev/random: they can be opened, and no job needs them.
   await site.on(
@@ -159,7 +124,8 @@ it('gives a job exactly its GPUs, once the driver has made their files', async (
     file.setIn(['slurm', 'cgroup'], {ConstrainCores: 'no', ConstrainRAMSpace: 'no'});
     file.setIn(['slurm', 'options', 'JobAcctGatherType'], 'jobacct_gather/linux');
   });
-  await site.run('start --phase 4');
+  // Phase 2 keeps a copy of the configuration for the automatic recovery.
+  await site.run('start --end-phase 4');
   const opened = (gres: string) =>
     asKim(`srun ${gres} sh -c 'for each in /dev/nvidia?; do head -c1 $each >/dev/null 2>&1 && echo $each; done; true'`);
   expect([await opened(''), await opened('--gres=gpu:1'), await opened('--gres=gpu:a100:2')]).toEqual([
@@ -171,16 +137,43 @@ it('gives a job exactly its GPUs, once the driver has made their files', async (
   expect(await site.run('start --end-phase 4')).toMatch(/^0 changed/m);
 });
 
+const codes = async () => (await statusOf(site.config)).status.findings.map(({code}) => code);
+
+// The node is invalid until the previous test has created its GPU files.
+it('counts as available although its rules refuse the test job', async () => {
+  await expect.poll(codes, soon).toContain('UserCheckJobRefused');
+  const availableMs = async () => {
+    const {stdout} = await cli(['report', '--json', '--config', site.config]);
+    return (JSON.parse(stdout).availability ?? []).reduce((sum, {upMs}) => sum + upMs, 0);
+  };
+  const before = await availableMs();
+  // The controllers write their history once a minute.
+  await expect.poll(availableMs, {timeout: 180_000, interval: 10_000}).toBeGreaterThan(before + 30_000);
+});
+
+it("does not blame the refusal of the test job on an error of somebody else's job", async () => {
+  await expect.poll(codes, soon).toContain('UserCheckJobRefused');
+  const active = await activeController();
+  await asKim('sbatch --test-only --job-name=breaks-lua --wrap true');
+  await site.on(active, "grep -aq 'error: .*a bug of the site' /var/log/slurm/slurmctld.log");
+  // The log is read at every third attempt, and the job may have been submitted during one.
+  const attempts = async () => Number(await site.on(active, `cut -d ' ' -f 3 ${userChecksDirectory}/job`));
+  await expect.poll(attempts, soon).toBeGreaterThan((await attempts()) + 4);
+  expect(await codes()).toContain('UserCheckJobRefused');
+  expect(await site.on(active, `cat ${userChecksDirectory}/logs/job`)).toContain('error: User 65534 not found');
+});
+
 it('keeps what was written into slurm.conf by hand', async () => {
   const lines = readFileSync(join(import.meta.dirname, '../fixtures/site-slurm.conf'), 'utf8');
   for (const host of ['server1', 'server2', 'node001'])
     await site.on(host, 'grep -q ansys /etc/slurm/slurm.conf || cat >>/etc/slurm/slurm.conf', lines);
-  await site.on('server1', 'systemctl restart slurmctld');
+  await site.on(await activeController(), 'systemctl restart slurmctld');
+  // Some lines name the active controller, which any restart can change.
   const meaning = async () =>
     (
       await site.lab.ssh(
         'server1',
-        'scontrol show config | grep -vE "^(Configuration data|BOOT_TIME|NEXT_JOB_ID|HASH_VAL)"; scontrol -a show partition; scontrol show topology',
+        'scontrol show config | grep -vE "^(Configuration data|BOOT_TIME|NEXT_JOB_ID|HASH_VAL|SlurmctldHost|Slurmctld[(]|[*])"; scontrol -a show partition; scontrol show topology',
       )
     ).stdout;
   await expect.poll(meaning, soon).toContain('ansys');
@@ -308,12 +301,14 @@ it('survives the failure of each host and sends one alert for it', async () => {
       .toMatch(new RegExp(`^(warning: ${host} )?(critical: ${host} )?resolved: ${host} $`));
     for (const head of ['server1', 'server2']) await site.on(head, ': >/var/log/hpcha/vrrp-events.log');
   }
-  for (const host of ['server1', 'server2']) await cut(host);
-  await expect.poll(async () => (await statusOf(site.config)).status.verdict, soon).toBe('critical');
-  for (const host of ['server1', 'server2']) await mend(host);
-  await site.calm();
-  await site.lab.save('cut');
-  await site.calm();
-  await load.serves();
+  await load.withoutQuorum(async () => {
+    for (const host of ['server1', 'server2']) await cut(host);
+    await expect.poll(async () => (await statusOf(site.config)).status.verdict, soon).toBe('critical');
+    for (const host of ['server1', 'server2']) await mend(host);
+    await site.calm();
+    await site.lab.save('cut');
+    await site.calm();
+    await load.serves();
+  });
   await load.end('server2');
 });

@@ -117,6 +117,12 @@ echo file${id} | timeout -k 1 8 dd status=none conv=fsync of=/mnt/glusterfs/work
       const from = acknowledged.length;
       await expect.poll(() => new Set(acknowledged.slice(from).map((each) => each[0])).size, {timeout: 60_000}).toBe(3);
     },
+    /** No store promises to serve during `outage`, so its gaps do not count. Its acknowledged writes still do. */
+    async withoutQuorum(outage: () => Promise<void>) {
+      const gapsMs = stores.map(({gapMs}) => gapMs);
+      await outage();
+      for (const [index, store] of stores.entries()) store.gapMs = gapsMs[index];
+    },
     /** An isolated Redis master accepts its own host's writes for min-replicas-max-lag, 10 s, and then loses them. */
     async end(host: string, isolated?: {readonly host: string; readonly at: number}) {
       goesOn = false;
