@@ -132,6 +132,7 @@ describe('every drill of the catalogue', () => {
     it(`${id} is carried out, heals, and loses nothing of Galera or Gluster`, async () => {
       await untilWell();
       const {healMs, services, findings} = await run(id);
+      expect(findings.filter(({code}) => code === 'DrillAborted' || code === 'DrillNotHealed')).toEqual([]);
       expect(healMs).not.toBeNull();
       for (const {service, loss} of services)
         if (service === 'mariadb' || service === 'glusterfs') expect(loss?.lost ?? 0).toBe(0);

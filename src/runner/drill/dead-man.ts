@@ -28,11 +28,8 @@ export function restoreScript(runId: string, body: string): string {
 # Undoes drill ${runId}. Run by its timer, or by whoever comes first; running it again does no harm.
 exec >> /var/lib/hpcha/drill/${runId}/restore.log 2>&1
 date
+trap 'rc=$?; echo "restored: $rc"; [ "$rc" -ne 0 ] || rm -f /run/hpcha/drill-${runId}' EXIT
 ${body}
-rc=$?
-echo "restored: $rc"
-[ "$rc" -ne 0 ] || rm -f /run/hpcha/drill-${runId}
-exit "$rc"
 `;
 }
 

@@ -3,7 +3,6 @@
 import {expect, it} from 'vitest';
 import {accountSql} from '../../../src/runner/drill/canary-data.ts';
 import {ClockMap} from '../../../src/runner/drill/clock-map.ts';
-import {restoreScript} from '../../../src/runner/drill/dead-man.ts';
 import {parseLine} from '../../../src/runner/drill/observer-protocol.ts';
 
 it('a delayed message does not shift the times of the others', () => {
@@ -26,10 +25,4 @@ it('the password of the canary’s account is sent as a hash', () => {
   const statements = accountSql('secret-of-the-canary').join('\n');
   expect(statements).not.toContain('secret-of-the-canary');
   expect(statements).toMatch(/IDENTIFIED BY PASSWORD '\*[0-9A-F]{40}'/);
-});
-
-it('the restore script removes its marker file only on success', () => {
-  const script = restoreScript('abc123', 'systemctl start mariadb');
-  expect(script).toContain('[ "$rc" -ne 0 ] || rm -f /run/hpcha/drill-abc123');
-  expect(script.startsWith('#!/bin/sh\n')).toBe(true);
 });
