@@ -176,7 +176,7 @@ function startStep(on: HostName): Step {
 }
 
 /**
- * After a duplicate VIP, the remaining owner sends no new gratuitous ARP (keepalived issue 166), so this step sends it.
+ * The remaining owner sends gratuitous ARP only if it has heard the other one's advertisement, so this step sends it.
  */
 function gratuitousArpStep({host, facts}: VipCandidate, vip: string): Step {
   // A cluster that other tools deployed may lack arping, or have the other program of that name. The repair then
