@@ -105,8 +105,8 @@ export type SlurmClusterFacts = {
     readonly reason: string;
     readonly count: number;
   }[];
-  /** The number of groups that `badNodes` lacks. Only recordings of earlier versions have it. */
-  readonly badNodesLeftOut?: number;
+  /** The number of groups that `badNodes` lacks. It is 0, except in recordings of earlier versions. */
+  readonly badNodesLeftOut: number;
   /** Lines of sinfo that could not be parsed. Their nodes are not counted. */
   readonly unreadLines?: readonly string[];
   /** The groups that slurmctld drained, as opposed to an operator. It is absent if no node is drained. */

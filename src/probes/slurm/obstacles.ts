@@ -10,7 +10,7 @@ export function countJobs({jobsByState}: Pick<SlurmClusterFacts, 'jobsByState'>)
   return Object.values(jobsByState).reduce((sum, count) => sum + count, 0);
 }
 
-export function countNodes(groups: SlurmClusterFacts['badNodes']): number {
+export function countNodes(groups: readonly {readonly count: number}[]): number {
   return groups.reduce((sum, {count}) => sum + count, 0);
 }
 

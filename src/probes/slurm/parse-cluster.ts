@@ -3,12 +3,20 @@
 import {HpchaError} from '../../core/error.ts';
 import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
 import {t} from '../../text/phrases.ts';
+import {countNodes} from './obstacles.ts';
 
 const maxNodeListLength = 200;
 
 type NodeSummary = Pick<
   SlurmClusterFacts,
-  'nodesByState' | 'nodesTotal' | 'nodesNotResponding' | 'nodesDown' | 'nodesReserved' | 'badNodes' | 'unreadLines'
+  | 'nodesByState'
+  | 'nodesTotal'
+  | 'nodesNotResponding'
+  | 'nodesDown'
+  | 'nodesReserved'
+  | 'badNodes'
+  | 'badNodesLeftOut'
+  | 'unreadLines'
 >;
 
 type NodeGroup = {
@@ -25,12 +33,12 @@ export function parseNodes(text: string, where: string): NodeSummary {
   const byState: Record<string, number> = {};
   for (const group of groups) byState[group.base] = (byState[group.base] ?? 0) + group.count;
   const bad = groups.filter(isBad);
-  const nodesReserved = sum(groups.filter((group) => !isBad(group) && isReserved(group)));
+  const nodesReserved = countNodes(groups.filter((group) => !isBad(group) && isReserved(group)));
   return {
     nodesByState: byState,
-    nodesTotal: sum(groups),
-    nodesNotResponding: sum(groups.filter(isUnresponsive)),
-    nodesDown: sum(groups.filter((group) => isUnresponsive(group) || group.base === 'down')),
+    nodesTotal: countNodes(groups),
+    nodesNotResponding: countNodes(groups.filter(isUnresponsive)),
+    nodesDown: countNodes(groups.filter((group) => isUnresponsive(group) || group.base === 'down')),
     ...(nodesReserved > 0 && {nodesReserved}),
     badNodes: bad.map((group) => ({
       node: group.nodes.length > maxNodeListLength ? `${group.nodes.slice(0, maxNodeListLength)}…` : group.nodes,
@@ -38,6 +46,7 @@ export function parseNodes(text: string, where: string): NodeSummary {
       reason: group.reason,
       count: group.count,
     })),
+    badNodesLeftOut: 0,
     ...(unread.length === 0 ? {} : {unreadLines: unread.slice(0, 5)}),
   };
 }
@@ -68,10 +77,6 @@ function parseGroup(line: string): NodeGroup | null {
   if (match === null) return null;
   const [, base = '', flags = '', count = '0', nodes = '', reason = ''] = match;
   return {base: base.toLowerCase(), flags, count: Number(count), nodes, reason: reason === 'none' ? '' : reason};
-}
-
-function sum(groups: readonly NodeGroup[]): number {
-  return groups.reduce((total, group) => total + group.count, 0);
 }
 
 /** `*` means that the node does not respond to slurmctld. */

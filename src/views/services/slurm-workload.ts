@@ -74,7 +74,7 @@ export function unavailableNodeLines({style}: SectionContext, facts: SlurmCluste
     key: readingItem('slurm', 'cluster', `bad ${node}`),
     cells: dimmed([{text: node, tone: 'strong'}, {text: state, tone: 'warning'}, count(nodes, style), {text: reason}]),
   }));
-  const more = facts.badNodes.length - rows.length + (facts.badNodesLeftOut ?? 0);
+  const more = facts.badNodes.length - rows.length + facts.badNodesLeftOut;
   const rest: readonly Line[] =
     more > 0 ? [{key: null, row: () => [span(style.text('slurm.left-out', {count: more}), 'dim')]}] : [];
   return [...tableLines(columns, rows, style), ...rest];

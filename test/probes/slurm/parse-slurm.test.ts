@@ -154,6 +154,7 @@ describe('sinfo grouped by state and reason', () => {
       nodesTotal: 1000,
       nodesNotResponding: 11,
       nodesDown: 15,
+      badNodesLeftOut: 0,
     });
     expect(parseNodes(text, 'h').badNodes).toContainEqual({
       node: 'c[0991-0994]',
@@ -166,7 +167,7 @@ describe('sinfo grouped by state and reason', () => {
   it('keeps every group, and shortens long node lists', () => {
     const line = (index: number): string => `down|1|${'n'.repeat(300)}|reason ${index}`;
     const read = parseNodes(Array.from({length: 70}, (_, index) => line(index)).join('\n'), 'h');
-    expect(read).toMatchObject({nodesDown: 70});
+    expect(read).toMatchObject({nodesDown: 70, badNodesLeftOut: 0});
     expect(read.badNodes).toHaveLength(70);
     expect(read.badNodes.every((each) => each.node.length <= 201)).toBe(true);
   });

@@ -18,6 +18,7 @@ it.each([
   const marker = join(directory, 'drill-abc123');
   writeFileSync(marker, '');
   const script = restoreScript('abc123', body).replaceAll(/\/var\/lib\/hpcha\/drill\/abc123|\/run\/hpcha/g, directory);
+  expect(script.startsWith('#!/bin/sh\n')).toBe(true);
   expect(spawnSync('sh', ['-c', script]).status).toBe(exitCode);
   expect(readFileSync(join(directory, 'restore.log'), 'utf8')).toContain(`restored: ${exitCode}`);
   expect(existsSync(marker)).toBe(exitCode !== 0);
