@@ -1,22 +1,18 @@
 // The mail server is down for ten minutes, and the controller that is trying to send is powered off meanwhile.
 
-import {once} from 'node:events';
 import {setTimeout as sleep} from 'node:timers/promises';
-import {SMTPServer} from 'smtp-server';
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {type Entry, isClosed} from '../../src/web/alerts/outbox.ts';
 import {statusOf} from '../lab/support/cli.ts';
+import {type Mail, mailPort, receiveMail} from '../lab/support/mail-server.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 import {controllers} from '../lab/support/slurm-lease.ts';
 
 const outageMs = 10 * 60_000;
-const mailPort = 2525;
 const within = (minutes: number) => ({timeout: minutes * 60_000, interval: 3000});
 
-type Mail = {readonly id: string; readonly subject: string; readonly text: string};
-
 let site: OwnLab;
-let mailServer: SMTPServer | undefined;
+let stopMailServer: () => Promise<void>;
 const mails: Mail[] = [];
 
 beforeAll(async () => {
@@ -35,25 +31,7 @@ afterAll(async () => {
 });
 
 async function startMailServer(): Promise<void> {
-  mailServer = new SMTPServer({
-    authOptional: true,
-    disableReverseLookup: true,
-    closeTimeout: 100,
-    onData: async (stream, _session, done) => {
-      // This joins the soft line breaks of quoted-printable, and folded headers.
-      const text = String(Buffer.concat(await stream.toArray())).replaceAll(/=\r\n|\r\n(?= )/g, '');
-      const header = (name: string): string => new RegExp(`^${name}: (.*)`, 'im').exec(text)?.[1] ?? '';
-      mails.push({id: header('Message-ID'), subject: header('Subject'), text});
-      done();
-    },
-  });
-  await once(mailServer.listen(mailPort, `${site.net}.1`), 'listening');
-}
-
-async function stopMailServer(): Promise<void> {
-  const running = mailServer;
-  mailServer = undefined;
-  if (running !== undefined) await new Promise<void>((resolve) => running.close(resolve));
+  stopMailServer = await receiveMail(`${site.net}.1`, mails);
 }
 
 /** The file does not exist before the first incident. */

@@ -2,11 +2,11 @@
 
 import {mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {SMTPServer} from 'smtp-server';
 import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
 import type {Finding} from '../../src/core/finding.ts';
 import {userChecksDirectory} from '../../src/core/user-checks.ts';
 import {cli, statusOf} from '../lab/support/cli.ts';
+import {type Mail, mailPort, receiveMail} from '../lab/support/mail-server.ts';
 import type {OwnLab} from '../lab/support/own-lab.ts';
 import {ownLab, startLoad} from '../lab/support/own-lab.ts';
 import {slurmOn} from '../lab/support/slurm-lease.ts';
@@ -14,29 +14,16 @@ import {openSite, signInOn} from '../lab/support/web-browser.ts';
 import {administrator, person} from '../lab/support/web-people.ts';
 
 let site: OwnLab;
-const mails: {at: number; text: string}[] = [];
-const mailServer = new SMTPServer({
-  authOptional: true,
-  disableReverseLookup: true,
-  closeTimeout: 100,
-  onData: async (stream, _session, done) => {
-    mails.push({
-      text: Buffer.concat(await stream.toArray())
-        .toString()
-        .replaceAll(/=\r\n|\r\n(?= )/g, ''),
-      at: Date.now(),
-    });
-    done();
-  },
-});
-const subjects = () => mails.map(({text}) => /^Subject: (.*)/m.exec(text)?.[1]);
+let stopMailServer: () => Promise<void>;
+const mails: Mail[] = [];
+const subjects = () => mails.map(({subject}) => subject);
 const asKim = (command: string) => site.on('server1', 'runuser -l kim', command);
 const activeController = () => slurmOn(site.lab).active(['server1', 'server2']);
 const soon = {timeout: 90_000, interval: 1000};
 
 beforeAll(async () => {
   site = await ownLab('site');
-  mailServer.listen(2525, `${site.net}.1`);
+  stopMailServer = await receiveMail(`${site.net}.1`, mails);
   if (!site.isNew) return;
   const {dir} = site.lab.paths;
   mkdirSync(join(dir, 'images'));
@@ -72,7 +59,7 @@ function slurm_job_modify() return slurm.SUCCESS end
       },
       users: [{name: 'kim', uid: 2001, groups: ['users', 'hpc'], account: 'physics'}],
       files: [{source: 'images', to: '/opt/apptainers'}],
-      alerts: {channels: [{type: 'email', smtp_host: `${site.net}.1`, smtp_port: 2525, to: 'admin@site.test'}]},
+      alerts: {channels: [{type: 'email', smtp_host: `${site.net}.1`, smtp_port: mailPort, to: 'admin@site.test'}]},
       'database.options': {max_connections: 321},
       'redis.options': {'repl-backlog-size': '4mb'},
       'web.nginx_include': 'own.nginx',
@@ -82,7 +69,7 @@ function slurm_job_modify() return slurm.SUCCESS end
 });
 
 afterAll(async () => {
-  mailServer.close();
+  await stopMailServer();
   await site.end();
 });
 
