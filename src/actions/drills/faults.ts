@@ -54,14 +54,6 @@ export function programWithVariables(name: string, values: Readonly<Record<strin
   return [...assignments, programText(name)].join('\n');
 }
 
-/** Combines several faults on one host. t = 0 is the injection of the first. */
-export function combineFaults(...faults: readonly Fault[]): Fault {
-  return {
-    inject: faults.map(({inject}) => inject).join('\n'),
-    restore: faults.map(({restore}) => restore).join('\n'),
-  };
-}
-
 /**
  * Drops all traffic between a controller and its peers, except SSH. The console is not affected
  * (docs/development/services.md#drill-engine). The rules are in a table of their own, so deleting it restores the
