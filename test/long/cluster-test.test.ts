@@ -39,8 +39,7 @@ describe('test --all', () => {
     const before = (await untilWell()).vip.owners;
     const {exitCode, tests} = await runTests('--all');
     const passed = tests.filter(({result}) => result === 'passed').map(({test}) => test);
-    expect(passed).toEqual(['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web']);
-    expect(tests.filter(({result}) => result === 'not run').map(({test}) => test)).toEqual(['backup']);
+    expect(passed).toEqual(['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'backup']);
     expect(exitCode).toBe(0);
     expect((await untilWell()).vip.owners).toEqual(before);
     for (const host of ['server1', 'server2', 'server3']) expect(await leftOn(host)).toBe('');

@@ -2,7 +2,8 @@
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
-import {cli, statusOf, untilCalm} from '../lab/support/cli.ts';
+import {acted, refusedFor} from '../lab/support/acts.ts';
+import {statusOf, untilCalm} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {untilHolds} from '../lab/support/drills.ts';
 
@@ -13,9 +14,10 @@ beforeAll(async () => {
   await untilCalm(lab.config, 120_000);
 });
 
-afterAll(async () => {
-  await cli(['start', '--start-phase', '1', '--end-phase', '5', '--yes', '--config', lab.config], {timeoutMs: 900_000});
-});
+const repair = ['start', '--start-phase', '1', '--end-phase', '5'];
+const repairAndDiscardEdits = () => acted(lab.config, lab.name, ...repair, '--override', 'SettingsByHand:cluster');
+
+afterAll(repairAndDiscardEdits);
 
 async function on(host: string, command: string): Promise<void> {
   const {exitCode, stdout, stderr} = await lab.ssh(host, command, {timeoutMs: 60_000});
@@ -69,15 +71,14 @@ describe('configuration weaknesses', () => {
     for (const code of all) await untilHolds(`${code} to be found`, async () => (await codes()).includes(code), 90_000);
   });
 
-  it('are repaired by the phases that the findings name', async () => {
+  it('are repaired by the phases that the findings name, once the operator agrees to discard the edits', async () => {
     const {status} = await statusOf(lab.config);
     for (const code of all) {
       const finding = status.findings.find((each) => each.code === code);
       expect(finding, code).toMatchObject({remedy: 'start'});
     }
-    const mend = ['start', '--start-phase', '1', '--end-phase', '5', '--yes', '--config', lab.config];
-    const {exitCode, stdout, stderr} = await cli(mend, {timeoutMs: 900_000});
-    expect(exitCode, stdout + stderr).toBe(0);
+    await refusedFor(lab.config, lab.name, repair, [/--override SettingsByHand:cluster/]);
+    await repairAndDiscardEdits();
     await untilHolds(
       'the posture to be right again',
       async () => {
