@@ -6,15 +6,26 @@ import {join} from 'node:path';
 import {labName} from '../test/lab/support/deployed-lab.ts';
 import {wipe} from '../test/lab/support/take-down.ts';
 import {type Failure, failureList} from './test/failure-list.ts';
+import {allShards, longProjects, type Shard, shardResultLine, shardsNamed} from './test/shards.ts';
 import {addFailures, check, run, say, type Tally} from './test/step.ts';
 import {type Report, type Timed, vitest} from './test/vitest.ts';
 
 const long = process.argv.includes('long');
 const inCi = process.env['CI'] === 'true';
 const only = process.argv.filter((word) => word.startsWith('--only=')).map((word) => word.slice('--only='.length));
-/** A shard sets up its own lab, so it can run alone. It is a file in test/long or one of `longProjects`. */
-const shards = process.argv.flatMap((word) => /^--shard=(.+)/.exec(word)?.slice(1) ?? []);
-const longProjects = ['machines', 'faults', 'operations', 'deadlines'];
+const shardNames = process.argv.flatMap((word) => /^--shard=(.*)/.exec(word)?.slice(1) ?? []);
+const shards = shardNames.length === 0 ? allShards() : shardNames.flatMap(shardsNamed);
+const unknownShard = shardNames.find((name) => shardsNamed(name).length === 0);
+if (unknownShard !== undefined) {
+  process.stderr.write(`There is no shard "${unknownShard}". Run npm run test:long -- --list to see the names.\n`);
+  process.exit(64);
+}
+if (process.argv.includes('--list')) {
+  process.stdout.write(shards.map(({name}) => `${name}\n`).join(''));
+  process.exit(0);
+}
+
+const shardResults: string[] = [];
 const tally: Tally = {passed: 0, failed: 0, failures: []};
 const unsteady: Failure[] = [];
 const times: Timed[] = [];
@@ -47,10 +58,10 @@ function environmentOf(name: string): NodeJS.ProcessEnv {
 const toRetry = new Map<string, Report>();
 
 /** Runs one vitest project if it is selected, and adds its counts. */
-async function project(name: string, more: readonly string[] = []): Promise<void> {
+async function project(name: string, more: readonly string[] = [], env: NodeJS.ProcessEnv = {}): Promise<void> {
   if (!isSelected(name)) return;
   say(`tests: ${name}`);
-  const report = await vitest(name, [], more, environmentOf(name));
+  const report = await vitest(name, [], more, {...environmentOf(name), ...env});
   tally.passed += report.passed;
   times.push(...report.times);
   // A test without deadlines, or one that lost data, has found a defect even if a second run would pass.
@@ -66,10 +77,10 @@ async function project(name: string, more: readonly string[] = []): Promise<void
  * Screen and lab tests have deadlines that a busy machine can miss, so a few failed files are rerun in isolation. A
  * file that passes only then is reported as unsteady, which is a defect to fix.
  */
-async function retryFailedFiles(): Promise<void> {
+async function retryFailedFiles(env: NodeJS.ProcessEnv = {}): Promise<void> {
   for (const [name, {failedFiles, failed, failures}] of toRetry) {
     say(`tests: ${name}, once more: ${failedFiles.join(' ')}`);
-    const second = await vitest(name, failedFiles, [], environmentOf(name));
+    const second = await vitest(name, failedFiles, [], {...environmentOf(name), ...env});
     tally.passed += Math.max(0, failed - second.failed);
     addFailures(tally, second);
     if (second.failed === 0) unsteady.push(...failures);
@@ -153,12 +164,24 @@ async function shortRun(): Promise<void> {
   if ((await executableBuilt) && (await labPossible)) await sharedLabProjects();
 }
 
+async function runShard(shard: Shard): Promise<void> {
+  const failedBefore = tally.failed;
+  const start = performance.now();
+  await project(shard.project, shard.files, shard.env);
+  await retryFailedFiles(shard.env);
+  const line = shardResultLine({
+    name: shard.name,
+    passed: tally.failed === failedBefore,
+    tookMs: performance.now() - start,
+  });
+  say(line);
+  shardResults.push(line);
+}
+
 async function longRun(): Promise<void> {
-  if (shards.length === 0) await checks();
+  if (shardNames.length === 0) await checks();
   if (!(labProjects.some(isSelected) && (await packaged(['executable'])) && (await labIsPossible()))) return;
-  for (const name of longProjects) if (shards.length === 0 || shards.includes(name)) await project(name);
-  const files = shards.filter((name) => !longProjects.includes(name)).map((name) => `test/long/${name}.test.ts`);
-  if (shards.length === 0 || files.length > 0) await project('long', files);
+  for (const shard of shards) if (isSelected(shard.project)) await runShard(shard);
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {
@@ -171,6 +194,7 @@ say(`done; ${cpus().length} CPUs were busy for ${Math.round(busySeconds() - busy
 process.stdout.write('\nThe 20 slowest tests:\n');
 for (const {file, title, tookMs} of times.sort((a, b) => b.tookMs - a.tookMs).slice(0, 20))
   process.stdout.write(`${(tookMs / 1000).toFixed(1).padStart(7)} s  ${file}: ${title}\n`);
+if (long) process.stdout.write(`\n${shardResults.join('\n')}\n`);
 process.stdout.write(failureList('UNSTEADY, passed at the second try only', unsteady));
 process.stdout.write(`${failureList('FAILED', tally.failures)}\n`);
 process.stdout.write(`${tally.passed} passed, ${tally.failed} failed\n`);

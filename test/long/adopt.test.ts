@@ -6,6 +6,7 @@ import {type Fault, fillDisk, freezeUnit, killUnit, stopUnit} from '../../src/ac
 import {type Lab, openLab} from '../../src/lab/handle.ts';
 import {act} from '../lab/support/acts.ts';
 import {cli, statusOf, untilCalm, untilGreen} from '../lab/support/cli.ts';
+import {isInThisPart} from './support/parts.ts';
 
 const kept = process.env['HPCHA_TEST_LAB'];
 const name = kept ?? 'hpchaothers';
@@ -123,7 +124,7 @@ async function adoptUnderLoad(change: (text: string) => string): Promise<void> {
   expect((await act(config, name, 'adopt')).stdout).toMatch(/^0 changed, \d+ unchanged, 0 failed$/m);
 }
 
-describe('a cluster built by the legacy scripts', () => {
+describe.runIf(isInThisPart(0))('a cluster built by the legacy scripts', () => {
   let posture: string[];
   beforeAll(async () => {
     await build('legacy');
@@ -257,7 +258,7 @@ describe('a cluster built by the legacy scripts', () => {
   });
 });
 
-describe('built by hand', () => {
+describe.runIf(isInThisPart(1))('built by hand', () => {
   beforeAll(() => build('by-hand'));
   afterAll(wipe);
   it('gets a replicated volume when it is adopted under load', async () => {

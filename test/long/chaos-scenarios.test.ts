@@ -3,10 +3,11 @@
 import {beforeAll, describe, it} from 'vitest';
 import {SCENARIO_NAMES} from '../../src/lab/chaos/scenarios.ts';
 import {chaosSeeds, expectCampaignToPass, prepareChaosLab} from '../lab/support/chaos.ts';
+import {casesOfThisPart} from './support/parts.ts';
 
 beforeAll(prepareChaosLab);
 
-describe.each(SCENARIO_NAMES)('the scenario %s', (scenario) => {
+describe.each(casesOfThisPart(SCENARIO_NAMES))('the scenario %s', (scenario) => {
   it.each(chaosSeeds)('with seed %s loses nothing, and the cluster recovers without an operator', (seed) =>
     expectCampaignToPass(['--scenario', scenario, '--seed', seed]),
   );

@@ -6,6 +6,7 @@ import {cli, startCli} from '../lab/support/cli.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 import {runnerPid, untilHolds} from '../lab/support/drills.ts';
 import {drillsOn} from './support/drill-runs.ts';
+import {casesOfThisPart, isInThisPart} from './support/parts.ts';
 
 let world: DeployedLab;
 const {untilWell, confirmOf, run} = drillsOn(() => world.config);
@@ -23,7 +24,9 @@ const restored = (runId: string): string =>
   `test ! -e /run/hpcha/drill-${runId} && grep -q "restored: 0" /var/lib/hpcha/drill/${runId}/restore.log`;
 
 /** With a fault that its targets take back by themselves; after D20 somebody has to decide which node begins. */
-const scripted = drills.filter(({id}) => !['D14', 'D19', 'D20'].includes(id)).map(({id, class: kind}) => ({id, kind}));
+const scripted = casesOfThisPart(drills.filter(({id}) => !['D14', 'D19', 'D20'].includes(id))).map(
+  ({id, class: kind}) => ({id, kind}),
+);
 
 /** Begins the drill and resolves in the middle of its fault. */
 async function inTheMiddle(id: string) {
@@ -70,7 +73,7 @@ describe('a drill whose console and Runner are killed in the middle', () => {
     await untilWell();
   });
 
-  it('D14: a separate local process powers the controller on again', async () => {
+  it.runIf(isInThisPart(6))('D14: a separate local process powers the controller on again', async () => {
     await untilWell();
     const started = startCli(['drill', 'run', 'D14', ...(await confirmOf('D14'))]);
     await started.untilLine(/: observe/);
@@ -104,7 +107,7 @@ describe('a drill whose own ssh to its target is cut in the middle', () => {
     // Well or not: a console that is patient enough comes in again once the cut is over, and measures on.
     await started.ended;
     // The timer's own unit ended well: nobody else could have come in. Its log may be gone: whoever comes in again tidies up.
-    const byItself = `journalctl --quiet UNIT=hpcha-drill-${runId}-restore.service | grep -q "Deactivated successfully"`;
+    const byItself = `journalctl --quiet UNIT=hpcha-drill-${runId}-restore.service | grep -qE "Deactivated successfully|Succeeded"`;
     await untilHolds(
       `${id} to be taken back`,
       async () => (await world.lab.ssh(target, `${byItself} && test ! -e /run/hpcha/drill-${runId}`)).exitCode === 0,
@@ -115,7 +118,7 @@ describe('a drill whose own ssh to its target is cut in the middle', () => {
 });
 
 describe('a power-off while jobs are being submitted', () => {
-  it('leaves exactly one active slurmctld', async () => {
+  it.runIf(isInThisPart(7))('leaves exactly one active slurmctld', async () => {
     await untilWell();
     await run('D14');
     const daemons = await Promise.all(
@@ -128,7 +131,7 @@ describe('a power-off while jobs are being submitted', () => {
 });
 
 describe('every drill of the catalogue', () => {
-  for (const {id} of drills) {
+  for (const {id} of casesOfThisPart(drills)) {
     it(`${id} is carried out, heals, and loses nothing of Galera or Gluster`, async () => {
       await untilWell();
       const {healMs, services, findings} = await run(id);

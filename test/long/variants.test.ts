@@ -4,6 +4,7 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {afterEach, describe, expect, it} from 'vitest';
 import {type Lab, openLab} from '../../src/lab/handle.ts';
 import {cli, untilGreen} from '../lab/support/cli.ts';
+import {isInThisPart} from './support/parts.ts';
 
 const name = 'hpchalong';
 
@@ -31,7 +32,7 @@ async function deploy(controllers: number, change: (text: string) => string): Pr
 }
 
 describe('setup is healthy and idempotent with', () => {
-  it('Redis in cluster mode', async () => {
+  it.runIf(isInThisPart(0))('Redis in cluster mode', async () => {
     const lab = await deploy(3, (text) => text.replace(/mode: sentinel/, 'mode: cluster'));
     const state = await lab.ssh(
       'server1',
@@ -42,7 +43,7 @@ describe('setup is healthy and idempotent with', () => {
     expect(state.stdout).toContain('cluster_known_nodes:6');
   });
 
-  it('a controller with mariadb: false, two Galera nodes and their arbitrator', async () => {
+  it.runIf(isInThisPart(1))('a controller with mariadb: false, two Galera nodes and their arbitrator', async () => {
     const lab = await deploy(3, (text) => {
       const parts = text.split('- hostname: server3');
       return `${parts[0]}- hostname: server3${parts[1]?.replace('mariadb: true', 'mariadb: false')}`;
@@ -52,12 +53,12 @@ describe('setup is healthy and idempotent with', () => {
     expect((await lab.ssh('server3', 'command -v mariadbd')).exitCode).not.toBe(0);
   });
 
-  it('an unprivileged ssh user with sudo', async () => {
+  it.runIf(isInThisPart(2))('an unprivileged ssh user with sudo', async () => {
     const lab = await deploy(3, (text) => text.replace('user: root', 'user: operator1'));
     expect((await lab.ssh('server1', 'srun -N1 hostname')).stdout.trim()).toBe('node001');
   });
 
-  it('five controllers', async () => {
+  it.runIf(isInThisPart(3))('five controllers', async () => {
     const lab = await deploy(5, (text) => text);
     const size = await lab.ssh('server5', 'mariadb -N -B -e "SHOW STATUS LIKE \'wsrep_cluster_size\'"');
     expect(size.stdout.trim()).toMatch(/5$/);
