@@ -369,6 +369,7 @@ describe('a slow client', () => {
   };
 
   it('sending headers on 600 connections through nginx delays no other request and is disconnected', async () => {
+    const {owners} = (await statusOf(world.config)).status.vip;
     const drip = {text: 'x-a: b\r\n', everyMs: 1000};
     const many = await Promise.all(
       Array.from({length: 600}, () => talk(vip, 443, `GET / HTTP/1.1\r\nhost: ${vip}\r\n`, drip)),
@@ -378,7 +379,8 @@ describe('a slow client', () => {
     expect(Math.max(...waits)).toBeLessThan(2000);
     const bore = await Promise.all(many.map(({ended}) => ended));
     expect(Math.max(...bore)).toBeLessThan(25_000);
-  });
+    expect((await statusOf(world.config)).status.vip.owners).toEqual(owners);
+  }, 120_000);
 
   it('sending bodies through nginx delays no other request and is disconnected', async () => {
     const head = `POST /api/auth/login HTTP/1.1\r\nhost: ${vip}\r\ncontent-type: application/json\r\ncontent-length: 60000\r\n\r\n{`;

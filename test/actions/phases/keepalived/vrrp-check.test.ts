@@ -15,17 +15,20 @@ import {
 import {createServer, type Server} from 'node:net';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
-import {afterEach, beforeEach, expect, test} from 'vitest';
+import {afterEach, beforeEach, expect, onTestFinished, test} from 'vitest';
 import {renderPlain} from '../../../../src/actions/render.ts';
 
 let directory: string;
 let peer: Server;
 let says: string;
+let nginxPort: number;
 let peers: readonly string[];
 
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), 'vrrp-check-'));
   says = 'in-service';
+  // Nothing listens there, whereas the machine may use port 80.
+  nginxPort = 1;
   peers = ['127.0.0.1'];
   peer = createServer((socket) => socket.end(`${says}\n`));
   await new Promise<void>((resolve) => peer.listen(0, '127.0.0.1', resolve));
@@ -42,7 +45,6 @@ async function check(database: string | null): Promise<{readonly exit: number | 
   return {exit, result: said.split(' ')[0] ?? ''};
 }
 
-/** Nothing listens where the check looks for nginx: port 1 instead of 80, which the machine may use. */
 async function run(
   name: string,
   database: string | null,
@@ -61,7 +63,8 @@ async function run(
     join(directory, 'vrrp-check'),
     text
       .replaceAll('/run/hpcha', directory)
-      .replace('127.0.0.1/80', '127.0.0.1/1')
+      .replace('127.0.0.1/80', `127.0.0.1/${nginxPort}`)
+      .replace('/run/nginx.pid', join(directory, 'nginx.pid'))
       .replace('/proc/self/mounts', join(directory, 'mounts')),
   );
   writeFileSync(join(directory, 'mariadb'), `#!/bin/sh\n${answer}\n`);
@@ -139,6 +142,28 @@ test('nginx that does not answer gives the address away while web is in service 
   const {exit, said} = await run('web', null);
   expect(exit).toBe(1);
   expect(said).toMatch(/^fail \d+ nginx does not answer; 127\.0\.0\.1 is in service$/);
+});
+
+test.each([
+  {state: 'is busy', accepts: true, isRunnable: true, silentSeconds: 0, exit: 0},
+  {state: 'has been busy for over a minute', accepts: true, isRunnable: true, silentSeconds: 61, exit: 1},
+  {state: 'is frozen', accepts: true, isRunnable: false, silentSeconds: 0, exit: 1},
+  {state: 'refuses connections', accepts: false, isRunnable: true, silentSeconds: 0, exit: 1},
+])('the check exits with $exit if nginx $state', async ({accepts, isRunnable, silentSeconds, exit}) => {
+  const nginx = createServer((socket) => socket.resume());
+  nginx.once('connection', (socket) => socket.end('HTTP/1.1 301 Moved Permanently\r\n'));
+  await new Promise<void>((resolve) => nginx.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => void nginx.close());
+  nginxPort = nginx.address().port;
+  writeFileSync(join(directory, 'in-service'), '');
+  writeFileSync(join(directory, 'nginx.pid'), '7\n');
+  writeFileSync(join(directory, 'pgrep'), `#!/bin/sh\n${isRunnable}\n`, {mode: 0o755});
+  expect((await run('web', null)).said).toMatch(/^ok \d+ nginx answers/);
+
+  const lastResponse = join(directory, 'nginx-responded');
+  writeFileSync(lastResponse, `${Number(readFileSync(lastResponse, 'utf8')) - silentSeconds}\n`);
+  if (!accepts) nginxPort = 1;
+  expect((await run('web', null)).exit).toBe(exit);
 });
 
 test('without the mark that web is in service nobody looks for nginx, and the result says what is true then', async () => {
