@@ -89,6 +89,15 @@ describe('upgrade', () => {
     expect(notes.map(({code}) => code)).toEqual(['UpgradeForgets']);
   });
 
+  it.each([
+    ['a release upgrade', {to: '13', emptyQueue: true}, [], 'server3', 'hpcha-etcd'],
+    ['a package upgrade', {}, ['returned'], 'node001', 'munge'],
+  ])('restarts a daemon that %s does not stop', (_kind, input, underWay, host, unit) => {
+    const {steps} = planOf(ask('upgrade', input, servingCluster({underWay})));
+    const commands = steps.filter(({on}) => on === host).map(({operation}) => operation.argv?.join(' '));
+    expect(commands).toContainEqual(expect.stringMatching(`try-restart .*${unit}`));
+  });
+
   it('warns that it is untested on Ubuntu', () => {
     const jammy = servingCluster({os: {id: 'ubuntu', version: '22.04', codename: 'jammy'}});
     expect(codes('upgrade', {to: 'noble', emptyQueue: true}, jammy)).toContain('NotTriedYet');

@@ -6,14 +6,14 @@ import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Text} from '../../core/message.ts';
 import type {Operation} from '../../core/operation.ts';
 import {generatedSecretPath} from '../../core/secret.ts';
-import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
-import {idempotentProgram, shellProgram} from '../command-operations.ts';
+import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {slurmCa} from '../secret-refs.ts';
 import {controllerChecks, restartStep} from '../slurm/deploy-daemons.ts';
-import {commandSucceeds} from '../slurm/lease/command.ts';
+import {etcdIsHealthy} from '../slurm/lease/command.ts';
 import {certificateMarks, issueCertificate, leaseCaFile, leaseRestarts} from '../slurm/lease/deploy-lease.ts';
 import {newValue, type Rotation, writeNewValues} from './rotation.ts';
 
@@ -27,10 +27,8 @@ type Pass = {
 
 function restarts(config: ClusterConfig, voter: ControllerConfig): readonly HostStep[] {
   const on = voter.hostname;
-  const endpoint = `${voter.ip_address}:${leasePorts.etcdClient}`;
-  const isEtcdHealthy = commandSucceeds(shellProgram('slurm/etcd-healthy', leasePaths.settingsDirectory, endpoint));
   return [
-    ...leaseRestarts(on, [isEtcdHealthy]),
+    ...leaseRestarts(on, [etcdIsHealthy(voter)]),
     ...(voter.services.slurm ? [restartStep(unassignedStage, on, 'slurmctld', controllerChecks(config, on))] : []),
   ];
 }

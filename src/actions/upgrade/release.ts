@@ -24,6 +24,7 @@ import {currentVersions, exportDirectory, slurmAdminHost, versionsTable} from '.
 import {prepareForRelease} from './release-preparation.ts';
 import {releaseBlockers} from './release-refusals.ts';
 import {planStartOnNewRelease} from './release-start.ts';
+import {controllerDaemons, restartDaemonsStep} from './restart-daemons.ts';
 import {downloadStep, releaseUpgradeStep} from './steps.ts';
 
 const blockedUnits = [
@@ -148,11 +149,7 @@ function installPackages(from: string, to: string, hosts: readonly HostName[]): 
         timeoutMs: timeouts.packages,
       },
       releaseUpgradeStep(on),
-      {
-        on,
-        title: t('restart services that still run the old version'),
-        operation: runOnce('installed', ['systemctl', 'try-restart', 'munge*.service', 'chrony*.service']),
-      },
+      restartDaemonsStep(on, 'installed', controllerDaemons),
     ]),
   );
 }

@@ -13,6 +13,7 @@ import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import type {UpgradeInput} from './plan.ts';
+import {controllerDaemons, nodeDaemons, restartDaemonsStep, waitForEtcdSteps} from './restart-daemons.ts';
 import {backUpCluster, downloadStep, liveUpgradeSteps} from './steps.ts';
 
 /**
@@ -25,11 +26,6 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
   const hosts = hostnames(plannedHosts(snapshot, config));
   const host = controllers.find((each) => !progressMarkers(snapshot, each).includes('returned'));
   const planFields = {action: 'upgrade', danger: 'disruptive', target: config.cluster.name} as const;
-  const restartStep = (on: HostName, ...units: readonly string[]) => ({
-    on,
-    title: t('restart services that still run the old version'),
-    operation: runOnce('renewed', ['systemctl', 'try-restart', ...units.map((unit) => `${unit}*.service`)]),
-  });
   const nodes = hosts.filter((each) => !controllers.includes(each));
   if (host === undefined) {
     return {
@@ -45,7 +41,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
           stageFragment(
             'upgrade-nodes',
             t('upgrade the packages'),
-            nodes.flatMap((on) => [...liveUpgradeSteps(on), restartStep(on, 'slurmd', 'chrony')]),
+            nodes.flatMap((on) => [...liveUpgradeSteps(on), restartDaemonsStep(on, 'renewed', nodeDaemons)]),
           ),
           removeProgressMarkers(hosts),
         ),
@@ -63,6 +59,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
     ? inSequence(
         maintenance.plan,
         stageFragment('upgrade-returned', t('record the progress'), [
+          ...waitForEtcdSteps(config, host),
           {on: host, title: t('record the progress'), operation: runOnce('returned')},
         ]),
       )
@@ -72,7 +69,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
         maintenance.plan,
         stageFragment('upgrade-packages', t('upgrade the packages'), [
           ...liveUpgradeSteps(host),
-          restartStep(host, 'keepalived', 'nginx', 'munge', 'chrony', 'garb'),
+          restartDaemonsStep(host, 'renewed', controllerDaemons),
         ]),
       );
   return {

@@ -330,6 +330,7 @@ export const actionsPhrases = definePhrases(() => ({
     '패키지 업그레이드(롤백하려면 이전 릴리스에 백업 복원)',
   'switch the APT sources to {to}': 'APT 소스를 {to}(으)로 변경',
   'restart services that still run the old version': '이전 버전으로 실행 중인 서비스 재시작',
+  'wait until etcd has rejoined': 'etcd가 다시 합류할 때까지 대기',
   'order of runs': '순서',
   'upgraded hosts': '호스트',
   'planned work': '작업',

@@ -1,9 +1,11 @@
 // How plans call the supervisor's commands on a controller, and the checks that they wait for.
 
+import type {ControllerConfig} from '../../../config/schema.ts';
 import type {Argv} from '../../../core/argv.ts';
 import type {Check} from '../../../core/check.ts';
 import type {HostName} from '../../../core/service.ts';
-import {supervisorCommand} from '../../../core/slurm-lease.ts';
+import {leasePaths, leasePorts, supervisorCommand} from '../../../core/slurm-lease.ts';
+import {shellProgram} from '../../command-operations.ts';
 import {check} from '../../step.ts';
 import {executablePath} from '../../web/paths.ts';
 
@@ -16,6 +18,12 @@ export function leaseCommand(...args: readonly string[]): Argv {
 
 export function commandSucceeds(argv: Argv): Check {
   return check('command-succeeds', {argv});
+}
+
+/** The voter's etcd member is part of a majority. */
+export function etcdIsHealthy({ip_address}: ControllerConfig): Check {
+  const endpoint = `${ip_address}:${leasePorts.etcdClient}`;
+  return commandSucceeds(shellProgram('slurm/etcd-healthy', leasePaths.settingsDirectory, endpoint));
 }
 
 /** The supervisor on the step's host, or on `on`, is active or ready to take over. */
