@@ -11,6 +11,15 @@ ours=no
 if [ ! -e /usr/sbin/policy-rc.d ]; then : > /usr/sbin/policy-rc.d; fi
 if [ ! -s /usr/sbin/policy-rc.d ]; then ours=yes; fi
 set +e
+# An upgrade of munge deletes the running daemon's socket. Slurm would set the node DOWN and end its jobs before a long
+# installation finishes, so munged is restarted right away.
+munge_socket=/run/munge/munge.socket.2
+restore_munge_socket() {
+  [ -S $munge_socket ] || { systemctl reset-failed munge.service; systemctl restart munge.service; }
+}
+if [ -S $munge_socket ] && systemctl is-active --quiet munge.service; then
+  while [ -e "$policy" ]; do sleep 0.5; restore_munge_socket; done &
+fi
 # Servers mount /run with noexec, and a bind mount inherits that. Packages ignore a policy that cannot be executed.
 unshare --mount --propagation slave sh -c '
   mount --bind /run/hpcha/policy-rc.d /usr/sbin/policy-rc.d && mount -o remount,bind,exec /usr/sbin/policy-rc.d &&
@@ -22,6 +31,7 @@ code=$?
 if [ "$ours" = yes ] && [ ! -s /usr/sbin/policy-rc.d ]; then rm -f /usr/sbin/policy-rc.d; fi
 (cd "$units" && find . -regextype posix-extended \( -type f -o -type l ! -regex '.*/@notEnabled@\.service' \) -exec cp -an --parents -t /etc/systemd/system {} +)
 rm -rf "$units" "$policy" /run/hpcha/install.sh
+wait
 systemctl daemon-reload
 # dpkg syncs what it unpacks, but not what maintainer scripts write. After a power failure those files would be empty
 # in a package that counts as installed.

@@ -33,6 +33,7 @@ it('goes from 11 to 12, with a power cut in the middle', async () => {
   expect((await site.attempt('setup')).stderr).toContain('upgrade --to bookworm');
   await site.run('upgrade --to 12');
   expect(await jobsAndAccountsOf(site)).toEqual(before);
+  expect(await site.on('server1', 'srun --immediate=60 hostname')).toBe('node001');
   await site.calm();
   expect(await outdatedDaemons(site)).toEqual([]);
 });

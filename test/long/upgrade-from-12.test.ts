@@ -25,6 +25,7 @@ it('goes from 12 to 13 only with an empty queue', async () => {
   await site.run('upgrade --to 13 --empty-queue');
   expect(await accountsOf(site)).toBe(before);
   expect(await site.on('server1', 'cat /var/backups/hpcha/slurm-before-trixie/history.txt')).toContain('|kept|');
+  expect(await site.on('server1', 'srun --immediate=60 hostname')).toBe('node001');
   await site.calm();
   expect(await outdatedDaemons(site)).toEqual([]);
 });

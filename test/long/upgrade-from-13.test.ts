@@ -31,6 +31,7 @@ it('goes from 13 to forky and keeps jobs and accounts', async () => {
   const before = await jobsAndAccountsOf(site);
   await site.run('upgrade --to forky');
   expect(await jobsAndAccountsOf(site)).toEqual(before);
+  expect(await site.on('server1', 'srun --immediate=60 hostname')).toBe('node001');
   await site.calm();
   expect(await outdatedDaemons(site)).toEqual([]);
 });

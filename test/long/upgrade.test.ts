@@ -2,6 +2,7 @@
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import {type OwnLab, ownLab, startLoad} from '../lab/support/own-lab.ts';
+import {slurmOn} from '../lab/support/slurm-lease.ts';
 import {hosts, outdatedDaemons} from '../lab/support/upgrades.ts';
 
 let site: OwnLab;
@@ -12,15 +13,25 @@ beforeAll(async () => {
 });
 afterAll(() => site.end());
 
-it('installs newer packages on one controller at a time without losing a write', async () => {
-  for (const host of hosts)
-    await site.on(
-      host,
-      'sed -Ei "/^Package: (munge|etcd-server|prometheus.*|nginx|keepalived)$/,/^$/s/^Version: .*/&~older/" /var/lib/dpkg/status',
-    );
+const outdatedPackages = [
+  ...['munge', 'slurmd', 'slurmctld', 'slurmdbd', 'etcd-server', 'mariadb-server', 'galera-4', 'redis-sentinel'],
+  ...['glusterfs-server', 'prometheus', 'nginx', 'keepalived', 'chrony'],
+];
+
+it('installs newer packages on one controller at a time, and loses no write and no running job', async () => {
+  const lowerVersions = `/^Package: (${outdatedPackages.join('|')})$/,/^$/s/^Version: .*/&~older/`;
+  for (const host of hosts) await site.on(host, `sed -Ei '${lowerVersions}' /var/lib/dpkg/status`);
+  // A new kernel with its modules also keeps apt busy for longer than SlurmdTimeout.
+  const slowApt = '/etc/apt/apt.conf.d/99slow';
+  await site.on('node001', `cat >${slowApt}`, `DPkg::Post-Invoke {"rm ${slowApt}; sleep 100";};\n`);
+  const expectLongJobRuns = await slurmOn(site.lab).startLongJob('upgraded');
   const load = await startLoad(site, ['server1', 'server2']);
+
   expect((await site.run('upgrade')).match(/✔ \S+ +upgrade the packages/g)).toHaveLength(4);
+
   await load.end('server3');
+  await expectLongJobRuns();
+  expect(await site.on('server1', 'scancel --name=upgraded; srun --immediate=60 hostname')).toBe('node001');
   await site.calm();
   expect(await outdatedDaemons(site)).toEqual([]);
 });
