@@ -15,12 +15,13 @@ afterAll(() => site.end());
 
 const outdatedPackages = [
   ...['munge', 'slurmd', 'slurmctld', 'slurmdbd', 'etcd-server', 'mariadb-server', 'galera-4', 'redis-sentinel'],
-  ...['glusterfs-server', 'prometheus', 'nginx', 'keepalived', 'chrony'],
+  ...['glusterfs-server', 'redis-server', 'prometheus', 'nginx', 'keepalived', 'chrony'],
 ];
 
 it('installs newer packages on one controller at a time, and loses no write and no running job', async () => {
-  const lowerVersions = `/^Package: (${outdatedPackages.join('|')})$/,/^$/s/^Version: .*/&~older/`;
-  for (const host of hosts) await site.on(host, `sed -Ei '${lowerVersions}' /var/lib/dpkg/status`);
+  // apt upgrades a package whose size differs from that in the source. A lower version would break dependencies.
+  const changeSizes = `/^Package: (${outdatedPackages.join('|')})$/,/^$/s/^Installed-Size: .*/&0/`;
+  for (const host of hosts) await site.on(host, `sed -Ei '${changeSizes}' /var/lib/dpkg/status`);
   // A new kernel with its modules also keeps apt busy for longer than SlurmdTimeout.
   const slowApt = '/etc/apt/apt.conf.d/99slow';
   await site.on('node001', `cat >${slowApt}`, `DPkg::Post-Invoke {"rm ${slowApt}; sleep 100";};\n`);
