@@ -1,8 +1,9 @@
 // An upgrade of packages within a release, while all services receive writes.
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
+import {inProgressDirectory} from '../../src/core/written-files.ts';
 import {type OwnLab, ownLab, startLoad} from '../lab/support/own-lab.ts';
-import {slurmOn} from '../lab/support/slurm-lease.ts';
+import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
 import {hosts, outdatedDaemons} from '../lab/support/upgrades.ts';
 
 let site: OwnLab;
@@ -35,4 +36,21 @@ it('installs newer packages on one controller at a time, and loses no write and 
   expect(await site.on('server1', 'scancel --name=upgraded; srun --immediate=60 hostname')).toBe('node001');
   await site.calm();
   expect(await outdatedDaemons(site)).toEqual([]);
+});
+
+it('fails for a compute node whose slurmd does not respond afterwards', async () => {
+  const skipControllers = async () => {
+    for (const host of controllers)
+      await site.on(host, `mkdir -p ${inProgressDirectory}; touch ${inProgressDirectory}/returned`);
+  };
+  await site.on('node001', 'systemctl stop munge');
+  await skipControllers();
+  const {exitCode, stdout} = await site.attempt('upgrade');
+  await site.on('node001', 'systemctl start munge');
+  expect(stdout).toMatch(/node001: restart services that still run the old version/);
+  expect(exitCode).not.toBe(0);
+
+  await skipControllers();
+  await site.run('upgrade');
+  await site.calm();
 });

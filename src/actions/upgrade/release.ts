@@ -24,7 +24,7 @@ import {currentVersions, exportDirectory, slurmAdminHost, versionsTable} from '.
 import {prepareForRelease} from './release-preparation.ts';
 import {releaseBlockers} from './release-refusals.ts';
 import {planStartOnNewRelease} from './release-start.ts';
-import {controllerDaemons, restartDaemonsStep} from './restart-daemons.ts';
+import {restartDaemonsStep} from './restart-daemons.ts';
 import {downloadStep, releaseUpgradeStep} from './steps.ts';
 
 const blockedUnits = [
@@ -149,7 +149,7 @@ function installPackages(from: string, to: string, hosts: readonly HostName[]): 
         timeoutMs: timeouts.packages,
       },
       releaseUpgradeStep(on),
-      restartDaemonsStep(on, 'installed', controllerDaemons),
+      restartDaemonsStep(on, 'installed'),
     ]),
   );
 }

@@ -3,32 +3,47 @@
 
 import {hasSlurmLease, leaseVoters} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {type Argv, script} from '../../core/argv.ts';
 import type {HostName} from '../../core/service.ts';
 import {leaseUnits} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
-import {waitOnly} from '../command-operations.ts';
+import {runAlways, waitOnly} from '../command-operations.ts';
 import type {HostStep} from '../plan-fragment.ts';
 import {runOnce} from '../progress-markers.ts';
-import {etcdIsHealthy} from '../slurm/lease/command.ts';
+import {commandSucceeds, etcdIsHealthy} from '../slurm/lease/command.ts';
+import {slurmPaths} from '../slurm/paths.ts';
 import {grafana, prometheus, proxyUnit} from '../web/paths.ts';
 
 /** Those that neither `maintenance on` nor `stop` is sure to end. */
-export const controllerDaemons: readonly string[] = [
+const controllerDaemons: readonly string[] = [
   ...['keepalived.service', 'munge.service', 'chrony.service', 'garb.service'],
   ...[proxyUnit, leaseUnits.etcd, prometheus.unit, grafana.unit],
 ];
 
 /** The Gluster client is not among them, because running jobs would lose their open files. */
-export const nodeDaemons: readonly string[] = ['munge.service', 'slurmd.service', 'chrony.service'];
+const nodeDaemons: readonly string[] = ['munge.service', 'slurmd.service', 'chrony.service'];
 
-/** Units that are stopped stay stopped. `marker` records on the host that this was done. */
-export function restartDaemonsStep(on: HostName, marker: string, units: readonly string[]): HostStep {
+const title = t('restart services that still run the old version');
+
+/** Units that are stopped stay stopped. */
+function tryRestart(units: readonly string[]): Argv {
   // systemctl fails for a unit that is not installed, but not for a pattern that matches nothing.
-  const patterns = units.map((unit) => unit.replace('.service', '*.service'));
+  return ['systemctl', 'try-restart', ...units.map((unit) => unit.replace('.service', '*.service'))];
+}
+
+/** For a host that is out of service. `marker` records on it that this was done. */
+export function restartDaemonsStep(on: HostName, marker: string): HostStep {
+  return {on, title, operation: runOnce(marker, tryRestart(controllerDaemons))};
+}
+
+/** For a node that runs jobs. slurmctld would notice a broken slurmd only after the run has reported success. */
+export function restartNodeDaemonsStep(config: ClusterConfig, on: HostName): HostStep {
+  const isStoppedOrResponds = '[ "$(systemctl is-active slurmd.service)" = inactive ] || "$1" show slurmd';
   return {
     on,
-    title: t('restart services that still run the old version'),
-    operation: runOnce(marker, ['systemctl', 'try-restart', ...patterns]),
+    title,
+    ...runAlways(tryRestart(nodeDaemons)),
+    after: [commandSucceeds(script('hpcha-slurmd', isStoppedOrResponds, `${slurmPaths(config).bin}scontrol`))],
   };
 }
 

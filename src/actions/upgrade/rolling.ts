@@ -13,7 +13,7 @@ import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import type {UpgradeInput} from './plan.ts';
-import {controllerDaemons, nodeDaemons, restartDaemonsStep, waitForEtcdSteps} from './restart-daemons.ts';
+import {restartDaemonsStep, restartNodeDaemonsStep, waitForEtcdSteps} from './restart-daemons.ts';
 import {backUpCluster, downloadStep, liveUpgradeSteps} from './steps.ts';
 
 /**
@@ -41,7 +41,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
           stageFragment(
             'upgrade-nodes',
             t('upgrade the packages'),
-            nodes.flatMap((on) => [...liveUpgradeSteps(on), restartDaemonsStep(on, 'renewed', nodeDaemons)]),
+            nodes.flatMap((on) => [...liveUpgradeSteps(on), restartNodeDaemonsStep(config, on)]),
           ),
           removeProgressMarkers(hosts),
         ),
@@ -69,7 +69,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
         maintenance.plan,
         stageFragment('upgrade-packages', t('upgrade the packages'), [
           ...liveUpgradeSteps(host),
-          restartDaemonsStep(host, 'renewed', controllerDaemons),
+          restartDaemonsStep(host, 'renewed'),
         ]),
       );
   return {
