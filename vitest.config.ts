@@ -86,7 +86,7 @@ export default defineConfig({
           include: ['test/web-ui/browser/**/*.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 120_000,
-          fileParallelism: false,
+          globalSetup: ['test/web-ui/browser/install-browser.ts'],
         },
       },
       {

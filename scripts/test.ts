@@ -106,7 +106,7 @@ async function labIsPossible(): Promise<boolean> {
 /** The browser tests need Debian's Chromium, which only root can install. */
 async function browserProject(): Promise<void> {
   if (!isSelected('browser')) return;
-  if (existsSync('/usr/bin/chromium') || process.getuid?.() === 0) return project('browser');
+  if (existsSync('/usr/bin/chromium') || process.getuid?.() === 0) return project('browser', ['--maxWorkers=2']);
   process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: Chromium is missing, and only root can install it. !!!\n');
 }
 
@@ -157,7 +157,8 @@ async function shortRun(): Promise<void> {
   };
   const withoutLab = async (): Promise<void> => {
     await project('pure', ['--maxWorkers=100%']);
-    await Promise.all([project('screen'), browserProject()]);
+    await project('screen');
+    await browserProject();
   };
   await Promise.all([withoutLab(), packages()]);
   await retryFailedFiles();

@@ -6,9 +6,16 @@ import type {Browser, BrowserContext, Page} from 'playwright-core';
 import {chromium} from 'playwright-core';
 import {everyonesPassword} from './site/people.ts';
 
+const chromiumPackages = ['chromium', 'chromium-headless-shell', 'fonts-noto-cjk'];
+
 /** undefined: there is no Chromium and this user cannot install it. */
 export function chromiumPath(): string | undefined {
-  return debianProgram('/usr/bin/chromium', ['chromium', 'fonts-noto-cjk']);
+  return debianProgram('/usr/bin/chromium', chromiumPackages);
+}
+
+/** The same engine without the browser's own interface, which Chromium draws for each context even when headless. */
+export function headlessShellPath(): string | undefined {
+  return debianProgram('/usr/bin/chromium-headless-shell', chromiumPackages);
 }
 
 /** What tells Chromium of an authority; undefined as above. */

@@ -3,12 +3,12 @@
 import {spawnSync} from 'node:child_process';
 import type {Browser, BrowserContext, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, beforeEach, expect, vi} from 'vitest';
-import {chromiumPath, type OpenPage, openBrowser, openPage, type Reads, signIn} from './open-browser.ts';
+import {headlessShellPath, type OpenPage, openBrowser, openPage, type Reads, signIn} from './open-browser.ts';
 import {openSite, type Site, type SiteOptions} from './site/open-site.ts';
 
-const program = process.getuid?.() === 0 ? chromiumPath() : undefined;
+const program = process.getuid?.() === 0 ? headlessShellPath() : undefined;
 if (program === undefined) {
-  process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: they need root and /usr/bin/chromium. !!!\n');
+  process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: they need root and chromium-headless-shell. !!!\n');
 }
 
 // Each person's first request to files or jobs starts a process, which takes seconds where the machine is busy.
