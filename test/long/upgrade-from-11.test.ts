@@ -23,7 +23,8 @@ it('goes from 11 to 12, with a power cut in the middle', async () => {
   await submitJobs(site);
   const before = await jobsAndAccountsOf(site);
   const first = site.attempt('upgrade --to 12');
-  const unpacked = () => site.on('server1', 'grep -c "upgrade libc6" /var/log/dpkg.log || true');
+  // A host that loses power while dpkg replaces libc may not boot again (docs/operate/upgrade.md).
+  const unpacked = () => site.on('server1', 'grep -c "upgrade mariadb-server" /var/log/dpkg.log || true');
   await Promise.race([
     expect.poll(unpacked, {timeout: 900_000, interval: 3000}).not.toBe('0'),
     first.then(({stdout, stderr}) => expect.fail(stdout.slice(-2500) + stderr)),
