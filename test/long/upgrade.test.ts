@@ -43,10 +43,11 @@ it('fails for a compute node whose slurmd does not respond afterwards', async ()
     for (const host of controllers)
       await site.on(host, `mkdir -p ${inProgressDirectory}; touch ${inProgressDirectory}/returned`);
   };
-  await site.on('node001', 'systemctl stop munge');
+  // The restart of slurmd would start a munged that is merely stopped.
+  await site.on('node001', 'systemctl stop munge; mv /etc/munge/munge.key /root');
   await skipControllers();
   const {exitCode, stdout} = await site.attempt('upgrade');
-  await site.on('node001', 'systemctl start munge');
+  await site.on('node001', 'mv /root/munge.key /etc/munge; systemctl restart munge');
   expect(stdout).toMatch(/node001: restart services that still run the old version/);
   expect(exitCode).not.toBe(0);
 
