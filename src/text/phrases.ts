@@ -4,13 +4,22 @@
 import {Phrase} from '../core/message.ts';
 import {createPhraseMaker} from '../core/message-catalogue.ts';
 import {actionsPhrases} from './phrases/actions.ts';
+import {actionsAdoptPhrases} from './phrases/actions-adopt.ts';
+import {actionsArchivePhrases} from './phrases/actions-archive.ts';
+import {actionsDrillsPhrases} from './phrases/actions-drills.ts';
 import {actionsGlusterfsPhrases} from './phrases/actions-glusterfs.ts';
+import {actionsHostPhrases} from './phrases/actions-host.ts';
 import {actionsKeepalivedPhrases} from './phrases/actions-keepalived.ts';
 import {actionsMariadbPhrases} from './phrases/actions-mariadb.ts';
+import {actionsMembersPhrases} from './phrases/actions-members.ts';
 import {actionsRedisPhrases} from './phrases/actions-redis.ts';
 import {actionsRotatePhrases} from './phrases/actions-rotate.ts';
 import {actionsSlurmPhrases} from './phrases/actions-slurm.ts';
+import {actionsTestPhrases} from './phrases/actions-test.ts';
 import {actionsUninstallPhrases} from './phrases/actions-uninstall.ts';
+import {actionsUpgradePhrases} from './phrases/actions-upgrade.ts';
+import {actionsVerifyPhrases} from './phrases/actions-verify.ts';
+import {actionsWebPhrases} from './phrases/actions-web.ts';
 import {cliPhrases} from './phrases/cli.ts';
 import {clusterPhrases} from './phrases/cluster.ts';
 import {commandLineTexts} from './phrases/command-line.ts';
@@ -32,6 +41,15 @@ import {workloadPhrases} from './phrases/workload.ts';
 const allTexts = () => ({
   ...commandLineTexts(),
   ...actionsPhrases(),
+  ...actionsAdoptPhrases(),
+  ...actionsArchivePhrases(),
+  ...actionsDrillsPhrases(),
+  ...actionsHostPhrases(),
+  ...actionsMembersPhrases(),
+  ...actionsTestPhrases(),
+  ...actionsUpgradePhrases(),
+  ...actionsVerifyPhrases(),
+  ...actionsWebPhrases(),
   ...actionsGlusterfsPhrases(),
   ...actionsKeepalivedPhrases(),
   ...actionsMariadbPhrases(),

@@ -1,0 +1,50 @@
+// Korean translations of the phrases in src/actions/test, keyed by their English template.
+
+import {definePhrases} from '../../core/message-catalogue.ts';
+
+export const actionsTestPhrases = definePhrases(() => ({
+  'back up and restore into a temporary server': '백업 후 임시 서버에 복원',
+  'delete the test row': '테스트 행 삭제',
+  'back up all databases and restore them into a temporary server': '모든 데이터베이스를 백업하고 임시 서버에 복원',
+  'write through each mount and read through all': '각 마운트에 쓰고 모든 마운트에서 읽기',
+  'delete the test files': '테스트 파일 삭제',
+  'write a file on {host} and read it on every controller': '{host}에서 파일을 쓰고 모든 컨트롤러에서 읽기',
+  'delete the test file of {host}': '{host}의 테스트 파일 삭제',
+  'check that the VIP has one owner and is reachable from all controllers':
+    'VIP 보유 서버가 하나이고 모든 컨트롤러에서 접속되는지 확인',
+  'stop keepalived on the owner and wait for the VIP to fail over':
+    '보유 서버의 keepalived를 중지하고 VIP 페일오버 대기',
+  'start keepalived again': 'keepalived 다시 시작',
+  'move the VIP back to its original owner': 'VIP를 원래 보유 서버로 이동',
+  'allow the other controllers to take the VIP again': '다른 컨트롤러의 VIP 보유 다시 허용',
+  'check that the VIP is reachable': 'VIP 접속 확인',
+  'stop keepalived on the VIP owner': 'VIP 보유 서버의 keepalived 중지',
+  'set the VRRP maintenance flag': 'VRRP 유지보수 플래그 설정',
+  'clear the VRRP maintenance flag': 'VRRP 유지보수 플래그 해제',
+  'create a database on one node': '한 노드에 데이터베이스 생성',
+  'write a row on each node and read it on all': '각 노드에 행을 쓰고 모든 노드에서 읽기',
+  'create the test database and table': '테스트 데이터베이스와 테이블 생성',
+  'write a row on {host} and read it on every node': '{host}에서 행을 쓰고 모든 노드에서 읽기',
+  'increment a counter on the master': '마스터에서 카운터 증가',
+  'read the new value on every instance': '모든 인스턴스에서 새 값 확인',
+  'delete the test counters': '테스트 카운터 삭제',
+  'backup: {what}': '백업: {what}',
+  'submit a job on each controller and find it on all': '컨트롤러마다 작업을 제출하고 모두에서 확인',
+  'run a job from each controller': '컨트롤러마다 작업 실행',
+  'cancel the held jobs': '보류 작업 취소',
+  'submit a held job on {host} and find it on every controller': '{host}에서 보류 작업 제출, 모든 컨트롤러에서 확인',
+  'run a job from {host} on a compute node': '{host}에서 계산 노드로 작업 실행',
+  'cancel the held job of {host}': '{host}의 보류 작업 취소',
+  'reach every service through nginx': 'nginx를 통해 모든 서비스에 접속',
+  'prepare the test account': '테스트 계정 준비',
+  'sign in, use files, run a job, receive its events and sign out':
+    '로그인, 파일 사용, 작업 실행, 이벤트 수신, 로그아웃',
+  'remove the test user, job, files and account': '테스트 사용자, 작업, 파일, 계정 삭제',
+  'reach every service through {way}': '{way}(으)로 모든 서비스에 접속',
+  'clean up after earlier tests': '이전 테스트의 남은 항목 삭제',
+  'prepare the account {account}': '{account} 계정 준비',
+  'sign in, use the portal and sign out through {way}': '{way}(으)로 로그인, 포털 사용, 로그아웃',
+  'remove the test data': '테스트 데이터 삭제',
+  'the VIP': 'VIP',
+  'the local nginx': '로컬 nginx',
+}));
