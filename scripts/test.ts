@@ -106,8 +106,9 @@ async function labIsPossible(): Promise<boolean> {
 /** The browser tests need Debian's Chromium, which only root can install. */
 async function browserProject(): Promise<void> {
   if (!isSelected('browser')) return;
-  if (existsSync('/usr/bin/chromium') || process.getuid?.() === 0) return project('browser', ['--maxWorkers=2']);
-  process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: Chromium is missing, and only root can install it. !!!\n');
+  const isInstalled = ['/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].every(existsSync);
+  if (isInstalled || process.getuid?.() === 0) return project('browser', ['--maxWorkers=2']);
+  process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: install chromium and chromium-headless-shell. !!!\n');
 }
 
 /** tsc runs single-threaded, because each thread would compute the same types and double the CPU time. */
