@@ -5,7 +5,7 @@ import {plannerOf} from '../../src/actions/registry.ts';
 import type {ActionInput} from '../../src/core/action-form.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {slurmSuccessors} from '../../src/core/upgrade-compatibility.ts';
-import {bareSnapshot, planOf} from './support/cluster.ts';
+import {bareSnapshot, planOf, seen, survey, withReadings} from './support/cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './support/serving-cluster.ts';
 import {withVolume} from './support/volume.ts';
 import {expectWords, findingOf, saidBy} from './support/words.ts';
@@ -96,6 +96,32 @@ describe('upgrade', () => {
     const {steps} = planOf(ask('upgrade', input, servingCluster({underWay})));
     const commands = steps.filter(({on}) => on === host).map(({operation}) => operation.argv?.join(' '));
     expect(commands).toContainEqual(expect.stringMatching(`try-restart .*${unit}`));
+  });
+
+  it("does not restart a site's own nginx on a compute node", () => {
+    const {steps} = planOf(ask('upgrade', {to: '13', emptyQueue: true}, servingCluster()));
+    const restartsNginx = ({operation}) => /try-restart .*nginx/.test(operation.argv?.join(' '));
+    expect(steps.filter(restartsNginx).map(({on}) => on)).toEqual(['server1', 'server2', 'server3']);
+  });
+
+  it('tries new packages on one node that runs jobs, and does not continue if that node fails', () => {
+    const base = configWith(3);
+    const [node] = base.nodes.compute_nodes;
+    const compute_nodes = [
+      {...node, hostname: 'login1', ip_address: '10.0.9.1', node_type: 'login'},
+      node,
+      {...node, hostname: 'node002', ip_address: '10.0.9.2'},
+    ];
+    const surveys = Object.fromEntries(compute_nodes.map((each) => [each.hostname, seen(survey(each.ip_address))]));
+    const snapshot = withReadings(servingCluster({underWay: ['returned']}), 'survey', surveys);
+    const config = {...base, nodes: {...base.nodes, compute_nodes}};
+
+    const {stages, steps, failAlone} = planOf(ask('upgrade', {}, snapshot, config));
+
+    const installs = steps.filter(({operation}) => operation.kind === 'package');
+    const hostsByStage = stages.map(({id}) => installs.filter(({stage}) => stage === id).map(({on}) => on));
+    expect(hostsByStage).toEqual([['node001'], ['login1', 'node002'], []]);
+    expect(failAlone).toEqual(['login1', 'node002']);
   });
 
   it('warns that it is untested on Ubuntu', () => {

@@ -39,19 +39,15 @@ it('installs newer packages on one controller at a time, and loses no write and 
 });
 
 it('fails for a compute node whose slurmd does not respond afterwards', async () => {
-  const skipControllers = async () => {
-    for (const host of controllers)
-      await site.on(host, `mkdir -p ${inProgressDirectory}; touch ${inProgressDirectory}/returned`);
-  };
+  for (const host of controllers)
+    await site.on(host, `mkdir -p ${inProgressDirectory}; touch ${inProgressDirectory}/returned`);
   // The restart of slurmd would start a munged that is merely stopped.
   await site.on('node001', 'systemctl stop munge; mv /etc/munge/munge.key /root');
-  await skipControllers();
   const {exitCode, stdout} = await site.attempt('upgrade');
   await site.on('node001', 'mv /root/munge.key /etc/munge; systemctl restart munge');
-  expect(stdout).toMatch(/node001: restart services that still run the old version/);
+  expect(stdout).toMatch(/✖ node001 +restart services that still run the old version/);
   expect(exitCode).not.toBe(0);
 
-  await skipControllers();
-  await site.run('upgrade');
+  expect(await site.run('upgrade')).not.toMatch(/server\d +upgrade the packages/);
   await site.calm();
 });

@@ -94,7 +94,7 @@ export function planRelease(context: ReleaseContext): PlanResult {
         stopComputeNodes(context, runningNodes),
         stop?.plan ?? noStages,
         blockServices(context, pendingHosts),
-        installPackages(from, to, pendingHosts),
+        installPackages(context, from, pendingHosts),
       ),
       mayLose: t(
         'All services are down for 10 to 30 minutes, or longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.',
@@ -137,7 +137,11 @@ function blockServices({config, input}: ReleaseContext, hosts: readonly HostName
   );
 }
 
-function installPackages(from: string, to: string, hosts: readonly HostName[]): PlanFragment {
+function installPackages(
+  {config, input: {to}}: ReleaseContext,
+  from: string,
+  hosts: readonly HostName[],
+): PlanFragment {
   return stageFragment(
     'upgrade-packages',
     t('upgrade the packages (to roll back, restore the backup on the old release)'),
@@ -149,7 +153,7 @@ function installPackages(from: string, to: string, hosts: readonly HostName[]): 
         timeoutMs: timeouts.packages,
       },
       releaseUpgradeStep(on),
-      restartDaemonsStep(on, 'installed'),
+      restartDaemonsStep(config, on, 'installed'),
     ]),
   );
 }

@@ -1,39 +1,41 @@
 // Restarts the daemons that keep running during an upgrade. Packages are installed with restarts forbidden, so these
 // would otherwise run their old version until the next boot.
 
-import {hasSlurmLease, leaseVoters} from '../../config/hosts.ts';
+import {controllerNamed, hasSlurmLease, leaseVoters} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {type Argv, script} from '../../core/argv.ts';
 import type {HostName} from '../../core/service.ts';
 import {leaseUnits} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import {runAlways, waitOnly} from '../command-operations.ts';
-import type {HostStep} from '../plan-fragment.ts';
+import {type HostStep, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {runOnce} from '../progress-markers.ts';
+import {mungeUnit} from '../slurm/deploy-munge.ts';
 import {commandSucceeds, etcdIsHealthy} from '../slurm/lease/command.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {grafana, prometheus, proxyUnit} from '../web/paths.ts';
 
 /** Those that neither `maintenance on` nor `stop` is sure to end. */
 const controllerDaemons: readonly string[] = [
-  ...['keepalived.service', 'munge.service', 'chrony.service', 'garb.service'],
+  ...['keepalived.service', mungeUnit, 'chrony.service', 'garb.service'],
   ...[proxyUnit, leaseUnits.etcd, prometheus.unit, grafana.unit],
 ];
 
 /** The Gluster client is not among them, because running jobs would lose their open files. */
-const nodeDaemons: readonly string[] = ['munge.service', 'slurmd.service', 'chrony.service'];
+const nodeDaemons: readonly string[] = [mungeUnit, 'slurmd.service', 'chrony.service'];
 
 const title = t('restart services that still run the old version');
 
-/** Units that are stopped stay stopped. */
+/** Skips a unit that is stopped, unless a restarted unit depends on it. */
 function tryRestart(units: readonly string[]): Argv {
   // systemctl fails for a unit that is not installed, but not for a pattern that matches nothing.
   return ['systemctl', 'try-restart', ...units.map((unit) => unit.replace('.service', '*.service'))];
 }
 
 /** For a host that is out of service. `marker` records on it that this was done. */
-export function restartDaemonsStep(on: HostName, marker: string): HostStep {
-  return {on, title, operation: runOnce(marker, tryRestart(controllerDaemons))};
+export function restartDaemonsStep(config: ClusterConfig, on: HostName, marker: string): HostStep {
+  const daemons = controllerNamed(config, on) === undefined ? nodeDaemons : controllerDaemons;
+  return {on, title, operation: runOnce(marker, tryRestart(daemons))};
 }
 
 /** For a node that runs jobs. slurmctld would notice a broken slurmd only after the run has reported success. */
@@ -48,8 +50,9 @@ export function restartNodeDaemonsStep(config: ClusterConfig, on: HostName): Hos
 }
 
 /** If the new etcd does not start, the upgrade must end before a second member is restarted. */
-export function waitForEtcdSteps(config: ClusterConfig, on: HostName): readonly HostStep[] {
+export function waitForEtcd(config: ClusterConfig, on: HostName): PlanFragment {
   const voter = leaseVoters(config).find(({hostname}) => hostname === on);
-  if (!hasSlurmLease(config) || voter === undefined) return [];
-  return [{on, title: t('wait until etcd has rejoined'), operation: waitOnly, after: [etcdIsHealthy(voter)]}];
+  if (!hasSlurmLease(config) || voter === undefined) return noStages;
+  const wait = {on, title: t('wait until etcd has rejoined'), operation: waitOnly, after: [etcdIsHealthy(voter)]};
+  return stageFragment('upgrade-etcd', wait.title, [wait]);
 }

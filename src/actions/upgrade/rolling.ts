@@ -1,6 +1,8 @@
 // Upgrades the packages within the current release, one controller at a time, and then on the compute nodes.
 
-import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
+import {slurmNodes} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {EvidenceTable, Plan, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import {slurmSeries} from '../../core/upgrade-compatibility.ts';
@@ -8,12 +10,12 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import {planMaintenance} from '../maintenance.ts';
-import {inSequence, noStages, stageFragment} from '../plan-fragment.ts';
+import {type HostStep, inSequence, noStages, stageFragment} from '../plan-fragment.ts';
 import {distributionOn, plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import type {UpgradeInput} from './plan.ts';
-import {restartDaemonsStep, restartNodeDaemonsStep, waitForEtcdSteps} from './restart-daemons.ts';
+import {restartDaemonsStep, restartNodeDaemonsStep, waitForEtcd} from './restart-daemons.ts';
 import {backUpCluster, downloadStep, liveUpgradeSteps} from './steps.ts';
 
 /**
@@ -25,29 +27,8 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
   const controllers = hostnames(config.nodes.controllers).toReversed();
   const hosts = hostnames(plannedHosts(snapshot, config));
   const host = controllers.find((each) => !progressMarkers(snapshot, each).includes('returned'));
-  const planFields = {action: 'upgrade', danger: 'disruptive', target: config.cluster.name} as const;
   const nodes = hosts.filter((each) => !controllers.includes(each));
-  if (host === undefined) {
-    return {
-      kind: 'plan',
-      plan: {
-        ...planFields,
-        title: t('upgrade the compute nodes'),
-        mayLose: t('Nothing. Jobs keep running. To load a new kernel, run slurm-node --mode reboot.'),
-        notes: platformNotes(snapshot, config),
-        decidedBy: {},
-        failAlone: nodes,
-        ...inSequence(
-          stageFragment(
-            'upgrade-nodes',
-            t('upgrade the packages'),
-            nodes.flatMap((on) => [...liveUpgradeSteps(on), restartNodeDaemonsStep(config, on)]),
-          ),
-          removeProgressMarkers(hosts),
-        ),
-      },
-    };
-  }
+  if (host === undefined) return planNodeUpgrade(context, controllers, nodes);
   const isInstalled = progressMarkers(snapshot, host).includes('renewed');
   const maintenance = planMaintenance({...context, input: {host, mode: isInstalled ? 'off' : 'on', hours: 2}});
   if (maintenance.kind !== 'plan') return maintenance;
@@ -58,8 +39,8 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
   const stagesAndSteps = isInstalled
     ? inSequence(
         maintenance.plan,
+        waitForEtcd(config, host),
         stageFragment('upgrade-returned', t('record the progress'), [
-          ...waitForEtcdSteps(config, host),
           {on: host, title: t('record the progress'), operation: runOnce('returned')},
         ]),
       )
@@ -69,7 +50,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
         maintenance.plan,
         stageFragment('upgrade-packages', t('upgrade the packages'), [
           ...liveUpgradeSteps(host),
-          restartDaemonsStep(host, 'renewed'),
+          restartDaemonsStep(config, host, 'renewed'),
         ]),
       );
   return {
@@ -77,7 +58,7 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
     plan: {
       ...maintenance.plan,
       ...stagesAndSteps,
-      ...planFields,
+      ...planFields(config),
       continues: true,
       ...(!isInstalled && {
         evidence: remainingWork(host, controllers.slice(controllers.indexOf(host) + 1), nodes),
@@ -89,6 +70,38 @@ export function planRollingUpgrade(context: ActionContext<UpgradeInput>): PlanRe
           {host},
         ),
       }),
+    },
+  };
+}
+
+function planFields({cluster}: ClusterConfig): Pick<Plan, 'action' | 'danger' | 'target'> {
+  return {action: 'upgrade', danger: 'disruptive', target: cluster.name};
+}
+
+/** One node goes first and its failure ends the run, so that a faulty package cannot end the jobs on all nodes. */
+function planNodeUpgrade(
+  {snapshot, config}: ActionContext<UpgradeInput>,
+  controllers: readonly HostName[],
+  nodes: readonly HostName[],
+): PlanResult {
+  const runsSlurmd = new Set(hostnames(slurmNodes(config)));
+  const first = nodes.filter((on) => runsSlurmd.has(on)).slice(0, 1);
+  const others = nodes.filter((on) => !first.includes(on));
+  const stepsOn = (on: HostName): readonly HostStep[] => [...liveUpgradeSteps(on), restartNodeDaemonsStep(config, on)];
+  return {
+    kind: 'plan',
+    plan: {
+      ...planFields(config),
+      title: t('upgrade the compute nodes'),
+      mayLose: t('Nothing. Jobs keep running. To load a new kernel, run slurm-node --mode reboot.'),
+      notes: platformNotes(snapshot, config),
+      decidedBy: {},
+      failAlone: others,
+      ...inSequence(
+        stageFragment('upgrade-first-node', t('try the new packages on one node'), first.flatMap(stepsOn)),
+        stageFragment('upgrade-nodes', t('upgrade the packages'), others.flatMap(stepsOn)),
+        removeProgressMarkers([...controllers, ...nodes]),
+      ),
     },
   };
 }
