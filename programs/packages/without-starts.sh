@@ -20,6 +20,8 @@ restore_munge_socket() {
 if [ -S $munge_socket ] && systemctl is-active --quiet munge.service; then
   while [ -e "$policy" ]; do sleep 0.5; restore_munge_socket; done &
 fi
+# systemctl would otherwise ask systemd to enable a unit, and systemd is outside the namespace.
+export SYSTEMCTL_INSTALL_CLIENT_SIDE=1
 # Servers mount /run with noexec, and a bind mount inherits that. Packages ignore a policy that cannot be executed.
 unshare --mount --propagation slave sh -c '
   mount --bind /run/hpcha/policy-rc.d /usr/sbin/policy-rc.d && mount -o remount,bind,exec /usr/sbin/policy-rc.d &&

@@ -9,12 +9,12 @@ let site: OwnLab;
 const run = (command: string, input?: string) => site.on('server1', command, input);
 const versions = () => run("dpkg-query -W -f '${Package}=${Version} ' 'nvidia-*' 'linux-image-*' 'site-*'");
 
-/** `offer NAME VERSION [FIELD]` builds a package. Its postinst enables the units that $UNITS names. */
+/** `offer NAME VERSION [FIELD]` builds a package. Its postinst enables the units that $UNITS names, and runs $THEN. */
 const offer = `set -e; mkdir -p /srv/own; cd /srv/own
 offer() {
   mkdir -p /tmp/p/DEBIAN
   printf 'Package: %s\\nVersion: %s\\nArchitecture: all\\nMaintainer: test\\nDescription: test\\n%b' "$1" "$2" "$3" >/tmp/p/DEBIAN/control
-  printf '#!/bin/sh\\nfor unit in %s; do ln -sf /dev/null /etc/systemd/system/multi-user.target.wants/$unit; done\\n' "$UNITS" >/tmp/p/DEBIAN/postinst
+  printf '#!/bin/sh\\nfor unit in %s; do ln -sf /dev/null /etc/systemd/system/multi-user.target.wants/$unit; done\\n%s\\n' "$UNITS" "$THEN" >/tmp/p/DEBIAN/postinst
   chmod 755 /tmp/p/DEBIAN/postinst
   dpkg-deb -b /tmp/p $1$2.deb >/dev/null
   { cat /tmp/p/DEBIAN/control; printf 'Filename: ./%s\\nSize: %s\\nSHA256: %s\\n\\n' $1$2.deb $(stat -c %s $1$2.deb) $(sha256sum $1$2.deb | cut -c 1-64); } >>Packages
@@ -57,6 +57,17 @@ it("a release upgrade installs new recommendations and enables new units, except
   expect(await run('ls /etc/systemd/system/multi-user.target.wants | grep -E "cloud|redis"')).toBe(
     'cloud-init-main.service',
   );
+});
+
+// The deb-systemd-helper of Debian 11 enables every unit in this way.
+it('an installation does not enable a service whose package asks systemd to do so', async () => {
+  await run(
+    'cat >/lib/systemd/system/daemon.service',
+    '[Service]\nExecStart=/bin/true\n[Install]\nWantedBy=multi-user.target\n',
+  );
+  await run('sh', `${offer}\nTHEN='systemctl preset daemon.service' offer daemon 1; apt-get update`);
+  await run('cat >/tmp/job; sh /tmp/job', installScript(['daemon']));
+  expect(await run('systemctl is-enabled daemon.service || true')).toBe('disabled');
 });
 
 it('the switch to Debian 12 adds non-free-firmware once, where non-free is used', async () => {
