@@ -39,7 +39,7 @@ afterEach(async () => {
   await new Promise((resolve) => peer.close(resolve));
 });
 
-/** Runs the check of galera against a server that says this (null: it does not answer) and one peer. */
+/** Runs the check of galera against a server that says this (null: it does not respond) and one peer. */
 async function check(database: string | null): Promise<{readonly exit: number | null; readonly result: string}> {
   const {exit, said} = await run('galera', database);
   return {exit, result: said.split(' ')[0] ?? ''};
@@ -100,7 +100,7 @@ test.each([
 });
 
 test.each([
-  ['does not answer', null],
+  ['does not respond', null],
   ['is joining', rows(1, 'Primary')],
   ['is outside the primary component', rows(4, 'non-Primary')],
 ])('a database that %s releases the VIP while a peer is in service', async (_word, database) => {
@@ -115,7 +115,7 @@ test('a good response passes although bash fails to wait for the finished proces
 test('a database that hangs in the middle of its answer is given up', async () => {
   const {exit, said} = await run('galera', null, `printf 'wsrep_ready\\tON\\n'; exec /usr/bin/sleep 30`);
   expect(exit).toBe(1);
-  expect(said).toMatch(/^fail \d+ the database does not answer; 127/);
+  expect(said).toMatch(/^fail \d+ the database does not respond; 127/);
 });
 
 test.each(['failing', 'maintenance', ''])(
@@ -137,11 +137,11 @@ test('all peers are queried at the same time, and one that is in service is enou
   expect(await check(null)).toEqual({exit: 1, result: 'fail'});
 });
 
-test('nginx that does not answer gives the address away while web is in service and a peer is better off', async () => {
+test('nginx that does not respond gives the address away while web is in service and a peer is better off', async () => {
   writeFileSync(join(directory, 'in-service'), '');
   const {exit, said} = await run('web', null);
   expect(exit).toBe(1);
-  expect(said).toMatch(/^fail \d+ nginx does not answer; 127\.0\.0\.1 is in service$/);
+  expect(said).toMatch(/^fail \d+ nginx does not respond; 127\.0\.0\.1 is in service$/);
 });
 
 test.each([
@@ -158,7 +158,7 @@ test.each([
   writeFileSync(join(directory, 'in-service'), '');
   writeFileSync(join(directory, 'nginx.pid'), '7\n');
   writeFileSync(join(directory, 'pgrep'), `#!/bin/sh\n${isRunnable}\n`, {mode: 0o755});
-  expect((await run('web', null)).said).toMatch(/^ok \d+ nginx answers/);
+  expect((await run('web', null)).said).toMatch(/^ok \d+ nginx responds/);
 
   const lastResponse = join(directory, 'nginx-responded');
   writeFileSync(lastResponse, `${Number(readFileSync(lastResponse, 'utf8')) - silentSeconds}\n`);
@@ -169,7 +169,7 @@ test.each([
 test('without the mark that web is in service nobody looks for nginx, and the result says what is true then', async () => {
   const {exit, said} = await run('web', null);
   expect(exit).toBe(0);
-  expect(said).toMatch(/^ok \d+ not in service: stopped everywhere by decision, or not deployed yet$/);
+  expect(said).toMatch(/^ok \d+ the portal was stopped on all controllers, or is not deployed yet$/);
 });
 
 const mounted = (at: string, type: string): void =>
