@@ -2,12 +2,12 @@
 // or React.
 
 import {rmSync} from 'node:fs';
-import {scriptName} from '../src/launch/program-script.ts';
+import {scripts} from '../src/launch/scripts.ts';
 import {buildScript} from './build/build-script.ts';
 import {bundle} from './build/bundle.ts';
 
 // `status` runs from the script.
-await buildScript(scriptName);
+await buildScript(scripts.program);
 const result = await bundle({
   entry: 'src/launch/from-dist.ts',
   name: 'hpcha-tui',

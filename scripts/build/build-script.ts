@@ -3,18 +3,17 @@
 import {createHash} from 'node:crypto';
 import {readFileSync, renameSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
-import {partsDirectory, scriptName, supervisorScriptName} from '../../src/launch/program-script.ts';
+import {partsDirectory} from '../../src/launch/program-script.ts';
+import type {BundledScript} from '../../src/launch/scripts.ts';
 import {asciiOnly} from './ascii-only.ts';
 import {bundle, projectRoot} from './bundle.ts';
 
-const entries = {[scriptName]: 'src/main.ts', [supervisorScriptName]: 'src/supervisor/main.ts'} as const;
-
 /** The script is replaced atomically, because it may be starting. */
-export async function buildScript(script: keyof typeof entries): Promise<void> {
-  const target = path.join(projectRoot, 'dist', partsDirectory, script);
-  const name = `${script}-${process.pid}`;
+export async function buildScript(script: BundledScript): Promise<void> {
+  const target = path.join(projectRoot, 'dist', partsDirectory, script.name);
+  const name = `${script.name}-${process.pid}`;
   await bundle({
-    entry: entries[script],
+    entry: script.entry,
     name,
     outdir: path.dirname(target),
     split: false,

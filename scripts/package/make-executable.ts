@@ -3,13 +3,8 @@
 import {spawnSync} from 'node:child_process';
 import {chmodSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
-import {
-  codeCacheAssetOf,
-  compileScript,
-  partsDirectory,
-  scriptName,
-  supervisorScriptName,
-} from '../../src/launch/program-script.ts';
+import {codeCacheAssetOf, compileScript, partsDirectory} from '../../src/launch/program-script.ts';
+import {scripts} from '../../src/launch/scripts.ts';
 import {withoutLibatomic} from '../build/without-libatomic.ts';
 import {withoutSymbols} from '../build/without-symbols.ts';
 
@@ -58,8 +53,7 @@ function build(dist: string, work: string, output: string): void {
       // Node must not interpret any of hpcha-tui's options as its own.
       execArgvExtension: 'none',
       assets: {
-        ...scriptAssets(dist, work, scriptName),
-        ...scriptAssets(dist, work, supervisorScriptName),
+        ...Object.fromEntries(Object.values(scripts).flatMap(({name}) => scriptAssets(dist, work, name))),
         // The pages of the web services (src/web/pages/register-pages.ts).
         ...Object.fromEntries(pageFiles(pages).map((file) => [`web/${path.relative(pages, file)}`, file])),
       },
@@ -74,11 +68,14 @@ function build(dist: string, work: string, output: string): void {
 }
 
 /** Returns the files of a script and of its code cache, which it writes to `work`. */
-function scriptAssets(dist: string, work: string, name: string): Readonly<Record<string, string>> {
+function scriptAssets(dist: string, work: string, name: string): readonly (readonly [key: string, file: string])[] {
   const script = path.join(dist, partsDirectory, name);
   const codeCache = path.join(work, codeCacheAssetOf(name));
   writeFileSync(codeCache, compileScript(readFileSync(script, 'latin1')).createCachedData());
-  return {[name]: script, [codeCacheAssetOf(name)]: codeCache};
+  return [
+    [name, script],
+    [codeCacheAssetOf(name), codeCache],
+  ];
 }
 
 /** Each front end has its own directory. Files next to those directories are not pages. */

@@ -38,8 +38,10 @@ async function runServe(io: CliIo, options: CommandOptions, name: string): Promi
     return runAuthTask(name, task, file, {stdout: io.stdout, env, readStdin});
   }
   const {serve} = await import('../web/serve.ts');
+  const {apiServices} = await import('../web/api-services.ts');
+  const {pageServices} = await import('../web/pages/register-pages.ts');
   try {
-    return await serve(name, file, {stdout: io.stdout, env, signal: io.signal});
+    return await serve({...apiServices, ...pageServices}, name, file, {stdout: io.stdout, env, signal: io.signal});
   } catch (error) {
     // A client that keeps reconnecting would keep the process alive without a listener, and systemd would never restart
     // it.

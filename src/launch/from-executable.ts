@@ -1,12 +1,12 @@
 // The entry point of the single executable, which has the scripts and their code caches as assets.
 
 import {getRawAsset} from 'node:sea';
-import {supervisorCommand} from '../core/slurm-lease.ts';
-import {codeCacheAssetOf, compileScript, runScript, scriptName, supervisorScriptName} from './program-script.ts';
+import {codeCacheAssetOf, compileScript, runScript} from './program-script.ts';
+import {scriptFor} from './scripts.ts';
 import {statusCachePath} from './status-run.ts';
 
 const argv = process.argv.slice(2);
-const name = argv[0] === supervisorCommand ? supervisorScriptName : scriptName;
+const {name} = scriptFor(argv);
 const source = Buffer.from(getRawAsset(name)).toString('latin1');
 const builtInCache = new Uint8Array(getRawAsset(codeCacheAssetOf(name)));
 const cachePath = await statusCachePath(argv);

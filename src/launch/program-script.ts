@@ -6,7 +6,6 @@ import {Script} from 'node:vm';
 /** The directory in dist/ with the script and the other parts of the single executable. */
 export const partsDirectory = 'executable';
 export const scriptName = 'program.js';
-export const supervisorScriptName = 'supervisor.js';
 
 export function codeCacheAssetOf(name: string): string {
   return `${name}.code-cache`;

@@ -13,16 +13,7 @@ import {serviceRedis} from './redis.ts';
 import {loadWebSettings, readCredentialsFrom} from './settings.ts';
 
 /** Each process loads only its own service, so Jobs has no SQL code and Auth has no upload code. */
-const folders: Readonly<Partial<Record<WebServiceName, () => Promise<RegisterService>>>> = {
-  auth: async () => (await import('./auth/register-auth.ts')).registerAuth,
-  metrics: async () => (await import('./metrics/register-metrics.ts')).registerMetrics,
-  realtime: async () => (await import('./realtime/register-realtime.ts')).registerRealtime,
-  dashboard: async () => (await import('./pages/register-pages.ts')).pagesOf('dashboard'),
-  monitoring: async () => (await import('./pages/register-pages.ts')).pagesOf('monitoring'),
-  admin: async () => (await import('./pages/register-pages.ts')).pagesOf('admin'),
-  jobs: async () => (await import('./jobs/register-jobs.ts')).registerJobs,
-  files: async () => (await import('./files/register-files.ts')).registerFiles,
-};
+export type ServiceLoaders = Readonly<Partial<Record<WebServiceName, () => Promise<RegisterService>>>>;
 
 export type ServeIo = {
   readonly stdout: (text: string) => void;
@@ -33,12 +24,12 @@ export type ServeIo = {
 /**
  * Resolves to 0 after a graceful stop. If the service cannot work, rejects with `usage` or `config` before it listens.
  */
-export async function serve(name: string, settingsFile: string, io: ServeIo): Promise<number> {
+export async function serve(loaders: ServiceLoaders, name: string, settingsFile: string, io: ServeIo): Promise<number> {
   const service = serviceNamed(name);
   // The other services are idle between requests, and V8 then shrinks their heaps.
   if (service.name === 'realtime') keepHeapSmall();
   const settings = await loadWebSettings(settingsFile);
-  const register = await folders[service.name]?.();
+  const register = await loaders[service.name]?.();
   if (register === undefined) {
     throw new HpchaError({code: 'missing', where: `serve ${name}`, what: 'this build does not include that service'});
   }

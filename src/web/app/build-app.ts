@@ -76,10 +76,16 @@ function skipAbandoned(app: WebApp): void {
   });
 }
 
+function noDefaultCompiler(): never {
+  throw new Error('a route was added before the schema compilers were set');
+}
+
 function bareApp(service: WebService, settings: WebSettings): WebApp {
   const limits = limitsOf(service.name);
   const app = fastify({
     logger: false,
+    // Without these, Fastify loads Ajv and fast-json-stringify, although buildApp replaces both.
+    schemaController: {compilersFactory: {buildValidator: noDefaultCompiler, buildSerializer: noDefaultCompiler}},
     // Auth waits for its tables and for Redis. After a total power outage, that exceeds the default of ten seconds.
     pluginTimeout: 120_000,
     bodyLimit: limits.bodyBytes,

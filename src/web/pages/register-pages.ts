@@ -4,6 +4,7 @@ import path from 'node:path';
 import {webServices} from '../../core/web/services.ts';
 import type {RegisterService, WebApp} from '../app/web-app.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
+import type {ServiceLoaders} from '../serve.ts';
 import {type BuiltPages, type FrontEndName, readBuiltPages} from './built-pages.ts';
 import {indexPage} from './index-page.ts';
 
@@ -44,6 +45,12 @@ function accepts(header: string, encoding: string): boolean {
     return word.trim() === encoding && !params.some((param) => /^\s*q=0(\.0*)?\s*$/.test(param));
   });
 }
+
+export const pageServices: ServiceLoaders = {
+  dashboard: async () => pagesOf('dashboard'),
+  monitoring: async () => pagesOf('monitoring'),
+  admin: async () => pagesOf('admin'),
+};
 
 export function pagesOf(name: FrontEndName): RegisterService {
   return async (app) => addPages(app, name, readBuiltPages(name));
