@@ -12,6 +12,7 @@ import {usageArgs} from '../../src/report/read-usage.ts';
 import {activeJobsArgs, readActiveJobs} from '../../src/workload/active-jobs.ts';
 import {makeMark} from '../../src/workload/marked-rows.ts';
 import {loadAccountingSql} from '../../test/long/support/accounting-rows.ts';
+import {offerPackages} from '../../test/long/support/offer-packages.ts';
 import {runOnHost} from '../run-on-host.ts';
 import {run, sshOptions} from './command-figures.ts';
 import {buildBaseline, keyFigure} from './screen-figures.ts';
@@ -75,11 +76,10 @@ async function memoryFigure(lab: Lab): Promise<void> {
 
 async function queueReferenceJobs(lab: Lab, jobs: number): Promise<string> {
   const host = await startReference(lab);
-  await on(
-    lab,
-    host,
-    `export ${reference}; seq $(squeue -h -o %i | wc -l) ${jobs - 1} | xargs -P 4 -I N ${submit} -J job-N`,
-  );
+  await offerPackages(lab, [host], ['libslurm-perl']);
+  await on(lab, host, 'apt-get install -y --no-install-recommends libslurm-perl');
+  const loader = readFileSync(join(import.meta.dirname, 'queue-jobs.pl'), 'utf8');
+  await on(lab, host, `export ${reference}; perl - $(squeue -h -o %i | wc -l) ${jobs - 1}`, loader);
   // Only the console's pages set this variable, so the probes still query the real slurmctld.
   const wrapper = `#!/bin/sh\n[ -z "$SLURM_BITSTR_LEN" ] || export ${reference}\nexec /usr/bin/squeue "$@"\n`;
   const conf = await on(lab, host, 'cat /var/tmp/reference/slurm.conf');

@@ -20,7 +20,7 @@ const pamState = () => site.on('node001', 'cat /etc/pam.d/sshd; systemctl is-ena
 
 beforeAll(async () => {
   site = await ownLab('pam-adopt', '--controllers', '1', '--traits', 'quick', '--vm', 'node001');
-  await offerPackages(site, ['node001'], ['libpam-systemd']);
+  await offerPackages(site.lab, ['node001'], ['libpam-systemd']);
   await site.on('node001', 'apt-get -qy --no-install-recommends install libpam-systemd');
   untouched = await pamState();
   site.edit((file) => {

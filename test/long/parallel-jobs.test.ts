@@ -24,7 +24,7 @@ it('runs sixteen one-core jobs side by side on a node with sixteen cores', async
 
 it('runs an MPI job on two nodes over the second network, through the managed firewall', async () => {
   const nodes = ['node001', 'node002'];
-  await offerPackages(site, nodes, ['python3-mpi4py', 'openmpi-bin']);
+  await offerPackages(site.lab, nodes, ['python3-mpi4py', 'openmpi-bin']);
   for (const node of nodes)
     await site.on(
       node,

@@ -27,7 +27,7 @@ beforeAll(async () => {
     `node001,${fileServer}`,
   );
   if (!site.isNew) return;
-  await offerPackages(site, ['node001', fileServer], ['nfs-kernel-server', 'nfs-common']);
+  await offerPackages(site.lab, ['node001', fileServer], ['nfs-kernel-server', 'nfs-common']);
   await site.on(fileServer, 'apt-get -qy --no-install-recommends install nfs-kernel-server');
   await site.on(
     fileServer,

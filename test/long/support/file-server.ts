@@ -18,7 +18,7 @@ const unit = (command: string) =>
   `[Service]\nExecStart=${command}\nRestart=always\n[Install]\nWantedBy=multi-user.target\n`;
 
 export const offerFileSystem = (site: OwnLab, hosts: readonly string[]) =>
-  offerPackages(site, hosts, [...serverPackages, 'moosefs-client']);
+  offerPackages(site.lab, hosts, [...serverPackages, 'moosefs-client']);
 
 /** The server has its whole tree mounted on /srv/all. */
 export async function startFileServer(site: OwnLab) {

@@ -2,26 +2,28 @@
 
 import {join} from 'node:path';
 import {execa} from 'execa';
+import {runOnHost} from '../../../scripts/run-on-host.ts';
 import {hostMirrors} from '../../../src/bundle/apt-sources.ts';
 import {downloadPackages} from '../../../src/lab/download.ts';
-import {sshArgv} from '../../../src/lab/handle.ts';
-import type {OwnLab} from '../../lab/support/own-lab.ts';
+import {type Lab, sshArgv} from '../../../src/lab/handle.ts';
 
-export async function offerPackages(site: OwnLab, hosts: readonly string[], names: readonly string[]) {
-  const folder = join(site.lab.paths.dir, 'offered');
-  const {base} = await site.lab.state();
-  const wanted = {release: 'bookworm', groups: [names], folder, tree: join(site.lab.paths.root.base, base)};
+export async function offerPackages(lab: Lab, hosts: readonly string[], names: readonly string[]) {
+  const folder = join(lab.paths.dir, 'offered');
+  const {base} = await lab.state();
+  const wanted = {release: 'bookworm', groups: [names], folder, tree: join(lab.paths.root.base, base)} as const;
   await downloadPackages({mirrors: await hostMirrors()}, wanted);
-  const machines = await site.lab.status();
-  for (const host of hosts) {
-    const [ssh, ...args] = sshArgv(site.lab.paths, 'root', machines.find(({name}) => name === host).address);
-    await execa('tar', ['-cC', site.lab.paths.dir, 'offered']).pipe(ssh, [
+  const machines = (await lab.status()).filter(({name}) => hosts.includes(name));
+  for (const {name: host, address} of machines) {
+    const [ssh = 'ssh', ...args] = sshArgv(lab.paths, 'root', address);
+    await execa('tar', ['-cC', lab.paths.dir, 'offered']).pipe(ssh, [
       ...args,
       'tar -xC /data; chmod -R a+rX /data/offered',
     ]);
-    await site.on(
+    await runOnHost(
+      lab,
       host,
       "echo 'deb [trusted=yes] file:/data/offered ./' >/etc/apt/sources.list.d/offered.list; apt-get -q update",
+      {timeoutMs: 300_000},
     );
   }
 }
