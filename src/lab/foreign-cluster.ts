@@ -29,6 +29,8 @@ export async function buildForeignCluster(lab: Lab, like: Like, progress: Progre
     const input = [
       ...Object.entries(given).map(([name, value]) => `${name}=${quoteArgument(value)}`),
       programText('lab/foreign-cluster.sh'),
+      // A real cluster's files reached the disk long ago, but a lab host loses all unsynced data at a power failure.
+      'sync -f / /data',
     ].join('\n');
     progress(`${host.name}: ${like}: ${part}`);
     const {exitCode, stderr} = await lab.ssh(host.name, `sh -s ${part}`, {input, timeoutMs: 900_000});

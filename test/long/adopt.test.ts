@@ -204,9 +204,9 @@ describe.runIf(isInThisPart(0))('a cluster built by the legacy scripts', () => {
     ['keepalived of a standby stopped', 'server3', () => plainStop('keepalived'), 'KeepalivedDown@server3'],
     ['keepalived of the owner stopped', 'server1', () => plainStop('keepalived'), 'KeepalivedDown@server1'],
     [
-      'the address twice',
+      'a second owner of the VIP',
       'server3',
-      () => by(`ip addr add ${net}.100/32 dev lo`, `ip addr del ${net}.100/32 dev lo`),
+      () => by(`ip addr add ${net}.100/32 dev eth1`, `ip addr del ${net}.100/32 dev eth1`),
       'VipDuplicate@cluster',
     ],
     ['a disk nearly full', 'server3', () => fillDisk('/var/lib/mysql', 95), 'DiskFull@server3'],
