@@ -16,6 +16,7 @@ import {joinBlockers} from '../../cluster/galera-bootstrap/join-blockers.ts';
 import {hasSafeToBootstrapFlag} from '../../cluster/galera-bootstrap/position.ts';
 import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
 import {primarySides} from '../../cluster/galera-bootstrap/sides.ts';
+import {isInconsistent} from '../../cluster/galera-bootstrap/voted-out.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
@@ -133,14 +134,21 @@ function decideJoin(
   const findings = seen
     .filter((each) => !primary.includes(each))
     .flatMap((each): readonly Finding[] =>
-      isUp(each.facts)
-        ? [finding('GaleraStartBusy', each.host, {state: stateOf(each.facts)})]
-        : joinBlockers(each, seqnoOf(each), primary),
+      isUp(each.facts) ? [whyOutsidePrimary(each)] : joinBlockers(each, seqnoOf(each), primary),
     );
   if (findings.length > 0) return refuse('B3', findings);
   const names = primary.map(({host}) => host);
   const missing = evidence.map(({host}) => host).filter((host) => !names.includes(host));
   return {kind: 'join', row: 'B1', primary: names, missing};
+}
+
+function whyOutsidePrimary({host, facts}: Seen): Finding {
+  const {status} = facts;
+  if (status === null || facts.process === 'sst' || facts.unit.active === 'activating')
+    return finding('GaleraStartBusy', host, {state: stateOf(facts)});
+  return isInconsistent(status)
+    ? finding('GaleraInconsistent', host, {state: stateOf(facts)})
+    : finding('GaleraPartitionMinority', host, {status: status['wsrep_cluster_status'] ?? '?'});
 }
 
 /** B3 and B4: servers run without a Primary component. Stopping them would lose state that is only in their memory. */
@@ -224,6 +232,7 @@ function refuse(row: string, findings: readonly Finding[]): GaleraDecision {
 const codesFixedByBootstrap = new Set([
   'GaleraWaitsForPrimary',
   'GaleraStartNonPrimary',
+  'GaleraInconsistent',
   'GaleraNoSafeNode',
   'GaleraPositionUnknown',
   'GaleraSeveralSafeFlags',

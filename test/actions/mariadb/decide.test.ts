@@ -80,7 +80,14 @@ describe('B1: if a Primary component exists, no node is bootstrapped', () => {
     const joining = {...rested(-1n, false, zero), process: 'sst' as const, unit: unit('mariadb.service', 'activating')};
     expect(refusal(decide(running(), running(), joining))).toBe('B3 GaleraStartBusy@server3');
     const outside = running({wsrep_cluster_status: 'non-Primary'});
-    expect(refusal(decide(running(), running(), outside))).toBe('B3 GaleraStartBusy@server3');
+    expect(refusal(decide(running(), running(), outside))).toBe('B3 GaleraPartitionMinority@server3');
+  });
+
+  it('does not advise waiting for a server that was voted out', () => {
+    const votedOut = running({wsrep_cluster_status: 'Disconnected', wsrep_local_state_comment: 'Inconsistent'});
+    expect(decide(running(), running(), votedOut).findings).toMatchObject([
+      {code: 'GaleraInconsistent', where: 'server3', remedy: 'bootstrap-galera'},
+    ]);
   });
 
   it('refuses a node whose grastate.dat cannot be read', () => {
