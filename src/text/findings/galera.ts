@@ -195,14 +195,8 @@ export const galeraMessages = defineMessages({
     en: ['Galera members run different versions: {versions}.', 'Finish the upgrade.'],
     ko: ['Galera 멤버의 버전이 서로 다릅니다: {versions}.', '업그레이드를 완료하십시오.'],
   }),
-  GaleraSlowDetection: withAdvice({
-    en: [
-      'evs.suspect_timeout is {suspect} on {host}, so a member failure blocks all writes for about {seconds} s.',
-      'Run hpcha-tui start --phase 2 to set 1.5 s.',
-    ],
-    ko: [
-      '{host}의 evs.suspect_timeout이 {suspect}입니다. 멤버 장애 시 모든 쓰기가 약 {seconds}초 동안 중지됩니다.',
-      'hpcha-tui start --phase 2를 실행하면 1.5초로 설정됩니다.',
-    ],
-  }),
+  GaleraSlowDetection: {
+    en: 'evs.suspect_timeout is {suspect} on {host}, so a member failure blocks all writes for about {seconds} s',
+    ko: '{host}의 evs.suspect_timeout이 {suspect}입니다. 멤버 장애 시 모든 쓰기가 약 {seconds}초 동안 중지됩니다',
+  },
 });

@@ -130,16 +130,10 @@ export const glusterMessages = defineMessages({
     en: 'The mount {path} on {host} does not respond: {error}',
     ko: '{host}의 마운트 {path}이(가) 응답하지 않습니다: {error}',
   },
-  GlusterMountOneServer: withAdvice({
-    en: [
-      'The fstab entry for {path} on {host} has no backup-volfile-servers, so mounting fails while its one server is down.',
-      'Run hpcha-tui start --phase 1.',
-    ],
-    ko: [
-      '{host}의 {path} 마운트에 서버가 하나만 지정되어 있어(fstab에 backup-volfile-servers 없음) 그 서버가 다운되면 마운트할 수 없습니다.',
-      'hpcha-tui start --phase 1을 실행하십시오.',
-    ],
-  }),
+  GlusterMountOneServer: {
+    en: 'The fstab entry for {path} on {host} has no backup-volfile-servers, so mounting fails while its one server is down',
+    ko: '{host}의 {path} 마운트에 서버가 하나만 지정되어 있어(fstab에 backup-volfile-servers 없음) 그 서버가 다운되면 마운트할 수 없습니다',
+  },
   GlusterMountNotInFstab: {
     en: '{path} on {host} is not in fstab and will not be mounted after a reboot',
     ko: '{host}의 {path}이(가) fstab에 없어 재부팅 후 마운트되지 않습니다',

@@ -69,46 +69,22 @@ export const keepalivedMessages = defineMessages({
     en: 'keepalived on {host} has no event log, so its VRRP state is unknown',
     ko: '{host}의 keepalived에 이벤트 로그가 없어 VRRP 상태를 알 수 없습니다',
   },
-  VipNeverMovesOnFailure: withAdvice({
-    en: [
-      'A failing check on {host} ({checks}) only lowers its priority, so with nopreempt the VIP never fails over.',
-      'Run hpcha-tui start --phase 5.',
-    ],
-    ko: [
-      '{host}에서 점검({checks})이 실패해도 우선순위만 낮아지므로 nopreempt에서는 VIP가 페일오버되지 않습니다.',
-      'hpcha-tui start --phase 5를 실행하십시오.',
-    ],
-  }),
-  VipUnchecked: withAdvice({
-    en: [
-      'keepalived on {host} checks no service, so the VIP fails over only if the whole host fails.',
-      'Run hpcha-tui start --phase 5.',
-    ],
-    ko: [
-      '{host}의 keepalived가 서비스를 점검하지 않아 호스트 전체가 다운될 때만 VIP가 페일오버됩니다.',
-      'hpcha-tui start --phase 5를 실행하십시오.',
-    ],
-  }),
-  VipCheckShallow: withAdvice({
-    en: [
-      'The check "{command}" on {host} only tests that a process exists, so a non-Primary database or a hung mount passes it.',
-      'Run hpcha-tui start --phase 5.',
-    ],
-    ko: [
-      '{host}의 점검 "{command}"은(는) 프로세스 존재만 확인하므로 non-Primary 데이터베이스나 응답 없는 마운트도 통과합니다.',
-      'hpcha-tui start --phase 5를 실행하십시오.',
-    ],
-  }),
-  VipTwoBornMasters: withAdvice({
-    en: [
-      '{hosts} are all configured with state MASTER, so each takes the VIP when it starts.',
-      'Run hpcha-tui start --phase 5 to configure BACKUP with distinct priorities.',
-    ],
-    ko: [
-      '{hosts}이(가) 모두 state MASTER로 설정되어 있어 시작할 때마다 VIP를 가져갑니다.',
-      'hpcha-tui start --phase 5를 실행하면 모두 우선순위가 다른 BACKUP으로 설정됩니다.',
-    ],
-  }),
+  VipNeverMovesOnFailure: {
+    en: 'A failing check on {host} ({checks}) only lowers its priority, so with nopreempt the VIP never fails over',
+    ko: '{host}에서 점검({checks})이 실패해도 우선순위만 낮아지므로 nopreempt에서는 VIP가 페일오버되지 않습니다',
+  },
+  VipUnchecked: {
+    en: 'keepalived on {host} checks no service, so the VIP fails over only if the whole host fails',
+    ko: '{host}의 keepalived가 서비스를 점검하지 않아 호스트 전체가 다운될 때만 VIP가 페일오버됩니다',
+  },
+  VipCheckShallow: {
+    en: 'The check "{command}" on {host} only tests that a process exists, so a non-Primary database or a hung mount passes it',
+    ko: '{host}의 점검 "{command}"은(는) 프로세스 존재만 확인하므로 non-Primary 데이터베이스나 응답 없는 마운트도 통과합니다',
+  },
+  VipTwoBornMasters: {
+    en: '{hosts} are all configured with state MASTER, so each takes the VIP when it starts',
+    ko: '{hosts}이(가) 모두 state MASTER로 설정되어 있어 시작할 때마다 VIP를 가져갑니다',
+  },
   VipWeightTooSmall: {
     en: "A failing check on {host} ({checks}) does not lower its priority {priority} below the next controller's {best}, so the VIP does not fail over",
     ko: '{host}에서 점검({checks})이 실패해도 우선순위 {priority}이(가) 다음 컨트롤러의 {best} 아래로 내려가지 않아 VIP가 페일오버되지 않습니다',

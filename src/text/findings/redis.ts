@@ -189,16 +189,10 @@ export const redisMessages = defineMessages({
     en: 'Redis on {host} (port {port}) is not in cluster mode, but the configuration specifies it',
     ko: '설정은 클러스터 모드이지만 {host}의 Redis(포트 {port})는 클러스터 모드가 아닙니다',
   },
-  RedisMayEvict: withAdvice({
-    en: [
-      'Redis on {host} (port {port}) may evict sessions and locks when memory is full (maxmemory-policy {policy}).',
-      'Run hpcha-tui start --phase 3 to set noeviction.',
-    ],
-    ko: [
-      '{host}의 Redis(포트 {port})는 메모리가 부족하면 세션과 잠금 키를 삭제할 수 있습니다(maxmemory-policy {policy}).',
-      'hpcha-tui start --phase 3을 실행하면 noeviction으로 설정됩니다.',
-    ],
-  }),
+  RedisMayEvict: {
+    en: 'Redis on {host} (port {port}) may evict sessions and locks when memory is full (maxmemory-policy {policy})',
+    ko: '{host}의 Redis(포트 {port})는 메모리가 부족하면 세션과 잠금 키를 삭제할 수 있습니다(maxmemory-policy {policy})',
+  },
   RedisSentinelLayout: withAdvice({
     en: [
       'Redis has {sentinels} sentinels with a quorum of {quorum}, so failover is impossible or decided by one sentinel.',

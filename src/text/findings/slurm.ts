@@ -158,26 +158,14 @@ export const slurmMessages = defineMessages({
     en: 'The state of nodes and jobs could not be read: {error}',
     ko: '노드와 작업의 상태를 읽지 못했습니다: {error}',
   },
-  SlurmTakeoverSlow: withAdvice({
-    en: [
-      'SlurmctldTimeout is {seconds} s, so no job can be submitted for that long after the active controller fails.',
-      'Run hpcha-tui start --phase 4 to apply slurm.controller_timeout.',
-    ],
-    ko: [
-      'SlurmctldTimeout이 {seconds}초여서 활성 컨트롤러 장애 시 그동안 작업을 제출할 수 없습니다.',
-      'hpcha-tui start --phase 4로 slurm.controller_timeout을 적용하십시오.',
-    ],
-  }),
-  SlurmMountNotAwaited: withAdvice({
-    en: [
-      'slurmctld on {host} does not wait for the mount of {path}, so at boot it may start with an empty job queue.',
-      'Run hpcha-tui start --phase 4.',
-    ],
-    ko: [
-      '{host}의 slurmctld가 {path}의 마운트를 기다리지 않아 부팅 시 빈 작업 큐로 시작할 수 있습니다.',
-      'hpcha-tui start --phase 4를 실행하십시오.',
-    ],
-  }),
+  SlurmTakeoverSlow: {
+    en: 'SlurmctldTimeout is {seconds} s, so no job can be submitted for that long after the active controller fails',
+    ko: 'SlurmctldTimeout이 {seconds}초여서 활성 컨트롤러 장애 시 그동안 작업을 제출할 수 없습니다',
+  },
+  SlurmMountNotAwaited: {
+    en: 'slurmctld on {host} does not wait for the mount of {path}, so at boot it may start with an empty job queue',
+    ko: '{host}의 slurmctld가 {path}의 마운트를 기다리지 않아 부팅 시 빈 작업 큐로 시작할 수 있습니다',
+  },
   SlurmLineNotUnderstood: {
     en: 'A line of sinfo output could not be parsed, and its nodes are not counted: {line}',
     ko: 'sinfo 출력 중 해석하지 못한 줄이 있어 그 노드는 집계에서 빠졌습니다: {line}',

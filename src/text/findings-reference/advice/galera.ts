@@ -125,4 +125,8 @@ export const galeraAdvice = {
     en: 'Correct the option file that differs from the running cluster. A node with another name cannot rejoin after a restart.',
     ko: '실행 중인 클러스터와 이름이 다른 옵션 파일을 수정하십시오. 이름이 다른 노드는 재시작 후 합류할 수 없습니다.',
   },
+  GaleraSlowDetection: {
+    en: 'Run `hpcha-tui start --phase 2` to set 1.5 s. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 2`를 실행하면 1.5초로 설정됩니다. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
 } satisfies MessagesByCode;

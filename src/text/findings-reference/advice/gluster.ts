@@ -84,4 +84,8 @@ export const glusterAdvice = {
     en: "Check the volume's quorum with `gluster volume status`, and the free space on the bricks.",
     ko: '`gluster volume status`로 볼륨의 쿼럼을 확인하고 브릭의 남은 공간을 확인하십시오.',
   },
+  GlusterMountOneServer: {
+    en: 'Run `hpcha-tui start --phase 1`. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 1`을 실행하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
 } satisfies MessagesByCode;

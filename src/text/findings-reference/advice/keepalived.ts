@@ -73,4 +73,20 @@ export const keepalivedAdvice = {
     en: 'Add the missing controllers to `unicast_peer`, or run `hpcha-tui start --phase 5`.',
     ko: '빠진 컨트롤러를 `unicast_peer`에 추가하거나 `hpcha-tui start --phase 5`를 실행하십시오.',
   },
+  VipNeverMovesOnFailure: {
+    en: 'Run `hpcha-tui start --phase 5`. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 5`를 실행하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
+  VipUnchecked: {
+    en: 'Run `hpcha-tui start --phase 5`. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 5`를 실행하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
+  VipCheckShallow: {
+    en: 'Run `hpcha-tui start --phase 5`. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 5`를 실행하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
+  VipTwoBornMasters: {
+    en: 'Run `hpcha-tui start --phase 5` to configure BACKUP with distinct priorities. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 5`를 실행하면 모두 우선순위가 다른 BACKUP으로 설정됩니다. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
 } satisfies MessagesByCode;

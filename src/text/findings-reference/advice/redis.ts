@@ -185,4 +185,8 @@ export const redisAdvice = {
     en: 'Correct `redis.mode`. To change the mode of a running Redis, you must migrate its data by hand.',
     ko: '`redis.mode`를 수정하십시오. 실행 중인 Redis의 모드를 바꾸려면 데이터를 직접 이전해야 합니다.',
   },
+  RedisMayEvict: {
+    en: 'Run `hpcha-tui start --phase 3` to set noeviction. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 3`을 실행하면 noeviction으로 설정됩니다. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
 } satisfies MessagesByCode;

@@ -148,4 +148,12 @@ export const slurmAdvice = {
     en: 'Fix the error in the quoted line, then run `hpcha-tui start --phase 4`.',
     ko: '표시된 오류를 해결한 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
   },
+  SlurmTakeoverSlow: {
+    en: 'Run `hpcha-tui start --phase 4` to apply slurm.controller_timeout. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 4`로 slurm.controller_timeout을 적용하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
+  SlurmMountNotAwaited: {
+    en: 'Run `hpcha-tui start --phase 4`. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+    ko: '`hpcha-tui start --phase 4`를 실행하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+  },
 } satisfies MessagesByCode;
