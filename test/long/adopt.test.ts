@@ -239,7 +239,8 @@ describe.runIf(isInThisPart(0))('a cluster built by the legacy scripts', () => {
       'server3',
       'until systemctl start mnt-glusterfs.mount; do sleep 1; done; systemctl reset-failed; systemctl restart slurmdbd slurmctld',
     );
-    await expect.poll(news, soon).toEqual([]);
+    // With Gluster's default settings, an entry that the first heal misses waits ten minutes for the next.
+    await expect.poll(() => on('server1', 'gluster volume heal data_volume').then(news), soon).toEqual([]);
   });
 
   it('is refused by setup, and by an adoption that would lose settings', async () => {
