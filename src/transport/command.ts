@@ -51,6 +51,12 @@ export function acceptedOutput(command: ReadCommand, raw: RawOutput, where: stri
   throw readFailure(command, output, where);
 }
 
+/** A command of ordinary length stays whole, because its last argument is often the path that hangs. */
+export function abbreviateCommand(argv: Argv): string {
+  const whole = argv.join(' ');
+  return whole.length <= 200 ? whole : `${whole.slice(0, 50).replace(/\s+\S*$/, '')} …`;
+}
+
 export function readFailure(readCommand: ReadCommand, output: Output, where: string): HpchaError {
   const command = readCommand.argv.join(' ').slice(0, 200);
   const program = readCommand.argv[0];
@@ -76,7 +82,7 @@ export function readTimeout(command: ReadCommand, where: string): HpchaError {
     code: 'timeout',
     where,
     what: t('{place} did not respond within {seconds} s', {
-      place: command.argv.join(' ').slice(0, 200),
+      place: abbreviateCommand(command.argv),
       seconds: inSeconds(command.timeoutMs),
     }),
   });

@@ -6,7 +6,14 @@ import type {ReadCommand} from '../core/read-command.ts';
 import {t} from '../text/phrases.ts';
 import {ReadAgent} from './agent.ts';
 import {BatchedReads} from './batched-reads.ts';
-import {acceptedOutput, channelGraceMs, checkArgv, withDeadline, withEnvironment} from './command.ts';
+import {
+  abbreviateCommand,
+  acceptedOutput,
+  channelGraceMs,
+  checkArgv,
+  withDeadline,
+  withEnvironment,
+} from './command.ts';
 import type {Output, ReadResult} from './host.ts';
 import type {Link} from './link.ts';
 import type {PendingRead, ReadOutcome} from './pending-read.ts';
@@ -98,7 +105,7 @@ export class Reads {
       code: 'timeout',
       where: this.#link.host,
       what: t('{name} has been hanging for {seconds} s and will not be run again until it exits', {
-        name: command.argv.join(' ').slice(0, 200),
+        name: abbreviateCommand(command.argv),
         seconds: age,
       }),
       hint: t(

@@ -1,0 +1,19 @@
+// The message for a read command that did not finish.
+
+import {expect, it} from 'vitest';
+import {defineCommand} from '../../src/probes/read-kit.ts';
+import {readTimeout} from '../../src/transport/command.ts';
+
+const messageFor = (...argv) => String(readTimeout(defineCommand('slow', argv), 'server1').what);
+
+it('leaves out a long list of arguments', () => {
+  const units = Array(20).fill('mariadb.service');
+  expect(messageFor('systemctl', 'show', '--property=Id,LoadState,ActiveState,SubState', ...units)).toBe(
+    'systemctl show … did not respond within 5 s',
+  );
+});
+
+it('keeps the path that hangs', () => {
+  const path = `/mnt${'/directory'.repeat(10)}`;
+  expect(messageFor('stat', '-f', path)).toContain(path);
+});
