@@ -32,8 +32,9 @@ const inspectedPaths = [
   ...['/etc/mysql/mariadb.conf.d', '/etc/systemd/system/slurmctld.service.d', adoptionDirectory],
 ];
 
+/** These run once and beside all other probes, so they get more time than a poll. */
 function rootCommand(name: string, argv: Argv): ReadCommand {
-  return defineCommand(`inventory-${name}`, argv, {privileged: true, answers: [0, 1, 2]});
+  return defineCommand(`inventory-${name}`, argv, {privileged: true, answers: [0, 1, 2], timeoutMs: 15_000});
 }
 
 /** Prints every non-comment line of the given files as `file:line`. */

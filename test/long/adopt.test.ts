@@ -121,7 +121,8 @@ async function adoptUnderLoad(change: (text: string) => string): Promise<void> {
   // Moves of the address count for ten minutes.
   await untilCalm(config, 120_000);
   await untilGreen(config, 660_000);
-  expect((await act(config, name, 'adopt')).stdout).toMatch(/^0 changed, \d+ unchanged, 0 failed$/m);
+  const second = await act(config, name, 'adopt');
+  expect(second.stdout, second.stderr).toMatch(/^0 changed, \d+ unchanged, 0 failed$/m);
 }
 
 describe.runIf(isInThisPart(0))('a cluster built by the legacy scripts', () => {
