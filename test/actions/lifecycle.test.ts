@@ -104,7 +104,7 @@ describe('upgrade', () => {
     expect(steps.filter(restartsNginx).map(({on}) => on)).toEqual(['server1', 'server2', 'server3']);
   });
 
-  it('tries new packages on one node that runs jobs, and does not continue if that node fails', () => {
+  function nodeUpgrade(badNodes = []) {
     const base = configWith(3);
     const [node] = base.nodes.compute_nodes;
     const compute_nodes = [
@@ -115,8 +115,27 @@ describe('upgrade', () => {
     const surveys = Object.fromEntries(compute_nodes.map((each) => [each.hostname, seen(survey(each.ip_address))]));
     const snapshot = withReadings(servingCluster({underWay: ['returned']}), 'survey', surveys);
     const config = {...base, nodes: {...base.nodes, compute_nodes}};
+    const shared = {...snapshot.shared, slurmCluster: seen({jobsByState: {}, badNodes})};
+    return planOf(ask('upgrade', {}, {...snapshot, shared}, config));
+  }
 
-    const {stages, steps, failAlone} = planOf(ask('upgrade', {}, snapshot, config));
+  const nodesThatMustRespond = ({steps}) =>
+    steps.filter(({after}) => after?.some(({args}) => args.argv?.[0].endsWith('scontrol'))).map(({on}) => on);
+
+  it('tries new packages on a node that is in service, whose slurmd must then respond', () => {
+    const plan = nodeUpgrade([{node: 'node001', state: 'down*'}]);
+    expect(plan.failAlone).toEqual(['login1', 'node001']);
+    expect(nodesThatMustRespond(plan)).toEqual(['node002']);
+  });
+
+  it('accepts a stopped slurmd if all nodes are out of service', () => {
+    const plan = nodeUpgrade([{node: 'node[001-002]', state: 'drained'}]);
+    expect(plan.failAlone).toEqual(['login1', 'node002']);
+    expect(nodesThatMustRespond(plan)).toEqual([]);
+  });
+
+  it('tries new packages on one node that runs jobs, and does not continue if that node fails', () => {
+    const {stages, steps, failAlone} = nodeUpgrade();
 
     const installs = steps.filter(({operation}) => operation.kind === 'package');
     const hostsByStage = stages.map(({id}) => installs.filter(({stage}) => stage === id).map(({on}) => on));

@@ -38,9 +38,13 @@ it('installs newer packages on one controller at a time, and loses no write and 
   expect(await outdatedDaemons(site)).toEqual([]);
 });
 
-it('fails for a compute node whose slurmd does not respond afterwards', async () => {
+async function skipControllers() {
   for (const host of controllers)
     await site.on(host, `mkdir -p ${inProgressDirectory}; touch ${inProgressDirectory}/returned`);
+}
+
+it('fails for a compute node whose slurmd does not respond afterwards', async () => {
+  await skipControllers();
   // The restart of slurmd would start a munged that is merely stopped.
   await site.on('node001', 'systemctl stop munge; mv /etc/munge/munge.key /root');
   const {exitCode, stdout} = await site.attempt('upgrade');
@@ -49,5 +53,19 @@ it('fails for a compute node whose slurmd does not respond afterwards', async ()
   expect(exitCode).not.toBe(0);
 
   expect(await site.run('upgrade')).not.toMatch(/server\d +upgrade the packages/);
+  await site.calm();
+});
+
+it('does not count a node with a stopped slurmd as a successful trial', async () => {
+  await skipControllers();
+  await site.on('node001', 'systemctl stop slurmd');
+  const {stdout} = await site.attempt('upgrade');
+  expect(stdout).toMatch(/✖ node001 +restart services that still run the old version/);
+
+  await site.on('server1', 'scontrol update nodename=node001 state=drain reason=repair');
+  await site.run('upgrade');
+
+  await site.on('node001', 'systemctl start slurmd');
+  await site.on('server1', 'scontrol update nodename=node001 state=resume');
   await site.calm();
 });

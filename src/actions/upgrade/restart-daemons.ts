@@ -39,13 +39,18 @@ export function restartDaemonsStep(config: ClusterConfig, on: HostName, marker: 
 }
 
 /** For a node that runs jobs. slurmctld would notice a broken slurmd only after the run has reported success. */
-export function restartNodeDaemonsStep(config: ClusterConfig, on: HostName): HostStep {
-  const isStoppedOrResponds = '[ "$(systemctl is-active slurmd.service)" = inactive ] || "$1" show slurmd';
+export function restartNodeDaemonsStep(
+  config: ClusterConfig,
+  on: HostName,
+  {mayBeStopped}: {readonly mayBeStopped: boolean},
+): HostStep {
+  const responds: Argv = [`${slurmPaths(config).bin}scontrol`, 'show', 'slurmd'];
+  const unlessStopped = '[ "$(systemctl is-active slurmd.service)" = inactive ] || "$@"';
   return {
     on,
     title,
     ...runAlways(tryRestart(nodeDaemons)),
-    after: [commandSucceeds(script('hpcha-slurmd', isStoppedOrResponds, `${slurmPaths(config).bin}scontrol`))],
+    after: [commandSucceeds(mayBeStopped ? script('hpcha-slurmd', unlessStopped, ...responds) : responds)],
   };
 }
 

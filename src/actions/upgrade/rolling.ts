@@ -3,8 +3,10 @@
 import {slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {EvidenceTable, Plan, PlanResult} from '../../core/plan.ts';
+import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
-import {compressHostlist} from '../../core/slurm-hostlist.ts';
+import {compressHostlist, expandHostlist} from '../../core/slurm-hostlist.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {slurmSeries} from '../../core/upgrade-compatibility.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
@@ -85,9 +87,14 @@ function planNodeUpgrade(
   nodes: readonly HostName[],
 ): PlanResult {
   const runsSlurmd = new Set(hostnames(slurmNodes(config)));
-  const first = nodes.filter((on) => runsSlurmd.has(on)).slice(0, 1);
+  const candidates = nodes.filter((on) => runsSlurmd.has(on));
+  const inService = firstNodeInService(snapshot, candidates);
+  const first = inService === undefined ? candidates.slice(0, 1) : [inService];
   const others = nodes.filter((on) => !first.includes(on));
-  const stepsOn = (on: HostName): readonly HostStep[] => [...liveUpgradeSteps(on), restartNodeDaemonsStep(config, on)];
+  const stepsOn = (on: HostName): readonly HostStep[] => [
+    ...liveUpgradeSteps(on),
+    restartNodeDaemonsStep(config, on, {mayBeStopped: on !== inService}),
+  ];
   return {
     kind: 'plan',
     plan: {
@@ -104,6 +111,12 @@ function planNodeUpgrade(
       ),
     },
   };
+}
+
+/** On a node that is down or drained, slurmd may be stopped, and the new version would then not be tried. */
+function firstNodeInService({shared}: Snapshot, nodes: readonly HostName[]): HostName | undefined {
+  const outOfService = new Set(readingValue(shared.slurmCluster)?.badNodes.flatMap(({node}) => expandHostlist(node)));
+  return nodes.find((node) => !outOfService.has(node));
 }
 
 /** A plan has the steps of one run only, but its confirmation also covers the runs that follow. */
