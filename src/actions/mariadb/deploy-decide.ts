@@ -1,6 +1,7 @@
 // Decides how phase 2 starts Galera. Phase 2 handles only the safe rows of the decision table in
 // src/cluster/galera-bootstrap, and refers the operator to `bootstrap-galera` for the others.
 
+import {type BootstrapCase, bootstrapCaseFromEvidence} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
 import {plainStart} from '../../cluster/galera-bootstrap/decide.ts';
 import {
   type GaleraEvidence,
@@ -13,10 +14,10 @@ import {
   stateOf,
 } from '../../cluster/galera-bootstrap/evidence.ts';
 import {joinBlockers} from '../../cluster/galera-bootstrap/join-blockers.ts';
+import {isJoining, outsideReason, rejoinCommand} from '../../cluster/galera-bootstrap/outside-primary.ts';
 import {hasSafeToBootstrapFlag} from '../../cluster/galera-bootstrap/position.ts';
 import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
 import {primarySides} from '../../cluster/galera-bootstrap/sides.ts';
-import {isInconsistent} from '../../cluster/galera-bootstrap/voted-out.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
@@ -52,7 +53,7 @@ export function decideGalera(evidence: readonly GaleraEvidence[], clusterName: s
     refuseForeignData(seen, clusterName) ??
     refuseUnreadNodes(evidence) ??
     refuseBootstrapSettings(seen) ??
-    (primary.length > 0 ? decideJoin(evidence, seen, primary) : undefined) ??
+    (primary.length > 0 ? decideJoin(bootstrapCaseFromEvidence(evidence, clusterName), primary) : undefined) ??
     refuseRunningServers(seen) ??
     refuseDifferentUuids(seen) ??
     decideStart(evidence, clusterName) ??
@@ -126,29 +127,21 @@ function refuseBootstrapSettings(seen: readonly Seen[]): GaleraDecision | undefi
 }
 
 /** B1, or B3 if a server is still starting or is stuck outside the Primary component. */
-function decideJoin(
-  evidence: readonly GaleraEvidence[],
-  seen: readonly Seen[],
-  primary: readonly Seen[],
-): GaleraDecision {
-  const findings = seen
+function decideJoin(given: BootstrapCase, primary: readonly Seen[]): GaleraDecision {
+  const findings = given.seen
     .filter((each) => !primary.includes(each))
     .flatMap((each): readonly Finding[] =>
-      isUp(each.facts) ? [whyOutsidePrimary(each)] : joinBlockers(each, seqnoOf(each), primary),
+      isUp(each.facts) ? [whyOutsidePrimary(given, each)] : joinBlockers(each, seqnoOf(each), primary),
     );
   if (findings.length > 0) return refuse('B3', findings);
   const names = primary.map(({host}) => host);
-  const missing = evidence.map(({host}) => host).filter((host) => !names.includes(host));
+  const missing = given.hosts.filter((host) => !names.includes(host));
   return {kind: 'join', row: 'B1', primary: names, missing};
 }
 
-function whyOutsidePrimary({host, facts}: Seen): Finding {
-  const {status} = facts;
-  if (status === null || facts.process === 'sst' || facts.unit.active === 'activating')
-    return finding('GaleraStartBusy', host, {state: stateOf(facts)});
-  return isInconsistent(status)
-    ? finding('GaleraInconsistent', host, {state: stateOf(facts)})
-    : finding('GaleraPartitionMinority', host, {status: status['wsrep_cluster_status'] ?? '?'});
+function whyOutsidePrimary(given: BootstrapCase, {host, facts}: Seen): Finding {
+  if (facts.status === null || isJoining(facts)) return finding('GaleraStartBusy', host, {state: stateOf(facts)});
+  return finding('GaleraPartitionMinority', host, {status: outsideReason(facts)}, rejoinCommand(given, host));
 }
 
 /** B3 and B4: servers run without a Primary component. Stopping them would lose state that is only in their memory. */
@@ -232,7 +225,6 @@ function refuse(row: string, findings: readonly Finding[]): GaleraDecision {
 const codesFixedByBootstrap = new Set([
   'GaleraWaitsForPrimary',
   'GaleraStartNonPrimary',
-  'GaleraInconsistent',
   'GaleraNoSafeNode',
   'GaleraPositionUnknown',
   'GaleraSeveralSafeFlags',
@@ -245,7 +237,7 @@ function finding<Code extends FindingCode>(
   code: Code,
   where: HostName | 'cluster',
   params: FindingParams<Code>,
+  remedy: string | undefined = codesFixedByBootstrap.has(code) ? 'bootstrap-galera' : undefined,
 ): Finding {
-  const remedy = codesFixedByBootstrap.has(code) ? {remedy: 'bootstrap-galera'} : {};
-  return asFinding({code, level: 'critical', where, service: 'mariadb', params, ...remedy});
+  return asFinding({code, level: 'critical', where, service: 'mariadb', params, ...(remedy !== undefined && {remedy})});
 }

@@ -1,7 +1,7 @@
 // Judges the membership of the Primary component: missing, unknown and foreign members, and the arbitrator.
 
 import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
-import {decideRebuild, isInconsistent} from '../../cluster/galera-bootstrap/voted-out.ts';
+import {isJoining, outsideReason, rejoinCommand} from '../../cluster/galera-bootstrap/outside-primary.ts';
 import type {GaleraView, Member, PrimaryView} from '../../cluster/mariadb.ts';
 import {arbitratorOf, isGalera, mainView, viewIncludes} from '../../cluster/mariadb.ts';
 import {presenceFromPeers} from '../../cluster/presence.ts';
@@ -45,26 +45,14 @@ function judgeMember(input: JudgeInput, view: GaleraView, main: PrimaryView, mem
     return [statusFinding('GaleraNodeDown', 'warning', host, {state: facts.unit.active}, rawEvidence)];
   const responds = view.responding.some((speaker) => speaker.host === host);
   if (responds && !view.primaries.some((primary) => primary.host === host)) {
-    if (facts.process === 'sst' || facts.unit.active === 'activating')
-      return [statusFinding('GaleraJoining', 'warning', host, {}, rawEvidence)];
-    const remedy = canRebuild(input, host) ? 'bootstrap-galera' : undefined;
+    if (isJoining(facts)) return [statusFinding('GaleraJoining', 'warning', host, {}, rawEvidence)];
+    const remedy = rejoinCommand(bootstrapCase(input.snapshot, input.config, []), host);
     return [
       statusFinding('GaleraPartitionMinority', 'critical', host, {status: outsideReason(facts)}, rawEvidence, remedy),
     ];
   }
   if (responds) return [];
   return unresponsiveFindings(input, host, facts, listed, rawEvidence);
-}
-
-function canRebuild({snapshot, config}: JudgeInput, host: HostName): boolean {
-  return decideRebuild(bootstrapCase(snapshot, config, []))?.on.includes(host) === true;
-}
-
-/** Describes why the node is outside the Primary component: partitioned, or voted out. */
-function outsideReason({status}: GaleraFacts): string {
-  const cluster = status?.['wsrep_cluster_status'] ?? '';
-  const own = status?.['wsrep_local_state_comment'] ?? '';
-  return status !== null && isInconsistent(status) && own !== cluster ? `${cluster}, ${own}` : cluster;
 }
 
 /** The host is unreachable and not in the component. The controller's own finding gives the cause. */
@@ -91,8 +79,7 @@ function unresponsiveFindings(
       ? [statusFinding('GaleraUnknownMember', 'warning', host, {}, raw)]
       : [statusFinding('GaleraNodeDown', 'warning', host, {state: facts.unit.active}, raw, 'start')];
   }
-  if (facts.process === 'sst' || facts.unit.active === 'activating')
-    return [statusFinding('GaleraJoining', 'warning', host, {}, raw)];
+  if (isJoining(facts)) return [statusFinding('GaleraJoining', 'warning', host, {}, raw)];
   // The server runs, inside or outside the group, but does not report its state. That is never ok.
   const level: FindingLevel = listed ? 'unknown' : 'critical';
   return [statusFinding('GaleraSqlSilent', level, host, {error: facts.sqlError ?? ''}, raw)];

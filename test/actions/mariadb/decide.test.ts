@@ -83,11 +83,18 @@ describe('B1: if a Primary component exists, no node is bootstrapped', () => {
     expect(refusal(decide(running(), running(), outside))).toBe('B3 GaleraPartitionMinority@server3');
   });
 
+  const votedOutAt = (wsrep_last_committed) =>
+    running({wsrep_cluster_status: 'Disconnected', wsrep_local_state_comment: 'Inconsistent', wsrep_last_committed});
+
   it('does not advise waiting for a server that was voted out', () => {
-    const votedOut = running({wsrep_cluster_status: 'Disconnected', wsrep_local_state_comment: 'Inconsistent'});
-    expect(decide(running(), running(), votedOut).findings).toMatchObject([
-      {code: 'GaleraInconsistent', where: 'server3', remedy: 'bootstrap-galera'},
+    expect(decide(running(), running(), votedOutAt('-1')).findings).toMatchObject([
+      {code: 'GaleraPartitionMinority', params: {status: 'Disconnected, Inconsistent'}, remedy: 'bootstrap-galera'},
     ]);
+  });
+
+  it('does not advise rebuilding a voted-out server that is ahead of the others', () => {
+    const {findings} = decide(running(), running(), votedOutAt('999999'));
+    expect(findings.map(({remedy}) => remedy)).toEqual([undefined]);
   });
 
   it('refuses a node whose grastate.dat cannot be read', () => {
