@@ -1,6 +1,6 @@
 // Wraps every remote command in a fixed locale and PATH, and in a deadline that the host enforces.
 
-import type {Argv} from '../core/argv.ts';
+import {type Argv, describeArgv} from '../core/argv.ts';
 import {HpchaError} from '../core/error.ts';
 import {concat} from '../core/message.ts';
 import type {ReadCommand} from '../core/read-command.ts';
@@ -53,12 +53,12 @@ export function acceptedOutput(command: ReadCommand, raw: RawOutput, where: stri
 
 /** A command of ordinary length stays whole, because its last argument is often the path that hangs. */
 export function abbreviateCommand(argv: Argv): string {
-  const whole = argv.join(' ');
+  const whole = describeArgv(argv);
   return whole.length <= 200 ? whole : `${whole.slice(0, 50).replace(/\s+\S*$/, '')} …`;
 }
 
 export function readFailure(readCommand: ReadCommand, output: Output, where: string): HpchaError {
-  const command = readCommand.argv.join(' ').slice(0, 200);
+  const command = abbreviateCommand(readCommand.argv);
   const program = readCommand.argv[0];
   const printed = lastOutput(output.stderr);
   const tail = printed === '' ? '' : `: ${printed}`;

@@ -7,7 +7,7 @@ import {Permit} from '../core/permit.ts';
 import type {SecretValues} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
 import type {Bmc} from './bmc/bmc.ts';
-import {channelGraceMs, checkArgv, toOutput, withDeadline, withEnvironment} from './command.ts';
+import {abbreviateCommand, channelGraceMs, checkArgv, toOutput, withDeadline, withEnvironment} from './command.ts';
 import {followCommand} from './follow.ts';
 import type {ChangeOptions, HostConnection, HostInspector, HostReader, HostWriter, Output} from './host.ts';
 import {HostServices, queryMs} from './host-services.ts';
@@ -131,7 +131,7 @@ async function runAsRoot(
     code: 'timeout',
     where: link.host,
     what: t('{command} timed out after {seconds} s and was killed', {
-      command: argv.join(' ').slice(0, 200),
+      command: abbreviateCommand(argv),
       seconds: timeoutMs / 1000,
     }),
   });

@@ -8,7 +8,7 @@ import {withConstants} from '../core/argv.ts';
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Secret} from '../core/secret.ts';
 import {t} from '../text/phrases.ts';
-import {withEnvironment} from './command.ts';
+import {abbreviateCommand, withEnvironment} from './command.ts';
 import {waitFor} from './deadlines.ts';
 import {lastOutput, timeoutError} from './errors.ts';
 import type {ExecRequest, Link, RawOutput} from './link.ts';
@@ -103,7 +103,7 @@ export class RootAccess {
       where: this.#link.host,
       what: t('sudo does not allow {user} to run {command}: {said}', {
         user: this.#link.user,
-        command: argv.join(' ').slice(0, 200),
+        command: abbreviateCommand(argv),
         said: output,
       }),
       hint: t('add the command to the sudoers rules for this account'),

@@ -95,9 +95,9 @@ describe('concurrent reads', () => {
       '0 slow\n',
       "0 fast it's \n",
       '3 ',
-      'command sh -c echo why >&2; exit 4 exited with code 4: why',
+      "command sh -c 'echo why >&2; exit 4' exited with code 4: why",
       'missing command not found: no-such-program: no-such-program: No such file or directory',
-      'command sh -c kill -9 $$ exited with code 137',
+      "command sh -c 'kill -9 $$' exited with code 137",
     ]);
     expect(results[0]).toMatchObject({output: {stderr: 'words\n'}});
   });

@@ -17,3 +17,9 @@ it('keeps the path that hangs', () => {
   const path = `/mnt${'/directory'.repeat(10)}`;
   expect(messageFor('stat', '-f', path)).toContain(path);
 });
+
+it('names a script instead of printing it', () => {
+  expect(messageFor('sh', '-c', 'set -e\nstat "$1"', 'hpcha-stat', '/mnt')).toBe(
+    'hpcha-stat /mnt did not respond within 5 s',
+  );
+});
