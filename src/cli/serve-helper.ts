@@ -7,6 +7,7 @@ import {HpchaError} from '../core/error.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
+import {reportFailure} from './report-failure.ts';
 
 /** Each helper imports only what it needs, because it is started for a single request. */
 export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = {
@@ -23,14 +24,7 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
   const [, name = ''] = argv;
   const run = argv.length === 2 && Object.hasOwn(helperProcesses, name) ? helperProcesses[name] : undefined;
   if (run === undefined) return (await import('./program.ts')).runProgram(argv, io);
-  try {
-    return await run();
-  } catch (thrown) {
-    const {describeError} = await import('./print-error.ts');
-    const described = describeError(thrown, {json: false, verbose: false, language: 'en'});
-    io.stderr(described.text);
-    return described.exitCode;
-  }
+  return reportFailure(run(), io);
 }
 
 export function addHelperCommand(program: Command, bind: Bind): void {

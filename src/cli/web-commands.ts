@@ -7,6 +7,7 @@ import {HpchaError} from '../core/error.ts';
 import type {AuthTask} from '../web/auth/administrator.ts';
 import type {CliIo} from './io.ts';
 import type {Bind, CommandOptions} from './options.ts';
+import {exitAfterFailure} from './services/exit-after-failure.ts';
 
 export function addServeCommand(program: Command, bind: Bind): void {
   bind(program.command('send-test-alert', {hidden: true}), async (io) =>
@@ -24,9 +25,6 @@ export function addServeCommand(program: Command, bind: Bind): void {
   );
 }
 
-/** The time allowed for printing the error after a service has failed to start. */
-const exitDelayMs = 1_000;
-
 async function runServe(io: CliIo, options: CommandOptions, name: string): Promise<number> {
   const {settingsPath} = await import('../web/settings.ts');
   const file = typeof options['settings'] === 'string' ? options['settings'] : settingsPath;
@@ -40,14 +38,9 @@ async function runServe(io: CliIo, options: CommandOptions, name: string): Promi
   const {serve} = await import('../web/serve.ts');
   const {apiServices} = await import('../web/api-services.ts');
   const {pageServices} = await import('../web/pages/register-pages.ts');
-  try {
-    return await serve({...apiServices, ...pageServices}, name, file, {stdout: io.stdout, env, signal: io.signal});
-  } catch (error) {
-    // A client that keeps reconnecting would keep the process alive without a listener, and systemd would never restart
-    // it.
-    setTimeout(() => process.exit(), exitDelayMs).unref();
-    throw error;
-  }
+  return exitAfterFailure(
+    serve({...apiServices, ...pageServices}, name, file, {stdout: io.stdout, env, signal: io.signal}),
+  );
 }
 
 function authTask(options: CommandOptions): AuthTask | undefined {
