@@ -3,7 +3,6 @@
 
 import stringWidth from 'string-width';
 import type {Finding} from '../core/finding.ts';
-import {remedyCommand} from '../core/finding.ts';
 import type {CellLevel, FindingLevel} from '../core/level.ts';
 import type {Language} from '../core/message.ts';
 import {formatDateTime} from '../core/quantity.ts';
@@ -13,11 +12,12 @@ import {activityEntries, type UserActivityLevels} from '../core/user-checks.ts';
 import type {Judgement, ServiceVerdict} from '../core/verdict.ts';
 import {locateVip} from '../core/vip-location.ts';
 import {consequencesOf, headlines, incidentSummary} from '../incidents/summary.ts';
-import {levelText, runText, verdictText} from '../text/commands.ts';
+import {levelText, verdictText} from '../text/commands.ts';
 import {uiText} from '../text/console.ts';
 import {findingText} from '../text/findings.ts';
 import {incidentText} from '../text/incidents.ts';
 import {factLines} from './fact-table.ts';
+import {nextStepLines} from './next-step-lines.ts';
 import type {Paint} from './paint.ts';
 
 /** Null means unknown, which must not read like a number. */
@@ -180,9 +180,7 @@ function findingBlock(
 ): readonly string[] {
   const level = `${glyphs[finding.level]} ${levelText(language, finding.level)}`;
   const head = `${paint.level(finding.level, level)}  ${finding.where}  ${sentence}  ${paint.dim(finding.code)}`;
-  const remedy =
-    finding.remedy === undefined ? [] : [`    ${runText(language, 'remedy')}: ${remedyCommand(finding.remedy)}`];
   const evidence =
     !all || finding.evidence === undefined ? [] : [finding.evidence.command, ...finding.evidence.raw.split('\n')];
-  return [head, ...remedy, ...evidence.map((line) => paint.dim(`    | ${line}`))];
+  return [head, ...nextStepLines(finding, language), ...evidence.map((line) => paint.dim(`    | ${line}`))];
 }

@@ -57,7 +57,7 @@ type FindingContext = {
   readonly where: HostName | 'cluster';
   readonly service?: ServiceId;
   readonly evidence?: Evidence;
-  /** The action ID or the command that fixes the problem. */
+  /** The command that fixes the problem; see remedy.ts. */
   readonly remedy?: string;
   /** Set only if the finding blocks an action and `--override CODE[:HOST]` may override it. */
   readonly overridable?: boolean;
@@ -113,9 +113,6 @@ export function isOverridden({code, where, overridable}: Finding, overrides: rea
   return overrides.includes(`${code}:${where}`) || (where === 'cluster' && overrides.includes(code));
 }
 
-/** The remedy that replaces `start` while a controller is down. */
-export const degradedStart = 'start --degraded';
-
 export type OverrideResult = {
   /** The findings that still block the action. */
   readonly blockers: readonly Finding[];
@@ -126,14 +123,4 @@ export type OverrideResult = {
 export function applyOverrides(findings: readonly Finding[], overrides: readonly string[]): OverrideResult {
   const accepted = findings.filter((finding) => isOverridden(finding, overrides));
   return {blockers: findings.filter((finding) => !accepted.includes(finding)), accepted};
-}
-
-/**
- * The command line for a remedy, which is an action ID, an hpcha-tui command with arguments, or a complete system
- * command.
- */
-export function remedyCommand(remedy: string): string {
-  return remedy.includes(' ') && !/^(bootstrap-galera|drill|maintenance|runs) /.test(remedy)
-    ? remedy
-    : `hpcha-tui ${remedy}`;
 }

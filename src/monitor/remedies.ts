@@ -2,8 +2,9 @@
 // that is not adopted yet.
 
 import type {ClusterConfig} from '../config/schema.ts';
-import {amendFinding, degradedStart, type Finding, type FindingCode, withoutField} from '../core/finding.ts';
+import {amendFinding, type Finding, type FindingCode, withoutField} from '../core/finding.ts';
 import {readingValue} from '../core/reading.ts';
+import {degradedStart} from '../core/remedy.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
 import {downControllers, leavesMajority} from './majority-loss.ts';
 

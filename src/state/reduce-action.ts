@@ -1,5 +1,5 @@
-// The steps from choosing an action to requesting its plan: the action menu, the prompts for its options, suggested
-// fixes and overrides.
+// The steps from choosing an action to requesting its plan: the action menu, the prompts for its options, and
+// overrides.
 
 import {
   type ActionField,
@@ -8,11 +8,10 @@ import {
   type ActionValue,
   isFieldShown,
 } from '../core/action-form.ts';
-import {degradedStart, type Finding} from '../core/finding.ts';
+import type {Finding} from '../core/finding.ts';
 import {type HostName, managedServices, type ServiceId, services} from '../core/service.ts';
 import {type ConsoleState, notify, topLayer} from './console-state.ts';
 import {atStart, dropLayers, type Layer, type LayerOf, pushLayer, replaceTop} from './layers.ts';
-import {openCommandPrompt} from './prompt.ts';
 import {openPhases} from './reduce-phases.ts';
 import {requestPlan} from './reduce-plan.ts';
 import {commandWords, runInTerminal} from './reduce-terminal.ts';
@@ -27,7 +26,7 @@ export function openActions(state: ConsoleState, item: string | null, finding: F
   return pushLayer(state, {kind: 'actions', cursor: atStart, ...actionContext(state, item, finding)});
 }
 
-function isActionDialog(kind: Layer['kind']): boolean {
+export function isActionDialog(kind: Layer['kind']): boolean {
   return ['actions', 'choose', 'field', 'phases', 'plan'].includes(kind);
 }
 
@@ -159,31 +158,6 @@ function withFieldValue(
   const given = value === '' || value === false ? {} : {[field.name]: value};
   const request = {...layer.request, input: {...layer.request.input, ...given}};
   return promptForNextField(state, form, request, layer.field + 1);
-}
-
-/** Handles `x` by planning the fix that the finding suggests. */
-export function planRemedy(state: ConsoleState, finding: Finding | undefined): Reduction {
-  const word = finding?.remedy?.split(' ', 1)[0];
-  if (finding === undefined || word === undefined) return withoutEffects(notify(state, 'notice.no-remedy'));
-  if (state.layers.some(({kind}) => isActionDialog(kind)))
-    return withoutEffects(notify(state, 'notice.close-plan-first'));
-  if (finding.remedy === degradedStart) return withoutEffects(openCommandPrompt(state, degradedStart));
-  if (word === 'start' || word === 'setup') return startRemedy(state, finding);
-  const hasDialog = state.summary.actions.some(({id, terminal}) => id === word && terminal === undefined);
-  if (!hasDialog) return withoutEffects(openCommandPrompt(state, finding.remedy));
-  const host = finding.where === 'cluster' ? null : finding.where;
-  return beginAction(state, word, {service: finding.service ?? null, host});
-}
-
-/** Plans the setup phase of the finding's service. If there is none, the operator chooses the phases. */
-function startRemedy(state: ConsoleState, {service}: Finding): Reduction {
-  const phase = state.summary.phases.find(({name}) => name === service);
-  if (phase === undefined) return withoutEffects(openPhases(state));
-  return requestPlan(state, {
-    action: 'phases',
-    input: {from: phase.number, to: phase.number},
-    overrides: [],
-  });
 }
 
 /** Plans a refused action again with one finding overridden, if that finding allows it. */

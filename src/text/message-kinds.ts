@@ -11,7 +11,7 @@ export type FindingMessage = Message & {
    * appears in a drill report. A message without a kind is a finding of `status`, whose severity is in its rule.
    */
   readonly kind?: 'refusal' | 'notice' | 'drill';
-  /** Without parts, the advice is in `findings-reference/advice/`. */
+  /** Without parts, the advice is in `advice/`. */
   readonly parts?: Readonly<Record<Language, Parts>>;
 };
 

@@ -6,6 +6,7 @@ import type {ConsoleState} from '../state/console-state.ts';
 import type {LayerOf} from '../state/layers.ts';
 import {findSameFinding} from '../state/lists.ts';
 import {readingOfFinding} from '../state/reading-items.ts';
+import {advice} from '../text/advice.ts';
 import {catalogue} from '../text/findings.ts';
 import {rulesPage, ruleText} from '../text/rules.ts';
 import {findingSentence, remedyText} from './kit/finding-rows.ts';
@@ -38,6 +39,7 @@ function evidenceRows(finding: Finding, state: ConsoleState, style: Style, width
     span(line, index === 0 && level === 'critical' ? 'critical' : 'strong'),
   ]);
   const rule = ruleText(finding, style.language);
+  const whatToDo = advice[finding.code]?.[style.language];
   const where = finding.where === 'cluster' ? style.text('feed.cluster') : finding.where;
   const field = (label: string, text: string): readonly Row[] =>
     wrap(text, width - labelWidth - 4).map((line, index) => [
@@ -56,6 +58,7 @@ function evidenceRows(finding: Finding, state: ConsoleState, style: Style, width
     ...(finding.remedy === undefined
       ? []
       : field(style.text('evidence.remedy'), remedyText(finding.remedy, state, style))),
+    ...(whatToDo === undefined ? [] : field(style.text('evidence.advice'), whatToDo)),
     ...(evidence?.at === undefined
       ? []
       : field(style.text('evidence.age'), style.text('evidence.ago', {age: formatAge(state.now - evidence.at)}))),

@@ -1,5 +1,6 @@
 // The plan page. It shows a plan with its risk, its steps and how to run it, or the reasons for a refusal.
 
+import type {Finding} from '../core/finding.ts';
 import type {Plan, PlanResult, Step} from '../core/plan.ts';
 import {formatAge} from '../core/quantity.ts';
 import type {StepPreview} from '../state/console-deps.ts';
@@ -7,8 +8,9 @@ import {indexOfItem} from '../state/cursor.ts';
 import type {PlanLayer} from '../state/layers.ts';
 import {type KeyedFinding, keyFindings} from '../state/lists.ts';
 import {planOf} from '../state/reduce-plan.ts';
+import {nextStep} from '../text/advice.ts';
 import {tableRows} from './evidence-table.ts';
-import {findingRows, remedyText} from './kit/finding-rows.ts';
+import {findingRows} from './kit/finding-rows.ts';
 import {filteredList, windowRows} from './kit/list.ts';
 import {cell, frameCost, frameRows, type Row, span} from './kit/row.ts';
 import type {Style} from './kit/style.ts';
@@ -157,8 +159,15 @@ function noticePage({style, size}: PageContext, title: string, lines: readonly s
   return {rows: frameRows({left: title, tone}, rows, size.width, style), items: [], last: 0};
 }
 
+/** The key `x` does not work in a dialog, so a remedy is shown as a command. */
+function nextStepRows(finding: Finding, style: Style, width: number): readonly Row[] {
+  const step = nextStep(finding, style.language);
+  if (step === undefined) return [];
+  return wrap(`${style.text('plan.hint')}: ${step}`, width - 7).map((line): Row => [span(`       ${line}`, 'dim')]);
+}
+
 /** Lists every unmet condition and what to do about it. */
-function refusalPage({state, style, size}: PageContext, layer: PlanLayer, result: PlanResult): Page {
+function refusalPage({style, size}: PageContext, layer: PlanLayer, result: PlanResult): Page {
   const keyed = keyFindings(result.kind === 'refusal' ? result.findings : []);
   const items = keyed.map((one) => one.key);
   const at = indexOfItem(layer.cursor, items);
@@ -170,11 +179,7 @@ function refusalPage({state, style, size}: PageContext, layer: PlanLayer, result
           (line): Row => [span(`       ${line}`, 'warning')],
         )
       : []),
-    ...(finding.remedy === undefined
-      ? []
-      : [
-          [span(`       ${style.text('plan.hint')}: ${remedyText(finding.remedy, state, style)}`, 'dim')] satisfies Row,
-        ]),
+    ...nextStepRows(finding, style, inner.width),
   ]);
   const title = {left: style.text('plan.title'), right: style.text('plan.refused'), tone: 'critical' as const};
   const evidence = result.kind === 'refusal' ? result.evidence : undefined;

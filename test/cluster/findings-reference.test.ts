@@ -5,8 +5,8 @@ import {join, resolve} from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {asFinding} from '../../src/core/finding.ts';
 import {languages} from '../../src/core/message.ts';
+import {advice} from '../../src/text/advice.ts';
 import {catalogue, findingText} from '../../src/text/findings.ts';
-import {advice} from '../../src/text/findings-reference/advice.ts';
 import {chapters} from '../../src/text/findings-reference/chapters.ts';
 import {overrides} from '../../src/text/findings-reference/overrides.ts';
 import {findingsReference, referencePages, severitiesInRule} from '../../src/text/findings-reference/page.ts';
@@ -46,7 +46,7 @@ describe('rules', () => {
     expect(ruleText(asFinding({...finding, code: 'NoSuchCode'}), 'en')).toBeUndefined();
   });
 
-  it.each(['src/text/rules', 'src/text/findings-reference/advice'])('define no code twice in %s', (directory) => {
+  it.each(['src/text/rules', 'src/text/advice'])('define no code twice in %s', (directory) => {
     const codes = sourcesIn(directory).flatMap(({text}) => text.match(/(?<=^ {2})[A-Z]\w+(?=: )/gm) ?? []);
     expect(codes.length).toBeGreaterThan(100);
     expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);

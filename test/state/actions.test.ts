@@ -8,6 +8,7 @@ import type {ConsoleEvent} from '../../src/state/console-event.ts';
 import {type ConsoleState, topLayer} from '../../src/state/console-state.ts';
 import {keyFindings} from '../../src/state/lists.ts';
 import {reduce} from '../../src/state/reduce.ts';
+import {forms} from '../../src/text/action-forms.ts';
 import {buildFinding, buildJudgement, startOfTest} from './builders/judgement.ts';
 import {after, buildPlan, buildState} from './builders/state.ts';
 
@@ -112,6 +113,37 @@ describe('remedies', () => {
     const {state, effects} = reduce(console3('watch', [finding]), press('remedy', keyOf(finding)));
     expect(effects).toEqual([]);
     expect(state.prompt).toMatchObject({kind: 'command', text: 'start --degraded'});
+  });
+
+  function pressX(remedy) {
+    const finding = buildFinding('UnitFailed', {remedy, where: 'server2'});
+    const state = console3('watch', [finding]);
+    return reduce({...state, summary: {...state.summary, actions: forms}}, press('remedy', keyOf(finding)));
+  }
+
+  it('do not take a new backup when the old one is to be verified', () => {
+    const {state, effects} = pressX('backup verify');
+    expect(effects).toEqual([]);
+    expect(state.prompt).toMatchObject({kind: 'command', text: 'backup verify'});
+  });
+
+  it.each([
+    ['maintenance off server2', {mode: 'off', host: 'server2'}],
+    ['drill run D3', {drill: 'D3'}],
+  ])('keep the arguments of %s', (remedy, input) => {
+    expect(topLayer(pressX(remedy).state).request.input).toEqual(input);
+  });
+
+  it('leave overrides to the operator', () => {
+    expect(pressX('bootstrap-galera --override GaleraStartUnseen:server3').effects).toMatchObject([
+      {request: {action: 'bootstrap-galera', overrides: []}},
+    ]);
+  });
+
+  it('name the host for a system command, which the console cannot run', () => {
+    const {state} = pressX('systemctl status munge');
+    expect(state.prompt).toBeNull();
+    expect(state.notice.params).toEqual({host: 'server2', command: 'systemctl status munge'});
   });
 
   it('say so where there is none', () => {

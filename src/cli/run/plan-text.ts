@@ -8,8 +8,10 @@ import {isLarge} from '../../core/plan-packing.ts';
 import type {RunCounts} from '../../core/run-event.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {StepPreview} from '../../runner/preview.ts';
+import {advice} from '../../text/advice.ts';
 import {runText} from '../../text/commands.ts';
 import {findingText} from '../../text/findings.ts';
+import {nextStepLines} from '../next-step-lines.ts';
 
 /** One line per stage, with its hosts and its number of steps. */
 export function planText(plan: Plan, language: Language): string {
@@ -50,6 +52,8 @@ export function refusalText(findings: readonly Finding[], language: Language, ev
   const table = evidenceLines(evidence, language);
   const lines = findings.flatMap((finding, at) => [
     `✖ ${findingText(finding, language)}`,
+    // The other messages contain their advice.
+    ...(finding.code in advice ? nextStepLines(finding, language) : []),
     ...(showsOverrideHint(findings, at, language)
       ? [`    ${runText(language, 'override')} --override ${finding.code}:${finding.where}`]
       : []),

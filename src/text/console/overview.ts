@@ -78,6 +78,7 @@ export const overviewTexts = {
   'evidence.age': {en: 'when', ko: '시점'},
   'evidence.ago': {en: '{age} ago', ko: '{age} 전'},
   'evidence.rule': {en: 'rule', ko: '규칙'},
+  'evidence.advice': {en: 'advice', ko: '안내'},
   'evidence.docs': {en: 'manual', ko: '문서'},
   'evidence.remedy': {en: 'fix', ko: '조치'},
   'evidence.raw': {en: 'raw output', ko: '출력 원문'},
@@ -105,7 +106,6 @@ export const overviewTexts = {
     en: 'x: plan the setup phase of this service (hpcha-tui start)',
     ko: 'x: 해당 단계 설정 적용 계획 (hpcha-tui start)',
   },
-  'remedy.other': {en: 'hpcha-tui {remedy}', ko: 'hpcha-tui {remedy}'},
   'pane.broken': {en: 'this pane could not be drawn: {what}', ko: '이 창을 표시하지 못함: {what}'},
   'pane.retry': {
     en: 'the console is still running; press ctrl-r to retry',

@@ -2,9 +2,9 @@
 // program. Only `scripts/findings-page.ts` and the tests import this directory.
 
 import {fillPlaceholders, type Language} from '../../core/message.ts';
+import {advice} from '../advice.ts';
 import type {FindingMessage} from '../message-kinds.ts';
 import {rules, rulesPage} from '../rules.ts';
-import {advice} from './advice.ts';
 import {chapters} from './chapters.ts';
 import {label} from './labels.ts';
 import {overrides} from './overrides.ts';
@@ -47,7 +47,7 @@ export function findingsReference(language: Language): string {
 function entry(code: string, message: FindingMessage, language: Language): readonly string[] {
   const [what, ownAdvice] = message.parts?.[language] ?? [message[language], undefined];
   const whatToDo = ownAdvice === undefined ? advice[code]?.[language] : toMarkdown(ownAdvice, language);
-  if (whatToDo === undefined) throw new Error(`${code} has no advice: add it in src/text/findings-reference/advice/`);
+  if (whatToDo === undefined) throw new Error(`${code} has no advice: add it in src/text/advice/`);
   const rule = rules[code]?.[language];
   const field = (name: 'kind' | 'rule' | 'advice', text: string): string => `**${label(language, name)}:** ${text}`;
   return [

@@ -1,7 +1,9 @@
 // Draws a finding as a few lines, and formats its suggested fix.
 
-import {degradedStart, type Finding} from '../../core/finding.ts';
+import type {Finding} from '../../core/finding.ts';
+import {remedyAction, remedyCommand} from '../../core/remedy.ts';
 import type {ConsoleState} from '../../state/console-state.ts';
+import {dialogOf} from '../../state/reduce-remedy.ts';
 import {cell, type Row, rowWidth, span} from './row.ts';
 import type {Style} from './style.ts';
 import {clean, wrap} from './text-width.ts';
@@ -48,15 +50,11 @@ function lineTone(finding: Finding): 'critical' | 'plain' {
   return finding.level === 'critical' ? 'critical' : 'plain';
 }
 
-/**
- * The key that plans the fix, or else the command to run. It interprets `remedy` like the key's handler in
- * state/reduce-action.ts: an action ID, or `start` for the setup phase of the service.
- */
+/** The key that plans the fix, or else the command to run. */
 export function remedyText(remedy: string, state: ConsoleState, style: Style): string {
-  const [word = ''] = remedy.split(' ', 1);
-  if (remedy === degradedStart) return style.text('remedy.other', {remedy});
-  if (word === 'start' || word === 'setup') return style.text('remedy.start');
-  const form = state.summary.actions.find(({id}) => id === word);
-  if (form === undefined) return style.text('remedy.other', {remedy});
-  return `${style.text('remedy.key', {title: style.read(form.title)})} (${style.text('remedy.other', {remedy})})`;
+  const action = remedyAction(remedy)?.action;
+  if (action === 'phases') return style.text('remedy.start');
+  const form = dialogOf(state, action);
+  const command = remedyCommand(remedy);
+  return form === undefined ? command : `${style.text('remedy.key', {title: style.read(form.title)})} (${command})`;
 }

@@ -1,10 +1,10 @@
 // Writes the subject and text of the alerts about an incident.
 
 import {createHash} from 'node:crypto';
-import {remedyCommand} from '../../core/finding.ts';
 import type {Incident} from '../../core/incident.ts';
 import {formatDateTime, formatDuration} from '../../core/quantity.ts';
 import type {Instant} from '../../core/reading.ts';
+import {remedyCommand} from '../../core/remedy.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Judgement} from '../../core/verdict.ts';
 import {incidentJson} from '../../incidents/report.ts';

@@ -6,7 +6,7 @@ import {planBootstrap} from '../../../src/actions/mariadb/bootstrap-galera.ts';
 import {decideGalera} from '../../../src/actions/mariadb/deploy-decide.ts';
 import {planResolveSplitBrain} from '../../../src/actions/mariadb/resolve-split-brain.ts';
 import {galeraEvidence} from '../../../src/cluster/galera-bootstrap/evidence.ts';
-import {remedyCommand} from '../../../src/core/finding.ts';
+import {remedyCommand} from '../../../src/core/remedy.ts';
 import type {Snapshot} from '../../../src/core/snapshot.ts';
 import {judgeGalera} from '../../../src/probes/mariadb/judge.ts';
 import {codesOf, configOf, lost, seen, stopped, withReadings} from '../support/cluster.ts';

@@ -2,6 +2,7 @@
 
 import type {ReactNode} from 'react';
 import {compareLevels, worstLevel} from '../../../src/core/level.ts';
+import {advice} from '../../../src/text/advice.ts';
 import {incidentText} from '../../../src/text/incidents.ts';
 import type {FindingStatus} from '../api/status.ts';
 import {LevelMark} from '../kit/level-mark.tsx';
@@ -78,6 +79,7 @@ function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode
   const say = useSay();
   const {language} = useWords();
   const rule = localizedRule(language, finding.code);
+  const whatToDo = advice[finding.code]?.[language];
   return (
     <dl className={style['proof']}>
       {rule !== undefined && (
@@ -94,8 +96,14 @@ function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode
         <>
           <dt>{say('finding.remedy')}</dt>
           <dd>
-            <Remedy remedy={finding.remedy} />
+            <Remedy finding={finding} />
           </dd>
+        </>
+      )}
+      {whatToDo !== undefined && (
+        <>
+          <dt>{say('finding.advice')}</dt>
+          <dd>{withCode(whatToDo)}</dd>
         </>
       )}
       <dt>{say('finding.evidence')}</dt>
@@ -107,5 +115,12 @@ function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode
         )}
       </dd>
     </dl>
+  );
+}
+
+/** The advice marks commands and paths with backticks. */
+function withCode(text: string): ReactNode {
+  return [...text.matchAll(/`([^`]*)`|[^`]+/g)].map(({0: plain, 1: code, index}) =>
+    code === undefined ? plain : <code key={index}>{code}</code>,
   );
 }

@@ -1,17 +1,24 @@
-// Shows a finding's remedy: a link to the action for operators, or the CLI command for other users.
+// Shows a finding's remedy: a link if the portal has the action and the user may run it, and otherwise the command.
 
 import type {ReactNode} from 'react';
+import {isSystemCommand, remedyAction, remedyCommand} from '../../../src/core/remedy.ts';
+import {formOf} from '../../../src/text/action-forms.ts';
 import {hasRole} from '../api/session.ts';
+import type {FindingStatus} from '../api/status.ts';
 import {CommandLine} from '../kit/command-line.tsx';
 import {useSession} from '../session/use-session.tsx';
 import {useSay} from '../words/use-words.tsx';
 
-export function Remedy({remedy}: {readonly remedy: string}): ReactNode {
+export function Remedy({finding}: {readonly finding: FindingStatus}): ReactNode {
   const say = useSay();
   const {account} = useSession();
-  const action = remedy.split(' ')[0] ?? remedy;
-  if (hasRole(account.role, 'operator')) {
-    return <a href={`/admin/actions/${encodeURIComponent(action)}`}>{say('finding.plan', {remedy})}</a>;
+  const {remedy, service, where} = finding;
+  if (remedy === null) return null;
+  const request = remedyAction(remedy, service);
+  if (request !== undefined && formOf(request.action) !== undefined && hasRole(account.role, 'operator')) {
+    const query = new URLSearchParams(Object.entries(request.input).map(([name, value]) => [name, String(value)]));
+    return <a href={`/admin/actions/${request.action}?${query}`}>{say('finding.plan', {remedy})}</a>;
   }
-  return <CommandLine title={say('finding.on-terminal')} command={`hpcha-tui ${remedy}`} />;
+  const title = isSystemCommand(remedy) ? say('finding.on-host', {host: where}) : say('finding.on-terminal');
+  return <CommandLine title={title} command={remedyCommand(remedy)} />;
 }

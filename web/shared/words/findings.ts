@@ -15,6 +15,8 @@ export const findingPageTexts = {
   'finding.remedy': {en: 'Suggested fix', ko: '조치'},
   'finding.plan': {en: 'Show the plan: {remedy}', ko: '계획 보기: {remedy}'},
   'finding.on-terminal': {en: 'In a terminal on a controller', ko: '컨트롤러의 터미널에서'},
+  'finding.on-host': {en: 'In a terminal on {host}', ko: '{host}의 터미널에서'},
+  'finding.advice': {en: 'Advice', ko: '안내'},
   'finding.cluster': {en: 'cluster', ko: '클러스터'},
   'finding.open': {en: 'Show details', ko: '상세 보기'},
 } as const satisfies Messages;

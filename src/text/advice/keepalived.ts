@@ -1,6 +1,6 @@
 // What to do about each code concerning keepalived and the VIP, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../../findings.ts';
+import type {MessagesByCode} from '../findings.ts';
 
 export const keepalivedAdvice = {
   VipAbsent: {

@@ -1,6 +1,6 @@
 // What to do about each code concerning GlusterFS, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../../findings.ts';
+import type {MessagesByCode} from '../findings.ts';
 
 export const glusterAdvice = {
   GlusterNotDeployedHere: {en: 'Run `hpcha-tui start --phase 1`.', ko: '`hpcha-tui start --phase 1`을 실행하십시오.'},

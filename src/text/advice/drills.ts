@@ -1,6 +1,6 @@
 // What to do about each code concerning tests and drills, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../../findings.ts';
+import type {MessagesByCode} from '../findings.ts';
 
 export const drillAdvice = {
   DrillServiceUnwatched: {

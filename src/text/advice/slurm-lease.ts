@@ -1,7 +1,7 @@
 // What to do about each code concerning the Slurm lease and the replicated Slurm state, where the message itself does
 // not say so. In Markdown.
 
-import type {MessagesByCode} from '../../findings.ts';
+import type {MessagesByCode} from '../findings.ts';
 
 export const slurmLeaseAdvice = {
   SlurmLeaseNoQuorum: {

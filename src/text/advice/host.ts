@@ -1,7 +1,7 @@
 // What to do about each code concerning the controllers and the cluster as a whole, where the message itself does not
 // say so. In Markdown.
 
-import type {MessagesByCode} from '../../findings.ts';
+import type {MessagesByCode} from '../findings.ts';
 
 export const hostAdvice = {
   ReadingLost: {

@@ -1,6 +1,6 @@
 // What to do about each code concerning Slurm, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../../findings.ts';
+import type {MessagesByCode} from '../findings.ts';
 
 export const slurmAdvice = {
   SlurmNoController: {
@@ -85,7 +85,7 @@ export const slurmAdvice = {
   },
   SlurmdbdDown: {
     en: 'Check that MariaDB is available and read `journalctl -u slurmdbd`. Then run `hpcha-tui start --phase 4`.',
-    ko: 'MariaDB 상태와 `journalctl -u slurmdbd`를 확인한 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
+    ko: 'MariaDB 상태와 `journalctl -u slurmdbd`를 확인하십시오. 그런 다음 `hpcha-tui start --phase 4`를 실행하십시오.',
   },
   SlurmAccountingDown: {
     en: 'Restore MariaDB first if it is down, then run `hpcha-tui start --phase 4`. Jobs continue meanwhile.',
@@ -130,7 +130,7 @@ export const slurmAdvice = {
   },
   SlurmNodesInvalid: {
     en: 'Compare `slurmd -C` on the node with its entry in `nodes.compute_nodes`. Correct the entry and run `hpcha-tui start --phase 4`.',
-    ko: '노드의 `slurmd -C` 결과와 `nodes.compute_nodes` 항목을 비교해 수정한 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
+    ko: '노드의 `slurmd -C` 결과와 `nodes.compute_nodes` 항목을 비교하십시오. 항목을 수정한 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
   },
   SlurmPartitionNotUp: {
     en: 'Unless this is intended, run `scontrol update PartitionName=NAME State=UP`.',

@@ -1,6 +1,6 @@
 // What to do about each code concerning Redis, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../../findings.ts';
+import type {MessagesByCode} from '../findings.ts';
 
 export const redisAdvice = {
   RedisNodeDown: {
@@ -72,8 +72,8 @@ export const redisAdvice = {
     ko: '`hpcha-tui start --phase 3`으로 복제본을 시작하십시오. 복제본이 동기화되기 전에는 마스터를 중지하지 마십시오.',
   },
   RedisWritesRefused: {
-    en: 'Clients get `NOREPLICAS`. Start the replicas with `hpcha-tui start --phase 3`, and check their network.',
-    ko: '클라이언트에는 `NOREPLICAS` 오류가 발생합니다. `hpcha-tui start --phase 3`으로 복제본을 시작하고 네트워크를 확인하십시오.',
+    en: 'Check the replicas and their network; clients get `NOREPLICAS` until one connects. Start stopped replicas with `hpcha-tui start --phase 3`.',
+    ko: '복제본과 네트워크를 확인하십시오. 복제본이 연결될 때까지 클라이언트에는 `NOREPLICAS` 오류가 발생합니다. 중지된 복제본은 `hpcha-tui start --phase 3`으로 시작하십시오.',
   },
   RedisUnboundedLoss: {en: 'Run `hpcha-tui start --phase 3`.', ko: '`hpcha-tui start --phase 3`을 실행하십시오.'},
   RedisTwoMasters: {
@@ -134,8 +134,8 @@ export const redisAdvice = {
     ko: '30초 동안 이상이 없으면 TILT 모드가 해제됩니다. 재발하면 호스트의 부하와 시간 동기화를 확인하십시오.',
   },
   RedisClusterDown: {
-    en: 'Clients get `CLUSTERDOWN`. Bring the missing controllers online and run `hpcha-tui start --phase 3`.',
-    ko: '클라이언트에는 `CLUSTERDOWN` 오류가 발생합니다. 빠진 컨트롤러를 복구하고 `hpcha-tui start --phase 3`을 실행하십시오.',
+    en: 'Bring the missing controllers online; clients get `CLUSTERDOWN` meanwhile. Then run `hpcha-tui start --phase 3`.',
+    ko: '빠진 컨트롤러를 복구하십시오. 그동안 클라이언트에는 `CLUSTERDOWN` 오류가 발생합니다. 복구한 뒤 `hpcha-tui start --phase 3`을 실행하십시오.',
   },
   RedisClusterStateFail: {
     en: 'Check the network to the other nodes, including the cluster bus port (the Redis port plus 10000).',

@@ -1,6 +1,6 @@
 // What to do about each code concerning Galera, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../../findings.ts';
+import type {MessagesByCode} from '../findings.ts';
 
 export const galeraAdvice = {
   GaleraNotDeployedHere: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
@@ -9,12 +9,12 @@ export const galeraAdvice = {
     ko: '`hpcha-tui status`를 다시 실행하십시오. 스플릿 브레인이면 `GaleraSplitBrain`으로 보고됩니다. 이 항목이 계속되면 `wsrep_cluster_conf_id`가 가장 낮은 서버의 디스크와 `SHOW PROCESSLIST`를 확인하십시오.',
   },
   GaleraPartitionMinority: {
-    en: 'Check the network to the other controllers on port 4567; the node rejoins automatically. If its state is Inconsistent, find the cause in `journalctl -u mariadb`, then run `hpcha-tui bootstrap-galera`.',
-    ko: '다른 컨트롤러와의 4567 포트 통신을 확인하십시오. 통신이 복구되면 자동으로 다시 합류합니다. Inconsistent 상태이면 `journalctl -u mariadb`에서 원인을 찾은 뒤 `hpcha-tui bootstrap-galera`를 실행하십시오.',
+    en: 'If the node is non-Primary, check the network to the other controllers on port 4567; it then rejoins automatically. Otherwise find the cause in `journalctl -u mariadb`. To rebuild an Inconsistent node, run `hpcha-tui bootstrap-galera`.',
+    ko: 'non-Primary 상태이면 다른 컨트롤러와의 4567 포트 통신을 확인하십시오. 통신이 복구되면 자동으로 다시 합류합니다. 그 밖의 상태이면 `journalctl -u mariadb`에서 원인을 찾으십시오. Inconsistent 노드를 재구성하려면 `hpcha-tui bootstrap-galera`를 실행하십시오.',
   },
   GaleraNodeDown: {
     en: 'Read `journalctl -u mariadb` on the host and fix the cause. Then run `hpcha-tui start --phase 2`.',
-    ko: '해당 호스트에서 `journalctl -u mariadb`로 원인을 찾아 해결한 뒤 `hpcha-tui start --phase 2`를 실행하십시오.',
+    ko: '해당 호스트에서 `journalctl -u mariadb`로 원인을 찾아 해결하십시오. 그런 다음 `hpcha-tui start --phase 2`를 실행하십시오.',
   },
   GaleraNodeLost: {
     en: 'Check the power and the network of the controller. MariaDB rejoins when the controller returns.',
@@ -34,7 +34,7 @@ export const galeraAdvice = {
   },
   GaleraArbitratorMissing: {
     en: 'Check that the host is up and reaches the database servers on port 4567. Then run `hpcha-tui start --phase 2`.',
-    ko: '호스트가 켜져 있고 데이터베이스 서버의 4567 포트에 접속되는지 확인한 뒤 `hpcha-tui start --phase 2`를 실행하십시오.',
+    ko: '호스트가 켜져 있고 데이터베이스 서버의 4567 포트에 접속되는지 확인하십시오. 그런 다음 `hpcha-tui start --phase 2`를 실행하십시오.',
   },
   GaleraEvenSize: {
     en: 'Add a controller, so that the number of votes is odd. With two controllers, a witness (`nodes.witness`) is enough.',

@@ -1,0 +1,32 @@
+// Handles `x`, which starts the fix that a finding suggests.
+
+import type {ActionForm} from '../core/action-form.ts';
+import type {Finding} from '../core/finding.ts';
+import {isSystemCommand, remedyAction} from '../core/remedy.ts';
+import {type ConsoleState, notify} from './console-state.ts';
+import {openCommandPrompt} from './prompt.ts';
+import {beginActionWith, isActionDialog} from './reduce-action.ts';
+import {openPhases} from './reduce-phases.ts';
+import {requestPlan} from './reduce-plan.ts';
+import {type Reduction, withoutEffects} from './reduction.ts';
+
+export function planRemedy(state: ConsoleState, finding: Finding | undefined): Reduction {
+  if (finding?.remedy === undefined) return withoutEffects(notify(state, 'notice.no-remedy'));
+  const {remedy, service, where} = finding;
+  if (state.layers.some(({kind}) => isActionDialog(kind)))
+    return withoutEffects(notify(state, 'notice.close-plan-first'));
+  if (isSystemCommand(remedy))
+    return withoutEffects(notify(state, 'notice.run-on-host', {host: where, command: remedy}));
+  const request = remedyAction(remedy, service);
+  if (request?.action === 'phases')
+    return 'from' in request.input
+      ? requestPlan(state, {...request, overrides: []})
+      : withoutEffects(openPhases(state));
+  if (request === undefined || dialogOf(state, request.action) === undefined)
+    return withoutEffects(openCommandPrompt(state, remedy));
+  return beginActionWith(state, request.action, request.input);
+}
+
+export function dialogOf({summary}: ConsoleState, action: string | undefined): ActionForm | undefined {
+  return summary.actions.find(({id, terminal}) => id === action && terminal === undefined);
+}

@@ -1,0 +1,51 @@
+// `status` and refusals say what to do next, and their commands can be pasted into a shell.
+
+import {expect, it} from 'vitest';
+import {refusalText} from '../../src/cli/run/plan-text.ts';
+import {statusText} from '../../src/cli/status-text.ts';
+import {advice, nextStep} from '../../src/text/advice.ts';
+import {recordedCluster} from '../support/recorded-cluster.ts';
+
+const paint = {level: (_level, text) => text, dim: (text) => text, bold: (text) => text};
+const finding = (code, rest = {}) => ({code, level: 'warning', where: 'server2', params: {}, ...rest});
+const nextSteps = (text) => text.match(/(?<=^ +(do|조치): ).*/gm) ?? [];
+
+async function statusSteps(given, language = 'en') {
+  const {judgement} = await recordedCluster();
+  return nextSteps(statusText({...judgement, findings: [given]}, {language, paint, all: false}));
+}
+
+it.each([
+  ['backup verify', 'hpcha-tui backup verify'],
+  ['start --degraded', 'hpcha-tui start --degraded'],
+  ['systemctl status munge.service', 'systemctl status munge.service'],
+])('status prints the remedy %s as a complete command', async (remedy, command) => {
+  expect(await statusSteps(finding('UnitFailed', {remedy}))).toEqual([command]);
+});
+
+it('status gives advice for a problem that no command repairs', async () => {
+  expect(await statusSteps(finding('DiskFilling'))).toEqual(['Free some space or enlarge the file system.']);
+});
+
+it.each(['en', 'ko'])('the advice in %s leaves out a command that the diagnosis has withheld', async (language) => {
+  const [step] = await statusSteps(finding('GaleraPartitionMinority'), language);
+  expect(step).toContain('journalctl -u mariadb');
+  expect(step).not.toContain('bootstrap-galera');
+  expect(await statusSteps(finding('GlusterMountMissing'), language)).toEqual([]);
+});
+
+it('the same findings have a next step in both languages', () => {
+  const advisedIn = (language) => Object.keys(advice).filter((code) => nextStep(finding(code), language));
+  expect(advisedIn('ko')).toEqual(advisedIn('en'));
+});
+
+it('a note needs no next step', async () => {
+  expect(await statusSteps(finding('OrderedChange', {level: 'info'}))).toEqual([]);
+});
+
+it('a refusal names the next step unless its message does', () => {
+  const stepsOf = (...args) => nextSteps(refusalText([finding(...args)], 'en'));
+  expect(stepsOf('GaleraPartitionMinority')).toEqual([expect.stringContaining('port 4567')]);
+  expect(stepsOf('GaleraPartitionMinority', {remedy: 'bootstrap-galera'})).toEqual(['hpcha-tui bootstrap-galera']);
+  expect(stepsOf('ClusterOfOthers', {remedy: 'adopt'})).toEqual([]);
+});
