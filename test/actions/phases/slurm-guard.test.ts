@@ -96,7 +96,7 @@ describe('the gate before the first slurmctld', () => {
   it('stays closed while the active controller is unresponsive, and opens when it responds', async () => {
     beat(1, 1);
     const shut = start();
-    await shut.untilSays(/number 1 is in control and does not answer/);
+    await shut.untilSays(/number 1 is active but does not respond/);
     expect(shut.isOpen()).toBe(false);
     await listen(standby);
     expect(await shut.ended).toBe(0);
@@ -125,7 +125,7 @@ describe('the watchdog of a slurmctld', () => {
   }
 
   it('writes the heartbeat byte for byte as Slurm does, and reads it back', () => {
-    expect(run('beat && look && echo $age $index')).toMatch(/^[01] 2\n$/);
+    expect(run('write_heartbeat && read_heartbeat && echo $age $index')).toMatch(/^[01] 2\n$/);
     const bytes = readFileSync(join(state, 'heartbeat'));
     expect(bytes).toHaveLength(16);
     expect(Math.abs(Number(bytes.readBigUInt64BE(0)) - Date.now() / 1000)).toBeLessThan(5);
@@ -134,11 +134,11 @@ describe('the watchdog of a slurmctld', () => {
 
   it('reports the age and the writer of a heartbeat', () => {
     beat(1, 7);
-    expect(run('look && echo $age $index')).toMatch(/^[78] 1\n$/);
+    expect(run('read_heartbeat && echo $age $index')).toMatch(/^[78] 1\n$/);
   });
 
   it('reports no heartbeat if the file is missing', () => {
-    expect(run('look || echo none')).toBe('none\n');
+    expect(run('read_heartbeat || echo none')).toBe('none\n');
   });
 
   /**
@@ -166,7 +166,7 @@ describe('the watchdog of a slurmctld', () => {
     return /turn \d+: .*/.exec(said)?.[0] ?? '';
   }
 
-  const anotherWrites = '(own=0; beat)';
+  const anotherWrites = '(own=0; write_heartbeat)';
   const kill = 'kill --signal=KILL slurmctld.service';
 
   it('kills a slurmctld that hangs while stepping down, if two writers alternate on the heartbeat', () => {
@@ -177,7 +177,7 @@ describe('the watchdog of a slurmctld', () => {
     for (const whenSilent of [':', `rm ${state}/heartbeat`]) {
       beat(1, 0);
       expect(watched(3, 12, whenSilent)).toBe('');
-      const [age, index] = run('look && echo $age $index').trim().split(' ').map(Number);
+      const [age, index] = run('read_heartbeat && echo $age $index').trim().split(' ').map(Number);
       expect(index).toBe(1);
       // The watch's clock was 24 s ahead at its end.
       expect(age).toBeLessThan(-15);
@@ -187,7 +187,7 @@ describe('the watchdog of a slurmctld', () => {
   it('leaves the heartbeat to the controller that has taken over', () => {
     beat(1, 0);
     expect(watched(3, 12, anotherWrites)).toBe('');
-    expect(run('look && echo $index')).toBe('0\n');
+    expect(run('read_heartbeat && echo $index')).toBe('0\n');
   });
 
   it('kills a hung slurmctld while another one is active', () => {
@@ -197,14 +197,14 @@ describe('the watchdog of a slurmctld', () => {
   it('waits for a slurmctld that is taking over from a failed one, and writes the heartbeat meanwhile', () => {
     beat(0, 60);
     expect(watched(3)).toBe('');
-    expect(run('look && echo $index')).toBe('1\n');
+    expect(run('read_heartbeat && echo $index')).toBe('1\n');
   });
 
   it.each([
-    ['in control, cut off', 'beat', 'state=/nonexistent cut=1', `turn 22: ${kill}`],
-    ['in control, without the volume but heard by all', 'beat', 'state=/nonexistent', ''],
-    ['in control, beside a dead standby', 'beat', 'cut=1; beat', ''],
-    ['in control, between two heartbeats', 'beat', 'cut=1; rm -f $state/heartbeat', ''],
+    ['in control, cut off', 'write_heartbeat', 'state=/nonexistent cut=1', `turn 22: ${kill}`],
+    ['in control, without the volume but heard by all', 'write_heartbeat', 'state=/nonexistent', ''],
+    ['in control, beside a dead standby', 'write_heartbeat', 'cut=1; write_heartbeat', ''],
+    ['in control, between two heartbeats', 'write_heartbeat', 'cut=1; rm -f $state/heartbeat', ''],
     ['standing by, cut off', anotherWrites, 'state=/nonexistent cut=1', ''],
   ])('kills only a slurmctld that would resume with a stale queue: %s', (_, before, after, killed) => {
     expect(watched(30, 30, ':', `if [ $turn -le 20 ]; then ${before}; else ${after}; fi`)).toBe(killed);
