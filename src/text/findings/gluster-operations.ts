@@ -133,7 +133,7 @@ export const glusterOperationMessages = defineMessages({
   }),
   GlusterEntriesSplit: refusal({
     en: [
-      '{count} entries on {host} are in split-brain, which self-heal cannot resolve.',
+      'The volume has a split-brain on {host} (entries: {count}), which self-heal cannot resolve.',
       'List them with "gluster volume heal {volume} info split-brain". For each, run hpcha-tui settle-gluster-entry --path PATH --keep HOST.',
     ],
     ko: [

@@ -61,7 +61,7 @@ export const glusterMessages = defineMessages({
     ko: '{names}의 브릭이 다운되어 볼륨 {volume}이(가) 쿼럼을 잃었습니다. 쓰기가 불가능합니다',
   },
   GlusterHealPending: {
-    en: '{count} entries of {volume} are waiting to be healed; some replicas are out of date',
+    en: 'Some replicas of {volume} are out of date; entries waiting to be healed: {count}',
     ko: '{volume}의 항목 {count}개가 자가 복구(heal) 대기 중입니다. 일부 복제본이 최신이 아닙니다',
   },
   GlusterHealUnknown: {
@@ -69,7 +69,7 @@ export const glusterMessages = defineMessages({
     ko: '{volume}의 자가 복구 상태를 알 수 없습니다. 일부 온라인 브릭에서 대기 항목 수를 읽지 못했습니다. 자가 복구 중에 흔히 나타납니다',
   },
   GlusterSplitBrainFiles: {
-    en: '{count} entries of {volume} are in split-brain on {host}; an operator must choose the replica to keep',
+    en: '{volume} has a split-brain on {host} (entries: {count}); an operator must choose the replica to keep',
     ko: '{host}에서 {volume}의 항목 {count}개가 스플릿 브레인 상태입니다. 남길 복제본을 운영자가 선택해야 합니다',
   },
   GlusterEntriesUnreadable: withAdvice({

@@ -54,7 +54,7 @@ export const maintenanceMessages = defineMessages({
   }),
   PartHealing: refusal({
     en: [
-      '{count} entries are waiting to be healed, and this controller may have their only good replica.',
+      'Self-heal has not finished (entries: {count}), and this controller may have the only good replica.',
       'Wait for self-heal, or run hpcha-tui heal-gluster.',
     ],
     ko: [

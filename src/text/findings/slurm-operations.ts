@@ -51,7 +51,7 @@ export const slurmOperationMessages = defineMessages({
   }),
   SlurmStateSplit: refusal({
     en: [
-      "{count} entries of the volume are in split-brain, possibly including Slurm's state.",
+      "The volume has a split-brain (entries: {count}), possibly including Slurm's state.",
       'Resolve them first with hpcha-tui heal-gluster.',
     ],
     ko: [

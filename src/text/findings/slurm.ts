@@ -122,7 +122,7 @@ export const slurmMessages = defineMessages({
     ko: '계산 노드 {total}대 중 {down}대({percent}%)가 다운되었거나 응답하지 않습니다: {nodes}',
   },
   SlurmNodesDrained: {
-    en: '{count} compute nodes are drained: {nodes}',
+    en: 'Drained compute nodes ({count}): {nodes}',
     ko: '계산 노드 {count}대가 drain 상태입니다: {nodes}',
   },
   SlurmNodesDrainedBySlurm: {
@@ -130,7 +130,7 @@ export const slurmMessages = defineMessages({
     ko: 'Slurm이 계산 노드 {total}대 중 {count}대를 "{reason}" 사유로 drain했습니다: {nodes}',
   },
   SlurmDrainOriginUnknown: {
-    en: 'Cannot tell whether an operator or a fault drained {count} compute nodes: {nodes}',
+    en: 'Cannot tell whether an operator or a fault drained these compute nodes ({count}): {nodes}',
     ko: '계산 노드 {count}대를 운영자가 drain했는지 장애로 drain되었는지 알 수 없습니다: {nodes}',
   },
   SlurmJobTableFull: {
@@ -146,7 +146,7 @@ export const slurmMessages = defineMessages({
     ko: '사용 가능한 노드가 모두 예약되어 예약 밖의 작업을 시작할 수 없습니다: {reservations}',
   },
   SlurmKillTaskFailed: {
-    en: '{count} compute nodes were drained because a job could not be killed: {nodes}',
+    en: 'Compute nodes drained because a job could not be killed ({count}): {nodes}',
     ko: '작업을 종료하지 못해 계산 노드 {count}대가 drain되었습니다: {nodes}',
   },
   SlurmNodesInvalid: {
