@@ -12,7 +12,8 @@ import {downControllers, leavesMajority} from './majority-loss.ts';
 export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Finding[]): readonly Finding[] {
   return findings.map((finding) => {
     const {where, remedy, code} = finding;
-    if (where === 'cluster' || (remedy !== 'start' && code !== 'VipMaintenance')) return finding;
+    const mayBeMaintenance = remedy === 'start' || code === 'VipMaintenance' || code === 'UnitMasked';
+    if (where === 'cluster' || !mayBeMaintenance) return finding;
     const flag = readingValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
     return flag === null ? finding : amendFinding(finding, {remedy: `maintenance off ${where}`});
   });

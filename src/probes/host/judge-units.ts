@@ -21,7 +21,8 @@ export function unitFindings(host: HostName, facts: HostFacts): readonly Finding
           'warning',
           host,
           {unit: unit.unit, state: unit.enabled},
-          `systemctl unmask ${unit.unit}`,
+          // Operations set runtime masks, for example to keep the losing side of a split-brain from starting.
+          unit.enabled === 'masked-runtime' ? undefined : `systemctl unmask ${unit.unit}`,
         ),
       ),
     ...(facts.firewallFlushed ? [unitFinding('FirewallFlushed', 'warning', host, {}, 'start')] : []),

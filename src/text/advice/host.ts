@@ -110,8 +110,8 @@ export const hostAdvice = {
     ko: '해당 호스트에서 `journalctl -u UNIT`으로 원인을 찾아 해결하십시오. 지난 실패 기록은 `systemctl reset-failed UNIT`으로 지웁니다.',
   },
   UnitMasked: {
-    en: 'If the controller is in maintenance, run `hpcha-tui maintenance off HOST`. Otherwise find out why the unit was masked before you unmask it.',
-    ko: '유지보수 중인 컨트롤러이면 `hpcha-tui maintenance off HOST`를 실행하십시오. 아니면 mask된 이유를 확인한 뒤 해제하십시오.',
+    en: 'Check with `hpcha-tui journal` whether an operation masked the unit, and finish that operation first. Otherwise run `systemctl unmask UNIT` on the host, with `--runtime` if the unit is masked-runtime. To end maintenance, run `hpcha-tui maintenance off HOST`.',
+    ko: '`hpcha-tui journal`로 운영 작업이 mask한 유닛인지 확인하고, 그렇다면 그 작업을 먼저 마치십시오. 아니면 해당 호스트에서 `systemctl unmask UNIT`을 실행하되, masked-runtime 상태이면 `--runtime`을 붙이십시오. 유지보수를 끝내려면 `hpcha-tui maintenance off HOST`를 실행하십시오.',
   },
   OperationLockHeld: {
     en: 'Wait for the operation; `hpcha-tui runs list` shows it. If its Runner has died, run `hpcha-tui runs release`.',

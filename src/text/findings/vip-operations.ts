@@ -128,11 +128,11 @@ export const vipOperationMessages = defineMessages({
   VipDaemonMasked: notice({
     en: [
       'keepalived on {host} is masked and is left that way.',
-      'To include it again, run systemctl unmask keepalived there and repeat this command.',
+      'To include it again, run systemctl unmask keepalived there and repeat this command. A runtime mask needs unmask --runtime.',
     ],
     ko: [
       '{host}의 keepalived가 mask되어 있어 그대로 둡니다.',
-      '다시 참여시키려면 해당 호스트에서 systemctl unmask keepalived를 실행한 뒤 이 명령을 다시 실행하십시오.',
+      '다시 참여시키려면 해당 호스트에서 systemctl unmask keepalived를 실행한 뒤 이 명령을 다시 실행하십시오. 런타임 mask는 unmask --runtime으로 해제합니다.',
     ],
   }),
   VipForeignMachine: refusal({
