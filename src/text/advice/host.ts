@@ -142,7 +142,7 @@ export const hostAdvice = {
     ko: '해당 호스트에서 `systemctl restart hpcha-firewall`을 실행하십시오. 흔한 원인은 `/etc/nftables.conf`의 `flush ruleset`입니다.',
   },
   UserCheckFailed: {
-    en: 'The message says what to do. Afterwards, run `/usr/local/lib/hpcha/user-checks NAME` on that controller to repeat the check. The finding clears within 20 s.',
-    ko: '메시지의 조치를 따르십시오. 그런 다음 해당 컨트롤러에서 `/usr/local/lib/hpcha/user-checks NAME`으로 점검을 다시 실행할 수 있습니다. 진단 항목은 20초 안에 사라집니다.',
+    en: 'After the repair, this finding clears within 20 s. To repeat a check yourself, run `/usr/local/lib/hpcha/user-checks NAME` on that controller.',
+    ko: '복구하면 이 진단 항목은 20초 안에 사라집니다. 직접 다시 점검하려면 해당 컨트롤러에서 `/usr/local/lib/hpcha/user-checks NAME`을 실행하십시오.',
   },
 } satisfies MessagesByCode;

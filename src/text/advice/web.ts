@@ -1,7 +1,13 @@
 // What to do about each code concerning the web services, nginx and its certificate, where the message itself does not
 // say so. In Markdown.
 
+import type {Message} from '../../core/message.ts';
 import type {MessagesByCode} from '../findings.ts';
+
+const renewCertificate: Message = {
+  en: 'With `web.tls.mode: files`, replace the files; otherwise find out with `hpcha-tui logs --priority warning` why the renewal failed. Then run `hpcha-tui start --phase 6`.',
+  ko: '`web.tls.mode: files`이면 파일을 교체하고, 그 밖에는 `hpcha-tui logs --priority warning`으로 갱신 실패 원인을 확인하십시오. 그런 다음 `hpcha-tui start --phase 6`을 실행하십시오.',
+};
 
 export const webAdvice = {
   WebServiceDown: {
@@ -44,14 +50,8 @@ export const webAdvice = {
     en: 'Check `web.tls` and run `hpcha-tui start --phase 6`.',
     ko: '`web.tls`를 확인하고 `hpcha-tui start --phase 6`을 실행하십시오.',
   },
-  WebCertificateExpired: {
-    en: 'With `web.tls.mode: files`, replace the files and run `hpcha-tui start --phase 6`. Otherwise find out with `hpcha-tui logs --priority warning` why the renewal failed.',
-    ko: '`web.tls.mode: files`이면 파일을 교체하고 `hpcha-tui start --phase 6`을 실행하십시오. 그 밖에는 `hpcha-tui logs --priority warning`으로 갱신 실패 원인을 확인하십시오.',
-  },
-  WebCertificateEnds: {
-    en: 'Renew it before it expires; see `WebCertificateExpired`.',
-    ko: '만료 전에 갱신하십시오. `WebCertificateExpired`를 참고하십시오.',
-  },
+  WebCertificateExpired: renewCertificate,
+  WebCertificateEnds: renewCertificate,
   WebCertificateNotYet: {
     en: 'Check the clocks of the controller and of the host that issued the certificate.',
     ko: '컨트롤러와 인증서를 발급한 호스트의 시계를 확인하십시오.',
