@@ -143,27 +143,28 @@ async function loadAccounting(lab: Lab): Promise<void> {
   await on(lab, 'server2', 'mariadb slurm_acct_db', `SET SESSION wsrep_on = OFF; ${sql}`);
 }
 
+/** One pass takes ten minutes, so each side runs once. The report goes first, so that only sacct finds a warm cache. */
 async function reportFigures(lab: Lab): Promise<void> {
   await loadAccounting(lab);
-  const args = usageArgs({start: '2025-01-01', end: '2026-01-01'}, {});
-  const peaks: number[] = [];
-  const ms = await measureInterleaved(2, {
-    sacct: () => on(lab, 'server1', `SLURM_TIME_FORMAT=%s sacct ${args.join(' ')} >/dev/null`),
-    async report() {
-      const words = ['report', '--json', '--from', '2025-01', '--to', '2025-12', '--config', lab.config];
-      const {stdout, stderr} = await execa('/usr/bin/time', ['-f', '%M', program, ...words], {reject: false});
-      if (JSON.parse(stdout).usage?.total.jobs !== 1e6) throw new Error(stdout.slice(0, 1000));
-      peaks.push(Number(stderr.split('\n').at(-1)) / 1024);
-    },
+  const words = ['report', '--json', '--from', '2025-01', '--to', '2025-12', '--config', lab.config];
+  const report = await execa('/usr/bin/time', ['-f', '%M', program, ...words], {reject: false});
+  if (JSON.parse(report.stdout).usage?.total.jobs !== 1e6) throw new Error(report.stdout.slice(0, 1000));
+  row({
+    what: 'report of a million jobs: peak memory',
+    value: Number(report.stderr.split('\n').at(-1)) / 1024,
+    unit: 'MiB',
+    most: 300,
   });
+  const args = usageArgs({start: '2025-01-01', end: '2026-01-01'}, {});
+  const since = performance.now();
+  await on(lab, 'server1', `SLURM_TIME_FORMAT=%s sacct ${args.join(' ')} >/dev/null`);
   row({
     what: 'report of a million jobs / sacct',
-    value: ms('report') / 1000,
+    value: report.durationMs / 1000,
     unit: 's',
-    baseline: ms('sacct') / 1000,
+    baseline: (performance.now() - since) / 1000,
     times: 1.5,
   });
-  row({what: 'its peak memory', value: Math.max(...peaks), unit: 'MiB', most: 300});
 }
 
 /** node001 gets 100 more addresses, and its sshd forks one process for each connection. */
