@@ -11,6 +11,7 @@ import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
 import {makePaint, type Paint} from './paint.ts';
+import {progressLineOn} from './progress-line.ts';
 import type {RunSummary} from './run/follow-run.ts';
 import {planInSession, runPlan} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
@@ -42,19 +43,14 @@ export function runExec(
 function summaryFor(io: CliIo, options: CommandOptions): RunSummary {
   const language = languageOf(options, io.env);
   const paint = makePaint({tty: io.stdoutIsTty, color: options.color, noColor: io.env['NO_COLOR']});
-  let shown = '';
+  const show = progressLineOn(io);
   return {
     json: (progress) => ({results: foldShellResults(progress, language)}),
     text: (progress) =>
       foldShellResults(progress, language)
         .map((group) => groupText(group, language, paint))
         .join(''),
-    showProgress(progress) {
-      const line = progressLine(progress, language);
-      if (!io.stdoutIsTty || line === shown) return;
-      shown = line;
-      io.stderr(`\r\x1b[K${line}`);
-    },
+    showProgress: (progress) => show(progressLine(progress, language)),
   };
 }
 

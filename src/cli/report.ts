@@ -1,14 +1,17 @@
 // `report`: usage, availability, incidents, drills and verified backups of a period, as text, CSV, HTML or JSON.
 
-import {writeFile} from 'node:fs/promises';
-import {extname, resolve} from 'node:path';
+import {statSync} from 'node:fs';
+import {access, constants, writeFile} from 'node:fs/promises';
+import {dirname, extname, resolve} from 'node:path';
 import {inputError} from '../actions/input-validation.ts';
 import {type Language, translate} from '../core/message.ts';
 import {incidentJson} from '../incidents/report.ts';
 import {reportCsv} from '../report/csv.ts';
 import {documentOf} from '../report/document.ts';
 import {reportHtml} from '../report/html.ts';
+import type {PeriodOptions} from '../report/period.ts';
 import {readReport} from '../report/read-report.ts';
+import type {UsageOptions} from '../report/read-usage.ts';
 import type {Report} from '../report/report.ts';
 import {formatCell, type ReportDocument, type Section} from '../report/tables.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
@@ -18,6 +21,7 @@ import {messageOf} from '../transport/errors.ts';
 import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
+import {progressLineOn} from './progress-line.ts';
 import {withSession} from './run/session.ts';
 import {textTable} from './text-table.ts';
 
@@ -39,20 +43,36 @@ export async function runReport(io: CliIo, options: CommandOptions): Promise<num
       extname(path ?? '')
         .slice(1)
         .toLowerCase());
-  const wanted = {from: given('from'), to: given('to'), user: given('user'), account: given('account')};
+  const cannotWrite = (thrown: unknown): never => {
+    throw inputError('report', t('cannot write {path}: {why}', {path: path ?? '', why: messageOf(thrown)}));
+  };
+  if (path !== undefined) await checkWritable(resolve(io.cwd, path)).catch(cannotWrite);
+  const language = languageOf(options, io.env);
+  const showProgress = progressLineOn(io);
+  const wanted: PeriodOptions & UsageOptions = {
+    from: given('from'),
+    to: given('to'),
+    user: given('user'),
+    account: given('account'),
+    onMonth: (progress) => showProgress(t('reading the jobs of {month} ({number} of {count})', progress)[language]),
+  };
   const report = await withSession(io, options, ({loaded: {config}, transport}) =>
     readReport({config, transport, maySudo: !options.watch, state: stateDirectory(io.env)}, wanted, io.signal),
-  );
-  const language = languageOf(options, io.env);
+  ).finally(() => showProgress(''));
   const content = render(report, format, language);
   if (path === undefined) io.stdout(content);
   else {
-    await writeFile(resolve(io.cwd, path), content).catch((thrown: unknown) => {
-      throw inputError('report', t('cannot write {path}: {why}', {path, why: messageOf(thrown)}));
-    });
+    await writeFile(resolve(io.cwd, path), content).catch(cannotWrite);
     for (const what of report.problems) io.stderr(`${t('warning: {what}', {what})[language]}\n`);
   }
   return report.problems.length === 0 ? 0 : 3;
+}
+
+/** Finds a wrong path before the report has taken minutes. It opens no file, because that would end a named pipe. */
+async function checkWritable(path: string): Promise<void> {
+  const existing = statSync(path, {throwIfNoEntry: false});
+  if (existing?.isDirectory()) throw new Error('EISDIR: it is a directory');
+  await access(existing === undefined ? dirname(path) : path, constants.W_OK);
 }
 
 function reportAsJson(report: Report, language: Language): string {

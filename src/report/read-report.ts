@@ -14,7 +14,7 @@ import {t} from '../text/phrases.ts';
 import {onAnyController, type SlurmClient, type WorkloadSource} from '../workload/slurm-client.ts';
 import {checkPeriod, type LocalMonth, monthsBetween, type PeriodOptions, periodBoundaries} from './period.ts';
 import {readHistories} from './read-history.ts';
-import {readUsage, type Selection} from './read-usage.ts';
+import {readUsage, type UsageOptions} from './read-usage.ts';
 import type {DrillResult, Report, Usage} from './report.ts';
 
 /** `state` is the directory with this host's replica of the audit log. */
@@ -25,7 +25,7 @@ const monthTimeoutMs = 15 * 60_000;
 /** Rejects if no controller responds. Any other failure leaves out one part of the report. */
 export async function readReport(
   source: ReportSource,
-  options: PeriodOptions & Selection,
+  options: PeriodOptions & UsageOptions,
   signal: AbortSignal,
 ): Promise<Report> {
   checkPeriod(options);
@@ -88,13 +88,13 @@ async function readCalendar(
 async function usageOrProblem(
   source: WorkloadSource,
   months: readonly LocalMonth[],
-  selection: Selection,
+  options: UsageOptions,
   signal: AbortSignal,
 ): Promise<{readonly usage: Usage | null; readonly problems: readonly Text[]}> {
   const missing = (why: Text) => ({usage: null, problems: [t('the usage is missing: {why}', {why})]});
   if (!source.config.slurm.accounting) return missing(t('this needs the accounting, but slurm.accounting is off'));
   const read = (slurm: SlurmClient): Promise<Usage> =>
-    readUsage((args, onChunk) => slurm.run('sacct', args, {timeoutMs: monthTimeoutMs, onChunk}), months, selection);
+    readUsage((args, onChunk) => slurm.run('sacct', args, {timeoutMs: monthTimeoutMs, onChunk}), months, options);
   try {
     return {usage: await onAnyController(source, signal, read), problems: []};
   } catch (thrown) {

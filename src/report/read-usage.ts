@@ -8,13 +8,21 @@ import {figuresBy, figuresOf, MonthUsage, type UsageRow, usageColumns} from './u
 /** Names that are separated by commas. */
 export type Selection = {readonly user?: string | undefined; readonly account?: string | undefined};
 
+export type UsageOptions = Selection & {
+  /** Called before each month is read. `number` counts from 1. */
+  readonly onMonth?: (progress: {readonly month: string; readonly number: number; readonly count: number}) => void;
+};
+
 /** Runs sacct and passes on its output. Rejects if it fails. */
 export type RunSacct = (args: readonly string[], onChunk: (chunk: Buffer) => void) => Promise<unknown>;
 
-export async function readUsage(sacct: RunSacct, months: readonly LocalMonth[], selection: Selection): Promise<Usage> {
+export async function readUsage(sacct: RunSacct, months: readonly LocalMonth[], options: UsageOptions): Promise<Usage> {
   let rows: readonly UsageRow[] = [];
   // sacct holds a whole result in memory, so the months are read one after the other.
-  for (const month of months) rows = rows.concat(await readMonth(sacct, month, selection));
+  for (const [index, month] of months.entries()) {
+    options.onMonth?.({month: month.name, number: index + 1, count: months.length});
+    rows = rows.concat(await readMonth(sacct, month, options));
+  }
   return {
     total: figuresOf(rows),
     months: months.map(({name}) => ({name, ...figuresOf(rows.filter(({month}) => month === name))})),

@@ -53,5 +53,6 @@ export const workloadPhrases = definePhrases(() => ({
     '어느 컨트롤러에서도 감사 로그를 읽지 못해 훈련 결과가 빠졌습니다',
   'the usage is missing: {why}': '사용량이 빠졌습니다: {why}',
   'give either --format or --json': '--format과 --json 중 하나만 지정하십시오',
+  'reading the jobs of {month} ({number} of {count})': '{month}의 작업을 읽는 중 ({number}/{count})',
   'cannot write {path}: {why}': '{path}에 쓸 수 없습니다: {why}',
 }));
