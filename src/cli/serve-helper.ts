@@ -7,7 +7,7 @@ import {HpchaError} from '../core/error.ts';
 import {t} from '../text/phrases/command-line.ts';
 import type {CliIo} from './io.ts';
 import type {Bind} from './options.ts';
-import {reportFailure} from './report-failure.ts';
+import {printFailure} from './print-failure.ts';
 
 /** Each helper imports only what it needs, because it is started for a single request. */
 export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = {
@@ -24,7 +24,7 @@ export async function runProgram(argv: readonly string[], io: CliIo): Promise<nu
   const [, name = ''] = argv;
   const run = argv.length === 2 && Object.hasOwn(helperProcesses, name) ? helperProcesses[name] : undefined;
   if (run === undefined) return (await import('./program.ts')).runProgram(argv, io);
-  return reportFailure(run(), io);
+  return printFailure(run(), io);
 }
 
 export function addHelperCommand(program: Command, bind: Bind): void {

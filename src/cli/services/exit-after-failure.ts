@@ -7,8 +7,9 @@ export async function exitAfterFailure(service: Promise<number>): Promise<number
   try {
     return await service;
   } catch (error) {
-    // The caller may not have set the code yet, because it first loads the modules that describe the error.
-    setTimeout(() => process.exit(process.exitCode ?? 1), timeToPrintErrorMs).unref();
+    // On a busy host, the caller might otherwise still be loading this module when the time is up.
+    await import('../print-error.ts');
+    setTimeout(() => process.exit(), timeToPrintErrorMs).unref();
     throw error;
   }
 }

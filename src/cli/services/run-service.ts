@@ -1,8 +1,8 @@
 // Runs `serve NAME` as systemd starts it, without loading the parser or the other commands.
 
 import type {ServiceLoaders} from '../../web/serve.ts';
+import {printFailure} from '../print-failure.ts';
 import {processIo} from '../process-io.ts';
-import {reportFailure} from '../report-failure.ts';
 import {exitAfterFailure} from './exit-after-failure.ts';
 
 export async function runService(loaders: ServiceLoaders): Promise<void> {
@@ -10,5 +10,5 @@ export async function runService(loaders: ServiceLoaders): Promise<void> {
   const [, name = ''] = process.argv.slice(2);
   const {serve} = await import('../../web/serve.ts');
   const {settingsPath} = await import('../../web/settings.ts');
-  process.exitCode = await reportFailure(exitAfterFailure(serve(loaders, name, settingsPath, io)), io);
+  process.exitCode = await printFailure(exitAfterFailure(serve(loaders, name, settingsPath, io)), io);
 }

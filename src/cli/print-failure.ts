@@ -3,7 +3,7 @@
 import type {CliIo} from './io.ts';
 
 /** Resolves to the program's exit code, or prints its error and resolves to the code for that error. */
-export async function reportFailure(program: Promise<number>, io: CliIo): Promise<number> {
+export async function printFailure(program: Promise<number>, io: CliIo): Promise<number> {
   try {
     return await program;
   } catch (thrown) {
