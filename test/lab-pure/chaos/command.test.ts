@@ -63,7 +63,13 @@ describe('a status', () => {
   });
 
   it('names the first hpcha-tui command that can repair something', () => {
-    const status = statusOf('warning', ['A', null], ['B', 'status'], ['C', 'df -h'], ['D', 'maintenance off server1']);
+    const status = statusOf(
+      'warning',
+      ['A', null],
+      ['B', 'status'],
+      ['C', 'systemctl status munge'],
+      ['D', 'maintenance off server1'],
+    );
     expect(namedCommand(status)).toEqual(['maintenance', 'off', 'server1']);
     expect(namedCommand(statusOf('warning', ['VipFlapping', 'maintenance']))).toBeUndefined();
   });
