@@ -13,12 +13,13 @@ import {
   reportedStateUuid,
   stateOf,
 } from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
 import {joinBlockers} from '../../cluster/galera-bootstrap/join-blockers.ts';
 import {isJoining, outsideReason, rejoinCommand} from '../../cluster/galera-bootstrap/outside-primary.ts';
 import {hasSafeToBootstrapFlag} from '../../cluster/galera-bootstrap/position.ts';
 import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
 import {primarySides} from '../../cluster/galera-bootstrap/sides.ts';
-import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
+import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -141,7 +142,7 @@ function decideJoin(given: BootstrapCase, primary: readonly Seen[]): GaleraDecis
 
 function whyOutsidePrimary(given: BootstrapCase, {host, facts}: Seen): Finding {
   if (facts.status === null || isJoining(facts)) return finding('GaleraStartBusy', host, {state: stateOf(facts)});
-  return finding('GaleraPartitionMinority', host, {status: outsideReason(facts)}, rejoinCommand(given, host));
+  return galeraFinding('GaleraPartitionMinority', host, {status: outsideReason(facts)}, rejoinCommand(given, host));
 }
 
 /** B3 and B4: servers run without a Primary component. Stopping them would lose state that is only in their memory. */
@@ -237,7 +238,6 @@ function finding<Code extends FindingCode>(
   code: Code,
   where: HostName | 'cluster',
   params: FindingParams<Code>,
-  remedy: string | undefined = codesFixedByBootstrap.has(code) ? 'bootstrap-galera' : undefined,
 ): Finding {
-  return asFinding({code, level: 'critical', where, service: 'mariadb', params, ...(remedy !== undefined && {remedy})});
+  return galeraFinding(code, where, params, codesFixedByBootstrap.has(code) ? 'bootstrap-galera' : undefined);
 }
