@@ -2,13 +2,10 @@
 // hpcha-tui command without the program's name, or a systemctl command for the finding's host.
 
 import type {ActionRequest} from './action-form.ts';
-import {managedServices} from './service.ts';
+import {phaseOfService} from './service.ts';
 
 /** The remedy that replaces `start` while a controller is down. */
 export const degradedStart = 'start --degraded';
-
-/** They follow phase 0, which prepares the hosts. */
-const servicesInPhaseOrder: readonly unknown[] = managedServices;
 
 export function isSystemCommand(remedy: string): boolean {
   return remedy.startsWith('systemctl ');
@@ -28,8 +25,8 @@ export function remedyAction(
   service?: string | null,
 ): Pick<ActionRequest, 'action' | 'input'> | undefined {
   if (remedy === 'start' || remedy === 'setup') {
-    const phase = servicesInPhaseOrder.indexOf(service) + 1;
-    return {action: 'phases', input: phase === 0 ? {} : {from: phase, to: phase}};
+    const phase = Object.entries(phaseOfService).find(([id]) => id === service)?.[1];
+    return {action: 'phases', input: phase === undefined ? {} : {from: phase, to: phase}};
   }
   const [action = '', mode, name = ''] = remedy.split(' ');
   // The overrides of bootstrap-galera are left out, so that the operator confirms each of them.

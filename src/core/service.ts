@@ -33,6 +33,16 @@ export const services = Object.keys(table) as readonly ServiceId[];
 export const managedServices = services.filter((id) => id !== 'host');
 export const essentialServices = services.filter((id) => serviceTable[id].countsForTolerance);
 
+/** The phase of `setup` that deploys each service. Phase 0 prepares the hosts, and phase 7 verifies the cluster. */
+export const phaseOfService = {
+  glusterfs: 1,
+  mariadb: 2,
+  redis: 3,
+  slurm: 4,
+  keepalived: 5,
+  web: 6,
+} as const satisfies Record<ManagedService, number>;
+
 /** Builds a record with one value per service. */
 export function mapServices<T>(of: (id: ServiceId) => T): Readonly<Record<ServiceId, T>> {
   return Object.fromEntries(services.map((id) => [id, of(id)])) as Record<ServiceId, T>;

@@ -96,7 +96,7 @@ function FindingDetails({finding}: {readonly finding: FindingStatus}): ReactNode
         <>
           <dt>{say('finding.remedy')}</dt>
           <dd>
-            <Remedy finding={finding} />
+            <Remedy remedy={finding.remedy} service={finding.service} where={finding.where} />
           </dd>
         </>
       )}

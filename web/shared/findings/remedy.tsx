@@ -9,11 +9,11 @@ import {CommandLine} from '../kit/command-line.tsx';
 import {useSession} from '../session/use-session.tsx';
 import {useSay} from '../words/use-words.tsx';
 
-export function Remedy({finding}: {readonly finding: FindingStatus}): ReactNode {
+type RemedyProps = Pick<FindingStatus, 'service' | 'where'> & {readonly remedy: string};
+
+export function Remedy({remedy, service, where}: RemedyProps): ReactNode {
   const say = useSay();
   const {account} = useSession();
-  const {remedy, service, where} = finding;
-  if (remedy === null) return null;
   const request = remedyAction(remedy, service);
   if (request !== undefined && formOf(request.action) !== undefined && hasRole(account.role, 'operator')) {
     const query = new URLSearchParams(Object.entries(request.input).map(([name, value]) => [name, String(value)]));
