@@ -1,7 +1,7 @@
 // What to do about each code whose message does not say so itself.
 
 import type {Finding} from '../core/finding.ts';
-import type {Language, Messages} from '../core/message.ts';
+import type {Language, Message, Messages} from '../core/message.ts';
 import {remedyCommand} from '../core/remedy.ts';
 import {drillAdvice} from './advice/drills.ts';
 import {galeraAdvice} from './advice/galera.ts';
@@ -13,8 +13,9 @@ import {redisAdvice} from './advice/redis.ts';
 import {slurmAdvice} from './advice/slurm.ts';
 import {slurmLeaseAdvice} from './advice/slurm-lease.ts';
 import {webAdvice} from './advice/web.ts';
+import type {Advice} from './findings.ts';
 
-export const advice: Messages = {
+const table: Readonly<Record<string, Advice>> = {
   ...galeraAdvice,
   ...glusterAdvice,
   ...hostAdvice,
@@ -27,22 +28,22 @@ export const advice: Messages = {
   ...drillAdvice,
 };
 
-/** The remedy as a command, or else what to check. */
-export function nextStep({code, level, remedy}: Finding, language: Language): string | undefined {
-  if (remedy !== undefined) return remedyCommand(remedy);
-  return level === 'info' ? undefined : adviceBeforeCommands(code, language);
+/** The complete advice for each code. */
+export const advice: Messages = Object.fromEntries(Object.entries(table).map(([code, entry]) => [code, joined(entry)]));
+
+function joined(entry: Advice): Message {
+  if (!('remedy' in entry)) return entry;
+  const {check, remedy} = entry;
+  return check === undefined ? remedy : {en: `${check.en} ${remedy.en}`, ko: `${check.ko} ${remedy.ko}`};
 }
 
-/** Every hpcha-tui command, except those that only diagnose and those for which the operator must choose the arguments. */
-const possibleRemedy =
-  /`hpcha-tui (?!status|health|logs|journal|runs list|drill report|test-alerts|slurm-node|settle-gluster-entry)/;
-
 /**
- * The sentences before the first that names a possible remedy. The advice is the same in every state of the cluster,
- * and a finding may lack a remedy because that command would now be refused or unsafe.
+ * The remedy as a command, or else what to check. A finding may lack a remedy because the usual command would now be
+ * refused or unsafe.
  */
-function adviceBeforeCommands(code: string, language: Language): string | undefined {
-  const sentences = advice[code]?.[language].split(/(?<=\.) /) ?? [];
-  const end = sentences.findIndex((sentence) => possibleRemedy.test(sentence));
-  return (end === -1 ? sentences : sentences.slice(0, end)).join(' ') || undefined;
+export function nextStep({code, level, remedy}: Finding, language: Language): string | undefined {
+  if (remedy !== undefined) return remedyCommand(remedy);
+  const entry = table[code];
+  if (level === 'info' || entry === undefined) return undefined;
+  return ('remedy' in entry ? entry.check : entry)?.[language];
 }

@@ -62,6 +62,13 @@ export type FindingMessages = typeof messages;
 /** A table of further texts for some of the codes. The compiler rejects a code that is not in the catalogue. */
 export type MessagesByCode = {readonly [Code in keyof FindingMessages]?: Message};
 
+/**
+ * Advice that names a command which the diagnosis may withhold has two parts. `check` holds in every state of the
+ * cluster, and `remedy` has the sentences with that command.
+ */
+export type Advice = Message | {readonly check?: Message; readonly remedy: Message};
+export type AdviceByCode = {readonly [Code in keyof FindingMessages]?: Advice};
+
 /** Indexed by any string, because a stored finding may have a code that this version no longer raises. */
 export const catalogue: Readonly<Record<string, FindingMessage>> = messages;
 

@@ -34,9 +34,27 @@ it.each(['en', 'ko'])('the advice in %s leaves out a command that the diagnosis 
   expect(await statusSteps(finding('GlusterMountMissing'), language)).toEqual([]);
 });
 
-it('the same findings have a next step in both languages', () => {
-  const advisedIn = (language) => Object.keys(advice).filter((code) => nextStep(finding(code), language));
-  expect(advisedIn('ko')).toEqual(advisedIn('en'));
+it.each([
+  ['GlusterQuorumLost', 'Do not disable quorum'],
+  ['SlurmNoController', 'journalctl -u slurmctld'],
+  ['VipDuplicate', 'IP protocol 112'],
+  ['SlurmJobTableFull', 'scancel'],
+])('%s without a remedy still has a next step', async (code, words) => {
+  expect(await statusSteps(finding(code))).toEqual([expect.stringContaining(words)]);
+});
+
+it.each(['en', 'ko'])('advice in %s names a repair command only to apply a changed configuration', (language) => {
+  // These commands only diagnose, or the operator must choose their arguments.
+  const repair =
+    /`hpcha-tui (?!status|health|logs|journal|runs list|drill report|test-alerts|slurm-node|settle-gluster)/;
+  const codes = Object.keys(advice).filter((code) => repair.test(nextStep(finding(code), language) ?? ''));
+  expect(codes.sort()).toEqual([
+    'RedisEvicting',
+    'RedisMemoryHigh',
+    'SlurmJobTableFilling',
+    'SlurmJobTableFull',
+    'SlurmNodesInvalid',
+  ]);
 });
 
 it('a note needs no next step', async () => {

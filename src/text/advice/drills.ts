@@ -1,6 +1,6 @@
 // What to do about each code concerning tests and drills, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../findings.ts';
+import type {AdviceByCode} from '../findings.ts';
 
 export const drillAdvice = {
   DrillServiceUnwatched: {
@@ -56,4 +56,4 @@ export const drillAdvice = {
     en: 'The measurements are valid for this host. For a second observer, fix the stated reason and repeat the drill.',
     ko: '측정값은 이 호스트 기준으로 유효합니다. 두 번째 관측 호스트가 필요하면 표시된 원인을 해결하고 훈련을 반복하십시오.',
   },
-} satisfies MessagesByCode;
+} satisfies AdviceByCode;

@@ -1,20 +1,31 @@
 // What to do about each code concerning Galera, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../findings.ts';
+import type {AdviceByCode} from '../findings.ts';
 
 export const galeraAdvice = {
-  GaleraNotDeployedHere: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
+  GaleraNotDeployedHere: {
+    remedy: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
+  },
   GaleraViewsDiffer: {
     en: 'Run `hpcha-tui status` again. A split-brain is then reported as `GaleraSplitBrain`. If this finding stays, check the disk and `SHOW PROCESSLIST` on the server with the lowest `wsrep_cluster_conf_id`.',
     ko: '`hpcha-tui status`를 다시 실행하십시오. 스플릿 브레인이면 `GaleraSplitBrain`으로 보고됩니다. 이 항목이 계속되면 `wsrep_cluster_conf_id`가 가장 낮은 서버의 디스크와 `SHOW PROCESSLIST`를 확인하십시오.',
   },
   GaleraPartitionMinority: {
-    en: 'If the node is non-Primary, check the network to the other controllers on port 4567; it then rejoins automatically. Otherwise find the cause in `journalctl -u mariadb`. To rebuild an Inconsistent node, run `hpcha-tui bootstrap-galera`.',
-    ko: 'non-Primary 상태이면 다른 컨트롤러와의 4567 포트 통신을 확인하십시오. 통신이 복구되면 자동으로 다시 합류합니다. 그 밖의 상태이면 `journalctl -u mariadb`에서 원인을 찾으십시오. Inconsistent 노드를 재구성하려면 `hpcha-tui bootstrap-galera`를 실행하십시오.',
+    check: {
+      en: 'If the node is non-Primary, check the network to the other controllers on port 4567; it then rejoins automatically. Otherwise find the cause in `journalctl -u mariadb`.',
+      ko: 'non-Primary 상태이면 다른 컨트롤러와의 4567 포트 통신을 확인하십시오. 통신이 복구되면 자동으로 다시 합류합니다. 그 밖의 상태이면 `journalctl -u mariadb`에서 원인을 찾으십시오.',
+    },
+    remedy: {
+      en: 'To rebuild an Inconsistent node, run `hpcha-tui bootstrap-galera`.',
+      ko: 'Inconsistent 노드를 재구성하려면 `hpcha-tui bootstrap-galera`를 실행하십시오.',
+    },
   },
   GaleraNodeDown: {
-    en: 'Read `journalctl -u mariadb` on the host and fix the cause. Then run `hpcha-tui start --phase 2`.',
-    ko: '해당 호스트에서 `journalctl -u mariadb`로 원인을 찾아 해결하십시오. 그런 다음 `hpcha-tui start --phase 2`를 실행하십시오.',
+    check: {
+      en: 'Read `journalctl -u mariadb` on the host and fix the cause.',
+      ko: '해당 호스트에서 `journalctl -u mariadb`로 원인을 찾아 해결하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 2`.', ko: '그런 다음 `hpcha-tui start --phase 2`를 실행하십시오.'},
   },
   GaleraNodeLost: {
     en: 'Check the power and the network of the controller. MariaDB rejoins when the controller returns.',
@@ -29,12 +40,18 @@ export const galeraAdvice = {
     ko: '해당 멤버를 확인하십시오. 클러스터의 일부이면 `nodes.controllers`에 추가하고, 아니면 그 호스트의 MariaDB나 garbd를 중지하십시오.',
   },
   GaleraSizeCritical: {
-    en: 'Bring the missing controllers online and run `hpcha-tui start --phase 2`. Postpone all maintenance until then.',
-    ko: '빠진 컨트롤러를 복구하고 `hpcha-tui start --phase 2`를 실행하십시오. 그때까지 유지보수 작업은 미루십시오.',
+    check: {
+      en: 'Postpone all maintenance, and bring the missing controllers online.',
+      ko: '유지보수 작업을 모두 미루고 빠진 컨트롤러를 복구하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 2`.', ko: '그런 다음 `hpcha-tui start --phase 2`를 실행하십시오.'},
   },
   GaleraArbitratorMissing: {
-    en: 'Check that the host is up and reaches the database servers on port 4567. Then run `hpcha-tui start --phase 2`.',
-    ko: '호스트가 켜져 있고 데이터베이스 서버의 4567 포트에 접속되는지 확인하십시오. 그런 다음 `hpcha-tui start --phase 2`를 실행하십시오.',
+    check: {
+      en: 'Check that the host is up and reaches the database servers on port 4567.',
+      ko: '호스트가 켜져 있고 데이터베이스 서버의 4567 포트에 접속되는지 확인하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 2`.', ko: '그런 다음 `hpcha-tui start --phase 2`를 실행하십시오.'},
   },
   GaleraEvenSize: {
     en: 'Add a controller, so that the number of votes is odd. With two controllers, a witness (`nodes.witness`) is enough.',
@@ -53,20 +70,35 @@ export const galeraAdvice = {
     ko: '해당 호스트에서 `journalctl -u mariadb`를 읽고 디스크, 부하, 연결 수를 확인하십시오.',
   },
   GaleraNotSynced: {
-    en: 'Read `journalctl -u mariadb` on the host. If the state persists, run `hpcha-tui maintenance on HOST`, then `hpcha-tui maintenance off HOST`.',
-    ko: '해당 호스트에서 `journalctl -u mariadb`를 확인하십시오. 상태가 지속되면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
+    check: {
+      en: 'Read `journalctl -u mariadb` on the host.',
+      ko: '해당 호스트에서 `journalctl -u mariadb`를 확인하십시오.',
+    },
+    remedy: {
+      en: 'If the state persists, run `hpcha-tui maintenance on HOST`, then `hpcha-tui maintenance off HOST`.',
+      ko: '상태가 지속되면 `hpcha-tui maintenance on HOST`와 `hpcha-tui maintenance off HOST`를 차례로 실행하십시오.',
+    },
   },
   GaleraInconsistent: {
-    en: 'Find the cause in `journalctl -u mariadb`, for example a full disk. When all nodes that are not Inconsistent are Synced, run `hpcha-tui bootstrap-galera`.',
-    ko: '`journalctl -u mariadb`에서 디스크 부족 등의 원인을 찾으십시오. Inconsistent가 아닌 노드가 모두 Synced이면 `hpcha-tui bootstrap-galera`를 실행하십시오.',
+    check: {
+      en: 'Find the cause in `journalctl -u mariadb`, for example a full disk.',
+      ko: '`journalctl -u mariadb`에서 디스크 부족 등의 원인을 찾으십시오.',
+    },
+    remedy: {
+      en: 'When all nodes that are not Inconsistent are Synced, run `hpcha-tui bootstrap-galera`.',
+      ko: 'Inconsistent가 아닌 노드가 모두 Synced이면 `hpcha-tui bootstrap-galera`를 실행하십시오.',
+    },
   },
   GaleraNotReady: {
     en: 'Clients get "WSREP has not yet prepared node for application use". Check the network to the other controllers on port 4567, and read `journalctl -u mariadb`.',
     ko: '클라이언트에는 "WSREP has not yet prepared node for application use" 오류가 발생합니다. 다른 컨트롤러와의 4567 포트 통신과 `journalctl -u mariadb`를 확인하십시오.',
   },
   GaleraOwnHistory: {
-    en: 'If the node is joining, wait for the SST. Otherwise stop the clients that write to it, and compare the nodes with `hpcha-tui resolve-split-brain --dry-run`.',
-    ko: '합류 중이면 SST가 끝날 때까지 기다리십시오. 아니면 이 노드에 쓰는 클라이언트를 중지하고 `hpcha-tui resolve-split-brain --dry-run`으로 노드를 비교하십시오.',
+    check: {en: 'If the node is joining, wait for the SST.', ko: '합류 중이면 SST가 끝날 때까지 기다리십시오.'},
+    remedy: {
+      en: 'Otherwise stop the clients that write to it, and compare the nodes with `hpcha-tui resolve-split-brain --dry-run`.',
+      ko: '아니면 이 노드에 쓰는 클라이언트를 중지하고 `hpcha-tui resolve-split-brain --dry-run`으로 노드를 비교하십시오.',
+    },
   },
   GaleraQueue: {
     en: "For the receive queue, check the host's disk latency and CPU load. For the send queue, check the network.",
@@ -85,8 +117,14 @@ export const galeraAdvice = {
     ko: '`wsrep_local_recv_queue`가 가장 긴 노드를 찾아 디스크와 부하를 확인하십시오.',
   },
   GaleraStalled: {
-    en: 'Run `SHOW PROCESSLIST` on that host. Wait for a large change, or kill the session that holds a lock. If neither applies, run `hpcha-tui bootstrap-galera`, which restarts that server.',
-    ko: '해당 호스트에서 `SHOW PROCESSLIST`를 실행하십시오. 큰 변경을 적용 중이면 기다리고, 잠금을 잡은 세션이 있으면 종료하십시오. 둘 다 아니면 `hpcha-tui bootstrap-galera`로 그 서버를 재시작하십시오.',
+    check: {
+      en: 'Run `SHOW PROCESSLIST` on that host. Wait for a large change, or kill the session that holds a lock.',
+      ko: '해당 호스트에서 `SHOW PROCESSLIST`를 실행하십시오. 큰 변경을 적용 중이면 기다리고, 잠금을 잡은 세션이 있으면 종료하십시오.',
+    },
+    remedy: {
+      en: 'If neither applies, run `hpcha-tui bootstrap-galera`, which restarts that server.',
+      ko: '둘 다 아니면 `hpcha-tui bootstrap-galera`로 그 서버를 재시작하십시오.',
+    },
   },
   GaleraConnections: {
     en: 'Find the client that holds the connections with `SHOW PROCESSLIST`, or raise `max_connections`.',
@@ -97,10 +135,18 @@ export const galeraAdvice = {
     ko: '`wsrep_last_committed`가 가장 낮은 노드의 디스크와 부하를 확인하십시오.',
   },
   GaleraAddressEmpty: {
-    en: 'Do not restart MariaDB on the host until the setting lists every database server. `hpcha-tui start --phase 2` writes the list.',
-    ko: '모든 데이터베이스 서버가 설정에 들어가기 전에는 해당 호스트의 MariaDB를 재시작하지 마십시오. `hpcha-tui start --phase 2`가 목록을 작성합니다.',
+    check: {
+      en: 'Do not restart MariaDB on the host until the setting lists every database server.',
+      ko: '모든 데이터베이스 서버가 설정에 들어가기 전에는 해당 호스트의 MariaDB를 재시작하지 마십시오.',
+    },
+    remedy: {
+      en: '`hpcha-tui start --phase 2` writes the list.',
+      ko: '`hpcha-tui start --phase 2`가 목록을 작성합니다.',
+    },
   },
-  GaleraAddressIncomplete: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
+  GaleraAddressIncomplete: {
+    remedy: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
+  },
   GaleraStaleBootstrap: {
     en: 'Unless a bootstrap is in progress, remove the setting that the message names before MariaDB restarts.',
     ko: '부트스트랩이 진행 중이 아니면 MariaDB가 재시작되기 전에 메시지에 나온 설정을 제거하십시오.',
@@ -110,8 +156,10 @@ export const galeraAdvice = {
     ko: '실행 중인 서버와 옵션 파일의 `wsrep_provider_options`에서 해당 옵션을 false로 설정하십시오.',
   },
   GaleraFlushOff: {
-    en: 'Set `database.flush_at_commit: 1` and run `hpcha-tui start --phase 2`.',
-    ko: '`database.flush_at_commit: 1`로 설정하고 `hpcha-tui start --phase 2`를 실행하십시오.',
+    remedy: {
+      en: 'Set `database.flush_at_commit: 1` and run `hpcha-tui start --phase 2`.',
+      ko: '`database.flush_at_commit: 1`로 설정하고 `hpcha-tui start --phase 2`를 실행하십시오.',
+    },
   },
   GaleraReadOnly: {
     en: 'Unless this is intended, execute `SET GLOBAL read_only = OFF` on the host and remove the setting from its option files.',
@@ -126,7 +174,9 @@ export const galeraAdvice = {
     ko: '실행 중인 클러스터와 이름이 다른 옵션 파일을 수정하십시오. 이름이 다른 노드는 재시작 후 합류할 수 없습니다.',
   },
   GaleraSlowDetection: {
-    en: 'Run `hpcha-tui start --phase 2` to set 1.5 s. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
-    ko: '`hpcha-tui start --phase 2`를 실행하면 1.5초로 설정됩니다. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+    remedy: {
+      en: 'Run `hpcha-tui start --phase 2` to set 1.5 s. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+      ko: '`hpcha-tui start --phase 2`를 실행하면 1.5초로 설정됩니다. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+    },
   },
-} satisfies MessagesByCode;
+} satisfies AdviceByCode;

@@ -1,7 +1,7 @@
 // What to do about each code concerning the controllers and the cluster as a whole, where the message itself does not
 // say so. In Markdown.
 
-import type {MessagesByCode} from '../findings.ts';
+import type {AdviceByCode} from '../findings.ts';
 
 export const hostAdvice = {
   ReadingLost: {
@@ -9,8 +9,14 @@ export const hostAdvice = {
     ko: '`hpcha-tui status`를 다시 실행하십시오. 오류가 계속되면 호스트의 부하와 SSH 계정의 권한을 확인하십시오.',
   },
   ControllerLost: {
-    en: 'Check its power and network, and start it. Its services rejoin automatically. If the hardware has failed, run `hpcha-tui node replace HOST`.',
-    ko: '전원과 네트워크를 확인하고 호스트를 켜십시오. 서비스는 자동으로 다시 합류합니다. 하드웨어 고장이면 `hpcha-tui node replace HOST`를 실행하십시오.',
+    check: {
+      en: 'Check its power and network, and start it. Its services rejoin automatically.',
+      ko: '전원과 네트워크를 확인하고 호스트를 켜십시오. 서비스는 자동으로 다시 합류합니다.',
+    },
+    remedy: {
+      en: 'If the hardware has failed, run `hpcha-tui node replace HOST`.',
+      ko: '하드웨어 고장이면 `hpcha-tui node replace HOST`를 실행하십시오.',
+    },
   },
   ControllerUnreachable: {
     en: 'Check the host through its BMC or local console before you treat it as down.',
@@ -29,8 +35,11 @@ export const hostAdvice = {
     ko: '유지보수 전에 장애가 난 컨트롤러나 서비스를 복구하십시오. 장애가 없다면 컨트롤러나 witness를 추가하십시오.',
   },
   VipOnUnhealthyNode: {
-    en: 'If the VIP does not fail over within a few seconds, run `hpcha-tui failover-vip`. Then repair the listed service.',
-    ko: '몇 초 안에 VIP가 페일오버되지 않으면 `hpcha-tui failover-vip`를 실행한 뒤 표시된 서비스를 복구하십시오.',
+    check: {en: 'Repair the listed service.', ko: '표시된 서비스를 복구하십시오.'},
+    remedy: {
+      en: 'If the VIP does not fail over within a few seconds, run `hpcha-tui failover-vip` first.',
+      ko: '몇 초 안에 VIP가 페일오버되지 않으면 먼저 `hpcha-tui failover-vip`를 실행하십시오.',
+    },
   },
   SlurmTakeoverImminent: {
     en: 'Repair the Gluster mount on the host. Afterwards check with `hpcha-tui status` that only one slurmctld is active.',
@@ -49,12 +58,21 @@ export const hostAdvice = {
     ko: '해당 네트워크의 스위치와 컨트롤러 간 ping 허용 여부를 확인하십시오. 컨트롤러가 두 대이면 각각의 링크를 확인하십시오.',
   },
   SiteMountMissing: {
-    en: 'Check the file server. If the mount has a `source` in the configuration, run `hpcha-tui start --phase 1`; otherwise mount it yourself.',
-    ko: '파일 서버를 확인하십시오. 설정에 `source`가 있는 마운트는 `hpcha-tui start --phase 1`을 실행하고, 그 밖에는 직접 마운트하십시오.',
+    check: {en: 'Check the file server.', ko: '파일 서버를 확인하십시오.'},
+    remedy: {
+      en: 'If the mount has a `source` in the configuration, run `hpcha-tui start --phase 1`; otherwise mount it yourself.',
+      ko: '설정에 `source`가 있는 마운트는 `hpcha-tui start --phase 1`을 실행하고, 그 밖에는 직접 마운트하십시오.',
+    },
   },
   SiteMountUnresponsive: {
-    en: 'If every controller reports this, check the file server. Otherwise check the network between this controller and the server. For "Stale file handle" or "not connected", run `umount --lazy` on the path and then `hpcha-tui start --phase 1`.',
-    ko: '모든 컨트롤러에서 보고되면 파일 서버를, 그렇지 않으면 해당 컨트롤러와 서버 사이의 네트워크를 확인하십시오. "Stale file handle"이나 "not connected"이면 해당 경로에 `umount --lazy`를 실행한 뒤 `hpcha-tui start --phase 1`을 실행하십시오.',
+    check: {
+      en: 'If every controller reports this, check the file server. Otherwise check the network between this controller and the server.',
+      ko: '모든 컨트롤러에서 보고되면 파일 서버를, 그렇지 않으면 해당 컨트롤러와 서버 사이의 네트워크를 확인하십시오.',
+    },
+    remedy: {
+      en: 'For "Stale file handle" or "not connected", run `umount --lazy` on the path and then `hpcha-tui start --phase 1`.',
+      ko: '"Stale file handle"이나 "not connected"이면 해당 경로에 `umount --lazy`를 실행한 뒤 `hpcha-tui start --phase 1`을 실행하십시오.',
+    },
   },
   SiteMountReadOnly: {
     en: 'Check the export on the file server and the kernel log, then mount it read-write again.',
@@ -110,16 +128,30 @@ export const hostAdvice = {
     ko: '해당 호스트에서 `journalctl -u UNIT`으로 원인을 찾아 해결하십시오. 지난 실패 기록은 `systemctl reset-failed UNIT`으로 지웁니다.',
   },
   UnitMasked: {
-    en: 'Check with `hpcha-tui journal` whether an operation masked the unit, and finish that operation first. Otherwise run `systemctl unmask UNIT` on the host, with `--runtime` if the unit is masked-runtime. To end maintenance, run `hpcha-tui maintenance off HOST`.',
-    ko: '`hpcha-tui journal`로 운영 작업이 mask한 유닛인지 확인하고, 그렇다면 그 작업을 먼저 마치십시오. 아니면 해당 호스트에서 `systemctl unmask UNIT`을 실행하되, masked-runtime 상태이면 `--runtime`을 붙이십시오. 유지보수를 끝내려면 `hpcha-tui maintenance off HOST`를 실행하십시오.',
+    check: {
+      en: 'Check with `hpcha-tui journal` whether an operation masked the unit, and finish that operation first. Otherwise run `systemctl unmask UNIT` on the host, with `--runtime` if the unit is masked-runtime.',
+      ko: '`hpcha-tui journal`로 운영 작업이 mask한 유닛인지 확인하고, 그렇다면 그 작업을 먼저 마치십시오. 아니면 해당 호스트에서 `systemctl unmask UNIT`을 실행하되, masked-runtime 상태이면 `--runtime`을 붙이십시오.',
+    },
+    remedy: {
+      en: 'To end maintenance, run `hpcha-tui maintenance off HOST`.',
+      ko: '유지보수를 끝내려면 `hpcha-tui maintenance off HOST`를 실행하십시오.',
+    },
   },
   OperationLockHeld: {
-    en: 'Wait for the operation; `hpcha-tui runs list` shows it. If its Runner has died, run `hpcha-tui runs release`.',
-    ko: '운영 작업이 끝날 때까지 기다리십시오. `hpcha-tui runs list`로 확인할 수 있습니다. Runner가 종료되었다면 `hpcha-tui runs release`를 실행하십시오.',
+    check: {
+      en: 'Wait for the operation; `hpcha-tui runs list` shows it.',
+      ko: '운영 작업이 끝날 때까지 기다리십시오. `hpcha-tui runs list`로 확인할 수 있습니다.',
+    },
+    remedy: {
+      en: 'If its Runner has died, run `hpcha-tui runs release`.',
+      ko: 'Runner가 종료되었다면 `hpcha-tui runs release`를 실행하십시오.',
+    },
   },
   RestartPending: {
-    en: 'Run `hpcha-tui setup` again. It performs the pending restarts in a safe order.',
-    ko: '`hpcha-tui setup`을 다시 실행하십시오. 남은 재시작을 안전한 순서로 수행합니다.',
+    remedy: {
+      en: 'Run `hpcha-tui setup` again. It performs the pending restarts in a safe order.',
+      ko: '`hpcha-tui setup`을 다시 실행하십시오. 남은 재시작을 안전한 순서로 수행합니다.',
+    },
   },
   DrillResidue: {
     en: 'If a drill is running, wait for its automatic rollback. Otherwise remove the listed item on the host.',
@@ -134,8 +166,8 @@ export const hostAdvice = {
     ko: '이 항목이 사라진 뒤에 유지보수를 시작하십시오.',
   },
   OrderedChange: {
-    en: 'No action is needed. `hpcha-tui journal` shows who started the operation and why.',
-    ko: '조치가 필요 없습니다. 누가 왜 실행했는지는 `hpcha-tui journal`로 볼 수 있습니다.',
+    en: 'Before you repair anything, run `hpcha-tui journal` to see who started the operation and why.',
+    ko: '복구하기 전에 `hpcha-tui journal`로 누가 왜 실행했는지 확인하십시오.',
   },
   FirewallFlushed: {
     en: 'Run `systemctl restart hpcha-firewall` on the host. A common cause is `flush ruleset` in `/etc/nftables.conf`.',
@@ -145,4 +177,4 @@ export const hostAdvice = {
     en: 'After the repair, this finding clears within 20 s. To repeat a check yourself, run `/usr/local/lib/hpcha/user-checks NAME` on that controller.',
     ko: '복구하면 이 진단 항목은 20초 안에 사라집니다. 직접 다시 점검하려면 해당 컨트롤러에서 `/usr/local/lib/hpcha/user-checks NAME`을 실행하십시오.',
   },
-} satisfies MessagesByCode;
+} satisfies AdviceByCode;

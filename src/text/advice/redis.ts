@@ -1,11 +1,11 @@
 // What to do about each code concerning Redis, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../findings.ts';
+import type {AdviceByCode} from '../findings.ts';
 
 export const redisAdvice = {
   RedisNodeDown: {
-    en: "Read the unit's log on the host, then run `hpcha-tui start --phase 3`.",
-    ko: '해당 호스트에서 유닛의 로그를 확인한 뒤 `hpcha-tui start --phase 3`을 실행하십시오.',
+    check: {en: "Read the unit's log on the host.", ko: '해당 호스트에서 유닛의 로그를 확인하십시오.'},
+    remedy: {en: 'Then run `hpcha-tui start --phase 3`.', ko: '그런 다음 `hpcha-tui start --phase 3`을 실행하십시오.'},
   },
   RedisNodeLost: {
     en: 'Bring the controller back online; see `ControllerLost`.',
@@ -68,14 +68,28 @@ export const redisAdvice = {
     ko: '복제본에서 `CONFIG SET replica-read-only yes`와 `CONFIG REWRITE`를 실행하십시오.',
   },
   RedisNoReplica: {
-    en: 'Start the replicas with `hpcha-tui start --phase 3`. Do not stop the master until one is in sync.',
-    ko: '`hpcha-tui start --phase 3`으로 복제본을 시작하십시오. 복제본이 동기화되기 전에는 마스터를 중지하지 마십시오.',
+    check: {
+      en: 'Do not stop the master until a replica is in sync.',
+      ko: '복제본이 동기화되기 전에는 마스터를 중지하지 마십시오.',
+    },
+    remedy: {
+      en: 'Start the replicas with `hpcha-tui start --phase 3`.',
+      ko: '`hpcha-tui start --phase 3`으로 복제본을 시작하십시오.',
+    },
   },
   RedisWritesRefused: {
-    en: 'Check the replicas and their network; clients get `NOREPLICAS` until one connects. Start stopped replicas with `hpcha-tui start --phase 3`.',
-    ko: '복제본과 네트워크를 확인하십시오. 복제본이 연결될 때까지 클라이언트에는 `NOREPLICAS` 오류가 발생합니다. 중지된 복제본은 `hpcha-tui start --phase 3`으로 시작하십시오.',
+    check: {
+      en: 'Check the replicas and their network; clients get `NOREPLICAS` until one connects.',
+      ko: '복제본과 네트워크를 확인하십시오. 복제본이 연결될 때까지 클라이언트에는 `NOREPLICAS` 오류가 발생합니다.',
+    },
+    remedy: {
+      en: 'Start stopped replicas with `hpcha-tui start --phase 3`.',
+      ko: '중지된 복제본은 `hpcha-tui start --phase 3`으로 시작하십시오.',
+    },
   },
-  RedisUnboundedLoss: {en: 'Run `hpcha-tui start --phase 3`.', ko: '`hpcha-tui start --phase 3`을 실행하십시오.'},
+  RedisUnboundedLoss: {
+    remedy: {en: 'Run `hpcha-tui start --phase 3`.', ko: '`hpcha-tui start --phase 3`을 실행하십시오.'},
+  },
   RedisTwoMasters: {
     en: 'Stop the clients that write, and restore the network between the controllers. The sentinels then demote one master, which discards its writes.',
     ko: '쓰기 클라이언트를 중지하고 컨트롤러 간 네트워크를 복구하십시오. 센티널이 한쪽을 복제본으로 강등하며 그쪽의 쓰기는 폐기됩니다.',
@@ -89,8 +103,10 @@ export const redisAdvice = {
     ko: '클라이언트가 이 인스턴스를 쓰지 않게 하고 센티널이 접속되는지 확인하십시오. 센티널이 자동으로 강등합니다.',
   },
   RedisNoMaster: {
-    en: 'Run `hpcha-tui start --phase 3`. A failover needs a majority of the sentinels and a replica.',
-    ko: '`hpcha-tui start --phase 3`을 실행하십시오. 페일오버에는 센티널 과반수와 복제본이 필요합니다.',
+    remedy: {
+      en: 'Run `hpcha-tui start --phase 3`. A failover needs a majority of the sentinels and a replica.',
+      ko: '`hpcha-tui start --phase 3`을 실행하십시오. 페일오버에는 센티널 과반수와 복제본이 필요합니다.',
+    },
   },
   RedisFailoverUnderWay: {
     en: 'Wait a few seconds for the failover to finish.',
@@ -109,41 +125,54 @@ export const redisAdvice = {
     ko: '마스터의 부하와 해당 센티널과 마스터 사이의 네트워크를 확인하십시오.',
   },
   RedisSentinelDown: {
-    en: 'Read the sentinel log on the host, then run `hpcha-tui start --phase 3`.',
-    ko: '해당 호스트에서 센티널 로그를 확인한 뒤 `hpcha-tui start --phase 3`을 실행하십시오.',
+    check: {en: 'Read the sentinel log on the host.', ko: '해당 호스트에서 센티널 로그를 확인하십시오.'},
+    remedy: {en: 'Then run `hpcha-tui start --phase 3`.', ko: '그런 다음 `hpcha-tui start --phase 3`을 실행하십시오.'},
   },
   RedisSentinelNotAnswering: {
     en: 'Check `redis.password`, `redis.sentinel.master_name` and the sentinel log.',
     ko: '`redis.password`, `redis.sentinel.master_name`과 센티널 로그를 확인하십시오.',
   },
   RedisNoQuorum: {
-    en: 'Start the stopped sentinels with `hpcha-tui start --phase 3`, and check the network between them.',
-    ko: '`hpcha-tui start --phase 3`으로 중지된 센티널을 시작하고 센티널 간 네트워크를 확인하십시오.',
+    check: {en: 'Check the network between the sentinels.', ko: '센티널 간 네트워크를 확인하십시오.'},
+    remedy: {
+      en: 'Start the stopped ones with `hpcha-tui start --phase 3`.',
+      ko: '중지된 센티널은 `hpcha-tui start --phase 3`으로 시작하십시오.',
+    },
   },
-  RedisSentinelsTooFew: {en: 'Run `hpcha-tui start --phase 3`.', ko: '`hpcha-tui start --phase 3`을 실행하십시오.'},
+  RedisSentinelsTooFew: {
+    remedy: {en: 'Run `hpcha-tui start --phase 3`.', ko: '`hpcha-tui start --phase 3`을 실행하십시오.'},
+  },
   RedisStaleSentinels: {
     en: 'While all sentinels are running, execute `SENTINEL RESET MASTER_NAME` on one at a time, 30 s apart.',
     ko: '모든 센티널이 실행 중일 때 `SENTINEL RESET MASTER_NAME`을 30초 간격으로 하나씩 실행하십시오.',
   },
   RedisSentinelsMissing: {
-    en: 'Run `hpcha-tui start --phase 3`, and check that every sentinel can reach the master.',
-    ko: '`hpcha-tui start --phase 3`을 실행하고 모든 센티널이 마스터에 접속되는지 확인하십시오.',
+    check: {
+      en: 'Check that every sentinel can reach the master.',
+      ko: '모든 센티널이 마스터에 접속할 수 있는지 확인하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 3`.', ko: '그런 다음 `hpcha-tui start --phase 3`을 실행하십시오.'},
   },
   RedisSentinelTilt: {
     en: "TILT mode ends after 30 s without another disturbance. If it recurs, check the host's load and time synchronisation.",
     ko: '30초 동안 이상이 없으면 TILT 모드가 해제됩니다. 재발하면 호스트의 부하와 시간 동기화를 확인하십시오.',
   },
   RedisClusterDown: {
-    en: 'Bring the missing controllers online; clients get `CLUSTERDOWN` meanwhile. Then run `hpcha-tui start --phase 3`.',
-    ko: '빠진 컨트롤러를 복구하십시오. 그동안 클라이언트에는 `CLUSTERDOWN` 오류가 발생합니다. 복구한 뒤 `hpcha-tui start --phase 3`을 실행하십시오.',
+    check: {
+      en: 'Bring the missing controllers online; clients get `CLUSTERDOWN` meanwhile.',
+      ko: '빠진 컨트롤러를 복구하십시오. 그동안 클라이언트에는 `CLUSTERDOWN` 오류가 발생합니다.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 3`.', ko: '복구한 뒤 `hpcha-tui start --phase 3`을 실행하십시오.'},
   },
   RedisClusterStateFail: {
     en: 'Check the network to the other nodes, including the cluster bus port (the Redis port plus 10000).',
     ko: '클러스터 버스 포트(Redis 포트 + 10000)를 포함해 다른 노드와의 통신을 확인하십시오.',
   },
   RedisClusterSlotsMissing: {
-    en: 'Start every node with `hpcha-tui start --phase 3`. If slots are still missing, inspect them with `redis-cli --cluster check`.',
-    ko: '`hpcha-tui start --phase 3`으로 모든 노드를 시작하십시오. 그래도 슬롯이 빠져 있으면 `redis-cli --cluster check`로 확인하십시오.',
+    remedy: {
+      en: 'Start every node with `hpcha-tui start --phase 3`. If slots are still missing, inspect them with `redis-cli --cluster check`.',
+      ko: '`hpcha-tui start --phase 3`으로 모든 노드를 시작하십시오. 그래도 슬롯이 빠져 있으면 `redis-cli --cluster check`로 확인하십시오.',
+    },
   },
   RedisClusterSlotsFailing: {
     en: 'Wait for a replica to be promoted. If the master has none, bring the master back online.',
@@ -162,8 +191,8 @@ export const redisAdvice = {
     ko: '페일오버 직후에는 정상입니다. 지속되면 네트워크를 확인하고 `redis-cli --cluster check`를 실행하십시오.',
   },
   RedisClusterNodeFailed: {
-    en: 'Check the host, then run `hpcha-tui start --phase 3`.',
-    ko: '호스트를 확인한 뒤 `hpcha-tui start --phase 3`을 실행하십시오.',
+    check: {en: 'Check the host.', ko: '호스트를 확인하십시오.'},
+    remedy: {en: 'Then run `hpcha-tui start --phase 3`.', ko: '그런 다음 `hpcha-tui start --phase 3`을 실행하십시오.'},
   },
   RedisClusterNodeSuspected: {
     en: "Check the node's load and network.",
@@ -174,19 +203,22 @@ export const redisAdvice = {
     ko: '더 이상 없는 노드이면 60초 안에 다른 모든 노드에서 `CLUSTER FORGET NODE_ID`를 실행하십시오.',
   },
   RedisClusterColocatedMasters: {
-    en: 'Run `hpcha-tui switch-redis` to spread the masters.',
-    ko: '`hpcha-tui switch-redis`로 마스터를 분산하십시오.',
+    remedy: {
+      en: 'Run `hpcha-tui switch-redis` to spread the masters.',
+      ko: '`hpcha-tui switch-redis`로 마스터를 분산하십시오.',
+    },
   },
   RedisMasterWithoutReplica: {
-    en: 'Run `hpcha-tui start --phase 3`.',
-    ko: '`hpcha-tui start --phase 3`을 실행하십시오.',
+    remedy: {en: 'Run `hpcha-tui start --phase 3`.', ko: '`hpcha-tui start --phase 3`을 실행하십시오.'},
   },
   RedisNotClustered: {
     en: 'Correct `redis.mode`. To change the mode of a running Redis, you must migrate its data by hand.',
     ko: '`redis.mode`를 수정하십시오. 실행 중인 Redis의 모드를 바꾸려면 데이터를 직접 이전해야 합니다.',
   },
   RedisMayEvict: {
-    en: 'Run `hpcha-tui start --phase 3` to set noeviction. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
-    ko: '`hpcha-tui start --phase 3`을 실행하면 noeviction으로 설정됩니다. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+    remedy: {
+      en: 'Run `hpcha-tui start --phase 3` to set noeviction. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+      ko: '`hpcha-tui start --phase 3`을 실행하면 noeviction으로 설정됩니다. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+    },
   },
-} satisfies MessagesByCode;
+} satisfies AdviceByCode;

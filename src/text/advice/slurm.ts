@@ -1,11 +1,14 @@
 // What to do about each code concerning Slurm, where the message itself does not say so. In Markdown.
 
-import type {MessagesByCode} from '../findings.ts';
+import type {AdviceByCode} from '../findings.ts';
 
 export const slurmAdvice = {
   SlurmNoController: {
-    en: 'Read `journalctl -u slurmctld` on the controllers, then run `hpcha-tui start --phase 4`.',
-    ko: '컨트롤러에서 `journalctl -u slurmctld`를 확인한 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
+    check: {
+      en: 'Read `journalctl -u slurmctld` on the controllers.',
+      ko: '컨트롤러에서 `journalctl -u slurmctld`를 확인하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 4`.', ko: '그런 다음 `hpcha-tui start --phase 4`를 실행하십시오.'},
   },
   SlurmNobodyInControl: {
     en: 'Users get "Unable to contact slurm controller". If no failover follows, fix the other Slurm findings and read `journalctl -u slurmctld` on the controllers.',
@@ -24,8 +27,11 @@ export const slurmAdvice = {
     ko: '`SlurmctldHost` 줄과 `nodes.controllers`를 비교하고, 같은 `StateSaveLocation`을 쓰는 다른 slurmctld를 중지하십시오.',
   },
   SlurmBackupInControl: {
-    en: 'No action is needed. To fail back, run `hpcha-tui takeover-slurm --to HOST`.',
-    ko: '조치가 필요 없습니다. 되돌리려면 `hpcha-tui takeover-slurm --to HOST`를 실행하십시오.',
+    check: {en: 'No action is needed.', ko: '조치가 필요 없습니다.'},
+    remedy: {
+      en: 'To fail back, run `hpcha-tui takeover-slurm --to HOST`.',
+      ko: '되돌리려면 `hpcha-tui takeover-slurm --to HOST`를 실행하십시오.',
+    },
   },
   SlurmControlUnknown: {
     en: 'Run `scontrol ping`, and check that `StateSaveLocation` is mounted and readable.',
@@ -36,66 +42,93 @@ export const slurmAdvice = {
     ko: '각 컨트롤러의 `StateSaveLocation`과 마운트를 확인하십시오. 활성 컨트롤러의 상태를 보존하고, 모두 그 상태를 읽기 전에는 전환하지 마십시오.',
   },
   SlurmStateDirLocal: {
-    en: 'If the shared file system is not mounted, run `hpcha-tui start --phase 1`. Otherwise run `hpcha-tui move-slurm-state`.',
-    ko: '공유 파일 시스템이 마운트되지 않았다면 `hpcha-tui start --phase 1`을, 아니면 `hpcha-tui move-slurm-state`를 실행하십시오.',
+    remedy: {
+      en: 'If the shared file system is not mounted, run `hpcha-tui start --phase 1`. Otherwise run `hpcha-tui move-slurm-state`.',
+      ko: '공유 파일 시스템이 마운트되지 않았다면 `hpcha-tui start --phase 1`을, 아니면 `hpcha-tui move-slurm-state`를 실행하십시오.',
+    },
   },
   SlurmStateDirUnknown: {
     en: 'Check that `slurm.conf` on the host is readable and sets `StateSaveLocation`.',
     ko: '해당 호스트의 `slurm.conf`를 읽을 수 있고 `StateSaveLocation`이 설정되어 있는지 확인하십시오.',
   },
   SlurmStateDirUnreadable: {
-    en: 'Fix the GlusterFS findings first. For "Input/output error", run `hpcha-tui heal-gluster`.',
-    ko: 'GlusterFS 진단 항목부터 해결하십시오. "Input/output error"이면 `hpcha-tui heal-gluster`를 실행하십시오.',
+    check: {en: 'Fix the GlusterFS findings first.', ko: 'GlusterFS 진단 항목부터 해결하십시오.'},
+    remedy: {
+      en: 'For "Input/output error", run `hpcha-tui heal-gluster`.',
+      ko: '"Input/output error"이면 `hpcha-tui heal-gluster`를 실행하십시오.',
+    },
   },
   SlurmctldDown: {
-    en: 'Read `journalctl -u slurmctld` on the host, then run `hpcha-tui start --phase 4`.',
-    ko: '해당 호스트에서 `journalctl -u slurmctld`를 확인한 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
+    check: {
+      en: 'Read `journalctl -u slurmctld` on the host.',
+      ko: '해당 호스트에서 `journalctl -u slurmctld`를 확인하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 4`.', ko: '그런 다음 `hpcha-tui start --phase 4`를 실행하십시오.'},
   },
   SlurmctldLost: {
     en: 'Bring the controller back online; see `ControllerLost`.',
     ko: '컨트롤러를 복구하십시오. `ControllerLost`를 참고하십시오.',
   },
   SlurmctldNotAnswering: {
-    en: 'Check munge, the load and the slurmctld log on the host. If the active daemon hangs, run `hpcha-tui takeover-slurm`.',
-    ko: '해당 호스트의 munge, 부하, slurmctld 로그를 확인하십시오. 활성 데몬이 계속 응답하지 않으면 `hpcha-tui takeover-slurm`을 실행하십시오.',
+    check: {
+      en: 'Check munge, the load and the slurmctld log on the host.',
+      ko: '해당 호스트의 munge, 부하, slurmctld 로그를 확인하십시오.',
+    },
+    remedy: {
+      en: 'If the active daemon hangs, run `hpcha-tui takeover-slurm`.',
+      ko: '활성 데몬이 계속 응답하지 않으면 `hpcha-tui takeover-slurm`을 실행하십시오.',
+    },
   },
   SlurmctldUnasked: {
     en: 'Run `scontrol ping` on a controller to see the error.',
     ko: '컨트롤러에서 `scontrol ping`을 실행해 오류를 확인하십시오.',
   },
   SlurmMungeDown: {
-    en: 'Read `journalctl -u munge` on the host, then run `hpcha-tui start --phase 4`.',
-    ko: '해당 호스트에서 `journalctl -u munge`를 확인한 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
+    check: {en: 'Read `journalctl -u munge` on the host.', ko: '해당 호스트에서 `journalctl -u munge`를 확인하십시오.'},
+    remedy: {en: 'Then run `hpcha-tui start --phase 4`.', ko: '그런 다음 `hpcha-tui start --phase 4`를 실행하십시오.'},
   },
   SlurmConfUnread: {
-    en: "Check the file's permissions and `slurm.prefix`. If the file is missing, run `hpcha-tui start --phase 4`.",
-    ko: '파일 권한과 `slurm.prefix`를 확인하십시오. 파일이 없으면 `hpcha-tui start --phase 4`를 실행하십시오.',
+    check: {en: "Check the file's permissions and `slurm.prefix`.", ko: '파일 권한과 `slurm.prefix`를 확인하십시오.'},
+    remedy: {
+      en: 'If the file is missing, run `hpcha-tui start --phase 4`.',
+      ko: '파일이 없으면 `hpcha-tui start --phase 4`를 실행하십시오.',
+    },
   },
   SlurmMungeKeyDrift: {
     en: 'Slurm logs "Invalid credential". Copy the `/etc/munge/munge.key` that the compute nodes use to the other hosts, and restart munge there.',
     ko: 'Slurm 로그에는 "Invalid credential"이 기록됩니다. 계산 노드가 사용하는 `/etc/munge/munge.key`를 나머지 호스트에 복사하고 munge를 재시작하십시오.',
   },
   SlurmConfigDrift: {
-    en: 'To keep manual edits, run `hpcha-tui config absorb` first. Then run `hpcha-tui start --phase 4`.',
-    ko: '직접 수정한 내용을 유지하려면 먼저 `hpcha-tui config absorb`를 실행하십시오. 그다음 `hpcha-tui start --phase 4`를 실행하십시오.',
+    remedy: {
+      en: 'To keep manual edits, run `hpcha-tui config absorb` first. Then run `hpcha-tui start --phase 4`.',
+      ko: '직접 수정한 내용을 유지하려면 먼저 `hpcha-tui config absorb`를 실행하십시오. 그다음 `hpcha-tui start --phase 4`를 실행하십시오.',
+    },
   },
   SlurmNotCompared: {
     en: 'Check that the file exists and that the SSH account is allowed to compute its digest.',
     ko: '파일이 있는지와 SSH 계정에 다이제스트를 계산할 권한이 있는지 확인하십시오.',
   },
   SlurmdbdDown: {
-    en: 'Check that MariaDB is available and read `journalctl -u slurmdbd`. Then run `hpcha-tui start --phase 4`.',
-    ko: 'MariaDB 상태와 `journalctl -u slurmdbd`를 확인하십시오. 그런 다음 `hpcha-tui start --phase 4`를 실행하십시오.',
+    check: {
+      en: 'Check that MariaDB is available and read `journalctl -u slurmdbd`.',
+      ko: 'MariaDB 상태와 `journalctl -u slurmdbd`를 확인하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 4`.', ko: '그런 다음 `hpcha-tui start --phase 4`를 실행하십시오.'},
   },
   SlurmAccountingDown: {
-    en: 'Restore MariaDB first if it is down, then run `hpcha-tui start --phase 4`. Jobs continue meanwhile.',
-    ko: 'MariaDB가 다운되었다면 먼저 복구한 뒤 `hpcha-tui start --phase 4`를 실행하십시오. 그동안에도 작업은 계속됩니다.',
+    check: {
+      en: 'Jobs continue without accounting. Restore MariaDB first if it is down.',
+      ko: '어카운팅이 중단되어도 작업은 계속됩니다. MariaDB가 다운되었다면 먼저 복구하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 4`.', ko: '그런 다음 `hpcha-tui start --phase 4`를 실행하십시오.'},
   },
   SlurmAccountingQueue: {
     en: 'Restore slurmdbd and MariaDB before the queue is full. `sdiag` shows its size.',
     ko: '큐가 가득 차기 전에 slurmdbd와 MariaDB를 복구하십시오. 큐 크기는 `sdiag`로 볼 수 있습니다.',
   },
-  SlurmAccountingLocalhost: {en: 'Run `hpcha-tui start --phase 4`.', ko: '`hpcha-tui start --phase 4`를 실행하십시오.'},
+  SlurmAccountingLocalhost: {
+    remedy: {en: 'Run `hpcha-tui start --phase 4`.', ko: '`hpcha-tui start --phase 4`를 실행하십시오.'},
+  },
   SlurmNodesDown: {
     en: 'Read the reasons with `sinfo -R` and check slurmd on the nodes. Then run `hpcha-tui slurm-node --nodes NODES --mode resume`.',
     ko: '`sinfo -R`로 사유를 확인하고 노드의 slurmd를 점검한 뒤 `hpcha-tui slurm-node --nodes NODES --mode resume`을 실행하십시오.',
@@ -145,15 +178,19 @@ export const slurmAdvice = {
     ko: '`sinfo`로 해당 노드를 확인하고, 그 줄과 Slurm 버전을 버그로 보고하십시오.',
   },
   SlurmctldGivesUp: {
-    en: 'Fix the error in the quoted line, then run `hpcha-tui start --phase 4`.',
-    ko: '표시된 오류를 해결한 뒤 `hpcha-tui start --phase 4`를 실행하십시오.',
+    check: {en: 'Fix the error in the quoted line.', ko: '표시된 오류를 해결하십시오.'},
+    remedy: {en: 'Then run `hpcha-tui start --phase 4`.', ko: '그런 다음 `hpcha-tui start --phase 4`를 실행하십시오.'},
   },
   SlurmTakeoverSlow: {
-    en: 'Run `hpcha-tui start --phase 4` to apply slurm.controller_timeout. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
-    ko: '`hpcha-tui start --phase 4`로 slurm.controller_timeout을 적용하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+    remedy: {
+      en: 'Run `hpcha-tui start --phase 4` to apply slurm.controller_timeout. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+      ko: '`hpcha-tui start --phase 4`로 slurm.controller_timeout을 적용하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+    },
   },
   SlurmMountNotAwaited: {
-    en: 'Run `hpcha-tui start --phase 4`. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
-    ko: '`hpcha-tui start --phase 4`를 실행하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+    remedy: {
+      en: 'Run `hpcha-tui start --phase 4`. On a cluster that was built with other tools, run `hpcha-tui adopt` instead.',
+      ko: '`hpcha-tui start --phase 4`를 실행하십시오. 다른 도구로 구축한 클러스터에서는 대신 `hpcha-tui adopt`를 실행하십시오.',
+    },
   },
-} satisfies MessagesByCode;
+} satisfies AdviceByCode;

@@ -1,18 +1,23 @@
 // What to do about each code concerning the web services, nginx and its certificate, where the message itself does not
 // say so. In Markdown.
 
-import type {Message} from '../../core/message.ts';
-import type {MessagesByCode} from '../findings.ts';
+import type {Advice, AdviceByCode} from '../findings.ts';
 
-const renewCertificate: Message = {
-  en: 'With `web.tls.mode: files`, replace the files; otherwise find out with `hpcha-tui logs --priority warning` why the renewal failed. Then run `hpcha-tui start --phase 6`.',
-  ko: '`web.tls.mode: files`이면 파일을 교체하고, 그 밖에는 `hpcha-tui logs --priority warning`으로 갱신 실패 원인을 확인하십시오. 그런 다음 `hpcha-tui start --phase 6`을 실행하십시오.',
+const renewCertificate: Advice = {
+  check: {
+    en: 'With `web.tls.mode: files`, replace the files; otherwise find out with `hpcha-tui logs --priority warning` why the renewal failed.',
+    ko: '`web.tls.mode: files`이면 파일을 교체하고, 그 밖에는 `hpcha-tui logs --priority warning`으로 갱신 실패 원인을 확인하십시오.',
+  },
+  remedy: {en: 'Then run `hpcha-tui start --phase 6`.', ko: '그런 다음 `hpcha-tui start --phase 6`을 실행하십시오.'},
 };
 
 export const webAdvice = {
   WebServiceDown: {
-    en: 'Read `journalctl -u hpcha-web@NAME` on the host, then run `hpcha-tui start --phase 6`.',
-    ko: '해당 호스트에서 `journalctl -u hpcha-web@NAME`을 확인한 뒤 `hpcha-tui start --phase 6`을 실행하십시오.',
+    check: {
+      en: 'Read `journalctl -u hpcha-web@NAME` on the host.',
+      ko: '해당 호스트에서 `journalctl -u hpcha-web@NAME`을 확인하십시오.',
+    },
+    remedy: {en: 'Then run `hpcha-tui start --phase 6`.', ko: '그런 다음 `hpcha-tui start --phase 6`을 실행하십시오.'},
   },
   WebServiceStarting: {
     en: 'Wait. If it keeps restarting, read `journalctl -u hpcha-web@NAME` on the host.',
@@ -35,20 +40,23 @@ export const webAdvice = {
     ko: '`hpcha-tui test-alerts`로 오류를 확인하고 채널을 복구하십시오. 대기 중인 알림은 그 뒤 자동으로 전송됩니다.',
   },
   WebServiceNowhere: {
-    en: 'Run `hpcha-tui health` to see what fails. Repair MariaDB, Redis and GlusterFS first, then run `hpcha-tui start --phase 6`.',
-    ko: '`hpcha-tui health`로 실패 항목을 확인하십시오. MariaDB, Redis, GlusterFS를 먼저 복구한 뒤 `hpcha-tui start --phase 6`을 실행하십시오.',
+    check: {en: 'Run `hpcha-tui health` to see what fails.', ko: '`hpcha-tui health`로 실패 항목을 확인하십시오.'},
+    remedy: {
+      en: 'Repair MariaDB, Redis and GlusterFS first, then run `hpcha-tui start --phase 6`.',
+      ko: 'MariaDB, Redis, GlusterFS를 먼저 복구한 뒤 `hpcha-tui start --phase 6`을 실행하십시오.',
+    },
   },
   WebProxyDown: {
-    en: 'Run `nginx -t` on the host, then `hpcha-tui start --phase 6`.',
-    ko: '해당 호스트에서 `nginx -t`로 설정을 확인한 뒤 `hpcha-tui start --phase 6`을 실행하십시오.',
+    check: {en: 'Run `nginx -t` on the host.', ko: '해당 호스트에서 `nginx -t`로 설정을 확인하십시오.'},
+    remedy: {en: 'Then run `hpcha-tui start --phase 6`.', ko: '그런 다음 `hpcha-tui start --phase 6`을 실행하십시오.'},
   },
   WebProxySilent: {
-    en: 'Read the nginx error log on the host, then run `hpcha-tui start --phase 6`.',
-    ko: '해당 호스트의 nginx 오류 로그를 확인한 뒤 `hpcha-tui start --phase 6`을 실행하십시오.',
+    check: {en: 'Read the nginx error log on the host.', ko: '해당 호스트의 nginx 오류 로그를 확인하십시오.'},
+    remedy: {en: 'Then run `hpcha-tui start --phase 6`.', ko: '그런 다음 `hpcha-tui start --phase 6`을 실행하십시오.'},
   },
   WebCertificateMissing: {
-    en: 'Check `web.tls` and run `hpcha-tui start --phase 6`.',
-    ko: '`web.tls`를 확인하고 `hpcha-tui start --phase 6`을 실행하십시오.',
+    check: {en: 'Check `web.tls`.', ko: '`web.tls`를 확인하십시오.'},
+    remedy: {en: 'Then run `hpcha-tui start --phase 6`.', ko: '그런 다음 `hpcha-tui start --phase 6`을 실행하십시오.'},
   },
   WebCertificateExpired: renewCertificate,
   WebCertificateEnds: renewCertificate,
@@ -60,4 +68,4 @@ export const webAdvice = {
     en: 'Bring the controller back online; see `ControllerLost`.',
     ko: '컨트롤러를 복구하십시오. `ControllerLost`를 참고하십시오.',
   },
-} satisfies MessagesByCode;
+} satisfies AdviceByCode;
