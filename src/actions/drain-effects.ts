@@ -1,7 +1,6 @@
 // Predicts what happens to each service when one controller stops. `can-stop` prints the result, and `maintenance on`
 // refuses on a critical one.
 
-import {isArbitrator} from '../cluster/mariadb.ts';
 import type {ClusterConfig} from '../config/schema.ts';
 import {asFinding, type Finding} from '../core/finding.ts';
 import type {HostName} from '../core/service.ts';
@@ -28,9 +27,9 @@ export function drainEffects(
   }
   const make: MakeFinding = (service, code, level, ...[params = {}]) =>
     asFinding({code, level, where: host, service, params});
-  // MariaDB is listed first. A controller that runs the arbitrator counts as a member of it.
+  // MariaDB is listed first.
   const affectedServices = [...new Set(['mariadb', ...managedServices] as const)].filter(
-    (id) => controller.services[id] || (id === 'mariadb' && isArbitrator(controller, config)),
+    (id) => controller.services[id] || operatedServices[id].drain?.hasVote?.(controller, config),
   );
   return [
     ...unreachableControllers(snapshot, config, host),

@@ -1,6 +1,6 @@
 // The interface through which each service describes how a controller leaves it for maintenance, and how it returns.
 
-import type {ClusterConfig} from '../config/schema.ts';
+import type {ClusterConfig, ControllerConfig} from '../config/schema.ts';
 import type {Finding, FindingArgs, FindingCode} from '../core/finding.ts';
 import type {FindingLevel} from '../core/level.ts';
 import type {Stage, Step} from '../core/plan.ts';
@@ -30,6 +30,8 @@ export type Drain = {
     make: MakeFinding,
     drain: DrainKind,
   ): readonly Finding[];
+  /** Whether a controller that does not run the service still counts towards its quorum. */
+  hasVote?(controller: ControllerConfig, config: ClusterConfig): boolean;
   readonly leave?: DrainProcedure;
   readonly rejoin?: DrainProcedure;
 };

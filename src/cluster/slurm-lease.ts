@@ -39,6 +39,16 @@ export function leaseView(hosts: readonly ServiceHost<'slurm'>[], config: Cluste
   };
 }
 
+/** Slurm needs a majority of hosts that both vote and can store its state. */
+function healthyVoters({votingHosts, stores}: LeaseView): readonly HostName[] {
+  return votingHosts.filter((host) => !stores.some((store) => store.host === host && store.replicaError !== null));
+}
+
+/** The healthy voters beyond a majority once the `stopped` hosts are down. It is negative without a majority. */
+export function spareVoters(lease: LeaseView, stopped: readonly HostName[] = []): number {
+  return healthyVoters(lease).filter((host) => !stopped.includes(host)).length - lease.votes.needed;
+}
+
 function byNewest(a: GenerationSummary, b: GenerationSummary): number {
   return b.name.localeCompare(a.name, 'en', {numeric: true});
 }

@@ -1,11 +1,12 @@
 // Moving everything onto one controller, taking it out of service while it carries everything, and bringing it back: on real controllers.
 
-import {beforeAll, describe, expect, it} from 'vitest';
+import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
-import {act, acted} from '../lab/support/acts.ts';
+import {act, acted, refusedFor} from '../lab/support/acts.ts';
 import {cli, statusOf, untilCalm} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {untilHolds} from '../lab/support/drills.ts';
+import {on} from '../lab/support/run-on.ts';
 
 let lab: Lab;
 
@@ -104,6 +105,18 @@ describe('maintenance of the controller with all active roles', () => {
     const masked = await lab.ssh('server1', 'systemctl list-unit-files --state=masked-runtime --no-legend');
     expect(masked.stdout).toBe('');
   });
+});
+
+it.each(['hpcha-etcd', 'hpcha-slurm-store'])('no other controller may stop while %s is down on one', async (unit) => {
+  await untilCalm(lab.config, 120_000);
+  const canStop = (host: string) => cli(['can-stop', host, '--config', lab.config]);
+  await on(lab, 'server3', `systemctl stop ${unit}`);
+  onTestFinished(async () => void (await on(lab, 'server3', `systemctl start ${unit}`)));
+  await expect
+    .poll(() => canStop('server2'), {timeout: 60_000})
+    .toMatchObject({exitCode: 2, stdout: expect.stringContaining('Slurm would stop')});
+  await refusedFor(lab.config, 'server2', ['maintenance', 'on', 'server2'], [/Slurm would stop/]);
+  await expect.poll(() => canStop('server3'), {timeout: 60_000}).toMatchObject({exitCode: 1});
 });
 
 it('maintenance off succeeds although the first login to another controller is slow', async () => {

@@ -1,7 +1,7 @@
 // Takes one controller out of Galera for maintenance, predicts the effect of that, and lets it rejoin.
 
 import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
-import {acceptsQueries, componentTolerance, galeraSize} from '../../cluster/mariadb.ts';
+import {acceptsQueries, componentTolerance, galeraSize, isArbitrator} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
@@ -93,6 +93,7 @@ export function returnDatabase(on: HostName, peer: DatabasePeer): Step {
 
 export const mariadbDrain: Drain = {
   effects: databaseEffects,
+  hasVote: isArbitrator,
   leave: {
     stages: [{id: 'leave-mariadb', title: t('leave the Galera cluster'), mode: 'rolling'}],
     steps: (on, config, snapshot) => [

@@ -16,6 +16,7 @@ import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
 import {inputError} from '../input-validation.ts';
 import {inSequence} from '../plan-fragment.ts';
+import {losesLeaseQuorum} from '../slurm/effects.ts';
 import {planStop} from '../stop.ts';
 import {isKnownToRun, powerOf, unusableBmcFindings} from './host-power.ts';
 import type {PowerInput} from './input.ts';
@@ -28,7 +29,9 @@ export function planPowerOff(context: Context): PlanResult {
   const {snapshot, config, input, overrides} = context;
   const hosts = input.hosts.filter((host) => !isPoweredOff(powerOf(snapshot, host)));
   const controllers = hostnames(config.nodes.controllers);
-  const serving = hosts.filter((host) => controllers.includes(host) && mayServe(context, host));
+  // etcd keeps running during maintenance, and it may be the only service of a witness.
+  const areVotesNeeded = losesLeaseQuorum(snapshot, config, hosts);
+  const serving = hosts.filter((host) => controllers.includes(host) && (areVotesNeeded || mayServe(context, host)));
   const {blockers, accepted} = applyOverrides(
     [...accessBlockers(context, hosts), ...jobBlockers(context), ...(input.isWholeSite ? [] : serving.map(inService))],
     overrides,

@@ -1,41 +1,20 @@
-// Takes one controller out of Slurm for maintenance, predicts the effect of that, and lets it rejoin.
+// Takes one controller out of Slurm for maintenance, and lets it rejoin.
 
-import {accountingHosts} from '../../config/hosts.ts';
+import {accountingHosts, hasSlurmLease, leaseVoters} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Finding} from '../../core/finding.ts';
 import type {Step} from '../../core/plan.ts';
-import {type HostName, isRunning} from '../../core/service.ts';
-import type {Snapshot} from '../../core/snapshot.ts';
+import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import type {Drain, MakeFinding} from '../drain.ts';
+import type {Drain} from '../drain.ts';
 import {otherControllers} from '../hostnames.ts';
 import {type DatabasePeer, databasePeer} from '../mariadb/leave.ts';
 import {check, checkOn} from '../step.ts';
 import {mountChecks} from '../storage/mount-checks.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {slurmControl} from './control.ts';
+import {slurmEffects} from './effects.ts';
 import {supervisorIsReady} from './lease/command.ts';
 import {slurmPaths} from './paths.ts';
-import {nextStandby} from './takeover-slurm.ts';
-
-function slurmEffects(
-  snapshot: Snapshot,
-  config: ClusterConfig,
-  host: HostName,
-  make: MakeFinding,
-): readonly Finding[] {
-  const control = slurmControl(snapshot, config);
-  const runningOthers = control.order.filter(
-    (each) => each !== host && isRunning(control.nodes.find((node) => node.host === each)?.facts?.slurmctld),
-  );
-  const noSpareWarning =
-    runningOthers.length === 1 ? [make('slurm', 'PartNoSpare', 'warning', {service: 'Slurm'})] : [];
-  if (control.inControl !== host) return noSpareWarning;
-  const to = nextStandby(control, snapshot, [host]);
-  return to === undefined
-    ? [make('slurm', 'PartSlurm', 'critical')]
-    : [make('slurm', 'PartMovesSlurm', 'info', {to}), ...noSpareWarning];
-}
 
 function leaveSlurm(on: HostName, config: ClusterConfig): readonly Step[] {
   const {bin} = slurmPaths(config);
@@ -70,6 +49,7 @@ export function returnSlurm(
 
 export const slurmDrain: Drain = {
   effects: slurmEffects,
+  hasVote: (controller, config) => hasSlurmLease(config) && leaseVoters(config).includes(controller),
   leave: {stages: [{id: 'leave-slurm', title: t('stop Slurm on the controller'), mode: 'rolling'}], steps: leaveSlurm},
   rejoin: {
     stages: [

@@ -2,6 +2,7 @@
 
 import type {SlurmHost, SlurmView} from '../../cluster/slurm.ts';
 import {canAuthenticate, hasStandbys, isLeaseStandby, pingedUp, slurmView} from '../../cluster/slurm.ts';
+import {spareVoters} from '../../cluster/slurm-lease.ts';
 import type {SlurmFacts} from '../../core/facts/slurm.ts';
 import {isSharedFileSystem} from '../../core/file-systems.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -146,8 +147,7 @@ function slurmTolerance(view: SlurmView, control: readonly Finding[]): number | 
   if (view.inControl === null || control.some((finding) => finding.level === 'critical')) return 0;
   const standbys = view.hosts.filter((host) => isReadyStandby(view, host)).length;
   if (view.lease === null) return standbys;
-  const {voting, needed} = view.lease.votes;
-  return Math.max(0, Math.min(standbys, voting - needed));
+  return Math.max(0, Math.min(standbys, spareVoters(view.lease)));
 }
 
 /** Under the lease, the active supervisor's status replaces Slurm's heartbeat in the JSON output and the metrics. */

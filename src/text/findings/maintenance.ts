@@ -112,6 +112,16 @@ export const maintenanceMessages = defineMessages({
       '먼저 hpcha-tui start --phase 3으로 복제본을 시작하십시오.',
     ],
   }),
+  PartSlurmQuorum: refusal({
+    en: [
+      'Without {host}, no majority of the controllers would have a working etcd member and state store, so Slurm would stop.',
+      'Run hpcha-tui status, and repair Slurm on the other controllers first.',
+    ],
+    ko: [
+      '{host}을(를) 빼면 etcd 멤버와 상태 저장소가 정상인 컨트롤러가 과반이 되지 않아 Slurm이 멈추게 됩니다.',
+      'hpcha-tui status를 확인하고 다른 컨트롤러의 Slurm을 먼저 복구하십시오.',
+    ],
+  }),
   PartSlurm: refusal({
     en: [
       'slurmctld is active on {host}, and no standby could take over.',
