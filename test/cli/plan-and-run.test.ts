@@ -13,7 +13,7 @@ import type {RunEvent} from '../../src/core/run-event.ts';
 import {emptySnapshot} from '../../src/core/snapshot.ts';
 import {makeRunDirectory} from '../../src/runner/record/run-directory.ts';
 import {writeMeta} from '../../src/runner/record/run-meta.ts';
-import {configOf} from '../actions/support/cluster.ts';
+import {configOf, withReadings} from '../actions/support/cluster.ts';
 import {type FakeIo, fakeIo} from './fake-io.ts';
 
 const plan: Plan = {
@@ -125,3 +125,34 @@ async function writeRun(state: string, result: 'done' | 'failed'): Promise<void>
   const end: RunEvent = {type: 'run-finished', at: 9, seq: 9, result, tookMs: 1, counts};
   await writeFile(join(directory, 'journal.jsonl'), `${JSON.stringify(end)}\n`);
 }
+
+describe('a refusal that concerns only a host whose login failed', () => {
+  async function refuse(finding, {json = false, cause = 'unreachable'} = {}) {
+    const io = fakeIo();
+    const findings = [{level: 'critical', where: 'server3', params: {why: 'no route'}, ...finding}];
+    const reach = {server3: {kind: 'lost', at: 0, error: {code: cause, what: 'no route'}}};
+    const snapshot = withReadings(emptySnapshot('test', 0), 'reach', reach);
+    const session = {
+      ...sessionOf(io),
+      plan: async () => ({answer: {kind: 'refusal', findings}, snapshot, holders: []}),
+    };
+    await expect(planInSession(session, invocation(json, true), runPlan)).rejects.toMatchObject({code: cause});
+    return io.out() + io.err();
+  }
+
+  it.each([
+    [{code: 'ControllerUnseen', overridable: true}, '--override ControllerUnseen:server3'],
+    [{code: 'PowerNoShutdown'}, 'power off server3 --force'],
+    [{code: 'MembersStillAlive'}, 'ss -K'],
+  ])('says how to proceed without the host: %j', async (finding, words) => {
+    expect(await refuse(finding)).toContain(words);
+  });
+
+  it('leaves the connection error as the only JSON result', async () => {
+    expect(await refuse({code: 'ControllerUnseen'}, {json: true})).toBe('');
+  });
+
+  it('does not suggest giving up a host that only rejects our key', async () => {
+    expect(await refuse({code: 'ControllerUnseen', overridable: true}, {cause: 'auth'})).toBe('');
+  });
+});

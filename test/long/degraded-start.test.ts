@@ -86,6 +86,15 @@ it('heal-gluster starts a stopped brick, and is then refused because the heal ne
   await refusedFor(lab.config, cluster, ['heal-gluster'], [/cannot finish while server1 is down/]);
 });
 
+it('stops the remaining controllers with the override that the refusal names, and starts them again', async () => {
+  const {exitCode, stderr} = await act(lab.config, cluster, 'stop');
+  expect([exitCode, stderr]).toEqual([69, expect.stringContaining('--override ControllerUnseen:server1')]);
+  await acted(lab.config, cluster, 'stop', '--override', 'ControllerUnseen:server1');
+  await runRemedyOf('GlusterdDown', 'server2', 'start --degraded');
+  await runRemedyOf('GaleraMembersMissing', 'cluster', 'bootstrap-galera --override GaleraUnseen:server1');
+  await expectUsersToWork();
+});
+
 it('lets the missing controller rejoin without a command, with the data that was written meanwhile', async () => {
   await lab.poweron('server1');
   await untilCalm(lab.config, 420_000);

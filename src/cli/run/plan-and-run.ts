@@ -21,8 +21,8 @@ import {dryRun} from './dry-run.ts';
 import {firstPasswordText} from './first-password.ts';
 import type {RunSummary} from './follow-run.ts';
 import {attachRun} from './follow-run.ts';
+import {isUnresponsive, loginErrorOf} from './login-error.ts';
 import {evidenceLines, lossText, noteText, planText, refusalText} from './plan-text.ts';
-import {refuseUnreachable} from './refuse-unreachable.ts';
 import type {RunFlags} from './run-flags.ts';
 import type {Session} from './session.ts';
 import {withSession} from './session.ts';
@@ -62,11 +62,7 @@ export async function planInSession(session: Session, invocation: Invocation, ru
   const language = languageOf(invocation.options, io.env);
   for (let collected = 0; ; collected += 1) {
     const {answer, snapshot, holders} = await session.plan(invocation.request);
-    if (answer.kind === 'refusal') {
-      // A refusal that includes evidence explains unreachable hosts itself.
-      if (answer.evidence === undefined) refuseUnreachable(answer.findings, snapshot);
-      return refused(io, answer, invocation, language);
-    }
+    if (answer.kind === 'refusal') return refused(io, answer, snapshot, invocation);
     if (answer.kind === 'plan') await invocation.planned?.(session, snapshot, language);
     if (invocation.flags.dryRun) return dryRun(session, answer, invocation, language);
     if (answer.kind === 'needs-evidence' && collected === maxEvidenceRuns)
@@ -135,11 +131,19 @@ function undecided(
 function refused(
   io: CliIo,
   answer: Extract<PlanResult, {kind: 'refusal'}>,
-  invocation: Invocation,
-  language: Language,
+  snapshot: Snapshot,
+  {options}: Invocation,
 ): number {
-  if (invocation.options.json) io.stdout(`${JSON.stringify(refusalJson(answer))}\n`);
-  else io.stderr(refusalText(answer.findings, language, answer.evidence));
+  const text = refusalText(answer.findings, languageOf(options, io.env), answer.evidence);
+  // A refusal that includes evidence explains unreachable hosts itself.
+  const loginError = answer.evidence === undefined ? loginErrorOf(answer.findings, snapshot) : undefined;
+  if (loginError !== undefined) {
+    // Only the refusal says how to proceed if the host stays down.
+    if (!options.json && isUnresponsive(loginError)) io.stderr(text);
+    throw loginError;
+  }
+  if (options.json) io.stdout(`${JSON.stringify(refusalJson(answer))}\n`);
+  else io.stderr(text);
   return 77;
 }
 

@@ -84,8 +84,8 @@ export const overrides: Readonly<Record<string, Override>> = {
   ControllerUnseen: {
     scope: 'host',
     risk: {
-      en: 'Only `stop` accepts this override. The services on that host may keep running while the others stop.',
-      ko: '`stop`에서만 사용할 수 있습니다. 다른 호스트가 중지되는 동안 해당 호스트의 서비스는 계속 실행될 수 있습니다.',
+      en: 'Only `stop` and `power off --all` accept this override. The services on that host may keep running while the others stop.',
+      ko: '`stop`과 `power off --all`에서만 사용할 수 있습니다. 다른 호스트가 중지되는 동안 해당 호스트의 서비스는 계속 실행될 수 있습니다.',
     },
   },
   SettingsByHand: {

@@ -1,4 +1,4 @@
-// Reports a refusal that is caused only by failed SSH logins as a connection error, with the reason that SSH gave.
+// Recognizes a refusal that is caused only by failed SSH logins. Its command ends with a connection error.
 
 import {HpchaError} from '../../core/error.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -8,8 +8,8 @@ import {t} from '../../text/phrases.ts';
 
 const connectionErrorCodes = ['unreachable', 'auth', 'host-key', 'timeout'] as const;
 
-/** Throws (exit code 69) if every finding concerns a host whose login failed. */
-export function refuseUnreachable(findings: readonly Finding[], snapshot: Snapshot): void {
+/** The error (exit code 69) with the reason that SSH gave, if every finding concerns a host whose login failed. */
+export function loginErrorOf(findings: readonly Finding[], snapshot: Snapshot): HpchaError | undefined {
   const failed = Object.entries(snapshot.hosts.reach).flatMap(([host, reading]) =>
     reading.kind === 'lost' && connectionErrorCodes.some((code) => code === reading.error.code)
       ? [{host, error: reading.error}]
@@ -17,12 +17,17 @@ export function refuseUnreachable(findings: readonly Finding[], snapshot: Snapsh
   );
   const [first] = failed;
   const explained = findings.every((finding) => failed.some(({host}) => host === finding.where));
-  if (first === undefined || !explained) return;
+  if (first === undefined || !explained) return undefined;
   const what = failed.map(({host, error}) => concat`${host}: ${error.what}`);
-  throw new HpchaError({
+  return new HpchaError({
     code: first.error.code,
     where: failed.map(({host}) => host).join(', '),
     what: failed.length === 1 ? first.error.what : joinTexts([t('cannot be reached'), ...what], '\n'),
     hint: first.error.hint ?? t('restore SSH access to these hosts, then run the command again; nothing was changed'),
   });
+}
+
+/** Whether the host may be down, as opposed to rejecting the login. */
+export function isUnresponsive({code}: HpchaError): boolean {
+  return code === 'unreachable' || code === 'timeout';
 }
