@@ -1,6 +1,6 @@
 // The commands `setup`, `start` and `stop`.
 
-import {HpchaError, isHpchaError} from '../core/error.ts';
+import {HpchaError, isHpchaError, isNoResponse} from '../core/error.ts';
 import {concat} from '../core/message.ts';
 import {type ServiceId, services} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
@@ -44,7 +44,7 @@ export async function runStart(io: CliIo, options: CommandOptions): Promise<numb
   try {
     return await (await import('./first-contact.ts')).runWithFirstContact(io, {request, options, flags, rolling: true});
   } catch (cause) {
-    if (!isHpchaError(cause) || !['unreachable', 'timeout'].includes(cause.code)) throw cause;
+    if (!isHpchaError(cause) || !isNoResponse(cause.code)) throw cause;
     const aboutDegraded = input.degraded
       ? t('--degraded needs a majority of the controllers, and the others must be down')
       : t('if a controller stays down, run hpcha-tui start --degraded');

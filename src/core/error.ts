@@ -79,3 +79,8 @@ export function toHpchaError(thrown: unknown, where: string): HpchaError {
   const what = thrown instanceof Error ? thrown.message : String(thrown);
   return new HpchaError({code: 'bug', where, what, cause: thrown});
 }
+
+/** Whether an error with this code means that the host did not respond, as opposed to rejecting or failing a request. */
+export function isNoResponse(code: string): boolean {
+  return code === 'unreachable' || code === 'timeout';
+}

@@ -1,6 +1,7 @@
 // Adjusts severities over time: a failover within its normal duration is a warning, and `unknown` is kept for
 // states that the other controllers cannot explain.
 
+import {isNoResponse} from '../core/error.ts';
 import {type Finding, type FindingCode, sortFindings} from '../core/finding.ts';
 import {type CellLevel, compareLevels, type FindingLevel, type Level, worstLevel} from '../core/level.ts';
 import {type HostName, majorityOf, mapServices, type ServiceId} from '../core/service.ts';
@@ -37,12 +38,8 @@ export function levelOverTime(finding: Finding, raw: Judgement, isPassing: boole
   const {code, level, service = 'host', params} = finding;
   if (level === 'critical') return isPassing ? 'warning' : level;
   if (level !== 'unknown' || !isMajorityReachable(raw)) return level;
-  const isNoResponse =
-    noResponseCodes.includes(code) ||
-    (code === 'ReadingLost' && ['timeout', 'unreachable'].includes(String(params['reason'])));
-  return isPassing || finding.follows !== undefined || (isNoResponse && majorityReports(raw, service))
-    ? 'warning'
-    : level;
+  const isUnread = noResponseCodes.includes(code) || (code === 'ReadingLost' && isNoResponse(String(params['reason'])));
+  return isPassing || finding.follows !== undefined || (isUnread && majorityReports(raw, service)) ? 'warning' : level;
 }
 
 /** Replaces the findings of a judgement and updates every level that depends on them. Unread cells are unchanged. */

@@ -3,6 +3,7 @@
 
 import {presenceFromPeers} from '../cluster/presence.ts';
 import type {Observed} from '../cluster/service-hosts.ts';
+import {isNoResponse} from '../core/error.ts';
 import type {FindingCode} from '../core/finding.ts';
 import {essentialServices, type HostName, majorityOf, type ServiceId} from '../core/service.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
@@ -90,7 +91,7 @@ function isMostlyTimedOut(observed: Observed): boolean {
   const hosts = config.nodes.controllers.map(({hostname}) => hostname);
   const hasTimedOut = (host: HostName): boolean =>
     Object.values(snapshot.hosts).some(
-      ({[host]: reading}) => reading?.kind === 'lost' && ['timeout', 'unreachable'].includes(reading.error.code),
+      ({[host]: reading}) => reading?.kind === 'lost' && isNoResponse(reading.error.code),
     );
   const isDown = (host: HostName): boolean => presenceFromPeers(observed, host).presence === 'lost';
   return hosts.filter(hasTimedOut).length >= majorityOf(hosts.length) && !hosts.some(isDown);

@@ -2,7 +2,7 @@
 // would skip every host whose PAM or DNS setup is slow.
 
 import {setTimeout as sleep} from 'node:timers/promises';
-import {isHpchaError} from '../core/error.ts';
+import {isHpchaError, isNoResponse} from '../core/error.ts';
 import type {HostReader} from '../transport/host.ts';
 
 /** A login that fails sooner than this was refused, and is not merely slow. */
@@ -19,7 +19,7 @@ export async function awaitLogin(reader: HostReader, connectTimeoutMs: number, s
       return;
     } catch (error) {
       if (!isHpchaError(error)) throw error;
-      if (!['unreachable', 'timeout'].includes(error.code) || performance.now() - startedAt < slowAfterMs) return;
+      if (!isNoResponse(error.code) || performance.now() - startedAt < slowAfterMs) return;
     }
     await sleep(retryMs);
   }

@@ -2,7 +2,7 @@
 // counts as success.
 
 import type {DrillSpec} from '../core/drill/drill.ts';
-import {type HpchaError, toHpchaError} from '../core/error.ts';
+import {type HpchaError, isNoResponse, toHpchaError} from '../core/error.ts';
 import {joinTexts, type Text} from '../core/message.ts';
 import type {Permit} from '../core/permit.ts';
 import type {Step} from '../core/plan.ts';
@@ -140,7 +140,7 @@ class StepRun {
    * again first.
    */
   private async afterApplyError(error: HpchaError): Promise<StepOutcome> {
-    const isOutcomeUnknown = error.code === 'unreachable' || error.code === 'timeout' || error.code === 'cancelled';
+    const isOutcomeUnknown = isNoResponse(error.code) || error.code === 'cancelled';
     if (!isOutcomeUnknown) return {result: 'failed', saw: errorText(error)};
     if (leavesNoChange(this.step) || this.step.operation.kind === 'shell')
       return {result: 'unknown', saw: errorText(error)};

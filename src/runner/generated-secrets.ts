@@ -2,7 +2,7 @@
 // runs reuse them.
 
 import {randomBytes} from 'node:crypto';
-import {HpchaError, isHpchaError} from '../core/error.ts';
+import {HpchaError, isHpchaError, isNoResponse} from '../core/error.ts';
 import type {Permit} from '../core/permit.ts';
 import type {Plan} from '../core/plan.ts';
 import {
@@ -123,7 +123,7 @@ async function readStored(name: string, inspector: HostInspector, signal: AbortS
     const value = file?.content.trim() ?? '';
     return value === '' ? {kind: 'lacking', host} : {kind: 'kept', host, value};
   } catch (thrown) {
-    if (!isHpchaError(thrown) || !['unreachable', 'timeout'].includes(thrown.code)) throw thrown;
+    if (!isHpchaError(thrown) || !isNoResponse(thrown.code)) throw thrown;
     return {kind: 'lost', host};
   }
 }

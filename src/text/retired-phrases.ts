@@ -127,6 +127,7 @@ export const retiredPhrases = (): Readonly<Record<string, string>> => ({
   '{host} does not tell what {path} is': '{host}에서 {path}을(를) 확인할 수 없음',
   'no count from {hosts}': '{hosts}의 집계 없음',
   '{pending} to heal, {split} in split brain': '자가 치유 대기 {pending}건, 스플릿 브레인 {split}건',
+  nobody: '(보유한 서버 없음)',
   'nobody holds it': '보유한 서버 없음',
   '{host} alone holds it, {count} times in a row': '{count}번 연속 {host}만 보유',
   '{host} has no neighbour entry for {vip}': '{host}의 ARP 테이블에 {vip} 항목이 없음',

@@ -1,8 +1,8 @@
 // Keeps one SSH connection to a host. It connects on demand, and reconnects with backoff.
 
 import type {Client} from 'ssh2';
-import {HpchaError, isHpchaError, toHpchaError} from '../core/error.ts';
-import type {Text} from '../core/message.ts';
+import {HpchaError, isHpchaError, isNoResponse, toHpchaError} from '../core/error.ts';
+import {concat, type Text} from '../core/message.ts';
 import {t} from '../text/phrases.ts';
 import {waitFor} from './deadlines.ts';
 import {inSeconds, lostError, messageOf} from './errors.ts';
@@ -129,11 +129,12 @@ export class SshSession {
   }
 
   #repeated(error: HpchaError, until: number): HpchaError {
-    const left = inSeconds(Math.max(100, until - performance.now()));
-    const hint =
-      error.hint === undefined
-        ? t('retrying in {seconds} s', {seconds: left})
-        : t('{hint} (retrying in {seconds} s)', {hint: error.hint, seconds: left});
+    // A command that prints this error does not retry, so only the long wait after a rejected login is mentioned.
+    if (isNoResponse(error.code)) return error;
+    const retry = t('an open console retries in {seconds} s', {
+      seconds: inSeconds(Math.max(100, until - performance.now())),
+    });
+    const hint = error.hint === undefined ? retry : concat`${error.hint} (${retry})`;
     return new HpchaError({code: error.code, where: error.where, what: error.what, hint, cause: error.cause});
   }
 

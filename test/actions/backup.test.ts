@@ -101,13 +101,18 @@ describe('restore', () => {
     ).not.toContain('stop slurmdbd');
   });
 
+  it('does not list an unreachable controller as having no backups', () => {
+    const {evidence} = ask('restore', {}, withReadings(healthy(), 'host', {server1: lost('no route')}));
+    expect(evidence.rows[0].map(String)).toEqual(['server1', 'NOT READ: no route']);
+  });
+
   it('refuses an unknown backup unless the operator also names the controller', () => {
     const snapshot = withCopies({server1: [older]});
     expect(codesOf(ask('restore', {}, healthy()))).toEqual(['RestoreNoCopy@cluster']);
     const refused = ask('restore', {from: newer}, snapshot);
     expectWords(findingOf(refused, 'RestoreNoCopy'), {
-      en: [/no backup 20261217T023000Z/, /--host/],
-      ko: [/백업 20261217T023000Z/, /--host/],
+      en: [/matches 20261217T023000Z/, /--host/],
+      ko: [/20261217T023000Z에 해당/, /--host/],
     });
     expect(refused).toMatchObject({evidence: {rows: [['server1', older], expect.anything(), expect.anything()]}});
     expect(planOf(ask('restore', {from: newer, host: 'server2'}, snapshot)).steps[0]?.on).toBe('server2');

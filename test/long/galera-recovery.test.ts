@@ -89,7 +89,7 @@ describe('Galera recovery on real controllers', () => {
       'systemd-run --quiet --collect --on-active=75 systemctl start ssh.socket ssh.service; systemctl stop ssh.socket ssh.service; true',
     );
     await expectRefused(lab.config, yes, [
-      /server1, server2 are in a Primary component/,
+      /server1, server2 is in a Primary component/,
       /server3 is unreachable from here/,
     ]);
     await stopOne(lab, 'server2');

@@ -266,7 +266,7 @@ describe('an unresponsive host', () => {
       again.every(
         (error) =>
           error.code === 'auth' &&
-          /retrying in/.test(String(error.hint ?? '')) &&
+          /retries in/.test(String(error.hint ?? '')) &&
           /초 뒤에/.test(translate(error.hint ?? '', 'ko')),
       ),
     ).toBe(true);

@@ -63,10 +63,13 @@ function buildPlan(
     target: extraOwners.find(runsKeepalived)?.host ?? keptOwner?.host ?? view.hosts[0] ?? '',
     stages: stages.filter(({id}) => usedStages.has(id)),
     steps,
-    mayLose: t('No stored data. Connections through {vip} to {hosts} are dropped.', {
-      vip: view.vip,
-      hosts: extraOwners.map(({host}) => host).join(', ') || t('nobody'),
-    }),
+    mayLose:
+      extraOwners.length === 0
+        ? t('Nothing.')
+        : t('No stored data. Connections through {vip} to {hosts} are dropped.', {
+            vip: view.vip,
+            hosts: extraOwners.map(({host}) => host).join(', '),
+          }),
     notes: view.candidates.flatMap(maskedNote),
     evidence: vipTable(view, keptOwner?.host),
     decidedBy: {

@@ -100,6 +100,8 @@ function chooseBackup(
 
 function backupsTable(snapshot: Snapshot, config: ClusterConfig): EvidenceTable {
   const rows = databaseHosts(config).map((host) => {
+    const reading = readingOf(snapshot, 'host', host);
+    if (reading.kind === 'lost') return [host, t('NOT READ: {why}', {why: reading.error.what})];
     const newest = [...backupsOn(snapshot, host)].sort().reverse();
     return [host, newest.length === 0 ? '-' : newest.join(' ')];
   });

@@ -26,8 +26,3 @@ export function loginErrorOf(findings: readonly Finding[], snapshot: Snapshot): 
     hint: first.error.hint ?? t('restore SSH access to these hosts, then run the command again; nothing was changed'),
   });
 }
-
-/** Whether the host may be down, as opposed to rejecting the login. */
-export function isUnresponsive({code}: HpchaError): boolean {
-  return code === 'unreachable' || code === 'timeout';
-}

@@ -1,6 +1,7 @@
 // The flow of every command that changes the cluster: collect evidence, make a plan, preview or confirm it, start the
 // Runner and follow the run.
 
+import {isNoResponse} from '../../core/error.ts';
 import type {Language} from '../../core/message.ts';
 import {translate} from '../../core/message.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
@@ -21,7 +22,7 @@ import {dryRun} from './dry-run.ts';
 import {firstPasswordText} from './first-password.ts';
 import type {RunSummary} from './follow-run.ts';
 import {attachRun} from './follow-run.ts';
-import {isUnresponsive, loginErrorOf} from './login-error.ts';
+import {loginErrorOf} from './login-error.ts';
 import {evidenceLines, lossText, noteText, planText, refusalText} from './plan-text.ts';
 import type {RunFlags} from './run-flags.ts';
 import type {Session} from './session.ts';
@@ -139,7 +140,7 @@ function refused(
   const loginError = answer.evidence === undefined ? loginErrorOf(answer.findings, snapshot) : undefined;
   if (loginError !== undefined) {
     // Only the refusal says how to proceed if the host stays down.
-    if (!options.json && isUnresponsive(loginError)) io.stderr(text);
+    if (!options.json && isNoResponse(loginError.code)) io.stderr(text);
     throw loginError;
   }
   if (options.json) io.stdout(`${JSON.stringify(refusalJson(answer))}\n`);

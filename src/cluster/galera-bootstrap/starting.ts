@@ -28,7 +28,9 @@ export function decideStarting(given: BootstrapCase): BootstrapDecision | undefi
   }
   if (undecided.length > 0) return {kind: 'await-start', row: 'B3', on: undecided.map(({host}) => host)};
   const on = busy.map(({host}) => host);
-  const why = t('{hosts} are waiting for missing members of their last Primary component', {hosts: on.join(', ')});
+  const why = t('MariaDB on {hosts} is waiting for missing members of its last Primary component', {
+    hosts: on.join(', '),
+  });
   const [view] = savedViewIds(given);
   const tried = busy.length === given.hosts.length && view !== undefined ? {viewTried: view} : {};
   return {kind: 'stop', row: 'B3', on, why, ...tried, thenRecover: unknownAfterKill(on, tried, given)};

@@ -1,7 +1,7 @@
 // The host checks that plans may name: units, packages, files, ports, mounts and the firewall table.
 
 import type {Argv} from '../../core/argv.ts';
-import {HpchaError, isHpchaError} from '../../core/error.ts';
+import {HpchaError, isHpchaError, isNoResponse} from '../../core/error.ts';
 import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext, Output} from '../../transport/host.ts';
@@ -83,7 +83,7 @@ export const hostChecks = {
       await context.reader(context.host).ping(signal);
       return no(t('{host} still responds', {host: context.host}));
     } catch (thrown) {
-      if (isHpchaError(thrown) && ['unreachable', 'timeout'].includes(thrown.code)) return yes(thrown.what);
+      if (isHpchaError(thrown) && isNoResponse(thrown.code)) return yes(thrown.what);
       throw thrown;
     }
   },

@@ -3,7 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
-import {HpchaError, isHpchaError} from '../../core/error.ts';
+import {HpchaError, isHpchaError, isNoResponse} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import {pauseUnlessAborted} from '../../transport/deadlines.ts';
@@ -73,7 +73,7 @@ async function inspectJob(id: string, context: ApplyContext, deadline: number, s
     return {kind: 'ended', exitCode: Number(first), tail: lastLines(rest.join('\n'), 200)};
   } catch (thrown) {
     // The job continues without the Runner, so a lost connection only requires reconnecting.
-    const isConnectionError = isHpchaError(thrown) && (thrown.code === 'unreachable' || thrown.code === 'timeout');
+    const isConnectionError = isHpchaError(thrown) && isNoResponse(thrown.code);
     if (!isConnectionError || signal.aborted || performance.now() >= deadline) throw thrown;
     await pauseUnlessAborted(1000, signal);
     return {kind: 'running', tail: t('connection lost, reconnecting')};

@@ -50,11 +50,11 @@ export const backupMessages = defineMessages({
   }),
   RestoreNoCopy: refusal({
     en: [
-      'There is no backup {name} on {hosts}.',
+      'No backup on {hosts} matches {name}.',
       'Choose one from the table. For a backup that you copied there by hand, pass --host too.',
     ],
     ko: [
-      '{hosts}에 백업 {name}이(가) 없습니다.',
+      '{hosts}에 {name}에 해당하는 백업이 없습니다.',
       '표에 있는 백업을 고르십시오. 직접 복사해 둔 백업은 --host도 함께 지정하면 찾습니다.',
     ],
   }),

@@ -7,7 +7,7 @@ import {notice, refusal} from '../message-kinds.ts';
 export const galeraRecoveryMessages = defineMessages({
   GaleraPrimaryExists: refusal({
     en: [
-      '{names} are in a Primary component, so no bootstrap is needed.',
+      'MariaDB on {names} is in a Primary component, so no bootstrap is needed.',
       'To let a stopped node join, run hpcha-tui start --phase 2.',
     ],
     ko: [
@@ -17,7 +17,7 @@ export const galeraRecoveryMessages = defineMessages({
   }),
   GaleraUnseenWithPrimary: refusal({
     en: [
-      '{host} is unreachable from here ({why}), and {names} are Primary. No bootstrap is needed.',
+      '{host} is unreachable from here ({why}), and MariaDB on {names} is Primary. No bootstrap is needed.',
       'Restore the connection to {host}; unreachable does not mean down.',
     ],
     ko: [

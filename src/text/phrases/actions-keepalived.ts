@@ -43,7 +43,6 @@ export const actionsKeepalivedPhrases = definePhrases(() => ({
   'send gratuitous ARP for the VIP': 'VIP의 gratuitous ARP 전송',
   'verify that the VIP has exactly one owner': 'VIP 보유 서버가 한 대인지 확인',
   'its interface': '인터페이스',
-  nobody: '(보유한 서버 없음)',
   'Keepalived: packages and configuration': 'Keepalived: 패키지와 설정',
   'Keepalived: start the first VIP owner': 'Keepalived: 첫 VIP 보유 서버 시작',
   'Keepalived: start the other controllers': 'Keepalived: 나머지 컨트롤러 시작',

@@ -18,7 +18,7 @@ export const clusterPhrases = definePhrases(() => ({
     '서비스 설정에 나오는 호스트가 {count}대를 넘습니다',
   'the recovery state of {host} could not be read': '{host}의 복구 상태를 읽을 수 없음',
   'an upgrade or a restore is not finished on {host}': '{host}에서 업그레이드 또는 복원이 끝나지 않음',
-  '{hosts} are waiting for missing members of their last Primary component':
+  'MariaDB on {hosts} is waiting for missing members of its last Primary component':
     '{hosts}이(가) 마지막 Primary 컴포넌트의 빠진 멤버를 기다리고 있습니다',
   '{ahead} has a higher seqno than {hosts}': '{ahead}의 seqno가 {hosts}보다 높습니다',
   'it has safe_to_bootstrap: 1 and no node has a higher seqno': 'safe_to_bootstrap: 1이고 seqno가 더 높은 노드가 없음',

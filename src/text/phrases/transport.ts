@@ -129,8 +129,7 @@ export const transportPhrases = definePhrases(() => ({
     'sshd가 PAM이나 DNS(UseDNS)를 기다리는지, 디스크가 가득 찼는지 확인하십시오',
   'hpcha-tui reconnects automatically; the outcome of any command in progress is unknown':
     '자동으로 다시 연결합니다. 실행 중이던 명령의 결과는 알 수 없습니다',
-  '{hint} (retrying in {seconds} s)': '{hint} ({seconds}초 뒤에 다시 시도)',
-  'retrying in {seconds} s': '{seconds}초 뒤에 다시 시도합니다',
+  'an open console retries in {seconds} s': '열려 있는 콘솔은 {seconds}초 뒤에 다시 시도합니다',
   'permission denied for {user}@{address}: {tried}': '{address}이(가) {user}의 로그인을 거부했습니다: {tried}',
   'no SSH key is available': '사용할 SSH 키 없음',
   'tried {keys}': '시도한 키: {keys}',

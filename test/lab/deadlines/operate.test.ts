@@ -199,7 +199,7 @@ describe('bootstrap-galera on a healthy cluster', () => {
     await expectRefused(
       lab.config,
       ['--dry-run'],
-      [/server1, server2, server3 are in a Primary component/, /0\w+|[1-9]\w+/],
+      [/server1, server2, server3 is in a Primary component/, /0\w+|[1-9]\w+/],
     );
   });
 });

@@ -179,7 +179,7 @@ describe('a host that cannot be logged in to', () => {
     const wrong = variant((text) => text.replace(/^ssh:\n/m, 'ssh:\n  port: 2\n'));
     const result = await cli(['setup', '--yes', '--config', wrong]);
     expect(result.exitCode).toBe(69);
-    expect(result.stderr).toMatch(/refused/);
+    expect(result.stderr).toMatch(/:2 refused/);
   });
 
   it('host hung (sshd stopped by SIGSTOP): setup exits 69', async () => {
