@@ -1,9 +1,12 @@
 // The trusted storage pool as each glusterd reports it (docs/development/services.md#gluster-thresholds).
 
+import {controllersWith} from '../config/hosts.ts';
 import type {ControllerConfig} from '../config/schema.ts';
 import type {GlusterFacts, GlusterPeerFacts} from '../core/facts/gluster.ts';
 import {type HostName, isRunning} from '../core/service.ts';
 import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import {serverQuorumTolerance} from './glusterfs.ts';
+import type {Observed} from './service-hosts.ts';
 
 export type PeerLinkState = 'connected' | 'disconnected' | 'absent';
 
@@ -31,6 +34,22 @@ export function peerMatrix(snapshot: Snapshot, members: readonly ControllerConfi
       return entry.connected ? 'connected' : 'disconnected';
     },
   };
+}
+
+/**
+ * The pool members beyond the server quorum, as the best-connected glusterd counts them once `stopped` is down. It is
+ * negative without quorum, and null if no other glusterd responded.
+ */
+export function sparePoolMembers({snapshot, config}: Observed, stopped?: HostName): number | null {
+  const members = controllersWith(config, 'glusterfs');
+  const matrix = peerMatrix(
+    snapshot,
+    members.filter(({hostname}) => hostname !== stopped),
+  );
+  const counts = matrix.reporters.map(
+    (from) => 1 + members.filter((to) => matrix.see(from, to.hostname) === 'connected').length,
+  );
+  return counts.length === 0 ? null : serverQuorumTolerance(Math.max(...counts), members.length);
 }
 
 export type Pair = readonly [HostName, HostName];

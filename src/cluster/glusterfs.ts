@@ -34,6 +34,10 @@ export function serverQuorumTolerance(connected: number, members: number): numbe
 
 type Layout = Pick<NonNullable<GlusterVolumeFacts['volume']>, 'replicaCount' | 'disperse' | 'options'>;
 
+export function usesServerQuorum({options}: Layout): boolean {
+  return options['cluster.server-quorum-type'] === 'server';
+}
+
 /** The bricks that hold the same files: replicas, or the fragments of a dispersed volume. */
 export function brickSets(
   bricks: readonly GlusterBrickFacts[],

@@ -7,7 +7,7 @@ import type {GaleraFacts} from '../../src/core/facts/galera.ts';
 import type {RedisFacts} from '../../src/core/facts/redis.ts';
 import type {Plan} from '../../src/core/plan.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
-import {codesOf, lost, planOf, rested, running, seen, withReadings} from './support/cluster.ts';
+import {codesOf, gluster, lost, planOf, rested, running, seen, withReadings} from './support/cluster.ts';
 import {config, five, healthy, redis, replica} from './support/healthy.ts';
 import {instance, redis as redisOf} from './support/parts.ts';
 import {withVolume} from './support/volume.ts';
@@ -139,4 +139,46 @@ describe('maintenance off', () => {
       });
     });
   });
+});
+
+describe('a pool of five controllers with three bricks', () => {
+  const names = five.nodes.controllers.map(({hostname}) => hostname);
+  function effectsOn(host: string, stopped: string[], quorumType = 'server') {
+    const facts = (on: string) => ({
+      ...gluster(stopped.includes(on) ? 'inactive' : 'active'),
+      uuid: on,
+      peers: names
+        .filter((peer) => peer !== on)
+        .map((peer) => ({uuid: peer, hostname: peer, connected: !stopped.includes(peer)})),
+    });
+    const pool = withReadings(healthy(five), 'glusterfs', Object.fromEntries(names.map((on) => [on, seen(facts(on))])));
+    const snapshot = withVolume(pool, {options: {'cluster.server-quorum-type': quorumType}});
+    return drainEffects(snapshot, five, host).flatMap(({service, code}) => (service === 'glusterfs' ? code : []));
+  }
+
+  it.each([
+    ['server4', [], []],
+    ['server4', ['server5'], ['PartNoSpare']],
+    ['server4', ['server4', 'server5'], ['PartNoSpare']],
+    ['server1', ['server4', 'server5'], ['PartPoolQuorum']],
+    ['server4', ['server3', 'server5'], ['PartPoolQuorum']],
+  ])('stopping %s while glusterd is down on %j gives %j', (host, stopped, codes) => {
+    expect(effectsOn(host, stopped)).toEqual(codes);
+  });
+
+  it('needs no majority of the pool without server quorum', () => {
+    expect(effectsOn('server4', ['server3', 'server5'], 'none')).toEqual([]);
+  });
+});
+
+it.each([
+  ['is in TILT mode', {tilt: true}],
+  ['remembers two removed sentinels', {master: {ip: '10.0.0.101', 'num-other-sentinels': '4'}}],
+])('can-stop promises no Redis failover while a sentinel %s', (_fault, state) => {
+  const facts = redis(replica);
+  const snapshot = withReadings(healthy(), 'redis', {
+    server3: seen({...facts, sentinel: {...facts.sentinel, ...state}}),
+  });
+  const effects = drainEffects(snapshot, config, 'server1').filter(({service}) => service === 'redis');
+  expect(effects.map(({code}) => code)).toEqual(['PartRedis']);
 });

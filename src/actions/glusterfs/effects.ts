@@ -1,6 +1,7 @@
 // Predicts what losing one controller would do to the volume.
 
-import {volumeWithout} from '../../cluster/glusterfs.ts';
+import {sparePoolMembers} from '../../cluster/gluster-peers.ts';
+import {usesServerQuorum, volumeWithout} from '../../cluster/glusterfs.ts';
 import {brickControllers} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -21,14 +22,19 @@ export function volumeEffects(
   const unknown = make('glusterfs', 'PartServiceUnknown', 'critical', {service: 'GlusterFS'});
   if (holdsBrick && reading.kind === 'lost') return [unknown];
   const volume = readingValue(reading)?.volume;
-  if (volume == null || !holdsBrick) return [];
+  const noSpare = make('glusterfs', 'PartNoSpare', 'warning', {service: 'GlusterFS'});
+  // Controllers without a brick count towards the server quorum too.
+  const poolSpare = volume == null || usesServerQuorum(volume) ? sparePoolMembers({snapshot, config}, host) : null;
+  const poolOutage = poolSpare !== null && poolSpare < 0 ? [make('glusterfs', 'PartPoolQuorum', 'critical')] : [];
+  if (volume == null) return reading.kind === 'lost' ? poolOutage : [];
+  if (!holdsBrick) return poolSpare === 0 ? [noSpare] : poolOutage;
   const after = volumeWithout(volume.bricks, volume, host);
   if (after === undefined) return [unknown];
   const {spare, ...set} = after;
   return [
-    ...(spare < 0 ? [make('glusterfs', 'PartVolume', 'critical', set)] : []),
+    ...(spare < 0 ? [make('glusterfs', 'PartVolume', 'critical', set)] : poolOutage),
     ...(isBrickDown(volume, snapshot, host) ? [] : healEffects(volume, spare < 0 ? [] : [unknown], make)),
-    ...(spare === 0 ? [make('glusterfs', 'PartNoSpare', 'warning', {service: 'GlusterFS'})] : []),
+    ...(Math.min(spare, poolSpare ?? spare) === 0 ? [noSpare] : []),
   ];
 }
 

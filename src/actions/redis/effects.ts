@@ -3,6 +3,7 @@
 
 import {isLinked} from '../../cluster/redis.ts';
 import {type ClusterNode, lossesTolerated, lossOf, servingNodes} from '../../cluster/redis-cluster.ts';
+import {knownSentinels, neededSentinels, sentinelView, usableSentinels} from '../../cluster/redis-sentinel.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
@@ -50,6 +51,8 @@ function sentinelEffects(
   const refused = refusedWrites(nodes, host, master?.host === host ? successors : [master], config);
   if (refused !== undefined) return [make('redis', 'PartRedisWrites', 'critical', refused)];
   const movingMaster = master?.host === host ? master : undefined;
+  const failedElection = movingMaster !== undefined && drain === 'abrupt' ? missingVotes(nodes, otherNodes) : undefined;
+  if (failedElection !== undefined) return [make('redis', 'PartRedis', 'critical', failedElection)];
   const blockers = movingMaster !== undefined && drain === 'orderly' ? masterBlockers(movingMaster, config) : [];
   return [
     ...blockers,
@@ -79,6 +82,16 @@ function refusedWrites(
   if (remaining === linkedReplicas.length) return undefined;
   const required = Math.max(...masters.map((node) => replicasToWrite(node, config, nodes.length)));
   return remaining < required ? {left: remaining, wanted: required} : undefined;
+}
+
+/** Undefined if the remaining sentinels can elect a leader for a failover. A planned switchover needs no election. */
+function missingVotes(
+  nodes: readonly RedisNode[],
+  remaining: readonly RedisNode[],
+): {readonly left: number; readonly count: number} | undefined {
+  const all = sentinelView(nodes);
+  const left = usableSentinels(sentinelView(remaining));
+  return left < neededSentinels(all) ? {left, count: knownSentinels(all)} : undefined;
 }
 
 /** The instance's current value, or the value that phase 3 sets if the instance did not report one. */

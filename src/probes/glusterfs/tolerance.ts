@@ -1,11 +1,10 @@
 // Computes how many more controllers Gluster can lose, from its weakest replica set and the pool's quorum.
 
-import {peerMatrix} from '../../cluster/gluster-peers.ts';
-import {brickSets, hostTolerance, serverQuorumTolerance} from '../../cluster/glusterfs.ts';
-import {brickControllers, controllersWith} from '../../config/hosts.ts';
+import {sparePoolMembers} from '../../cluster/gluster-peers.ts';
+import {brickSets, hostTolerance, usesServerQuorum} from '../../cluster/glusterfs.ts';
+import {brickControllers} from '../../config/hosts.ts';
 import type {GlusterFacts} from '../../core/facts/gluster.ts';
 import {readingValue} from '../../core/reading.ts';
-import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {votesAboveMajority} from '../tolerance.ts';
@@ -16,13 +15,13 @@ import {countEntries} from './judge-volume.ts';
  * Returns null if unknown. With stale replicas the tolerance is 0, because the next failure may hit the only good one.
  */
 export function glusterTolerance(input: JudgeInput, volume: Volume | null, bricks: BrickView): number | null {
-  const pool = poolTolerance(input);
+  const pool = Math.max(0, sparePoolMembers(input) ?? 0);
   if (volume === null) return toleranceFromProcesses(input, bricks, pool);
   if (!volume.started) return 0;
   const pending = countEntries(volume, (brick) => brick.healPending);
   const hasStaleReplicas = pending === null ? indexStates(input).includes('entries') : pending > 0;
   const sets = brickSets(reachedBricks(input, volume), volume).map((set) => hostTolerance(set, volume));
-  const slack = Math.min(...sets, ...(volume.options['cluster.server-quorum-type'] === 'server' ? [pool ?? 0] : []));
+  const slack = Math.min(...sets, ...(usesServerQuorum(volume) ? [pool] : []));
   // With stale replicas or no spare ones, no failure is tolerated. With spare replicas of unknown freshness, the
   // tolerance is unknown.
   if (slack === 0 || hasStaleReplicas) return 0;
@@ -37,9 +36,9 @@ function reachedBricks({snapshot}: JudgeInput, {bricks}: Volume): Volume['bricks
 }
 
 /** The volume could not be read, so the estimate uses the bricks' processes and heal indexes. */
-function toleranceFromProcesses(input: JudgeInput, bricks: BrickView, pool: number | null): number | null {
+function toleranceFromProcesses(input: JudgeInput, bricks: BrickView, pool: number): number | null {
   if (input.snapshot.shared.glusterVolume.kind !== 'lost' || bricks.total === 0) return null;
-  const slack = Math.min(votesAboveMajority(bricks.online, bricks.total), pool ?? 0);
+  const slack = Math.min(votesAboveMajority(bricks.online, bricks.total), pool);
   const indexes = indexStates(input);
   if (slack === 0 || indexes.includes('entries')) return 0;
   return indexes.includes('unread') ? null : slack;
@@ -52,15 +51,4 @@ function indexStates({snapshot, config}: JudgeInput): readonly IndexState[] {
   return brickControllers(config).map(
     ({hostname}) => readingValue(readingOf(snapshot, 'glusterfs', hostname))?.brickIndex?.pending ?? 'unread',
   );
-}
-
-/** Uses the peer count of the best-connected controller. Returns null if no glusterd responded. */
-function poolTolerance(input: JudgeInput): number | null {
-  const members = controllersWith(input.config, 'glusterfs');
-  const matrix = peerMatrix(input.snapshot, members);
-  const counts = matrix.reporters.map(
-    (from: HostName) => 1 + members.filter((to) => matrix.see(from, to.hostname) === 'connected').length,
-  );
-  if (counts.length === 0) return null;
-  return Math.max(0, serverQuorumTolerance(Math.max(...counts), members.length));
 }

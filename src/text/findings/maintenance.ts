@@ -52,6 +52,16 @@ export const maintenanceMessages = defineMessages({
       '다른 브릭을 먼저 복구하십시오.',
     ],
   }),
+  PartPoolQuorum: refusal({
+    en: [
+      'Without {host}, the Gluster pool would lose its server quorum, so all bricks would stop.',
+      'Restore glusterd on the other controllers first, including those without a brick.',
+    ],
+    ko: [
+      '{host}을(를) 빼면 Gluster 풀이 서버 쿼럼을 잃어 모든 브릭이 중지됩니다.',
+      '브릭이 없는 컨트롤러를 포함해 다른 컨트롤러의 glusterd를 먼저 복구하십시오.',
+    ],
+  }),
   PartHealing: refusal({
     en: [
       'Self-heal has not finished (entries: {count}), and this controller may have the only good replica.',

@@ -7,6 +7,7 @@ import {seen} from './cluster.ts';
 export type VolumeOptions = {
   readonly name?: string;
   readonly askedOf?: string;
+  readonly options?: Record<string, string>;
   /** What differs from a healthy brick, in the order of the controllers. */
   readonly bricks?: readonly Partial<GlusterBrickFacts>[];
 };
@@ -16,14 +17,19 @@ export function withVolume(snapshot: Snapshot, options: VolumeOptions = {}): Sna
   return {...snapshot, shared: {...snapshot.shared, glusterVolume: seen(volumeOf(options))}};
 }
 
-function volumeOf({name = 'data_volume', askedOf = 'server1', bricks: over = []}: VolumeOptions): GlusterVolumeFacts {
+function volumeOf({
+  name = 'data_volume',
+  askedOf = 'server1',
+  bricks: over = [],
+  options = {},
+}: VolumeOptions): GlusterVolumeFacts {
   const bricks = ['server1', 'server2', 'server3'].map((host, index) => ({
     ...{host, path: '/brick', online: true, pid: 1, sizeBytes: 1, freeBytes: 1, healPending: 0, splitBrain: 0},
     ...over[index],
   }));
   const volume = {
     ...{name, type: 'Replicate', started: true, replicaCount: 3, arbiterCount: 0},
-    ...{bricks, options: {}, selfHealDaemons: {}},
+    ...{bricks, options, selfHealDaemons: {}},
   };
   return {askedOf, volume, volumes: [name]};
 }
