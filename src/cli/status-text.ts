@@ -155,7 +155,7 @@ function findingLines(judgement: Judgement, options: StatusTextOptions): readonl
     const count = incidentText(options.language, 'consequences', {count: effects.length});
     return [
       ...findingBlock(head, options, shown.length > 0 ? undefined : incidentSummary(head, judgement, voice)),
-      ...shown.flatMap((each) => findingBlock(each, options).map((line) => `    ${line}`)),
+      ...consequenceLines(shown, options).map((line) => `    ${line}`),
       ...(rest.length === 0 ? [] : [options.paint.dim(`    ${count} (--all): ${rest.join(' ')}`)]),
     ];
   });
@@ -163,6 +163,15 @@ function findingLines(judgement: Judgement, options: StatusTextOptions): readonl
     options.paint.dim(`${incidentText(options.language, 'similar', {count})} (--all): ${code}`),
   );
   return ['', ...blocks, ...omittedLines];
+}
+
+/** Consecutive findings with the same code and next step share one line for that step, below the last of them. */
+function consequenceLines(findings: readonly Finding[], options: StatusTextOptions): readonly string[] {
+  return findings.flatMap((finding, index) => {
+    const next = findings[index + 1];
+    const repeated = next?.code === finding.code ? nextStepLines(next, options.language) : [];
+    return findingBlock(finding, options).filter((line) => !repeated.includes(line));
+  });
 }
 
 const maxNotesOfOneCode = 3;

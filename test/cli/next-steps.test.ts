@@ -57,6 +57,18 @@ it.each(['en', 'ko'])('advice in %s names a repair command only to apply a chang
   ]);
 });
 
+it('consequences of one kind share their next step', async () => {
+  const {judgement} = await recordedCluster();
+  const consequence = (code, remedy) => finding(code, {level: 'critical', follows: 'outage', remedy});
+  const findings = [
+    finding('DiskFilling', {heads: 'outage', remedy: 'status'}),
+    ...['start', 'start', 'health'].map((remedy) => consequence('WebServiceNowhere', remedy)),
+  ];
+  const text = statusText({...judgement, findings}, {language: 'en', paint, all: false});
+  expect(nextSteps(text)).toEqual(['hpcha-tui status', 'hpcha-tui start', 'hpcha-tui health']);
+  expect(text.match(/WebServiceNowhere/g)).toHaveLength(3);
+});
+
 it('a note needs no next step', async () => {
   expect(await statusSteps(finding('OrderedChange', {level: 'info'}))).toEqual([]);
 });
