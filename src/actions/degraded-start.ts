@@ -2,13 +2,12 @@
 // configuration, because the missing controllers would return with a different one.
 
 import {galeraEvidence, isPrimary} from '../cluster/galera-bootstrap/evidence.ts';
+import {isInMaintenance} from '../cluster/keepalived.ts';
 import {presenceFromPeers} from '../cluster/presence.ts';
 import type {Observed} from '../cluster/service-hosts.ts';
 import type {Finding} from '../core/finding.ts';
 import type {PlanResult} from '../core/plan.ts';
-import {readingValue} from '../core/reading.ts';
 import {type HostName, type ManagedService, majorityOf} from '../core/service.ts';
-import {readingOf} from '../core/snapshot.ts';
 import {t} from '../text/phrases.ts';
 import {hostnames} from './hostnames.ts';
 import {inSequence, noStages} from './plan-fragment.ts';
@@ -26,7 +25,7 @@ export function planDegradedStart(observed: Observed, services: readonly Managed
   const areConfirmedDown = missing.every((host) => presenceFromPeers(observed, host).presence === 'lost');
   if (!hasMajority || !areConfirmedDown)
     return {kind: 'refusal', findings: missing.map((host) => unreachableController(snapshot, host))};
-  const hosts = reached.filter((host) => readingValue(readingOf(snapshot, 'keepalived', host))?.maintenance == null);
+  const hosts = reached.filter((host) => !isInMaintenance(snapshot, host));
   // Each service is a group, so one that cannot start does not keep the others down.
   const fragments = services.map((group) => {
     const {stages, steps} = operatedServices[group].start?.({snapshot, config, hosts, reached}) ?? noStages;

@@ -14,6 +14,7 @@ import {planDegradedStart} from './degraded-start.ts';
 import {handEditFindings, handEdits} from './hand-edits.ts';
 import {preparePhase} from './host/deploy.ts';
 import {hostnames} from './hostnames.ts';
+import {maintenanceBlockers} from './maintenance-blockers.ts';
 import {withOfflineBundle} from './offline-bundle.ts';
 import {mergePackageSteps} from './package-step.ts';
 import type {Phase, PhasePart} from './phase.ts';
@@ -87,7 +88,9 @@ export function planSetup(context: ActionContext<PhaseRange>, ownWork?: string):
     };
   }
   if (context.input.degraded) return planDegradedStart(context, servicesIn(context.input));
-  return refuseOverwritingHandEdits(planPhases(context), context);
+  const result = planPhases(context);
+  const blockers = result.kind === 'plan' ? maintenanceBlockers(result.plan, context.snapshot) : [];
+  return blockers.length > 0 ? {kind: 'refusal', findings: blockers} : refuseOverwritingHandEdits(result, context);
 }
 
 function refuseOverwritingHandEdits(result: PlanResult, {snapshot, overrides}: ActionContext<PhaseRange>): PlanResult {

@@ -2,9 +2,9 @@
 
 import {controllersWith} from '../config/hosts.ts';
 import type {KeepalivedFacts} from '../core/facts/keepalived.ts';
-import type {Reading} from '../core/reading.ts';
+import {type Reading, readingValue} from '../core/reading.ts';
 import {type HostName, isRunning} from '../core/service.ts';
-import {readingOf} from '../core/snapshot.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
 import {presenceFromPeers} from './presence.ts';
 import type {Observed} from './service-hosts.ts';
 
@@ -97,4 +97,9 @@ export function evidenceOf(view: VipView): {readonly command: string; readonly r
     return `${host}: ${location}${arpEntry}, keepalived ${facts.unit.active}, VRRP ${facts.vrrpState ?? '?'}`;
   });
   return {command: 'ip -j addr; ip -j neigh; vrrp.state', raw: raw.join('\n')};
+}
+
+/** Whether the controller was read and has the maintenance flag. */
+export function isInMaintenance(snapshot: Snapshot, host: HostName): boolean {
+  return readingValue(readingOf(snapshot, 'keepalived', host))?.maintenance != null;
 }

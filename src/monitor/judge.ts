@@ -48,7 +48,7 @@ export function judge(input: JudgeInput): Judgement {
 
 function withUsableRemedies({snapshot, config}: JudgeInput, findings: readonly Finding[]): readonly Finding[] {
   const forOwner = isBuiltByOthers(snapshot) ? findings.map(withAdoptionRemedy) : findings;
-  return withDegradedRemedy(config, withMaintenanceRemedy(snapshot, forOwner));
+  return withDegradedRemedy({snapshot, config}, withMaintenanceRemedy(snapshot, forOwner));
 }
 
 /**

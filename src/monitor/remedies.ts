@@ -1,11 +1,11 @@
 // Replaces the remedy of a finding where `start` is wrong: in maintenance, while a controller is down, and on a cluster
 // that is not adopted yet.
 
-import type {ClusterConfig} from '../config/schema.ts';
+import {isInMaintenance} from '../cluster/keepalived.ts';
+import type {Observed} from '../cluster/service-hosts.ts';
 import {amendFinding, type Finding, type FindingCode, withoutField} from '../core/finding.ts';
-import {readingValue} from '../core/reading.ts';
 import {degradedStart} from '../core/remedy.ts';
-import {readingOf, type Snapshot} from '../core/snapshot.ts';
+import type {Snapshot} from '../core/snapshot.ts';
 import {downControllers, leavesMajority} from './majority-loss.ts';
 
 /** `start` would start services that an operator has stopped on purpose, so the remedy is `maintenance off`. */
@@ -14,8 +14,7 @@ export function withMaintenanceRemedy(snapshot: Snapshot, findings: readonly Fin
     const {where, remedy, code} = finding;
     const mayBeMaintenance = remedy === 'start' || code === 'VipMaintenance' || code === 'UnitMasked';
     if (where === 'cluster' || !mayBeMaintenance) return finding;
-    const flag = readingValue(readingOf(snapshot, 'keepalived', where))?.maintenance ?? null;
-    return flag === null ? finding : amendFinding(finding, {remedy: `maintenance off ${where}`});
+    return isInMaintenance(snapshot, where) ? amendFinding(finding, {remedy: `maintenance off ${where}`}) : finding;
   });
 }
 
@@ -29,6 +28,7 @@ const stoppedServiceCodes: readonly FindingCode[] = [
   'GlusterMountMissing',
   'GaleraArbitratorMissing',
   'RedisNodeDown',
+  'RedisSentinelDown',
   'SlurmctldDown',
   'SlurmdbdDown',
   'SlurmMungeDown',
@@ -40,10 +40,14 @@ const stoppedServiceCodes: readonly FindingCode[] = [
   'WebServiceDown',
 ];
 
-/** `start` needs every controller. While one is down, a majority can start its services but not change its settings. */
-export function withDegradedRemedy(config: ClusterConfig, findings: readonly Finding[]): readonly Finding[] {
+/**
+ * `start` needs every controller. While one is down or in maintenance, a majority can start its services but not
+ * change its settings.
+ */
+export function withDegradedRemedy({snapshot, config}: Observed, findings: readonly Finding[]): readonly Finding[] {
   const downHosts = downControllers(findings);
-  if (downHosts.length === 0) return findings;
+  const hasMaintenance = config.nodes.controllers.some(({hostname}) => isInMaintenance(snapshot, hostname));
+  if (downHosts.length === 0 && !hasMaintenance) return findings;
   return findings.map((finding) => {
     const {remedy, where, code} = finding;
     if (remedy !== 'start') return finding;

@@ -93,5 +93,7 @@ it.each([
   [['server2', 'server3'], 'KeepalivedDown', 'server1', undefined],
 ])('with %j down, %s on %s names the command %s', (downHosts, code, where, remedy) => {
   const down = downHosts.map((host) => ({code: 'ControllerLost', where: host}));
-  expect(withDegradedRemedy(config, [{code, where, remedy: 'start'}, ...down])[0].remedy).toBe(remedy);
+  expect(
+    withDegradedRemedy({snapshot: servingCluster(), config}, [{code, where, remedy: 'start'}, ...down])[0].remedy,
+  ).toBe(remedy);
 });

@@ -99,6 +99,21 @@ describe('maintenance of the controller with all active roles', () => {
     expect(second.stderr).toMatch(/bricks, below its quorum/);
   });
 
+  it('refuses the operations that need its services', async () => {
+    const {name} = await lab.state();
+    await refusedFor(lab.config, name, ['setup'], [/server1 is in maintenance/]);
+    await refusedFor(lab.config, name, ['heal-gluster'], [/glusterd is stopped/]);
+  });
+
+  it('starts a stopped service on another controller with the remedy that status names', async () => {
+    await on(lab, 'server3', 'systemctl stop redis-sentinel');
+    const {findings} = (await statusOf(lab.config)).status;
+    expect(findings.filter(({remedy}) => remedy === 'start')).toEqual([]);
+    expect(findings).toContainEqual(expect.objectContaining({where: 'server3', remedy: 'start --degraded'}));
+    await acted(lab.config, (await lab.state()).name, 'start', '--degraded');
+    expect(await on(lab, 'server3', 'systemctl is-active redis-sentinel')).toBe('active');
+  });
+
   it('ends with maintenance off, after which the cluster recovers automatically', async () => {
     await acted(lab.config, 'server1', 'maintenance', 'off', 'server1');
     await untilCalm(lab.config, 180_000);

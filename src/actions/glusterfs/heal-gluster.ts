@@ -12,7 +12,7 @@ import {runAlways, waitOnly} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
-import {blocker, brickTable, healTimeoutMs, observedVolume, refused, type Volume} from './volume.ts';
+import {blocker, brickTable, healTimeoutMs, lacksDaemon, observedVolume, refused, type Volume} from './volume.ts';
 
 /** Twice cluster.heal-timeout, after which the self-heal daemon starts a heal without a request. */
 const stallSeconds = 120;
@@ -23,7 +23,9 @@ export function planHeal(context: ActionContext<object>): PlanResult {
   if ('code' in seen) return refused(seen);
   const {volume, askedOf} = seen;
   const splitBricks = volume.bricks.filter(({splitBrain}) => (splitBrain ?? 0) > 0);
-  const missing = volume.bricks.filter(({online, host}) => !online && isCutOff(context, host, askedOf));
+  const missing = volume.bricks.filter(
+    (brick) => !brick.online && (isCutOff(context, brick.host, askedOf) || lacksDaemon(context, brick)),
+  );
   const available = volume.bricks.filter((brick) => !missing.includes(brick));
   const offline = available.filter(({online, untold}) => !online && untold !== true);
   if (splitBricks.length > 0) {
@@ -32,7 +34,9 @@ export function planHeal(context: ActionContext<object>): PlanResult {
     );
     return {kind: 'refusal', findings, evidence: brickTable(volume)};
   }
-  const needsHosts = missing.map(({host}) => blocker('GlusterHealNeedsHost', host));
+  const needsHosts = missing.map((brick) =>
+    blocker(lacksDaemon(context, brick) ? 'GlusterNeedsDaemon' : 'GlusterHealNeedsHost', brick.host),
+  );
   if (missing.length > 0 && offline.length === 0)
     return {kind: 'refusal', findings: needsHosts, evidence: brickTable(volume)};
   const stages: readonly Stage[] = [

@@ -10,7 +10,16 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {exitsZero, runAlways, shellProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
-import {blocker, brickName, brickTable, healTimeoutMs, observedVolume, refused, type Volume} from './volume.ts';
+import {
+  blocker,
+  brickName,
+  brickTable,
+  healTimeoutMs,
+  lacksDaemon,
+  observedVolume,
+  refused,
+  type Volume,
+} from './volume.ts';
 
 /** The controller whose disk was replaced. */
 export type ReplaceInput = {readonly host: HostName};
@@ -31,6 +40,7 @@ export function planReplaceBrick(context: ActionContext<ReplaceInput>): PlanResu
     ...others
       .filter(({splitBrain}) => (splitBrain ?? 0) > 0)
       .map(({host, splitBrain}) => blocker('GlusterEntriesSplit', host, {count: splitBrain ?? 0, volume: volume.name})),
+    ...(brick !== undefined && lacksDaemon(context, brick) ? [blocker('GlusterNeedsDaemon', input.host)] : []),
     ...(brick?.online === true ? [blocker('GlusterBrickServes', input.host, {path: brick.path})] : []),
   ];
   const [commandHost] = brickControllers(config)

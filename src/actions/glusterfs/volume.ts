@@ -3,7 +3,8 @@
 import type {GlusterVolumeFacts} from '../../core/facts/gluster.ts';
 import {asFinding, type Finding, type FindingArgs, type FindingCode} from '../../core/finding.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
+import {readingValue} from '../../core/reading.ts';
+import {type HostName, isRunning} from '../../core/service.ts';
 import {type ProbeId, readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
@@ -49,6 +50,15 @@ export function observedVolume({snapshot}: Pick<ActionContext<object>, 'snapshot
         ? t('GlusterFS is not deployed')
         : t('the volume does not exist in the storage pool');
   return blocker('GlusterVolumeNotRead', 'cluster', {why});
+}
+
+/** Whether the brick's process has ended and no glusterd runs on its host to start it. */
+export function lacksDaemon(
+  {snapshot}: Pick<ActionContext<object>, 'snapshot'>,
+  {host, path}: Volume['bricks'][number],
+): boolean {
+  const facts = readingValue(readingOf(snapshot, 'glusterfs', host));
+  return facts !== undefined && !isRunning(facts.unit) && !facts.brickProcesses.includes(path);
 }
 
 export function refused(...findings: readonly Finding[]): PlanResult {

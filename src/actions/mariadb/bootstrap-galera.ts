@@ -90,11 +90,22 @@ function planFor(decision: ActionableDecision, bootstrap: BootstrapCase, config:
     notes: [
       ...('accepted' in decision ? decision.accepted.map(asWarning) : []),
       ...(decision.kind === 'join' ? [] : poweredOffNotes(bootstrap)),
+      ...unmaskNotes(bootstrap, steps),
     ],
     evidence: bootstrapTable(bootstrap, bootstrapNodeOf(decision)),
     ...(confirmedOff.length === 0 ? {} : {without: confirmedOff}),
     decidedBy: decidedBy(decision, confirmedOff),
   };
+}
+
+/** Another operator may be working on a controller whose MariaDB is masked. */
+function unmaskNotes({seen}: BootstrapCase, steps: readonly Step[]): readonly Finding[] {
+  const unmasked = steps.flatMap(({on, operation}) =>
+    operation.kind === 'unit' && operation.masked === false ? on : [],
+  );
+  return seen
+    .filter(({host, facts}) => unmasked.includes(host) && facts.unit.enabled.startsWith('masked'))
+    .map(({host}) => ({code: 'GaleraStartsMasked', level: 'warning', where: host, service: 'mariadb', params: {}}));
 }
 
 function bootstrapNodeOf(decision: ActionableDecision): HostName | undefined {

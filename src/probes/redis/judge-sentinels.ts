@@ -37,13 +37,9 @@ function judgeSentinel(view: SentinelView, host: RedisHost, sentinel: SentinelFa
   if (!isRunning(sentinel.unit)) {
     const raw = `ActiveState=${sentinel.unit.active} SubState=${sentinel.unit.sub}`;
     const evidence = {command: `systemctl show ${sentinel.unit.unit}`, raw};
+    const params = {state: sentinel.unit.active};
     return [
-      sentinelFinding(host, {
-        code: 'RedisSentinelDown',
-        level: 'warning',
-        params: {state: sentinel.unit.active},
-        evidence,
-      }),
+      {...sentinelFinding(host, {code: 'RedisSentinelDown', level: 'warning', params, evidence}), remedy: 'start'},
     ];
   }
   if (sentinel.master === null || sentinel.quorumCheck === null) {

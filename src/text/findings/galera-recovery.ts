@@ -5,6 +5,16 @@ import {defineMessages} from '../../core/message-catalogue.ts';
 import {notice, refusal} from '../message-kinds.ts';
 
 export const galeraRecoveryMessages = defineMessages({
+  GaleraStartsMasked: notice({
+    en: [
+      'MariaDB on {host} is masked, for example for maintenance, and this plan starts it.',
+      'Make sure that no work on its disk or packages is in progress.',
+    ],
+    ko: [
+      '{host}의 MariaDB는 유지보수 등의 이유로 마스크되어 있으며, 이 계획은 이를 시작합니다.',
+      '해당 호스트에서 디스크 교체나 패키지 설치가 진행 중이지 않은지 확인하십시오.',
+    ],
+  }),
   GaleraPrimaryExists: refusal({
     en: [
       'MariaDB on {names} is in a Primary component, so no bootstrap is needed.',

@@ -121,6 +121,16 @@ export const glusterOperationMessages = defineMessages({
       '전원, 네트워크, SSH를 확인한 뒤 이 명령을 다시 실행하십시오.',
     ],
   }),
+  GlusterNeedsDaemon: refusal({
+    en: [
+      'The brick of {host} cannot start, because glusterd is stopped there.',
+      'If {host} is in maintenance, end that first. Otherwise run systemctl start glusterd on it.',
+    ],
+    ko: [
+      '{host}의 glusterd가 중지되어 있어 브릭을 시작할 수 없습니다.',
+      '{host}이(가) 유지보수 중이면 먼저 유지보수를 끝내십시오. 아니면 해당 호스트에서 systemctl start glusterd를 실행하십시오.',
+    ],
+  }),
   GlusterHealNeedsHost: refusal({
     en: [
       'Self-heal cannot finish while {host} is down.',

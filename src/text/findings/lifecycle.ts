@@ -71,7 +71,7 @@ export const lifecycleMessages = defineMessages({
     ],
   }),
   MembersNotServing: refusal({
-    en: ['{service} is not available.', 'Restore it first; hpcha-tui status shows how.'],
+    en: ['{service} is not fully available.', 'Restore it first; hpcha-tui status shows how.'],
     ko: ['{service}이(가) 정상적으로 동작하지 않습니다.', '먼저 복구하십시오. 방법은 hpcha-tui status에 나옵니다.'],
   }),
   MembersRedisCluster: refusal({

@@ -4,6 +4,16 @@ import {defineMessages} from '../../core/message-catalogue.ts';
 import {notice, refusal} from '../message-kinds.ts';
 
 export const maintenanceMessages = defineMessages({
+  ControllerInMaintenance: refusal({
+    en: [
+      '{host} is in maintenance, and this operation needs its services.',
+      'When the work on it is finished, run hpcha-tui maintenance off {host}. Until then, hpcha-tui start --degraded starts stopped services on the other controllers.',
+    ],
+    ko: [
+      '{host}은(는) 유지보수 중인데, 이 명령에는 해당 호스트의 서비스가 필요합니다.',
+      '유지보수가 끝나면 hpcha-tui maintenance off {host} 명령을 실행하십시오. 그 전에 다른 컨트롤러의 중지된 서비스를 시작하려면 hpcha-tui start --degraded를 실행하십시오.',
+    ],
+  }),
   PartUnknownHost: refusal({
     en: ['{host} is not a controller of this cluster.', 'Choose one of: {names}.'],
     ko: ['{host}은(는) 이 클러스터의 컨트롤러가 아닙니다.', '다음 중에서 선택하십시오: {names}.'],
