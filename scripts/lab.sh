@@ -19,8 +19,18 @@ echo "==> lab: three controllers and a compute node" >&2
 bin/hpcha-tui lab up --install-host-packages --controllers 3 --compute 1 --name "$name"
 config=$(bin/hpcha-tui lab config --name "$name")
 
+# After a boot, setup is refused until Galera has recovered. If it does not recover, setup says why.
+wait_for_galera() {
+  echo "==> wait up to three minutes for the database" >&2
+  deadline=$(($(date +%s) + 180))
+  until bin/hpcha-tui status --service mariadb --config "$config" >/dev/null || [ "$(date +%s)" -ge "$deadline" ]; do
+    sleep 3
+  done
+}
+
 wanted=$(stat -c %Y $program; cksum <"$config")
 if [ "$(cat "$config.deployed" 2>/dev/null)" != "$wanted" ] || ! bin/hpcha-tui status --config "$config" >/dev/null; then
+  [ ! -f "$config.deployed" ] || wait_for_galera
   echo "==> deploy" >&2
   bin/hpcha-tui setup --config "$config" --yes
   echo "$wanted" >"$config.deployed"
