@@ -7,7 +7,7 @@ import {readingValue} from '../core/reading.ts';
 import {type HostName, services} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
 import type {Scope} from './consequences.ts';
-import {consequences, hasSymptoms} from './consequences.ts';
+import {consequences, hasSymptoms, majorityLossCodes} from './consequences.ts';
 
 export type Cause = {
   /** Identifies the cause for the whole duration of its incident. */
@@ -59,7 +59,7 @@ export function causesOf(findings: readonly Finding[], observed: Observed): read
 /** The cause with the lowest rank claims its consequences first. */
 export function causeRank({key, kind, scopes}: Omit<Cause, 'finding'>): number {
   // A lost majority stops services, which would otherwise count as causes themselves.
-  const scopeKind = key.startsWith('ControllerMajorityLost@') ? 'service' : kind;
+  const scopeKind = majorityLossCodes.some((code) => key.startsWith(`${code}@`)) ? 'service' : kind;
   const isWidestOfKind = scopes[0]?.host === 'cluster' || hasSymptoms(key);
   return causeKinds.indexOf(scopeKind) - (isWidestOfKind ? 0.5 : 0);
 }

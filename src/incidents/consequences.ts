@@ -187,24 +187,28 @@ export const consequences = mapServices(
     consequencesByService[id] ?? {causes: [], onSameHost: [], elsewhere: [], outage: [], disturbs: []},
 );
 
+export const majorityLossCodes: readonly FindingCode[] = ['ControllerMajorityLost', 'QuorumLostInMaintenance'];
+
+/** glusterd stops its brick without server quorum, and slurmdbd waits for the database. */
+const majorityLossSymptoms: readonly FindingCode[] = [
+  'GlusterBrickDown',
+  'GlusterMountMissing',
+  'GlusterMountHung',
+  'GlusterWriteCheckStale',
+  'RedisNoQuorum',
+  'RedisNoReplica',
+  'RedisReplicaLinkDown',
+  'RedisClusterStateFail',
+  'SlurmdbdDown',
+  'WebServiceSilent',
+  ...vipReleaseCodes,
+  ...webDependencyCodes,
+];
+
 /** Faults that several rules detect: the most specific code, and the other codes that describe the same fault. */
 export const symptomsByCause: Readonly<Partial<Record<FindingCode, readonly FindingCode[]>>> = {
   VipDuplicate: ['VipOrphaned', 'VipStaleNeighbour', 'NoTolerance'],
-  // glusterd stops its brick without server quorum, and slurmdbd waits for the database.
-  ControllerMajorityLost: [
-    'GlusterBrickDown',
-    'GlusterMountMissing',
-    'GlusterMountHung',
-    'GlusterWriteCheckStale',
-    'RedisNoQuorum',
-    'RedisNoReplica',
-    'RedisReplicaLinkDown',
-    'RedisClusterStateFail',
-    'SlurmdbdDown',
-    'WebServiceSilent',
-    ...vipReleaseCodes,
-    ...webDependencyCodes,
-  ],
+  ...Object.fromEntries(majorityLossCodes.map((code) => [code, majorityLossSymptoms])),
   DiskDatadirFull: ['DiskFull'],
   VrrpAdvertsNotReceived: ['VipDuplicate', 'VipStaleNeighbour', 'NoTolerance'],
 };
@@ -230,7 +234,7 @@ const symptomsByUserCheck: Readonly<Record<string, readonly FindingCode[]>> = {
 
 /** These findings name a cause that was read. Their symptoms belong to them, whichever appeared first. */
 export function isDiagnosedCause({code}: Finding): boolean {
-  return code === 'UserCheckFailed' || code === 'VrrpAdvertsNotReceived' || code === 'ControllerMajorityLost';
+  return code === 'UserCheckFailed' || code === 'VrrpAdvertsNotReceived' || majorityLossCodes.includes(code);
 }
 
 /** `key` is the key of a finding, which starts with its code. */

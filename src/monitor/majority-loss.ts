@@ -1,4 +1,4 @@
-// Names the common cause when services have no quorum because too many controllers are down.
+// Names the common cause when services have no quorum because too many controllers are down or in maintenance.
 
 import type {ClusterConfig} from '../config/schema.ts';
 import {type Finding, type FindingCode, withoutField} from '../core/finding.ts';
@@ -22,14 +22,23 @@ export function leavesMajority({nodes: {controllers}}: ClusterConfig, downHosts:
 
 /** A service can run on only some of the controllers, so one must confirm that it has lost its quorum. */
 export function withMajorityLoss(config: ClusterConfig, findings: readonly Finding[]): readonly Finding[] {
-  const downHosts = downControllers(findings);
-  const total = config.nodes.controllers.length;
   const lacksQuorum = findings.some(({code, level}) => level === 'critical' && noQuorumCodes.includes(code));
-  if (leavesMajority(config, downHosts) || !lacksQuorum) return findings;
-  const params = {names: downHosts.join(', '), needed: majorityOf(total), total};
-  return [
-    {code: 'ControllerMajorityLost', level: 'critical', where: 'cluster', service: 'host', params},
-    // No other controller is healthier than the VIP's owner.
-    ...findings.map((each) => (each.remedy === 'failover-vip' ? withoutField(each, 'remedy') : each)),
-  ];
+  const cause = lacksQuorum ? commonCause(config, findings) : undefined;
+  if (cause === undefined) return findings;
+  // No other controller is healthier than the VIP's owner.
+  return [cause, ...findings.map((each) => (each.remedy === 'failover-vip' ? withoutField(each, 'remedy') : each))];
+}
+
+function commonCause(config: ClusterConfig, findings: readonly Finding[]): Finding | undefined {
+  const downHosts = downControllers(findings);
+  if (downHosts.length === 0) return undefined;
+  const base = {level: 'critical', where: 'cluster', service: 'host'} as const;
+  const names = downHosts.join(', ');
+  const total = config.nodes.controllers.length;
+  if (!leavesMajority(config, downHosts))
+    return {...base, code: 'ControllerMajorityLost', params: {names, needed: majorityOf(total), total}};
+  const inMaintenance = findings.filter(({code}) => code === 'VipMaintenance').map(({where}) => where);
+  if (leavesMajority(config, [...downHosts, ...inMaintenance])) return undefined;
+  const params = {names, hosts: inMaintenance.join(', ')};
+  return {...base, code: 'QuorumLostInMaintenance', params, remedy: `maintenance off ${inMaintenance[0]}`};
 }

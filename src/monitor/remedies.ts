@@ -42,7 +42,7 @@ const stoppedServiceCodes: readonly FindingCode[] = [
 
 /**
  * `start` needs every controller. While one is down or in maintenance, a majority can start its services but not
- * change its settings.
+ * change its settings, and no further controller should be taken out.
  */
 export function withDegradedRemedy({snapshot, config}: Observed, findings: readonly Finding[]): readonly Finding[] {
   const downHosts = downControllers(findings);
@@ -50,6 +50,7 @@ export function withDegradedRemedy({snapshot, config}: Observed, findings: reado
   if (downHosts.length === 0 && !hasMaintenance) return findings;
   return findings.map((finding) => {
     const {remedy, where, code} = finding;
+    if (remedy?.startsWith('maintenance on')) return withoutField(finding, 'remedy');
     if (remedy !== 'start') return finding;
     const canStart = leavesMajority(config, downHosts) && !downHosts.includes(where);
     if (canStart && code === 'GaleraNodeDown') return amendFinding(finding, {remedy: 'bootstrap-galera'});

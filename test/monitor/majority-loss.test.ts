@@ -1,26 +1,13 @@
 // With two of three controllers off, the first line names that cause. The scene was recorded in the lab.
 
-import {readFileSync} from 'node:fs';
-import {gunzipSync} from 'node:zlib';
-import {beforeAll, expect, it} from 'vitest';
+import {expect, it} from 'vitest';
 import {headlines, incidentSummary} from '../../src/incidents/summary.ts';
 import {IncidentTracker} from '../../src/incidents/tracker.ts';
-import {collect} from '../../src/monitor/collect.ts';
-import {judge} from '../../src/monitor/judge.ts';
 import {withMajorityLoss} from '../../src/monitor/majority-loss.ts';
-import {statusProbes} from '../../src/probes/services.ts';
 import {configOf} from '../actions/support/cluster.ts';
-import {replay} from '../support/transcript.ts';
+import {judgeRecordedStatus} from '../support/recorded-status.ts';
 
-const scene = JSON.parse(gunzipSync(readFileSync(new URL('two-controllers-off.json.gz', import.meta.url))).toString());
-const config = configOf(3, scene.config);
-let snapshot: Awaited<ReturnType<typeof collect>>;
-let raw: ReturnType<typeof judge>;
-
-beforeAll(async () => {
-  snapshot = await collect(statusProbes, {config, ...replay(scene.transcript)}, AbortSignal.timeout(60_000));
-  raw = judge({snapshot, config, history: []});
-});
+const {config, snapshot, raw} = await judgeRecordedStatus(new URL('two-controllers-off.json.gz', import.meta.url));
 
 const linesOf = (judgement) =>
   headlines(judgement).flatMap(({level, code, where}) => (level === 'info' ? [] : `${code} ${where}`));
@@ -65,4 +52,16 @@ it.each([
   const lost = Array.from({length: down}, (_, index) => finding('ControllerLost', `server${index + 1}`));
   const findings = withMajorityLoss(configOf(total), [...lost, finding('SlurmLeaseNoQuorum', 'cluster', level)]);
   expect(findings.some(({code}) => code === 'ControllerMajorityLost')).toBe(isReported);
+});
+
+it.each([
+  [3, 0, []],
+  [3, 1, ['QuorumLostInMaintenance']],
+  [3, 2, ['ControllerMajorityLost']],
+  [5, 1, []],
+])('of %i controllers, one is in maintenance and %i are down: the cause is %j', (total, down, causes) => {
+  const lost = Array.from({length: down}, (_, index) => finding('ControllerLost', `server${index + 2}`));
+  const given = [...lost, finding('VipMaintenance', 'server1'), finding('RedisNoQuorum', 'cluster', 'critical')];
+  const added = withMajorityLoss(configOf(total), given).filter((each) => !given.includes(each));
+  expect(added.map(({code}) => code)).toEqual(causes);
 });

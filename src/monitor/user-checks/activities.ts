@@ -40,7 +40,7 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
     .flatMap((name) => checkMeanings[name].activities);
   const levels = userActivities.flatMap((activity): readonly (readonly [UserActivity, Level])[] => {
     const byFindings = problems
-      .filter(({code}) => blockers[activity].includes(code))
+      .filter((finding) => blockers[activity].includes(finding.code) || (activity === 'login' && blocksSignIn(finding)))
       .map(({level}): Level => (level === 'unknown' ? 'unknown' : 'critical'));
     const byChecks = checked
       .filter((name) => checkMeanings[name].activities.includes(activity))
@@ -50,6 +50,11 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
     return expected.includes(activity) ? [[activity, 'unknown']] : [];
   });
   return Object.fromEntries(levels);
+}
+
+/** The portal's check reaches nginx, but does not sign in. */
+function blocksSignIn({code, level, params}: Finding): boolean {
+  return code === 'WebServiceNowhere' && level === 'critical' && params['name'] === 'auth';
 }
 
 function usableResults(observed: Observed, name: UserCheckName, problems: readonly Finding[]): readonly HostResult[] {

@@ -18,6 +18,16 @@ export const hostMessages = defineMessages({
       '다른 조치보다 먼저 해당 컨트롤러의 전원을 켜거나 네트워크를 복구하십시오.',
     ],
   }),
+  QuorumLostInMaintenance: withAdvice({
+    en: [
+      'Quorum is lost: {names} cannot be reached during the maintenance of {hosts}.',
+      'Power on or reconnect {names}, or end the maintenance if the work allows it.',
+    ],
+    ko: [
+      '쿼럼을 잃었습니다. {hosts}의 유지보수 중에 {names}에 접속할 수 없게 되었습니다.',
+      '{names}의 전원이나 네트워크를 복구하거나, 가능하면 유지보수를 끝내십시오.',
+    ],
+  }),
   ControllerLost: {
     en: '{host} is down or isolated: it is unreachable from here ({error}) and from {peers}',
     ko: '{host}이(가) 다운되었거나 단절되었습니다. 이 호스트({error})와 {peers}에서 모두 접속할 수 없습니다',

@@ -11,6 +11,10 @@ export const hostRules = {
     en: 'Critical if at least half of the controllers are down or isolated, and a service on the others has no quorum. After a network failure, the unreachable controllers may still be serving.',
     ko: '심각: 컨트롤러의 절반 이상이 다운 또는 단절되고 나머지 컨트롤러의 서비스에 쿼럼이 없는 경우. 네트워크 장애라면 접속되지 않는 컨트롤러가 계속 서비스 중일 수 있습니다.',
   },
+  QuorumLostInMaintenance: {
+    en: 'Critical if a service has no quorum, and the reachable controllers are a majority only together with those in maintenance.',
+    ko: '심각: 서비스에 쿼럼이 없고, 유지보수 중인 컨트롤러를 포함해야만 접속 가능한 컨트롤러가 과반이 되는 경우.',
+  },
   ControllerLost: {
     en: 'Warning if the controller is unreachable and its peers confirm this (through Galera, Redis, Slurm, Gluster or ping). Without fencing, a powered-off host cannot be distinguished from an isolated one.',
     ko: '경고: 컨트롤러에 접속할 수 없고 다른 컨트롤러도 이를 확인한 경우(Galera, Redis, Slurm, Gluster, ping). 펜싱 없이는 전원 꺼짐과 네트워크 단절을 구별할 수 없습니다.',

@@ -1,0 +1,71 @@
+// One controller fails while another is in maintenance. Both ways out that `status` names restore the service.
+
+import {afterAll, afterEach, beforeAll, beforeEach, expect, it} from 'vitest';
+import type {Lab} from '../../src/lab/handle.ts';
+import {acted} from '../lab/support/acts.ts';
+import {statusOf, untilCalm} from '../lab/support/cli.ts';
+import {deployedLab} from '../lab/support/deployed-lab.ts';
+import {on} from '../lab/support/run-on.ts';
+
+let lab: Lab;
+let job = '';
+
+const file = '/mnt/glusterfs/during-maintenance';
+const slowly = {timeout: 240_000, interval: 3000};
+const status = async () => (await statusOf(lab.config)).status;
+const sql = (host: string, text: string) => on(lab, host, 'mariadb -NB', text);
+const remedyOf = async (code: string) => (await status()).findings.find((each) => each.code === code)?.remedy;
+const criticalCodes = async () =>
+  (await status()).findings.flatMap(({level, code}) => (level === 'critical' ? code : []));
+const endMaintenance = () => acted(lab.config, 'server2', 'maintenance', 'off', 'server2');
+
+async function expectLatestWrites(host: string) {
+  expect(await on(lab, host, `cat ${file}; squeue -h -j ${job} -o %T`)).toBe(`${job}\nPENDING`);
+  expect(await sql(host, 'SELECT id FROM latest.t')).toBe(job);
+}
+
+beforeAll(async () => {
+  ({lab} = await deployedLab());
+  await untilCalm(lab.config, 300_000);
+});
+
+beforeEach(async () => {
+  job = await on(lab, 'server1', 'sbatch --parsable --hold -D /tmp -o /dev/null --wrap true');
+  await acted(lab.config, 'server2', 'maintenance', 'on', 'server2');
+  await on(lab, 'server3', `echo ${job} | dd status=none conv=fsync of=${file}`);
+  await sql(
+    'server3',
+    `CREATE OR REPLACE DATABASE latest; CREATE TABLE latest.t (id INT KEY); INSERT latest.t SET id=${job}`,
+  );
+  await lab.poweroff('server3');
+});
+
+afterEach(async () => {
+  await untilCalm(lab.config, 420_000);
+  for (const host of ['server2', 'server3']) await expectLatestWrites(host);
+  await on(lab, 'server1', `scancel ${job}`);
+});
+
+afterAll(async () => {
+  await on(lab, 'server1', `rm ${file}`);
+  await sql('server1', 'DROP DATABASE latest');
+});
+
+it('serves again when the failed controller returns', async () => {
+  await expect.poll(criticalCodes, slowly).toContain('QuorumLostInMaintenance');
+  await lab.poweron('server3');
+  await expect.poll(criticalCodes, slowly).toEqual([]);
+  await expectLatestWrites('server1');
+  await endMaintenance();
+});
+
+it('serves again without the failed controller after the remedies', async () => {
+  await expect.poll(() => remedyOf('QuorumLostInMaintenance'), slowly).toBe('maintenance off server2');
+  await endMaintenance();
+  const recovery = 'bootstrap-galera --override GaleraUnseen:server3';
+  await expect.poll(() => remedyOf('GaleraMembersMissing'), slowly).toBe(recovery);
+  await acted(lab.config, (await lab.state()).name, ...recovery.split(' '));
+  await expect.poll(criticalCodes, slowly).toEqual([]);
+  await expectLatestWrites('server2');
+  await lab.poweron('server3');
+});
