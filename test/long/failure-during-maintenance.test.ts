@@ -11,6 +11,10 @@ let lab: Lab;
 let job = '';
 
 const file = '/mnt/glusterfs/during-maintenance';
+const gcache = '/var/lib/mysql/galera.cache';
+const oldWrite = 'written-under-the-first-uuid';
+const cachesOldWrite = async (host: string) =>
+  (await on(lab, host, `grep -ac ${oldWrite} ${gcache} || [ $? = 1 ]`)) !== '0';
 const slowly = {timeout: 240_000, interval: 3000};
 const status = async () => (await statusOf(lab.config)).status;
 const sql = (host: string, text: string) => on(lab, host, 'mariadb -NB', text);
@@ -27,6 +31,14 @@ async function expectLatestWrites(host: string) {
 beforeAll(async () => {
   ({lab} = await deployedLab());
   await untilCalm(lab.config, 300_000);
+  // The padding keeps the next write sets from overwriting the marker.
+  await sql(
+    'server3',
+    `CREATE OR REPLACE DATABASE latest; CREATE TABLE latest.old (id INT KEY, text LONGTEXT);
+    INSERT latest.old VALUES (1, CONCAT(REPEAT('.', 4000000), '${oldWrite}'))`,
+  );
+  await on(lab, 'server3', `sync ${gcache}`);
+  expect(await cachesOldWrite('server3')).toBe(true);
 });
 
 beforeEach(async () => {
@@ -51,14 +63,6 @@ afterAll(async () => {
   await sql('server1', 'DROP DATABASE latest');
 });
 
-it('serves again when the failed controller returns', async () => {
-  await expect.poll(criticalCodes, slowly).toContain('QuorumLostInMaintenance');
-  await lab.poweron('server3');
-  await expect.poll(criticalCodes, slowly).toEqual([]);
-  await expectLatestWrites('server1');
-  await endMaintenance();
-});
-
 it('serves again without the failed controller after the remedies', async () => {
   await expect.poll(() => remedyOf('QuorumLostInMaintenance'), slowly).toBe('maintenance off server2');
   await endMaintenance();
@@ -68,4 +72,14 @@ it('serves again without the failed controller after the remedies', async () => 
   await expect.poll(criticalCodes, slowly).toEqual([]);
   await expectLatestWrites('server2');
   await lab.poweron('server3');
+});
+
+it('serves again when the failed controller returns', async () => {
+  await expect.poll(criticalCodes, slowly).toContain('QuorumLostInMaintenance');
+  await lab.poweron('server3');
+  await expect.poll(criticalCodes, slowly).toEqual([]);
+  // The previous test has changed the state UUID. server3 could send such an old write set to server2 as a new one.
+  expect(await cachesOldWrite('server3')).toBe(false);
+  await expectLatestWrites('server1');
+  await endMaintenance();
 });
