@@ -11,6 +11,8 @@ let lab: Lab;
 let job = '';
 
 const file = '/mnt/glusterfs/during-maintenance';
+/** Gluster heals no new file while a brick is offline, so this one is read only when all controllers are back. */
+const newFile = () => `${file}-${job}`;
 const gcache = '/var/lib/mysql/galera.cache';
 const oldWrite = 'written-under-the-first-uuid';
 const cachesOldWrite = async (host: string) =>
@@ -24,7 +26,7 @@ const criticalCodes = async () =>
 const endMaintenance = () => acted(lab.config, 'server2', 'maintenance', 'off', 'server2');
 
 async function expectLatestWrites(host: string) {
-  expect(await on(lab, host, `cat ${file}; squeue -h -j ${job} -o %T`)).toBe(`${job}\nPENDING`);
+  expect(await on(lab, host, `cat ${file} && squeue -h -j ${job} -o %T`)).toBe(`${job}\nPENDING`);
   expect(await sql(host, 'SELECT id FROM latest.t')).toBe(job);
 }
 
@@ -37,14 +39,14 @@ beforeAll(async () => {
     `CREATE OR REPLACE DATABASE latest; CREATE TABLE latest.old (id INT KEY, text LONGTEXT);
     INSERT latest.old VALUES (1, CONCAT(REPEAT('.', 4000000), '${oldWrite}'))`,
   );
-  await on(lab, 'server3', `sync ${gcache}`);
+  await on(lab, 'server3', `touch ${file}; sync ${gcache}`);
   expect(await cachesOldWrite('server3')).toBe(true);
 });
 
 beforeEach(async () => {
   job = await on(lab, 'server1', 'sbatch --parsable --hold -D /tmp -o /dev/null --wrap true');
   await acted(lab.config, 'server2', 'maintenance', 'on', 'server2');
-  await on(lab, 'server3', `echo ${job} | dd status=none conv=fsync of=${file}`);
+  await on(lab, 'server3', `echo ${job} | tee ${file} >${newFile()} && sync ${file} ${newFile()}`);
   await sql(
     'server3',
     `CREATE OR REPLACE DATABASE latest; CREATE TABLE latest.t (id INT KEY); INSERT latest.t SET id=${job}`,
@@ -53,9 +55,11 @@ beforeEach(async () => {
 });
 
 afterEach(async () => {
+  await lab.poweron('server3');
   await untilCalm(lab.config, 420_000);
   for (const host of ['server2', 'server3']) await expectLatestWrites(host);
-  await on(lab, 'server1', `scancel ${job}`);
+  expect(await on(lab, 'server2', `cat ${newFile()}`)).toBe(job);
+  await on(lab, 'server1', `scancel ${job}; rm ${newFile()}`);
 });
 
 afterAll(async () => {
@@ -71,7 +75,6 @@ it('serves again without the failed controller after the remedies', async () => 
   await acted(lab.config, (await lab.state()).name, ...recovery.split(' '));
   await expect.poll(criticalCodes, slowly).toEqual([]);
   await expectLatestWrites('server2');
-  await lab.poweron('server3');
 });
 
 it('serves again when the failed controller returns', async () => {
