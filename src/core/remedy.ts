@@ -2,7 +2,7 @@
 // hpcha-tui command without the program's name, or a systemctl command for the finding's host.
 
 import type {ActionRequest} from './action-form.ts';
-import {phaseOfService} from './service.ts';
+import {services, serviceTable} from './service.ts';
 
 /** The remedy that replaces `start` while a controller is down. */
 export const degradedStart = 'start --degraded';
@@ -25,7 +25,8 @@ export function remedyAction(
   service?: string | null,
 ): Pick<ActionRequest, 'action' | 'input'> | undefined {
   if (remedy === 'start' || remedy === 'setup') {
-    const phase = Object.entries(phaseOfService).find(([id]) => id === service)?.[1];
+    const id = services.find((each) => each === service);
+    const phase = id && serviceTable[id].phase;
     return {action: 'phases', input: phase === undefined ? {} : {from: phase, to: phase}};
   }
   const [action = '', mode, name = ''] = remedy.split(' ');

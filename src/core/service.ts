@@ -9,18 +9,20 @@ type Service = {
   readonly units: readonly string[];
   /** The cluster is unusable without this service, so it counts towards the cluster's fault tolerance. */
   readonly countsForTolerance: boolean;
+  /** The phase of `setup` that deploys it alone, if there is one. */
+  readonly phase?: 1 | 2 | 3 | 4 | 5 | 6;
   /** A probe that runs once for the whole cluster, in addition to the per-host probe with the service's name. */
   readonly clusterProbe?: PerClusterProbe;
 };
 
 /** The services in start order. */
 const table = {
-  glusterfs: {units: ['glusterd'], countsForTolerance: true, clusterProbe: 'glusterVolume'},
-  mariadb: {units: ['mariadb', 'garb'], countsForTolerance: true},
-  redis: {units: ['redis-server', 'redis-sentinel'], countsForTolerance: true},
-  slurm: {units: ['munge', 'slurmctld', 'slurmdbd'], countsForTolerance: true, clusterProbe: 'slurmCluster'},
-  keepalived: {units: ['keepalived'], countsForTolerance: true},
-  web: {units: ['nginx'], countsForTolerance: false},
+  glusterfs: {units: ['glusterd'], countsForTolerance: true, clusterProbe: 'glusterVolume', phase: 1},
+  mariadb: {units: ['mariadb', 'garb'], countsForTolerance: true, phase: 2},
+  redis: {units: ['redis-server', 'redis-sentinel'], countsForTolerance: true, phase: 3},
+  slurm: {units: ['munge', 'slurmctld', 'slurmdbd'], countsForTolerance: true, clusterProbe: 'slurmCluster', phase: 4},
+  keepalived: {units: ['keepalived'], countsForTolerance: true, phase: 5},
+  web: {units: ['nginx'], countsForTolerance: false, phase: 6},
   host: {units: ['chrony', 'ssh'], countsForTolerance: false},
 } satisfies Record<string, Service>;
 
@@ -28,20 +30,10 @@ export type ServiceId = keyof typeof table;
 /** A service that can be enabled or disabled per controller. */
 export type ManagedService = Exclude<ServiceId, 'host'>;
 
-export const serviceTable: Readonly<Record<ServiceId, Service>> = table;
+export const serviceTable: Readonly<Record<ServiceId, Service>> & typeof table = table;
 export const services = Object.keys(table) as readonly ServiceId[];
 export const managedServices = services.filter((id) => id !== 'host');
 export const essentialServices = services.filter((id) => serviceTable[id].countsForTolerance);
-
-/** The phase of `setup` that deploys each service. Phase 0 prepares the hosts, and phase 7 verifies the cluster. */
-export const phaseOfService = {
-  glusterfs: 1,
-  mariadb: 2,
-  redis: 3,
-  slurm: 4,
-  keepalived: 5,
-  web: 6,
-} as const satisfies Record<ManagedService, number>;
 
 /** Builds a record with one value per service. */
 export function mapServices<T>(of: (id: ServiceId) => T): Readonly<Record<ServiceId, T>> {

@@ -9,7 +9,7 @@ import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {Distribution} from '../../core/distribution.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
-import {phaseOfService} from '../../core/service.ts';
+import {serviceTable} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {homeSteps} from '../host/deploy-site.ts';
@@ -46,7 +46,7 @@ const stages = {
 } as const satisfies Record<string, Stage>;
 
 export const glusterfsPhase: Phase = {
-  number: phaseOfService.glusterfs,
+  number: serviceTable.glusterfs.phase,
   name: 'glusterfs',
   title: {en: 'GlusterFS', ko: 'GlusterFS'},
   plan: planStorage,

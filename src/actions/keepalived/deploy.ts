@@ -6,7 +6,7 @@ import type {Check} from '../../core/check.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
-import {type HostName, isRunning, phaseOfService} from '../../core/service.ts';
+import {type HostName, isRunning, serviceTable} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {waitOnly} from '../command-operations.ts';
@@ -31,7 +31,7 @@ const stages: readonly Stage[] = [
 ];
 
 export const keepalivedPhase: Phase = {
-  number: phaseOfService.keepalived,
+  number: serviceTable.keepalived.phase,
   name: 'keepalived',
   title: {en: 'Keepalived', ko: 'Keepalived'},
   plan: planKeepalived,

@@ -8,7 +8,7 @@ import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Stage} from '../../core/plan.ts';
-import {phaseOfService} from '../../core/service.ts';
+import {serviceTable} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {isReservedDatabaseUser} from '../../core/unusable-values.ts';
 import {t} from '../../text/phrases.ts';
@@ -52,7 +52,7 @@ const stages = {
 } as const satisfies Record<string, Stage>;
 
 export const mariadbPhase: Phase = {
-  number: phaseOfService.mariadb,
+  number: serviceTable.mariadb.phase,
   name: 'mariadb',
   title: {en: 'MariaDB', ko: 'MariaDB'},
   plan: planMariadb,

@@ -3,7 +3,7 @@
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
-import {phaseOfService} from '../../core/service.ts';
+import {serviceTable} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {isUnusableInRedis, isUnusableInSentinel} from '../../core/unusable-values.ts';
 import type {Phase, PhasePart} from '../phase.ts';
@@ -13,7 +13,7 @@ import {packageSteps, programRefusals} from './deploy-packages.ts';
 import {sentinelNotes, sentinelStages, sentinelSteps} from './deploy-sentinel.ts';
 
 export const redisPhase: Phase = {
-  number: phaseOfService.redis,
+  number: serviceTable.redis.phase,
   name: 'redis',
   title: {en: 'Redis', ko: 'Redis'},
   plan: planRedis,

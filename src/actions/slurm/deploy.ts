@@ -6,7 +6,7 @@ import {maxConcurrentHosts} from '../../core/concurrency.ts';
 import type {PackageSet} from '../../core/distribution.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import {phaseOfService} from '../../core/service.ts';
+import {serviceTable} from '../../core/service.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
@@ -78,7 +78,7 @@ const daemonStages: readonly Stage[] = [
 ];
 
 export const slurmPhase: Phase = {
-  number: phaseOfService.slurm,
+  number: serviceTable.slurm.phase,
   name: 'slurm',
   title: {en: 'Slurm', ko: 'Slurm'},
   plan: planSlurm,

@@ -3,7 +3,7 @@
 import {controllersWith, observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
-import {phaseOfService} from '../../core/service.ts';
+import {serviceTable} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {sessionPackages} from '../../core/web/apps.ts';
 import {webServices} from '../../core/web/services.ts';
@@ -39,7 +39,7 @@ const stages: readonly Stage[] = [
 ];
 
 export const webPhase: Phase = {
-  number: phaseOfService.web,
+  number: serviceTable.web.phase,
   name: 'web',
   title: word('phase.web'),
   plan: planWeb,
