@@ -111,8 +111,8 @@ describe('restore', () => {
     expect(codesOf(ask('restore', {}, healthy()))).toEqual(['RestoreNoCopy@cluster']);
     const refused = ask('restore', {from: newer}, snapshot);
     expectWords(findingOf(refused, 'RestoreNoCopy'), {
-      en: [/matches 20261217T023000Z/, /--host/],
-      ko: [/20261217T023000Z에 해당/, /--host/],
+      en: [/name: 20261217T023000Z/, /--host/],
+      ko: [/이름: 20261217T023000Z/, /--host/],
     });
     expect(refused).toMatchObject({evidence: {rows: [['server1', older], expect.anything(), expect.anything()]}});
     expect(planOf(ask('restore', {from: newer, host: 'server2'}, snapshot)).steps[0]?.on).toBe('server2');

@@ -50,12 +50,12 @@ export const backupMessages = defineMessages({
   }),
   RestoreNoCopy: refusal({
     en: [
-      'No backup on {hosts} matches {name}.',
-      'Choose one from the table. For a backup that you copied there by hand, pass --host too.',
+      'No backup was found on {hosts} (name: {name}).',
+      'Choose one from the table, if it lists any. For a backup that you copied there by hand, pass --host too.',
     ],
     ko: [
-      '{hosts}에 {name}에 해당하는 백업이 없습니다.',
-      '표에 있는 백업을 고르십시오. 직접 복사해 둔 백업은 --host도 함께 지정하면 찾습니다.',
+      '{hosts}에서 백업을 찾지 못했습니다(이름: {name}).',
+      '표에 백업이 있으면 그중에서 고르십시오. 직접 복사해 둔 백업은 --host도 함께 지정하면 찾습니다.',
     ],
   }),
   RestoreNotBare: refusal({
