@@ -1157,4 +1157,8 @@ export const retiredPhrases = (): Readonly<Record<string, string>> => ({
   'Nothing: the scripts of the lost jobs stay where they are.': '없음: 유실된 작업의 스크립트는 그대로 보관됩니다.',
   '{path} has an unexpected content': '{path}의 내용이 예상과 다릅니다',
   'the supervisor of slurmctld publishes no status': 'slurmctld 슈퍼바이저가 상태를 게시하지 않습니다',
+  '{hint} (retrying in {seconds} s)': '{hint} ({seconds}초 뒤에 다시 시도)',
+  'retrying in {seconds} s': '{seconds}초 뒤에 다시 시도합니다',
+  '{hosts} are waiting for missing members of their last Primary component':
+    '{hosts}이(가) 마지막 Primary 컴포넌트의 빠진 멤버를 기다리고 있습니다',
 });
