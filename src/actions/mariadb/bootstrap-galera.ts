@@ -13,6 +13,7 @@ import type {HostName} from '../../core/service.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
+import {bootstrapLoss, pcBootstrapLoss} from './bootstrap-loss.ts';
 import {bootstrapStages, bootstrapSteps, joinSteps} from './bootstrap-steps.ts';
 import {bootstrapTable} from './bootstrap-table.ts';
 import {pcBootstrapStages, pcBootstrapSteps, pcRecoveryStages, pcRecoverySteps} from './component-steps.ts';
@@ -208,11 +209,7 @@ function planContent(decision: ActionableDecision, bootstrap: BootstrapCase, con
         danger: 'destructive',
         stages: pcBootstrapStages,
         steps: pcBootstrapSteps(decision, config),
-        mayLose: lossOf(
-          decision.seqno,
-          decision.without,
-          t('Nothing. Every node was read, and none can be ahead of this component.'),
-        ),
+        mayLose: pcBootstrapLoss(decision),
       };
     case 'bootstrap':
       return {
@@ -229,43 +226,6 @@ function planContent(decision: ActionableDecision, bootstrap: BootstrapCase, con
         mayLose: bootstrapLoss(decision),
       };
   }
-}
-
-function bootstrapLoss({
-  row,
-  on,
-  seqno,
-  without,
-  isNewHistory,
-}: Extract<ActionableDecision, {kind: 'bootstrap'}>): Text {
-  const everyNodeWasRead = without.length === 0;
-  if (row === 'B14' && everyNodeWasRead)
-    return t('Any data that {host} does not have. The data of the other nodes is kept in /var/lib/hpcha-aside.', {
-      host: on,
-    });
-  if (isNewHistory) return newStateUuidLoss(seqno, without);
-  return lossOf(
-    seqno,
-    without,
-    t('Nothing. Every node was read, and none has a higher seqno than {host}.', {host: on}),
-  );
-}
-
-/** The sentence about what may be lost when some nodes are left out of the decision. */
-function lossOf(seqno: bigint, excludedHosts: readonly HostName[], ifAllRead: Text): Text {
-  if (excludedHosts.length === 0) return ifAllRead;
-  return t('Commits after seqno {seqno} that may exist only on {hosts}.', {
-    seqno: String(seqno),
-    hosts: excludedHosts.join(', '),
-  });
-}
-
-/** A new state UUID forces an SST on every other node. That takes longer, so the operator is warned. */
-function newStateUuidLoss(seqno: bigint, excludedHosts: readonly HostName[]): Text {
-  return t(
-    'Commits after seqno {seqno} that may exist only on {hosts}. The cluster gets a new state UUID, so every other node needs an SST. A node that returns later either receives an SST too or is reported as a split brain.',
-    {seqno: String(seqno), hosts: excludedHosts.join(', ')},
-  );
 }
 
 function asWarning(finding: Finding): Finding {
