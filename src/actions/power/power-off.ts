@@ -3,6 +3,7 @@
 
 import {isConfirmedOff} from '../../cluster/powered-off.ts';
 import {presenceFromPeers} from '../../cluster/presence.ts';
+import {slurmView} from '../../cluster/slurm.ts';
 import {applyOverrides, type Finding, sortFindings} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Plan, PlanResult} from '../../core/plan.ts';
@@ -30,7 +31,7 @@ export function planPowerOff(context: Context): PlanResult {
   const hosts = input.hosts.filter((host) => !isPoweredOff(powerOf(snapshot, host)));
   const controllers = hostnames(config.nodes.controllers);
   // etcd keeps running during maintenance, and it may be the only service of a witness.
-  const areVotesNeeded = losesLeaseQuorum(snapshot, config, hosts);
+  const areVotesNeeded = losesLeaseQuorum(slurmView({snapshot, config}), hosts);
   const serving = hosts.filter((host) => controllers.includes(host) && (areVotesNeeded || mayServe(context, host)));
   const {blockers, accepted} = applyOverrides(
     [...accessBlockers(context, hosts), ...jobBlockers(context), ...(input.isWholeSite ? [] : serving.map(inService))],

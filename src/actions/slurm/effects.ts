@@ -1,6 +1,6 @@
 // Predicts what happens to Slurm when controllers stop.
 
-import {slurmView} from '../../cluster/slurm.ts';
+import {type SlurmView, slurmView} from '../../cluster/slurm.ts';
 import {spareVoters} from '../../cluster/slurm-lease.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -19,8 +19,8 @@ export function slurmEffects(
   const control = slurmControl(snapshot, config);
   if (control.inControl === undefined && control.nodes.some(({reading}) => reading.kind === 'lost'))
     return [make('slurm', 'PartServiceUnknown', 'critical', {service: 'Slurm'})];
-  if (losesLeaseQuorum(snapshot, config, [host])) return [make('slurm', 'PartSlurmQuorum', 'critical')];
   const {lease} = slurmView({snapshot, config});
+  if (losesLeaseQuorum({lease}, [host])) return [make('slurm', 'PartSlurmQuorum', 'critical')];
   const runningOthers = control.order.filter(
     (each) => each !== host && isRunning(control.nodes.find((node) => node.host === each)?.facts?.slurmctld),
   );
@@ -34,7 +34,6 @@ export function slurmEffects(
 }
 
 /** Whether Slurm holds its lease now and would have no majority without these hosts. */
-export function losesLeaseQuorum(snapshot: Snapshot, config: ClusterConfig, hosts: readonly HostName[]): boolean {
-  const {lease} = slurmView({snapshot, config});
+export function losesLeaseQuorum({lease}: Pick<SlurmView, 'lease'>, hosts: readonly HostName[]): boolean {
   return lease !== null && lease.holder !== null && spareVoters(lease, hosts) < 0;
 }

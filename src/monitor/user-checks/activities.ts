@@ -18,16 +18,18 @@ import {checkMeanings} from './checks.ts';
 import {isRefusedByPolicy} from './findings.ts';
 import {type HostResult, hasFailed, isRecent, resultsOf} from './results.ts';
 
+type Blocker = (finding: Finding) => boolean;
+
 /**
  * A result can be a minute old, so these findings override it. Slurm also accepts a job that must wait for years, and
  * the database check replicates nothing.
  */
-const blockers: Readonly<Record<UserActivity, readonly FindingCode[]>> = {
-  login: consequences.keepalived.outage,
-  submit: [...consequences.slurm.outage, 'SlurmJobTableFull'],
-  run: [...consequences.slurm.outage, 'SlurmAllNodesReserved'],
-  store: consequences.glusterfs.outage,
-  database: [...consequences.mariadb.outage, ...consequences.redis.outage, 'GaleraStalled'],
+const blockers: Readonly<Record<UserActivity, readonly Blocker[]>> = {
+  login: [hasCode(...consequences.keepalived.outage), blocksSignIn],
+  submit: [hasCode(...consequences.slurm.outage, 'SlurmJobTableFull')],
+  run: [hasCode(...consequences.slurm.outage, 'SlurmAllNodesReserved')],
+  store: [hasCode(...consequences.glusterfs.outage)],
+  database: [hasCode(...consequences.mariadb.outage, ...consequences.redis.outage, 'GaleraStalled')],
 };
 
 /** Returns undefined if no controller has a result, as on a cluster that other tools have built. */
@@ -40,7 +42,7 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
     .flatMap((name) => checkMeanings[name].activities);
   const levels = userActivities.flatMap((activity): readonly (readonly [UserActivity, Level])[] => {
     const byFindings = problems
-      .filter((finding) => blockers[activity].includes(finding.code) || (activity === 'login' && blocksSignIn(finding)))
+      .filter((finding) => blockers[activity].some((blocks) => blocks(finding)))
       .map(({level}): Level => (level === 'unknown' ? 'unknown' : 'critical'));
     const byChecks = checked
       .filter((name) => checkMeanings[name].activities.includes(activity))
@@ -50,6 +52,10 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
     return expected.includes(activity) ? [[activity, 'unknown']] : [];
   });
   return Object.fromEntries(levels);
+}
+
+function hasCode(...codes: readonly FindingCode[]): Blocker {
+  return ({code}) => codes.includes(code);
 }
 
 /** The portal's check reaches nginx, but does not sign in. */

@@ -1,7 +1,7 @@
 // Judges the volume as one observer reported it: bricks, quorum, heals, split-brain and options
 // (docs/development/services.md#gluster-quorum).
 
-import {brickSets, hasQuorum} from '../../cluster/glusterfs.ts';
+import {brickSets, hasQuorum, usesServerQuorum} from '../../cluster/glusterfs.ts';
 import {presenceFromPeers} from '../../cluster/presence.ts';
 import {brickControllers, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -143,7 +143,7 @@ function optionFindings(volume: Volume): readonly Finding[] {
   if (volume.replicaCount === 2 && quorum !== 'auto')
     wrong.push(glusterFinding('GlusterTwoCopies', 'warning', 'cluster', {volume: volume.name}));
   const server = option('cluster.server-quorum-type');
-  if (server !== 'server' && volume.replicaCount >= 3)
+  if (!usesServerQuorum(volume) && volume.replicaCount >= 3)
     finding('cluster.server-quorum-type', server ?? 'not set', 'server', 'warning');
   const policy = option('cluster.favorite-child-policy');
   if (policy !== undefined && policy !== 'none') finding('cluster.favorite-child-policy', policy, 'none', 'warning');

@@ -8,7 +8,7 @@ import type {SentinelView} from '../../cluster/redis-sentinel.ts';
 import {confirmsQuorum, isDownFlagged, neededSentinels} from '../../cluster/redis-sentinel.ts';
 import type {SentinelFacts} from '../../core/facts/redis.ts';
 import type {Evidence, Finding, FindingStatement} from '../../core/finding.ts';
-import {asFinding} from '../../core/finding.ts';
+import {amendFinding, asFinding} from '../../core/finding.ts';
 import {isRunning} from '../../core/service.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
@@ -39,7 +39,9 @@ function judgeSentinel(view: SentinelView, host: RedisHost, sentinel: SentinelFa
     const evidence = {command: `systemctl show ${sentinel.unit.unit}`, raw};
     const params = {state: sentinel.unit.active};
     return [
-      {...sentinelFinding(host, {code: 'RedisSentinelDown', level: 'warning', params, evidence}), remedy: 'start'},
+      amendFinding(sentinelFinding(host, {code: 'RedisSentinelDown', level: 'warning', params, evidence}), {
+        remedy: 'start',
+      }),
     ];
   }
   if (sentinel.master === null || sentinel.quorumCheck === null) {
@@ -92,7 +94,9 @@ function judgeLayout(host: RedisHost, sentinel: SentinelFacts): readonly Finding
   const raw = `num-other-sentinels ${others}\nquorum ${quorum}`;
   const evidence = {command: 'SENTINEL MASTER', raw};
   return [
-    {...sentinelFinding(host, {code: 'RedisSentinelLayout', level: 'warning', params, evidence}), remedy: 'start'},
+    amendFinding(sentinelFinding(host, {code: 'RedisSentinelLayout', level: 'warning', params, evidence}), {
+      remedy: 'start',
+    }),
   ];
 }
 
