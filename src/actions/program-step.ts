@@ -3,12 +3,12 @@
 
 import {hasSlurmLease, leaseVoters, observersOf} from '../config/hosts.ts';
 import type {ClusterConfig} from '../config/schema.ts';
+import {executablePath} from '../core/executable-path.ts';
 import type {Step} from '../core/plan.ts';
 import type {HostName} from '../core/service.ts';
 import {t} from '../text/phrases.ts';
 import {check, step} from './step.ts';
 import {timeouts} from './timeouts.ts';
-import {executablePath} from './web/paths.ts';
 
 /**
  * In whichever phase it runs, the step marks every long-running service on that host that uses the executable for a

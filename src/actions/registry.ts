@@ -30,6 +30,7 @@ import {maintenanceNeeds, planMaintenance} from './maintenance.ts';
 import {planAutomaticRecovery} from './mariadb/auto-recover.ts';
 import {backupNeeds} from './mariadb/backup.ts';
 import {bootstrapNeeds, planBootstrap} from './mariadb/bootstrap-galera.ts';
+import {planCompareGalera} from './mariadb/compare-galera.ts';
 import {planResolveSplitBrain, resolveNeeds} from './mariadb/resolve-split-brain.ts';
 import {planRestartGalera, restartGaleraNeeds} from './mariadb/restart-galera.ts';
 import {planRestore, restoreNeeds} from './mariadb/restore.ts';
@@ -138,6 +139,7 @@ const planners: Readonly<
   'align-primary': planner(alignNeeds, readTarget, planAlign),
   maintenance: planner(maintenanceNeeds, readMaintenance, planMaintenance),
   'restart-galera': planner(restartGaleraNeeds, () => ({}), planRestartGalera),
+  'compare-galera': {needs: ['reach', 'mariadb'], plan: planCompareGalera},
   'resolve-split-brain': {
     ...planner(resolveNeeds, ({keep}) => (typeof keep === 'string' ? {keep} : {}), planResolveSplitBrain),
     needsPowerOf: unreachableWithBmc,

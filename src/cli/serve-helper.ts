@@ -16,6 +16,7 @@ export const helperProcesses: Readonly<Record<string, () => Promise<number>>> = 
   as: async () => (await import('../web/helpers/as/run-as-helper.ts')).runAsHelper(),
   look: async () => (await import('../web/helpers/look/run-look-helper.ts')).runLookHelper(),
   'recover-galera': async () => (await import('../web/helpers/galera/run-recovery.ts')).runGaleraRecovery(),
+  'compare-galera': async () => (await import('../web/helpers/galera/compare/run-comparison.ts')).runGaleraComparison(),
   'galera-peer': async () => (await import('../web/helpers/galera/run-recovery-peer.ts')).runRecoveryPeer(),
 };
 

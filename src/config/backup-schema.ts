@@ -1,7 +1,7 @@
 // The `backup` section.
 
 import * as z from 'zod';
-import {absolutePath, secret} from './value-schemas.ts';
+import {absolutePath, secret, timeOfDayOrOff} from './value-schemas.ts';
 
 export const backupSchema = z.strictObject({
   path: absolutePath
@@ -39,8 +39,7 @@ export const backupSchema = z.strictObject({
     .min(0)
     .optional()
     .describe('Number of monthly snapshots that the repository keeps. Default: 12.'),
-  at: z
-    .union([z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'a time such as 02:30'), z.literal(false)])
+  at: timeOfDayOrOff
     .default('02:30')
     .describe('Earliest local time of the nightly backup, as HH:MM. false disables it.'),
 });

@@ -1,8 +1,9 @@
 // The sections of the data services: `storage.gluster`, `database` and `redis`.
 
 import * as z from 'zod';
+import {defaultCompareAt} from '../core/galera-comparison.ts';
 import {databaseOptions, redisOptions} from './site-schema.ts';
-import {plainName, secret, sharedPath} from './value-schemas.ts';
+import {plainName, secret, sharedPath, timeOfDayOrOff} from './value-schemas.ts';
 
 export const glusterSchema = z.strictObject({
   volume_name: plainName
@@ -81,6 +82,11 @@ export const databaseSchema = z.strictObject({
     .default(true)
     .describe(
       'Bootstrap Galera automatically after an outage, if all members are reachable and the most advanced one is certain.',
+    ),
+  compare_at: timeOfDayOrOff
+    .optional()
+    .describe(
+      `Local time of the nightly comparison of the tables on all servers, as HH:MM. false disables it. It needs auto_recovery. Default: ${defaultCompareAt}.`,
     ),
 });
 

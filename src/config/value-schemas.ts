@@ -105,3 +105,8 @@ export const domainName = z
   .regex(/^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$/, {
     message: 'a domain name such as hpc.example.org',
   });
+
+export const timeOfDayOrOff = z.union([
+  z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'a time such as 02:30'),
+  z.literal(false),
+]);

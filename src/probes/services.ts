@@ -35,6 +35,7 @@ import {keepalivedProbe} from './keepalived/read.ts';
 import {galeraChecks} from './mariadb/checks.ts';
 import {
   galeraCommands,
+  galeraComparisonCommand,
   galeraNewDefaultFilesCommand,
   galeraRecoveryCommands,
   galeraStateCommand,
@@ -76,6 +77,7 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
     checks: galeraChecks,
     commands: (config) => [
       ...galeraCommands(),
+      galeraComparisonCommand(),
       galeraNewDefaultFilesCommand(),
       galeraStateCommand(),
       ...galeraRecoveryCommands(config),

@@ -20,11 +20,22 @@ const storageForms = [
     fields: [],
   },
   {
+    id: 'compare-galera',
+    title: {en: 'compare the data of the Galera servers', ko: 'Galera 서버 간 데이터 비교'},
+    explain: {
+      en: 'Check that all Galera servers have the same tables and rows. Clients can go on writing.',
+      ko: '모든 Galera 서버의 테이블과 행이 같은지 확인합니다. 비교하는 동안에도 쓰기는 계속됩니다.',
+    },
+    danger: 'safe',
+    services: ['mariadb'],
+    fields: [],
+  },
+  {
     id: 'resolve-split-brain',
     title: {en: 'resolve Galera split-brain', ko: 'Galera 스플릿 브레인 해결'},
     explain: {
-      en: 'Show the sides of a Galera split-brain. With --keep, save the data of the other nodes and rebuild them by SST.',
-      ko: 'Galera 스플릿 브레인의 양쪽 상태를 표시합니다. --keep을 지정하면 나머지 노드의 데이터를 따로 보관한 뒤 SST로 재구성합니다.',
+      en: 'Show the sides of a Galera split-brain, or the servers whose tables differ. With --keep, save the data of the other nodes and rebuild them by SST.',
+      ko: 'Galera 스플릿 브레인의 양쪽 상태나 테이블이 서로 다른 서버를 표시합니다. --keep을 지정하면 나머지 노드의 데이터를 따로 보관한 뒤 SST로 재구성합니다.',
     },
     danger: 'destructive',
     services: ['mariadb'],

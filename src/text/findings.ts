@@ -7,6 +7,7 @@ import {backupMessages} from './findings/backup.ts';
 import {doctorMessages} from './findings/doctor.ts';
 import {drillMessages} from './findings/drills.ts';
 import {galeraMessages} from './findings/galera.ts';
+import {galeraOperationMessages} from './findings/galera-operations.ts';
 import {galeraRecoveryMessages} from './findings/galera-recovery.ts';
 import {galeraSetupMessages} from './findings/galera-setup.ts';
 import {glusterMessages} from './findings/gluster.ts';
@@ -39,6 +40,7 @@ const messages = {
   ...slurmLeaseMessages,
   ...webMessages,
   ...galeraRecoveryMessages,
+  ...galeraOperationMessages,
   ...galeraSetupMessages,
   ...glusterOperationMessages,
   ...redisOperationMessages,

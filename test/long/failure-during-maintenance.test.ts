@@ -59,6 +59,7 @@ afterEach(async () => {
   await untilCalm(lab.config, 420_000);
   for (const host of ['server2', 'server3']) await expectLatestWrites(host);
   expect(await on(lab, 'server2', `cat ${newFile()}`)).toBe(job);
+  await acted(lab.config, (await lab.state()).name, 'compare-galera');
   await on(lab, 'server1', `scancel ${job}; rm ${newFile()}`);
 });
 

@@ -145,6 +145,7 @@ const newer: ReadonlySet<string> = new Set([
   'keepalived-conf',
   'vrrp-journal',
   'galera-options',
+  'galera-comparison',
   'galera-new-default-files',
   'resolve-name',
   'slurmctld-files',

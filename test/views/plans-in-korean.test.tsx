@@ -82,6 +82,7 @@ const asked: Readonly<Record<string, PlanResult>> = {
   'maintenance on': ask('maintenance', {host: 'server3', mode: 'on'}),
   'maintenance off': ask('maintenance', {host: 'server3', mode: 'off'}),
   'restart-galera': ask('restart-galera', {}),
+  'compare-galera': ask('compare-galera', {}),
   'heal-gluster': ask('heal-gluster', {}),
   'bootstrap-galera, a cold start': ask(
     'bootstrap-galera',

@@ -4,6 +4,7 @@ import {controllersWith} from '../../config/hosts.ts';
 import {replicationAddress} from '../../config/networks.ts';
 import {publicConfigText} from '../../config/public-config.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {executablePath} from '../../core/executable-path.ts';
 import {
   galeraNice,
   heldFile,
@@ -22,7 +23,8 @@ import {programStep} from '../program-step.ts';
 import {render} from '../render.ts';
 import {galeraRecoveryKey} from '../secret-refs.ts';
 import {check, step} from '../step.ts';
-import {executablePath, scriptsDirectory, systemdDirectory} from '../web/paths.ts';
+import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
+import {comparisonSteps} from './deploy-comparison.ts';
 
 export const recoveryStage: Stage = {
   id: 'mariadb-recovery',
@@ -43,7 +45,8 @@ export const recoveryKey: RootFile = {path: recoveryKeyFile, content: [galeraRec
 export function recoverySteps(config: ClusterConfig): readonly Step[] {
   return config.nodes.controllers.flatMap((controller) => {
     const on = controller.hostname;
-    if (!config.database.auto_recovery) return [disableStep(on, watch.unit), disableStep(on, peer.unit)];
+    const comparison = comparisonSteps(stage, on, config);
+    if (!config.database.auto_recovery) return [disableStep(on, watch.unit), disableStep(on, peer.unit), ...comparison];
     return [
       programStep(stage, on, config),
       directoryStep(stage, on, recoverySettingsDirectory, '0700'),
@@ -54,6 +57,7 @@ export function recoverySteps(config: ClusterConfig): readonly Step[] {
       ]),
       ...enableSteps(on, peer),
       ...(controller.services.mariadb ? enableSteps(on, watch) : [disableStep(on, watch.unit)]),
+      ...comparison,
     ];
   });
 }

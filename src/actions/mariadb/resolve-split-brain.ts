@@ -6,33 +6,36 @@ import {isPrimary, isUp, reportedStateUuid, type SeenNode, shortUuid} from '../.
 import {galeraFinding, overridable, poweredOffNotes} from '../../cluster/galera-bootstrap/findings.ts';
 import {positionOf} from '../../cluster/galera-bootstrap/position.ts';
 import {primarySides, type Side} from '../../cluster/galera-bootstrap/sides.ts';
+import {comparingHost, lastComparison} from '../../cluster/galera-comparison.ts';
 import {highestSeqno} from '../../cluster/galera-seqno.ts';
 import {applyOverrides, type Finding} from '../../core/finding.ts';
-import type {EvidenceTable, PlanResult, Stage, Step} from '../../core/plan.ts';
-import type {HostName} from '../../core/service.ts';
+import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {check, step} from '../step.ts';
-import {joinStep} from './bootstrap-steps.ts';
-import {moveDataAsideStep} from './data-directory-steps.ts';
-import {mariadbUnit} from './server.ts';
-import {serverStopTimeoutMs} from './timeouts.ts';
+import {discardSidesPlan} from './discard-sides.ts';
+import {planResolveDifferences} from './resolve-differences.ts';
 
 /** `keep` is a controller of the side to keep, or a prefix of its state UUID. Without it, the sides are only listed. */
 export type ResolveInput = {readonly keep?: string};
 
 export const resolveNeeds: readonly ProbeId[] = ['reach', 'mariadb', 'galeraRecovery'];
 
-const stages: readonly Stage[] = [
-  {id: 'split-stop', title: t('stop MariaDB on the discarded sides'), mode: 'parallel'},
-  {id: 'split-aside', title: t('move their data to /var/lib/hpcha-aside'), mode: 'parallel'},
-  {id: 'split-join', title: t('rejoin them one at a time by SST'), mode: 'rolling'},
-];
-
-export function planResolveSplitBrain({snapshot, config, input, overrides}: ActionContext<ResolveInput>): PlanResult {
-  const bootstrap = bootstrapCase(snapshot, config, overrides);
+export function planResolveSplitBrain(context: ActionContext<ResolveInput>): PlanResult {
+  const bootstrap = bootstrapCase(context.snapshot, context.config, context.overrides);
   const sides = findSides(bootstrap);
+  const comparison = lastComparison(context);
+  const comparedOn = comparingHost(context.config);
+  if (sides.length < 2 && comparedOn !== undefined && typeof comparison === 'object' && comparison.sides.length > 1)
+    return planResolveDifferences(context, bootstrap, {comparison, comparedOn});
+  return planResolveSides(context, bootstrap, sides);
+}
+
+function planResolveSides(
+  {config, input, overrides}: ActionContext<ResolveInput>,
+  bootstrap: BootstrapCase,
+  sides: readonly Side[],
+): PlanResult {
   const evidence = sidesTable(bootstrap);
   const matchingSides = sidesMatching(input.keep, sides);
   const unseen = applyOverrides(unreadNodeBlockers(bootstrap), overrides);
@@ -50,42 +53,22 @@ export function planResolveSplitBrain({snapshot, config, input, overrides}: Acti
   const [keptSide] = matchingSides;
   if (blockers.length > 0 || keptSide === undefined) return {kind: 'refusal', findings: blockers, evidence};
   const others = sides.filter((side) => side !== keptSide).flatMap(({nodes}) => nodes);
-  const discardedNodes = bootstrap.seen.filter((node) => others.includes(node));
-  const primary = keptSide.nodes.filter(({facts}) => isPrimary(facts));
-  const steps = [
-    ...discardedNodes.map(({host}) => stopStep(host)),
-    ...discardedNodes.map((node) => moveDataAsideStep('split-aside', node.host, stateUuidOf(node, bootstrap))),
-    ...rejoinSteps(discardedNodes, primary),
-  ];
-  const usedStages = new Set(steps.map(({stage}) => stage));
+  const discarded = bootstrap.seen
+    .filter((node) => others.includes(node))
+    .map((node) => ({host: node.host, uuid: stateUuidOf(node, bootstrap)}));
+  const plan = discardSidesPlan(config, {kept: keptSide.nodes, discarded, isOneComponent: false});
   return {
     kind: 'plan',
     plan: {
-      action: 'resolve-split-brain',
-      title: t('keep the data of {hosts} and replace the data of {others}', {
-        hosts: hostList(keptSide.nodes),
-        others: hostList(discardedNodes),
-      }),
-      danger: 'destructive',
-      target: config.cluster.name,
-      stages: stages.filter(({id}) => usedStages.has(id)),
-      steps,
-      mayLose: t(
-        'Writes that exist only on {hosts} are removed from the cluster. The old data is kept there in /var/lib/hpcha-aside.',
-        {hosts: hostList(discardedNodes)},
-      ),
+      ...plan,
       notes: [
         ...unseen.accepted.map((finding): Finding => ({...finding, level: 'warning'})),
         ...poweredOffNotes(bootstrap),
-        ...(primary.length === 0 ? [bootstrapNeededNote()] : []),
+        ...plan.notes,
       ],
       evidence,
       ...(bootstrap.unseen.length === 0 ? {} : {without: bootstrap.unseen.map(({host}) => host)}),
-      decidedBy: {
-        keep: keptSide.uuid,
-        losers: discardedNodes.map(({host}) => host).join(' '),
-        primary: primary.map(({host}) => host).join(' '),
-      },
+      decidedBy: {keep: keptSide.uuid, ...plan.decidedBy},
     },
   };
 }
@@ -174,24 +157,4 @@ function sidesTable(bootstrap: BootstrapCase): EvidenceTable {
       ];
     }),
   };
-}
-
-function stopStep(on: HostName): Step {
-  return step({
-    stage: 'split-stop',
-    on,
-    title: t('stop and mask mariadb'),
-    operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped', masked: 'runtime'},
-    after: [check('galera-at-rest')],
-    timeoutMs: serverStopTimeoutMs,
-  });
-}
-
-function rejoinSteps(discardedNodes: readonly SeenNode[], primary: readonly SeenNode[]): readonly Step[] {
-  const [first] = primary;
-  return first === undefined ? [] : discardedNodes.flatMap(({host}) => joinStep(host, first.host, 'split-join'));
-}
-
-function bootstrapNeededNote(): Finding {
-  return {code: 'GaleraThenBootstrap', level: 'warning', where: 'cluster', service: 'mariadb', params: {}};
 }

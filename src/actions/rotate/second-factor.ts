@@ -2,13 +2,14 @@
 
 import {controllersWith, observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {executablePath} from '../../core/executable-path.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram, verifyCommand} from '../command-operations.ts';
 import {inSequence, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {secondFactorKey} from '../secret-refs.ts';
 import {servicesMark} from '../web/deploy-files.ts';
 import {restartSteps} from '../web/deploy-units.ts';
-import {executablePath, secretsDirectory} from '../web/paths.ts';
+import {secretsDirectory} from '../web/paths.ts';
 import {newValue, type Rotation, stagedPath, stageValue} from './rotation.ts';
 import {switchWebServices} from './web.ts';
 

@@ -4,6 +4,7 @@
 import {controllersWith, slurmNodes} from '../../config/hosts.ts';
 import {canHaveFirstRoot} from '../../config/portal-storage.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {executablePath} from '../../core/executable-path.ts';
 import {asFinding, type Finding, type FindingCode, type FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
@@ -11,7 +12,6 @@ import {webServices} from '../../core/web/services.ts';
 import {testAccount} from '../../core/web/test-account.ts';
 import {t} from '../../text/phrases.ts';
 import {check} from '../step.ts';
-import {executablePath} from '../web/paths.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
 /** Longer than the command's own limit of 150 s, so that it can report what failed. */

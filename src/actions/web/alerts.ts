@@ -3,6 +3,7 @@
 import {controllerNamed, observersOf} from '../../config/hosts.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import {script} from '../../core/argv.ts';
+import {executablePath} from '../../core/executable-path.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import {readingOf} from '../../core/snapshot.ts';
@@ -13,7 +14,6 @@ import {neverSkip} from '../command-operations.ts';
 import {inputError} from '../input-validation.ts';
 import type {StepSpec} from '../step.ts';
 import {check, step} from '../step.ts';
-import {executablePath} from './paths.ts';
 
 export function planTestAlerts(context: ActionContext<ActionInput>): PlanResult {
   return planOnAlertingHosts(context, 'test-alerts', t('send a test alert'), {

@@ -4,6 +4,7 @@ import {otherPortalMounts, portalMount} from '../../config/portal-storage.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {isWithin, siteMounts} from '../../config/storage.ts';
 import type {Check} from '../../core/check.ts';
+import {executablePath} from '../../core/executable-path.ts';
 import type {Step} from '../../core/plan.ts';
 import {type CredentialName, type WebServiceName, webServices} from '../../core/web/services.ts';
 import {t} from '../../text/phrases.ts';
@@ -13,7 +14,6 @@ import {check, step} from '../step.ts';
 import {alertSecrets, servicesMark} from './deploy-files.ts';
 import {offersPam, pamFiles} from './deploy-pam.ts';
 import {
-  executablePath,
   type HelperName,
   helpersTarget,
   peerPort,

@@ -2,10 +2,10 @@
 
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {executablePath} from '../../core/executable-path.ts';
 import type {Step} from '../../core/plan.ts';
 import {t} from '../../text/phrases.ts';
 import {step} from '../step.ts';
-import {executablePath} from './paths.ts';
 
 /**
  * The one-time password is never stored. The process that starts the run generates it, and shows it if the step made a

@@ -2,7 +2,6 @@
 
 import type {WebServiceName} from '../../core/web/services.ts';
 
-export const executablePath = '/usr/local/lib/hpcha/hpcha-tui';
 export const scriptsDirectory = '/usr/local/lib/hpcha';
 export const settingsDirectory = '/etc/hpcha/web';
 export const secretsDirectory = `${settingsDirectory}/secrets`;

@@ -2,6 +2,7 @@
 
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {executablePath} from '../../core/executable-path.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -11,7 +12,6 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {neverSkip} from '../command-operations.ts';
 import {check, step} from '../step.ts';
-import {executablePath} from './paths.ts';
 
 export type ResetInput = {readonly user: string};
 

@@ -1,5 +1,6 @@
 // What the probes read about MariaDB and Galera on one controller.
 
+import type {GaleraComparison} from '../galera-comparison.ts';
 import type {Text} from '../message.ts';
 import type {HostName} from '../service.ts';
 import type {UnitFacts} from './host.ts';
@@ -45,6 +46,8 @@ export type GaleraFacts = {
   readonly databases: readonly string[] | null;
   /** The arbitrator (garbd), on a controller without a MariaDB server. */
   readonly arbitrator: UnitFacts | null;
+  /** The last comparison of the servers' tables. Only the controller that runs it has one. */
+  readonly comparison?: GaleraComparison | 'unreadable';
 };
 
 /**

@@ -1,5 +1,6 @@
 // Reads back what the load wrote, and releases a sample of the held jobs.
 
+import {comparisonCommand, comparisonExitCodes} from '../../core/galera-comparison.ts';
 import {
   allHosts,
   asUser,
@@ -54,6 +55,14 @@ function readRows(campaign: Campaign, host: string): Promise<ReadBack<string>> {
   return readLines(campaign, host, ['mariadb', '--skip-column-names', '-e', query]);
 }
 
+async function readUnequalTables(campaign: Campaign): Promise<ReadBack<string>> {
+  const [host] = campaign.controllers;
+  const outcome = await attemptOn(campaign, host, comparisonCommand, 300);
+  if (outcome.exitCode === 0) return {host, items: []};
+  if (outcome.exitCode === comparisonExitCodes.notEqual) return {host, items: outcome.stdout.trim().split('\n')};
+  return {host, error: failureOf(outcome)};
+}
+
 /** A file counts only if its content is its name. A file that cannot be read is then missing from the result. */
 async function readFiles(campaign: Campaign, host: string): Promise<ReadBack<string>> {
   const script = 'cd "$1" && ls > /dev/null && { grep -sH "" -- *; [ $? -le 2 ]; }';
@@ -99,10 +108,11 @@ export async function readFinalState(campaign: Campaign, loadStoppedAt: number):
   const queue = await readQueue(campaign);
   const released = 'items' in queue ? jobSample(campaign.history, queue.items) : [];
   if ('items' in queue) await freeCpus(campaign, queue.items);
-  const [rows, files] = await Promise.all([
+  const [unequalTables, rows, files] = await Promise.all([
+    readUnequalTables(campaign),
     Promise.all(campaign.controllers.map((host) => readRows(campaign, host))),
     Promise.all(allHosts(campaign).map((host) => readFiles(campaign, host))),
     runSample(campaign, released),
   ]);
-  return {loadStoppedAt, rows, files, queue, released, jobStarts: await readJobStarts(campaign)};
+  return {loadStoppedAt, rows, unequalTables, files, queue, released, jobStarts: await readJobStarts(campaign)};
 }

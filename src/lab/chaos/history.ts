@@ -63,6 +63,8 @@ export type JobStart = {readonly jobId: number; readonly key: string; readonly a
 export type FinalState = {
   readonly loadStoppedAt: number;
   readonly rows: readonly ReadBack<string>[];
+  /** The tables that are not equal on all database servers. */
+  readonly unequalTables: ReadBack<string>;
   readonly files: readonly ReadBack<string>[];
   readonly queue: ReadBack<QueuedJob>;
   /** The held jobs that were released to prove that they can run. */

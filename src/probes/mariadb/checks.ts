@@ -4,7 +4,7 @@ import {committedSeqno} from '../../cluster/galera-seqno.ts';
 import {incomingHosts, inPrimary, zeroUuid} from '../../cluster/mariadb.ts';
 import type {CheckResult} from '../../core/check.ts';
 import {t} from '../../text/phrases.ts';
-import type {CheckContext} from '../../transport/host.ts';
+import type {CheckContext, HostInspector} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
 import {
@@ -21,13 +21,13 @@ import {parseGaleraRecords} from './parse-recovery.ts';
 
 type Status = Readonly<Record<string, string>>;
 
-async function statusOn(context: CheckContext, host: string, signal: AbortSignal): Promise<Status> {
-  const rows = await context.inspector(host).query(galeraStatusQuery, signal, {timeoutMs: 5_000});
+export async function readGaleraStatus(server: HostInspector, signal: AbortSignal): Promise<Status> {
+  const rows = await server.query(galeraStatusQuery, signal, {timeoutMs: 5_000});
   return Object.fromEntries(rows.map((row) => [row['Variable_name'] ?? '', row['Value'] ?? '']));
 }
 
 function statusOf(context: CheckContext, signal: AbortSignal): Promise<Status> {
-  return statusOn(context, context.host, signal);
+  return readGaleraStatus(context.inspector(context.host), signal);
 }
 
 function describe(status: Status): string {
@@ -94,7 +94,10 @@ export const galeraChecks = {
   /** Argument: `as`, a controller. Holds if both nodes are in the same component with the same state UUID. */
   'galera-same-cluster': async (context, args, signal) => {
     const other = textArg(args, 'as');
-    const [own, theirs] = await Promise.all([statusOf(context, signal), statusOn(context, other, signal)]);
+    const [own, theirs] = await Promise.all([
+      statusOf(context, signal),
+      readGaleraStatus(context.inspector(other), signal),
+    ]);
     const keys = ['wsrep_cluster_state_uuid', 'wsrep_cluster_status'];
     const same = keys.every((key) => own[key] !== undefined && own[key] !== '' && own[key] === theirs[key]);
     // Two clusters bootstrapped from the same data share a state UUID, but have no member in common.

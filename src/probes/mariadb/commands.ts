@@ -2,6 +2,7 @@
 
 import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import {comparisonFile} from '../../core/galera-comparison.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import {inProgressDirectory} from '../../core/written-files.ts';
@@ -68,6 +69,11 @@ export function galeraStateCommand(): ReadCommand {
     privileged: true,
     answers: [0, 1, 2],
   });
+}
+
+/** Exits with 2 if there has been no comparison. */
+export function galeraComparisonCommand(): ReadCommand {
+  return defineCommand('galera-comparison', ['grep', '-as', '', comparisonFile], {privileged: true, answers: [0, 2]});
 }
 
 /** The commands of every reading, in addition to the SQL queries. */

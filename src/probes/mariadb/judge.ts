@@ -25,6 +25,7 @@ import type {JudgeInput, ServiceJudgement} from '../judge-types.ts';
 import {inactiveServiceLine, serviceJudgement, worstLevelOn} from '../service-judgement.ts';
 import {flowControlShare} from './flow-control.ts';
 import {clusterFindings, clusterVerdict, isAnyDeployed, primarySize} from './judge-cluster.ts';
+import {comparisonFindings} from './judge-comparison.ts';
 import {nodeFindings} from './judge-node.ts';
 import {commitSpread, postureFindings} from './judge-settings.ts';
 
@@ -35,7 +36,9 @@ export function judgeGalera(input: JudgeInput): ServiceJudgement {
   const findings: Finding[] = [
     ...(anyDeployed ? clusterFindings(input, view) : []),
     ...view.primaries.flatMap((speaker) => nodeFindings(input, view, speaker)),
-    ...(anyDeployed ? [...postureFindings(input, view), ...spreadFindings(input, view)] : []),
+    ...(anyDeployed
+      ? [...postureFindings(input, view), ...spreadFindings(input, view), ...comparisonFindings(input)]
+      : []),
   ];
   const cells: Record<HostName, Cell> = {};
   for (const {hostname} of input.config.nodes.controllers) {

@@ -1,10 +1,12 @@
 // Reads MariaDB and Galera on one controller: its files and processes, and its status if the server responds to SQL.
 
+import {comparingHost} from '../../cluster/galera-comparison.ts';
 import {addressMembers, incomingHosts, zeroUuid} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {GaleraFacts} from '../../core/facts/galera.ts';
 import type {UnitFacts} from '../../core/facts/host.ts';
+import {parseComparison} from '../../core/galera-comparison.ts';
 import type {Text} from '../../core/message.ts';
 import {isRunning} from '../../core/service.ts';
 import type {HostReader} from '../../transport/host.ts';
@@ -40,8 +42,9 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
   watchedMs: 10_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
+    const comparison = reader.host === comparingHost(config) ? [catalogue.galeraComparisonCommand()] : [];
     const [results, sql] = await Promise.all([
-      reader.readAll(catalogue.galeraCommands(), signal),
+      reader.readAll([...catalogue.galeraCommands(), ...comparison], signal),
       queryStatus(reader, signal),
     ]);
     const answers = resultsByName(results);
@@ -69,6 +72,7 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
       status: sql.status,
       variables: sql.variables,
       sqlError: sql.error,
+      ...comparisonFacts(answers),
       ...fileFacts(answers, listing, reader, options, sql.variables?.['version']),
     };
     const isElsewhere =
@@ -84,6 +88,12 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
     );
   },
 };
+
+function comparisonFacts(answers: ResultsByName): Pick<GaleraFacts, 'comparison'> {
+  const result = answers.get(catalogue.galeraComparisonCommand().name);
+  const text = completeStdout(result);
+  return result === undefined || text === '' ? {} : {comparison: parseComparison(text ?? '')};
+}
 
 /** A new installation has only system tables there, and phase 2 moves it to /var/lib/mysql. */
 async function hasDataInNewDefault(reader: HostReader, signal: AbortSignal): Promise<boolean> {

@@ -2,6 +2,7 @@
 
 import {script} from '../../core/argv.ts';
 import {toHpchaError} from '../../core/error.ts';
+import {executablePath} from '../../core/executable-path.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
@@ -14,8 +15,6 @@ import {type ObserverRequest, observerVersion, parseLine} from './observer-proto
 import type {RedisLocations} from './redis-canary.ts';
 
 const executableDirectory = '/var/lib/hpcha/bin';
-/** The path where phase 6 installs the executable for the web services. */
-const deployedExecutable = '/usr/local/lib/hpcha/hpcha-tui';
 /** Deletes older builds, because each takes 150 MiB. */
 const deleteOldBuilds = `find "\${1%/*}" -name 'hpcha-tui-*' ! -path "$1" -delete`;
 
@@ -34,8 +33,8 @@ export async function uploadObserver(
   const {inspector, writer} = deps.connection(host);
   const existing = await inspector.inspect(['test', '-x', path], {timeoutMs: 10_000}, signal);
   if (existing.exitCode === 0) return path;
-  const deployedDigest = await inspector.inspect(digestCommand(deployedExecutable), {timeoutMs: 30_000}, signal);
-  if (deployedDigest.exitCode === 0 && deployedDigest.stdout.startsWith(digest)) return deployedExecutable;
+  const deployedDigest = await inspector.inspect(digestCommand(executablePath), {timeoutMs: 30_000}, signal);
+  if (deployedDigest.exitCode === 0 && deployedDigest.stdout.startsWith(digest)) return executablePath;
   deps.progress(t('uploading the hpcha-tui executable to {host} (once per build)', {host}));
   await sendProgram(local, {writer, path, part: deps.runId}, deps.permit, signal);
   await writer.run(script('hpcha-drill-tidy', deleteOldBuilds, path), deps.permit, {timeoutMs: 30_000}, signal);

@@ -6,6 +6,7 @@ import {backupMessages} from '../findings/backup.ts';
 import {doctorMessages} from '../findings/doctor.ts';
 import {drillMessages} from '../findings/drills.ts';
 import {galeraMessages} from '../findings/galera.ts';
+import {galeraOperationMessages} from '../findings/galera-operations.ts';
 import {galeraRecoveryMessages} from '../findings/galera-recovery.ts';
 import {galeraSetupMessages} from '../findings/galera-setup.ts';
 import {glusterMessages} from '../findings/gluster.ts';
@@ -35,7 +36,7 @@ export const chapters: readonly Chapter[] = [
   {title: {en: 'GlusterFS', ko: 'GlusterFS'}, messages: {...glusterMessages, ...glusterOperationMessages}},
   {
     title: {en: 'MariaDB Galera', ko: 'MariaDB Galera'},
-    messages: {...galeraMessages, ...galeraSetupMessages, ...galeraRecoveryMessages},
+    messages: {...galeraMessages, ...galeraSetupMessages, ...galeraRecoveryMessages, ...galeraOperationMessages},
   },
   {title: {en: 'Redis', ko: 'Redis'}, messages: {...redisMessages, ...redisOperationMessages}},
   {

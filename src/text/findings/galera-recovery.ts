@@ -1,5 +1,4 @@
-// Messages of the refusals and notices about bootstrap-galera, the automatic recovery, restart-galera and
-// resolve-split-brain, by code.
+// Messages of the refusals and notices about bootstrap-galera and the automatic recovery, by code.
 
 import {defineMessages} from '../../core/message-catalogue.ts';
 import {notice, refusal} from '../message-kinds.ts';
@@ -251,66 +250,6 @@ export const galeraRecoveryMessages = defineMessages({
     ko: [
       '{host}의 데이터 디렉터리는 {path}입니다. hpcha-tui는 /var/lib/mysql만 읽으므로 이 노드에 어떤 데이터가 있는지 알 수 없습니다.',
       '그 호스트에서 MariaDB를 중지하고 {path}을(를) /var/lib/mysql로 옮긴 뒤 datadir = /var/lib/mysql을 설정하십시오. 그런 다음 명령을 다시 실행하십시오.',
-    ],
-  }),
-  GaleraRestartGate: refusal({
-    en: [
-      'MariaDB on {host} is not ready for a rolling restart ({state}).',
-      'Try again when all nodes are Synced in one Primary component.',
-    ],
-    ko: [
-      '{host}의 MariaDB가 순차 재시작할 수 있는 상태가 아닙니다({state}).',
-      '모든 노드가 하나의 Primary 컴포넌트에서 Synced가 된 뒤 다시 실행하십시오.',
-    ],
-  }),
-  GaleraRestartTooFew: refusal({
-    en: [
-      'With {count} database nodes there is no fault tolerance during a restart: one failure would stop the database.',
-      'To accept that, use --override GaleraRestartTooFew.',
-    ],
-    ko: [
-      '데이터베이스 노드가 {count}대뿐이어서 재시작 중 장애가 나면 데이터베이스가 중지됩니다.',
-      '감수하려면 --override GaleraRestartTooFew를 사용하십시오.',
-    ],
-  }),
-  GaleraSplitUnseen: refusal({
-    en: [
-      '{host} could not be checked ({why}). It may be another side of the split-brain.',
-      'Restore the connection before you choose a side. Only if you have confirmed that it is powered off, use --override GaleraSplitUnseen:{host}.',
-    ],
-    ko: [
-      '{host}을(를) 확인할 수 없습니다({why}). 스플릿 브레인의 또 다른 쪽일 수 있습니다.',
-      '남길 쪽을 선택하기 전에 연결을 복구하십시오. 전원이 꺼진 것을 확인한 경우에만 --override GaleraSplitUnseen:{host}을(를) 사용하십시오.',
-    ],
-  }),
-  GaleraNotSplit: refusal({
-    en: [
-      'The databases that were read show no split-brain (sides: {count}).',
-      'If no server is Primary, run hpcha-tui bootstrap-galera.',
-    ],
-    ko: [
-      '확인된 데이터베이스에는 스플릿 브레인이 없습니다(그룹 수: {count}).',
-      'Primary인 서버가 없으면 hpcha-tui bootstrap-galera를 실행하십시오.',
-    ],
-  }),
-  GaleraChooseHistory: refusal({
-    en: [
-      'Choose the side to keep. The sides are: {histories}. The table shows which nodes are serving, and their seqnos.',
-      'Stop the clients that write. Then pass --keep with a controller of that side, or with a unique prefix (at least 4 characters) of its state UUID.',
-    ],
-    ko: [
-      '남길 쪽을 선택해야 합니다: {histories}. 서비스 중인 노드와 seqno는 표에 있습니다.',
-      '쓰기 클라이언트를 중지한 뒤 --keep에 남길 쪽의 컨트롤러나, 다른 쪽과 구별되는 state UUID의 앞 4자 이상을 지정하십시오.',
-    ],
-  }),
-  GaleraThenBootstrap: notice({
-    en: [
-      'No node on the side to keep is serving.',
-      'After this run, run hpcha-tui bootstrap-galera. It starts that side and rebuilds the other nodes by SST.',
-    ],
-    ko: [
-      '남길 쪽에 서비스 중인 노드가 없습니다.',
-      '이 실행이 끝나면 hpcha-tui bootstrap-galera를 실행하십시오. 남길 쪽을 시작하고 나머지 노드는 SST로 재구성합니다.',
     ],
   }),
 });

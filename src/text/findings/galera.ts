@@ -114,6 +114,18 @@ export const galeraMessages = defineMessages({
     en: 'MariaDB on {host} is not Synced: {state}',
     ko: '{host}의 MariaDB가 Synced 상태가 아닙니다: {state}',
   },
+  GaleraDataDiffers: {
+    en: 'The database servers have different data ({sides}); tables: {count}, first {table}, compared at {time} UTC',
+    ko: '데이터베이스 서버 간에 데이터가 다릅니다({sides}). {table} 등 테이블 {count}개, 비교 시각 {time} UTC',
+  },
+  GaleraNotCompared: {
+    en: 'Some tables could not be compared between the database servers; tables: {count}, first {table}',
+    ko: '데이터베이스 서버 간에 비교하지 못한 테이블이 있습니다. {table} 등 {count}개',
+  },
+  GaleraComparisonUnread: {
+    en: 'The last comparison of the database servers cannot be read on {host}',
+    ko: '{host}에서 데이터베이스 서버의 마지막 비교 결과를 읽을 수 없습니다',
+  },
   GaleraInconsistent: {
     en: 'The data on {host} is inconsistent with the cluster ({state}); the node must be rebuilt by SST',
     ko: '{host}의 데이터가 클러스터와 일치하지 않아({state}) SST로 재구성해야 합니다',

@@ -47,6 +47,7 @@ export const commandGroups: readonly CommandGroup[] = [
     title: {en: 'Repair', ko: '복구'},
     commands: [
       'bootstrap-galera',
+      'compare-galera',
       'resolve-split-brain',
       'heal-gluster',
       'settle-gluster-entry',

@@ -20,6 +20,7 @@ export const operationsHelp: HelpTable = {
     summary: {en: 'recover Galera when it has no Primary component', ko: 'Primary 컴포넌트가 없는 Galera 복구'},
     examples: ['bootstrap-galera --dry-run', 'bootstrap-galera'],
   },
+  'compare-galera': {examples: ['compare-galera']},
   'resolve-split-brain': {examples: ['resolve-split-brain', 'resolve-split-brain --keep server1']},
   'heal-gluster': {
     summary: {en: 'start stopped bricks and heal the Gluster volume', ko: '중지된 브릭 시작과 Gluster 볼륨 자가 복구'},

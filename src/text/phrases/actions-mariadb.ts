@@ -97,6 +97,13 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'restart the stalled MariaDB on {host}': '{host}에서 변경 적용이 멈춘 MariaDB 재시작',
   'stop the stalled server': '변경 적용이 멈춘 서버 중지',
   'kill mariadb if it applies nothing for {seconds} s': '{seconds}초 동안 변경을 적용하지 않으면 mariadb 강제 종료',
+  'compare the tables of all Galera servers': '모든 Galera 서버의 테이블 비교',
+  'install the comparison of the tables': '테이블 비교 서비스 설치',
+  'Nothing. The tables are only read, and clients can go on writing.':
+    '없음. 테이블을 읽기만 하며 클라이언트의 쓰기는 계속됩니다.',
+  'no such table': '테이블 없음',
+  'different table': '내용이 다른 테이블',
+  'rows: {count}': '{count}행',
   'No committed data, because {primary} have all of it. The sessions on {host} are disconnected.':
     '{primary}이(가) 앞서 있으므로 커밋은 손실되지 않습니다. {host}의 세션은 연결이 끊어집니다.',
   'rebuild the database on {host} by SST': '{host}의 데이터베이스를 SST로 재구성',

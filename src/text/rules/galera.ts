@@ -83,6 +83,18 @@ export const galeraRules = {
     en: 'Critical if a Primary member has a wsrep_local_state other than 1 to 4.',
     ko: '심각: Primary 멤버의 wsrep_local_state가 1~4가 아닌 경우.',
   },
+  GaleraDataDiffers: {
+    en: 'Critical if the last comparison found an InnoDB table that differs between the servers, or is missing or unreadable on some.',
+    ko: '심각: 마지막 비교에서 서버 간에 내용이 다르거나, 일부 서버에서 없거나 읽을 수 없는 InnoDB 테이블을 찾은 경우.',
+  },
+  GaleraNotCompared: {
+    en: 'Warning if no server could read a table in the last comparison, or if the table changed too fast.',
+    ko: '경고: 마지막 비교에서 어느 서버도 테이블을 읽지 못했거나 테이블이 너무 빠르게 바뀐 경우.',
+  },
+  GaleraComparisonUnread: {
+    en: 'Info if /var/lib/hpcha/galera-comparison.json is damaged, or the command that reads it fails.',
+    ko: '정보: /var/lib/hpcha/galera-comparison.json이 손상되었거나 이 파일을 읽는 명령이 실패한 경우.',
+  },
   GaleraInconsistent: {
     en: 'Critical if wsrep_local_state_comment begins with Inconsistent.',
     ko: '심각: wsrep_local_state_comment가 Inconsistent로 시작하는 경우.',

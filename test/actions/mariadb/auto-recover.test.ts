@@ -231,6 +231,7 @@ describe('phase 2', () => {
     expect(unitsOn('server3', configOf(3, {}, [{}, {}, {mariadb: false}]))).toEqual([
       'hpcha-galera-peer.socket started',
       'hpcha-galera-recovery.service stopped',
+      'hpcha-galera-compare.timer stopped',
     ]);
   });
 
@@ -238,6 +239,7 @@ describe('phase 2', () => {
     expect(unitsOn('server1', turnedOff)).toEqual([
       'hpcha-galera-recovery.service stopped',
       'hpcha-galera-peer.socket stopped',
+      'hpcha-galera-compare.timer stopped',
     ]);
   });
 });

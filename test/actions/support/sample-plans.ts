@@ -142,6 +142,7 @@ export const samplePlans: Readonly<Record<string, () => Plan | Promise<Plan>>> =
   'maintenance on': () => plan('maintenance', {host: 'server1', mode: 'on'}),
   'maintenance off': () => plan('maintenance', {host: 'server1', mode: 'off'}),
   'restart-galera': () => plan('restart-galera', {}),
+  'compare-galera': () => plan('compare-galera', {}),
   'heal-gluster': () => plan('heal-gluster', {}),
   'bootstrap-galera': () => plan('bootstrap-galera', {}, afterFullStop(9n)),
   'bootstrap-galera, seqno recovery': () => plan('bootstrap-galera', {}, afterFullStop(-1n)),

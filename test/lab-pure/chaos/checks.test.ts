@@ -68,6 +68,7 @@ const intact: FinalState = {
   loadStoppedAt: END * 1000,
   rows: [{host: 'server1', items: keys('row')}],
   files: [{host: 'server1', items: keys('file')}],
+  unequalTables: {host: 'server1', items: []},
   queue: queueWithout(),
   released: [heldJob(7)],
   jobStarts: startsAt(END),
@@ -101,6 +102,7 @@ it('a campaign in which one kind of operation never worked does not pass', () =>
 it.each<Partial<FinalState>>([
   {rows: [{host: 'server1', error: 'exit 1'}]},
   {files: [{host: 'server1', error: 'exit 1'}]},
+  {unequalTables: {host: 'server1', error: 'exit 75'}},
   {queue: {host: 'node001', error: 'exit 1'}},
   {jobStarts: [{host: 'node001', error: 'exit 1'}]},
 ])('data that could not be read fails as not verified: %j', (final) => {
@@ -108,6 +110,10 @@ it.each<Partial<FinalState>>([
 });
 
 describe('writes', () => {
+  it('a table that differs between the servers fails', () => {
+    expect(failedChecks(historyOf(), {unequalTables: {host: 'server1', items: ['a.b']}})).toEqual(['lost-write']);
+  });
+
   it('fail if one controller lacks an acknowledged row or file, even right before a fault', () => {
     expect(failedChecks(failover, {rows: [...intact.rows, {host: 'server2', items: keys('row', 99)}]})).toEqual([
       'lost-write',

@@ -3,11 +3,11 @@
 import type {ControllerConfig} from '../../../config/schema.ts';
 import type {Argv} from '../../../core/argv.ts';
 import type {Check} from '../../../core/check.ts';
+import {executablePath} from '../../../core/executable-path.ts';
 import type {HostName} from '../../../core/service.ts';
 import {leasePaths, leasePorts, supervisorCommand} from '../../../core/slurm-lease.ts';
 import {shellProgram} from '../../command-operations.ts';
 import {check} from '../../step.ts';
-import {executablePath} from '../../web/paths.ts';
 
 /** How long an import, export or restore of slurmctld's saved state may take. */
 export const stateCopyTimeoutMs = 900_000;

@@ -7,7 +7,13 @@ export function checkWrites(history: History, final: FinalState): readonly Viola
   return [
     ...final.rows.flatMap((read) => missingFrom(history, 'row', read)),
     ...final.files.flatMap((read) => missingFrom(history, 'file', read)),
+    ...checkTablesEqual(final.unequalTables),
   ];
+}
+
+function checkTablesEqual(read: ReadBack<string>): readonly Violation[] {
+  if ('error' in read) return [unreadable('the checksums of the tables', read)];
+  return violationOf('lost-write', 'the database servers have different data', read.items);
 }
 
 function missingFrom(history: History, kind: 'row' | 'file', read: ReadBack<string>): readonly Violation[] {

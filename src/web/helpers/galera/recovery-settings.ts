@@ -1,8 +1,14 @@
 // Reads the configuration and key that phase 2 installs for automatic Galera recovery.
 
 import type {ClusterConfig} from '../../../config/schema.ts';
-import {recoveryConfigFile, recoveryKeyFile} from '../../../core/galera-recovery.ts';
-import type {Secret} from '../../../core/secret.ts';
+import {
+  automaticOperator,
+  recoveryConfigFile,
+  recoveryKeyFile,
+  recoveryPeerPort,
+} from '../../../core/galera-recovery.ts';
+import {Secret} from '../../../core/secret.ts';
+import type {PeerAccess} from '../../../transport/peer-link.ts';
 import {publicConfig, readPeerKey} from '../this-controller.ts';
 
 const mariadbPhase = 2;
@@ -13,4 +19,8 @@ export async function readRecoverySettings(): Promise<{readonly config: ClusterC
     readPeerKey(recoveryKeyFile, mariadbPhase),
   ]);
   return {config, key};
+}
+
+export function recoveryPeers(key: Secret): PeerAccess {
+  return {key, token: new Secret(automaticOperator), port: recoveryPeerPort};
 }

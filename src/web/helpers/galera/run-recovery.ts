@@ -7,13 +7,11 @@ import type {ClusterConfig} from '../../../config/schema.ts';
 import {
   automaticOperator,
   automaticRecoveryAction,
-  recoveryPeerPort,
   recoveryStateDirectory,
   runInProgressFile,
 } from '../../../core/galera-recovery.ts';
 import type {Plan, PlanResult} from '../../../core/plan.ts';
 import {foldRunEvent, noProgress} from '../../../core/run-progress.ts';
-import {Secret} from '../../../core/secret.ts';
 import type {HostName} from '../../../core/service.ts';
 import {probeAndPlan} from '../../../operate/plan-action.ts';
 import {startRun} from '../../../operate/start-run.ts';
@@ -29,7 +27,7 @@ import type {PeerAccess} from '../../../transport/peer-link.ts';
 import {localController} from '../this-controller.ts';
 import {isAbandoned, isOwnLock} from './abandoned-lock.ts';
 import {planAfterStart} from './plan-after-start.ts';
-import {readRecoverySettings} from './recovery-settings.ts';
+import {readRecoverySettings, recoveryPeers} from './recovery-settings.ts';
 
 type Recovery = {
   readonly config: ClusterConfig;
@@ -48,7 +46,7 @@ const planTimeoutMs = 90_000;
 export async function runGaleraRecovery(): Promise<number> {
   const {config, key} = await readRecoverySettings();
   const host = localController(config).hostname;
-  const peers = {key, token: new Secret(automaticOperator), port: recoveryPeerPort};
+  const peers = recoveryPeers(key);
   const transport = openTransport(config, {secrets: new Map(), peers});
   const env = {...process.env, HOME: '/root', XDG_STATE_HOME: recoveryStateDirectory};
   try {

@@ -1,0 +1,45 @@
+// The plan of `compare-galera` (docs/database-recovery.md#servers-with-different-data).
+
+import {galeraEvidence, isPrimary, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
+import {comparingHost} from '../../cluster/galera-comparison.ts';
+import {script} from '../../core/argv.ts';
+import {comparisonCommand} from '../../core/galera-comparison.ts';
+import type {PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import type {ActionContext} from '../action.ts';
+import {verifyCommand} from '../command-operations.ts';
+import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {comparisonHours, comparisonServiceFile} from './deploy-comparison.ts';
+
+const title = t('compare the tables of all Galera servers');
+
+export function planCompareGalera({snapshot, config}: ActionContext<object>): PlanResult {
+  const on = comparingHost(config);
+  if (on === undefined) return {kind: 'refusal', findings: [galeraFinding('GaleraCannotCompare', 'cluster', {})]};
+  const findings = galeraEvidence(snapshot, config)
+    .filter((node) => node.kind !== 'seen' || !isPrimary(node.facts) || !isSynced(node.facts))
+    .map(({host}) => galeraFinding('GaleraMustBeSynced', host, {}));
+  if (findings.length > 0) return {kind: 'refusal', findings};
+  return {
+    kind: 'plan',
+    plan: {
+      action: 'compare-galera',
+      title,
+      danger: 'safe',
+      target: config.cluster.name,
+      ...compareTables(on),
+      mayLose: t('Nothing. The tables are only read, and clients can go on writing.'),
+      notes: [],
+      decidedBy: {on},
+    },
+  };
+}
+
+/** Fails unless all tables are equal. */
+export function compareTables(on: HostName): PlanFragment {
+  const ifInstalled = `[ -e ${comparisonServiceFile} ] && exec "$@"; echo 'Run hpcha-tui setup to install the comparison.'; exit 1`;
+  const operation = verifyCommand(script('hpcha-compare', ifInstalled, ...comparisonCommand));
+  return stageFragment('galera-compare', title, [{on, title, operation, timeoutMs: comparisonHours * 3_600_000}]);
+}

@@ -1,0 +1,64 @@
+// The plan of `resolve-split-brain` for servers that form one cluster, but have different tables.
+
+import type {BootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
+import {isPrimary, isSynced, reportedStateUuid} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {GaleraComparison, TableCopy} from '../../core/galera-comparison.ts';
+import type {Text} from '../../core/message.ts';
+import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
+import type {HostName} from '../../core/service.ts';
+import {t} from '../../text/phrases.ts';
+import type {ActionContext} from '../action.ts';
+import {inSequence} from '../plan-fragment.ts';
+import {compareTables} from './compare-galera.ts';
+import {discardSidesPlan} from './discard-sides.ts';
+
+type Differences = {readonly comparison: GaleraComparison; readonly comparedOn: HostName};
+
+/** The majority is not always right, because an SST copies the damage of its donor. So the operator chooses. */
+export function planResolveDifferences(
+  {config, input: {keep}}: ActionContext<{readonly keep?: string}>,
+  {seen, unseen}: BootstrapCase,
+  {comparison, comparedOn}: Differences,
+): PlanResult {
+  const evidence = differencesTable(comparison);
+  const refuse = (...findings: Finding[]): PlanResult => ({kind: 'refusal', findings, evidence});
+  const keptHosts = comparison.sides.find((hosts) => hosts.some((host) => host === keep));
+  if (keep === undefined || keptHosts === undefined) {
+    const sides = comparison.sides.map((hosts) => hosts.join(', ')).join(' / ');
+    return refuse(galeraFinding('GaleraChooseData', 'cluster', {sides}));
+  }
+  const kept = seen.filter(({host}) => keptHosts.includes(host));
+  const notReady = [...unseen, ...kept.filter(({facts}) => !isPrimary(facts) || !isSynced(facts))].map(
+    ({host}) => host,
+  );
+  if (kept.length === 0 && notReady.length === 0) notReady.push(keep);
+  if (notReady.length > 0) return refuse(...notReady.map((host) => galeraFinding('GaleraMustBeSynced', host, {})));
+  const discarded = seen
+    .filter((node) => !kept.includes(node))
+    .map(({host, facts}) => ({host, uuid: reportedStateUuid(facts)}));
+  const plan = discardSidesPlan(config, {kept, discarded, isOneComponent: true});
+  return {
+    kind: 'plan',
+    plan: {
+      ...plan,
+      ...inSequence(plan, compareTables(comparedOn)),
+      evidence,
+      decidedBy: {...plan.decidedBy, comparedAt: comparison.at},
+    },
+  };
+}
+
+function differencesTable({sides, different}: GaleraComparison): EvidenceTable {
+  const hosts = sides.flat();
+  return {
+    head: [t('different table'), ...hosts],
+    rows: different.map(({table, copies}) => [table, ...hosts.map((host) => copyText(copies[host] ?? 'unreadable'))]),
+  };
+}
+
+function copyText(copy: TableCopy): Text {
+  if (typeof copy === 'number') return t('rows: {count}', {count: copy});
+  return copy === 'missing' ? t('no such table') : t('unreadable');
+}

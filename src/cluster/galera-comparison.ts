@@ -1,0 +1,23 @@
+// Where the tables of the Galera servers are compared, and the last result.
+
+import {controllersWith} from '../config/hosts.ts';
+import type {ClusterConfig} from '../config/schema.ts';
+import type {GaleraFacts} from '../core/facts/galera.ts';
+import {readingValue} from '../core/reading.ts';
+import type {HostName} from '../core/service.ts';
+import {readingOf} from '../core/snapshot.ts';
+import type {Observed} from './service-hosts.ts';
+
+/**
+ * A comparison needs every server, so the first one can always run it. It reaches the others through the helper of the
+ * automatic recovery. Returns undefined if the cluster cannot be compared.
+ */
+export function comparingHost(config: ClusterConfig): HostName | undefined {
+  const servers = controllersWith(config, 'mariadb');
+  return config.database.auto_recovery && servers.length > 1 ? servers[0]?.hostname : undefined;
+}
+
+export function lastComparison({snapshot, config}: Observed): GaleraFacts['comparison'] {
+  const host = comparingHost(config);
+  return host === undefined ? undefined : readingValue(readingOf(snapshot, 'mariadb', host))?.comparison;
+}
