@@ -103,16 +103,15 @@ export function controllerSteps(config: ClusterConfig, first: FirstController): 
 
 /**
  * While no slurmctld is active, a restart interrupts nothing, and its changes may be what lets one start. The normal
- * restarts come only after Slurm has responded.
+ * restarts come only after Slurm has responded. These steps wait for nothing, because an earlier stage may have stopped
+ * the supervisors. The next stages start and check them.
  */
 export function idleSupervisorRestarts(snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const {isLeased, inControl, nodes} = slurmControl(snapshot, config);
   if (!isLeased || !hasSlurmLease(config) || inControl !== undefined) return [];
   return nodes
     .filter(({facts}) => facts?.lease?.supervisor != null)
-    .map(({host}) =>
-      restartStep('slurm-restart-idle', host, 'slurmctld', [check('unit-active', {unit: 'slurmctld.service'})]),
-    );
+    .map(({host}) => restartStep('slurm-restart-idle', host, 'slurmctld', []));
 }
 
 /** Checks that this controller is ready, and that some controller is active. */
