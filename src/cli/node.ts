@@ -19,6 +19,7 @@ import type {CliIo} from './io.ts';
 import {languageOf} from './language.ts';
 import type {CommandOptions} from './options.ts';
 import {oneConfig} from './options.ts';
+import {requireReplacedHostOff} from './replaced-host.ts';
 import {planAndRun} from './run/plan-and-run.ts';
 import {runFlags} from './run/run-flags.ts';
 
@@ -63,6 +64,7 @@ export async function runNode(
       ),
       t('edit {path} manually', {path: now.path}),
     );
+  if (verb === 'replace') await requireReplacedHostOff(io, options, {now, next}, input.goes);
   const write = async (): Promise<void> => (text === undefined ? undefined : file?.write(text));
   const flags = runFlags(options);
   const invocation = {request: {action: 'node', input, overrides: flags.overrides}, options, flags, rolling: true};

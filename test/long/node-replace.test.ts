@@ -14,6 +14,15 @@ beforeAll(async () => {
 });
 afterAll(() => site.end());
 
+it('refuses to replace a controller that is only in maintenance', async () => {
+  await site.calm();
+  await site.run('maintenance on server2', 'server2');
+  const result = await site.attempt(`node replace server2 --with server4 --address ${site.net}.104 --dry-run`);
+  await site.run('maintenance off server2', 'server2');
+  await site.calm();
+  expect(result).toMatchObject({exitCode: 77, stderr: expect.stringContaining('still running')});
+});
+
 it('replaces a dead controller with one of another name', async () => {
   await members.powerOff('server2');
   await members.change(`replace server2 --with server4 --address ${site.net}.104`);

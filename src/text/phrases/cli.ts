@@ -104,6 +104,10 @@ export const cliPhrases = definePhrases(() => ({
   'edit {path} manually': '{path} 파일을 직접 수정하십시오',
   'controllers can only be added or removed one at a time':
     '컨트롤러는 한 번에 한 대씩만 추가하거나 제거할 수 있습니다',
+  '{host} was not replaced, because it is still running and could claim the VIP afterwards':
+    '{host}이(가) 아직 실행 중이어서 교체 후에 VIP를 차지할 수 있으므로 교체하지 않았습니다',
+  'power it off first, or use hpcha-tui node add and then hpcha-tui node remove {host}':
+    '먼저 전원을 끄거나, hpcha-tui node add를 실행한 뒤 hpcha-tui node remove {host}을(를) 실행하십시오',
   '{host} was not removed, because the cluster needs three controllers to tolerate a failure':
     '장애를 견디려면 컨트롤러가 3대 필요하므로 {host}을(를) 제거하지 않았습니다',
   'use hpcha-tui node replace {host} for a failed controller, or add a controller first with hpcha-tui node add':
