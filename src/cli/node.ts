@@ -130,7 +130,10 @@ function replace(config: ClusterConfig, old: string, options: CommandOptions): C
   const addresses = otherAddresses(options);
   if (hostname === old && (options['address'] !== undefined || Object.keys(addresses).length > 0))
     throw inputError('node', t('a replacement with a new IP address also needs a new host name'), '--with NAME');
-  if (hostname === old) return {comes: requireKnownHosts(config, old), goes: ''};
+  if (hostname === old) {
+    knownHosts(config, old, 'node');
+    return {comes: old, goes: ''};
+  }
   if (hostNamed(config, old) === undefined && controllerNamed(config, hostname) !== undefined)
     return {comes: hostname, goes: old};
   const controller = controllerNamed(config, requireKnownHosts(config, old));

@@ -3,7 +3,7 @@
 import {isController, withoutHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
-import type {HostName} from '../../core/service.ts';
+import {type HostName, majorityOf} from '../../core/service.ts';
 import {expandHostlist} from '../../core/slurm-hostlist.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
@@ -18,7 +18,10 @@ export type MembershipInput = {
 export type MembershipChange = ActionContext<MembershipInput> & {
   /** The configuration as it will be afterwards, without the removed hosts. */
   readonly target: ClusterConfig;
-  /** A run adds at most one controller and removes at most one. A replacement under the same name only adds. */
+  /**
+   * A run adds at most one controller and removes at most one. A replacement under the same name only adds, and may
+   * name several; this is then the first.
+   */
   readonly addedController: HostName | undefined;
   readonly removedController: HostName | undefined;
   readonly changesControllers: boolean;
@@ -43,4 +46,9 @@ export function describeChange(context: ActionContext<MembershipInput>): Members
     changesControllers: addedController !== undefined || removedController !== undefined,
     removedComputeNodes: input.removed.filter((host) => computeOnly.has(host)),
   };
+}
+
+/** Whether the hosts that are not being replaced are too few for a majority of `members`. */
+export function leavesMinorityOf({input}: MembershipChange, members: readonly HostName[]): boolean {
+  return members.filter((host) => !input.added.includes(host)).length < majorityOf(members.length);
 }

@@ -3,14 +3,15 @@
 // `node replace OLD --with NEW` as "add NEW, remove OLD". It saves the file after the confirmation, or for `remove`
 // after the run has succeeded.
 //
-// `orderedStages` below is the whole order. It refers to three files:
+// `orderedStages` below is the whole order. It refers to four files:
 //   ../extension-points.ts   the phases of `setup`, and the positions in between
 //   stages.ts                the added stages for Galera, Redis, Slurm and the removed hosts
 //   volume.ts                the added stages for GlusterFS
+//   from-minority.ts         the added stages for Redis and Slurm if half or more of the controllers were lost
 
 import {applyOverrides, type Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
-import type {PlanResult} from '../../core/plan.ts';
+import type {Plan, PlanResult} from '../../core/plan.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
@@ -21,6 +22,7 @@ import {distributionOn, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {describeChange, type MembershipChange, type MembershipInput} from './change.ts';
+import {type LeaseRebuild, planLeaseRebuild, promoteRedisReplica} from './from-minority.ts';
 import {membershipBlockers} from './refusals.ts';
 import {
   disableRemovedHosts,
@@ -32,17 +34,21 @@ import {
   stopSlurmControllers,
   withoutGaleraRestart,
 } from './stages.ts';
-import {planVolumeChange} from './volume.ts';
+import {planVolumeChange, type VolumeChange} from './volume.ts';
 
 /** The parts that can refuse, and are therefore planned before the stages are put together. */
 type PlannedParts = {
   readonly maintenance: PlanFragment;
   readonly volumeChange: PlanFragment;
   readonly setup: PlanFragment;
+  readonly lease: LeaseRebuild;
 };
 
 /** An entry that does not apply to this change contributes no stages. */
-function orderedStages(change: MembershipChange, {maintenance, volumeChange, setup}: PlannedParts): PlanFragment {
+function orderedStages(
+  change: MembershipChange,
+  {maintenance, volumeChange, setup, lease}: PlannedParts,
+): PlanFragment {
   return inSequence(
     // 1. Let the jobs on removed compute nodes finish.
     drainRemovedComputeNodes(change),
@@ -63,7 +69,10 @@ function orderedStages(change: MembershipChange, {maintenance, volumeChange, set
       beforeMariadbRestart: stopFormerArbitrator(change),
       // 5c. Make the sentinels forget the removed controller.
       beforeRedisRestart: resetSentinels(change),
-      // 5d. Stop every slurmctld and slurmdbd before any starts with the new controller list.
+      // 5d. If etcd has lost its majority for good, let `setup` create a new one, and give it the newest saved state.
+      beforeSlurmFiles: lease.discardEtcd,
+      beforeSlurmState: lease.restoreState,
+      // 5e. Stop every slurmctld and slurmdbd before any starts with the new controller list.
       beforeSlurmDaemons: stopSlurmControllers(change),
     }),
   );
@@ -72,15 +81,40 @@ function orderedStages(change: MembershipChange, {maintenance, volumeChange, set
 /** After a failed run, the same command plans whatever is still missing. */
 export function planMembershipChange(context: ActionContext<MembershipInput>): PlanResult {
   const change = describeChange(context);
-  const {snapshot, config, input, target, removedController} = change;
+  const {input} = change;
   const volume = planVolumeChange(change);
-  const {blockers, accepted} = applyOverrides([...volume.blockers, ...membershipBlockers(change)], context.overrides);
+  const lease = planLeaseRebuild(change);
+  const promotion = promoteRedisReplica(change);
+  const isFromMinority = volume.isFromMinority || inSequence(promotion, lease.restoreState).steps.length > 0;
+  const {blockers, accepted} = applyOverrides(
+    [
+      ...volume.blockers,
+      ...lease.blockers,
+      ...membershipBlockers(change),
+      ...(isFromMinority ? [majorityLost(input)] : []),
+    ],
+    context.overrides,
+  );
   // Fixing the other blockers would not help while too few controllers are left, so that refusal stands alone.
   const tooFew = blockers.find(({code}) => code === 'MembersTooFew');
   if (blockers.length > 0) return {kind: 'refusal', findings: tooFew === undefined ? blockers : [tooFew]};
+  if (promotion.steps.length > 0) return promotionFirst(change, promotion);
+  const warnings = accepted.map(asWarning);
+  return planWithSetup(change, {volume, lease, isFromMinority, warnings});
+}
+
+type Checked = {
+  readonly volume: VolumeChange;
+  readonly lease: LeaseRebuild;
+  readonly isFromMinority: boolean;
+  readonly warnings: readonly Finding[];
+};
+
+function planWithSetup(change: MembershipChange, {volume, lease, isFromMinority, warnings}: Checked): PlanResult {
+  const {snapshot, config, input, target, removedController} = change;
   const maintenance = planMaintenanceOfRemovedController(change);
   if (maintenance?.kind === 'refusal') return maintenance;
-  const setup = planSetup({...context, snapshot: volume.snapshot, config: target, input: allPhases});
+  const setup = planSetup({...change, snapshot: volume.snapshot, config: target, input: allPhases});
   if (setup.kind !== 'plan') return setup;
   const hasUsableAddedHost = input.added.some((host) => distributionOn(snapshot, host) !== undefined);
   if (input.added.length > 0 && !hasUsableAddedHost)
@@ -88,8 +122,8 @@ export function planMembershipChange(context: ActionContext<MembershipInput>): P
 
   const isRemovedUnreachable = removedController !== undefined && surveyOf(snapshot, removedController) === undefined;
   const deadControllers = isRemovedUnreachable ? [removedController] : [];
-  const warnings = [...accepted, ...deadControllers.map((host) => criticalFinding('MembersKeepOff', {}, host))];
-  const parts = {maintenance: maintenance?.plan ?? noStages, volumeChange: volume.part, setup: setup.plan};
+  const keepOff = deadControllers.map((host) => asWarning(criticalFinding('MembersKeepOff', {}, host)));
+  const parts = {maintenance: maintenance?.plan ?? noStages, volumeChange: volume.part, setup: setup.plan, lease};
   return {
     kind: 'plan',
     plan: {
@@ -103,10 +137,44 @@ export function planMembershipChange(context: ActionContext<MembershipInput>): P
             'No data. The cluster cannot tolerate another controller failure until the run finishes. Slurm accepts no new jobs for several seconds; running jobs continue.',
           )
         : setup.plan.mayLose,
-      notes: [...warnings.map((finding): Finding => ({...finding, level: 'warning'})), ...setup.plan.notes],
+      notes: [...warnings, ...keepOff, ...setup.plan.notes],
       without: deadControllers,
+      ...(isFromMinority && minorityRisk(input)),
     },
   };
+}
+
+/** The Redis phase is planned from the master that it finds, so the promotion is a run of its own. */
+function promotionFirst({config, input}: MembershipChange, promotion: PlanFragment): PlanResult {
+  const title = t('promote a remaining Redis replica');
+  return {
+    kind: 'needs-evidence',
+    why: t('the Redis master was on a reinstalled controller'),
+    plan: {
+      action: 'node',
+      title,
+      target: config.cluster.name,
+      ...promotion,
+      ...minorityRisk(input),
+      notes: [],
+      decidedBy: {},
+    },
+  };
+}
+
+function majorityLost({added}: MembershipInput): Finding {
+  return {...criticalFinding('MembersMajorityLost', {hosts: added.join(', ')}), overridable: true};
+}
+
+function minorityRisk({added}: MembershipInput): Pick<Plan, 'danger' | 'mayLose'> {
+  return {
+    danger: 'destructive',
+    mayLose: t('Files, jobs and Redis keys that had reached only {hosts}.', {hosts: added.join(', ')}),
+  };
+}
+
+function asWarning(finding: Finding): Finding {
+  return {...finding, level: 'warning'};
 }
 
 function planTitle({added, removed}: MembershipInput): Text {

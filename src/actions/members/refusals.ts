@@ -9,6 +9,7 @@ import {criticalFinding} from '../common-findings.ts';
 import {surveyOf} from '../platform.ts';
 import {agreedMaster, redisNodes} from '../redis/masters.ts';
 import type {MembershipChange} from './change.ts';
+import {promoteRedisReplica} from './from-minority.ts';
 
 export const minimumForQuorum = 3;
 
@@ -38,20 +39,26 @@ function servicesDown(change: MembershipChange): readonly Finding[] {
   const isGaleraDown = galeraEvidence(snapshot, target).length > 0 && primaryGaleraNodes(change).length === 0;
   // Without a master, replicas that still follow the old IP address would replicate the new host's empty data set.
   const usesSentinels = config.redis.mode === 'sentinel' && controllersWith(config, 'redis').length > 0;
-  const lacksRedisMaster = usesSentinels && agreedMaster(redisNodes(snapshot, config)).master === undefined;
+  const lacksRedisMaster =
+    usesSentinels &&
+    agreedMaster(redisNodes(snapshot, config)).master === undefined &&
+    promoteRedisReplica(change).steps.length === 0;
   return [
     ...(isGaleraDown ? [criticalFinding('MembersNotServing', {service: 'MariaDB'})] : []),
     ...(lacksRedisMaster ? [criticalFinding('MembersNotServing', {service: 'Redis'})] : []),
   ];
 }
 
-/** In cluster mode, a controller with Redis can only be rebuilt under its old name. */
+/** In cluster mode, a controller with Redis can only be rebuilt under its old name, and only one at a time. */
 function redisClusterReshaped(change: MembershipChange): readonly Finding[] {
   const {config, addedController, removedController} = change;
   const isRebuilt =
     removedController === undefined && glusterPeers(change).some(({hostname}) => hostname === addedController);
   const runsRedis = controllerNamed(config, addedController ?? removedController ?? '')?.services.redis === true;
-  return config.redis.mode === 'cluster' && runsRedis && !isRebuilt ? [criticalFinding('MembersRedisCluster', {})] : [];
+  const keepsSlots = isRebuilt && change.input.added.length === 1;
+  return config.redis.mode === 'cluster' && runsRedis && !keepsSlots
+    ? [criticalFinding('MembersRedisCluster', {})]
+    : [];
 }
 
 /** A controller that only the console cannot reach is not dead, and must not be treated as dead. */

@@ -32,6 +32,8 @@ export type VolumeChange = {
   /** The snapshot as it will be after these stages, for planning the phases that follow. */
   readonly snapshot: Snapshot;
   readonly blockers: readonly Finding[];
+  /** The remaining bricks are a minority, so they may lack acknowledged writes. */
+  readonly isFromMinority: boolean;
 };
 
 type Pool = {
@@ -50,6 +52,8 @@ type Pool = {
   readonly removedBricks: Volume['bricks'];
   /** Bricks that stay in the volume, and whose host was reinstalled and has lost the data. */
   readonly emptiedBricks: Volume['bricks'];
+  /** Emptied bricks that are too many for a quorum without them. They are removed, and added again as new ones. */
+  readonly lostBricks: Volume['bricks'];
   /** Hosts that keep their brick with its data. */
   readonly remainingHosts: readonly HostName[];
   /** Hosts that get their first brick. */
@@ -59,6 +63,7 @@ type Pool = {
 function orderedStages(pool: Pool): PlanFragment {
   return inSequence(
     joinPool(pool),
+    shrinkToRemainingBricks(pool),
     healBeforeLiveBrickLeaves(pool),
     createBrickDirectories(pool),
     restartGlusterdOnEmptiedBricks(pool),
@@ -69,7 +74,12 @@ function orderedStages(pool: Pool): PlanFragment {
 
 export function planVolumeChange(change: MembershipChange): VolumeChange {
   const {snapshot, target: config} = change;
-  const unchanged = (...blockers: readonly Finding[]): VolumeChange => ({part: noStages, snapshot, blockers});
+  const unchanged = (...blockers: readonly Finding[]): VolumeChange => ({
+    part: noStages,
+    snapshot,
+    blockers,
+    isFromMinority: false,
+  });
   if (!change.changesControllers || controllersWith(config, 'glusterfs').length === 0) return unchanged();
   const seen = observedVolume({snapshot});
   if ('code' in seen) return unchanged(seen);
@@ -86,12 +96,14 @@ export function planVolumeChange(change: MembershipChange): VolumeChange {
   const allRemainingHealthy = healthyCount === remainingBricks.length;
   const keepsQuorum = healthyCount >= majorityOf(volume.bricks.length);
   const removesAtMostOne = removedBricks.length <= 1;
-  if (coordinatorFacts === undefined || !allRemainingHealthy || !keepsQuorum || !removesAtMostOne)
+  const emptiedBricks = keptBricks.filter(({host}) => isEmpty(host));
+  const isFromMinority = canRebuildFromMinority(change, volume, remainingBricks, emptiedBricks);
+  if (coordinatorFacts === undefined || !(isFromMinority || (allRemainingHealthy && keepsQuorum && removesAtMostOne)))
     return unchanged(criticalFinding('MembersVolumeUnfit', {whole: healthyCount, count: volume.bricks.length}));
 
   const path = config.storage.gluster.brick_path;
   const addedHosts = owners.filter((host) => !volume.bricks.some((brick) => brick.host === host));
-  const occupiedHosts = addedHosts.filter((host) => !isEmpty(host));
+  const occupiedHosts = addedHosts.filter((host) => surveyOf(snapshot, host) !== undefined && !isEmpty(host));
   if (occupiedHosts.length > 0)
     return unchanged(
       ...occupiedHosts.map((host) => criticalFinding('GlusterBrickUsed', {path, brick: t('used')}, host)),
@@ -105,10 +117,34 @@ export function planVolumeChange(change: MembershipChange): VolumeChange {
     ]),
     registeredName: (peer) =>
       hostNamed(change.config, peer) === undefined ? peer : glusterNameOf(change.config, peer),
-    emptiedBricks: keptBricks.filter(({host}) => isEmpty(host)),
+    ...(isFromMinority
+      ? {
+          emptiedBricks: [],
+          lostBricks: emptiedBricks,
+          addedHosts: [...emptiedBricks.map(({host}) => host), ...addedHosts],
+        }
+      : {emptiedBricks, lostBricks: []}),
     remainingHosts: remainingBricks.map(({host}) => host),
   };
-  return {part: orderedStages(pool), snapshot: snapshotAfterChange(pool), blockers: []};
+  return {part: orderedStages(pool), snapshot: snapshotAfterChange(pool), blockers: [], isFromMinority};
+}
+
+/**
+ * The remaining bricks need not be online, because glusterd stops them while the pool has no quorum. An arbiter has no
+ * file contents, and Gluster cannot add one together with a second data brick.
+ */
+function canRebuildFromMinority(
+  change: MembershipChange,
+  {bricks}: Volume,
+  remaining: Volume['bricks'],
+  emptied: Volume['bricks'],
+): boolean {
+  return (
+    !change.target.storage.gluster.arbiter &&
+    remaining.length < majorityOf(bricks.length) &&
+    remaining.length + emptied.length === bricks.length &&
+    emptied.every(({host}) => change.input.added.includes(host))
+  );
 }
 
 function knowsVolume(snapshot: Snapshot, host: HostName, volume: Volume): boolean {
@@ -157,6 +193,21 @@ function joinPool({snapshot, config, volume, coordinator, coordinatorFacts, regi
       })),
     ),
   );
+}
+
+/** The remaining bricks must be online before any is added, or nothing records that the new ones need a heal. */
+function shrinkToRemainingBricks({volume, coordinator: on, lostBricks, remainingHosts}: Pool): PlanFragment {
+  if (lostBricks.length === 0) return noStages;
+  const bricks = remainingHosts.length;
+  const args = ['replica', String(bricks), ...lostBricks.map(brickName), 'force'];
+  return stageFragment('members-shrink', t('reduce the volume to the remaining bricks'), [
+    {
+      on,
+      title: t('gluster {verb} {any}', {verb: 'remove-brick', any: args.join(' ')}),
+      ...runAlways(shellProgram('members/gluster', 'volume', 'remove-brick', volume.name, ...args)),
+      after: [check('gluster-bricks-online', {volume: volume.name, bricks})],
+    },
+  ]);
 }
 
 /** A brick can move away from a controller that stays in the cluster. It may hold the only good copy of a file. */

@@ -82,7 +82,7 @@ export function sentinelSwitchSteps(
       },
       after: [
         check('redis-role', {role: 'master'}),
-        ...sentinels.map(({host}) => checkOn(host, 'sentinel-names', {name, address: to.address})),
+        ...sentinels.map(({host}) => checkOn(host, 'sentinel-names', {name, addresses: [to.address]})),
       ],
       timeoutMs: 25_000,
     }),

@@ -5,7 +5,7 @@ import type {Check, CheckResult} from '../../core/check.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
-import {type CheckGroup, holds, no, numberArg, textArg, yes} from '../check-group.ts';
+import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
 import {redisClusterInfoQuery, redisClusterNodesQuery, redisInfoQuery, sentinelQuery} from './commands.ts';
 import {parseClusterNodes, parseInfo, parsePairs} from './parse.ts';
 
@@ -119,12 +119,12 @@ async function replicaCaughtUp(context: CheckContext, args: Args, signal: AbortS
   );
 }
 
-/** Arguments: `name`, `address`. Holds if this sentinel reports that address as the master. */
+/** Arguments: `name`, `addresses`. Holds if this sentinel reports one of them as the master. */
 async function sentinelReportsMaster(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const reply = await context.reader(context.host).redis(26379, sentinelQuery('MASTER', textArg(args, 'name')), signal);
   const {ip} = parsePairs(reply, context.host);
   return holds(
-    ip === textArg(args, 'address'),
+    listArg(args, 'addresses').includes(ip ?? ''),
     t('the sentinel on {host} reports master {master}', {host: context.host, master: ip ?? '?'}),
   );
 }

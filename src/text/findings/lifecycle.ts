@@ -63,11 +63,21 @@ export const lifecycleMessages = defineMessages({
   MembersVolumeUnfit: refusal({
     en: [
       'Cannot change the volume: {whole} of {count} bricks would remain healthy. All remaining bricks must be online, free of split-brain, and a majority.',
-      'Remove one brick at a time. Run hpcha-tui status to check the bricks.',
+      'Remove one brick at a time. If several controllers were reinstalled, name them all in one node replace. Run hpcha-tui status to check the bricks.',
     ],
     ko: [
       '볼륨을 변경할 수 없습니다. 브릭 {count}개 중 정상으로 남는 것은 {whole}개입니다. 남는 브릭은 모두 온라인이고 스플릿 브레인이 없어야 하며 과반수여야 합니다.',
-      '브릭은 한 번에 하나만 제거하십시오. 브릭 상태는 hpcha-tui status로 확인하십시오.',
+      '브릭은 한 번에 하나만 제거하십시오. 컨트롤러 여러 대를 재설치했다면 node replace에 모두 함께 지정하십시오. 브릭 상태는 hpcha-tui status로 확인하십시오.',
+    ],
+  }),
+  MembersMajorityLost: refusal({
+    en: [
+      'Without {hosts}, only a minority has the data. It lacks the last writes if it was offline or behind when they failed.',
+      'If the old disks of one of those controllers still work, start it from them instead. Otherwise use --override MembersMajorityLost.',
+    ],
+    ko: [
+      '{hosts}을(를) 빼면 데이터를 가진 컨트롤러가 과반수에 못 미칩니다. 장애 당시 이 컨트롤러가 꺼져 있었거나 복제가 늦었다면 마지막 쓰기가 빠져 있습니다.',
+      '고장 난 컨트롤러 중 기존 디스크가 온전한 것이 있으면 그 디스크로 부팅하십시오. 없으면 --override MembersMajorityLost를 사용하십시오.',
     ],
   }),
   MembersNotServing: refusal({
@@ -77,7 +87,7 @@ export const lifecycleMessages = defineMessages({
   MembersRedisCluster: refusal({
     en: [
       'hpcha-tui does not move the slots of a Redis cluster.',
-      'Add the new controller to the configuration with redis: false, or replace a failed controller under the same name.',
+      'Add the new controller to the configuration with redis: false, or replace a single failed controller under the same name.',
     ],
     ko: [
       'hpcha-tui는 Redis 클러스터의 슬롯을 옮기지 않습니다.',

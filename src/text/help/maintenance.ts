@@ -63,7 +63,10 @@ export const maintenanceHelp: HelpTable = {
   'node replace': {
     summary: {en: 'replace a failed host with a freshly installed one', ko: '고장 난 서버를 새로 설치한 서버로 교체'},
     inputs: {
-      host: {en: 'name of the failed host', ko: '고장 난 서버의 이름'},
+      host: {
+        en: 'name of the failed host, or several with commas if they keep their names',
+        ko: '고장 난 서버의 이름. 이름을 그대로 쓰면 쉼표로 여러 대 지정 가능',
+      },
       '--with': {en: 'name of the replacement, if it differs', ko: '새 서버의 이름(다를 때)'},
       '--address': {
         en: 'IP address of the replacement, if it differs; needs --with',

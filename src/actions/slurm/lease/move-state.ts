@@ -82,12 +82,15 @@ export function emptyStores(hosts: readonly string[]): PlanFragment {
  * terms.
  */
 export function resetFenceTerms(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
-  const isNewLease = slurmView({snapshot, config}).lease === null;
+  return slurmView({snapshot, config}).lease === null ? clearFenceTerms(snapshot, config) : inSequence();
+}
+
+export function clearFenceTerms(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
   const hasNoTerms = script('hpcha-fence', '! nft list table inet hpcha_fence | grep -q elements');
   return stageFragment(
     'slurm-state-fence',
     t('Slurm: reset the fence on compute nodes'),
-    (isNewLease ? plannedSlurmNodes(snapshot, config) : []).map(({hostname: on}) => ({
+    plannedSlurmNodes(snapshot, config).map(({hostname: on}) => ({
       on,
       title: t('clear the lease terms of earlier controllers'),
       operation: {kind: 'exec', argv: ['nft', '-f', leasePaths.fenceRules], unless: exitsZero(hasNoTerms)},
