@@ -40,7 +40,11 @@ export type PreviewDeps = {
 export async function previewPlan(plan: Plan, deps: PreviewDeps, signal: AbortSignal): Promise<readonly StepPreview[]> {
   const secrets = await withGenerated(plan, deps, signal);
   const redact = createRedactor(secrets);
-  const byHost = Map.groupBy(plan.steps, (step) => step.on);
+  const byStage = Map.groupBy(plan.steps, (step) => step.stage);
+  const byHost = Map.groupBy(
+    plan.stages.flatMap(({id}) => byStage.get(id) ?? []),
+    (step) => step.on,
+  );
   const previewsByHost = await mapConcurrently([...byHost], async ([host, steps]) => {
     const previews = await previewHost(
       steps,
@@ -77,35 +81,39 @@ function programOption({program}: PreviewDeps): Pick<InspectContext, 'program'> 
   return program === undefined ? {} : {program};
 }
 
-/**
- * Inspects one host's steps in order. It simulates their restart markers, so that the restarts appear as they would in
- * a real run.
- */
+/** What the earlier steps on a host would have done. */
+type Simulated = {readonly marks: Set<string>; readonly stoppedUnits: Set<string>; hasChanged: boolean};
+
+/** Inspects one host's steps in order, so that starts and restarts appear as they would in a real run. */
 async function previewHost(
   steps: readonly Step[],
   context: HostContext,
   signal: AbortSignal,
 ): Promise<readonly StepPreview[]> {
-  const marks = new Set<string>();
+  const simulated: Simulated = {marks: new Set(), stoppedUnits: new Set(), hasChanged: false};
   const previews: StepPreview[] = [];
-  let changed = false;
   for (const step of steps) {
-    const preview = await previewStep(step, marks, changed, context, signal);
+    const preview = await previewStep(step, simulated, context, signal);
     previews.push(preview);
-    if (preview.would === 'nothing') continue;
-    changed = true;
-    const {operation} = step;
-    if ('marks' in operation) for (const mark of operation.marks ?? []) marks.add(mark);
-    if (operation.kind === 'unit' && operation.state === 'started')
-      for (const mark of operation.clears ?? []) marks.delete(mark);
+    if (preview.would !== 'nothing') simulate(step, simulated);
   }
   return previews;
 }
 
+function simulate({operation}: Step, simulated: Simulated): void {
+  simulated.hasChanged = true;
+  if ('marks' in operation) for (const mark of operation.marks ?? []) simulated.marks.add(mark);
+  if (operation.kind !== 'unit') return;
+  if (operation.state === 'stopped') simulated.stoppedUnits.add(operation.unit);
+  if (operation.state === 'started') {
+    simulated.stoppedUnits.delete(operation.unit);
+    for (const mark of operation.clears ?? []) simulated.marks.delete(mark);
+  }
+}
+
 async function previewStep(
   step: Step,
-  marks: ReadonlySet<string>,
-  changed: boolean,
+  {marks, stoppedUnits, hasChanged}: Simulated,
   context: HostContext,
   signal: AbortSignal,
 ): Promise<StepPreview> {
@@ -115,13 +123,15 @@ async function previewStep(
   if (operation.kind === 'restart' && marks.has(operation.mark)) {
     return {step, would: 'change', diff: `${operation.unit}: ${operation.how} (its configuration would change)\n`};
   }
+  if (operation.kind === 'unit' && operation.state === 'started' && stoppedUnits.has(operation.unit))
+    return {step, would: 'change', diff: `${operation.unit}: start\n`};
   try {
     const {needed, diff} = await inspectOperation(operation, context, signal);
     if (!needed) return {step, would: 'nothing'};
     return {step, would: 'change', ...(diff === undefined ? {} : {diff})};
   } catch (thrown) {
     const why = toHpchaError(thrown, step.on).text;
-    return {step, would: changed ? 'later' : 'fail', why};
+    return {step, would: hasChanged ? 'later' : 'fail', why};
   }
 }
 

@@ -33,6 +33,15 @@ describe('a dry run', () => {
     expect(previews[1]).toMatchObject({would: 'change'});
   });
 
+  it('shows the start of a running unit that an earlier stage would stop', async () => {
+    const cluster = new FakeCluster('a');
+    const start = step('u', 'a', {kind: 'unit', unit: 'x', state: 'started'}, {stage: 't'});
+    cluster.host('a').units.set('x', {active: 'active', enabled: 'enabled'});
+    expect(await preview(cluster, start)).toMatchObject([{would: 'nothing'}]);
+    const previews = await preview(cluster, start, step('d', 'a', {kind: 'unit', unit: 'x', state: 'stopped'}));
+    expect(previews.map(({diff}) => diff)).toEqual(['x: start\n', 'x: stop\n']);
+  });
+
   it('shows no restart where the unit would be started anyway', async () => {
     const cluster = new FakeCluster('a');
     const previews = await preview(
