@@ -30,7 +30,7 @@ export function isActionDialog(kind: Layer['kind']): boolean {
   return ['actions', 'choose', 'field', 'phases', 'plan'].includes(kind);
 }
 
-function actionContext(state: ConsoleState, item: string | null, finding: Finding | undefined): ActionContext {
+export function actionContext(state: ConsoleState, item: string | null, finding: Finding | undefined): ActionContext {
   const layer = topLayer(state);
   const named = item?.slice(item.indexOf(':') + 1) ?? '';
   const pointed = item?.startsWith('service:') === true ? services.find((one) => one === named) : undefined;

@@ -19,7 +19,7 @@ import {enterOperate, toggleOperate} from './reduce-mode.ts';
 import {goBack, openItem, openPageByName, openReading, quit} from './reduce-pages.ts';
 import {chooseRange, openPhases} from './reduce-phases.ts';
 import {planOf, requestPlan} from './reduce-plan.ts';
-import {planRemedy} from './reduce-remedy.ts';
+import {firstProblemAt, planRemedy} from './reduce-remedy.ts';
 import {askToCancel, followed, openRun, undoRun} from './reduce-run.ts';
 import {editText, reducePrompt} from './reduce-text.ts';
 import {reduceWorkload} from './reduce-workload.ts';
@@ -92,7 +92,7 @@ function reduceDialogs(state: ConsoleState, id: CommandId, extent: Extent): Redu
     case 'actions':
       return withoutEffects(openActions(state, itemUnderCursor(state, extent), selectedFinding(state, extent)));
     case 'remedy':
-      return planRemedy(state, selectedFinding(state, extent));
+      return planRemedy(state, selectedFinding(state, extent) ?? firstProblemAt(state, itemUnderCursor(state, extent)));
     case 'override':
       return overrideRefusal(state, selectedFinding(state, extent));
     case 'accept':

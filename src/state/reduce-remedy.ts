@@ -5,13 +5,23 @@ import type {Finding} from '../core/finding.ts';
 import {isSystemCommand, remedyAction} from '../core/remedy.ts';
 import {type ConsoleState, notify} from './console-state.ts';
 import {openCommandPrompt} from './prompt.ts';
-import {beginActionWith, isActionDialog} from './reduce-action.ts';
+import {actionContext, beginActionWith, isActionDialog} from './reduce-action.ts';
 import {openPhases} from './reduce-phases.ts';
 import {requestPlan} from './reduce-plan.ts';
 import {type Reduction, withoutEffects} from './reduction.ts';
 
+/** The first problem of the service, and of the controller, that the cursor points at. Findings are sorted by level. */
+export function firstProblemAt(state: ConsoleState, item: string | null): Finding | undefined {
+  const {service, host} = actionContext(state, item, undefined);
+  return state.judgement?.findings.find(
+    (each) =>
+      each.level !== 'info' && each.service === service && (host === null || [host, 'cluster'].includes(each.where)),
+  );
+}
+
 export function planRemedy(state: ConsoleState, finding: Finding | undefined): Reduction {
-  if (finding?.remedy === undefined) return withoutEffects(notify(state, 'notice.no-remedy'));
+  if (finding === undefined) return withoutEffects(notify(state, 'notice.select-finding'));
+  if (finding.remedy === undefined) return withoutEffects(notify(state, 'notice.no-remedy'));
   const {remedy, service, where} = finding;
   if (state.layers.some(({kind}) => isActionDialog(kind)))
     return withoutEffects(notify(state, 'notice.close-plan-first'));

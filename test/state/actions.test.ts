@@ -146,6 +146,12 @@ describe('remedies', () => {
     expect(state.notice.params).toEqual({host: 'server2', command: 'systemctl status munge'});
   });
 
+  it('take the first problem of the selected service, and of no other', () => {
+    const state = console3('watch', [buildFinding('GlusterdDown', {remedy: 'start --degraded', service: 'glusterfs'})]);
+    expect(after(state, [press('remedy', 'service:glusterfs')]).prompt).toMatchObject({text: 'start --degraded'});
+    expect(after(state, [press('remedy', 'service:redis')]).notice?.text).toBe('notice.select-finding');
+  });
+
   it('say so where there is none', () => {
     const finding = buildFinding('Odd', {});
     const state = after(console3('watch', [finding]), [press('remedy', keyOf(finding))]);

@@ -38,6 +38,7 @@ export const actionTexts = {
     ko: '이 실행이 끝나면 자동으로 다시 계획합니다.',
   },
   'notice.no-action': {en: 'unknown action: {action}', ko: '알 수 없는 운영 작업: {action}'},
+  'notice.select-finding': {en: 'select a finding first', ko: '먼저 진단 결과를 선택하십시오'},
   'notice.no-remedy': {en: 'this finding has no suggested fix', ko: '이 진단 결과에는 조치가 없음'},
   'notice.run-on-host': {en: 'run on {host}: {command}', ko: '{host}에서 실행하십시오: {command}'},
   'notice.close-plan-first': {en: 'close this dialog first (esc)', ko: '먼저 이 대화상자를 닫으십시오 (esc)'},
