@@ -3,7 +3,7 @@
 import {afterAll, beforeAll, expect, it} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
 import {act, acted, refusedFor} from '../lab/support/acts.ts';
-import {statusOf, untilCalm} from '../lab/support/cli.ts';
+import {cli, statusOf, untilCalm} from '../lab/support/cli.ts';
 import {deployedLab, labName} from '../lab/support/deployed-lab.ts';
 import {on} from '../lab/support/run-on.ts';
 
@@ -75,6 +75,7 @@ it('reports each kind of difference after the nightly run', async () => {
   expect(await finding()).toBeUndefined();
   await nightly();
   expect(await finding()).toMatchObject({level: 'critical', params: {sides: 'server1 / server2 / server3', count: 7}});
+  expect((await cli(['status', '--config', lab.config])).stdout).toMatch(/^mariadb( +\S+ differs){3}/m);
   expect((await stored()).different).toMatchObject([
     {table: 'compared.altered'},
     {table: 'compared.busy'},

@@ -92,7 +92,10 @@ function controllerCell(
   const member = view.members.find((each) => each.host === host);
   const main = mainView(view);
   const listed = member !== undefined && main !== undefined && viewIncludes(main, member.controller);
-  return {cell: serverCell(input, reading.value, reading.at, findings, host, listed), extraFindings: []};
+  const cell = serverCell(input, reading.value, reading.at, findings, host, listed);
+  // Which side is correct is unknown, so no server looks healthy.
+  const mayBeWrong = cell.level === 'ok' && findings.some(({code}) => code === 'GaleraDataDiffers');
+  return {cell: mayBeWrong ? {...cell, level: 'warning', word: word('galera.differs')} : cell, extraFindings: []};
 }
 
 function arbitratorCell(facts: GaleraFacts, at: number, findings: readonly Finding[], host: HostName): Cell {
