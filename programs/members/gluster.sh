@@ -6,7 +6,7 @@ attempt() {
   # when a peer reconnects, and refuses further commits. So each attempt stops the brick first.
   gluster --mode=script "$@" start && gluster --mode=script "$@" "$4" commit force
 }
-transient='Another transaction|Locking failed|Peer in Cluster|not befriended|not connected|brick must be stopped|[Qq]uorum not met'
+transient='Another transaction|Locking failed|Peer in Cluster|not befriended|not connected|brick must be stopped|[Qq]uorum (is )?not met'
 for try in $(seq 30); do
   said=$(attempt "$@" 2>&1) && exit 0
   echo "$said" | grep -qE "$transient" || break
