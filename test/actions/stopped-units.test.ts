@@ -42,3 +42,23 @@ describe.each([
     expect(stopped.filter(isNeeded)).toEqual([]);
   });
 });
+
+describe.each(hosts)('with the lease on %s', (active) => {
+  const {slurm} = leased({
+    supervisor: {role: 'standby'},
+    store: {leaseHolder: active},
+    on: {[active]: {supervisor: {role: 'active'}}},
+  }).hosts;
+  const snapshot = withReadings(servingCluster(), 'slurm', slurm);
+
+  it.each([
+    ['upgrade', {}],
+    ['upgrade', {to: '13', emptyQueue: true}],
+    ['stop', {}],
+    ['uninstall', {}],
+    ...hosts.map((host) => ['maintenance', {host, mode: 'on'}]),
+  ])('%s %o waits for nothing that it has stopped', (action, input) => {
+    const plan = planOf(plannerOf(action).plan({snapshot, config: configWith(3), input, overrides: []}));
+    expect(followUnits(plan).waitsInVain).toEqual([]);
+  });
+});

@@ -7,6 +7,9 @@ const unitsOfChecks: readonly (readonly [RegExp, string])[] = [
   [/^galera-(synced|primary|size|at-least|same-cluster)$/, 'mariadb.service'],
   [/^gluster-(peers|volume|bricks|heal)/, 'glusterd.service'],
   [/^slurmdbd-runs$/, 'slurmdbd.service'],
+  [/^slurm-supervisor-is$/, 'slurmctld.service'],
+  [/^slurm-store-ready$/, 'hpcha-slurm-store.service'],
+  [/^sentinel-/, 'redis-sentinel.service'],
   [/^munge-works$/, 'munge.service'],
 ];
 
