@@ -8,12 +8,28 @@ let site: OwnLab;
 let before: {files: string; queue: string};
 
 const lost = ['server1', 'server2'];
-const replace = `node replace ${lost.join(',')}`;
+const brick = '/data/gluster/data_volume/brick';
 const slowly = {timeout: 300_000, interval: 3000};
 const queue = 'squeue -h -n kept -S i -o "%i %T"';
 const digest = (root: string) =>
   `cd ${root}/kept && find . -type f -exec md5sum {} + | sort | md5sum && find . | wc -l`;
 const redis = () => `REDISCLI_AUTH='${site.variable('REDIS_PASSWORD')}' redis-cli`;
+
+/** Follows the manual, and expects all data on the reinstalled controllers. */
+async function rebuild(hosts: readonly string[]) {
+  const replace = `node replace ${hosts.join(',')}`;
+  await site.run('bootstrap-galera');
+  await expect
+    .poll(async () => (await site.attempt(`${replace} --dry-run`)).stderr.match(/^✖.*/gm), slowly)
+    .toEqual([expect.stringContaining('--override MembersMajorityLost')]);
+  await site.run(`${replace} --override MembersMajorityLost`);
+  await site.calm();
+  await site.run('compare-galera');
+  for (const host of hosts) {
+    expect(await site.on(host, digest(brick))).toBe(before.files);
+    expect(await site.on(host, `mariadb -Ne 'SELECT COUNT(*) FROM kept.t'; ${redis()} get kept`)).toBe('500\nyes');
+  }
+}
 
 beforeAll(async () => {
   site = await ownLab('lost-majority', '--traits', 'quick');
@@ -42,27 +58,26 @@ it('rebuilds the cluster from the last controller', async () => {
   await site.lab.poweroff('server3');
   await site.lab.poweron('server3');
   for (const host of lost) await site.reinstall(host);
-  await site.run('bootstrap-galera');
-  await expect
-    .poll(async () => (await site.attempt(`${replace} --dry-run`)).stderr.match(/^✖.*/gm), slowly)
-    .toEqual([expect.stringContaining('--override MembersMajorityLost')]);
-  await site.run(`${replace} --override MembersMajorityLost`);
-  await site.calm();
-  expect(await site.run('setup')).toMatch(/^0 changed/m);
-});
-
-it('has all data on the new controllers', async () => {
-  await site.run('compare-galera');
-  for (const host of lost) {
-    expect(await site.on(host, digest('/data/gluster/data_volume/brick'))).toBe(before.files);
-    expect(await site.on(host, `mariadb -Ne 'SELECT COUNT(*) FROM kept.t'; ${redis()} get kept`)).toBe('500\nyes');
-  }
+  await rebuild(lost);
 });
 
 it('keeps the queue and the running job, also when the last old controller fails', async () => {
   await site.lab.poweroff('server3');
   await expect.poll(() => site.on('node001', queue), slowly).toBe(before.queue);
   expect(await site.on('node001', digest('/mnt/glusterfs'))).toBe(before.files);
+});
+
+it('rebuilds it again if one of the reinstalled controllers has kept its brick', async () => {
+  const tar = "tar --xattrs --xattrs-include='*' -C /";
+  const saved = await site.on('server1', `systemctl kill -s STOP glusterd; ${tar} -cz .${brick} | base64`);
+  for (const host of ['server1', 'server3']) await site.reinstall(host);
+  await site.on('server1', `base64 -d | ${tar} -xz`, saved);
+  await rebuild(['server1', 'server3']);
+  expect(await site.on('node001', queue)).toBe(before.queue);
+  expect(await site.run('setup')).toMatch(/^0 changed/m);
+});
+
+it('runs a job that was submitted before the losses', async () => {
   const [job] = before.queue.split(' ');
   await site.on('node001', `scancel -t RUNNING -n kept; scontrol release ${job}`);
   await expect.poll(() => site.on('node001', 'ls /mnt/glusterfs'), slowly).toContain(`ran-${job}`);

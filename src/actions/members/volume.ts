@@ -8,12 +8,10 @@ import type {GlusterFacts} from '../../core/facts/gluster.ts';
 import type {Finding} from '../../core/finding.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
-import {majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram, runAlways, shellProgram, waitOnly} from '../command-operations.ts';
-import {criticalFinding} from '../common-findings.ts';
 import {brickSteps, optionStep} from '../glusterfs/deploy-volume.ts';
 import type {Volume} from '../glusterfs/volume.ts';
 import {brickName, healTimeoutMs, observedVolume} from '../glusterfs/volume.ts';
@@ -25,6 +23,14 @@ import {surveyOf} from '../platform.ts';
 import type {StepSpec} from '../step.ts';
 import {check, checkOn} from '../step.ts';
 import {unmaskAndStartUnitStep} from '../unit-steps.ts';
+import {
+  type BrickChanges,
+  brickChanges,
+  isVolumeFit,
+  knowsVolume,
+  unfitVolumeFinding,
+  usedBrickFindings,
+} from './bricks.ts';
 import type {MembershipChange} from './change.ts';
 
 export type VolumeChange = {
@@ -32,11 +38,10 @@ export type VolumeChange = {
   /** The snapshot as it will be after these stages, for planning the phases that follow. */
   readonly snapshot: Snapshot;
   readonly blockers: readonly Finding[];
-  /** The remaining bricks are a minority, so they may lack acknowledged writes. */
   readonly isFromMinority: boolean;
 };
 
-type Pool = {
+type Pool = BrickChanges & {
   readonly snapshot: Snapshot;
   /** The configuration as it will be afterwards. */
   readonly config: ClusterConfig;
@@ -48,16 +53,6 @@ type Pool = {
   readonly removedPeers: readonly string[];
   /** The name under which the pool knows an existing peer, which readings list by its host name. */
   readonly registeredName: (peer: string) => string;
-  /** Bricks that leave the volume. */
-  readonly removedBricks: Volume['bricks'];
-  /** Bricks that stay in the volume, and whose host was reinstalled and has lost the data. */
-  readonly emptiedBricks: Volume['bricks'];
-  /** Emptied bricks that are too many for a quorum without them. They are removed, and added again as new ones. */
-  readonly lostBricks: Volume['bricks'];
-  /** Hosts that keep their brick with its data. */
-  readonly remainingHosts: readonly HostName[];
-  /** Hosts that get their first brick. */
-  readonly addedHosts: readonly HostName[];
 };
 
 function orderedStages(pool: Pool): PlanFragment {
@@ -84,71 +79,30 @@ export function planVolumeChange(change: MembershipChange): VolumeChange {
   const seen = observedVolume({snapshot});
   if ('code' in seen) return unchanged(seen);
   const {volume} = seen;
-  const owners = hostnames(brickOwners(config));
-  const isEmpty = (host: HostName): boolean => ['absent', 'empty'].includes(surveyOf(snapshot, host)?.brick ?? '');
-  const keptBricks = volume.bricks.filter(({host}) => owners.includes(host));
-  const remainingBricks = keptBricks.filter(({host}) => knowsVolume(snapshot, host, volume) && !isEmpty(host));
-  const removedBricks = volume.bricks.filter(({host}) => !owners.includes(host));
-  const coordinator = remainingBricks[0]?.host ?? '';
+  const bricks = brickChanges(change, volume);
+  const [coordinator = ''] = bricks.remainingHosts;
   const coordinatorFacts = readingValue(readingOf(snapshot, 'glusterfs', coordinator));
-
-  const healthyCount = remainingBricks.filter(({online, splitBrain}) => online && (splitBrain ?? 0) === 0).length;
-  const allRemainingHealthy = healthyCount === remainingBricks.length;
-  const keepsQuorum = healthyCount >= majorityOf(volume.bricks.length);
-  const removesAtMostOne = removedBricks.length <= 1;
-  const emptiedBricks = keptBricks.filter(({host}) => isEmpty(host));
-  const isFromMinority = canRebuildFromMinority(change, volume, remainingBricks, emptiedBricks);
-  if (coordinatorFacts === undefined || !(isFromMinority || (allRemainingHealthy && keepsQuorum && removesAtMostOne)))
-    return unchanged(criticalFinding('MembersVolumeUnfit', {whole: healthyCount, count: volume.bricks.length}));
-
-  const path = config.storage.gluster.brick_path;
-  const addedHosts = owners.filter((host) => !volume.bricks.some((brick) => brick.host === host));
-  const occupiedHosts = addedHosts.filter((host) => surveyOf(snapshot, host) !== undefined && !isEmpty(host));
-  if (occupiedHosts.length > 0)
-    return unchanged(
-      ...occupiedHosts.map((host) => criticalFinding('GlusterBrickUsed', {path, brick: t('used')}, host)),
-    );
+  if (coordinatorFacts === undefined || !isVolumeFit(volume, bricks))
+    return unchanged(unfitVolumeFinding(volume, bricks));
+  const used = usedBrickFindings(change, bricks);
+  if (used.length > 0) return unchanged(...used);
 
   const pool: Pool = {
-    ...{snapshot, config, volume, coordinator, coordinatorFacts, removedBricks, addedHosts},
+    ...bricks,
+    ...{snapshot, config, volume, coordinator, coordinatorFacts},
     removedPeers: change.input.removed.flatMap((host) => [
       host,
       controllerNamed(change.config, host)?.ip_address ?? host,
     ]),
     registeredName: (peer) =>
       hostNamed(change.config, peer) === undefined ? peer : glusterNameOf(change.config, peer),
-    ...(isFromMinority
-      ? {
-          emptiedBricks: [],
-          lostBricks: emptiedBricks,
-          addedHosts: [...emptiedBricks.map(({host}) => host), ...addedHosts],
-        }
-      : {emptiedBricks, lostBricks: []}),
-    remainingHosts: remainingBricks.map(({host}) => host),
   };
-  return {part: orderedStages(pool), snapshot: snapshotAfterChange(pool), blockers: [], isFromMinority};
-}
-
-/**
- * The remaining bricks need not be online, because glusterd stops them while the pool has no quorum. An arbiter has no
- * file contents, and Gluster cannot add one together with a second data brick.
- */
-function canRebuildFromMinority(
-  change: MembershipChange,
-  {bricks}: Volume,
-  remaining: Volume['bricks'],
-  emptied: Volume['bricks'],
-): boolean {
-  return (
-    !change.target.storage.gluster.arbiter &&
-    remaining.length < majorityOf(bricks.length) &&
-    remaining.length + emptied.length === bricks.length &&
-    emptied.every(({host}) => change.input.added.includes(host))
-  );
-}
-
-function knowsVolume(snapshot: Snapshot, host: HostName, volume: Volume): boolean {
-  return surveyOf(snapshot, host)?.glusterVolumes.some(({name}) => name === volume.name) === true;
+  return {
+    part: orderedStages(pool),
+    snapshot: snapshotAfterChange(pool),
+    blockers: [],
+    isFromMinority: pool.isFromMinority,
+  };
 }
 
 /**
@@ -196,9 +150,9 @@ function joinPool({snapshot, config, volume, coordinator, coordinatorFacts, regi
 }
 
 /** The remaining bricks must be online before any is added, or nothing records that the new ones need a heal. */
-function shrinkToRemainingBricks({volume, coordinator: on, lostBricks, remainingHosts}: Pool): PlanFragment {
+function shrinkToRemainingBricks({volume, coordinator: on, lostBricks}: Pool): PlanFragment {
   if (lostBricks.length === 0) return noStages;
-  const bricks = remainingHosts.length;
+  const bricks = volume.bricks.length - lostBricks.length;
   const args = ['replica', String(bricks), ...lostBricks.map(brickName), 'force'];
   return stageFragment('members-shrink', t('reduce the volume to the remaining bricks'), [
     {
