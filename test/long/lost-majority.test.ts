@@ -40,6 +40,7 @@ beforeAll(async () => {
     `set -e; cd /mnt/glusterfs
     for n in $(seq 30); do
       mkdir -p kept/$n/하위; head -c 100000 /dev/urandom >kept/$n/하위/data; ln -sf 하위/data kept/$n/link
+      sync kept/$n/하위/data
       sbatch --hold -J kept -D /tmp -o /dev/null --wrap 'touch /mnt/glusterfs/ran-$SLURM_JOB_ID'
     done
     sbatch --no-requeue -J kept -D /tmp -o /dev/null --wrap 'sleep infinity'
@@ -57,6 +58,7 @@ it('rebuilds the cluster from the last controller', async () => {
   // Whatever destroyed the others has also cut the power of the third.
   await site.lab.poweroff('server3');
   await site.lab.poweron('server3');
+  expect(await site.on('server3', digest(brick))).toBe(before.files);
   for (const host of lost) await site.reinstall(host);
   await rebuild(lost);
 });
