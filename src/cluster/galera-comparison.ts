@@ -6,6 +6,7 @@ import type {GaleraFacts} from '../core/facts/galera.ts';
 import {readingValue} from '../core/reading.ts';
 import type {HostName} from '../core/service.ts';
 import {readingOf} from '../core/snapshot.ts';
+import {galeraEvidence, isPrimary, isSynced} from './galera-bootstrap/evidence.ts';
 import type {Observed} from './service-hosts.ts';
 
 /**
@@ -20,4 +21,11 @@ export function comparingHost(config: ClusterConfig): HostName | undefined {
 export function lastComparison({snapshot, config}: Observed): GaleraFacts['comparison'] {
   const host = comparingHost(config);
   return host === undefined ? undefined : readingValue(readingOf(snapshot, 'mariadb', host))?.comparison;
+}
+
+/** The servers that keep a comparison from running now. */
+export function serversNotSynced({snapshot, config}: Observed): readonly HostName[] {
+  return galeraEvidence(snapshot, config)
+    .filter((node) => node.kind !== 'seen' || !isPrimary(node.facts) || !isSynced(node.facts))
+    .map(({host}) => host);
 }

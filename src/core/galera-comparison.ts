@@ -38,3 +38,7 @@ export function differenceLine({table, copies}: GaleraComparison['different'][nu
   const perHost = Object.entries(copies).map(([host, copy]) => `${host} ${copy}`);
   return `${table}: ${perHost.join(', ')}`;
 }
+
+export function sidesText({sides}: GaleraComparison): string {
+  return sides.map((hosts) => hosts.join(', ')).join(' / ');
+}

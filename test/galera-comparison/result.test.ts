@@ -44,6 +44,17 @@ it('reports different and undecided tables', () => {
   ]);
 });
 
+it.each([
+  [2, {}, {}, false],
+  [3, {}, {}, true],
+  [3, {server3: lost('off')}, {}, false],
+  [3, {}, {compare_at: false}, false],
+])('judges the age of a result after %i days (case %#)', (days, readings, settings, warns) => {
+  const snapshot = {...context(readings).snapshot, at: Date.parse(JSON.parse(sample).at) + days * 86_400_000};
+  const codes = comparisonFindings({snapshot, config: withDatabase(settings)}).map(({code}) => code);
+  expect(codes.includes('GaleraComparisonOld')).toBe(warns);
+});
+
 it('reports a file that is cut off anywhere', () => {
   fc.assert(
     fc.property(fc.nat(sample.length - 1), (length) => {

@@ -1,8 +1,7 @@
 // The plan of `compare-galera` (docs/database-recovery.md#servers-with-different-data).
 
-import {galeraEvidence, isPrimary, isSynced} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
-import {comparingHost} from '../../cluster/galera-comparison.ts';
+import {comparingHost, serversNotSynced} from '../../cluster/galera-comparison.ts';
 import {script} from '../../core/argv.ts';
 import {comparisonCommand} from '../../core/galera-comparison.ts';
 import type {PlanResult} from '../../core/plan.ts';
@@ -18,9 +17,7 @@ const title = t('compare the tables of all Galera servers');
 export function planCompareGalera({snapshot, config}: ActionContext<object>): PlanResult {
   const on = comparingHost(config);
   if (on === undefined) return {kind: 'refusal', findings: [galeraFinding('GaleraCannotCompare', 'cluster', {})]};
-  const findings = galeraEvidence(snapshot, config)
-    .filter((node) => node.kind !== 'seen' || !isPrimary(node.facts) || !isSynced(node.facts))
-    .map(({host}) => galeraFinding('GaleraMustBeSynced', host, {}));
+  const findings = serversNotSynced({snapshot, config}).map((host) => galeraFinding('GaleraMustBeSynced', host, {}));
   if (findings.length > 0) return {kind: 'refusal', findings};
   return {
     kind: 'plan',

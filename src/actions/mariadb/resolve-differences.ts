@@ -4,7 +4,7 @@ import type {BootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.
 import {isPrimary, isSynced, reportedStateUuid} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
 import type {Finding} from '../../core/finding.ts';
-import type {GaleraComparison, TableCopy} from '../../core/galera-comparison.ts';
+import {type GaleraComparison, sidesText, type TableCopy} from '../../core/galera-comparison.ts';
 import type {Text} from '../../core/message.ts';
 import type {EvidenceTable, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
@@ -25,15 +25,11 @@ export function planResolveDifferences(
   const evidence = differencesTable(comparison);
   const refuse = (...findings: Finding[]): PlanResult => ({kind: 'refusal', findings, evidence});
   const keptHosts = comparison.sides.find((hosts) => hosts.some((host) => host === keep));
-  if (keep === undefined || keptHosts === undefined) {
-    const sides = comparison.sides.map((hosts) => hosts.join(', ')).join(' / ');
-    return refuse(galeraFinding('GaleraChooseData', 'cluster', {sides}));
-  }
-  const kept = seen.filter(({host}) => keptHosts.includes(host));
-  const notReady = [...unseen, ...kept.filter(({facts}) => !isPrimary(facts) || !isSynced(facts))].map(
-    ({host}) => host,
-  );
-  if (kept.length === 0 && notReady.length === 0) notReady.push(keep);
+  if (keptHosts === undefined)
+    return refuse(galeraFinding('GaleraChooseData', 'cluster', {sides: sidesText(comparison)}));
+  const kept = seen.filter(({host, facts}) => keptHosts.includes(host) && isPrimary(facts) && isSynced(facts));
+  const needed = new Set([...keptHosts, ...unseen.map(({host}) => host)]);
+  const notReady = [...needed].filter((host) => !kept.some((node) => node.host === host));
   if (notReady.length > 0) return refuse(...notReady.map((host) => galeraFinding('GaleraMustBeSynced', host, {})));
   const discarded = seen
     .filter((node) => !kept.includes(node))

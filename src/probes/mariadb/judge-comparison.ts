@@ -1,11 +1,13 @@
 // Reports what the last comparison of the servers' tables has found.
 
-import {comparingHost, lastComparison} from '../../cluster/galera-comparison.ts';
+import {comparingHost, lastComparison, serversNotSynced} from '../../cluster/galera-comparison.ts';
 import type {Observed} from '../../cluster/service-hosts.ts';
 import type {Finding} from '../../core/finding.ts';
-import {comparisonFile, differenceLine} from '../../core/galera-comparison.ts';
+import {comparisonFile, differenceLine, sidesText} from '../../core/galera-comparison.ts';
 import {formatDateTime} from '../../core/quantity.ts';
 import {findingBuilder} from './findings.ts';
+
+const warnAfterDays = 3;
 
 const finding = findingBuilder(`cat ${comparisonFile}`);
 
@@ -14,11 +16,11 @@ export function comparisonFindings(observed: Observed): readonly Finding[] {
   const result = lastComparison(observed);
   if (host === undefined || result === undefined) return [];
   if (result === 'unreadable') return [finding('GaleraComparisonUnread', 'info', host, {}, '')];
-  const {at, sides, counts, different, undecided} = result;
-  const findings: Finding[] = [];
+  const {at, counts, different, undecided} = result;
+  const findings = [...ageFindings(observed, at)];
   if (different[0] !== undefined) {
     const params = {
-      sides: sides.map((hosts) => hosts.join(', ')).join(' / '),
+      sides: sidesText(result),
       count: counts.different,
       table: different[0].table,
       time: formatDateTime(Date.parse(at)),
@@ -31,4 +33,13 @@ export function comparisonFindings(observed: Observed): readonly Finding[] {
     findings.push(finding('GaleraNotCompared', 'warning', 'cluster', params, undecided.join('\n'), 'compare-galera'));
   }
   return findings;
+}
+
+/** The nightly run ends quietly if it cannot reach a server, which must not go on unnoticed on a healthy cluster. */
+function ageFindings(observed: Observed, at: string): readonly Finding[] {
+  const days = Math.floor((observed.snapshot.at - Date.parse(at)) / 86_400_000);
+  const isExpected = observed.config.database.compare_at !== false && serversNotSynced(observed).length === 0;
+  return isExpected && days >= warnAfterDays
+    ? [finding('GaleraComparisonOld', 'warning', 'cluster', {days}, at, 'compare-galera')]
+    : [];
 }

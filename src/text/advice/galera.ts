@@ -87,6 +87,10 @@ export const galeraAdvice = {
     en: 'Run `hpcha-tui compare-galera` when there are fewer writes. It also prints the errors of unreadable tables.',
     ko: '쓰기가 적을 때 `hpcha-tui compare-galera`를 실행하십시오. 읽을 수 없는 테이블의 오류도 함께 표시됩니다.',
   },
+  GaleraComparisonOld: {
+    en: 'Run `hpcha-tui compare-galera`. If it cannot reach a server, check `hpcha-galera-peer.socket` and port 5016 there.',
+    ko: '`hpcha-tui compare-galera`를 실행하십시오. 연결되지 않는 서버가 있으면 그 서버의 `hpcha-galera-peer.socket`과 5016 포트를 확인하십시오.',
+  },
   GaleraComparisonUnread: {
     en: 'If you use a read-only account, generate its sudoers file again. Otherwise run `hpcha-tui compare-galera`.',
     ko: '읽기 전용 계정을 사용 중이면 sudoers 파일을 다시 생성하십시오. 그 밖에는 `hpcha-tui compare-galera`를 실행하십시오.',

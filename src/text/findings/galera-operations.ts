@@ -75,10 +75,13 @@ export const galeraOperationMessages = defineMessages({
     ],
   }),
   GaleraMustBeSynced: refusal({
-    en: ['MariaDB on {host} is unreachable or not Synced.', 'Bring it back first. hpcha-tui status shows the cause.'],
+    en: [
+      'MariaDB on {host} is unreachable or not Synced.',
+      'Bring it back first; hpcha-tui status shows the cause. If it has left the cluster, run hpcha-tui compare-galera.',
+    ],
     ko: [
       '{host}의 MariaDB에 연결할 수 없거나 Synced 상태가 아닙니다.',
-      '이 서버부터 복구하십시오. 원인은 hpcha-tui status에서 확인할 수 있습니다.',
+      '이 서버부터 복구하십시오. 원인은 hpcha-tui status에서 확인할 수 있습니다. 클러스터에서 제거한 서버라면 hpcha-tui compare-galera를 실행하십시오.',
     ],
   }),
   GaleraChooseData: refusal({

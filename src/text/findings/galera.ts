@@ -122,6 +122,10 @@ export const galeraMessages = defineMessages({
     en: 'Some tables could not be compared between the database servers; tables: {count}, first {table}',
     ko: '데이터베이스 서버 간에 비교하지 못한 테이블이 있습니다. {table} 등 {count}개',
   },
+  GaleraComparisonOld: {
+    en: 'The data of the database servers was last compared {days} days ago',
+    ko: '데이터베이스 서버 간 데이터를 마지막으로 비교한 지 {days}일이 지났습니다',
+  },
   GaleraComparisonUnread: {
     en: 'The last comparison of the database servers cannot be read on {host}',
     ko: '{host}에서 데이터베이스 서버의 마지막 비교 결과를 읽을 수 없습니다',

@@ -91,6 +91,10 @@ export const galeraRules = {
     en: 'Warning if no server could read a table in the last comparison, or if the table changed too fast.',
     ko: '경고: 마지막 비교에서 어느 서버도 테이블을 읽지 못했거나 테이블이 너무 빠르게 바뀐 경우.',
   },
+  GaleraComparisonOld: {
+    en: 'Warning if the last comparison is at least 3 days old, all servers are Synced, and database.compare_at is not false.',
+    ko: '경고: 모든 서버가 Synced이고 database.compare_at이 false가 아닌데 마지막 비교 후 3일 이상 지난 경우.',
+  },
   GaleraComparisonUnread: {
     en: 'Info if /var/lib/hpcha/galera-comparison.json is damaged, or the command that reads it fails.',
     ko: '정보: /var/lib/hpcha/galera-comparison.json이 손상되었거나 이 파일을 읽는 명령이 실패한 경우.',
