@@ -80,20 +80,28 @@ export const galeraAdvice = {
     },
   },
   GaleraDataDiffers: {
-    en: 'Run `hpcha-tui resolve-split-brain` to list the tables, then repeat it with `--keep` and a controller that has the correct data. After any other repair, run `hpcha-tui compare-galera`.',
-    ko: '`hpcha-tui resolve-split-brain`으로 테이블 목록을 확인한 뒤, 데이터가 올바른 컨트롤러를 `--keep`에 지정해 다시 실행하십시오. 다른 방법으로 복구했다면 `hpcha-tui compare-galera`를 실행하십시오.',
+    remedy: {
+      en: 'Run `hpcha-tui resolve-split-brain` to list the tables, then repeat it with `--keep` and a controller that has the correct data. After any other repair, run `hpcha-tui compare-galera`.',
+      ko: '`hpcha-tui resolve-split-brain`으로 테이블 목록을 확인한 뒤, 데이터가 올바른 컨트롤러를 `--keep`에 지정해 다시 실행하십시오. 다른 방법으로 복구했다면 `hpcha-tui compare-galera`를 실행하십시오.',
+    },
   },
   GaleraNotCompared: {
-    en: 'Run `hpcha-tui compare-galera` when there are fewer writes. It also prints the errors of unreadable tables.',
-    ko: '쓰기가 적을 때 `hpcha-tui compare-galera`를 실행하십시오. 읽을 수 없는 테이블의 오류도 함께 표시됩니다.',
+    remedy: {
+      en: 'Run `hpcha-tui compare-galera` when there are fewer writes. It also prints the errors of unreadable tables.',
+      ko: '쓰기가 적을 때 `hpcha-tui compare-galera`를 실행하십시오. 읽을 수 없는 테이블의 오류도 함께 표시됩니다.',
+    },
   },
   GaleraComparisonOld: {
-    en: 'Run `hpcha-tui compare-galera`. If it cannot reach a server, check `hpcha-galera-peer.socket` and port 5016 there.',
-    ko: '`hpcha-tui compare-galera`를 실행하십시오. 연결되지 않는 서버가 있으면 그 서버의 `hpcha-galera-peer.socket`과 5016 포트를 확인하십시오.',
+    remedy: {
+      en: 'Run `hpcha-tui compare-galera`. If it cannot reach a server, check `hpcha-galera-peer.socket` and port 5016 there.',
+      ko: '`hpcha-tui compare-galera`를 실행하십시오. 연결되지 않는 서버가 있으면 그 서버의 `hpcha-galera-peer.socket`과 5016 포트를 확인하십시오.',
+    },
   },
   GaleraComparisonUnread: {
-    en: 'If you use a read-only account, generate its sudoers file again. Otherwise run `hpcha-tui compare-galera`.',
-    ko: '읽기 전용 계정을 사용 중이면 sudoers 파일을 다시 생성하십시오. 그 밖에는 `hpcha-tui compare-galera`를 실행하십시오.',
+    remedy: {
+      en: 'If you use a read-only account, generate its sudoers file again. Otherwise run `hpcha-tui compare-galera`.',
+      ko: '읽기 전용 계정을 사용 중이면 sudoers 파일을 다시 생성하십시오. 그 밖에는 `hpcha-tui compare-galera`를 실행하십시오.',
+    },
   },
   GaleraInconsistent: {
     check: {

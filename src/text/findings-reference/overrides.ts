@@ -99,6 +99,13 @@ export const overrides: Readonly<Record<string, Override>> = {
       ko: '서버마다 비밀 값이 달라 실행이 실패하거나 이전 값으로 되돌아갈 수 있습니다. 교체에 필요한 서비스를 시작할 때만 사용하고, 그 뒤에 교체를 마치십시오.',
     },
   },
+  MembersMajorityLost: {
+    scope: 'cluster',
+    risk: {
+      en: 'Files, jobs and Redis keys that had reached only the reinstalled controllers are lost.',
+      ko: '재설치된 컨트롤러에만 기록되어 있던 파일, 작업, Redis 키가 유실됩니다.',
+    },
+  },
   MembersTooFew: {
     scope: 'cluster',
     risk: {

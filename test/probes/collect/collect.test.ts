@@ -6,7 +6,7 @@ import type {ReadCommand} from '../../../src/core/read-command.ts';
 import {collect} from '../../../src/monitor/collect.ts';
 import {glusterCommands} from '../../../src/probes/glusterfs/commands.ts';
 import {hostCommands} from '../../../src/probes/host/commands.ts';
-import {galeraCommands} from '../../../src/probes/mariadb/commands.ts';
+import {galeraCommands, galeraComparisonCommand} from '../../../src/probes/mariadb/commands.ts';
 import {surveyCommands} from '../../../src/probes/survey/commands.ts';
 import {siteFilesCommand} from '../../../src/probes/survey/read-site.ts';
 import type {HostConnection, HostReader, Output, ReadResult, Transport} from '../../../src/transport/host.ts';
@@ -204,6 +204,7 @@ describe('collecting', () => {
         ...hostCommands(config),
         ...glusterCommands(config),
         ...galeraCommands(),
+        galeraComparisonCommand(),
         ...surveyCommands(config),
         siteFilesCommand(config),
       ].map((look) => look.argv.join(' ')),
