@@ -115,7 +115,6 @@ class Peer {
       onStart: (stdin) => this.#takeStdin(going, stdin),
       onStdout: (chunk) => this.#send(frame.id, 'stdout', chunk),
       onChunk: (stream, chunk) => (stream === 'stderr' ? this.#send(frame.id, 'stderr', chunk) : undefined),
-      onFlow: (flow) => this.#stream.on('drain', () => flow.resume()),
     };
     this.#link.exec(request, going.abort.signal).then(
       ({exitCode}) => this.#end(frame.id, 'exit', {exitCode}),
