@@ -1,5 +1,5 @@
-# Reverts the changes to the site's own files and to the kernel: /etc/fstab, /etc/hosts, the mount point and nftables.
-# usage: check|apply MOUNT-POINT HOSTS-FILE...
+# Reverts the changes to the site's own files and to the kernel: /etc/fstab, our blocks, the mount point and nftables.
+# usage: check|apply MOUNT-POINT FILE-WITH-BLOCK...
 set -eu
 export LC_ALL=C
 mode=$1 mount=$2
@@ -26,6 +26,8 @@ for each; do
   # Without its last line, the block would extend to the end of the file.
   grep -qx '# END hpcha cluster' "$each" || continue
   rewrite "$each" sed -e '/^# BEGIN hpcha cluster$/,/^# END hpcha cluster$/d' -e 's/^# hpcha: //'
+  # The file was created for the block.
+  [ -s "$each" ] || [ "$each" = /etc/hosts ] || rm "$each"
 done
 
 if [ -d "$mount" ] && ! mountpoint -q "$mount" && [ -z "$(ls -A "$mount")" ]; then

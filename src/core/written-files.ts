@@ -24,3 +24,6 @@ export const inProgressDirectory = '/var/lib/hpcha/under-way';
 export function includedPath({slurm}: {readonly slurm: {readonly prefix?: string | undefined}}, local: string): string {
   return `${slurmConfigDirectory(slurm.prefix)}/site-${local.replace(/.*\//s, '').replaceAll(/[^\p{L}\p{N}._-]/gu, '_')}`;
 }
+
+/** The site's own file, which the start script of Debian's MariaDB package reads. hpcha-tui adds a block to it. */
+export const mariadbDefaultsFile = '/etc/default/mariadb';

@@ -9,7 +9,7 @@ import {candidateDirectory, galeraNice, heldFile} from '../../core/galera-recove
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
-import {serverSettingsFile} from '../../core/written-files.ts';
+import {mariadbDefaultsFile, serverSettingsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram, shellProgram} from '../command-operations.ts';
 import {packageStep} from '../package-step.ts';
@@ -68,6 +68,17 @@ export function serverSteps(
       },
     }),
     unitDropInStep(stage, controller, config),
+    step({
+      stage,
+      on,
+      title: t('prevent needless runs of mariadb-upgrade after an SST'),
+      operation: {
+        kind: 'block',
+        path: mariadbDefaultsFile,
+        name: 'cluster',
+        content: render('mariadb/after-sst.sh', {}),
+      },
+    }),
   ];
 }
 

@@ -6,6 +6,7 @@ import {type Argv, script} from '../../core/argv.ts';
 import type {ExecOperation} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
+import {mariadbDefaultsFile} from '../../core/written-files.ts';
 import {t} from '../../text/phrases.ts';
 import {exitsZero, idempotentProgram, shellProgram, verifyCommand} from '../command-operations.ts';
 import {hostsFiles} from '../host/deploy-hosts-file.ts';
@@ -126,6 +127,7 @@ export function removeInstallation(uninstallation: Uninstallation): PlanFragment
         'apply',
         config.storage.gluster.mount_point,
         ...hostsFiles(true),
+        mariadbDefaultsFile,
       ),
     },
   ]);

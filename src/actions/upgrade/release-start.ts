@@ -100,7 +100,8 @@ function withTimeForAccountingConversion({stages, steps}: PlanFragment): PlanFra
 
 function upgradeSystemTables({config}: ReleaseContext, upgradedHosts: readonly HostName[]): PlanFragment {
   const title = t('upgrade the MariaDB system tables');
-  const operation = runOnce('tables', ['mariadb-upgrade', '--skip-write-binlog', '--silent', '--silent']);
+  // After an SST a server counts as upgraded, even if its donor had not finished its own upgrade.
+  const operation = runOnce('tables', ['mariadb-upgrade', '--force', '--skip-write-binlog', '--silent', '--silent']);
   const hosts = hostnames(controllersWith(config, 'mariadb')).filter((host) => upgradedHosts.includes(host));
   const steps = hosts.map((on) => ({on, title, operation, timeoutMs: backupTimeoutMs}));
   return stageFragment('upgrade-tables', title, steps, {mode: 'rolling'});

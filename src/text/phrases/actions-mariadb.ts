@@ -176,6 +176,7 @@ export const actionsMariadbPhrases = definePhrases(() => ({
   'restart the database node if its settings changed': '설정이 바뀌었으면 데이터베이스 노드 재시작',
   'write the server settings': '서버 설정 작성',
   'write the systemd drop-in for mariadb': 'mariadb의 systemd 드롭인 작성',
+  'prevent needless runs of mariadb-upgrade after an SST': 'SST 후 불필요한 mariadb-upgrade 실행 방지',
   'create the directory for restart markers': '재시작 표시 파일 디렉터리 생성',
   "make the arbitrator's identity persistent": '중재 노드의 식별 정보 영구 저장',
   'stop the standalone MariaDB server': '단독 실행 중인 MariaDB 중지',
