@@ -21,10 +21,12 @@ backup_names() { find "$path" -maxdepth 1 -regextype egrep -regex '.*/[0-9]{8}T[
 
 free_mib() { echo $(($(df -B1 --output=avail "$1" | tail -n 1) >> 20)); }
 
-# A server that is alone, or is receiving a state transfer, may have old data.
+# A server that is alone, is receiving a state transfer or has stalled may have old data.
 require_synced() {
   state=$(sql "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'wsrep_local_state_comment'")
   [ "$state" = Synced ] || fail "the database on this controller is ${state:-not a Galera node}, not Synced"
+  sql 'SET wsrep_sync_wait = 1; SELECT 1' >/dev/null ||
+    fail "the database on this controller does not catch up with the others. Run: hpcha-tui status"
 }
 
 # A full disk would stop the services. $1 is the number of times that the data must fit.

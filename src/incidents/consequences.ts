@@ -65,6 +65,7 @@ const consequencesByService: Readonly<Partial<Record<ServiceId, Consequences>>> 
       'GaleraSqlSilent',
       'GaleraPartitionMinority',
       'GaleraStalled',
+      'GaleraNotApplying',
     ],
     onSameHost: [
       'GaleraNodeLost',

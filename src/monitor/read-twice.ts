@@ -8,9 +8,10 @@ import type {FindingCode} from '../core/finding.ts';
 import {essentialServices, type HostName, majorityOf, type ServiceId} from '../core/service.ts';
 import type {ProbeId, Snapshot} from '../core/snapshot.ts';
 import type {Judgement} from '../core/verdict.ts';
-import {stallConfirmationMs} from '../probes/mariadb/judge-stall.ts';
+import {serversBehind} from '../probes/mariadb/judge-stall.ts';
 import {probesForService} from '../probes/services.ts';
 import {type CollectDeps, collect} from './collect.ts';
+import {followGalera} from './follow-galera.ts';
 import {judge as judgeCluster} from './judge.ts';
 import {mergeReadings} from './merge-readings.ts';
 
@@ -64,20 +65,16 @@ export async function readTwice(
       ? mergeReadings(quick, await collect(probes, {...deps, previous: quick}, signal))
       : quick;
   const judged = judge({snapshot: first, config: deps.config, history: []});
-  const again = probesToRepeat(probes, judged);
-  if (judged.level === 'ok' && !judged.findings.some((finding) => needsSecondRead(finding.code))) {
-    return {judgement: judged, snapshot: first};
-  }
-  if (again.length === 0 || signal.aborted) return {judgement: judged, snapshot: first};
-  if (judged.findings.some(({code}) => code === 'GaleraStalled'))
-    await new Promise((resolve) => setTimeout(resolve, stallConfirmationMs));
+  const hasProblem = judged.level !== 'ok' || judged.findings.some((finding) => needsSecondRead(finding.code));
+  const again = new Set(hasProblem ? probesToRepeat(probes, judged) : []);
+  if (serversBehind({snapshot: first, config: deps.config}).size > 0) again.add('mariadb');
+  if (again.size === 0 || signal.aborted) return {judgement: judged, snapshot: first};
   const limit = isAnyUnreachable(judged) ? timeoutAfterLossMs(elapsedMs()) : secondReadMs;
   const timeoutMs = Math.min(limit, deps.timeoutMs ?? limit);
-  const second = mergeReadings(
-    first,
-    await collect(again, {...deps, previous: first, timeoutMs, askPeers: false}, signal),
-  );
-  return {judgement: judge({snapshot: second, config: deps.config, history: [first]}), snapshot: second};
+  const repeat = {...deps, previous: first, timeoutMs, askPeers: false};
+  const second = mergeReadings(first, await collect([...again], repeat, signal));
+  const snapshot = await followGalera(first, second, repeat, signal);
+  return {judgement: judge({snapshot, config: deps.config, history: [first]}), snapshot};
 }
 
 /** The second collection gets the time that is left, so a late first one does not delay the result further. */

@@ -33,7 +33,8 @@ export function decideKillStalled({
   const seqno = blockingSeqno(stalled?.facts.status ?? null);
   if (!areAllSynced || stalled === undefined || seqno === undefined || alsoBlocking.length > 0) return undefined;
   const others = seen.filter((node) => node !== stalled);
-  const keepsQuorum = Number(stalled.facts.status?.['wsrep_cluster_size']) >= smallestSafeSize;
+  // The stalled server still shows the size that the component had when it stalled.
+  const keepsQuorum = others.some(({facts}) => Number(facts.status?.['wsrep_cluster_size']) >= smallestSafeSize);
   const areOthersAhead = others.every(({facts}) => isPast(facts.status, seqno));
   if (!keepsQuorum || !areOthersAhead || primarySides(seen).length !== 1) return undefined;
   return {kind: 'kill-stalled', row: 'B1b', on: stalled.host, seqno, primary: others.map(({host}) => host)};

@@ -29,7 +29,9 @@ const blockers: Readonly<Record<UserActivity, readonly Blocker[]>> = {
   submit: [hasCode(...consequences.slurm.outage, 'SlurmJobTableFull')],
   run: [hasCode(...consequences.slurm.outage, 'SlurmAllNodesReserved')],
   store: [hasCode(...consequences.glusterfs.outage)],
-  database: [hasCode(...consequences.mariadb.outage, ...consequences.redis.outage, 'GaleraStalled')],
+  database: [
+    hasCode(...consequences.mariadb.outage, ...consequences.redis.outage, 'GaleraStalled', 'GaleraNotApplying'),
+  ],
 };
 
 /** Returns undefined if no controller has a result, as on a cluster that other tools have built. */

@@ -1,30 +1,77 @@
-// Finds a server that has stopped applying changes, and so blocks the writes of all servers.
+// Finds a server that has stopped applying changes. It returns old data, and blocks the writes of all servers as soon
+// as its receive queue is full.
 
 import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
 import {blockingSeqno, decideKillStalled, isPast} from '../../cluster/galera-bootstrap/stalled.ts';
-import type {GaleraView, RespondingMember} from '../../cluster/mariadb.ts';
+import {parseSeqno} from '../../cluster/galera-seqno.ts';
+import {type GaleraView, galeraView, type RespondingMember, viewIncludes} from '../../cluster/mariadb.ts';
+import type {Observed} from '../../cluster/service-hosts.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {findingBuilder, statusQuery} from './findings.ts';
 
 /** A busy server also pauses the others, but its seqno advances within this time. */
-export const stallConfirmationMs = 2000;
+const blockingConfirmationMs = 2000;
+/** A server that holds up nobody else gets longer, because a large change may take seconds to apply. */
+export const behindConfirmationMs = 5000;
 
 const evidenceNames = ['wsrep_flow_control_requested', 'wsrep_last_committed', 'wsrep_local_recv_queue'];
+const statusFinding = findingBuilder(statusQuery);
 
 export function stallFindings(input: JudgeInput, view: GaleraView, member: RespondingMember): readonly Finding[] {
   const seqno = blockingSeqno(member.status);
-  if (seqno === undefined || !view.primaries.some(({status}) => isPast(status, seqno))) return [];
+  if (seqno === undefined) return notApplyingFindings(input, view, member);
+  if (!view.primaries.some(({status}) => isPast(status, seqno))) return [];
   const isConfirmed = input.history.some((earlier) => {
     const reading = readingOf(earlier, 'mariadb', member.host);
     if (reading.kind !== 'seen') return false;
-    return member.at - reading.at >= stallConfirmationMs && blockingSeqno(reading.value.status) === seqno;
+    return member.at - reading.at >= blockingConfirmationMs && blockingSeqno(reading.value.status) === seqno;
   });
   const canRestart =
     isConfirmed && decideKillStalled(bootstrapCase(input.snapshot, input.config, []))?.on === member.host;
-  const raw = evidenceNames.map((name) => `${name} ${member.status[name]}`).join('\n');
   const level = isConfirmed ? 'critical' : 'info';
   const remedy = canRestart ? 'bootstrap-galera' : undefined;
-  return [findingBuilder(statusQuery)('GaleraStalled', level, member.host, {seqno: String(seqno)}, raw, remedy)];
+  return [statusFinding('GaleraStalled', level, member.host, {seqno: String(seqno)}, evidenceOf(member), remedy)];
+}
+
+function notApplyingFindings(input: JudgeInput, view: GaleraView, member: RespondingMember): readonly Finding[] {
+  const now = positionIfBehind(view, member.host);
+  if (now === undefined) return [];
+  const isConfirmed = input.history.some((earlier) => {
+    const before = positionIfBehind(galeraView(earlier, input.config), member.host);
+    return before?.seqno === now.seqno && member.at - before.knownAt >= behindConfirmationMs;
+  });
+  if (!isConfirmed) return [];
+  return [statusFinding('GaleraNotApplying', 'warning', member.host, {seqno: String(now.seqno)}, evidenceOf(member))];
+}
+
+/** The seqno of each server that is behind. One sample proves nothing, because the servers are read at different times. */
+export function serversBehind({snapshot, config}: Observed): ReadonlyMap<HostName, bigint> {
+  const view = galeraView(snapshot, config);
+  return new Map(
+    view.primaries.flatMap(({host}) => {
+      const position = positionIfBehind(view, host);
+      return position === undefined ? [] : [[host, position.seqno] as const];
+    }),
+  );
+}
+
+/** `knownAt` is the time by which both this server and one that is ahead of it had been read. */
+type Position = {readonly seqno: bigint; readonly knownAt: number};
+
+/** Donors and joiners may fall behind, and the sides of a split-brain count their seqnos separately. */
+function positionIfBehind(view: GaleraView, host: HostName): Position | undefined {
+  const own = view.primaries.find((member) => member.host === host);
+  const controller = view.members.find((member) => member.host === host)?.controller;
+  const seqno = parseSeqno(own?.status['wsrep_last_committed'] ?? '');
+  if (own?.status['wsrep_local_state'] !== '4' || controller === undefined || seqno === undefined) return undefined;
+  const peers = view.views.filter((component) => viewIncludes(component, controller)).flatMap(({hosts}) => hosts);
+  const ahead = view.primaries.find((peer) => peers.includes(peer.host) && isPast(peer.status, seqno));
+  return ahead === undefined ? undefined : {seqno, knownAt: Math.max(own.at, ahead.at)};
+}
+
+function evidenceOf({status}: RespondingMember): string {
+  return evidenceNames.map((name) => `${name} ${status[name]}`).join('\n');
 }

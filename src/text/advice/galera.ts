@@ -2,6 +2,11 @@
 
 import type {AdviceByCode} from '../findings.ts';
 
+const findBlockingSession = {
+  en: 'Run `SHOW PROCESSLIST` on that host. Wait for a large change, or kill the session that holds a lock.',
+  ko: '해당 호스트에서 `SHOW PROCESSLIST`를 실행하십시오. 큰 변경을 적용 중이면 기다리고, 잠금을 잡은 세션이 있으면 종료하십시오.',
+};
+
 export const galeraAdvice = {
   GaleraNotDeployedHere: {
     remedy: {en: 'Run `hpcha-tui start --phase 2`.', ko: '`hpcha-tui start --phase 2`를 실행하십시오.'},
@@ -140,11 +145,9 @@ export const galeraAdvice = {
     en: 'Find the slow node (the one with the longest `wsrep_local_recv_queue`) and check its disk and load.',
     ko: '`wsrep_local_recv_queue`가 가장 긴 노드를 찾아 디스크와 부하를 확인하십시오.',
   },
+  GaleraNotApplying: findBlockingSession,
   GaleraStalled: {
-    check: {
-      en: 'Run `SHOW PROCESSLIST` on that host. Wait for a large change, or kill the session that holds a lock.',
-      ko: '해당 호스트에서 `SHOW PROCESSLIST`를 실행하십시오. 큰 변경을 적용 중이면 기다리고, 잠금을 잡은 세션이 있으면 종료하십시오.',
-    },
+    check: findBlockingSession,
     remedy: {
       en: 'If neither applies, run `hpcha-tui bootstrap-galera`, which restarts that server.',
       ko: '둘 다 아니면 `hpcha-tui bootstrap-galera`로 그 서버를 재시작하십시오.',

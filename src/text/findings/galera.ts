@@ -166,6 +166,10 @@ export const galeraMessages = defineMessages({
     en: 'Flow control paused replication on {host} for {percent} % of the time',
     ko: '{host}의 복제가 전체 시간의 {percent}% 동안 흐름 제어로 일시 중지되었습니다',
   },
+  GaleraNotApplying: {
+    en: 'MariaDB on {host} has applied no change since seqno {seqno}, so it returns old data and its own writes wait',
+    ko: '{host}의 MariaDB가 seqno {seqno} 이후 변경을 적용하지 않아 이전 데이터를 반환하며, 이 서버의 쓰기는 대기 중입니다',
+  },
   GaleraStalled: {
     en: 'MariaDB on {host} has applied no change since seqno {seqno}, which blocks writes on all database servers',
     ko: '{host}의 MariaDB가 seqno {seqno} 이후 변경을 적용하지 않아 모든 데이터베이스 서버의 쓰기가 멈췄습니다',

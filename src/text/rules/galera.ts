@@ -131,6 +131,10 @@ export const galeraRules = {
     en: 'Warning if wsrep_desync_count is above 0 in two samples, and either wsrep_desync is ON or no node is joining and no transfer is running.',
     ko: '경고: wsrep_desync_count가 두 번의 측정에서 0보다 크고, wsrep_desync가 ON이거나 합류 중인 노드도 상태 전송도 없는 경우.',
   },
+  GaleraNotApplying: {
+    en: 'Warning if wsrep_last_committed of a Synced node is unchanged for 5 s while another member is ahead. It becomes GaleraStalled when flow control starts.',
+    ko: '경고: 다른 멤버가 앞서 있는데도 Synced 노드의 wsrep_last_committed가 5초 동안 그대로인 경우. 흐름 제어가 시작되면 GaleraStalled로 바뀝니다.',
+  },
   GaleraStalled: {
     en: 'Critical if wsrep_flow_control_requested is true and wsrep_last_committed is unchanged in two samples at least 2 s apart, while another node is ahead.',
     ko: '심각: 2초 이상 간격의 두 측정에서 wsrep_flow_control_requested가 true이고 wsrep_last_committed가 같으며, 다른 노드가 앞서 있는 경우.',

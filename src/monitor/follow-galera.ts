@@ -1,0 +1,32 @@
+// Keeps reading Galera while a server stays behind the others, so that a single command can tell a stalled server from
+// a busy one (docs/database-recovery.md#restart-a-stalled-server).
+
+import type {Snapshot} from '../core/snapshot.ts';
+import {behindConfirmationMs, serversBehind} from '../probes/mariadb/judge-stall.ts';
+import {pause} from '../probes/pause.ts';
+import {type CollectDeps, collect} from './collect.ts';
+import {mergeReadings} from './merge-readings.ts';
+
+const intervalMs = 500;
+
+/** Returns `latest` unchanged if every server that was behind in `first` has moved on. */
+export async function followGalera(
+  first: Snapshot,
+  latest: Snapshot,
+  deps: CollectDeps,
+  signal: AbortSignal,
+): Promise<Snapshot> {
+  const {config} = deps;
+  const suspects = serversBehind({snapshot: first, config});
+  const isStuck = (snapshot: Snapshot): boolean =>
+    [...serversBehind({snapshot, config})].some(([host, seqno]) => suspects.get(host) === seqno);
+  const deadline = performance.now() + behindConfirmationMs;
+  let snapshot = latest;
+  let isLastRead = false;
+  while (!isLastRead && !signal.aborted && isStuck(snapshot)) {
+    await pause(intervalMs, signal);
+    isLastRead = performance.now() >= deadline;
+    snapshot = mergeReadings(snapshot, await collect(['mariadb'], {...deps, previous: snapshot}, signal));
+  }
+  return snapshot;
+}

@@ -1,0 +1,68 @@
+// After an SST, mariadb-upgrade must not run on the live server: it deadlocks with the DDL of a starting slurmdbd.
+
+import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
+import type {Lab} from '../../src/lab/handle.ts';
+import {cli, untilCalm} from '../lab/support/cli.ts';
+import {deployedLab} from '../lab/support/deployed-lab.ts';
+import {on} from '../lab/support/run-on.ts';
+
+let lab: Lab;
+const patience = {timeout: 60_000, interval: 500};
+const sql = (host: string, text: string) => on(lab, host, `timeout 20 mariadb -NBe "${text}"`);
+const statusOf = async (host: string, name: string) =>
+  Number((await sql(host, `SHOW GLOBAL STATUS LIKE '${name}'`)).split('\t')[1]);
+
+beforeAll(async () => {
+  ({lab} = await deployedLab());
+  await sql('server1', 'CREATE OR REPLACE DATABASE after_sst; CREATE TABLE after_sst.t (id INT PRIMARY KEY)');
+});
+
+afterAll(async () => {
+  await sql('server1', 'DROP DATABASE after_sst');
+  await untilCalm(lab.config, 240_000);
+});
+
+async function inBackground(host: string, unit: string, command: string) {
+  await on(lab, host, `systemd-run --collect --unit ${unit} ${command}`);
+  onTestFinished(async () => {
+    await on(lab, host, `systemctl stop ${unit}`);
+  });
+}
+
+/** Returns the number of tables that were altered until the package's start script had ended. */
+async function restartServer3(whileStopped: string) {
+  await on(lab, 'server3', `systemctl stop mariadb && cd /var/lib/mysql && ${whileStopped}`);
+  await on(lab, 'server3', 'systemctl start --no-block mariadb');
+  await expect
+    .poll(() => on(lab, 'server3', 'systemctl show --value -p ActiveState mariadb'), {...patience, timeout: 180_000})
+    .toBe('active');
+  await expect.poll(() => on(lab, 'server3', 'ps -e -o comm='), patience).not.toContain('debian-start');
+  return statusOf('server3', 'Com_alter_table');
+}
+
+it.each([
+  ['has lost its seqno', 'rm grastate.dat'],
+  ['has an empty data directory', 'find . -mindepth 1 -delete'],
+])('a server that %s joins while procedures are being replaced, and applies changes', async (_, damage) => {
+  const replace = 'DROP PROCEDURE IF EXISTS p; CREATE PROCEDURE p() SELECT 1;'.repeat(10);
+  await inBackground('server3', 'ddl', `sh -c 'while :; do mariadb after_sst -e "${replace}" || sleep 0.2; done'`);
+  expect(await restartServer3(damage)).toBeLessThan(10);
+  const seqno = await statusOf('server1', 'wsrep_last_committed');
+  await expect.poll(() => statusOf('server3', 'wsrep_last_committed'), patience).toBeGreaterThan(seqno);
+});
+
+it('the system tables of a donor with an older version are still upgraded', async () => {
+  const olderDonor = `rm *_upgrade_info && sed -i 's/^server_version = [0-9.]*/server_version = 10.4.30/' *backup_info`;
+  expect(await restartServer3(olderDonor)).toBeGreaterThan(10);
+});
+
+it('a server that is stuck at a single change is reported, and makes no backup of its old data', async () => {
+  await untilCalm(lab.config, 240_000);
+  // Galera cannot abort a session that is outside replication, so the applier waits for its lock.
+  const lock = 'SET wsrep_on = OFF; BEGIN; SELECT * FROM after_sst.t FOR UPDATE; DO SLEEP(900)';
+  await inBackground('server3', 'lock-holder', `mariadb -e '${lock}'`);
+  await expect.poll(() => sql('server3', 'SHOW PROCESSLIST'), patience).toContain('User sleep');
+  await sql('server1', 'INSERT INTO after_sst.t VALUES (1)');
+  expect((await cli(['status', '--config', lab.config])).stdout).toMatch(/warning +server3 .*GaleraNotApplying/);
+  await expect(on(lab, 'server3', '/usr/local/lib/hpcha/backup take')).rejects.toThrow('does not catch up with the others');
+});
