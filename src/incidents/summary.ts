@@ -77,7 +77,7 @@ function availabilitySentences({findings, tolerance, services: all}: Judgement, 
   const services = servicesOf(findings.filter(({code, level}) => level !== 'info' && interruptions.includes(code)));
   const isComplete =
     Object.values(all).every(({line}) => line.en !== word('not-asked').en) &&
-    !findings.some(({code}) => code === 'SlurmAccountingDown');
+    !findings.some(({code}) => code === 'SlurmAccountingDown' || code === 'GaleraNotApplying');
   return [
     ...(services !== ''
       ? [incidentText(language, 'fails-over', {services})]

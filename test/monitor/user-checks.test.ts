@@ -145,6 +145,11 @@ it('a stall of Galera rules out the databases once it is confirmed, although the
   ]);
 });
 
+it.each(['GaleraNotApplying', 'GaleraDataDiffers'])('%s makes the databases a warning', (code) => {
+  const levels = userActivityLevels(observed([passed('database')]), [other(code, 'mariadb', 'warning')]);
+  expect(levels).toEqual({...allUnknown, database: 'warning'});
+});
+
 describe('the result files', () => {
   it('of format 1 give back any error text', () => {
     fc.assert(

@@ -11,6 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {Drain, MakeFinding} from '../drain.ts';
 import {check, checkOn, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
+import {haveCaughtUp} from './server.ts';
 import {keepStoppedSteps} from './stop.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
@@ -53,13 +54,17 @@ function databaseEffects(
 function leaveDatabase(on: HostName, config: ClusterConfig, snapshot: Snapshot): Step {
   const evidence = galeraEvidence(snapshot, config);
   const isStopped = (each: GaleraEvidence) => each.kind === 'bare' || (each.kind === 'seen' && !isUp(each.facts));
-  const otherRunning = evidence.filter((each) => each.host !== on && !isStopped(each));
+  const otherRunning = evidence.filter((each) => each.host !== on && !isStopped(each)).map(({host}) => host);
   const members = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const size = Number(members[0]?.facts.status?.['wsrep_cluster_size'] ?? galeraSize(config));
-  const remaining = members.some(({host}) => host === on) ? size - 1 : size;
+  const isMember = members.some(({host}) => host === on);
+  const remaining = isMember ? size - 1 : size;
   return stopAndMaskUnitStep('leave-mariadb', on, 'mariadb.service', {
-    before: otherRunning.map(({host}) => checkOn(host, 'galera-synced')),
-    after: otherRunning.slice(0, 1).map(({host}) => checkOn(host, 'galera-size', {size: remaining})),
+    before: [
+      ...otherRunning.map((host) => checkOn(host, 'galera-synced')),
+      ...(isMember ? haveCaughtUp(otherRunning, on) : []),
+    ],
+    after: otherRunning.slice(0, 1).map((host) => checkOn(host, 'galera-size', {size: remaining})),
     timeoutMs: serverStopTimeoutMs,
   });
 }

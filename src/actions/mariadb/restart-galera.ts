@@ -13,7 +13,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {check, checkOn, step} from '../step.ts';
-import {mariadbUnit} from './server.ts';
+import {haveCaughtUp, mariadbUnit} from './server.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
@@ -106,7 +106,7 @@ function restartSteps(on: HostName, hosts: readonly HostName[], size: number): r
       on,
       title: t('stop mariadb'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
-      before: allAreSynced,
+      before: [...allAreSynced, ...haveCaughtUp(others, on)],
       after: [check('galera-at-rest'), checkOn(other, 'galera-size', {size: size - 1})],
       timeoutMs: serverStopTimeoutMs,
     }),

@@ -4,7 +4,8 @@ import {arbitratorOf} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
 import type {ExecOperation} from '../../core/operation.ts';
-import {check} from '../step.ts';
+import type {HostName} from '../../core/service.ts';
+import {check, checkOn} from '../step.ts';
 
 /**
  * Checks that the Primary component has this many servers. A running arbitrator joins at an unpredictable time, so the
@@ -12,6 +13,11 @@ import {check} from '../step.ts';
  */
 export function componentHasServers(size: number, config: ClusterConfig): Check {
   return check('galera-size', arbitratorOf(config) === undefined ? {size} : {size, arbitrators: 1});
+}
+
+/** A stalled server is still Synced. The cluster must not depend on it while another one is stopped. */
+export function haveCaughtUp(remaining: readonly HostName[], leaving: HostName): readonly Check[] {
+  return remaining.map((host) => checkOn(host, 'galera-caught-up', {with: leaving}));
 }
 
 export const mariadbUnit = 'mariadb.service';

@@ -12,6 +12,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';
+import {haveCaughtUp} from './server.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
 const arbitratorStage: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
@@ -56,7 +57,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
       ...(arbitratorHost === undefined
         ? []
         : stopUnitSteps({stage: arbitratorStage, unit: 'garb.service', hosts: [arbitratorHost.hostname]})),
-      ...stoppedEarlier.map((host) => stopStep(host, last)),
+      ...stoppedEarlier.map((host) => stopStep(host, last, primary.includes(host))),
       ...(last === undefined
         ? []
         : [
@@ -83,13 +84,13 @@ export function keepStoppedSteps(stage: string, evidence: GaleraEvidence): reado
   return [step({stage, on: evidence.host, title: t('prevent automatic recovery of mariadb'), operation})];
 }
 
-function stopStep(on: HostName, last: HostName | undefined): Step {
+function stopStep(on: HostName, last: HostName | undefined, isMember: boolean): Step {
   return step({
     stage: serversStage.id,
     on,
     title: t('stop mariadb'),
     operation: {kind: 'unit', unit, state: 'stopped'},
-    before: last === undefined ? [] : [checkOn(last, 'galera-synced')],
+    before: last === undefined ? [] : [checkOn(last, 'galera-synced'), ...(isMember ? haveCaughtUp([last], on) : [])],
     after: [check('galera-at-rest'), ...(last === undefined ? [] : [checkOn(last, 'galera-primary')])],
     timeoutMs: serverStopTimeoutMs,
   });

@@ -29,9 +29,13 @@ const blockers: Readonly<Record<UserActivity, readonly Blocker[]>> = {
   submit: [hasCode(...consequences.slurm.outage, 'SlurmJobTableFull')],
   run: [hasCode(...consequences.slurm.outage, 'SlurmAllNodesReserved')],
   store: [hasCode(...consequences.glusterfs.outage)],
-  database: [
-    hasCode(...consequences.mariadb.outage, ...consequences.redis.outage, 'GaleraStalled', 'GaleraNotApplying'),
-  ],
+  database: [hasCode(...consequences.mariadb.outage, ...consequences.redis.outage, 'GaleraStalled')],
+};
+
+/** With these findings the checks pass, although one server returns other data than the rest. */
+const impairments: Partial<Record<FindingCode, UserActivity>> = {
+  GaleraNotApplying: 'database',
+  GaleraDataDiffers: 'database',
 };
 
 /** Returns undefined if no controller has a result, as on a cluster that other tools have built. */
@@ -49,7 +53,8 @@ export function userActivityLevels(observed: Observed, findings: readonly Findin
     const byChecks = checked
       .filter((name) => checkMeanings[name].activities.includes(activity))
       .map((name) => checkLevel(usableResults(observed, name, problems)));
-    const all = [...byFindings, ...byChecks];
+    const byImpairments = problems.filter(({code}) => impairments[code] === activity).map((): Level => 'warning');
+    const all = [...byFindings, ...byImpairments, ...byChecks];
     if (all.length > 0) return [[activity, worstLevel(all)]];
     return expected.includes(activity) ? [[activity, 'unknown']] : [];
   });

@@ -7,6 +7,7 @@ import {t} from '../../text/phrases.ts';
 import type {CheckContext, HostInspector} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
 import {inspect} from '../host/checks.ts';
+import {pause} from '../pause.ts';
 import {
   datadir,
   galeraFilesCommand,
@@ -16,10 +17,13 @@ import {
   galeraStateCommand,
   galeraStatusQuery,
 } from './commands.ts';
+import {behindConfirmationMs} from './judge-stall.ts';
 import {parseDatadir, parseGrastate} from './parse-datadir.ts';
 import {parseGaleraRecords} from './parse-recovery.ts';
 
 type Status = Readonly<Record<string, string>>;
+
+const catchUpIntervalMs = 200;
 
 export async function readGaleraStatus(server: HostInspector, signal: AbortSignal): Promise<Status> {
   const rows = await server.query(galeraStatusQuery, signal, {timeoutMs: 5_000});
@@ -81,6 +85,24 @@ export const galeraChecks = {
     const committed = committedSeqno(status);
     const hasReachedSeqno = committed !== undefined && committed >= BigInt(textArg(args, 'seqno'));
     return holds(uuid === textArg(args, 'uuid') && hasReachedSeqno, `${uuid.slice(0, 8)} at ${committed ?? '?'}`);
+  },
+
+  /** Argument: `with`, a controller. Holds if the node soon applies what that one has committed. A stalled node does not. */
+  'galera-caught-up': async (context, args, signal) => {
+    const other = textArg(args, 'with');
+    const wanted = committedSeqno(await readGaleraStatus(context.inspector(other), signal));
+    if (wanted === undefined) return unknown(t('{host} reports no seqno', {host: other}));
+    const deadline = performance.now() + behindConfirmationMs;
+    let own = committedSeqno(await statusOf(context, signal)) ?? -1n;
+    while (own < wanted && performance.now() < deadline) {
+      await pause(catchUpIntervalMs, signal);
+      own = committedSeqno(await statusOf(context, signal)) ?? -1n;
+    }
+    const params = {host: context.host, own: String(own), other, wanted: String(wanted)};
+    return holds(
+      own >= wanted,
+      t('{host} has applied the changes up to seqno {own}, and {other} up to {wanted}', params),
+    );
   },
 
   /** Argument: `old`, a state UUID. Holds if the node now has a different one. */

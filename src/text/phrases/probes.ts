@@ -66,6 +66,9 @@ export const probesPhrases = definePhrases(() => ({
   '{vip} responds to ping although no controller holds it: another host is using this address':
     '보유한 컨트롤러가 없는데 {vip}이(가) 응답합니다. 다른 서버가 쓰고 있습니다',
   '{vip} is not in use': '{vip}을(를) 쓰는 서버 없음',
+  '{host} reports no seqno': '{host}에서 seqno를 보고하지 않습니다',
+  '{host} has applied the changes up to seqno {own}, and {other} up to {wanted}':
+    '적용한 마지막 seqno: {host} {own}, {other} {wanted}',
   'the state UUID is {uuid}': '상태 UUID: {uuid}',
   'the process table cannot be read': '프로세스 목록을 읽을 수 없음',
   'mariadb.service is {state}': 'mariadb.service 상태: {state}',

@@ -21,7 +21,9 @@ function snapshotOf(statuses, ageMs = 0) {
 
 function stalls(statuses, before = statuses, ageMs = 2000) {
   const {findings} = judgeGalera({config, snapshot: snapshotOf(statuses), history: [snapshotOf(before, ageMs)]});
-  return findings.filter(({code}) => code === 'GaleraStalled').map(({where, level, remedy}) => [where, level, remedy]);
+  return findings
+    .filter(({code}) => /Stalled|NotApplying/.test(code))
+    .map(({where, level, remedy}) => [where, level, remedy]);
 }
 
 const oneStalled = [ahead, blocking(100), ahead];
@@ -63,8 +65,42 @@ describe('a server that pauses the writes of the others', () => {
     expect(stalls([ahead, blocking(100), other])).toContainEqual(['server2', 'critical', undefined]);
   });
 
+  it('is offered a restart although it has missed that a third server joined', () => {
+    const outdated = {...blocking(100), wsrep_cluster_size: '2'};
+    expect(stalls([ahead, outdated, ahead])).toEqual([['server2', 'critical', 'bootstrap-galera']]);
+  });
+
   it('is offered no restart if the others would lose the quorum', () => {
     const small = oneStalled.map((status) => ({...status, wsrep_cluster_size: '2'}));
     expect(stalls(small)).toEqual([['server2', 'critical', undefined]]);
+  });
+});
+
+describe('a server that is behind, but does not pause the others', () => {
+  const at = (seqno, more = {}) => ({...ahead, wsrep_last_committed: String(seqno), ...more});
+  const oneBehind = [ahead, at(129), ahead];
+
+  it('is a warning after 5 s at one seqno', () => {
+    expect(stalls(oneBehind, oneBehind, 5000)).toEqual([['server2', 'warning', undefined]]);
+    expect(stalls(oneBehind, oneBehind, 4000)).toEqual([]);
+  });
+
+  it('is not reported while its seqno advances', () => {
+    expect(stalls(oneBehind, [ahead, at(128), ahead], 5000)).toEqual([]);
+  });
+
+  it('is not reported for the first write after a quiet time', () => {
+    expect(stalls(oneBehind, [at(129), at(129), at(129)], 60_000)).toEqual([]);
+  });
+
+  it('is not reported while it is a donor', () => {
+    const donating = [ahead, at(129, {wsrep_local_state: '2'}), ahead];
+    expect(stalls(donating, donating, 5000)).toEqual([]);
+  });
+
+  it('is not compared with the other side of a split-brain', () => {
+    const majority = {...galeraStatus(config, ['server1', 'server3']), ...ahead};
+    const split = [majority, {...galeraStatus(config, ['server2']), ...at(129)}, majority];
+    expect(stalls(split, split, 5000)).toEqual([]);
   });
 });

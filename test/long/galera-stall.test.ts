@@ -1,4 +1,5 @@
-// After an SST, mariadb-upgrade must not run on the live server: it deadlocks with the DDL of a starting slurmdbd.
+// A Galera server can be Synced and apply nothing. One cause is mariadb-upgrade after an SST, which deadlocks with the
+// schema changes of a starting slurmdbd.
 
 import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
@@ -14,11 +15,11 @@ const statusOf = async (host: string, name: string) =>
 
 beforeAll(async () => {
   ({lab} = await deployedLab());
-  await sql('server1', 'CREATE OR REPLACE DATABASE after_sst; CREATE TABLE after_sst.t (id INT PRIMARY KEY)');
+  await sql('server1', 'CREATE OR REPLACE DATABASE stall; CREATE TABLE stall.t (id INT PRIMARY KEY)');
 });
 
 afterAll(async () => {
-  await sql('server1', 'DROP DATABASE after_sst');
+  await sql('server1', 'DROP DATABASE stall');
   await untilCalm(lab.config, 240_000);
 });
 
@@ -45,7 +46,7 @@ it.each([
   ['has an empty data directory', 'find . -mindepth 1 -delete'],
 ])('a server that %s joins while procedures are being replaced, and applies changes', async (_, damage) => {
   const replace = 'DROP PROCEDURE IF EXISTS p; CREATE PROCEDURE p() SELECT 1;'.repeat(10);
-  await inBackground('server3', 'ddl', `sh -c 'while :; do mariadb after_sst -e "${replace}" || sleep 0.2; done'`);
+  await inBackground('server3', 'ddl', `sh -c 'while :; do mariadb stall -e "${replace}" || sleep 0.2; done'`);
   expect(await restartServer3(damage)).toBeLessThan(10);
   const seqno = await statusOf('server1', 'wsrep_last_committed');
   await expect.poll(() => statusOf('server3', 'wsrep_last_committed'), patience).toBeGreaterThan(seqno);
@@ -56,13 +57,28 @@ it('the system tables of a donor with an older version are still upgraded', asyn
   expect(await restartServer3(olderDonor)).toBeGreaterThan(10);
 });
 
-it('a server that is stuck at a single change is reported, and makes no backup of its old data', async () => {
+/** Galera cannot abort a session that is outside replication, so the applier waits for its lock. */
+async function stall(host: string) {
   await untilCalm(lab.config, 240_000);
-  // Galera cannot abort a session that is outside replication, so the applier waits for its lock.
-  const lock = 'SET wsrep_on = OFF; BEGIN; SELECT * FROM after_sst.t FOR UPDATE; DO SLEEP(900)';
-  await inBackground('server3', 'lock-holder', `mariadb -e '${lock}'`);
-  await expect.poll(() => sql('server3', 'SHOW PROCESSLIST'), patience).toContain('User sleep');
-  await sql('server1', 'INSERT INTO after_sst.t VALUES (1)');
+  const lock = 'SET wsrep_on = OFF; BEGIN; SELECT * FROM stall.t FOR UPDATE; DO SLEEP(900)';
+  await inBackground(host, 'lock-holder', `mariadb -e '${lock}'`);
+  await expect.poll(() => sql(host, 'SHOW PROCESSLIST'), patience).toContain('User sleep');
+  await sql('server2', 'INSERT INTO stall.t VALUES (UNIX_TIMESTAMP())');
+}
+
+it('a server that is stuck at a single change is reported, and makes no backup of its old data', async () => {
+  await stall('server3');
   expect((await cli(['status', '--config', lab.config])).stdout).toMatch(/warning +server3 .*GaleraNotApplying/);
-  await expect(on(lab, 'server3', '/usr/local/lib/hpcha/backup take')).rejects.toThrow('does not catch up with the others');
+  await expect(on(lab, 'server3', '/usr/local/lib/hpcha/backup take')).rejects.toThrow(
+    'does not catch up with the others',
+  );
+});
+
+it('no server is stopped while the cluster would then depend on a stuck one', async () => {
+  await stall('server1');
+  for (const command of ['restart-galera', 'stop --service mariadb']) {
+    const {stdout, stderr} = await cli([...command.split(' '), '--yes', '--config', lab.config]);
+    expect(stdout + stderr).toContain('server1 has applied the changes up to seqno');
+    expect(await statusOf('server2', 'wsrep_cluster_size')).toBe(3);
+  }
 });
