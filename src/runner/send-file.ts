@@ -41,6 +41,9 @@ export function fileDigest(path: string): Promise<string> {
   });
 }
 
+/** The whole executable is read from a disk that a heal or an SST may be keeping busy. */
+export const digestTimeoutMs = 120_000;
+
 /**
  * A command whose output starts with the file's SHA-256. openssl uses the CPU's SHA instructions, and takes a fifth of
  * the time of sha256sum.

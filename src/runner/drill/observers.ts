@@ -6,7 +6,7 @@ import {executablePath} from '../../core/executable-path.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {digestCommand, fileDigest, sendProgram} from '../send-file.ts';
+import {digestCommand, digestTimeoutMs, fileDigest, sendProgram} from '../send-file.ts';
 import type {AttemptRecorder} from './attempt-recorder.ts';
 import {canaryUser, fileDirectory} from './canary-data.ts';
 import {ClockMap} from './clock-map.ts';
@@ -33,7 +33,7 @@ export async function uploadObserver(
   const {inspector, writer} = deps.connection(host);
   const existing = await inspector.inspect(['test', '-x', path], {timeoutMs: 10_000}, signal);
   if (existing.exitCode === 0) return path;
-  const deployedDigest = await inspector.inspect(digestCommand(executablePath), {timeoutMs: 30_000}, signal);
+  const deployedDigest = await inspector.inspect(digestCommand(executablePath), {timeoutMs: digestTimeoutMs}, signal);
   if (deployedDigest.exitCode === 0 && deployedDigest.stdout.startsWith(digest)) return executablePath;
   deps.progress(t('uploading the hpcha-tui executable to {host} (once per build)', {host}));
   await sendProgram(local, {writer, path, part: deps.runId}, deps.permit, signal);

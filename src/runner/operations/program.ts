@@ -4,13 +4,13 @@
 import {HpchaError} from '../../core/error.ts';
 import type {ProgramOperation} from '../../core/operation.ts';
 import {t} from '../../text/phrases.ts';
-import {digestCommand, fileDigest, sendProgram} from '../send-file.ts';
-import {type InspectContext, inspectTimeoutMs, type OperationKind} from './contract.ts';
+import {digestCommand, digestTimeoutMs, fileDigest, sendProgram} from '../send-file.ts';
+import type {InspectContext, OperationKind} from './contract.ts';
 
 export const programKind: OperationKind<ProgramOperation> = {
   async inspect({path}, context, signal) {
     const wanted = await fileDigest(await localProgram(context));
-    const remoteDigest = await context.inspector.inspect(digestCommand(path), {timeoutMs: inspectTimeoutMs}, signal);
+    const remoteDigest = await context.inspector.inspect(digestCommand(path), {timeoutMs: digestTimeoutMs}, signal);
     const found = remoteDigest.exitCode === 0 ? (remoteDigest.stdout.trim().split(/\s+/)[0] ?? '') : '';
     if (found === wanted) return {needed: false};
     return {needed: true, diff: `${path}: sha256 ${found.slice(0, 12) || 'none'} → ${wanted.slice(0, 12)}\n`};
