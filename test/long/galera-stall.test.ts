@@ -3,6 +3,7 @@
 
 import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
+import {act} from '../lab/support/acts.ts';
 import {cli, untilCalm} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {on} from '../lab/support/run-on.ts';
@@ -77,7 +78,7 @@ it('a server that is stuck at a single change is reported, and makes no backup o
 it('no server is stopped while the cluster would then depend on a stuck one', async () => {
   await stall('server1');
   for (const command of ['restart-galera', 'stop --service mariadb']) {
-    const {stdout, stderr} = await cli([...command.split(' '), '--yes', '--config', lab.config]);
+    const {stdout, stderr} = await act(lab.config, (await lab.state()).name, ...command.split(' '));
     expect(stdout + stderr).toContain('server1 has applied the changes up to seqno');
     expect(await statusOf('server2', 'wsrep_cluster_size')).toBe(3);
   }
