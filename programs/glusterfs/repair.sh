@@ -1,12 +1,13 @@
 # Repairs what Gluster's self-heal daemon leaves behind, and keeps every version that it discards
 # (docs/volume-repair.md). It needs bash, and runs as root on a controller that has the volume mounted.
-# The functions of repair-handles.sh are sent in front of it.
+# The functions of repair-handles.sh and repair-compare.sh are sent in front of it.
 # shellcheck shell=bash
 #
 # usage: VERB VOLUME MOUNT_POINT BRICK_PATH STATE_DIRECTORY RUN_DIRECTORY [ARGUMENT...]
 #   check STALL_SECONDS One pass, if anything gives a reason for it. Writes the report that `status` reads, which counts
 #                       the pending entries as stalled after so many seconds without progress.
 #   heal STALL_SECONDS  Passes until nothing is pending. Fails after so many seconds without progress.
+#   compare STALL_SECONDS  Compares every entry on the bricks, and restores those that a brick has lost.
 #   settle PATH BRICK   Takes the version of PATH on BRICK (host:/path) and keeps the others.
 set -u
 export LC_ALL=C
@@ -63,6 +64,15 @@ open_views() {
       [ $SECONDS -lt $deadline ] || fail "cannot read the brick ${bricks[index]}; see $work/view$index.log on $host"
       sleep 0.2
     done
+  done
+}
+
+# A comparison counts only if every brick was readable to its end.
+require_readable_views() {
+  local index
+  for index in "${!bricks[@]}"; do
+    timeout -k 1 20 ls -f "$work/view$index/" >/dev/null ||
+      fail "the brick ${bricks[index]} disconnected during the repair"
   done
 }
 
@@ -236,11 +246,7 @@ repair_pass() {
     { cat "$state/suspects" "$work/paths"; sed -z 's|/[^/]*$||; s|^$|/|' "$work/paths"; } |
       grep -zvE '/\.\.(/|$)' | sort -zu >"$work/directories"
     while IFS= read -rd '' path <&4; do repair_directory "$path"; done 4<"$work/directories"
-    # The pass counts only if every brick was readable to its end.
-    for path in "${!bricks[@]}"; do
-      timeout -k 1 20 ls -f "$work/view$path/" >/dev/null ||
-        fail "the brick ${bricks[path]} disconnected during the repair"
-    done
+    require_readable_views
     : >"$state/suspects"
   fi
   [ ! -s "$1" ] || remove_nameless_handles
@@ -399,6 +405,6 @@ exec 9>"$work/lock"
 if [ "$verb" = check ]; then flock -n 9 || exit 0; else flock -w 600 9 || fail "another repair is running on $host"; fi
 trap finish EXIT
 case $verb in
-  check | heal | settle) "$verb" "$@" ;;
+  check | heal | compare | settle) "$verb" "$@" ;;
   *) fail "unknown verb $verb" ;;
 esac

@@ -144,7 +144,7 @@ const planners: Readonly<
     ...planner(resolveNeeds, ({keep}) => (typeof keep === 'string' ? {keep} : {}), planResolveSplitBrain),
     needsPowerOf: unreachableWithBmc,
   },
-  'heal-gluster': planner(glusterNeeds, () => ({}), planHeal),
+  'heal-gluster': planner(glusterNeeds, ({full}) => ({full: full === true}), planHeal),
   'settle-gluster-entry': planner(glusterNeeds, readEntry, planSettleEntry),
   'replace-brick': planner(
     glusterNeeds,

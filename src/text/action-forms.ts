@@ -60,7 +60,17 @@ const storageForms = [
     },
     danger: 'safe',
     services: ['glusterfs'],
-    fields: [],
+    fields: [
+      {
+        name: 'full',
+        kind: 'flag',
+        title: {
+          en: 'compare all files, and restore those that a brick has lost',
+          ko: '모든 파일을 비교해 브릭에서 사라진 파일 복원',
+        },
+        required: false,
+      },
+    ],
   },
   {
     id: 'settle-gluster-entry',

@@ -1,6 +1,6 @@
 // Repairs of the volume on real controllers: a backlog of heals, a disk that was replaced, and what is refused.
 
-import {beforeAll, describe, expect, it} from 'vitest';
+import {beforeAll, describe, expect, it, onTestFinished} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
 import {act, acted, refusedFor} from '../lab/support/acts.ts';
 import {untilCalm} from '../lab/support/cli.ts';
@@ -41,6 +41,56 @@ describe('heal-gluster', () => {
     expect(await on('server3', `cat ${brick}/heal-test/f200`)).toBe('200');
     await on('server1', `rm -rf ${mount}/heal-test`);
     await untilCalm(lab.config, 120_000);
+  });
+});
+
+describe('heal-gluster --full', () => {
+  const checksums = (host: string, root: string) =>
+    on(host, `cd ${root}/full-test && find . -type f -exec cksum {} + -o -type l -printf '%p %l\\n' | sort`);
+
+  async function fillAndDamage(host: string, damage: string) {
+    onTestFinished(async () => {
+      await on('server1', `rm -rf ${mount}/full-test`);
+      await untilCalm(lab.config, 120_000);
+    });
+    await on(
+      'server1',
+      `mkdir -p ${mount}/full-test/a/deep && cd ${mount}/full-test && ln -s short a/link &&
+       for name in short long a/f a/deep/f 'a/결과 1' "$(printf 'a/two\\nlines')"; do echo "$name" >"$name"; done && sync short long`,
+    );
+    const whole = await checksums(host, brick);
+    await stopBrick(host);
+    await on(host, `cd ${brick}/full-test && ${damage}`);
+    await acted(lab.config, cluster, 'heal-gluster');
+    expect(await checksums(host, brick)).not.toBe(whole);
+    return whole;
+  }
+
+  // Gluster's own full heal walks only one of the bricks.
+  it.each(['server1', 'server2', 'server3'])('restores what %s has lost, while files are written', async (host) => {
+    const dropHandle = 'find ../.glusterfs -samefile a/f -delete';
+    const whole = await fillAndDamage(host, `${dropHandle} && rm -r a && : >short`);
+    const write = 'while sleep 0.1; do echo line >>log; echo x >new; mv new old; done';
+    await on(
+      'node001',
+      `mkdir -p ${mount}/busy && systemd-run --unit busy --working-directory ${mount}/busy sh -c '${write}'`,
+    );
+    onTestFinished(async () => {
+      await on('node001', `systemctl stop busy && rm -r ${mount}/busy`);
+    });
+    await acted(lab.config, cluster, 'heal-gluster', '--full');
+    expect(await checksums(host, brick)).toBe(whole);
+  });
+
+  it('does not let the larger file of a single brick replace the others', async () => {
+    const whole = await fillAndDamage('server2', 'echo garbage >>long');
+    const {exitCode, stdout, stderr} = await act(lab.config, cluster, 'heal-gluster', '--full');
+    expect(exitCode).toBe(1);
+    expect(stdout + stderr).toContain('/full-test/long on server2: regular file, 13 bytes');
+    expect(await checksums('server1', brick)).toBe(whole);
+    await on('server2', `find ${brick} -samefile ${brick}/full-test/long -delete`);
+    await acted(lab.config, cluster, 'heal-gluster', '--full');
+    expect(await checksums('server2', brick)).toBe(whole);
   });
 });
 

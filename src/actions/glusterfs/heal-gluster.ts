@@ -1,6 +1,7 @@
 // The plan of `heal-gluster`: starts offline bricks, repairs GFID mismatches and waits for self-heal to finish.
 
 import {findPeerEntry} from '../../cluster/gluster-peers.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import {amendFinding} from '../../core/finding.ts';
 import type {PlanResult, Stage, Step} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
@@ -9,7 +10,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {runAlways, waitOnly} from '../command-operations.ts';
-import {check, checkOn, step} from '../step.ts';
+import {check, checkOn, type StepSpec, step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
 import {blocker, brickTable, healTimeoutMs, lacksDaemon, observedVolume, refused, type Volume} from './volume.ts';
@@ -17,8 +18,10 @@ import {blocker, brickTable, healTimeoutMs, lacksDaemon, observedVolume, refused
 /** Twice cluster.heal-timeout, after which the self-heal daemon starts a heal without a request. */
 const stallSeconds = 120;
 
+export type HealInput = {readonly full: boolean};
+
 /** Refused while entries are in split brain, because self-heal cannot resolve those. */
-export function planHeal(context: ActionContext<object>): PlanResult {
+export function planHeal(context: ActionContext<HealInput>): PlanResult {
   const seen = observedVolume(context);
   if ('code' in seen) return refused(seen);
   const {volume, askedOf} = seen;
@@ -37,7 +40,7 @@ export function planHeal(context: ActionContext<object>): PlanResult {
   const needsHosts = missing.map((brick) =>
     blocker(lacksDaemon(context, brick) ? 'GlusterNeedsDaemon' : 'GlusterHealNeedsHost', brick.host),
   );
-  if (missing.length > 0 && offline.length === 0)
+  if (missing.length > 0 && (offline.length === 0 || context.input.full))
     return {kind: 'refusal', findings: needsHosts, evidence: brickTable(volume)};
   const stages: readonly Stage[] = [
     {id: 'heal-bricks', title: t('start offline bricks'), mode: 'parallel'},
@@ -80,7 +83,7 @@ export function planHeal(context: ActionContext<object>): PlanResult {
 }
 
 /** The repair script fails if the heal stalls, so the last step only confirms its result with Gluster's own counts. */
-function healSteps(context: ActionContext<object>, volume: Volume, askedOf: HostName): readonly Step[] {
+function healSteps(context: ActionContext<HealInput>, volume: Volume, askedOf: HostName): readonly Step[] {
   // Each controller knows only the entries that returned EIO on its own mount.
   const hosts = new Set([askedOf, ...hostsWithUnreadableEntries(context)]);
   const argv = repairCommand('heal', context.config, String(stallSeconds));
@@ -94,6 +97,7 @@ function healSteps(context: ActionContext<object>, volume: Volume, askedOf: Host
         timeoutMs: healTimeoutMs,
       }),
     ),
+    ...(context.input.full ? [step({stage: 'heal-run', ...compareBricksStep(askedOf, context.config)})] : []),
     step({
       stage: 'heal-confirm',
       on: askedOf,
@@ -103,6 +107,17 @@ function healSteps(context: ActionContext<object>, volume: Volume, askedOf: Host
       timeoutMs: stallSeconds * 1000,
     }),
   ];
+}
+
+/** Gluster's count of pending heals is also 0 if a brick lacks files that no other brick has marked as missing. */
+export function compareBricksStep(on: HostName, config: ClusterConfig): Omit<StepSpec, 'stage'> {
+  const argv = repairCommand('compare', config, String(stallSeconds));
+  return {
+    on,
+    title: t('compare the bricks and restore missing files'),
+    operation: {kind: 'verify', act: {via: 'exec', argv, showsProgress: true}},
+    timeoutMs: 24 * healTimeoutMs,
+  };
 }
 
 /** Whether a controller is both disconnected from that glusterd and unreachable for us. No brick can start there. */

@@ -6,9 +6,11 @@ import {type Argv, script} from '../../core/argv.ts';
 
 export const repairStateDirectory = '/var/lib/hpcha/gluster-repair';
 
-export const repairProgramText = ['glusterfs/repair-handles.sh', 'glusterfs/repair.sh'].map(programText).join('\n');
+export const repairProgramText = ['glusterfs/repair-handles.sh', 'glusterfs/repair-compare.sh', 'glusterfs/repair.sh']
+  .map(programText)
+  .join('\n');
 
-type RepairVerb = 'check' | 'heal' | 'settle';
+type RepairVerb = 'check' | 'heal' | 'compare' | 'settle';
 
 export function repairArguments(verb: RepairVerb, config: ClusterConfig): readonly string[] {
   const {volume_name, mount_point, brick_path} = config.storage.gluster;

@@ -39,16 +39,13 @@ import {planVolumeChange, type VolumeChange} from './volume.ts';
 /** The parts that can refuse, and are therefore planned before the stages are put together. */
 type PlannedParts = {
   readonly maintenance: PlanFragment;
-  readonly volumeChange: PlanFragment;
+  readonly volume: VolumeChange;
   readonly setup: PlanFragment;
   readonly lease: LeaseRebuild;
 };
 
 /** An entry that does not apply to this change contributes no stages. */
-function orderedStages(
-  change: MembershipChange,
-  {maintenance, volumeChange, setup, lease}: PlannedParts,
-): PlanFragment {
+function orderedStages(change: MembershipChange, {maintenance, volume, setup, lease}: PlannedParts): PlanFragment {
   return inSequence(
     // 1. Let the jobs on removed compute nodes finish.
     drainRemovedComputeNodes(change),
@@ -64,7 +61,7 @@ function orderedStages(
     //    MariaDB is not restarted for the new member list, which it reads only at startup.
     extendSetup(withoutGaleraRestart(change, setup), change.target, {
       // 5a. Start glusterd on the new host, join it to the pool, add, replace or remove a brick, and wait for the heal.
-      beforeGlusterfsPhase: volumeChange,
+      beforeGlusterfsPhase: volume.part,
       // 5b. Stop garbd on a controller that is no longer the arbitrator.
       beforeMariadbRestart: stopFormerArbitrator(change),
       // 5c. Make the sentinels forget the removed controller.
@@ -75,6 +72,8 @@ function orderedStages(
       // 5e. Stop every slurmctld and slurmdbd before any starts with the new controller list.
       beforeSlurmDaemons: stopSlurmControllers(change),
     }),
+    // 6. Check that a new brick has every file. This lists the whole volume, so the services do not wait for it.
+    volume.comparison,
   );
 }
 
@@ -123,7 +122,7 @@ function planWithSetup(change: MembershipChange, {volume, lease, isFromMinority,
   const isRemovedUnreachable = removedController !== undefined && surveyOf(snapshot, removedController) === undefined;
   const deadControllers = isRemovedUnreachable ? [removedController] : [];
   const keepOff = deadControllers.map((host) => asWarning(criticalFinding('MembersKeepOff', {}, host)));
-  const parts = {maintenance: maintenance?.plan ?? noStages, volumeChange: volume.part, setup: setup.plan, lease};
+  const parts = {maintenance: maintenance?.plan ?? noStages, volume, setup: setup.plan, lease};
   return {
     kind: 'plan',
     plan: {

@@ -13,6 +13,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {idempotentProgram, runAlways, shellProgram, waitOnly} from '../command-operations.ts';
 import {brickSteps, optionStep} from '../glusterfs/deploy-volume.ts';
+import {compareBricksStep} from '../glusterfs/heal-gluster.ts';
 import type {Volume} from '../glusterfs/volume.ts';
 import {brickName, healTimeoutMs, observedVolume} from '../glusterfs/volume.ts';
 import {brickOwners} from '../glusterfs/volume-shape.ts';
@@ -35,6 +36,7 @@ import type {MembershipChange} from './change.ts';
 
 export type VolumeChange = {
   readonly part: PlanFragment;
+  readonly comparison: PlanFragment;
   /** The snapshot as it will be after these stages, for planning the phases that follow. */
   readonly snapshot: Snapshot;
   readonly blockers: readonly Finding[];
@@ -71,6 +73,7 @@ export function planVolumeChange(change: MembershipChange): VolumeChange {
   const {snapshot, target: config} = change;
   const unchanged = (...blockers: readonly Finding[]): VolumeChange => ({
     part: noStages,
+    comparison: noStages,
     snapshot,
     blockers,
     isFromMinority: false,
@@ -99,6 +102,7 @@ export function planVolumeChange(change: MembershipChange): VolumeChange {
   };
   return {
     part: orderedStages(pool),
+    comparison: change.input.added.length > 0 ? compareBricks(pool) : noStages,
     snapshot: snapshotAfterChange(pool),
     blockers: [],
     isFromMinority: pool.isFromMinority,
@@ -219,6 +223,12 @@ function waitForHeal(pool: Pool): PlanFragment {
   const bricks = brickOwners(pool.config).length;
   const allOnline = check('gluster-bricks-online', {volume: pool.volume.name, bricks});
   return bricks > 1 ? healStage('members-heal', pool, [allOnline]) : noStages;
+}
+
+/** An interrupted brick command can leave a new brick empty, with no heal pending. */
+function compareBricks({coordinator, config}: Pool): PlanFragment {
+  const step = compareBricksStep(coordinator, config);
+  return stageFragment('members-compare', step.title, [step]);
 }
 
 function healStage(id: string, {coordinator, volume}: Pool, checks: readonly Check[]): PlanFragment {

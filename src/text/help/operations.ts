@@ -24,7 +24,7 @@ export const operationsHelp: HelpTable = {
   'resolve-split-brain': {examples: ['resolve-split-brain', 'resolve-split-brain --keep server1']},
   'heal-gluster': {
     summary: {en: 'start stopped bricks and heal the Gluster volume', ko: '중지된 브릭 시작과 Gluster 볼륨 자가 복구'},
-    examples: ['heal-gluster'],
+    examples: ['heal-gluster', 'heal-gluster --full'],
   },
   'settle-gluster-entry': {
     summary: {en: 'resolve a Gluster file in split-brain', ko: '스플릿 브레인 상태인 Gluster 파일 해결'},
