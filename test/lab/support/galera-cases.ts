@@ -9,11 +9,9 @@ export const nodes = ['server1', 'server2', 'server3'] as const;
 
 /** Nothing of systemd's may revive it: what is tested is the way back by the operator. */
 export async function killAll(lab: Lab, hosts: readonly string[] = nodes): Promise<void> {
-  await Promise.all(
-    hosts.map((host) =>
-      lab.ssh(host, 'systemctl mask --runtime mariadb >/dev/null 2>&1; systemctl kill --signal=KILL mariadb; true'),
-    ),
-  );
+  // Masking can take seconds, in which the other servers would form a new view without the first one that was killed.
+  for (const command of ['systemctl mask --runtime mariadb', 'systemctl kill --signal=KILL mariadb'])
+    await Promise.all(hosts.map((host) => lab.ssh(host, command)));
 }
 
 export async function stopOne(lab: Lab, host: string): Promise<void> {
