@@ -104,7 +104,7 @@ export function fieldChoices({summary}: ConsoleState, field: ActionField): reado
     case 'choice':
       return field.choices ?? [];
     case 'flag':
-      return ['yes', 'no'];
+      return ['no', 'yes'];
     case 'text':
     case 'number':
       return [];

@@ -21,7 +21,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     members-galera prepare members-glusterd members-gluster-pool members-bricks members-heal ${glusterfs} ${mariadb}
     redis-files redis-start redis-sentinels redis-settings members-redis redis-restart slurm-ground slurm-munge
     ${lease} ${stateImport} slurm-accounting slurm-cluster ${slurmDaemons} vip-files vip-peers vip-first vip-others
-    vip-reload web-files ${web} ${verify}`,
+    vip-reload web-files ${web} ${verify} members-compare`,
   'node add, a compute node': `
     prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings redis-restart
     slurm-ground slurm-munge ${lease} ${stateImport} slurm-accounting slurm-cluster ${slurmDaemons} vip-files
@@ -30,7 +30,7 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     prepare members-glusterd members-gluster-pool members-brick-place members-bricks members-heal ${glusterfs}
     ${mariadb} redis-files redis-start redis-sentinels redis-settings members-redis redis-restart slurm-ground
     slurm-munge ${lease} ${stateImport} members-slurmctld members-slurmdbd slurm-accounting slurm-cluster
-    ${slurmDaemons} vip-files vip-peers vip-first vip-others vip-reload web-files ${web} ${verify}`,
+    ${slurmDaemons} vip-files vip-peers vip-first vip-others vip-reload web-files ${web} ${verify} members-compare`,
   'node remove, a live controller': `
     leave-vip leave-slurm leave-redis leave-mariadb leave-gluster members-retire prepare members-bricks members-heal
     ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings members-redis redis-restart
