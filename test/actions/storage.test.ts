@@ -139,6 +139,7 @@ describe('heal-gluster', () => {
     const plan = planOf(heal(withBricks({online: false, healPending: null})));
     expect(stepTitles(plan.steps)).toEqual([
       'start the bricks of server1',
+      'wait until the bricks are online',
       'heal pending entries',
       'confirm that nothing is left to heal',
     ]);

@@ -119,6 +119,8 @@ describe('replace-brick', () => {
     );
     await stopBrick('server3');
     await on('server3', `rm -rf ${brick}`);
+    const heal = await act(lab.config, cluster, 'heal-gluster');
+    expect(heal.stdout + heal.stderr).toContain('If the disk is new, run replace-brick --host server3');
     await acted(lab.config, cluster, 'replace-brick', '--host', 'server3');
     expect(Number(await on('server3', `ls ${brick}/replace-test | wc -l`))).toBe(50);
     expect(await on('server3', `cat ${brick}/replace-test/f50`)).toBe('50');

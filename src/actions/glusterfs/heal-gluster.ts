@@ -49,20 +49,7 @@ export function planHeal(context: ActionContext<HealInput>): PlanResult {
   ];
   const bricks = offline.map(({host}) => host).join(', ');
   const steps = [
-    ...(offline.length === 0
-      ? []
-      : [
-          step({
-            stage: 'heal-bricks',
-            on: askedOf,
-            title: t('start the bricks of {hosts}', {hosts: bricks}),
-            ...runAlways(['gluster', '--mode=script', 'volume', 'start', volume.name, 'force']),
-            // A forced start would treat an empty directory as a complete brick.
-            before: offline.map(({host, path}) => checkOn(host, 'gluster-brick-known', {path})),
-            after: [check('gluster-bricks-online', {volume: volume.name, bricks: available.length})],
-            timeoutMs: 120_000,
-          }),
-        ]),
+    ...startSteps(volume.name, askedOf, offline, available.length),
     ...(missing.length > 0 ? [] : healSteps(context, volume, askedOf)),
   ];
   return {
@@ -80,6 +67,28 @@ export function planHeal(context: ActionContext<HealInput>): PlanResult {
       decidedBy: {offline: bricks, missing: missing.map(({host}) => host).join(', ')},
     },
   };
+}
+
+function startSteps(volume: string, on: HostName, offline: Volume['bricks'], bricks: number): readonly Step[] {
+  if (offline.length === 0) return [];
+  const shared = {stage: 'heal-bricks', on, timeoutMs: 120_000};
+  return [
+    step({
+      ...shared,
+      title: t('start the bricks of {hosts}', {hosts: offline.map(({host}) => host).join(', ')}),
+      ...runAlways(['gluster', '--mode=script', 'volume', 'start', volume, 'force']),
+      // A forced start would treat an empty directory as a complete brick.
+      before: offline.map(({host, path}) => checkOn(host, 'gluster-brick-known', {path})),
+    }),
+    step({
+      ...shared,
+      title: t('wait until the bricks are online'),
+      operation: waitOnly,
+      // The start reports success for a brick whose directory is missing.
+      before: offline.map(({host, path}) => checkOn(host, 'gluster-brick-exists', {path})),
+      after: [check('gluster-bricks-online', {volume, bricks})],
+    }),
+  ];
 }
 
 /** The repair script fails if the heal stalls, so the last step only confirms its result with Gluster's own counts. */

@@ -158,6 +158,18 @@ export const glusterChecks = {
     );
   },
 
+  /** Argument: `path`. Holds unless the brick's directory is missing. */
+  'gluster-brick-exists': async (context, args, signal) => {
+    const path = textArg(args, 'path');
+    if ((await brickState(context, path, signal)) !== 'absent') return yes(path);
+    return no(
+      t('{path} does not exist on {host}. Mount its disk. If the disk is new, run replace-brick --host {host}.', {
+        path,
+        host: context.host,
+      }),
+    );
+  },
+
   /** Arguments: `path`, `volume`. Holds if the directory is empty or missing, so no volume has used it. */
   'gluster-brick-unused': async (context, args, signal) => {
     const path = textArg(args, 'path');

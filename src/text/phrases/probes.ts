@@ -38,6 +38,8 @@ export const probesPhrases = definePhrases(() => ({
   'offline: {bricks}': '오프라인: {bricks}',
   '{count} bricks are online': '브릭 {count}개 온라인',
   'no brick process is running on {host}': '{host}에서 실행 중인 브릭이 없음',
+  '{path} does not exist on {host}. Mount its disk. If the disk is new, run replace-brick --host {host}.':
+    '{host}에 {path} 경로가 없습니다. 디스크를 마운트하십시오. 새 디스크이면 replace-brick --host {host} 명령을 실행하십시오.',
   '{path} is missing or empty; run replace-brick --host {host}':
     '{path}이(가) 없거나 비어 있음. replace-brick --host {host} 실행 필요',
   'cannot determine the filesystem of {path} on {host}': '{host}에서 {path}의 파일 시스템을 확인할 수 없음',
