@@ -1,6 +1,7 @@
 // Keeps reading Galera while a server stays behind the others, so that a single command can tell a stalled server from
 // a busy one (docs/database-recovery.md#restart-a-stalled-server).
 
+import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {behindConfirmationMs, serversBehind} from '../probes/mariadb/judge-stall.ts';
 import {pause} from '../probes/pause.ts';
@@ -18,8 +19,10 @@ export async function followGalera(
 ): Promise<Snapshot> {
   const {config} = deps;
   const suspects = serversBehind({snapshot: first, config});
+  // A reading that timed out is replaced by the first one, which says nothing about progress.
+  const wasReadAgain = (host: HostName): boolean => latest.hosts.mariadb[host] !== first.hosts.mariadb[host];
   const isStuck = (snapshot: Snapshot): boolean =>
-    [...serversBehind({snapshot, config})].some(([host, seqno]) => suspects.get(host) === seqno);
+    [...serversBehind({snapshot, config})].some(([host, seqno]) => wasReadAgain(host) && suspects.get(host) === seqno);
   const deadline = performance.now() + behindConfirmationMs;
   let snapshot = latest;
   let isLastRead = false;

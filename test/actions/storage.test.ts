@@ -167,8 +167,8 @@ describe('heal-gluster', () => {
 
     it('starts the other bricks, and does not wait for a heal that cannot finish', () => {
       const {steps, notes} = planOf(heal(withoutServer3({online: false})));
-      expect(stepTitles(steps)).toEqual(['start the bricks of server1']);
-      expect(steps[0].after).toMatchObject([{name: 'gluster-bricks-online', args: {bricks: 2}}]);
+      expect(stepTitles(steps)).toEqual(['start the bricks of server1', 'wait until the bricks are online']);
+      expect(steps[1].after).toMatchObject([{name: 'gluster-bricks-online', args: {bricks: 2}}]);
       expect(notes).toMatchObject([{code: 'GlusterHealNeedsHost', level: 'warning', where: 'server3'}]);
     });
 

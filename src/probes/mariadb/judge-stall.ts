@@ -61,12 +61,13 @@ export function serversBehind({snapshot, config}: Observed): ReadonlyMap<HostNam
 /** `knownAt` is the time by which both this server and one that is ahead of it had been read. */
 type Position = {readonly seqno: bigint; readonly knownAt: number};
 
-/** Donors and joiners may fall behind, and the sides of a split-brain count their seqnos separately. */
+/** Donors and joiners may fall behind unless they pause the others. The sides of a split-brain count separately. */
 function positionIfBehind(view: GaleraView, host: HostName): Position | undefined {
   const own = view.primaries.find((member) => member.host === host);
   const controller = view.members.find((member) => member.host === host)?.controller;
   const seqno = parseSeqno(own?.status['wsrep_last_committed'] ?? '');
-  if (own?.status['wsrep_local_state'] !== '4' || controller === undefined || seqno === undefined) return undefined;
+  if (own === undefined || controller === undefined || seqno === undefined) return undefined;
+  if (own.status['wsrep_local_state'] !== '4' && blockingSeqno(own.status) === undefined) return undefined;
   const peers = view.views.filter((component) => viewIncludes(component, controller)).flatMap(({hosts}) => hosts);
   const ahead = view.primaries.find((peer) => peers.includes(peer.host) && isPast(peer.status, seqno));
   return ahead === undefined ? undefined : {seqno, knownAt: Math.max(own.at, ahead.at)};
