@@ -55,8 +55,9 @@ describe('aligning the VIP and the active slurmctld', () => {
   });
 
   it('moves both to the named controller and back', async () => {
-    await acted(lab.config, 'server2', 'align-primary', '--to', 'server2');
-    await settledAt({vip: 'server2', slurm: 'server2'});
+    const other = (await places()).slurm === 'server2' ? 'server3' : 'server2';
+    await acted(lab.config, other, 'align-primary', '--to', other);
+    await settledAt({vip: other, slurm: other});
     await acted(lab.config, 'server1', 'align-primary', '--to', 'server1');
     await settledAt({vip: 'server1', slurm: 'server1'});
     await untilCalm(lab.config, 120_000);
