@@ -159,6 +159,12 @@ describe('upgrade', () => {
 describe('restore from a snapshot', () => {
   const config = configWith(3, {backup: {repository: '/srv/r', password: 'in the safe'}});
 
+  it('cannot be listed without a repository, whatever the state of the databases', () => {
+    const serving = servingCluster();
+    const unread = {...serving, hosts: {...serving.hosts, mariadb: {}}};
+    expect(codes('backup', {mode: 'list'}, unread)).toEqual(['BackupNoRepository']);
+  });
+
   it('needs a repository, and with --all also hosts without a cluster', () => {
     expect(codes('restore', {service: 'redis'}, servingCluster())).toEqual(['BackupNoRepository']);
     expect(codes('restore-cluster', {}, servingCluster(), config)).toEqual(['RestoreNotBare']);

@@ -40,6 +40,8 @@ export function planClusterBackup(context: ActionContext<ActionInput>): PlanResu
   const {mode} = input;
   if (mode !== undefined && mode !== 'verify' && mode !== 'list')
     throw inputError('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
+  if (mode === 'list' && config.backup.repository === undefined)
+    return {kind: 'refusal', findings: [criticalFinding('BackupNoRepository', {})]};
   const dumps = planBackup(context);
   if (dumps.kind !== 'plan') return dumps;
   const on = chooseSnapshotHost(context);
