@@ -61,7 +61,7 @@ it('the system tables of a donor with an older version are still upgraded', asyn
 /** Galera cannot abort a session that is outside replication, so the applier waits for its lock. */
 async function stall(host: string) {
   await untilCalm(lab.config, 240_000);
-  const lock = 'SET wsrep_on = OFF; BEGIN; SELECT * FROM stall.t FOR UPDATE; DO SLEEP(900)';
+  const lock = 'SET wsrep_on = OFF; LOCK TABLES stall.t WRITE; DO SLEEP(900)';
   await inBackground(host, 'lock-holder', `mariadb -e '${lock}'`);
   await expect.poll(() => sql(host, 'SHOW PROCESSLIST'), patience).toContain('User sleep');
   await sql('server2', 'INSERT INTO stall.t VALUES (UNIX_TIMESTAMP())');
