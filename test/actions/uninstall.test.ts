@@ -60,7 +60,9 @@ describe('the plan', () => {
   });
 
   it('covers every path that setup writes, or keeps it on purpose', async () => {
-    const kept = ['/etc/hosts', '/etc/hpcha', '/var/log/**', '/var/backups/**', '/run/**', '/mnt/**', '/data/**'];
+    const reverted = ['/etc/hosts', '/etc/default/mariadb'];
+    expect(commandsOf()).toEqual(expect.arrayContaining(reverted));
+    const kept = [...reverted, '/etc/hpcha', '/var/log/**', '/var/backups/**', '/run/**', '/mnt/**', '/data/**'];
     const purgedWithPackage = '/etc/nginx/nginx.conf';
     const data = installedServices(configWith(3)).flatMap((service) => service.data);
     const patterns = [...ownFiles, ...ownData, ...data, purgedWithPackage].flatMap((path) => [path, `${path}/**`]);
