@@ -14,4 +14,7 @@ units=$(systemctl list-units --plain --no-legend --state=active,activating,faile
 [ -n "$units" ] || exit 0
 [ "$mode" = apply ] || exit 1
 printf '%s\n' "$units" | xargs systemctl stop
-systemctl reset-failed "$@"
+# systemd may unload a stopped unit, and reset-failed then rejects its name.
+for unit in $units; do
+  if systemctl is-failed --quiet "$unit"; then systemctl reset-failed "$unit"; fi
+done
