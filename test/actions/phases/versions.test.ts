@@ -93,7 +93,7 @@ describe('the names of the hosts', () => {
   it('are also written to the template from which cloud-init rebuilds /etc/hosts', () => {
     const paths = ({steps}: Plan) =>
       steps.flatMap(({on, operation}) =>
-        on === 'server1' && operation.kind === 'block' && operation.name === 'cluster' ? [operation.path] : [],
+        on === 'server1' && operation.kind === 'block' && operation.path.includes('hosts') ? [operation.path] : [],
       );
     expect(paths(planOn(bookworm))).toEqual(['/etc/hosts']);
     expect(paths(planOn({...jammy, packages: {'cloud-init': '22.1'}}))).toEqual([
