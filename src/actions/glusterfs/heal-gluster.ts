@@ -10,7 +10,8 @@ import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {runAlways, waitOnly} from '../command-operations.ts';
-import {check, checkOn, type StepSpec, step} from '../step.ts';
+import type {HostStep} from '../plan-fragment.ts';
+import {check, checkOn, step} from '../step.ts';
 import {repairCommand} from './repair-program.ts';
 import {hostsWithUnreadableEntries, keptPath} from './repair-results.ts';
 import {blocker, brickTable, healTimeoutMs, lacksDaemon, observedVolume, refused, type Volume} from './volume.ts';
@@ -119,7 +120,7 @@ function healSteps(context: ActionContext<HealInput>, volume: Volume, askedOf: H
 }
 
 /** Gluster's count of pending heals is also 0 if a brick lacks files that no other brick has marked as missing. */
-export function compareBricksStep(on: HostName, config: ClusterConfig): Omit<StepSpec, 'stage'> {
+export function compareBricksStep(on: HostName, config: ClusterConfig): HostStep {
   const argv = repairCommand('compare', config, String(stallSeconds));
   return {
     on,

@@ -1,7 +1,7 @@
 // Row B1b of docs/development/services.md#galera-bootstrap: a server that has stopped applying changes blocks all
 // writes through flow control, so it is killed and started again.
 
-import {parseSeqno} from '../galera-seqno.ts';
+import {committedSeqno} from '../galera-seqno.ts';
 import type {Status} from '../mariadb.ts';
 import type {BootstrapCase} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
@@ -14,12 +14,12 @@ const smallestSafeSize = 3;
 /** The server's seqno while it asks the others to pause their writes. Otherwise the result is undefined. */
 export function blockingSeqno(status: Status | null): bigint | undefined {
   if (status?.['wsrep_flow_control_requested'] !== 'true') return undefined;
-  return parseSeqno(status['wsrep_last_committed'] ?? '');
+  return committedSeqno(status);
 }
 
 /** A long schema change holds up all servers at the same seqno. Then none of them is past the others. */
 export function isPast(status: Status | null, seqno: bigint): boolean {
-  const own = parseSeqno(status?.['wsrep_last_committed'] ?? '');
+  const own = committedSeqno(status);
   return own !== undefined && own > seqno;
 }
 

@@ -3,22 +3,21 @@
 
 import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
 import {blockingSeqno, decideKillStalled, isPast} from '../../cluster/galera-bootstrap/stalled.ts';
-import {parseSeqno} from '../../cluster/galera-seqno.ts';
+import {committedSeqno} from '../../cluster/galera-seqno.ts';
 import {type GaleraView, galeraView, type RespondingMember, viewIncludes} from '../../cluster/mariadb.ts';
 import type {Observed} from '../../cluster/service-hosts.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
-import {findingBuilder, statusQuery} from './findings.ts';
+import {statusFinding} from './judge-members.ts';
 
 /** A busy server also pauses the others, but its seqno advances within this time. */
 const blockingConfirmationMs = 2000;
-/** A server that holds up nobody else gets longer, because a large change may take seconds to apply. */
+/** A server that does not block the others gets longer, because a large change may take seconds to apply. */
 export const behindConfirmationMs = 5000;
 
 const evidenceNames = ['wsrep_flow_control_requested', 'wsrep_last_committed', 'wsrep_local_recv_queue'];
-const statusFinding = findingBuilder(statusQuery);
 
 export function stallFindings(input: JudgeInput, view: GaleraView, member: RespondingMember): readonly Finding[] {
   const seqno = blockingSeqno(member.status);
@@ -65,7 +64,7 @@ type Position = {readonly seqno: bigint; readonly knownAt: number};
 function positionIfBehind(view: GaleraView, host: HostName): Position | undefined {
   const own = view.primaries.find((member) => member.host === host);
   const controller = view.members.find((member) => member.host === host)?.controller;
-  const seqno = parseSeqno(own?.status['wsrep_last_committed'] ?? '');
+  const seqno = committedSeqno(own?.status ?? null);
   if (own === undefined || controller === undefined || seqno === undefined) return undefined;
   if (own.status['wsrep_local_state'] !== '4' && blockingSeqno(own.status) === undefined) return undefined;
   const peers = view.views.filter((component) => viewIncludes(component, controller)).flatMap(({hosts}) => hosts);
