@@ -3,6 +3,7 @@
 import {drainEffects} from '../actions/drain-effects.ts';
 import {maintenanceNeeds} from '../actions/maintenance.ts';
 import {collect} from '../monitor/collect.ts';
+import {withStalledDatabases} from '../monitor/follow-galera.ts';
 import {verdictText} from '../text/commands.ts';
 import {findingText} from '../text/findings.ts';
 import type {CliIo} from './io.ts';
@@ -17,7 +18,8 @@ import {withSession} from './run/session.ts';
 export async function runCanStop(io: CliIo, options: CommandOptions, host: string): Promise<number> {
   return withSession(io, options, async ({loaded, transport}) => {
     const {config} = loaded;
-    const snapshot = await collect(maintenanceNeeds, {config, transport, now: () => Date.now()}, io.signal);
+    const deps = {config, transport, now: () => Date.now()};
+    const snapshot = await withStalledDatabases(await collect(maintenanceNeeds, deps, io.signal), deps, io.signal);
     const effects = drainEffects(snapshot, config, host);
     const outages = effects.filter(({level}) => level === 'critical');
     const withoutTolerance = effects.filter(({level}) => level === 'warning');

@@ -59,6 +59,8 @@ export type Snapshot = {
   readonly resticListing?: ResticListing;
   /** For planning only. Monitoring and failover never query a BMC. */
   readonly power?: PowerFacts;
+  /** For planning only: the Galera servers that were watched and applied no change. */
+  readonly stalledDatabases?: readonly HostName[];
 };
 
 /** A snapshot in which no probe has run yet. */

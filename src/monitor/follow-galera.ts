@@ -3,12 +3,21 @@
 
 import type {HostName} from '../core/service.ts';
 import type {Snapshot} from '../core/snapshot.ts';
-import {behindConfirmationMs, serversBehind} from '../probes/mariadb/judge-stall.ts';
+import {behindConfirmationMs, serversBehind, serversNotApplying} from '../probes/mariadb/judge-stall.ts';
 import {pause} from '../probes/pause.ts';
 import {type CollectDeps, collect} from './collect.ts';
 import {mergeReadings} from './merge-readings.ts';
 
 const intervalMs = 500;
+const readTimeoutMs = 1_500;
+
+/** Adds `stalledDatabases`. It reads nothing unless a server is behind. */
+export async function withStalledDatabases(first: Snapshot, deps: CollectDeps, signal: AbortSignal): Promise<Snapshot> {
+  const {config} = deps;
+  if (serversBehind({snapshot: first, config}).size === 0) return first;
+  const snapshot = await followGalera(first, await readAgain(first, deps, signal), deps, signal);
+  return {...first, stalledDatabases: serversNotApplying(first, {snapshot, config})};
+}
 
 /** Returns `latest` unchanged if every server that was behind in `first` has moved on. */
 export async function followGalera(
@@ -29,7 +38,12 @@ export async function followGalera(
   while (!isLastRead && !signal.aborted && isStuck(snapshot)) {
     await pause(intervalMs, signal);
     isLastRead = performance.now() >= deadline;
-    snapshot = mergeReadings(snapshot, await collect(['mariadb'], {...deps, previous: snapshot}, signal));
+    snapshot = await readAgain(snapshot, deps, signal);
   }
   return snapshot;
+}
+
+async function readAgain(previous: Snapshot, deps: CollectDeps, signal: AbortSignal): Promise<Snapshot> {
+  const repeat = {...deps, previous, timeoutMs: readTimeoutMs, askPeers: false};
+  return mergeReadings(previous, await collect(['mariadb'], repeat, signal));
 }

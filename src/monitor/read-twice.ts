@@ -73,7 +73,7 @@ export async function readTwice(
   const timeoutMs = Math.min(limit, deps.timeoutMs ?? limit);
   const repeat = {...deps, previous: first, timeoutMs, askPeers: false};
   const second = mergeReadings(first, await collect([...again], repeat, signal));
-  const snapshot = await followGalera(first, second, {...repeat, timeoutMs: secondReadMs}, signal);
+  const snapshot = await followGalera(first, second, deps, signal);
   return {judgement: judge({snapshot, config: deps.config, history: [first]}), snapshot};
 }
 

@@ -12,6 +12,7 @@ import type {ActionInput, ActionRequest} from '../core/action-form.ts';
 import type {PlanResult} from '../core/plan.ts';
 import type {Snapshot} from '../core/snapshot.ts';
 import {type CollectDeps, collect} from '../monitor/collect.ts';
+import {withStalledDatabases} from '../monitor/follow-galera.ts';
 import {pastOperations} from '../runner/audit/past-operations.ts';
 import {pauseUnlessAborted} from '../transport/deadlines.ts';
 import type {Transport} from '../transport/host.ts';
@@ -94,12 +95,10 @@ async function collectSnapshot(
   {config, transport, progress}: PlanActionDeps,
   signal: AbortSignal,
 ): Promise<Snapshot> {
-  const {needs, needsResticListing} = plannerOf(request.action);
-  const snapshot = await collect(
-    needs,
-    {config: withSelectedNodes(config, request), transport, now: () => Date.now(), progress},
-    signal,
-  );
+  const {needs, needsResticListing, needsStalledDatabases} = plannerOf(request.action);
+  const deps = {config: withSelectedNodes(config, request), transport, now: () => Date.now()};
+  const collected = await collect(needs, {...deps, progress}, signal);
+  const snapshot = needsStalledDatabases ? await withStalledDatabases(collected, deps, signal) : collected;
   const host = needsResticListing?.(request.input) ? chooseSnapshotHost({snapshot, config}) : undefined;
   if (typeof host !== 'string') return snapshot;
   return {...snapshot, resticListing: await listResticSnapshots(transport.connection(host).inspector, signal)};

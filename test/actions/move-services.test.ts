@@ -427,6 +427,13 @@ describe('taking a controller out', () => {
     expect(drainEffects(snapshot, config, 'server1').map(({code}) => code)).not.toContain('PartLastServer');
   });
 
+  it('refuses to rely on a stalled database, but lets its own controller stop', () => {
+    const snapshot = {...healthy(), stalledDatabases: ['server1']};
+    const refusals = (host) => drainEffects(snapshot, config, host).filter(({level}) => level === 'critical');
+    expect(refusals('server2')).toMatchObject([{code: 'GaleraRemainingServerStalled', where: 'server1'}]);
+    expect(refusals('server1')).toEqual([]);
+  });
+
   it('does not treat an unknown heal count as zero', () => {
     const uncounted = withVolume(healthy(), {bricks: hosts.map(() => ({healPending: null}))});
     const unread = {...healthy(), shared: {...healthy().shared, glusterVolume: lost('timeout')}};

@@ -77,9 +77,11 @@ it('a server that is stuck at a single change is reported, and makes no backup o
 
 it('no server is stopped while the cluster would then depend on a stuck one', async () => {
   await stall('server1');
-  for (const command of ['restart-galera', 'stop --service mariadb']) {
+  for (const command of ['restart-galera', 'stop', 'maintenance on server2']) {
     const {stdout, stderr} = await act(lab.config, (await lab.state()).name, ...command.split(' '));
-    expect(stdout + stderr).toContain('server1 has applied the changes up to seqno');
+    expect(stdout + stderr).toContain('MariaDB on server1 is behind the other servers');
     expect(await statusOf('server2', 'wsrep_cluster_size')).toBe(3);
   }
+  expect((await cli(['can-stop', 'server2', '--config', lab.config])).exitCode).toBe(2);
+  expect((await cli(['can-stop', 'server1', '--config', lab.config])).exitCode).toBe(1);
 });

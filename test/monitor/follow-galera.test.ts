@@ -1,14 +1,17 @@
-// A single `status` tells a stalled Galera server from a busy one, and waits only for the stalled one.
+// A single command tells a stalled Galera server from a busy one, and waits only for the stalled one.
 
 import {readFileSync} from 'node:fs';
 import {expect, it} from 'vitest';
+import {collect} from '../../src/monitor/collect.ts';
+import {withStalledDatabases} from '../../src/monitor/follow-galera.ts';
 import {readTwice} from '../../src/monitor/read-twice.ts';
+import {galeraChecks} from '../../src/probes/mariadb/checks.ts';
 import {pause} from '../../src/probes/pause.ts';
 import {labConfig} from '../support/lab-config.ts';
 import {replay} from '../support/transcript.ts';
 
 /** The other servers are at seqno 500. `seqnoAt` gets the number of the reading of server2. */
-async function status(seqnoAt) {
+function cluster(seqnoAt) {
   const text = readFileSync(new URL('../fixtures/look/healthy.json', import.meta.url), 'utf8');
   const recorded = replay(JSON.parse(text.replaceAll('10.77.7.', '10.77.1.'))).transport;
   let reads = 0;
@@ -23,8 +26,15 @@ async function status(seqnoAt) {
     return {reader: {...reader, query}};
   };
   const deps = {config: labConfig(), transport: {connection}, now: () => Date.now()};
-  const {judgement} = await readTwice(['reach', 'mariadb'], deps, new AbortController().signal);
-  return {reads, isReported: judgement.findings.some(({code}) => code === 'GaleraNotApplying')};
+  return {deps, reads: () => reads};
+}
+
+const {signal} = new AbortController();
+
+async function status(seqnoAt) {
+  const {deps, reads} = cluster(seqnoAt);
+  const {judgement} = await readTwice(['reach', 'mariadb'], deps, signal);
+  return {reads: reads(), isReported: judgement.findings.some(({code}) => code === 'GaleraNotApplying')};
 }
 
 it('reads once if all servers are at one seqno', async () => {
@@ -42,4 +52,26 @@ it('does not wait for a server that is too slow to be read again', async () => {
 
 it('reports a server that stays at its seqno', {timeout: 30_000}, async () => {
   expect((await status(() => 499)).isReported).toBe(true);
+});
+
+it.each([
+  ['stays at its seqno', ['server2'], () => 499],
+  ['moves on', [], (read) => 400 + read],
+  ['is too slow to be read again', [], (read, limit) => (read === 1 ? 400 : pause(60_000, limit))],
+])('if a server %s, a plan gets the stalled servers %j', async (_, expected, seqnoAt) => {
+  const {deps} = cluster(seqnoAt);
+  const snapshot = await withStalledDatabases(await collect(['reach', 'mariadb'], deps, signal), deps, signal);
+  expect(snapshot.stalledDatabases).toEqual(expected);
+});
+
+it('a step waits for a server that catches up, and names the next step for one that does not', async () => {
+  const check = (seqnoAt) => {
+    const {transport} = cluster(seqnoAt).deps;
+    const context = {host: 'server2', inspector: (host) => transport.connection(host).reader};
+    return galeraChecks['galera-caught-up'](context, {with: 'server1'}, signal);
+  };
+  expect(await check((read) => 497 + read)).toMatchObject({holds: 'yes'});
+  const stalled = await check(() => 499);
+  expect(stalled.holds).toBe('no');
+  expect(JSON.stringify(stalled.saw)).toContain('hpcha-tui status');
 });

@@ -11,7 +11,7 @@ import {t} from '../../text/phrases.ts';
 import type {Drain, MakeFinding} from '../drain.ts';
 import {check, checkOn, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
-import {haveCaughtUp} from './server.ts';
+import {haveCaughtUp, stalledAmong} from './server.ts';
 import {keepStoppedSteps} from './stop.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
@@ -41,7 +41,13 @@ function databaseEffects(
   const remaining = size - 1;
   const majority = majorityOf(size);
   if (remaining < majority) return [make('mariadb', 'PartDatabase', 'critical', {left: remaining, size})];
-  const serving = primary.filter((each) => each.host !== host && acceptsQueries(each.facts.status ?? {})).length;
+  const others = primary.filter((each) => each.host !== host);
+  const stalled = stalledAmong(
+    others.map((each) => each.host),
+    snapshot,
+  );
+  if (stalled.length > 0) return stalled;
+  const serving = others.filter((each) => acceptsQueries(each.facts.status ?? {})).length;
   const faultTolerance = componentTolerance(remaining, serving);
   if (faultTolerance < 0) return [make('mariadb', 'PartLastServer', 'critical')];
   return faultTolerance === 0 ? [make('mariadb', 'PartNoSpare', 'warning', {service: 'MariaDB'})] : [];

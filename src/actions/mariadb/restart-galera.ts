@@ -13,7 +13,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {check, checkOn, step} from '../step.ts';
-import {haveCaughtUp, mariadbUnit} from './server.ts';
+import {haveCaughtUp, mariadbUnit, stalledAmong} from './server.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
@@ -25,7 +25,11 @@ export function planRestartGalera(context: ActionContext<object>): PlanResult {
   const evidence = galeraEvidence(snapshot, config);
   const hosts = evidence.map(({host}) => host);
   const size = galeraSize(config);
-  const findings = [...evidence.flatMap((each) => nodeBlockers(each, size)), ...sizeBlockers(hosts)];
+  const findings = [
+    ...evidence.flatMap((each) => nodeBlockers(each, size)),
+    ...sizeBlockers(hosts),
+    ...stalledAmong(hosts, snapshot),
+  ];
   const {blockers, accepted} = applyOverrides(findings, context.overrides);
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const vipOwners = vipView(snapshot, config).owners.map(({host}) => host);

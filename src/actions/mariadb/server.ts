@@ -3,8 +3,10 @@
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
+import type {Finding} from '../../core/finding.ts';
 import type {ExecOperation} from '../../core/operation.ts';
 import type {HostName} from '../../core/service.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
 import {check, checkOn} from '../step.ts';
 
 /**
@@ -16,6 +18,13 @@ export function componentHasServers(size: number, config: ClusterConfig): Check 
 }
 
 /** A stalled server is still Synced. The cluster must not depend on it while another one is stopped. */
+export function stalledAmong(remaining: readonly HostName[], {stalledDatabases = []}: Snapshot): readonly Finding[] {
+  return remaining
+    .filter((host) => stalledDatabases.includes(host))
+    .map((where) => ({code: 'GaleraRemainingServerStalled', level: 'critical', where, service: 'mariadb', params: {}}));
+}
+
+/** Detects a stall that begins after the plan was made. */
 export function haveCaughtUp(remaining: readonly HostName[], leaving: HostName): readonly Check[] {
   return remaining.map((host) => checkOn(host, 'galera-caught-up', {with: leaving}));
 }

@@ -12,7 +12,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';
-import {haveCaughtUp} from './server.ts';
+import {haveCaughtUp, stalledAmong} from './server.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
 const arbitratorStage: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
@@ -69,7 +69,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
           ]),
       ...evidence.flatMap((each) => keepStoppedSteps(keepStoppedStage.id, each)),
     ],
-    blockers: transferBlockers,
+    blockers: [...transferBlockers, ...stalledAmong(last === undefined ? [] : [last], snapshot)],
     decidedBy: {mariadb: running.join(' '), lastOut: last ?? 'none'},
   };
 }

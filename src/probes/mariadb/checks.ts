@@ -3,6 +3,7 @@
 import {committedSeqno} from '../../cluster/galera-seqno.ts';
 import {incomingHosts, inPrimary, zeroUuid} from '../../cluster/mariadb.ts';
 import type {CheckResult} from '../../core/check.ts';
+import {concat} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {CheckContext, HostInspector} from '../../transport/host.ts';
 import {type CheckGroup, holds, no, numberArg, textArg, unknown, yes} from '../check-group.ts';
@@ -17,13 +18,14 @@ import {
   galeraStateCommand,
   galeraStatusQuery,
 } from './commands.ts';
-import {behindConfirmationMs} from './judge-stall.ts';
 import {parseDatadir, parseGrastate} from './parse-datadir.ts';
 import {parseGaleraRecords} from './parse-recovery.ts';
 
 type Status = Readonly<Record<string, string>>;
 
 const catchUpIntervalMs = 200;
+/** A failure stops a run halfway, so a large change gets nearly all the time that one check may take. */
+const catchUpTimeoutMs = 12_000;
 
 export async function readGaleraStatus(server: HostInspector, signal: AbortSignal): Promise<Status> {
   const rows = await server.query(galeraStatusQuery, signal, {timeoutMs: 5_000});
@@ -92,17 +94,16 @@ export const galeraChecks = {
     const other = textArg(args, 'with');
     const wanted = committedSeqno(await readGaleraStatus(context.inspector(other), signal));
     if (wanted === undefined) return unknown(t('{host} reports no seqno', {host: other}));
-    const deadline = performance.now() + behindConfirmationMs;
+    const deadline = performance.now() + catchUpTimeoutMs;
     let own = committedSeqno(await statusOf(context, signal)) ?? -1n;
     while (own < wanted && performance.now() < deadline) {
       await pause(catchUpIntervalMs, signal);
       own = committedSeqno(await statusOf(context, signal)) ?? -1n;
     }
     const params = {host: context.host, own: String(own), other, wanted: String(wanted)};
-    return holds(
-      own >= wanted,
-      t('{host} has applied the changes up to seqno {own}, and {other} up to {wanted}', params),
-    );
+    const seqnos = t('{host} has applied the changes up to seqno {own}, and {other} up to {wanted}', params);
+    if (own >= wanted) return yes(seqnos);
+    return no(concat`${seqnos}. ${t('Check it with `hpcha-tui status`, and try again when it has caught up.')}`);
   },
 
   /** Argument: `old`, a state UUID. Holds if the node now has a different one. */

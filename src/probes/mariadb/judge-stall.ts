@@ -8,7 +8,7 @@ import {type GaleraView, galeraView, type RespondingMember, viewIncludes} from '
 import type {Observed} from '../../cluster/service-hosts.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {HostName} from '../../core/service.ts';
-import {readingOf} from '../../core/snapshot.ts';
+import {readingOf, type Snapshot} from '../../core/snapshot.ts';
 import type {JudgeInput} from '../judge-types.ts';
 import {statusFinding} from './judge-members.ts';
 
@@ -38,12 +38,21 @@ export function stallFindings(input: JudgeInput, view: GaleraView, member: Respo
 function notApplyingFindings(input: JudgeInput, view: GaleraView, member: RespondingMember): readonly Finding[] {
   const now = positionIfBehind(view, member.host);
   if (now === undefined) return [];
-  const isConfirmed = input.history.some((earlier) => {
-    const before = positionIfBehind(galeraView(earlier, input.config), member.host);
-    return before?.seqno === now.seqno && member.at - before.knownAt >= behindConfirmationMs;
-  });
+  const isConfirmed = input.history.some((earlier) => hasStayedBehind(member, galeraView(earlier, input.config)));
   if (!isConfirmed) return [];
   return [statusFinding('GaleraNotApplying', 'warning', member.host, {seqno: String(now.seqno)}, evidenceOf(member))];
+}
+
+/** The servers that were behind in `earlier`, and have applied nothing for long enough since. */
+export function serversNotApplying(earlier: Snapshot, {snapshot, config}: Observed): readonly HostName[] {
+  const earlierView = galeraView(earlier, config);
+  const {primaries} = galeraView(snapshot, config);
+  return primaries.filter((member) => hasStayedBehind(member, earlierView)).map(({host}) => host);
+}
+
+function hasStayedBehind({host, status, at}: RespondingMember, earlier: GaleraView): boolean {
+  const before = positionIfBehind(earlier, host);
+  return before !== undefined && before.seqno === committedSeqno(status) && at - before.knownAt >= behindConfirmationMs;
 }
 
 /** The seqno of each server that is behind. One sample proves nothing, because the servers are read at different times. */

@@ -52,6 +52,16 @@ export const maintenanceMessages = defineMessages({
       '다른 서버가 Synced가 될 때까지 기다리십시오.',
     ],
   }),
+  GaleraRemainingServerStalled: refusal({
+    en: [
+      'MariaDB on {host} is behind the other servers and applies no changes. The cluster would depend on it.',
+      'Run `SHOW PROCESSLIST` on that host. Wait for a large change, or kill the session that holds a lock.',
+    ],
+    ko: [
+      '{host}의 MariaDB가 다른 서버보다 뒤처진 채 변경을 적용하지 않습니다. 계속하면 클러스터가 이 서버에 의존하게 됩니다.',
+      '해당 호스트에서 `SHOW PROCESSLIST`를 실행하십시오. 큰 변경을 적용 중이면 기다리고, 잠금을 잡은 세션이 있으면 종료하십시오.',
+    ],
+  }),
   PartVolume: refusal({
     en: [
       'The volume would be left with {left} of {count} bricks, below its quorum of {quorum}, so writes would stop.',

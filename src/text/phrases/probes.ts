@@ -69,6 +69,8 @@ export const probesPhrases = definePhrases(() => ({
     '보유한 컨트롤러가 없는데 {vip}이(가) 응답합니다. 다른 서버가 쓰고 있습니다',
   '{vip} is not in use': '{vip}을(를) 쓰는 서버 없음',
   '{host} reports no seqno': '{host}에서 seqno를 보고하지 않습니다',
+  'Check it with `hpcha-tui status`, and try again when it has caught up.':
+    '`hpcha-tui status`로 확인하고, 이 서버가 변경을 모두 적용한 뒤 다시 시도하십시오.',
   '{host} has applied the changes up to seqno {own}, and {other} up to {wanted}':
     '적용한 마지막 seqno: {host} {own}, {other} {wanted}',
   'the state UUID is {uuid}': '상태 UUID: {uuid}',
