@@ -1,6 +1,6 @@
 // The forms of the actions on Slurm nodes, jobs and reservations, and on alerts.
 
-import type {ActionForm} from '../core/action-form.ts';
+import type {ActionForm} from '../../core/action-form.ts';
 
 export const siteForms = [
   {
