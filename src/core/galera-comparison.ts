@@ -6,6 +6,7 @@ import {jsonOrUndefined} from './json.ts';
 
 export const comparisonFile = '/var/lib/hpcha/galera-comparison.json';
 export const comparisonUnit = 'hpcha-galera-compare';
+export const comparisonTimerFile = `/etc/systemd/system/${comparisonUnit}.timer`;
 export const comparisonCommand = [executablePath, 'helper', 'compare-galera'] as const;
 export const defaultCompareAt = '04:30';
 

@@ -36,6 +36,7 @@ import {galeraChecks} from './mariadb/checks.ts';
 import {
   galeraCommands,
   galeraComparisonCommand,
+  galeraComparisonTimerCommand,
   galeraNewDefaultFilesCommand,
   galeraRecoveryCommands,
   galeraStateCommand,
@@ -78,6 +79,7 @@ export const watchedServices: {readonly [Id in ServiceId]: WatchedService<Id>} =
     commands: (config) => [
       ...galeraCommands(),
       galeraComparisonCommand(),
+      galeraComparisonTimerCommand(),
       galeraNewDefaultFilesCommand(),
       galeraStateCommand(),
       ...galeraRecoveryCommands(config),

@@ -55,6 +55,15 @@ it.each([
   expect(codes.includes('GaleraComparisonOld')).toBe(warns);
 });
 
+it.each([
+  [2, []],
+  [3, ['GaleraComparisonOld']],
+])('%i days after its setup, a comparison without any result gives %j', (days, codes) => {
+  const {snapshot} = context({server1: seen({...running(), awaitsComparisonSince: 0})});
+  const findings = comparisonFindings({snapshot: {...snapshot, at: days * 86_400_000}, config});
+  expect(findings.map(({code}) => code)).toEqual(codes);
+});
+
 it('reports a file that is cut off anywhere', () => {
   fc.assert(
     fc.property(fc.nat(sample.length - 1), (length) => {

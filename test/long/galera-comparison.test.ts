@@ -54,6 +54,15 @@ afterAll(async () => {
   await sql('server1', 'DROP DATABASE compared');
 });
 
+it('status warns if the nightly comparison has never produced a result', async () => {
+  const codes = async () => (await statusOf(lab.config)).status.findings.map(({code}) => code);
+  await on(lab, 'server1', 'rm -f /var/lib/hpcha/galera-comparison.json');
+  await on(lab, 'server1', "touch -d '4 days ago' /etc/systemd/system/hpcha-galera-compare.timer");
+  expect(await codes()).toContain('GaleraComparisonOld');
+  await nightly();
+  expect(await codes()).not.toContain('GaleraComparisonOld');
+});
+
 it('finds no difference in tables that all servers write to', async () => {
   const before = await written();
   for (let run = 0; run < 3; run += 1) await acted(lab.config, labName, 'compare-galera');

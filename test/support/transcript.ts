@@ -146,6 +146,7 @@ const newer: ReadonlySet<string> = new Set([
   'vrrp-journal',
   'galera-options',
   'galera-comparison',
+  'galera-comparison-timer',
   'galera-new-default-files',
   'resolve-name',
   'slurmctld-files',

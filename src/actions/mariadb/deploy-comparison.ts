@@ -5,6 +5,7 @@ import type {ClusterConfig} from '../../config/schema.ts';
 import {
   comparisonCommand,
   comparisonExitCodes,
+  comparisonTimerFile,
   comparisonUnit,
   defaultCompareAt,
 } from '../../core/galera-comparison.ts';
@@ -45,6 +46,6 @@ function unitFiles(at: string | false): readonly RootFile[] {
   const file = (path: string, content: RootFile['content']): RootFile => ({path, content, mode: '0644', marks: []});
   return [
     file(comparisonServiceFile, service),
-    ...(at === false ? [] : [file(`${systemdDirectory}/${unit}`, render('mariadb/compare.timer', {at}))]),
+    ...(at === false ? [] : [file(comparisonTimerFile, render('mariadb/compare.timer', {at}))]),
   ];
 }

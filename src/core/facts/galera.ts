@@ -48,6 +48,8 @@ export type GaleraFacts = {
   readonly arbitrator: UnitFacts | null;
   /** The last comparison of the servers' tables. Only the controller that runs it has one. */
   readonly comparison?: GaleraComparison | 'unreadable';
+  /** When the nightly comparison was set up, if it has no result yet. In milliseconds since the epoch. */
+  readonly awaitsComparisonSince?: number;
 };
 
 /**

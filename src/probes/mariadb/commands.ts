@@ -2,7 +2,7 @@
 
 import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
-import {comparisonFile} from '../../core/galera-comparison.ts';
+import {comparisonFile, comparisonTimerFile} from '../../core/galera-comparison.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import {inProgressDirectory} from '../../core/written-files.ts';
@@ -74,6 +74,11 @@ export function galeraStateCommand(): ReadCommand {
 /** Exits with 2 if there has been no comparison. */
 export function galeraComparisonCommand(): ReadCommand {
   return defineCommand('galera-comparison', ['grep', '-as', '', comparisonFile], {privileged: true, answers: [0, 2]});
+}
+
+/** Prints when the nightly comparison was set up. Exits with 1 if it never was. */
+export function galeraComparisonTimerCommand(): ReadCommand {
+  return defineCommand('galera-comparison-timer', ['stat', '-c', '%Y', comparisonTimerFile], {answers: [0, 1]});
 }
 
 /** The commands of every reading, in addition to the SQL queries. */

@@ -5,6 +5,8 @@ import type {Observed} from '../../cluster/service-hosts.ts';
 import type {Finding} from '../../core/finding.ts';
 import {comparisonFile, differenceLine, sidesText} from '../../core/galera-comparison.ts';
 import {formatDateTime} from '../../core/quantity.ts';
+import {readingValue} from '../../core/reading.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import {findingBuilder} from './findings.ts';
 
 const warnAfterDays = 3;
@@ -14,7 +16,11 @@ const finding = findingBuilder(`cat ${comparisonFile}`);
 export function comparisonFindings(observed: Observed): readonly Finding[] {
   const host = comparingHost(observed.config);
   const result = lastComparison(observed);
-  if (host === undefined || result === undefined) return [];
+  if (host === undefined) return [];
+  if (result === undefined) {
+    const since = readingValue(readingOf(observed.snapshot, 'mariadb', host))?.awaitsComparisonSince;
+    return since === undefined ? [] : ageFindings(observed, new Date(since).toISOString());
+  }
   if (result === 'unreadable') return [finding('GaleraComparisonUnread', 'info', host, {}, '')];
   const {at, counts, different, undecided} = result;
   const findings = [...ageFindings(observed, at)];

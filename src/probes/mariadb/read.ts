@@ -42,7 +42,10 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
   watchedMs: 10_000,
   timeoutMs: 7_000,
   read: async (reader, {config}, signal) => {
-    const comparison = reader.host === comparingHost(config) ? [catalogue.galeraComparisonCommand()] : [];
+    const comparison =
+      reader.host === comparingHost(config)
+        ? [catalogue.galeraComparisonCommand(), catalogue.galeraComparisonTimerCommand()]
+        : [];
     const [results, sql] = await Promise.all([
       reader.readAll([...catalogue.galeraCommands(), ...comparison], signal),
       queryStatus(reader, signal),
@@ -89,10 +92,12 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
   },
 };
 
-function comparisonFacts(answers: ResultsByName): Pick<GaleraFacts, 'comparison'> {
+function comparisonFacts(answers: ResultsByName): Pick<GaleraFacts, 'comparison' | 'awaitsComparisonSince'> {
   const result = answers.get(catalogue.galeraComparisonCommand().name);
   const text = completeStdout(result);
-  return result === undefined || text === '' ? {} : {comparison: parseComparison(text ?? '')};
+  if (result !== undefined && text !== '') return {comparison: parseComparison(text ?? '')};
+  const seconds = Number(completeStdout(answers.get(catalogue.galeraComparisonTimerCommand().name)));
+  return seconds > 0 ? {awaitsComparisonSince: seconds * 1000} : {};
 }
 
 /** A new installation has only system tables there, and phase 2 moves it to /var/lib/mysql. */

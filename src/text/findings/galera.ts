@@ -123,8 +123,8 @@ export const galeraMessages = defineMessages({
     ko: '데이터베이스 서버 간에 비교하지 못한 테이블이 있습니다. {table} 등 {count}개',
   },
   GaleraComparisonOld: {
-    en: 'The data of the database servers was last compared {days} days ago',
-    ko: '데이터베이스 서버 간 데이터를 마지막으로 비교한 지 {days}일이 지났습니다',
+    en: 'The data of the database servers has not been compared for {days} days',
+    ko: '데이터베이스 서버 간 데이터가 {days}일 동안 비교되지 않았습니다',
   },
   GaleraComparisonUnread: {
     en: 'The last comparison of the database servers cannot be read on {host}',

@@ -92,8 +92,8 @@ export const galeraRules = {
     ko: '경고: 마지막 비교에서 어느 서버도 테이블을 읽지 못했거나 테이블이 너무 빠르게 바뀐 경우.',
   },
   GaleraComparisonOld: {
-    en: 'Warning if the last comparison is at least 3 days old, all servers are Synced, and database.compare_at is not false.',
-    ko: '경고: 모든 서버가 Synced이고 database.compare_at이 false가 아닌데 마지막 비교 후 3일 이상 지난 경우.',
+    en: 'Warning if the last comparison is at least 3 days old, all servers are Synced, and database.compare_at is not false. Before the first result, the days count from the setup of the nightly run.',
+    ko: '경고: 모든 서버가 Synced이고 database.compare_at이 false가 아닌데 마지막 비교 후 3일 이상 지난 경우. 첫 결과가 없으면 야간 비교를 설정한 시점부터 셉니다.',
   },
   GaleraComparisonUnread: {
     en: 'Info if /var/lib/hpcha/galera-comparison.json is damaged, or the command that reads it fails.',
