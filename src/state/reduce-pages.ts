@@ -160,7 +160,7 @@ export function openReading(state: ConsoleState, about: ReadingRef | undefined):
 }
 
 /** Opens the details of a finding, with the raw probe output if the finding is based on a single reading. */
-function openFinding(state: ConsoleState, finding: Finding): Reduction {
+export function openFinding(state: ConsoleState, finding: Finding): Reduction {
   const opened = pushLayer({...state, recalled: null}, {kind: 'evidence', cursor: atStart, finding});
   const about = readingOfFinding(finding);
   return about === undefined ? withoutEffects(opened) : withEffect(opened, {type: 'recall', about});

@@ -3,9 +3,10 @@
 import type {ActionForm} from '../core/action-form.ts';
 import type {Finding} from '../core/finding.ts';
 import {isSystemCommand, remedyAction} from '../core/remedy.ts';
-import {type ConsoleState, notify} from './console-state.ts';
+import {type ConsoleState, notify, topLayer} from './console-state.ts';
 import {openCommandPrompt} from './prompt.ts';
 import {actionContext, beginActionWith, isActionDialog} from './reduce-action.ts';
+import {openFinding} from './reduce-pages.ts';
 import {openPhases} from './reduce-phases.ts';
 import {requestPlan} from './reduce-plan.ts';
 import {type Reduction, withoutEffects} from './reduction.ts';
@@ -21,7 +22,7 @@ export function firstProblemAt(state: ConsoleState, item: string | null): Findin
 
 export function planRemedy(state: ConsoleState, finding: Finding | undefined): Reduction {
   if (finding === undefined) return withoutEffects(notify(state, 'notice.select-finding'));
-  if (finding.remedy === undefined) return withoutEffects(notify(state, 'notice.no-remedy'));
+  if (finding.remedy === undefined) return showAdvice(state, finding);
   const {remedy, service, where} = finding;
   if (state.layers.some(({kind}) => isActionDialog(kind)))
     return withoutEffects(notify(state, 'notice.close-plan-first'));
@@ -35,6 +36,12 @@ export function planRemedy(state: ConsoleState, finding: Finding | undefined): R
   if (request === undefined || dialogOf(state, request.action) === undefined)
     return withoutEffects(openCommandPrompt(state, remedy));
   return beginActionWith(state, request.action, request.input);
+}
+
+/** The details page says what to do by hand. */
+function showAdvice(state: ConsoleState, finding: Finding): Reduction {
+  const notified = notify(state, 'notice.no-remedy');
+  return topLayer(state).kind === 'evidence' ? withoutEffects(notified) : openFinding(notified, finding);
 }
 
 export function dialogOf({summary}: ConsoleState, action: string | undefined): ActionForm | undefined {

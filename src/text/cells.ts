@@ -45,6 +45,7 @@ export const wordTexts = {
   'galera.silent': {en: 'SQL no response', ko: 'SQL 무응답'},
   'galera.arbitrator': {en: 'arbitrator', ko: '중재 노드'},
   'galera.arbitrator-down': {en: 'arbitrator down', ko: '중재 노드 다운'},
+  'galera.stalled': {en: 'stalled', ko: '적용 멈춤'},
   'galera.differs': {en: 'differs', ko: '불일치'},
   'galera.split': {en: 'split-brain', ko: '스플릿 브레인'},
   'galera.non-primary': {

@@ -69,7 +69,9 @@ async function stall(host: string) {
 
 it('a server that is stuck at a single change is reported, and makes no backup of its old data', async () => {
   await stall('server3');
-  expect((await cli(['status', '--config', lab.config])).stdout).toMatch(/warning +server3 .*GaleraNotApplying/);
+  const {stdout} = await cli(['status', '--config', lab.config]);
+  expect(stdout).toMatch(/^mariadb .*Synced .*Synced .* stalled /m);
+  expect(stdout).toMatch(/warning +server3 .*GaleraNotApplying/);
   await expect(on(lab, 'server3', '/usr/local/lib/hpcha/backup take')).rejects.toThrow(
     'does not catch up with the others',
   );

@@ -152,10 +152,12 @@ describe('remedies', () => {
     expect(after(state, [press('remedy', 'service:redis')]).notice?.text).toBe('notice.select-finding');
   });
 
-  it('say so where there is none', () => {
+  it('open the details once, where there is none', () => {
     const finding = buildFinding('Odd', {});
     const state = after(console3('watch', [finding]), [press('remedy', keyOf(finding))]);
     expect(state.notice?.text).toBe('notice.no-remedy');
+    expect(state.layers.at(-1)).toMatchObject({kind: 'evidence', finding});
+    expect(after(state, [press('remedy')]).layers).toEqual(state.layers);
   });
 });
 

@@ -35,6 +35,10 @@ export function stallFindings(input: JudgeInput, view: GaleraView, member: Respo
   return [statusFinding('GaleraStalled', level, member.host, {seqno: String(seqno)}, evidenceOf(member), remedy)];
 }
 
+export function isConfirmedStall({code, level}: Finding): boolean {
+  return (code === 'GaleraStalled' || code === 'GaleraNotApplying') && level !== 'info';
+}
+
 function notApplyingFindings(input: JudgeInput, view: GaleraView, member: RespondingMember): readonly Finding[] {
   const now = positionIfBehind(view, member.host);
   if (now === undefined) return [];

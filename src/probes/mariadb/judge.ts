@@ -28,6 +28,7 @@ import {clusterFindings, clusterVerdict, isAnyDeployed, primarySize} from './jud
 import {comparisonFindings} from './judge-comparison.ts';
 import {nodeFindings} from './judge-node.ts';
 import {commitSpread, postureFindings} from './judge-settings.ts';
+import {isConfirmedStall} from './judge-stall.ts';
 
 export function judgeGalera(input: JudgeInput): ServiceJudgement {
   const view = galeraView(input.snapshot, input.config);
@@ -127,10 +128,11 @@ function serverCell(
   // A server that does not respond to SQL is never shown as ok, even if no finding names it.
   const level = worstLevelOn(own, host);
   const share = flowControlShare(input, host);
+  const label = own.some(isConfirmedStall) ? word('galera.stalled') : cellLabel(facts);
   return {
     reading: 'seen',
     level: isClusterBroken ? 'critical' : status === null && level === 'ok' ? 'unknown' : level,
-    word: isClusterBroken && isStarting(facts) ? word('galera.waiting') : cellLabel(facts),
+    word: isClusterBroken && isStarting(facts) ? word('galera.waiting') : label,
     at,
     facts: {
       unit: facts.unit.active,

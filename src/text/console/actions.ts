@@ -39,7 +39,7 @@ export const actionTexts = {
   },
   'notice.no-action': {en: 'unknown action: {action}', ko: '알 수 없는 운영 작업: {action}'},
   'notice.select-finding': {en: 'select a finding first', ko: '먼저 진단 결과를 선택하십시오'},
-  'notice.no-remedy': {en: 'this finding has no suggested fix', ko: '이 진단 결과에는 조치가 없음'},
+  'notice.no-remedy': {en: 'this finding has no automatic fix', ko: '이 진단 결과에는 자동 조치가 없음'},
   'notice.run-on-host': {en: 'run on {host}: {command}', ko: '{host}에서 실행하십시오: {command}'},
   'notice.close-plan-first': {en: 'close this dialog first (esc)', ko: '먼저 이 대화상자를 닫으십시오 (esc)'},
   'notice.not-overridable': {en: 'this refusal cannot be overridden', ko: '이 거부는 강제 진행할 수 없음'},

@@ -6,7 +6,11 @@ import type {ReadCommand} from '../../../src/core/read-command.ts';
 import {collect} from '../../../src/monitor/collect.ts';
 import {glusterCommands} from '../../../src/probes/glusterfs/commands.ts';
 import {hostCommands} from '../../../src/probes/host/commands.ts';
-import {galeraCommands, galeraComparisonCommand} from '../../../src/probes/mariadb/commands.ts';
+import {
+  galeraCommands,
+  galeraComparisonCommand,
+  galeraComparisonTimerCommand,
+} from '../../../src/probes/mariadb/commands.ts';
 import {surveyCommands} from '../../../src/probes/survey/commands.ts';
 import {siteFilesCommand} from '../../../src/probes/survey/read-site.ts';
 import type {HostConnection, HostReader, Output, ReadResult, Transport} from '../../../src/transport/host.ts';
@@ -205,6 +209,7 @@ describe('collecting', () => {
         ...glusterCommands(config),
         ...galeraCommands(),
         galeraComparisonCommand(),
+        galeraComparisonTimerCommand(),
         ...surveyCommands(config),
         siteFilesCommand(config),
       ].map((look) => look.argv.join(' ')),
