@@ -1,4 +1,4 @@
-// Carries out an action as an operator does who means it: by its flags, again while only a cooldown or a busy look stands against it.
+// Runs an action with its confirmation flags, and retries while it is refused only for a temporary reason.
 
 import {expect} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
@@ -16,13 +16,13 @@ import {openTransport} from '../../../src/transport/open-transport.ts';
 import {type CliResult, cli} from './cli.ts';
 import {untilHolds} from './drills.ts';
 
-/** `target`: what a disruptive or destructive confirmation names. */
+/** `target` is the name that confirms a disruptive or destructive action. */
 export function act(config: string, target: string, ...words: readonly string[]): Promise<CliResult> {
   const flags = ['--yes', '--confirm', target, '--reason', 'a test on the lab'];
   return cli([...words, '--config', config, ...flags], {timeoutMs: 900_000});
 }
 
-/** What ends by itself: the cooldown, a cluster that still moved between plan and lock, a look that came too late. */
+/** The temporary reasons: a cooldown, a cluster that changed between planning and locking, or a probe's timeout. */
 const again = /held the VIP for| ran \d+ s ago|the cluster changed since the plan was shown|has been hanging for/;
 
 export async function acted(config: string, target: string, ...words: readonly string[]): Promise<CliResult> {
@@ -48,14 +48,14 @@ export async function refusedFor(
 ): Promise<void> {
   const {exitCode, stdout, stderr} = await act(config, target, ...words);
   expect(exitCode, stdout + stderr).toBe(77);
-  // Not in the evidence above it, whose head has words like these too.
+  // The evidence above the refusal is skipped, because its heading contains similar words.
   const said = stderr.slice(stderr.indexOf('refused; nothing was changed'));
   for (const each of why) expect(said, stdout).toMatch(each);
 }
 
 /**
- * Plans and carries out in this process, without lock and journal: for the many cases of an action of which one goes the whole way.
- *  `run` gives the counts as the command's last line does.
+ * Plans and runs an action in this process, without the lock or a run log. This is quicker, and one case of each action
+ * covers the full path. `run` returns the counts as the command's last line prints them.
  */
 export async function directActs(path: string) {
   const {config, secrets} = await loadConfig(path, process.env);
@@ -88,7 +88,7 @@ export async function directActs(path: string) {
   };
 }
 
-/** What one operation needs to be applied to that host. */
+/** The context for applying one operation to that host. */
 export function applyContext(
   {inspector, writer}: HostConnection,
   secrets: SecretValues,

@@ -6,7 +6,7 @@ import {cli} from './cli.ts';
 import {deployedLab, labName} from './deployed-lab.ts';
 
 const HEALTHY_SAVE = 'before-chaos';
-/** `lab restore` of this save brings back the logs of the latest failed campaign. */
+/** `lab restore` of this save restores the logs of the latest failed campaign. */
 const FAILED_SAVE = 'failed-chaos';
 const CAMPAIGN_MS = 3_000_000;
 
@@ -45,8 +45,8 @@ export async function expectCampaignToPass(flags: readonly string[]): Promise<vo
 }
 
 /**
- * A campaign that was refused, or whose only violations come from a recovery that missed its deadline, is run once more and named as
- * unsteady, like any other test with a deadline. Lost data and two active controllers are never given a second try.
+ * A campaign that was refused, or that only missed a recovery deadline, runs once more and is reported as unsteady,
+ * like other tests with a deadline. Lost data and two active controllers never get a second try.
  */
 export async function expectCampaignToPassOnSlowHost(flags: readonly string[]): Promise<void> {
   const first = await runCampaign(flags);

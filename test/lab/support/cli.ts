@@ -1,4 +1,4 @@
-// Runs the built program as a user does, and gives back what it said, how it ended and how long it took.
+// Runs the built program as a user does, and returns its output, exit code and duration.
 
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
@@ -15,7 +15,7 @@ export type CliResult = {
   readonly tookMs: number;
 };
 
-/** No terminal, no colours, no CI variable. Any exit code is an answer; a run longer than `timeoutMs` is a failure. */
+/** Runs without a terminal, colours or the CI variable. Resolves for any exit code, and rejects after `timeoutMs`. */
 export async function cli(
   argv: readonly string[],
   options: {readonly timeoutMs?: number; readonly env?: Readonly<Record<string, string>>; readonly cwd?: string} = {},
@@ -32,13 +32,13 @@ export async function cli(
 }
 
 export type StartedCli = {
-  /** The first line of its output, from now or before, that matches; rejects when it ends without one. */
+  /** Resolves to the first matching line of output, including earlier lines. Rejects if the program exits first. */
   readonly untilLine: (pattern: RegExp) => Promise<string>;
   readonly kill: (signal: NodeJS.Signals) => void;
   readonly ended: Promise<{readonly exitCode: number; readonly output: string}>;
 };
 
-/** The same, not awaited: for a run that the test breaks. */
+/** Starts the program in the background, for a run that the test interrupts. */
 export function startCli(argv: readonly string[]): StartedCli {
   const child = spawn(program, [...argv], {
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -136,7 +136,10 @@ export type Status = {
 /** What `setup` deploys, and the machines themselves. */
 export const deployedServices = ['glusterfs', 'mariadb', 'redis', 'slurm', 'keepalived', 'web', 'host'] as const;
 
-/** Watches `status` until `complaints` has none; fails with the last ones. One process: each start would cost a processor second. */
+/**
+ * Watches `status` until `complaints` is empty, or fails with the last complaints. It uses one process, because each
+ * start costs a second of CPU time.
+ */
 async function untilStatus(
   config: string,
   deadlineMs: number,
@@ -170,7 +173,7 @@ export function untilGreen(config: string, deadlineMs: number): Promise<Status> 
   );
 }
 
-/** Green but for the remark that the address moved often, which is what tests of moves do. */
+/** Waits until the cluster is healthy. It ignores VipFlapping, because the tests move the VIP often. */
 export function untilCalm(config: string, deadlineMs = 60_000): Promise<Status> {
   return untilStatus(config, deadlineMs, ({findings}) =>
     findings.filter(({level, code}) => level !== 'info' && code !== 'VipFlapping').map(lineOf),

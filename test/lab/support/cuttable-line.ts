@@ -1,4 +1,4 @@
-// The network between a browser and the site, as a proxy that can be cut: its connections break, and none is let through until it is mended.
+// A proxy between a browser and the portal. While it is cut, it closes all connections and accepts no new ones.
 
 import {once} from 'node:events';
 import {createServer} from 'node:http';
@@ -13,7 +13,7 @@ export type CuttableLine = {
   readonly close: () => Promise<void>;
 };
 
-/** Tunnels (HTTP CONNECT, RFC 9110 §9.3.6) to wherever they are asked to lead; listens on loopback alone. */
+/** Listens on loopback, and tunnels to the requested address (HTTP CONNECT, RFC 9110 §9.3.6). */
 export async function cuttableLine(): Promise<CuttableLine> {
   const open = new Set<Duplex>();
   let isCut = false;
@@ -54,7 +54,7 @@ export async function cuttableLine(): Promise<CuttableLine> {
   };
 }
 
-/** Whichever ends first takes the other with it. */
+/** When one socket closes, the other is closed too. */
 function join(client: Socket, far: Socket, open: Set<Duplex>): void {
   for (const [one, other] of [
     [client, far],

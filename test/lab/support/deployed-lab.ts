@@ -1,4 +1,4 @@
-// The cluster that the acceptance tests share: deployed once from bare machines, watched meanwhile, saved green.
+// The cluster that the acceptance tests share. It is deployed once on fresh hosts, and saved while it is healthy.
 
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
@@ -14,7 +14,7 @@ export const cachePath = resolve(import.meta.dirname, '../../../.cache/cluster')
 const recordPath = resolve(cachePath, 'deployment.json');
 const samplesPath = resolve(cachePath, 'samples.json');
 
-/** What was seen while the first `setup` ran on bare machines. */
+/** The observations from the first `setup` on fresh hosts. */
 export type Deployment = {
   readonly exitCode: number;
   readonly stdout: string;
@@ -23,7 +23,7 @@ export type Deployment = {
   readonly samplesPath: string;
 };
 
-/** `status`: what was said of it when it was handed over. */
+/** `status` is the cluster's status at the time that the test received it. */
 export type DeployedLab = {
   readonly lab: Lab;
   readonly config: string;
@@ -32,11 +32,11 @@ export type DeployedLab = {
 };
 
 /**
- * The shared lab, green. Deploys it on first use; where a test before left it unwell, it has two minutes to become well by itself.
+ * Returns the healthy shared lab, and deploys it on first use. After an earlier test, it has two minutes to recover.
  */
 export async function deployedLab(): Promise<DeployedLab> {
   mkdirSync(cachePath, {recursive: true});
-  // A lab that was named is of whichever kind it is.
+  // A lab that HPCHA_TEST_LAB names keeps its own release and traits.
   const traits = process.env['HPCHA_TEST_LAB'] === undefined ? ['--traits', 'quick'] : [];
   const shape = ['--controllers', '3', '--compute', '1', '--release', labRelease, ...traits];
   const up = await cli(['lab', 'up', '--install-host-packages', '--name', labName, ...shape], {timeoutMs: 900_000});
@@ -54,7 +54,7 @@ export async function deployedLab(): Promise<DeployedLab> {
   return {lab, config: lab.config, deployment, status: await untilGreen(lab.config, 120_000)};
 }
 
-/** As if ten minutes had passed: the tests before moved the address more often than a healthy cluster does. */
+/** Clears the record of VIP moves, because earlier tests moved the VIP more often than a healthy cluster does. */
 async function forgetTransitions(lab: Lab): Promise<void> {
   const hosts = ['server1', 'server2', 'server3'];
   await Promise.all(hosts.map((host) => lab.ssh(host, ': > /var/log/hpcha/vrrp-events.log')));
@@ -67,7 +67,7 @@ async function deploy(config: string): Promise<Deployment> {
   return {...result, samplesPath};
 }
 
-/** Begins to sample processes; resolves when the first sample can be taken, to a function that ends it. */
+/** Starts sampling processes. Resolves, once the sampler is ready, to a function that stops it. */
 async function startSampler(): Promise<() => Promise<void>> {
   const sampler = spawn(process.execPath, [resolve(import.meta.dirname, 'sample-processes.ts'), samplesPath], {
     stdio: ['ignore', 'pipe', 'inherit'],

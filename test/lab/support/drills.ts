@@ -1,10 +1,10 @@
-// What the tests of drills share: who runs it, and waiting for a condition.
+// Helpers that the drill tests share.
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {stateDirectory} from '../../../src/runner/record/run-directory.ts';
 
-/** The newest run of that action on that cluster begun on this machine: its id and the process behind it. */
+/** The run ID and the process of the newest run of that action that this host started on that cluster. */
 export async function runnerPid(
   action: string,
   cluster: string,

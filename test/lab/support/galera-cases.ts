@@ -1,4 +1,4 @@
-// What is done to a Galera cluster in the recovery tests, and what is asked of it afterwards.
+// The faults and the assertions that the Galera recovery tests share.
 
 import {expect} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
@@ -7,7 +7,7 @@ import {missingRows} from './written-rows.ts';
 
 export const nodes = ['server1', 'server2', 'server3'] as const;
 
-/** Nothing of systemd's may revive it: what is tested is the way back by the operator. */
+/** systemd must not restart the servers, because the operator's recovery is under test. */
 export async function killAll(lab: Lab, hosts: readonly string[] = nodes): Promise<void> {
   // Masking can take seconds, in which the other servers would form a new view without the first one that was killed.
   for (const command of ['systemctl mask --runtime mariadb', 'systemctl kill --signal=KILL mariadb'])
@@ -27,7 +27,7 @@ export function confirmed(cluster: string): readonly string[] {
   return ['--yes', '--confirm', cluster, '--reason', 'a test of the recovery'];
 }
 
-/** Refused with 77, with that code, and with every one of these words in what it says. */
+/** Expects exit code 77, that finding code, and all of these words in the output. */
 export async function expectRefused(config: string, flags: readonly string[], words: readonly RegExp[]): Promise<void> {
   const {exitCode, stderr} = await bootstrap(config, ...flags);
   expect(stderr).toContain('refused; nothing was changed');

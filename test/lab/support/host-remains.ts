@@ -1,4 +1,4 @@
-// What of a lab can be seen on the host: namespaces, interfaces, mounts, loop devices, control groups, processes.
+// Lists a lab's resources on the local host: namespaces, interfaces, mounts, loop devices, cgroups and processes.
 
 import {readdirSync, readFileSync} from 'node:fs';
 import {execa} from 'execa';
@@ -8,7 +8,7 @@ async function lines(file: string, ...args: readonly string[]): Promise<readonly
   return stdout.split('\n').filter((line) => line !== '');
 }
 
-/** Control groups of lab `id` (its number and name) in every hierarchy. */
+/** The cgroups of a lab in every hierarchy. `id` is its number and name. */
 async function groupsOf(id: string): Promise<readonly string[]> {
   return lines('find', '/sys/fs/cgroup', '-type', 'd', '-path', `*/hpcha-lab/${id}*`);
 }
@@ -21,7 +21,7 @@ function processesWith(word: string): readonly string[] {
         const argv = readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ');
         return argv.includes(word) ? [`process ${pid}: ${argv}`] : [];
       } catch (error) {
-        // It has ended while we looked.
+        // It was removed after it was listed.
         if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ESRCH')) return [];
         throw error;
       }
@@ -29,8 +29,8 @@ function processesWith(word: string): readonly string[] {
 }
 
 /**
- * Everything on the host that belongs to the lab with this number and directory. Looks at the kernel, not at the lab's own
- * records, and at this lab alone, because others may run beside it.
+ * Lists the resources of the lab with this number and directory, and ignores other labs. It queries the kernel, because
+ * the lab's own records are under test.
  */
 export async function remainsOf(index: number, name: string, labDir: string): Promise<readonly string[]> {
   const mine = new RegExp(`(^|[^a-z0-9])hl${index}([^0-9]|$)`);

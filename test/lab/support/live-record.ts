@@ -1,11 +1,11 @@
-// What a page hears over its WebSockets, frame by frame with its time, and whether it was ever loaded again or asked for a password.
+// Records a page's WebSocket frames with their times, and detects a reload or a password prompt.
 
 import type {Page} from 'playwright-core';
 
 export type HeardFrame = {
   /** Milliseconds of this process's monotonic clock. */
   readonly at: number;
-  /** Which connection of the page, from 0. */
+  /** The index of the page's connection, from 0. */
   readonly socket: number;
   readonly type: string;
   readonly id?: string;
@@ -14,11 +14,11 @@ export type HeardFrame = {
 
 export type LiveRecord = {
   readonly frames: readonly HeardFrame[];
-  /** How many connections the page has begun. */
+  /** The number of connections that the page has opened. */
   readonly sockets: () => number;
 };
 
-/** From the next connection on: called before the page is opened. */
+/** Call this before the page is opened, because it records only new connections. */
 export function recordLive(page: Page): LiveRecord {
   const frames: HeardFrame[] = [];
   let sockets = 0;
@@ -37,7 +37,7 @@ export function recordLive(page: Page): LiveRecord {
   return {frames, sockets: () => sockets};
 }
 
-/** Marks the page as it is: a new load would not have the mark, a form for a password is remembered. */
+/** Sets a marker that a reload would remove, and records whether a password form appears. */
 export async function markPage(page: Page): Promise<void> {
   await page.evaluate(`
     window.marked = true;

@@ -1,4 +1,4 @@
-// A lab that one long test has for itself, with a configuration that the test changes, and a load of writes to every store.
+// A separate lab for one long test, with an editable configuration and a load of writes to every store.
 
 import {existsSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
@@ -79,7 +79,7 @@ export async function ownLab(usual: string, ...kind: readonly string[]) {
   };
 }
 
-/** Rows, keys and files through each of these hosts, until `end`: that expects on one host all that was acknowledged. */
+/** Writes rows, keys and files through each host. `end` stops that, and expects every acknowledged write to exist. */
 export async function startLoad({lab, on, variable}: OwnLab, hosts: readonly string[]) {
   const redis = () => `REDISCLI_AUTH='${variable('REDIS_PASSWORD')}' timeout 3 redis-cli`;
   await on(

@@ -1,4 +1,4 @@
-// A client that speaks byte by byte: slow ones, hostile ones, those whose requests no library would send.
+// A raw socket client, for slow requests and for malformed ones that no library would send.
 
 import {once} from 'node:events';
 import {connect as plainConnect, type Socket} from 'node:net';
@@ -7,11 +7,11 @@ import {connect as secureConnect} from 'node:tls';
 export type RawTalk = {
   readonly socket: Socket;
   readonly said: () => string;
-  /** Milliseconds until the other side ended it. */
+  /** Milliseconds until the server closed the connection. */
   readonly ended: Promise<number>;
 };
 
-/** Connects (TLS on port 443), sends `head` at once and `drip` again and again until the end. */
+/** Connects, with TLS on port 443. Sends `head` immediately, and repeats `drip` until the connection closes. */
 export async function talk(
   address: string,
   port: number,
@@ -40,7 +40,7 @@ export async function talk(
   return {socket, said: () => said, ended};
 }
 
-/** The first line of the answer to one request, sent exactly as it is written. */
+/** Sends one request exactly as written, and returns the first line of the response. */
 export async function rawStatus(address: string, port: number, request: string): Promise<number> {
   const {socket, said, ended} = await talk(address, port, request);
   const timer = setTimeout(() => socket.destroy(), 15_000);

@@ -1,4 +1,5 @@
-// Reads every process's arguments and environment 20 times a second and keeps each distinct text: node sample-processes.ts OUT
+// Samples the arguments and environment of every process 20 times a second, and records each distinct text. Usage: node
+// sample-processes.ts OUT
 
 import {readdirSync, readFileSync, writeFileSync} from 'node:fs';
 
@@ -6,7 +7,7 @@ const [, , outPath] = process.argv;
 if (outPath === undefined) throw new Error('usage: sample-processes.ts OUT');
 
 const seen = new Set<string>();
-/** For how many samples in a row each process had nothing new. */
+/** The number of consecutive samples in which each process was unchanged. */
 const quiet = new Map<string, number>();
 const samplesPerSecond = 20;
 const gaps: number[] = [];
@@ -17,7 +18,7 @@ function readText(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch {
-    // The process ended between the listing and the reading; there is nothing of it left to see.
+    // The process exited after it was listed.
     return '';
   }
 }
@@ -27,12 +28,12 @@ const timer = setInterval(() => {
   gaps.push(now - last);
   last = now;
   const pids = new Set(readdirSync('/proc'));
-  // Numbers are used again.
+  // The kernel reuses process IDs.
   for (const pid of quiet.keys()) if (!pids.has(pid)) quiet.delete(pid);
   for (const pid of pids) {
     if (!/^\d+$/.test(pid) || seen.size > limit) continue;
     const known = quiet.get(pid) ?? 0;
-    // Secrets would be handed to a process when it starts: one that has been the same for a second is read once a second.
+    // A process gets secrets when it starts, so one that has been unchanged for a second is read only once a second.
     if (known >= samplesPerSecond && gaps.length % samplesPerSecond !== 0) continue;
     const texts = ['cmdline', 'environ'].map((what) => readText(`/proc/${pid}/${what}`));
     quiet.set(pid, texts.every((text) => seen.has(text)) ? known + 1 : 0);

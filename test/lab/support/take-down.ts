@@ -1,4 +1,4 @@
-// Takes down what the lab tests of one project share, before them (what a run that was killed has left) and after them.
+// Removes the shared lab of a test project after its tests, and also before them, in case an earlier run was killed.
 
 import {existsSync, rmSync} from 'node:fs';
 import type {TestProject} from 'vitest/node';
@@ -7,7 +7,7 @@ import {takeDown} from '../../../src/lab/take-down.ts';
 import {cachePath, labName} from './deployed-lab.ts';
 import {machinesName} from './machines.ts';
 
-/** A lab that was named is whose it is. HPCHA_KEEP_LAB is set to keep the labs from one run of a test file to the next while working on it. */
+/** HPCHA_KEEP_LAB keeps the labs between runs. A lab that HPCHA_TEST_LAB names belongs to the developer. */
 const keeps = process.env['HPCHA_KEEP_LAB'] === '1' || process.env['HPCHA_TEST_LAB'] !== undefined;
 
 export async function wipe(name: string): Promise<void> {

@@ -1,4 +1,4 @@
-// Debian's testssl.sh: installed on this host where it is missing, run against one address, its findings as data.
+// Runs Debian's testssl.sh against one address and parses its findings. Installs the package if it is missing.
 
 import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -18,7 +18,7 @@ export async function installTestssl(): Promise<void> {
   await execa('apt-get', ['-q', 'install', '--yes', '--no-install-recommends', 'testssl.sh'], {env, timeout: 600_000});
 }
 
-/** `authority`: PEM file of the authority that the site's certificate is of. */
+/** `authority` is the PEM file of the CA that signed the portal's certificate. */
 export async function testTls(address: string, authority: string): Promise<readonly TlsFinding[]> {
   const folder = mkdtempSync(path.join(tmpdir(), 'hpcha-testssl-'));
   const report = path.join(folder, 'report.json');

@@ -1,4 +1,4 @@
-// Debian's Chromium before the site of a lab: it trusts the cluster's own authority, as a user's does who has installed it, and nothing else.
+// Opens a lab's portal in Debian's Chromium, which trusts the cluster's CA as a user's browser would.
 
 import {execFileSync} from 'node:child_process';
 import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
@@ -15,14 +15,14 @@ import {
 } from '../../web-ui/browser/open-browser.ts';
 
 export type SiteBrowser = {
-  /** `https://` and the virtual address. */
+  /** `https://` and the VIP. */
   readonly origin: string;
-  /** A page with nothing kept from others. */
+  /** A page that shares no cookies or storage with the others. */
   readonly page: (looks?: Reads) => Promise<OpenPage>;
   readonly close: () => Promise<void>;
 };
 
-/** Fetches the authority from where the site offers it, and opens a browser that knows it. Throws where there is no Chromium. */
+/** Downloads the CA certificate from the portal, and opens a browser that trusts it. Throws if Chromium is missing. */
 export async function openSite(address: string, args: readonly string[] = []): Promise<SiteBrowser> {
   const [chromium, certutil] = [chromiumPath(), certutilPath()];
   if (chromium === undefined || certutil === undefined) throw new Error('there is no chromium or no certutil here');
@@ -56,7 +56,7 @@ async function closeAll(browser: Browser): Promise<void> {
   await browser.close();
 }
 
-/** Signs in on a page that shows the form, and waits for what is behind it. */
+/** Fills in the sign-in form, and waits for the next page. */
 export async function signInOn(page: Page, url: string, name: string, password: string): Promise<void> {
   await page.goto(url);
   await fillSignIn(page, name, password);
@@ -69,7 +69,7 @@ export async function fillSignIn(page: Page, name: string, password: string): Pr
   await page.locator('button[type=submit]').click();
 }
 
-/** From now on the page sends no faster than that, in bytes a second: so that an upload is still under way when something happens. */
+/** Limits the page's upload rate in bytes per second, so that an upload is still running when a fault is injected. */
 export async function slowUploads(page: Page, uploadThroughput: number): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Network.enable');

@@ -1,4 +1,4 @@
-// People for tests of the web services: the administrator with a fresh password, and users bound to Unix accounts of their own.
+// Creates portal users for tests: the administrator with a new password, and users with their own Unix accounts.
 
 import {randomBytes} from 'node:crypto';
 import type {Lab} from '../../../src/lab/handle.ts';
@@ -17,7 +17,7 @@ const sessionsMoveMs = 20_000;
 
 const machines = ['server1', 'server2', 'server3', 'node001'] as const;
 
-/** The same account with the same number on every machine, as a site's directory would have it. */
+/** Creates the account with the same UID on every host, as a directory service would. */
 export async function makeUnixAccount(lab: Lab, name: string, uid: number): Promise<void> {
   const command = `id ${name} >/dev/null 2>&1 || useradd --uid ${uid} --user-group --create-home --shell /bin/bash ${name}`;
   for (const machine of machines) {
@@ -26,7 +26,7 @@ export async function makeUnixAccount(lab: Lab, name: string, uid: number): Prom
   }
 }
 
-/** A one-time password for the administrator whom phase 6 made, whatever password a test before has left. */
+/** Issues a one-time password for the first administrator, whose password an earlier test may have changed. */
 export async function oneTimePassword(config: string): Promise<string> {
   const reset = await cli([
     ...['reset-web-password', '--user', 'admin', '--yes', '--confirm', 'admin', '--reason', 'a test'],
@@ -41,7 +41,7 @@ export async function administrator(config: string, address: string): Promise<Pe
   return firstSignIn(new WebVisitor(address), 'admin', await oneTimePassword(config));
 }
 
-/** A new user, who has changed the one-time password already. One of that name that a run before left is taken away first. */
+/** Creates a user and changes the one-time password. An existing user with that name is deleted first. */
 export async function person(
   admin: Person,
   wanted: {readonly name: string; readonly role: 'user' | 'operator' | 'admin'; readonly unix: string | null},
@@ -61,7 +61,7 @@ async function firstSignIn(visitor: WebVisitor, name: string, oneTime: string): 
   return {visitor, id: String(first.field('user', 'id')), name, password};
 }
 
-/** A test before may have moved Redis a moment ago: until sentinel has told the services, nobody can sign in, and they say so. */
+/** An earlier test may have just switched the Redis master. Sign-in fails until the services have learned of it. */
 async function signInWhenSessionsMoved(visitor: WebVisitor, name: string, password: string): Promise<WebAnswer> {
   const end = performance.now() + sessionsMoveMs;
   for (;;) {

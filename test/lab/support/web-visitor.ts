@@ -1,4 +1,4 @@
-// A browser without a window: asks the site through the virtual address, keeps its cookies, repeats the CSRF one as the pages do.
+// An HTTP client of the portal on the VIP. Like the pages, it keeps cookies and sends the CSRF token in a header.
 
 import type {IncomingHttpHeaders} from 'node:http';
 import {request as httpsRequest} from 'node:https';
@@ -8,7 +8,7 @@ export type WebAnswer = {
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
   readonly bytes: Buffer;
-  /** Any field of a JSON answer; undefined where there is none. */
+  /** A field of the JSON response, or undefined if it is missing. */
   readonly field: (...path: readonly (string | number)[]) => unknown;
 };
 
@@ -16,9 +16,9 @@ export type Asking = {
   readonly json?: unknown;
   readonly body?: Buffer;
   readonly headers?: Readonly<Record<string, string>>;
-  /** false: without the header that the pages send. */
+  /** If false, the CSRF header is omitted. */
   readonly csrf?: boolean;
-  /** After so many bytes of the body the connection is cut. */
+  /** The connection is closed after this many bytes of the body. */
   readonly cutAfter?: number;
 };
 
@@ -33,7 +33,7 @@ export class WebVisitor {
     this.address = address;
   }
 
-  /** Any status is an answer; only nginx's own limit of requests is waited for. */
+  /** Resolves for any HTTP status, but retries if nginx's rate limit rejects the request. */
   async ask(method: string, path: string, asking: Asking = {}): Promise<WebAnswer> {
     const end = performance.now() + patienceMs;
     for (;;) {
@@ -43,7 +43,7 @@ export class WebVisitor {
     }
   }
 
-  /** The same, and its status must be `status`. */
+  /** Sends a request, and fails unless the response has that status. */
   async expect(status: number, method: string, path: string, asking: Asking = {}): Promise<WebAnswer> {
     const answer = await this.ask(method, path, asking);
     if (answer.status !== status) throw new Error(`${method} ${path}: ${answer.status}, not ${status}: ${answer.text}`);

@@ -1,4 +1,4 @@
-// Rows that a database acknowledged, written by a loop on a controller: after every recovery each of them must be there.
+// Inserts rows in a loop on a controller. Every acknowledged row must exist after each recovery.
 
 import type {Lab} from '../../../src/lab/handle.ts';
 
@@ -19,7 +19,7 @@ export async function freshTable(lab: Lab, host: string): Promise<void> {
   );
 }
 
-/** Begins to insert rows one after another; a row is written down only after the database has acknowledged it. */
+/** Starts inserting rows. A row is recorded only after the database has acknowledged it. */
 export async function startWriting(lab: Lab, host: string): Promise<void> {
   const loop = `i=$(( $(tail -n 1 ${acks} 2>/dev/null || echo 0) + 1 )); while :; do mariadb --connect-timeout=1 -e "INSERT INTO hpcha_test.rows VALUES ($i)" && echo $i >> ${acks}; i=$((i+1)); done`;
   await must(lab, host, `systemd-run --quiet --collect --unit=hpcha-test-writer sh -c '${loop}'`);
