@@ -1,4 +1,4 @@
-// Clusters that others built: discovered, judged under faults, and taken over while they are written to.
+// Discovers clusters that other tools built, diagnoses their faults, and adopts them under load.
 
 import {readFileSync, writeFileSync} from 'node:fs';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
@@ -53,7 +53,7 @@ function discover(output: string) {
   ]);
 }
 
-/** `CODE@where` of everything that is more than a remark. */
+/** `CODE@where` of each finding above the level info. */
 async function found(): Promise<string[]> {
   const {status} = await statusOf(config);
   return [
@@ -66,7 +66,7 @@ const password = (key: string) => new RegExp(`${key}: "(.*)"`).exec(readFileSync
 const sql = () => `MYSQL_PWD=${password('DB_ROOT_PASSWORD')} mariadb -N`;
 const redis = () => `REDISCLI_AUTH=${password('REDIS_PASSWORD')} redis-cli -c`;
 
-/** Takes it over under writes, a job and a ping of the address, and proves that nothing of them was lost. */
+/** Adopts the cluster during writes, a job and a ping of the VIP, and checks that nothing was lost. */
 async function adoptUnderLoad(change: (text: string) => string): Promise<void> {
   writeFileSync(config, `${change(readFileSync(config, 'utf8'))}lab: true\n`);
   const loop = (host: string, unit: string, write: string) =>
@@ -118,7 +118,7 @@ async function adoptUnderLoad(change: (text: string) => string): Promise<void> {
   expect(await on('server1', 'sacctmgr -nP show account physics; scontrol show config')).toMatch(
     /^physics.*PriorityWeightFairShare += 10000/s,
   );
-  // Moves of the address count for ten minutes.
+  // VipFlapping counts the moves of the last ten minutes.
   await untilCalm(config, 120_000);
   await untilGreen(config, 660_000);
   const second = await act(config, name, 'adopt');
@@ -235,7 +235,7 @@ describe.runIf(isInThisPart(0))('a cluster built by the legacy scripts', () => {
     } finally {
       await lab.poweron('server3');
     }
-    // Its fstab tries once, before glusterd answers.
+    // Its fstab entry is tried only once, before glusterd responds.
     await on(
       'server3',
       'until systemctl start mnt-glusterfs.mount; do sleep 1; done; systemctl reset-failed; systemctl restart slurmdbd slurmctld',

@@ -1,4 +1,4 @@
-// `test`: written here, read there, on real controllers; a broken service fails it; nothing is left behind either way.
+// `test` passes on a healthy cluster and fails for a broken service. It removes its data in both cases.
 
 import {beforeAll, describe, expect, it} from 'vitest';
 import {cli, type Status, statusOf} from '../lab/support/cli.ts';
@@ -17,7 +17,7 @@ async function runTests(...words: readonly string[]): Promise<Tests & {readonly 
   return {...JSON.parse(stdout), exitCode};
 }
 
-/** Green, but for the address having moved more often than usual: this suite moves it. */
+/** Ignores VipFlapping, because these tests move the VIP often. */
 async function untilWell(): Promise<Status> {
   const end = performance.now() + 60_000;
   for (;;) {

@@ -1,4 +1,4 @@
-// Every drill of the catalogue, and those of class P and W also with their console killed and with SSH cut.
+// Runs every drill. Those of classes P and W also run with their console killed, and with ssh blocked.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {drills} from '../../src/actions/drills/catalogue.ts';
@@ -19,16 +19,16 @@ afterAll(async () => {
   for (const machine of await world.lab.status()) if (machine.power !== 'on') await world.lab.poweron(machine.name);
 });
 
-/** On its target: the script of the drill went through, and its mark is gone. */
+/** The drill's restore script has finished on the target, and has removed its marker. */
 const restored = (runId: string): string =>
   `test ! -e /run/hpcha/drill-${runId} && grep -q "restored: 0" /var/lib/hpcha/drill/${runId}/restore.log`;
 
-/** With a fault that its targets take back by themselves; after D20 somebody has to decide which node begins. */
+/** The drills whose targets undo the fault automatically. After D20, a node must be chosen for the bootstrap. */
 const scripted = casesOfThisPart(drills.filter(({id}) => !['D14', 'D19', 'D20'].includes(id))).map(
   ({id, class: kind}) => ({id, kind}),
 );
 
-/** Begins the drill and resolves in the middle of its fault. */
+/** Starts the drill, and resolves while its fault is active. */
 async function inTheMiddle(id: string) {
   await untilWell();
   const started = startCli(['drill', 'run', id, ...(await confirmOf(id))]);
@@ -45,7 +45,7 @@ async function untilReleased(runId: string): Promise<void> {
   );
 }
 
-/** Controllers on which the drill's own directory lies beside a restore script. */
+/** The controllers that have the drill's directory and a restore script. */
 async function targetsOf(runId: string): Promise<readonly string[]> {
   const hosts = ['server1', 'server2', 'server3'];
   const found = await Promise.all(
@@ -88,7 +88,7 @@ describe('a drill whose console and Runner are killed in the middle', () => {
   });
 });
 
-/** Nobody gets in through ssh for so long: longer than the dead-man waits. */
+/** ssh stays blocked for this much longer than the restore timer's delay. */
 const cutSeconds = 90;
 const cutSsh = `set -e
 nft -f - <<'RULES'
@@ -102,11 +102,12 @@ describe('a drill whose own ssh to its target is cut in the middle', () => {
   it.each(scripted)('$id (class $kind) is rolled back by its target while the target is unreachable', async ({id}) => {
     const {started, runId, targets} = await inTheMiddle(id);
     const [target = ''] = targets;
-    // The command cuts its own connection: whether its answer came through says nothing.
+    // The command cuts its own connection, so its result is meaningless.
     await world.lab.ssh(target, cutSsh, {timeoutMs: 5_000}).catch(() => undefined);
-    // Well or not: a console that is patient enough comes in again once the cut is over, and measures on.
+    // The drill may pass or fail, because the console can reconnect and continue measuring.
     await started.ended;
-    // The timer's own unit ended well: nobody else could have come in. Its log may be gone: whoever comes in again tidies up.
+    // Only the timer can have restored the host. Its unit's result is checked, because a reconnecting Runner deletes
+    // its log.
     const byItself = `journalctl --quiet UNIT=hpcha-drill-${runId}-restore.service | grep -qE "Deactivated successfully|Succeeded"`;
     await untilHolds(
       `${id} to be taken back`,

@@ -1,4 +1,4 @@
-// The decision table exercised for real; after each recovery every acknowledged row is there.
+// Runs the cases of the recovery decision table on real servers. No recovery may lose an acknowledged row.
 
 import {execa} from 'execa';
 import {afterEach, beforeAll, describe, expect, it} from 'vitest';
@@ -83,7 +83,7 @@ describe('Galera recovery on real controllers', () => {
 
   it('refuses while a controller is unreachable, including one that runs without sshd', async () => {
     await freshTable(lab, 'server1');
-    // Alive and Primary to its peers, ssh gone: it comes back by itself.
+    // The host stays Primary without sshd, which starts again automatically.
     await lab.ssh(
       'server3',
       'systemd-run --quiet --collect --on-active=75 systemctl start ssh.socket ssh.service; systemctl stop ssh.socket ssh.service; true',
@@ -144,7 +144,7 @@ describe('Galera recovery on real controllers', () => {
     await lab.ssh('server3', 'mariadb -e "INSERT INTO hpcha_test.rows VALUES (-1)"');
     await lab.poweroff('server3');
     const result = await bootstrap(lab.config, ...yes, '--override', 'GaleraUnseen:server3');
-    // Past the position of the dead one: in the same history it would now get the new rows only, and keep its own.
+    // These rows pass the excluded node's seqno. With the same state UUID, it would join by IST and keep its own rows.
     await startWriting(lab, 'server1');
     await untilWritten(lab, 'server1', 50);
     await stopWriting(lab, 'server1');

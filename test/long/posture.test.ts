@@ -1,4 +1,4 @@
-// Settings broken by hand on one real controller: each is found with its remedy, and the remedy mends it.
+// Breaks settings by hand on a real controller. Each must be reported, and repaired by its finding's remedy.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
@@ -27,7 +27,7 @@ async function on(host: string, command: string): Promise<void> {
 const sed = (path: string, ...edits: readonly string[]) =>
   `sed -i ${edits.map((edit) => `-e '${edit}'`).join(' ')} ${path}`;
 
-/** How each is broken on server3 (or through it), and which findings tell it. */
+/** The commands that break each setting on server3, and the findings that report it. */
 const broken: readonly (readonly [lint: string, command: string, codes: readonly string[]])[] = [
   [
     'L03',

@@ -1,4 +1,4 @@
-// Redis in cluster mode on real controllers: masters moved and spread again, what a loss would do, maintenance; no key is lost.
+// Redis in cluster mode loses no key during a switchover, a rebalancing or maintenance.
 
 import {readFileSync, writeFileSync} from 'node:fs';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
@@ -14,7 +14,7 @@ let lab: Lab;
 let config = '';
 let password = '';
 
-/** The same lab with Redis set up anew in that mode. */
+/** Deploys Redis again on the same lab, in that mode. */
 async function deploy(path: string): Promise<void> {
   const forget = `systemctl stop ${units} 2>/dev/null; rm -rf /var/lib/redis/* /etc/redis/redis-6379.conf /etc/redis/redis-6380.conf /etc/redis/sentinel-26379.conf; true`;
   for (const host of hosts) await lab.ssh(host, forget);
@@ -38,7 +38,7 @@ afterAll(async () => {
   await deploy(lab.config);
 });
 
-/** On stdin, so that no password stands in a process list. */
+/** The input goes through stdin, so that no password appears in the process list. */
 async function redis(script: string): Promise<string> {
   const command = `REDISCLI_AUTH='${password}' sh -c '${script}'`;
   const {exitCode, stdout, stderr} = await lab.ssh('server1', command, {timeoutMs: 120_000});

@@ -1,4 +1,4 @@
-// Whoever comes from the earlier scripts: their file, machines with the versions and habits of Ubuntu 22.04, and a cluster that holds.
+// Deploys a configuration file of the earlier shell scripts on hosts with the versions and traits of Ubuntu 22.04.
 
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';

@@ -1,4 +1,4 @@
-// A certificate of an ACME authority (Debian's pebble) and of files, on real controllers: fetched through the address, shown, renewed, late.
+// Issues, serves and renews the portal's certificate, from an ACME CA (Debian's pebble) and from files.
 
 import {readFileSync, writeFileSync} from 'node:fs';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
@@ -8,7 +8,7 @@ import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 const domain = 'hpc.example.test';
 const controllers = ['server1', 'server2', 'server3'] as const;
 const certificateUnit = 'hpcha-web-certificate.service';
-/** Of pebble's own address, on every controller. */
+/** The certificate of pebble's own endpoint, on every controller. */
 const authorityFile = '/etc/ssl/pebble-root.pem';
 
 let world: DeployedLab;
@@ -35,7 +35,7 @@ async function on(host: string, command: string, timeoutMs = 120_000): Promise<s
   return result.stdout;
 }
 
-/** The authority on the compute node: it looks names up in /etc/hosts, and comes to port 80 of whoever has the address. */
+/** The CA runs on the compute node. It resolves names from /etc/hosts, and validates on port 80 of the VIP. */
 async function installPebble(): Promise<void> {
   await on('node001', 'apt-get install -y -q pebble openssl >/dev/null', 600_000);
   const address = (await on('node001', 'hostname -I')).trim().split(/\s+/)[0] ?? '';
@@ -56,7 +56,7 @@ async function put(host: string, path: string, text: string, mode = '644'): Prom
   if (done.exitCode !== 0) throw new Error(`${host}: ${path}: ${done.stderr}`);
 }
 
-/** Certificates of this authority end after so many seconds. It forgets what it gave; clients make new accounts. */
+/** Sets the lifetime of new certificates in seconds. pebble loses its state, so the clients create new accounts. */
 async function startPebble(seconds: number): Promise<void> {
   const config = {
     pebble: {
@@ -83,7 +83,7 @@ async function setup(web: string): Promise<string> {
   return done.stdout.trimEnd().split('\n').at(-1) ?? '';
 }
 
-/** What nginx shows under the site's name: issuer, names and serial number. */
+/** The issuer, names and serial number of the certificate that nginx serves for the portal's domain. */
 async function shownAt(host: string, address: string): Promise<string> {
   const connect = `openssl s_client -connect ${address}:443 -servername ${domain} </dev/null 2>/dev/null`;
   return on(host, `${connect} | openssl x509 -noout -issuer -serial -ext subjectAltName`);

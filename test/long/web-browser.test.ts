@@ -1,4 +1,4 @@
-// The pages in Debian's Chromium before a real cluster, through the virtual address: signing in, live view, jobs, uploads, a drained node.
+// Uses a real cluster's portal in Chromium through the VIP: sign-in, live view, jobs, uploads and draining a node.
 
 import {createHash, randomBytes} from 'node:crypto';
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
@@ -53,7 +53,7 @@ async function visit(who: Person, path: string, looks: Reads = {}): Promise<Page
   return page;
 }
 
-/** As the page's own scripts ask: with its cookies and its token. Runs in the browser, so it is text. */
+/** Sends a request with the page's cookies and token. The code runs in the browser, so it is a string. */
 async function askFrom(page: Page, method: 'GET' | 'POST', path: string): Promise<number> {
   const body = JSON.stringify({input: {nodes: 'node001', mode: 'drain', why: 'x'}, planHash: '0'.repeat(64)});
   const asking = `(async () => {
@@ -90,7 +90,7 @@ describe('signing in', () => {
     await again.goto(site.origin);
     await fillSignIn(again, 'admin', oneTime);
     await again.getByText('Incorrect user name or password').waitFor();
-    // The tests after this one go on with the new one.
+    // The following tests use the new password.
     await admin.visitor.signIn('admin', password);
     Object.assign(admin, {password});
   });
@@ -192,14 +192,14 @@ async function begin(page: Page, {file, name}: Chosen): Promise<void> {
   await page.getByRole('progressbar', {name: `Progress of ${name}`}).waitFor();
 }
 
-/** Bytes of that upload that the service says it has. */
+/** The number of bytes of that upload that the service has received. */
 async function received({name}: Chosen): Promise<number> {
   const listed = await mina.visitor.expect(200, 'GET', '/api/files/uploads');
   const uploads: readonly {readonly path: string; readonly offset: number}[] = JSON.parse(listed.text);
   return uploads.find(({path}) => path === `${home}/${name}`)?.offset ?? 0;
 }
 
-/** Where the pieces begin that the page sends from now on. */
+/** Records the offsets of the chunks that the page sends from now on. */
 function offsetsOf(page: Page): readonly number[] {
   const offsets: number[] = [];
   page.on('request', (request) => {
@@ -228,7 +228,7 @@ describe('an upload', () => {
     const offsets = offsetsOf(page);
     line.mend();
     await page.getByText('done', {exact: true}).waitFor();
-    // Not from its beginning.
+    // The upload did not restart at offset 0.
     expect(Math.min(...offsets)).toBeGreaterThanOrEqual(kept);
     await arrivedWhole(chosen);
   });

@@ -1,4 +1,4 @@
-// A signed-in browser while the virtual address moves, planned and by a power failure: session, live view, job events and an upload go on.
+// A signed-in browser keeps its session, live view, job events and upload during a VIP switchover and a power failure.
 
 import {createHash, randomBytes} from 'node:crypto';
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
@@ -29,9 +29,8 @@ const megabyte = 1024 * 1024;
 const pace = {periodMs: 200, timeoutMs: 1_500} as const;
 const jobsEach = 3;
 /**
- * Every job that was accepted is told of, and what was told is compared with the stream. Not that all of them end: a slurmctld that took over
- * may start what waits one by one. It loses what was accepted in the seconds before: seen, a job that was gone before
- * anybody had looked once, of which nobody can tell.
+ * The page's job events are compared with the Redis stream. The jobs need not finish, because a new active slurmctld
+ * may start them slowly. A job that Slurm loses in the last seconds before a failover may have no event.
  */
 const jobsToldMs = 120_000;
 
@@ -87,7 +86,7 @@ async function on(host: string, command: string): Promise<string> {
   return result.stdout.trim();
 }
 
-/** As mina at a controller's own client; asked again while Slurm has nobody in control. */
+/** Runs as mina on a controller, and retries while no slurmctld is active. */
 async function submitJobs(host: string, name: string): Promise<readonly string[]> {
   const one = `sbatch --parsable --job-name=${name} --chdir=${home} --output=/dev/null --wrap "sleep 3"`;
   const jobs: string[] = [];
@@ -104,7 +103,7 @@ async function submitJobs(host: string, name: string): Promise<readonly string[]
   return jobs;
 }
 
-/** Ids of the events of those jobs, as the stream has them: read from the replica or master on that controller. */
+/** The IDs of those jobs' events, read from the Redis stream on that controller. */
 async function writtenEvents(host: string, jobs: ReadonlySet<string>): Promise<readonly string[]> {
   const read = `REDISCLI_AUTH=$(awk '$1=="requirepass"{gsub(/"/,"",$2);print $2}' /etc/redis/*.conf | head -1) redis-cli --json xrange 'hpcha:web:{events}:stream' - +`;
   const rows: readonly (readonly [string, readonly [string, string]])[] = JSON.parse(await on(host, read));
@@ -114,7 +113,7 @@ async function writtenEvents(host: string, jobs: ReadonlySet<string>): Promise<r
   });
 }
 
-/** Of those jobs the ones that neither slurmctld nor the accounting has seen go beyond waiting: lost by Slurm itself. */
+/** The jobs that Slurm itself has lost: neither slurmctld nor the accounting has seen them start. */
 async function lostBySlurm(host: string, jobs: readonly string[]): Promise<readonly string[]> {
   const words = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '');
   const [waiting, ended] = [
@@ -132,19 +131,19 @@ async function lostBySlurm(host: string, jobs: readonly string[]): Promise<reado
 type Fault = {
   readonly name: string;
   readonly owner: string;
-  /** Stays, and is asked about everything. */
+  /** A controller that stays up and serves the test's queries. */
   readonly survivor: string;
-  /** Resolves when it is done; calls at the moment in which it begins to hurt, where that is known. */
+  /** Resolves when the fault is over. It calls back at the start of the outage, if that time is known. */
   readonly strike: (onCut: () => void) => Promise<void>;
 };
 
-/** Goes through one fault with everything under way, and tells what was measured. */
+/** Injects one fault during all activities, and prints the measurements. */
 async function goThrough({name, owner, survivor, strike}: Fault): Promise<void> {
   const redisMaster = /master (\w+)/.exec((await statusOf(world.config)).status.services['redis']?.line ?? '')?.[1];
   const {events, files, live, context} = await visit();
   const data = randomBytes(80 * megabyte);
   const sha256 = createHash('sha256').update(data).digest('hex');
-  // A name of its own: what an earlier run left there is another file.
+  // The name is unique, because an earlier run may have left its file.
   const file = join(scratch, `${sha256.slice(0, 12)}.bin`);
   writeFileSync(file, data);
   const stop = new AbortController();
@@ -163,9 +162,9 @@ async function goThrough({name, owner, survivor, strike}: Fault): Promise<void> 
   const striking = strike(() => {
     struckAt = performance.now();
   });
-  // Looked at below: until then its failure is nobody's rejection.
+  // The result is awaited below. This prevents an unhandled rejection until then.
   striking.catch(() => undefined);
-  // The access token is over in the middle of it: the session has to be renewed while the address moves.
+  // The access token expires now, so the session must be renewed while the VIP moves.
   await context.clearCookies({name: '__Host-hpcha_access'});
   jobs.push(...(await submitJobs(survivor, 'during')));
   await striking;
@@ -196,7 +195,7 @@ async function goThrough({name, owner, survivor, strike}: Fault): Promise<void> 
   await watching;
 
   const heardNow = (): readonly string[] => jobFrames(live.frames, all).map(({id}) => id ?? '');
-  // What is being written just now is a quarter of a second on its way.
+  // A new event takes a quarter of a second to reach the page.
   await expect
     .poll(async () => isDeepStrictEqual(await writtenEvents(survivor, all), heardNow()), {timeout: 30_000})
     .toBe(true);
@@ -224,7 +223,8 @@ async function goThrough({name, owner, survivor, strike}: Fault): Promise<void> 
   expect(heard).toEqual(heard.toSorted(compareIds));
   expect(new Set(heard).size).toBe(heard.length);
   expect(await on(survivor, `sha256sum < ${home}/${sha256.slice(0, 12)}.bin`)).toBe(`${sha256}  -`);
-  // Two quiet seconds, a question, and a new connection; one may be refused while the session is being renewed.
+  // This allows for two idle seconds, a ping and a reconnection, which may be refused once during the session's
+  // renewal.
   expect(figures.longestSilenceMs).toBeLessThan(12_000);
 }
 

@@ -1,5 +1,5 @@
-// The web services of real controllers under attack: tokens, other sites, other users, paths, sizes, slowness, TLS; through nginx and at
-// the services' own ports. What needs no controllers is in test/web; what deploys with every run is in test/lab/acceptance/web-access.
+// Tests the portal's defences on real controllers, through nginx and on the services' own ports. test/web has the cases
+// that need no controllers, and test/lab/cluster/web-access.test.ts has those that run in CI.
 
 import {createHmac, generateKeyPairSync, sign} from 'node:crypto';
 import {rmSync, writeFileSync} from 'node:fs';
@@ -23,7 +23,7 @@ let vip: string;
 let admin: Person;
 let sera: Person;
 let tae: Person;
-/** Sera's first folder on the shared storage. */
+/** Sera's first directory on the shared storage. */
 let home: string;
 
 beforeAll(async () => {
@@ -35,7 +35,7 @@ beforeAll(async () => {
   tae = await person(admin, {name: 'tae', role: 'user', unix: 'tae'});
   home = String((await sera.visitor.expect(200, 'GET', '/api/files/roots')).field(0, 'path'));
   await tae.visitor.expect(200, 'GET', '/api/files/roots');
-  // What an attack before has left there is not what this one did.
+  // Files from an earlier run must not count against this one.
   await on('server1', `find ${home} -mindepth 1 -delete`);
 }, 1_200_000);
 
@@ -51,7 +51,7 @@ const accessOf = (who: Person): string => who.visitor.cookies.get(access) ?? '';
 const claimsIn = (token: string): Record<string, unknown> =>
   JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString());
 
-/** One route of each service that somebody signed in may ask, and the live view. */
+/** One route of each service that requires a sign-in, and the live view. */
 const guarded = ['/api/auth/me', '/api/jobs', '/api/files/roots', '/api/monitoring/status', '/ws'] as const;
 
 function upgrade(path: string, headers: string): string {
@@ -59,7 +59,7 @@ function upgrade(path: string, headers: string): string {
   return `GET ${path} HTTP/1.1\r\nhost: ${vip}\r\nconnection: upgrade\r\nupgrade: websocket\r\n${key}${headers}\r\n`;
 }
 
-/** Status of each guarded route for a token; 101 of the live view is let in. */
+/** The HTTP status of each guarded route for a token. The live view returns 101 if it accepts the token. */
 async function statusesFor(token: string, by: 'cookie' | 'bearer'): Promise<readonly number[]> {
   const header = by === 'cookie' ? {cookie: `${access}=${token}`} : {authorization: `Bearer ${token}`};
   const statuses: number[] = [];
@@ -248,7 +248,7 @@ describe('another user', () => {
 });
 
 describe('a path', () => {
-  /** Sent exactly so: a library would tidy them up. */
+  /** These are sent unchanged, because an HTTP library would normalise them. */
   const hostile = [
     '/../../../../etc/passwd',
     '/assets/../../../../etc/passwd',
@@ -354,7 +354,7 @@ describe('an oversized request', () => {
   });
 });
 
-/** From a shell on the controller: how long a service bears a request that is sent like this, in seconds. */
+/** The seconds until a service disconnects this request, measured on the controller. */
 async function borne(port: number, head: string, drip: string, mostSeconds: number): Promise<number> {
   const send = `exec 3<>/dev/tcp/127.0.0.1/${port}; printf '${head}' >&3; while printf '${drip}' >&3; do sleep 0.5; done`;
   const timed = `start=$(date +%s%N); timeout ${mostSeconds} bash -c "${send}" 2>/dev/null; echo $((($(date +%s%N) - start) / 1000000))`;
@@ -413,7 +413,7 @@ describe('a slow client', () => {
   });
 });
 
-/** Findings of testssl.sh that are so by decision; everything else of MEDIUM or worse fails. */
+/** The findings of testssl.sh that are deliberate. Any other finding of MEDIUM or worse fails the test. */
 const justified: Readonly<Record<string, string>> = {
   cert_revocation: 'an authority of the cluster itself has no list and no responder that a browser could ask',
 };
@@ -431,7 +431,7 @@ describe('TLS', () => {
     const bad = findings.filter(({severity}) => /^(MEDIUM|HIGH|CRITICAL|FATAL)$/.test(severity));
     const reasonless = bad.filter(({id}) => justified[id.replace(/ <.*/, '')] === undefined);
     expect(reasonless.map(({id, severity, finding}) => `${severity} ${id}: ${finding}`)).toEqual([]);
-    // A scan that broke off has few findings, and none of them bad.
+    // An aborted scan would pass, because it has few findings.
     expect(findings.length).toBeGreaterThan(80);
   });
 });

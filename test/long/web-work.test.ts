@@ -1,4 +1,4 @@
-// Work through the web services on real controllers: jobs, files and uploads as the Unix account of who asks, and a node drained by plan.
+// The portal runs jobs, file access and uploads as the user's Unix account, and drains a node through a plan.
 
 import {createHash, randomBytes} from 'node:crypto';
 import {beforeAll, describe, expect, it} from 'vitest';
@@ -14,7 +14,7 @@ let vip: string;
 let admin: Person;
 let mina: Person;
 let jun: Person;
-/** Mina's first folder on the shared storage. */
+/** Mina's first directory on the shared storage. */
 let home: string;
 
 beforeAll(async () => {
@@ -90,7 +90,7 @@ describe('files', () => {
     for (const path of paths) {
       for (const what of ['content', 'list', 'stat']) {
         const {status} = await mina.visitor.ask('GET', `/api/files/${what}?${query(path)}`);
-        // A link itself may be looked at; what it leads to may not.
+        // The link itself may be inspected, but not its target.
         expect([path, what, status >= 400 && status < 500]).toEqual([path, what, true]);
       }
       const made = await mina.visitor.ask('POST', '/api/files/mkdir', {json: {path: `${path}/new`}});
@@ -165,7 +165,7 @@ describe('an administrator', () => {
   });
 });
 
-/** Plan, run, and wait for its end; resolves to the run's id. */
+/** Plans and runs an action, waits until it finishes, and resolves to the run ID. */
 async function carryOut(input: Readonly<Record<string, string>>): Promise<string> {
   const path = '/api/monitoring/actions/slurm-node';
   const planned = await admin.visitor.expect(200, 'POST', `${path}/plan`, {json: {input}});

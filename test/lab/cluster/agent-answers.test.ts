@@ -24,7 +24,7 @@ beforeAll(async () => {
 
 afterAll(async () => transport?.close());
 
-/** What changes from one moment to the next, and what only looks different: order, padding, flags beside a process's state. */
+/** Removes values that change constantly, and differences in order, padding and process state flags. */
 function steady(look: ReadCommand, result: ReadResult | undefined): string {
   if (result?.kind !== 'output') return `${result?.error.code}`;
   const {exitCode, stdout, stderr} = result.output;
@@ -34,7 +34,7 @@ function steady(look: ReadCommand, result: ReadResult | undefined): string {
 
 function unchanging(look: ReadCommand, line: string): string {
   if (look.argv[0] === 'ps') return line.replace(/^\S+ /, '');
-  // Whose first word is when the controller last wrote to its volume.
+  // Its first field is the time of the controller's last write to the volume.
   if (look.name === 'gluster-write-check') return line.replace(/^\d+/, '#');
   if (look.name === 'gluster-repair-report') return line.replace(/\d+/g, '#');
   if (look.argv[0] === 'date') return line.replace(/\d/g, '#');
@@ -53,7 +53,7 @@ describe('the agent on a controller', () => {
       const asked = (): Promise<string> => reader.readAll([look], never).then(([result]) => steady(look, result));
       const started = (): Promise<string> =>
         reader.readAll([{...look, argv: ['env', ...look.argv]}], never).then(([result]) => steady(look, result));
-      // The cluster lives meanwhile: what changed between the two questions is asked once more.
+      // The cluster keeps running, so a result that changed between the two queries is read again.
       const [first, again] = [await asked(), await started()];
       if (first !== again && (await asked()) !== (await started()))
         differing.push(`${look.name}\n${first}\n---\n${again}`);

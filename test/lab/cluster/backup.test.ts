@@ -1,4 +1,4 @@
-// A table that somebody spoilt comes back as it was, on every controller, and the proof of copies leaves nothing behind.
+// A damaged table is restored on every controller, and verifying a backup leaves nothing behind.
 
 import {execFileSync} from 'node:child_process';
 import {join} from 'node:path';
@@ -36,7 +36,7 @@ describe('database backups', () => {
       expect(await sql(host, 'SELECT what FROM keepsake.one')).toBe('kept 값');
       expect(await sql(host, 'SHOW TABLES IN keepsake')).toBe('one');
     }
-    // The copy of then came first: the way back has a way back.
+    // The current data was backed up first, so the restore can be undone.
     const listed = await cli(['restore', '--dry-run', '--json', '--config', lab.config]);
     const copies: readonly string[] = listed.stdout.match(/\d{8}T\d{6}Z/g) ?? [];
     await done('restore', '--database', 'keepsake', '--from', [...copies].sort().at(-1) ?? '');

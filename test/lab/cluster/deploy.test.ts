@@ -1,4 +1,4 @@
-// Bare machines become a green cluster, again changes nothing, and no secret is ever seen.
+// `setup` turns fresh hosts into a healthy cluster without exposing a secret, and a second run changes nothing.
 
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import {homedir} from 'node:os';
@@ -59,7 +59,7 @@ async function generatedSecrets(): Promise<readonly string[]> {
     .flatMap((line) => secretLines(Buffer.from(line, 'base64').toString().trim()));
 }
 
-/** The authority's certificate is public and stands beside its key: of those two the key's own lines are the secret. */
+/** The CA's certificate is stored with its key. Only the lines of the key are secret. */
 function secretLines(secret: string): readonly string[] {
   const key = /-----BEGIN [A-Z ]*PRIVATE KEY-----\n([\s\S]+?)\n-----END/.exec(secret)?.[1];
   return key === undefined ? [secret] : key.split('\n').filter((line) => line.length > 16);
@@ -86,7 +86,8 @@ describe('setup on three bare controllers', () => {
       Object.fromEntries(deployedServices.map((service) => [service, 'ok'])),
     );
     expect([code, status.verdict, status.schema]).toEqual([0, 'ok', 1]);
-    // Who holds it is keepalived's: while services start a check may fail for a moment, and nobody is made to give it back.
+    // Any controller may hold the VIP, because a check can fail briefly during the start and the VIP does not move
+    // back.
     expect(status.vip.owners).toHaveLength(1);
     expect(status.tolerance['cluster']).toBe(1);
   });
@@ -165,7 +166,7 @@ describe('secrets', () => {
     expect(sampled.samples).toBeGreaterThan(100);
     expect(sampled.medianGapMs).toBeLessThan(100);
     const everything = sampled.texts.join('\n');
-    // The sample saw the machines' processes at all.
+    // This proves that the sampler saw the hosts' processes.
     expect(everything).toContain('mariadbd');
     for (const secret of [...configuredSecrets(), ...(await generatedSecrets())])
       expect(everything.includes(secret)).toBe(false);
@@ -199,7 +200,7 @@ describe('secrets', () => {
   });
 });
 
-/** Everything under the state directory: journals and what stands beside them. */
+/** All files in the state directory, including the run logs. */
 function runJournals(): readonly string[] {
   const root = join(process.env['XDG_STATE_HOME'] ?? join(homedir(), '.local/state'), 'hpcha');
   expect(existsSync(root)).toBe(true);

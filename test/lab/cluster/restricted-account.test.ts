@@ -1,4 +1,4 @@
-// An account that may do nothing but the catalogue of looks sees a green cluster, and sudo refuses it the rest.
+// An account that may run only the probes' commands sees a healthy cluster, and sudo refuses it everything else.
 
 import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';

@@ -1,4 +1,4 @@
-// Phase 6 on real controllers: every service through the virtual address, and who is let in, for what, and by which token.
+// Every portal service responds through the VIP, and enforces roles and tokens.
 
 import {generateKeyPairSync, sign} from 'node:crypto';
 import {afterAll, beforeAll, describe, expect, it, onTestFinished} from 'vitest';
@@ -127,7 +127,7 @@ describe('signing in', () => {
     for (const visitor of elsewhere) await visitor.expect(200, 'GET', '/api/auth/me');
     await leaver.expect(204, 'POST', '/api/auth/logout');
     for (const visitor of elsewhere) {
-      // Each service believes its last answer about a session for five seconds.
+      // Each service caches the validity of a session for five seconds.
       await expect.poll(async () => (await visitor.ask('GET', '/api/auth/me')).status, {timeout: 8000}).toBe(401);
     }
   });

@@ -1,4 +1,4 @@
-// Drills, the short part: what is refused, and that a target restores itself when its console is killed in the middle.
+// The short drill tests: refusals, and a target that restores itself after the console was killed.
 
 import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';

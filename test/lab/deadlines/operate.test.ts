@@ -1,4 +1,4 @@
-// Operations on real controllers: a measured move of the address, its repair, two operators, a changed plan, the audit.
+// Operations on real controllers: VIP switchover and repair, two operators, a changed plan, and the audit log.
 
 import {mkdtempSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
@@ -14,7 +14,7 @@ let lab: Lab;
 let vip = '';
 
 beforeAll(async () => {
-  // A console of its own: what an older one remembers of an older cluster of that name is no matter of this test.
+  // A separate state directory keeps out the runs of an earlier cluster with the same name.
   const state = mkdtempSync(join(tmpdir(), 'hpcha-operate-'));
   vi.stubEnv('XDG_STATE_HOME', state);
   const world = await deployedLab();
@@ -33,7 +33,7 @@ async function ownerNow(): Promise<string> {
   return owner;
 }
 
-/** Every change of the address on one controller, with the time by the clock that all machines of a lab share. */
+/** Records when one controller adds or removes the VIP. All hosts of a lab share one clock. */
 async function watchAddress(host: string): Promise<void> {
   await lab.ssh(
     host,
@@ -41,7 +41,7 @@ async function watchAddress(host: string): Promise<void> {
   );
 }
 
-/** When the kernel had the address on that controller, as pairs of begin and end in milliseconds. */
+/** The intervals in which that controller held the VIP, in milliseconds. */
 async function held(host: string, atFirst: boolean): Promise<readonly (readonly [number, number])[]> {
   const {stdout} = await lab.ssh(host, 'systemctl stop hpcha-test-watch 2>/dev/null; cat /run/hpcha-test-watch');
   const spans: [number, number][] = [];
@@ -94,13 +94,13 @@ describe('failover-vip on real controllers', () => {
   it('reports the orphaned VIP of a killed keepalived within 3 s, and repair-vip removes it', async () => {
     const from = await ownerNow();
     onTestFinished(async () => {
-      // Also when an expectation failed: the tests after this one need the daemon.
+      // This also runs after a failure, because the following tests need the daemon.
       await lab.ssh(
         from,
         'systemctl unmask --runtime keepalived; systemctl reset-failed keepalived; systemctl start keepalived',
       );
     });
-    // Frozen first: killed one by one, the VRRP process may hear of its parent's death and take the address off.
+    // The processes are frozen first. Otherwise the VRRP process may notice that its parent died, and remove the VIP.
     const kill = ['STOP', 'KILL'].map((signal) => `systemctl kill --kill-whom=all -s ${signal} keepalived`);
     await lab.ssh(from, ['systemctl mask --runtime keepalived', ...kill].join('; '));
     const killed = Date.now();
@@ -110,7 +110,7 @@ describe('failover-vip on real controllers', () => {
       const {status} = await statusOf(lab.config, ['--service', 'keepalived']);
       codes = status.findings.map(({code}) => code);
       if (codes.includes('VipOrphaned') || codes.includes('VipDuplicate'))
-        // The time of the look, not of the program's start on a busy machine.
+        // This measures the probes without the program's start-up, which is slow on a busy host.
         saidAfter = Date.parse(status.at) - killed;
     }
     expect(saidAfter, codes.join(' ')).toBeLessThanOrEqual(3000);
@@ -139,7 +139,7 @@ describe('two operators', () => {
   it('the second gets 75 and the name of the first', async () => {
     const from = await ownerNow();
     const to = hosts.find((host) => host !== from) ?? 'server2';
-    // Named, because which replica has most of the master's writes changes from one look to the next.
+    // The target is named, because the most advanced replica changes between readings.
     const replica = await redisTarget();
     const first = startCli([
       ...['switch-redis', '--to', replica, '--config', lab.config],

@@ -1,4 +1,4 @@
-// A controller loses its power: `status` judges the rest, the console shows it in time and lives on, and all is green again without help.
+// When a controller loses power, `status` and the console report it in time, and the cluster recovers automatically.
 
 import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
 import {openScreen, type ScreenTest} from '../../screen/terminal.ts';
@@ -49,7 +49,7 @@ function expectServer3Down({code, status}: Awaited<ReturnType<typeof statusOf>>)
 it('status reports a controller with a hung sshd within 6 s', async () => {
   const {code, status, tookMs} = await withHungSshd(world.lab, 'server2', () => statusOf(world.config));
   expect(tookMs).toBeLessThan(6000);
-  // Its peers hear it, so it is no mystery.
+  // Its peers still reach it, so its state is known.
   expect(code).toBe(1);
   expect(status.findings).toContainEqual(expect.objectContaining({code: 'ManagementPathLost', where: 'server2'}));
 });
@@ -82,7 +82,7 @@ describe('after lab poweroff server3', () => {
         const index = (round * 7919 + key * 104_729) % (keys.length * 12);
         watching.press(keys[index % keys.length] ?? 'j');
         if (index === 0) watching.press(chunks[round % chunks.length] ?? '');
-        // Keys come one by one, as from a keyboard: a chunk is refused what is dangerous, and that would prove less.
+        // The keys are sent one by one, because the console ignores dangerous keys in pasted text.
         await new Promise((resolve) => {
           setTimeout(resolve, 2);
         });

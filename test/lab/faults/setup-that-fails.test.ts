@@ -1,5 +1,5 @@
-// Setup that cannot go well: bad input changes nothing anywhere, a machine that cannot take it is named, and a run that lost a
-// controller can be finished. In this order, because each part goes on with what the one before has installed.
+// Failures of `setup`: invalid input changes nothing, an unsuitable host is named, and a run that lost a controller can
+// be finished. The order matters, because each part uses what the previous one has installed.
 
 import {execFileSync} from 'node:child_process';
 import {chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
@@ -22,7 +22,7 @@ const hosts = ['server1', 'server2', 'server3'] as const;
 let lab: Lab;
 let directory = '';
 let before = '';
-/** The three stores: they are what is being set up when the power goes. */
+/** The three data services, which are being deployed when the power fails. */
 let config = '';
 
 beforeAll(async () => {
@@ -59,7 +59,7 @@ afterAll(async () => {
   rmSync(directory, {recursive: true, force: true});
 }, 120_000);
 
-/** What of ours, and which packages, are on the bare controllers. */
+/** Lists our files and the installed packages on the fresh controllers. */
 async function footprint(): Promise<string> {
   const look =
     'ls -d /etc/hpcha /var/lib/hpcha /run/hpcha /var/log/hpcha /var/log/multihead_cluster 2>/dev/null; dpkg-query -W | sha256sum; sha256sum /etc/hosts /etc/fstab 2>/dev/null; true';
@@ -244,7 +244,7 @@ describe('packages', () => {
     );
     expect(started.stdout.trim()).toBe('');
     expect((await lab.ssh('server1', 'ls /usr/sbin/policy-rc.d')).exitCode).not.toBe(0);
-    // Not at the next boot either: a controller that loses its power before it is configured must not come back with defaults.
+    // The units must be disabled too, or a controller that loses power now would start them with default settings.
     const enabled = await lab.ssh('server1', `systemctl is-enabled ${units}`);
     expect(enabled.stdout.trim().split('\n')).toEqual(units.split(' ').map(() => 'disabled'));
     expect((await lab.ssh('server1', 'systemctl is-enabled logrotate.timer')).stdout.trim()).toBe('enabled');

@@ -1,4 +1,4 @@
-// The single executable on a Debian 12 on which nothing was ever set up: it starts, works and serves, and needs nothing beside it.
+// The single executable works on a fresh Debian 12 without any further package.
 
 import {readFileSync, statSync} from 'node:fs';
 import {resolve} from 'node:path';
@@ -15,7 +15,7 @@ const root = labRoot(process.env);
 const quiet = (): void => undefined;
 const executable = resolve(import.meta.dirname, '../../../dist/package/hpcha-tui');
 const manual = readFileSync(resolve(import.meta.dirname, '../../../docs/install/packages.md'), 'utf8');
-/** Nothing of the machine may be found by accident: no PATH, no variable of a shell. */
+/** The environment is empty, so that the program cannot find one of the host's tools by accident. */
 const alone = 'env -i PATH=/nonexistent /root/hpcha-tui';
 
 let lab: Lab;
@@ -49,7 +49,7 @@ describe('the single executable', () => {
     expect(await onBare('. /etc/os-release; echo $VERSION_ID')).toBe('12');
     const libraries = await onBare('ldd /root/hpcha-tui');
     expect(libraries).not.toContain('not found');
-    // Each belongs to a package that apt or dpkg themselves need: no Debian is without it.
+    // apt or dpkg depend on each of these, so every Debian system has them.
     const packages = await onBare(
       "ldd /root/hpcha-tui | grep -o '/[^ ]*' | xargs -n1 readlink -f | sed 's,^/usr/lib,/lib,' | while read f; do " +
         'dpkg -S $f 2>/dev/null || dpkg -S /usr$f; done | cut -d: -f1 | sort -u',

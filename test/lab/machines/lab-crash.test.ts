@@ -1,4 +1,4 @@
-// A lab that was killed half-way: down leaves nothing on the host, up clears what is dead and goes on.
+// After `lab up` was killed, `lab down` removes all resources, and another `lab up` cleans up and continues.
 
 import {spawn} from 'node:child_process';
 import {existsSync, readFileSync} from 'node:fs';
@@ -17,7 +17,7 @@ const paths = labPaths(root, name);
 
 const quiet = (): void => undefined;
 
-/** The kernel's number of the lab; undefined when it was killed before it had one. */
+/** The lab's index, or undefined if it was killed before it got one. */
 function indexNow(): number | undefined {
   return existsSync(paths.state) ? parseState(readFileSync(paths.state, 'utf8'), paths.state).index : undefined;
 }
@@ -47,9 +47,9 @@ function killedUp(signal: NodeJS.Signals, delayMs: number, when: (said: string) 
 }
 
 beforeAll(async () => {
-  // What a run that failed may have left.
+  // A failed run may have left its lab.
   if (existsSync(paths.state)) await takeDown(root, name, true, quiet);
-  // Base and packages are made here, so that the kills below meet the machines and not the downloads.
+  // The base image and the packages are prepared here, so that the kills below interrupt the boot and not a download.
   await bringUp({root, name, controllers: 1, compute: 0, traits: ['quick'], progress: quiet});
   await takeDown(root, name, true, quiet);
 }, 900_000);

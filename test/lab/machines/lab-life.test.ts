@@ -1,4 +1,4 @@
-// A lab's whole life on this host: up, power, cables, copies, down; and what each of them promises.
+// The life cycle of a lab: up, power, network links, saves and down.
 
 import {randomUUID} from 'node:crypto';
 import {readFileSync, statSync} from 'node:fs';

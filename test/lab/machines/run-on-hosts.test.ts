@@ -1,4 +1,4 @@
-// The Runner's own machinery on real controllers: the lock, and jobs that survive a cut cable.
+// The Runner's cluster lock on real controllers, and commands that survive a network failure.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {loadConfig} from '../../../src/config/load.ts';
@@ -72,7 +72,7 @@ describe('the lock', () => {
   });
 
   it('is granted to exactly one of several concurrent callers', async () => {
-    // In one of five rounds nobody got it, while those who were refused looked who has it.
+    // The rounds detect a race in which every contender is refused while the others query the lock's owner.
     for (let round = 0; round < 6; round += 1) {
       const asked = await Promise.allSettled(
         Array.from({length: 5}, (_none, index) => acquireLock(request(`bbbb${round}${index}`), permit, soon())),
@@ -95,7 +95,7 @@ describe('the lock', () => {
     expect(alive).toMatchObject({orphaned: false, hosts: names});
     if (alive === undefined) return;
     await expect(releaseOrphan(alive, connections(), soon())).rejects.toMatchObject({code: 'refused'});
-    // As if its Runner had been silent for a minute.
+    // This simulates a Runner that has been unresponsive for a minute.
     for (const host of names) await lab.ssh(host, "touch -d '-60 seconds' /run/hpcha/op.beat");
     const [orphan] = lockHolders(await readLocks(inspectors, soon()));
     expect(orphan).toMatchObject({orphaned: true, lock: {unitActive: true}});

@@ -1,4 +1,4 @@
-// The transport against a real controller: sshd, sudo, MariaDB and Redis, and what happens when one of them is taken away.
+// Tests the transport against a real sshd, sudo, MariaDB and Redis, and against the failure of each.
 
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
@@ -107,7 +107,7 @@ describe('as root', () => {
     console.log(
       `eight looks: cold median ${median(colds).toFixed(0)} ms, warm median ${median(warm).toFixed(0)} ms, best ${Math.min(...warm).toFixed(0)} ms`,
     );
-    // A fixed wait or a question after the other would show against one look of the same kind, however busy the machine is.
+    // The comparison with a single query reveals a fixed delay or sequential queries, even on a busy host.
     const one = await Promise.all(
       [0, 1, 2].map(async () => (await timed(() => reader.readAll(eight.slice(0, 1), never))).ms),
     );

@@ -1,4 +1,4 @@
-// Nodes and jobs of Slurm from the command line, on real controllers: what is said to be done is seen to be done, and undone.
+// Changes Slurm's nodes and jobs from the command line, verifies each change in Slurm, and undoes it.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';

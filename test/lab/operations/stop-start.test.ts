@@ -1,4 +1,4 @@
-// The whole cluster stopped in order and started again: nothing runs in between, and everything it had is there afterwards.
+// `stop` leaves no service running, and all data is there after `start`.
 
 import {beforeAll, expect, it} from 'vitest';
 import type {Lab} from '../../../src/lab/handle.ts';
