@@ -6,24 +6,42 @@ import {join} from 'node:path';
 import {labName} from '../test/lab/support/deployed-lab.ts';
 import {wipe} from '../test/lab/support/take-down.ts';
 import {type Failure, failureList} from './test/failure-list.ts';
-import {allShards, longProjects, type Shard, shardResultLine, shardsNamed} from './test/shards.ts';
-import {addFailures, check, run, say, type Tally} from './test/step.ts';
+import {parseTestOptions, type TestOptions} from './test/options.ts';
+import {
+  expectedMinutes,
+  overridingVariables,
+  readResults,
+  recordResult,
+  remainingShards,
+  resultLine,
+  resultsReport,
+  type ShardResult,
+  sourcesDigest,
+} from './test/shard-results.ts';
+import {longProjects, type Shard} from './test/shards.ts';
+import {addFailures, check, run, say, secondsSinceStart, type Tally} from './test/step.ts';
 import {type Report, type Timed, vitest} from './test/vitest.ts';
 
-const long = process.argv.includes('long');
-const inCi = process.env['CI'] === 'true';
-const only = process.argv.filter((word) => word.startsWith('--only=')).map((word) => word.slice('--only='.length));
-const shardNames = process.argv.flatMap((word) => /^--shard=(.*)/.exec(word)?.slice(1) ?? []);
-const shards = shardNames.length === 0 ? allShards() : shardNames.flatMap(shardsNamed);
-const unknownShard = shardNames.find((name) => shardsNamed(name).length === 0);
-if (unknownShard !== undefined) {
-  process.stderr.write(`There is no shard "${unknownShard}". Run npm run test:long -- --list to see the names.\n`);
-  process.exit(64);
+function optionsOrExit(): TestOptions {
+  try {
+    return parseTestOptions(process.argv.slice(2));
+  } catch (thrown) {
+    process.stderr.write(`${thrown instanceof Error ? thrown.message : thrown}\n`);
+    process.exit(64);
+  }
 }
-if (process.argv.includes('--list')) {
-  process.stdout.write(shards.map(({name}) => `${name}\n`).join(''));
+
+const options = optionsOrExit();
+const {long, only} = options;
+const inCi = process.env['CI'] === 'true';
+const shards = options.remaining ? remainingShards(options.shards, readResults(), sourcesDigest()) : options.shards;
+if (options.list || options.results) {
+  const names = shards.map(({name}) => `${name}\n`).join('');
+  process.stdout.write(options.list ? names : resultsReport(options.shards, readResults(), sourcesDigest()));
   process.exit(0);
 }
+/** The build comes first, so this is what the shards test. */
+const builtSources = long ? sourcesDigest() : null;
 
 const shardResults: string[] = [];
 const tally: Tally = {passed: 0, failed: 0, failures: []};
@@ -167,23 +185,35 @@ async function shortRun(): Promise<void> {
 }
 
 async function runShard(shard: Shard): Promise<void> {
-  const failedBefore = tally.failed;
-  const start = performance.now();
+  const [failedBefore, unsteadyBefore, start] = [tally.failed, unsteady.length, performance.now()];
   await project(shard.project, shard.files, shard.env);
   await retryFailedFiles(shard.env);
-  const line = shardResultLine({
-    name: shard.name,
-    passed: tally.failed === failedBefore,
-    tookMs: performance.now() - start,
-  });
+  const result: ShardResult = {
+    outcome: tally.failed > failedBefore ? 'failed' : unsteady.length > unsteadyBefore ? 'unsteady' : 'passed',
+    minutes: Math.ceil((performance.now() - start) / 60_000),
+    finishedAt: new Date().toISOString(),
+    sources: sourcesDigest(),
+  };
+  const line = resultLine(shard.name, result);
   say(line);
   shardResults.push(line);
+  const overrides = overridingVariables(process.env);
+  if (overrides.length > 0) say(`The result is not recorded, because the environment sets ${overrides.join(', ')}.`);
+  else if (result.sources !== builtSources) say('The result is not recorded, because the sources have changed.');
+  else recordResult(shard.name, result);
 }
 
 async function longRun(): Promise<void> {
-  if (shardNames.length === 0) await checks();
+  if (!options.isPartial) await checks();
   if (!(labProjects.some(isSelected) && (await packaged(['executable'])) && (await labIsPossible()))) return;
-  for (const shard of shards) if (isSelected(shard.project)) await runShard(shard);
+  const results = readResults();
+  const postponed: Shard[] = [];
+  for (const shard of shards.filter(({project}) => isSelected(project))) {
+    if (secondsSinceStart() / 60 + expectedMinutes(results[shard.name]) <= options.minutes) await runShard(shard);
+    else postponed.push(shard);
+  }
+  if (postponed.length > 0)
+    shardResults.push(`not run within ${options.minutes} min: ${postponed.map(({name}) => name).join(' ')}`);
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {

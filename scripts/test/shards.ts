@@ -9,15 +9,13 @@ export type Shard = {
   readonly env: NodeJS.ProcessEnv;
 };
 
-export type ShardResult = {readonly name: string; readonly passed: boolean; readonly tookMs: number};
-
 /** Each of these projects is one shard. */
 export const longProjects: readonly string[] = ['machines', 'faults', 'operations', 'deadlines'];
 
 /** These files would take too long, so they divide their cases (test/long/support/parts.ts). */
 const partCounts: Readonly<Record<string, number>> = {adopt: 2, 'chaos-scenarios': 3, drills: 8, variants: 2};
 
-const targetMinutes = 30;
+export const targetMinutes = 30;
 
 export function allShards(): readonly Shard[] {
   const names = readdirSync('test/long').flatMap((file) => /^(.+)\.test\.ts$/.exec(file)?.slice(1) ?? []);
@@ -38,10 +36,4 @@ function shardsOfFile(name: string): readonly Shard[] {
 /** The name of a divided file selects all of its parts. */
 export function shardsNamed(wanted: string): readonly Shard[] {
   return allShards().filter(({name}) => name === wanted || name.startsWith(`${wanted}:`));
-}
-
-export function shardResultLine({name, passed, tookMs}: ShardResult): string {
-  const minutes = Math.ceil(tookMs / 60_000);
-  const excess = minutes > targetMinutes ? `, over the target of ${targetMinutes} min` : '';
-  return `shard ${name}: ${passed ? 'passed' : 'FAILED'} in ${minutes} min${excess}`;
 }

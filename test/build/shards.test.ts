@@ -2,7 +2,7 @@
 
 import {globSync, readFileSync} from 'node:fs';
 import {expect, test} from 'vitest';
-import {allShards, shardResultLine, shardsNamed} from '../../scripts/test/shards.ts';
+import {allShards, shardsNamed} from '../../scripts/test/shards.ts';
 import {isInThisPart} from '../long/support/parts.ts';
 
 test.each(globSync('test/long/**/*.test.ts'))('each case of %s belongs to exactly one shard', (file) => {
@@ -21,9 +21,4 @@ test.each([
   ['', []],
 ])('--shard=%s selects %j', (wanted, names) => {
   expect(shardsNamed(wanted).map(({name}) => name)).toEqual(names);
-});
-
-test('a result says when the shard took too long', () => {
-  expect(shardResultLine({name: 'a', passed: true, tookMs: 1_800_000})).toBe('shard a: passed in 30 min');
-  expect(shardResultLine({name: 'a', passed: false, tookMs: 1_800_001})).toMatch(/FAILED in 31 min, over the target/);
 });
