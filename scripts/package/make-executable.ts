@@ -4,7 +4,8 @@ import {spawnSync} from 'node:child_process';
 import {chmodSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {codeCacheAssetOf, compileScript, partsDirectory} from '../../src/launch/program-script.ts';
-import {scripts} from '../../src/launch/scripts.ts';
+import {toAsset} from '../../src/launch/script-asset.ts';
+import {type BundledScript, scripts} from '../../src/launch/scripts.ts';
 import {withoutLibatomic} from '../build/without-libatomic.ts';
 import {withoutSymbols} from '../build/without-symbols.ts';
 
@@ -53,7 +54,7 @@ function build(dist: string, work: string, output: string): void {
       // Node must not interpret any of hpcha-tui's options as its own.
       execArgvExtension: 'none',
       assets: {
-        ...Object.fromEntries(Object.values(scripts).flatMap(({name}) => scriptAssets(dist, work, name))),
+        ...Object.fromEntries(Object.values(scripts).flatMap((script) => scriptAssets(dist, work, script))),
         // The pages of the web services (src/web/pages/register-pages.ts).
         ...Object.fromEntries(pageFiles(pages).map((file) => [`web/${path.relative(pages, file)}`, file])),
       },
@@ -67,14 +68,18 @@ function build(dist: string, work: string, output: string): void {
   if (status !== 0) throw new Error(`node --build-sea exited with ${status}: ${stderr.trim()}`);
 }
 
-/** Returns the files of a script and of its code cache, which it writes to `work`. */
-function scriptAssets(dist: string, work: string, name: string): readonly (readonly [key: string, file: string])[] {
-  const script = path.join(dist, partsDirectory, name);
-  const codeCache = path.join(work, codeCacheAssetOf(name));
-  writeFileSync(codeCache, compileScript(readFileSync(script, 'latin1')).createCachedData());
+type Asset = readonly [key: string, file: string];
+
+/** Writes the assets of a script and of its code cache to `work`. */
+function scriptAssets(dist: string, work: string, script: BundledScript): readonly Asset[] {
+  const source = readFileSync(path.join(dist, partsDirectory, script.name));
+  const write = (key: string, content: Buffer): Asset => {
+    writeFileSync(path.join(work, key), content);
+    return [key, path.join(work, key)];
+  };
   return [
-    [name, script],
-    [codeCacheAssetOf(name), codeCache],
+    write(script.name, toAsset(script, source)),
+    write(codeCacheAssetOf(script.name), compileScript(source.toString('latin1')).createCachedData()),
   ];
 }
 

@@ -2,13 +2,14 @@
 
 import {getRawAsset} from 'node:sea';
 import {codeCacheAssetOf, compileScript, runScript} from './program-script.ts';
+import {fromAsset} from './script-asset.ts';
 import {scriptFor} from './scripts.ts';
 import {statusCachePath} from './status-run.ts';
 
 const argv = process.argv.slice(2);
-const {name} = scriptFor(argv);
-const source = Buffer.from(getRawAsset(name)).toString('latin1');
-const builtInCache = new Uint8Array(getRawAsset(codeCacheAssetOf(name)));
+const script = scriptFor(argv);
+const source = fromAsset(script, Buffer.from(getRawAsset(script.name))).toString('latin1');
+const builtInCache = new Uint8Array(getRawAsset(codeCacheAssetOf(script.name)));
 const cachePath = await statusCachePath(argv);
 
 if (cachePath === null) await runScript(compileScript(source, builtInCache), import.meta);

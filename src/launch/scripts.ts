@@ -1,5 +1,5 @@
-// The scripts of the single executable. A process keeps its whole script in memory, so the services that run on every
-// controller have smaller ones.
+// The scripts of the single executable. A process keeps its whole script in memory, so each process that runs
+// permanently on a controller has a smaller one.
 
 import {supervisorCommand} from '../core/slurm-lease.ts';
 import {webServices} from '../core/web/services.ts';
@@ -10,14 +10,21 @@ export type BundledScript = {readonly name: string; readonly entry: string};
 export const scripts = {
   program: {name: scriptName, entry: 'src/main.ts'},
   supervisor: {name: 'supervisor.js', entry: 'src/supervisor/main.ts'},
-  webApi: {name: 'web-api.js', entry: 'src/cli/services/api-main.ts'},
-  webPages: {name: 'web-pages.js', entry: 'src/cli/services/pages-main.ts'},
+  look: {name: 'helper-look.js', entry: 'src/cli/services/look-main.ts'},
+  auth: {name: 'web-auth.js', entry: 'src/cli/services/auth-main.ts'},
+  jobs: {name: 'web-jobs.js', entry: 'src/cli/services/jobs-main.ts'},
+  files: {name: 'web-files.js', entry: 'src/cli/services/files-main.ts'},
+  metrics: {name: 'web-metrics.js', entry: 'src/cli/services/metrics-main.ts'},
+  realtime: {name: 'web-realtime.js', entry: 'src/cli/services/realtime-main.ts'},
+  pages: {name: 'web-pages.js', entry: 'src/cli/services/pages-main.ts'},
 } as const;
 
-/** `serve` with an option or an unknown name needs the parser, which only the whole program has. */
+/** A command line with an option or an unknown name needs the parser, which only the whole program has. */
 export function scriptFor([command, ...args]: readonly string[]): BundledScript {
   if (command === supervisorCommand) return scripts.supervisor;
-  const service = command === 'serve' && args.length === 1 ? webServices.find(({name}) => name === args[0]) : undefined;
+  const onlyArgument = args.length === 1 ? args[0] : undefined;
+  if (command === 'helper' && onlyArgument === 'look') return scripts.look;
+  const service = command === 'serve' ? webServices.find(({name}) => name === onlyArgument) : undefined;
   if (service === undefined) return scripts.program;
-  return service.kind === 'pages' ? scripts.webPages : scripts.webApi;
+  return service.kind === 'pages' ? scripts.pages : scripts[service.name];
 }

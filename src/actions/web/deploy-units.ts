@@ -51,6 +51,13 @@ function servicesOn({services}: ControllerConfig): readonly WebServiceName[] {
   return services.web ? webServices.map(({name}) => name) : ['realtime'];
 }
 
+/**
+ * Makes glibc return freed memory, which saves about 4 MiB in each process that runs permanently. The threshold is
+ * glibc's default, but setting it keeps it from growing. Child processes inherit this, so it is not for units that
+ * start jobs or slurmctld.
+ */
+const mallocSettings = 'Environment=MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=131072';
+
 /** Marks a pending restart of the helper sockets. */
 const helpersMark = 'hpcha-helpers';
 
@@ -76,7 +83,7 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
     mountsHome: siteMounts(config).some(({path}) => isWithin(path, '/home')),
   };
   return [
-    unit('hpcha-web@.service', 'web/service.service', {program: executablePath}, [servicesMark]),
+    unit('hpcha-web@.service', 'web/service.service', {program: executablePath, mallocSettings}, [servicesMark]),
     ...names
       .filter((name) => credentialsOf(name).length > 0)
       .map((name) => {
@@ -88,7 +95,12 @@ export function unitFiles(config: ClusterConfig, controller: ControllerConfig): 
     unit(helpersTarget, 'web/helpers.target', {helpers: sockets}, [helpersMark]),
     // Each connection starts a new helper process, so a changed unit needs no restart.
     ...helpers.map((name) =>
-      unit(`hpcha-${name}@.service`, 'web/helper.service', {name, program: executablePath, ...storage}, []),
+      unit(
+        `hpcha-${name}@.service`,
+        'web/helper.service',
+        {name, program: executablePath, mallocSettings, ...storage},
+        [],
+      ),
     ),
     ...(offersPam(config, controller) ? pamFiles() : []),
   ];

@@ -1,14 +1,16 @@
 // The eight web services with their ports, paths, body limits and credentials.
 
-export type WebServiceName = 'auth' | 'jobs' | 'files' | 'metrics' | 'realtime' | 'dashboard' | 'monitoring' | 'admin';
+/** `api` serves JSON, `socket` serves WebSocket connections, and `pages` serves a built front end. */
+type NameAndKind =
+  | {readonly name: 'auth' | 'jobs' | 'files' | 'metrics' | 'realtime'; readonly kind: 'api' | 'socket'}
+  | {readonly name: 'dashboard' | 'monitoring' | 'admin'; readonly kind: 'pages'};
 
-export type WebService = {
-  readonly name: WebServiceName;
+export type WebServiceName = NameAndKind['name'];
+
+export type WebService = NameAndKind & {
   readonly port: number;
   /** The path behind nginx, without a trailing slash. It is empty for the dashboard, which is the site's front page. */
   readonly path: string;
-  /** `api` serves JSON, `socket` serves WebSocket connections, and `pages` serves a built front end. */
-  readonly kind: 'api' | 'socket' | 'pages';
 };
 
 export const webServices: readonly WebService[] = [
