@@ -1,5 +1,6 @@
-# session.py FOLDER: runs the app of one session as its user, and is the only way to it (docs/configure/apps.md#session-security).
-# Python 3.6 and its own library: nodes have nothing else in common.
+# session.py FOLDER: Runs the app of one session as its user. All connections to the app pass through this script
+# (docs/configure/apps.md#session-security).
+# It needs only Python 3.6 and the standard library, because nodes may have nothing else.
 import ctypes
 import fcntl
 import hmac
@@ -23,7 +24,7 @@ GREETING = b"hpcha-session-1\n"
 SCROLLBACK_BYTES = 256 * 1024
 PR_SET_CHILD_SUBREAPER = 36
 CANCEL_GRACE_SECONDS = 2
-# Shown again, a question to the terminal would be answered again, into the shell.
+# Terminal queries are not replayed, because the terminal would respond again and the shell would read that as input.
 QUESTIONS = re.compile(rb"\x1b\[[>=?]?[0-9;]*(?:[cnt]|\$p)|\x1b\][0-9;]+\?(?:\x07|\x1b\\)")
 
 folder = Path(sys.argv[1])
@@ -104,7 +105,7 @@ class Terminal:
                             hang_up(viewer)
 
     def serve(self, viewer):
-        # One whose controller has died must not hold up the others.
+        # A viewer whose controller has failed must not block the other viewers.
         viewer.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, struct.pack("ll", 5, 0))
         with self.lock:
             viewer.sendall(b"\x1bc" + QUESTIONS.sub(b"", self.scrollback))
@@ -170,7 +171,7 @@ def listen(serve):
     while True:
         try:
             beside(admit, door.accept()[0], serve)
-        except (OSError, RuntimeError):  # Out of descriptors or threads: strangers are dropped within seconds.
+        except (OSError, RuntimeError):  # Out of descriptors or threads. Unauthenticated clients time out soon.
             time.sleep(1)
 
 
@@ -204,7 +205,7 @@ def fail(cause):
 
 
 def main():
-    # What detaches itself stays below this process, where Slurm and `end` find it.
+    # Detached processes remain children of this one, so that Slurm and `end` find them.
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     os.environ.update(SOCKET=app_socket, PRIVATE=private, BASE_PATH="/app/%s/" % folder.name, TERM="xterm-256color")
     app, fd = pty.fork() if settings["serve"] == "terminal" else (os.fork(), None)

@@ -1,5 +1,5 @@
-# Moves itself into the machine's control groups first, so that nothing of the machine is ever outside of them; mounts disk and
-# overlay; at the first boot copies the identity; then becomes nspawn, with the same pid.
+# Boots a lab host. The script first joins the host's cgroups, so that no process of the host is ever outside them. It
+# then mounts the disk and the overlay, copies the identity at the first boot, and replaces itself with nspawn.
 
 set -eu
 while [ "$1" != -- ]; do echo $$ > "$1/cgroup.procs"; shift; done; shift

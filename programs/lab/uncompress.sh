@@ -1,5 +1,6 @@
-# Makes the large packages of the repository in $1 anew without compression, and mends its index: unpacking xz is a quarter of
-# an installation. A package is an ar archive of three members (deb(5)); tar's blocks make their sizes even, as ar wants them.
+# Repacks the large packages of the repository in $1 without compression, and updates its index. Unpacking xz takes a
+# quarter of an installation. A package is an ar archive of three members (deb(5)). ar needs even sizes, which tar's
+# blocks guarantee.
 set -eu
 cd "$1"
 member() {

@@ -210,13 +210,13 @@ describe.skipIf(!hasOpenssl)('a certificate of an outside authority', () => {
     const acme = authority(90, 'elsewhere.example.org');
     const refused = web('renew', acme);
     expect(refused.status).toBe(1);
-    expect(refused.stderr).toMatch(/no certificate for hpc\.example\.org/);
+    expect(refused.stderr).toMatch(/not valid for hpc\.example\.org/);
   });
 
   test('is one of our own until the authority has answered, so that nginx can run for it to ask', () => {
     const acme = {mode: 'acme'};
     expect(web('startable', acme).status).toBe(1);
-    expect(web('renew', acme).stdout).toContain('nginx does not run yet');
+    expect(web('renew', acme).stdout).toContain('nginx is not running');
     expect(web('startable', acme).status).toBe(0);
     // It is shown, and it is not what was wanted.
     expect(web('check', acme).status).toBe(1);

@@ -40,7 +40,7 @@ export type Front = {
 };
 
 /** What nginx says where no controller answers (templates/web/nginx.conf.eta). */
-const unavailable = {code: 'unavailable', where: 'nginx', what: 'no controller answers for this service'};
+const unavailable = {code: 'unavailable', where: 'nginx', what: 'this service does not respond on any controller'};
 
 export async function openFront(port = 0): Promise<Front> {
   let services: ReadonlyMap<WebServiceName, WebApp> = new Map();
