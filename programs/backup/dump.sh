@@ -1,7 +1,7 @@
 # Makes a backup. A part that cannot be saved is listed in the file PROBLEMS, and everything else is saved.
 # It needs bash.
 # shellcheck shell=bash
-client=(mariadb --default-character-set=utf8mb4 --max-allowed-packet=1G)
+client=(mariadb --default-character-set=utf8mb4 --max-allowed-packet=1G --connect-timeout=60)
 
 sql() { "${client[@]}" --batch --raw --skip-column-names -e "$1"; }
 
@@ -13,7 +13,14 @@ sql_string() {
 # A slash is written as MariaDB writes it in file names.
 dump_file() { printf '%s/%s.sql.gz' "$1" "${2//\//@002f}"; }
 
-databases_in() { find "$1" -maxdepth 1 -name '*.sql.gz' -printf '%f\n' | sed 's/\.sql\.gz$//; s,@002f,/,g' | sort; }
+# MariaDB lists every directory in its data directory as a database, such as lost+found. It adds this prefix to a name
+# that it would not have chosen, and cannot create a database with such a name.
+stray_prefix='#mysql50#'
+
+# Backups of earlier versions can have dumps of stray directories.
+databases_in() {
+  find "$1" -maxdepth 1 -name '*.sql.gz' ! -name "$stray_prefix*" -printf '%f\n' | sed 's/\.sql\.gz$//; s,@002f,/,g' | sort
+}
 
 contents() { databases_in "$1" | paste -s -d ' '; }
 
@@ -30,14 +37,22 @@ require_synced() {
 }
 
 # A full disk would stop the services. $1 is the number of times that the data must fit.
-begin() {
-  require_synced
+require_space() {
   need=$(sql "SELECT CAST(COALESCE(SUM(DATA_LENGTH), 0) AS UNSIGNED) FROM information_schema.TABLES")
   need=$(((need * $1 >> 20) + 256))
   free=$(free_mib "$path")
   [ "$free" -gt "$need" ] || fail "$path has $free MiB free, but $need MiB are needed"
+}
+
+empty_work() {
   rm -rf "$work"
   mkdir "$work"
+}
+
+begin() {
+  require_synced
+  require_space "$1"
+  empty_work
 }
 
 problem() { echo "$*" | tee -a "$work/PROBLEMS"; }
@@ -109,12 +124,21 @@ pack_slurm_state() {
 
 # usage: save_part DESCRIPTION FILE COMMAND...
 save_part() {
-  attempt "${@:3}" 2>"$work/.errors"
+  # A part can consist of smaller parts, which run in a subshell.
+  local errors=$work/.errors.$BASHPID
+  attempt "${@:3}" 2>"$errors"
   if [ "$status" != 0 ]; then
     rm -f "$2"
-    problem "missing: $1: $(tail -n 2 "$work/.errors" | paste -s -d ' ')"
+    problem "missing: $1: $(tail -n 2 "$errors" | paste -s -d ' ')"
   fi
-  rm "$work/.errors"
+  rm "$errors"
+}
+
+report_if_it_has_tables() {
+  local tables
+  tables=$(tables_where "$1" TRUE)
+  [ -z "$tables" ] ||
+    problem "skipped: the directory ${1#"$stray_prefix"} has tables but is not a database; move it out of MariaDB's data directory"
 }
 
 dump_databases() {
@@ -122,20 +146,21 @@ dump_databases() {
   all=$(sql "SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT LIKE 'hpcha\\_%'
     AND SCHEMA_NAME NOT IN ('mysql', 'information_schema', 'performance_schema', 'sys') ORDER BY 1")
   while IFS= read -r -u 3 database; do
-    [ -n "$database" ] || continue
-    save_part "the database $database" "$(dump_file "$work" "$database")" dump "$database"
+    case $database in
+      '') ;;
+      "$stray_prefix"*) report_if_it_has_tables "$database" ;;
+      *) save_part "the database $database" "$(dump_file "$work" "$database")" dump "$database" ;;
+    esac
   done 3<<<"$all"
-  [ -z "$all" ] || [ -n "$(contents "$work")" ] || fail "no database could be dumped; the old backups are kept"
+  ! lacks "$work" 'the database ' || [ -n "$(contents "$work")" ] || fail "no database could be dumped; the old backups are kept"
   save_part 'the database accounts' "$work/accounts.sql" dump_accounts
 }
 
 # usage: lacks BACKUP-DIRECTORY [START-OF-DESCRIPTION]
 lacks() { grep -qs "^missing: ${2:-}" "$1/PROBLEMS"; }
 
-# $1 says whether Slurm's state belongs in the backup.
-make_backup() {
-  begin 1
-  dump_databases
+# Adds everything other than the databases. $1 says whether Slurm's state belongs in the backup.
+finish_backup() {
   save_part 'the settings' "$work/settings.tar.gz" pack "$work/settings.tar.gz" --ignore-failed-read -C / "${settings[@]}"
   if [ "$1" = true ]; then save_part "Slurm's state" "$work/slurm-state.tar.gz" pack_slurm_state; fi
   sums=$(cd "$work" && find . -maxdepth 1 -type f -printf '%P\0' | sort -z | xargs -0 sha256sum --)
@@ -158,7 +183,9 @@ rotate() {
 take() {
   local new
   new=$path/$(now)
-  make_backup "$host_has_slurm_state"
+  begin 1
+  dump_databases
+  finish_backup "$host_has_slurm_state"
   mv -T "$work" "$new"
   rotate "${1:-}"
   if [ -e "$new/PROBLEMS" ]; then record dump content 1; else record dump content 0; fi
@@ -168,9 +195,18 @@ take() {
   fi
 }
 
+dump_databases_if_possible() {
+  require_synced
+  require_space 1
+  dump_databases
+}
+
 # Makes the backup that goes into a snapshot. It is not one of those that are kept. Exits with 3 if it lacks a part.
+# The databases are only one part here, because users' files must also be saved while Galera is down.
 hand_out() {
-  make_backup "$cluster_has_slurm"
+  empty_work
+  save_part 'all databases' "$work/accounts.sql" dump_databases_if_possible
+  finish_backup "$cluster_has_slurm"
   rm -rf "$path/cluster"
   mv "$work" "$path/cluster"
   if lacks "$path/cluster"; then exit 3; fi

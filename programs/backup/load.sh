@@ -8,6 +8,7 @@ load_options=("--init-command=SET wsrep_trx_fragment_unit = 'bytes', wsrep_trx_f
 check() {
   [ -f "$path/$1/SHA256SUMS" ] || fail "there is no backup $1 in $path"
   (cd "$path/$1" && sha256sum --quiet --check SHA256SUMS >&2) || fail "the backup $1 is damaged"
+  ! lacks "$path/$1" 'all databases' || fail "this snapshot has no databases; choose another one with --from"
   [ -z "${2:-}" ] || [ -f "$(dump_file "$path/$1" "$2")" ] || fail "the backup $1 has no database $2, only: $(contents "$path/$1")"
   [ ! -e "$path/$1/PROBLEMS" ] || cat "$path/$1/PROBLEMS"
   echo "$path/$1 is undamaged: ${2:-$(contents "$path/$1")}"
@@ -110,6 +111,11 @@ load() {
 
 # A row is one statement, and its binary columns are written with twice their size.
 restore_live() {
+  # Only the recovery of a whole cluster loads the accounts, and it continues without a part that the snapshot lacks.
+  if [ "$1" = yes ] && lacks "$path/$2" 'all databases'; then
+    echo 'this snapshot lacks the databases, which therefore start empty'
+    return
+  fi
   check "$2" "${3:-}"
   require_synced
   packet=$(sql 'SELECT @@GLOBAL.max_allowed_packet')

@@ -33,11 +33,16 @@ with_lock() {
 
 restic_failed() { fail "restic $1 failed: $(head -n 4 "$errors")"; }
 
-# A snapshot is tagged after it has ended: `whole`, or `partial` if it lacks a database, Redis or Slurm's state.
-list() {
-  restic --no-lock snapshots --compact --host "$cluster" --tag whole --tag partial |
+# Lists the snapshots that have all of the given mounts. A snapshot is tagged after it has ended: `whole`, or `partial`
+# if it lacks anything.
+list_with_mounts() {
+  local each filters=()
+  for each; do filters+=(--path "$each"); done
+  restic --no-lock snapshots --compact --host "$cluster" --tag whole --tag partial "${filters[@]}" |
     awk '/^[0-9a-f]+  [0-9]+-/ { print $1 "  " $2, $3 ($5 == "partial" ? "  partial" : "") }'
 }
+
+list() { list_with_mounts; }
 
 # `latest` is the newest whole snapshot, because a recovery must not omit a database unless the operator chose that.
 find_snapshot() {

@@ -16,7 +16,7 @@ files() {
     restore_path "$1"
     return
   fi
-  [ -z "$volume" ] || restore_mount "$volume"
+  [ -z "$volume" ] || restore_volume
   # An inner mount is restored after the one that contains it.
   for mount in $(printf '%s\n' "${site_mounts[@]}" | sort); do
     require_mounted "$mount"
@@ -25,17 +25,31 @@ files() {
     elif snapshot_has "$mount"; then
       restore_mount "$mount"
     else
-      echo "this snapshot lacks $mount, which therefore starts empty"
+      report_lacking_mount "$mount"
     fi
   done
+}
+
+report_lacking_mount() { echo "this snapshot lacks $1, which therefore starts empty"; }
+
+# A whole snapshot without the volume was taken with another mount point. Its restore must fail.
+restore_volume() {
+  described=$(list | grep "^$(cat "$fetched/id") ")
+  if [[ $described == *partial ]] && ! snapshot_has "$volume"; then
+    report_lacking_mount "$volume"
+  else
+    restore_mount "$volume"
+  fi
 }
 
 # setup has created empty directories, and may have created test files.
 has_files() { [ -n "$(find "$1" -xdev \( -name '.hpcha*' -o -path "$state*" \) -prune -o ! -type d -print -quit)" ]; }
 
+# This runs in a condition, where a failure of restic would otherwise count as a mount that the snapshot lacks.
 snapshot_has() {
-  described=$(restic --no-lock snapshots --json "$(cat "$fetched/id")")
-  [[ $described == *"\"$1\""* ]]
+  local listed
+  listed=$(list_with_mounts "$1") || fail "the snapshots could not be listed"
+  grep -q "^$(cat "$fetched/id") " <<<"$listed"
 }
 
 restore_path() {

@@ -2,12 +2,10 @@
 # It needs bash.
 # shellcheck shell=bash
 is_mounted() {
-  if [ "$1" = "$volume" ]; then
-    findmnt --types fuse.glusterfs --mountpoint "$1" >/dev/null
-  else
-    # The trailing slash triggers an automount. restic would wait without end for a server that is down.
-    timeout -k 1 30 stat -f "$1/" >/dev/null 2>&1 && findmnt --types noautofs --mountpoint "$1" >/dev/null
-  fi
+  local types=noautofs
+  [ "$1" != "$volume" ] || types=fuse.glusterfs
+  # The trailing slash triggers an automount. restic would wait without end for a server that is down.
+  timeout -k 1 30 stat -f "$1/" >/dev/null 2>&1 && findmnt --types "$types" --mountpoint "$1" >/dev/null
 }
 
 require_mounted() {
@@ -15,12 +13,12 @@ require_mounted() {
   for each; do is_mounted "$each" || fail "$each is not mounted or does not respond"; done
 }
 
-# Sets `sources` and `excludes`. A file server that is down must not cost tonight's snapshot of everything else.
+# Sets `sources` and `excludes`. A file system that is down must not cost tonight's snapshot of everything else.
 choose_sources() {
-  sources=(${volume:+"$volume"})
+  sources=()
   excludes=(--exclude "$state")
   for each in "${skipped_mounts[@]}"; do excludes+=(--exclude "$each"); done
-  for each in "${site_mounts[@]}"; do
+  for each in ${volume:+"$volume"} "${site_mounts[@]}"; do
     if is_mounted "$each"; then
       sources+=("$each")
     else
@@ -57,11 +55,20 @@ choose_password() {
   fi
 }
 
-# restic exits with 3 if it could not read some files. Those that were deleted meanwhile do not count.
-only_deleted_files_were_missed() { [ "$1" -eq 3 ] && ! grep -qvE 'no such file|[Ss]tale|^Warning' "$errors"; }
+# Prints the first errors of restic about files that it could not read. Those that were deleted meanwhile do not count.
+unreadable_files() {
+  awk '!/^Warning|(no such file or directory|[Ss]tale (NFS )?file handle)$/ && ++count <= 5 { first = first "\n  " $0 }
+    END { if (count) print "missing: files that could not be read (" count (count == 1 ? " error" : " errors") "):" first }' "$errors"
+}
+
+# restic would look for a parent with the same paths, and ours contain the name of the controller. A mount that the
+# parent lacks is read again completely.
+choose_parent() {
+  parent=$(list_with_mounts "${sources[@]}" | tail -n 1)
+  [ -n "$parent" ] || parent=$(list | tail -n 1)
+}
 
 take_snapshot() {
-  require_mounted ${volume:+"$volume"}
   choose_password
   trap 'rm -rf "$path/cluster"' EXIT
   cd "$path" || exit
@@ -76,10 +83,16 @@ take_snapshot() {
     fi
   fi
   choose_sources
-  # restic would look for a parent with the same paths, and ours contain the name of the controller.
-  parent=$(list | tail -n 1)
+  choose_parent
+  code=0
   output=$(with_lock backup --host "$cluster" ${parent:+--parent "${parent%% *}"} \
-    "${excludes[@]}" cluster "${sources[@]}") || only_deleted_files_were_missed $? || restic_failed backup
+    "${excludes[@]}" cluster "${sources[@]}") || code=$?
+  case $code in
+    0) ;;
+    # restic has saved a snapshot of all files that it could read.
+    3) unreadable_files >>missing ;;
+    *) restic_failed backup ;;
+  esac
   require_mounted "${sources[@]}"
   id=$(sed -n 's/^snapshot \(.*\) saved/\1/p' <<<"$output")
   # Without an ID, restic would tag every snapshot.

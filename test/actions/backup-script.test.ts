@@ -2,11 +2,11 @@
 
 import {execFile} from 'node:child_process';
 import {existsSync} from 'node:fs';
-import {chmod, mkdir, mkdtemp, readdir, rm, writeFile} from 'node:fs/promises';
+import {chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {promisify} from 'node:util';
-import {afterEach, beforeEach, expect, it} from 'vitest';
+import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {backupPrograms} from '../../src/actions/mariadb/backup-files.ts';
 import {renderPlain} from '../../src/actions/render.ts';
 
@@ -37,7 +37,8 @@ beforeEach(async () => {
 case "$*" in
   *wsrep_local_state_comment*) echo "\${STATE:-Synced}" ;;
   *DATA_LENGTH*) echo "\${BYTES:-1000}" ;;
-  *SCHEMATA*) printf 'auth_db\\nslurm_acct_db\\n' ;;
+  *SCHEMATA*) printf '%s\\n' $STRAY auth_db slurm_acct_db ;;
+  *TABLE_NAME*#mysql50#old.copy*) echo a_table ;;
   *datadir*) echo / ;;
   *@@GLOBAL*) echo 1024 ;;
   *' -e '*) ;;
@@ -65,7 +66,7 @@ async function program(name: string, text: string): Promise<void> {
 
 function backup(words: readonly string[], env: Readonly<Record<string, string>> = {}) {
   const path = `${place}:${process.env['PATH'] ?? ''}`;
-  return run(join(place, 'backup'), [...words], {env: {CUT: '', BROKEN: '', ...env, PATH: path}});
+  return run(join(place, 'backup'), [...words], {env: {CUT: '', BROKEN: '', STRAY: '', ...env, PATH: path}});
 }
 
 const copies = async (): Promise<readonly string[]> =>
@@ -177,4 +178,49 @@ it('restores only what was requested, and nothing from a damaged backup', async 
   await writeFile(join(place, copiesName, name, 'slurm_acct_db.sql.gz'), 'rotten');
   await expect(backup(['restore', name])).rejects.toMatchObject({stderr: expect.stringContaining('is damaged')});
   expect(existsSync(join(place, 'restored'))).toBe(false);
+});
+
+const newestBackup = async (): Promise<string> => (await copies()).at(-1) ?? '';
+
+// MariaDB lists every directory in its data directory as a database, but can neither read nor create these.
+it.each(['#mysql50#lost+found', '#mysql50#.snapshots'])('makes a complete backup without %s', async (name) => {
+  expect((await backup(['take'], {STRAY: name, BROKEN: name})).stdout).toMatch(/databases: auth_db slurm_acct_db\n$/);
+  await expect(backup(['problems'])).resolves.toBeDefined();
+});
+
+it('reports a directory with tables whose name is not that of a database, and still allows a restore', async () => {
+  await backup(['take', '20260101T000000Z'], {STRAY: '#mysql50#old.copy'});
+  await expect(backup(['problems'])).rejects.toMatchObject({
+    stderr: expect.stringContaining('skipped: the directory old.copy'),
+  });
+});
+
+it('restores the databases of an older backup that has a dump of lost+found', async () => {
+  await backup(['take']);
+  const directory = join(place, copiesName, await newestBackup());
+  await run('cp', ['auth_db.sql.gz', '#mysql50#lost+found.sql.gz'], {cwd: directory});
+  const {stdout} = await backup(['restore', await newestBackup()]);
+  expect(stdout.match(/^restored .*/gm)).toEqual(['restored auth_db', 'restored slurm_acct_db']);
+});
+
+describe('the backup for a snapshot', () => {
+  it.each([
+    ['the server is not Synced', {STATE: 'Initialized'}, 'is Initialized, not Synced'],
+    ['the dumps would not fit', {BYTES: String(2 ** 60)}, 'MiB are needed'],
+    ['all dumps break off', {CUT: 'yes'}, 'no database could be dumped'],
+  ])("has the settings and Slurm's state if %s", async (_what, env, why) => {
+    await expect(backup(['hand-out'], env)).rejects.toMatchObject({code: 3});
+    const directory = join(place, copiesName, 'cluster');
+    expect(await readdir(directory)).toEqual(['PROBLEMS', 'SHA256SUMS', 'settings.tar.gz', 'slurm-state.tar.gz']);
+    expect(await readFile(join(directory, 'PROBLEMS'), 'utf8')).toMatch(
+      new RegExp(`^missing: all databases: .*${why}`, 'm'),
+    );
+  });
+
+  it('without databases is refused by a restore of databases, but not by the recovery of a cluster', async () => {
+    await expect(backup(['hand-out'], {STATE: 'Initialized'})).rejects.toMatchObject({code: 3});
+    for (const verb of ['check', 'restore'])
+      await expect(backup([verb, 'cluster'])).rejects.toMatchObject({stderr: expect.stringContaining('no databases')});
+    expect((await backup(['restore-with-accounts', 'cluster'])).stdout).toContain('which therefore start empty');
+  });
 });

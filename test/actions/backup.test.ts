@@ -129,3 +129,48 @@ describe('restore', () => {
     expect(() => ask('restore', {database: 'a b'}, withCopies({}))).toThrow('letters, digits, _ and -');
   });
 });
+
+describe('while no database is Synced', () => {
+  const withRepository = {...config, backup: {...config.backup, repository: '/srv/r', password: 'in the safe'}};
+  const stopped = seen(rested(7n, false));
+  const withoutRoute = (snapshot, ...hosts) =>
+    ['reach', 'host', 'mariadb'].reduce(
+      (all, probe) => withReadings(all, probe, Object.fromEntries(hosts.map((host) => [host, lost('no route')]))),
+      snapshot,
+    );
+  const galeraDown = withoutRoute(withReadings(healthy(), 'mariadb', {server2: stopped, server3: stopped}), 'server1');
+  const plan = (action, input, snapshot = galeraDown) =>
+    plannerOf(action).plan({snapshot, config: withRepository, input, overrides: []});
+  const hostsOf = (result) => [...new Set(planOf(result).steps.map(({on}) => on))];
+
+  it.each([
+    ['backup', {mode: 'list'}],
+    ['restore', {path: '/mnt/glusterfs/home/kim'}],
+    ['restore', {service: 'redis'}],
+  ])('%s %j runs on a reachable controller', (action, input) => {
+    expect(hostsOf(plan(action, input))).toEqual(['server2']);
+  });
+
+  it('backup takes a snapshot of everything else, and warns of the databases', () => {
+    const {stages, notes} = planOf(plan('backup', {}));
+    expect(stages.map(({id}) => id)).toEqual(['backup-program', 'archive-open', 'archive-work']);
+    expect(notes).toMatchObject([{code: 'BackupLeftOut', params: {hosts: 'server1, server2, server3'}}]);
+  });
+
+  it.each([
+    ['backup', {mode: 'verify'}],
+    ['restore', {service: 'mariadb'}],
+    ['restore', {service: 'slurm'}],
+  ])('%s %j is refused, because it needs a database', (action, input) => {
+    expect(plan(action, input).kind).toBe('refusal');
+  });
+
+  it('backup list names the unreachable controllers if there is no other', () => {
+    const unreachable = withoutRoute(galeraDown, 'server2', 'server3');
+    expect(codesOf(plan('backup', {mode: 'list'}, unreachable))).toEqual([
+      'ReadingLost@server1',
+      'ReadingLost@server2',
+      'ReadingLost@server3',
+    ]);
+  });
+});

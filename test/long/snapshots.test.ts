@@ -1,10 +1,10 @@
 // restic snapshots under the conditions of a real repository: locks of dead and living processes, and missing parts.
 
 import {readFileSync, rmSync, writeFileSync} from 'node:fs';
-import {afterAll, beforeAll, expect, it} from 'vitest';
+import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
 import {parseDocument} from 'yaml';
 import type {Lab} from '../../src/lab/handle.ts';
-import {acted} from '../lab/support/acts.ts';
+import {act, acted} from '../lab/support/acts.ts';
 import {statusOf} from '../lab/support/cli.ts';
 import {createDemandingData, describeDemandingData, dropDemandingData} from '../lab/support/demanding-data.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
@@ -19,6 +19,26 @@ let cluster: string;
 
 const run = async (...words: readonly string[]) => (await acted(config, cluster, ...words)).stdout;
 const findings = async () => (await statusOf(config)).status.findings.map(({code}) => code);
+
+/** Takes a snapshot on server1 with other mounts, which only that process sees. Returns its errors and its ID. */
+async function takePartial(changeMounts: string) {
+  const take = `unshare -m sh -c '${changeMounts} && ${archive} take'`;
+  const {exitCode, stderr} = await lab.ssh('server1', take, {timeoutMs: 300_000});
+  return {id: await newPartialSnapshot(exitCode, stderr), stderr};
+}
+
+const partialSnapshots = new Set<string>();
+
+async function newPartialSnapshot(exitCode: number, output: string) {
+  const newest = (await on(lab, 'server1', `${archive} list`)).split('\n').at(-1);
+  expect([exitCode, newest, partialSnapshots.has(newest)], output).toEqual([
+    1,
+    expect.stringMatching(/partial$/),
+    false,
+  ]);
+  partialSnapshots.add(newest);
+  return newest.slice(0, 8);
+}
 
 beforeAll(async () => {
   const deployed = await deployedLab();
@@ -65,15 +85,49 @@ it('another controller does not read unchanged files again, and waits for a lock
 
 it('a snapshot without Slurm’s state is saved and reported, but is not the latest one', async () => {
   const tool = '/usr/local/lib/hpcha/hpcha-tui';
-  const take = `unshare -m sh -c 'mount --bind /bin/false ${tool}; ${archive} take'`;
-  const {exitCode, stderr} = await lab.ssh('server1', take, {timeoutMs: 300_000});
-  expect([exitCode, stderr]).toEqual([1, expect.stringContaining("missing: Slurm's state")]);
-  const [whole, partial] = (await on(lab, 'server1', `${archive} list`)).split('\n').slice(-2);
-  expect(partial).toMatch(/partial$/);
+  const {id, stderr} = await takePartial(`mount --bind /bin/false ${tool}`);
+  expect(stderr).toContain("missing: Slurm's state");
+  const whole = (await on(lab, 'server1', `${archive} list`)).split('\n').at(-2);
   expect(await findings()).toContain('BackupIncomplete');
   expect(await on(lab, 'server1', `${archive} fetch latest`)).toBe(whole);
-  await on(lab, 'server1', `${archive} fetch ${partial.slice(0, 8)}`);
+  await on(lab, 'server1', `${archive} fetch ${id}`);
   expect((await lab.ssh('server1', `${archive} slurm`)).stderr).toContain("lacks Slurm's state");
+});
+
+it('a file that cannot be read is named, and the other files can be restored', async () => {
+  const damaged = '/mnt/glusterfs/snapshot-test/damaged';
+  await on(lab, 'server1', `touch ${damaged}; echo second draft >${file}`);
+  // Reading the start of a process's memory gives the same error as a file in split-brain.
+  const {id, stderr} = await takePartial(`mount --bind /proc/$$/mem ${damaged}`);
+  expect(stderr).toMatch(/damaged: input\/output error/);
+  await on(lab, 'server1', `rm ${file}`);
+  await run('restore', '--path', file, '--from', id);
+  expect(await on(lab, 'server3', `cat ${file}`)).toBe('second draft');
+});
+
+it('without the volume and the database server, the rest is saved and a recovery can use it', async () => {
+  const {id, stderr} = await takePartial('umount -l /mnt/glusterfs && mount --bind /dev/null /run/mysqld/mysqld.sock');
+  expect(stderr).toMatch(/missing: all databases: .*connect.*missing: \/mnt\/glusterfs/s);
+  await on(lab, 'server1', `${archive} fetch ${id}`);
+  expect(await on(lab, 'server1', `${archive} files`)).toContain('lacks /mnt/glusterfs, which therefore starts empty');
+  expect(await on(lab, 'server1', 'ls /var/backups/hpcha/server1/fetched')).toMatch(/\.rdb\n.*slurm-state/s);
+  const refused = await act(config, cluster, 'restore', '--service', 'mariadb', '--from', id);
+  expect([refused.exitCode, refused.stdout + refused.stderr]).toEqual([1, expect.stringContaining('has no databases')]);
+});
+
+it('while no database is Synced, files are still saved, listed and restored', async () => {
+  const desync = (value) =>
+    Promise.all(controllers.map((host) => on(lab, host, `mariadb -e 'SET GLOBAL wsrep_desync = ${value}'`)));
+  onTestFinished(() => desync('OFF').then(() => undefined));
+  await desync('ON');
+  await on(lab, 'server1', `echo thesis >${file}`);
+  const {exitCode, stdout, stderr} = await act(config, cluster, 'backup');
+  const id = await newPartialSnapshot(exitCode, stdout + stderr);
+  expect(stdout + stderr).toContain('not Synced');
+  expect(await run('backup', 'list')).toContain(id);
+  await on(lab, 'server1', `rm ${file}`);
+  await run('restore', '--path', file, '--from', id);
+  expect(await on(lab, 'server3', `cat ${file}`)).toBe('thesis');
 });
 
 it('files, Redis and the demanding database are restored while a dead process holds an exclusive lock', async () => {

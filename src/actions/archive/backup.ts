@@ -7,70 +7,98 @@ import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
+import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {runAlways, verifyCommand} from '../command-operations.ts';
-import {criticalFinding} from '../common-findings.ts';
+import {criticalFinding, unreadControllerFindings} from '../common-findings.ts';
 import {inputError} from '../input-validation.ts';
-import {planBackup} from '../mariadb/backup.ts';
+import {dumpPlan, installBackupScript, noSyncedDatabase} from '../mariadb/backup.ts';
 import {backupsOn, syncedControllers} from '../mariadb/backup-steps.ts';
 import {checkBackupsComplete, verifyNewestBackups} from '../mariadb/verify-backups.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
-import {inSequence, stageFragment} from '../plan-fragment.ts';
+import {inSequence, noStages, stageFragment} from '../plan-fragment.ts';
 import {timeouts} from '../timeouts.ts';
 import {archiveProgram, snapshotHosts} from './deploy.ts';
 
 /** Allows for the first snapshot of a large volume. */
 export const snapshotTimeoutMs = 72 * 3_600_000;
 
-/** A controller that can use the repository now, or the finding that explains why none can. */
+/**
+ * A controller that can use the repository now, or the findings that explain why none can. One whose database is Synced
+ * is preferred, but listing snapshots and saving or restoring files also work while Galera is down.
+ */
 export function chooseSnapshotHost({
   snapshot,
   config,
-}: Pick<ActionContext<object>, 'snapshot' | 'config'>): HostName | Finding {
+}: Pick<ActionContext<object>, 'snapshot' | 'config'>): HostName | readonly Finding[] {
   const hosts = snapshotHosts(config);
-  if (hosts.length === 0) return criticalFinding('BackupNoRepository', {});
+  if (hosts.length === 0) return [criticalFinding('BackupNoRepository', {})];
   return (
-    syncedControllers(snapshot, config).find((host) => hosts.includes(host)) ?? criticalFinding('BackupNowhere', {})
+    syncedControllers(snapshot, config).find((host) => hosts.includes(host)) ??
+    hosts.find((host) => readingOf(snapshot, 'reach', host).kind === 'seen') ??
+    unreadControllerFindings(snapshot, 'host')
   );
 }
 
-export function planClusterBackup(context: ActionContext<ActionInput>): PlanResult {
-  const {snapshot, config, input} = context;
-  const {mode} = input;
-  if (mode !== undefined && mode !== 'verify' && mode !== 'list')
-    throw inputError('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
-  if (mode === 'list' && config.backup.repository === undefined)
-    return {kind: 'refusal', findings: [criticalFinding('BackupNoRepository', {})]};
-  const dumps = planBackup(context);
-  if (dumps.kind !== 'plan') return dumps;
+type Context = ActionContext<ActionInput>;
+
+export function planClusterBackup(context: Context): PlanResult {
+  const {mode} = context.input;
+  if (mode === undefined) return planTake(context);
+  if (mode === 'verify') return planVerify(context);
+  if (mode === 'list') return planList(context);
+  throw inputError('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
+}
+
+function planTake(context: Context): PlanResult {
+  const {snapshot, config} = context;
   const on = chooseSnapshotHost(context);
   const synced = syncedControllers(snapshot, config);
-  const planOf = (title: Text, ...fragments: readonly PlanFragment[]): PlanResult => ({
-    kind: 'plan',
-    plan: {
-      ...dumps.plan,
-      title,
-      ...inSequence(...fragments),
-      ...(typeof on === 'string' && {decidedBy: {repository: config.backup.repository ?? ''}}),
-    },
-  });
-  if (mode === undefined) {
-    if (typeof on !== 'string') return planOf(dumps.plan.title, dumps.plan, checkBackupsComplete(synced));
-    const title = t('take a snapshot of the cluster');
-    return planOf(title, dumps.plan, snapshotStages(on, title, 'take'), checkBackupsComplete(synced));
-  }
+  const dumps = dumpPlan(snapshot, config);
+  const checkDumps = synced.length === 0 ? noStages : checkBackupsComplete(synced);
+  if (typeof on !== 'string')
+    return synced.length === 0 ? noSyncedDatabase(snapshot) : planOf(context, dumps.title, dumps, checkDumps);
+  const title = t('take a snapshot of the cluster');
+  const beforeSnapshot = synced.length === 0 ? installBackupScript([on], config) : dumps;
+  return planOf(context, title, beforeSnapshot, snapshotStages(on, title, 'take'), checkDumps);
+}
+
+function planVerify(context: Context): PlanResult {
+  const {snapshot, config} = context;
+  const synced = syncedControllers(snapshot, config);
+  if (synced.length === 0) return noSyncedDatabase(snapshot);
+  const title = t('verify the newest backups');
   const hostsWithDumps = synced.filter((host) => backupsOn(snapshot, host).length > 0);
   const verifyDumps = verifyNewestBackups(hostsWithDumps, config);
-  if (mode === 'verify' && config.backup.repository === undefined) {
-    if (hostsWithDumps.length > 0) return planOf(t('verify the newest backups'), verifyDumps);
+  if (config.backup.repository === undefined) {
+    if (hostsWithDumps.length > 0) return planOf(context, title, verifyDumps);
     return {kind: 'refusal', findings: [criticalFinding('BackupNoneToVerify', {})]};
   }
-  if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
-  if (mode === 'list')
-    return planOf(t('list the latest snapshots'), snapshotStages(on, t('list the latest snapshots'), 'list'));
-  const verifySnapshot = snapshotStages(on, t('verify the latest snapshot'), 'verify');
-  return planOf(t('verify the newest backups'), verifyDumps, verifySnapshot);
+  const on = chooseSnapshotHostWithDatabase(context);
+  if (typeof on !== 'string') return {kind: 'refusal', findings: on};
+  return planOf(context, title, verifyDumps, snapshotStages(on, t('verify the latest snapshot'), 'verify'));
+}
+
+function planList(context: Context): PlanResult {
+  const on = chooseSnapshotHost(context);
+  if (typeof on !== 'string') return {kind: 'refusal', findings: on};
+  const title = t('list the latest snapshots');
+  return planOf(context, title, snapshotStages(on, title, 'list'));
+}
+
+/** For work that needs the database server of that controller. */
+export function chooseSnapshotHostWithDatabase(context: Context): HostName | readonly Finding[] {
+  const on = chooseSnapshotHost(context);
+  if (typeof on !== 'string' || syncedControllers(context.snapshot, context.config).includes(on)) return on;
+  return [criticalFinding('BackupNowhere', {})];
+}
+
+function planOf(context: Context, title: Text, ...fragments: readonly PlanFragment[]): PlanResult {
+  const {snapshot, config} = context;
+  const usesRepository = typeof chooseSnapshotHost(context) === 'string';
+  const decidedBy = usesRepository && {decidedBy: {repository: config.backup.repository ?? ''}};
+  return {kind: 'plan', plan: {...dumpPlan(snapshot, config), title, ...inSequence(...fragments), ...decidedBy}};
 }
 
 function snapshotStages(on: HostName, title: Text, verb: 'take' | 'list' | 'verify'): PlanFragment {

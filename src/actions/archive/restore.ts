@@ -20,7 +20,7 @@ import {firstController} from '../slurm/first-controller.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {stopSlurmControllers} from '../slurm/stop.ts';
-import {checkRepository, chooseSnapshotHost, snapshotTimeoutMs} from './backup.ts';
+import {checkRepository, chooseSnapshotHost, chooseSnapshotHostWithDatabase, snapshotTimeoutMs} from './backup.ts';
 import {archiveProgram} from './deploy.ts';
 import {snapshotTable} from './snapshot-table.ts';
 
@@ -78,8 +78,10 @@ export function planRestoreFromSnapshot(context: Context, database: string | und
       'restore',
       t('{given}: must be one of {names}', {given: `--service ${service}`, names: 'mariadb, redis, slurm'}),
     );
-  const on = chooseSnapshotHost(context);
-  if (typeof on !== 'string') return {kind: 'refusal', findings: [on]};
+  // slurmctld may not start again without its accounting database.
+  const needsDatabase = path === undefined && service !== 'redis';
+  const on = needsDatabase ? chooseSnapshotHostWithDatabase(context) : chooseSnapshotHost(context);
+  if (typeof on !== 'string') return {kind: 'refusal', findings: on};
   const {id: snapshotId, name, evidence} = chooseSnapshot(from, snapshot.resticListing);
   const what = path ?? database ?? service;
   const archiveStage = (id: string, title: Text, ...args: readonly string[]): PlanFragment =>

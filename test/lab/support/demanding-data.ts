@@ -6,10 +6,14 @@ import {on} from './run-on.ts';
 const sql = (lab: Lab, host: string, statements: string) =>
   on(lab, host, 'mariadb --default-character-set=utf8mb4 -NB', `SET wsrep_sync_wait = 15; ${statements}`);
 
+const lostAndFound = '/var/lib/mysql/lost+found';
 const korean = "`m 연구실's 자료`";
 
 /** The views and the foreign key refer to databases that sort after their own. The blob exceeds 64 MiB in a dump. */
 export async function createDemandingData(lab: Lab): Promise<void> {
+  // A data directory on its own ext4 file system has this. It is root's, unless MariaDB's package has changed the owner.
+  await on(lab, 'server1', `install -d -m 700 ${lostAndFound}`);
+  await on(lab, 'server2', `install -d -m 700 -o mysql ${lostAndFound}`);
   await sql(
     lab,
     'server1',
@@ -43,6 +47,7 @@ export async function dropDemandingData(lab: Lab): Promise<void> {
 DROP USER IF EXISTS site_reader@localhost; DROP ROLE IF EXISTS analyst, manager;`,
   );
   await on(lab, 'server1', 'rm -rf /var/backups/hpcha/server1/demanding');
+  for (const host of ['server1', 'server2']) await on(lab, host, `rm -rf ${lostAndFound}`);
 }
 
 /** Copies a backup of server1 to `demanding`, without the databases that the cluster's own services use. */

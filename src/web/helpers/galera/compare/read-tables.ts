@@ -22,10 +22,13 @@ const maxTableSeconds = 3600;
 const sessionSettings = `SET wsrep_sync_wait = 1, time_zone = '+00:00', sql_mode = '', group_concat_max_len = 1048576,
   max_statement_time = ${maxTableSeconds + 60};`;
 
-/** Galera replicates only InnoDB tables. A table with a damaged definition has no engine. */
+/**
+ * Galera replicates only InnoDB tables. A table with a damaged definition has no engine. `#mysql50#` marks a directory
+ * that an administrator has put into the data directory, such as a copy of a database.
+ */
 const tablesQuery = `SELECT CONCAT(HEX(TABLE_SCHEMA), '.', HEX(TABLE_NAME)) FROM information_schema.TABLES
   WHERE TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED') AND IFNULL(ENGINE, 'InnoDB') = 'InnoDB'
-  AND TABLE_SCHEMA NOT IN ('mysql', 'sys', 'performance_schema')`;
+  AND TABLE_SCHEMA NOT IN ('mysql', 'sys', 'performance_schema') AND TABLE_SCHEMA NOT LIKE '#mysql50#%'`;
 
 export async function listTables(server: HostInspector): Promise<readonly TableId[]> {
   const {exitCode, stdout, stderr, truncated} = await runSql(server, tablesQuery);
