@@ -51,7 +51,12 @@ export)
 empty)
   if [ -f accounts.cfg ]; then
     # Dump only once, because a retry may find the database partly dropped.
-    [ -f slurm_acct_db.sql ] || { mariadb-dump slurm_acct_db >part && sync part && mv part slurm_acct_db.sql; }
+    if [ ! -f slurm_acct_db.sql ]; then
+      mariadb-dump --max-allowed-packet=1G slurm_acct_db >part
+      sync part
+      mv part slurm_acct_db.sql
+    fi
+    sync .
     mariadb -e 'DROP DATABASE IF EXISTS slurm_acct_db; CREATE DATABASE slurm_acct_db CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci'
   fi
   [ ! -d "$4" ] || mv -T "$4" "$4.before-$(date -u +%Y%m%dT%H%M%SZ)"

@@ -57,6 +57,17 @@ esac`;
     expect(read('/modified')).toContain(`${field}=${imported}\n`);
   });
 
+  it('drops the database only after it has been dumped', () => {
+    const {accounting, read, write} = exported({});
+    write('/statements', '');
+    write('/bin/mariadb', `#!/bin/sh\necho "$2" >>../../statements\n`, 0o755);
+    write('/bin/mariadb-dump', '#!/bin/sh\necho No space left on device >&2; exit 5\n', 0o755);
+    expect([accounting('empty').status, read('/statements')]).toEqual([5, '']);
+    write('/bin/mariadb-dump', '#!/bin/sh\necho rows\n', 0o755);
+    expect([accounting('empty').status, read('/var/export/slurm_acct_db.sql')]).toEqual([0, 'rows\n']);
+    expect(read('/statements')).toContain('DROP DATABASE');
+  });
+
   it('reports a setting that differs from the export', () => {
     const {accounting, write} = exported({GraceTime: '00:02:00'});
     expect(accounting('compare').status).toBe(0);
