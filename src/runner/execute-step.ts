@@ -121,7 +121,7 @@ class StepRun {
     const {operation, receives, timeoutMs} = this.step;
     if (receives === undefined) return applyOperation(operation, context, this.signal);
     const report = (): void => {
-      context.inspector.inspect(['du', '-sh', receives], {timeoutMs: checkTimeoutMs}, this.signal).then(
+      context.inspector.inspect(['du', '-sh', `${receives}/`], {timeoutMs: checkTimeoutMs}, this.signal).then(
         ({stdout}) => this.progress(t('{size} received so far', {size: stdout.split('\t')[0] ?? ''})),
         (thrown: unknown) => this.progress(toHpchaError(thrown, this.step.on).text),
       );

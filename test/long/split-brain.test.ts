@@ -1,4 +1,5 @@
-// Two database clusters with different histories, both serving writes, on real controllers: the loser's data is put aside, nothing else is lost.
+// Two Galera clusters with different state UUIDs both accept writes. The data of the discarded side is kept on its
+// host, where the data directory is a symbolic link to another file system.
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
@@ -21,6 +22,11 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const host of nodes) await stopWriting(lab, host);
   await lab.ssh('server3', 'nft delete table inet test_split 2>/dev/null; rm -rf /var/lib/hpcha-aside; true');
+  await on(
+    'server3',
+    `set -e; [ -L /var/lib/mysql ] || exit 0; systemctl stop mariadb; rm /var/lib/mysql
+    cp -a /srv/disk/mysql /var/lib/mysql; umount /srv/disk; systemctl start mariadb`,
+  );
 });
 
 async function on(host: string, command: string): Promise<string> {
@@ -40,7 +46,11 @@ describe('resolve-split-brain', () => {
   it('discards the data of one side and keeps every acknowledged row of the chosen side', async () => {
     await freshTable(lab, 'server1');
     await on('server3', 'systemctl stop mariadb');
-    // Apart for the group's own port only, until the loser's server has ended: by then nothing of it can meet the others.
+    await on(
+      'server3',
+      'set -e; mkdir -p /srv/disk; mount -t tmpfs disk /srv/disk; mv /var/lib/mysql /srv/disk; ln -s /srv/disk/mysql /var/lib',
+    );
+    // Only Galera's port is blocked, and only until that server stops, so the two sides never meet.
     const apart =
       'nft add table inet test_split; nft add chain inet test_split in "{ type filter hook input priority -5; }"';
     const out = 'nft add chain inet test_split out "{ type filter hook output priority -5; }"';
@@ -83,6 +93,12 @@ describe('resolve-split-brain', () => {
       expect(await on(node, 'mariadb -N -B -e "SELECT COUNT(*) FROM hpcha_test.rows WHERE id = -1"')).toBe('0');
     }
     expect(await on('server3', 'ls -d /var/lib/hpcha-aside/mysql-*/hpcha_test')).toContain(lost.slice(0, 8));
+    await untilCalm(lab.config, 120_000);
+  });
+
+  it('leaves a server that can receive another SST', async () => {
+    await on('server3', 'set -e; systemctl stop mariadb; rm /var/lib/mysql/grastate.dat; systemctl start mariadb');
+    expect(await missingRows(lab, 'server1', 'server3')).toEqual([]);
     await untilCalm(lab.config, 120_000);
   });
 });

@@ -1,13 +1,14 @@
 // A fake host that has only files. It runs the real `grep` on a scratch directory that stands for its root.
 
 import {spawnSync} from 'node:child_process';
-import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs';
+import {mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {dirname, join} from 'node:path';
 import {onTestFinished} from 'vitest';
 import type {ReadCommand} from '../../src/core/read-command.ts';
 import type {HostReader, Output} from '../../src/transport/host.ts';
 
+/** A file whose content is `-> PATH` becomes a symbolic link. */
 export function fileHost(
   files: Readonly<Record<string, string>>,
   names: Readonly<Record<string, string>> = {},
@@ -16,7 +17,8 @@ export function fileHost(
   onTestFinished(() => rmSync(root, {recursive: true}));
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(root + path), {recursive: true});
-    writeFileSync(root + path, text);
+    if (text.startsWith('-> ')) symlinkSync(root + text.slice(3), root + path);
+    else writeFileSync(root + path, text);
   }
   const answer = ({argv: [program, ...words]}: ReadCommand): Output => {
     const rest = {stderr: '', tookMs: 1, truncated: false};

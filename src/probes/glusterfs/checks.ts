@@ -175,7 +175,7 @@ export const glusterChecks = {
     const path = textArg(args, 'path');
     const output = await inspect(
       context,
-      ['find', path, '-mindepth', '1', '-maxdepth', '1', '-print', '-quit'],
+      ['find', '-H', path, '-mindepth', '1', '-maxdepth', '1', '-print', '-quit'],
       signal,
     );
     if (output.exitCode !== 0 && !/No such file/.test(output.stderr))

@@ -11,7 +11,7 @@ import {inspect} from '../host/checks.ts';
 import {pause} from '../pause.ts';
 import {
   datadir,
-  galeraFilesCommand,
+  galeraLinkedFilesCommand,
   galeraProcessesCommand,
   galeraRecordsCommand,
   galeraRecordTimesCommand,
@@ -192,7 +192,7 @@ async function positionRecorded(context: CheckContext, signal: AbortSignal): Pro
 
 async function readDatadir(context: CheckContext, signal: AbortSignal) {
   const [listing, state] = await Promise.all([
-    inspect(context, galeraFilesCommand().argv, signal),
+    inspect(context, galeraLinkedFilesCommand().argv, signal),
     inspect(context, galeraStateCommand().argv, signal),
   ]);
   const {databases, files: names} = parseDatadir(listing, context.host);

@@ -36,9 +36,18 @@ export function galeraFilesCommand(): ReadCommand {
   return defineCommand('galera-files', argv, {privileged: true, answers: [0, 1]});
 }
 
+/**
+ * Lists a data directory that may be a symbolic link. The probe runs it only for a link, so that the sudoers files of
+ * earlier versions keep working for all other hosts.
+ */
+export function galeraLinkedFilesCommand(): ReadCommand {
+  const [, ...args] = galeraFilesCommand().argv;
+  return defineCommand('galera-linked-files', ['find', '-H', ...args], {privileged: true, answers: [0, 1]});
+}
+
 /** Runs only if /var/lib/mysql is empty and no option file names a data directory. */
 export function galeraNewDefaultFilesCommand(): ReadCommand {
-  const argv = ['find', newDefaultDatadir, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
+  const argv = ['find', '-H', newDefaultDatadir, '-maxdepth', '1', '-printf', '%y %s %p\\n'] as const;
   return defineCommand('galera-new-default-files', argv, {privileged: true, answers: [0, 1]});
 }
 

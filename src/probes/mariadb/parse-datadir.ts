@@ -2,6 +2,7 @@
 
 import {HpchaError} from '../../core/error.ts';
 import type {GaleraFacts, GrastateFacts} from '../../core/facts/galera.ts';
+import {t} from '../../text/phrases.ts';
 import type {Output} from '../../transport/host.ts';
 import {bootstrapFlag, datadir} from './commands.ts';
 
@@ -16,10 +17,24 @@ export type DatadirListing = {
 
 const systemDatabases = new Set(['mysql', 'sys', 'performance_schema', 'information_schema', 'lost+found']);
 
-/** Parses `find … -printf '%y %s %p\n'`. A permission error throws; it is never treated as an empty directory. */
+/** Whether `find` has listed the directory as a symbolic link, and therefore not its entries. */
+export function isListedAsLink({stdout}: Output, directory = datadir): boolean {
+  return stdout.split('\n').some((line) => line.replace(/^l \d+ /, '') === directory);
+}
+
+/**
+ * Parses `find … -printf '%y %s %p\n'`. A permission error or a link that was not followed throws. Neither is ever
+ * treated as an empty directory.
+ */
 export function parseDatadir(output: Output, where: string, directory = datadir): DatadirListing {
   const denied = output.stderr.split('\n').find((line) => line !== '' && !/No such file or directory/.test(line));
   if (denied !== undefined) throw new HpchaError({code: 'command', where, what: denied.trim()});
+  if (isListedAsLink(output, directory))
+    throw new HpchaError({
+      code: 'missing',
+      where,
+      what: t('{path} is a symbolic link to a missing directory. Mount its disk.', {path: directory}),
+    });
   const files = new Map<string, number>();
   const databases: string[] = [];
   let present = false;

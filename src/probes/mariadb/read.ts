@@ -21,7 +21,7 @@ import * as catalogue from './commands.ts';
 import {datadir} from './commands.ts';
 import {galeraSettings, mariadbInclude, parseGaleraConfig} from './conf.ts';
 import type {DatadirListing} from './parse-datadir.ts';
-import {parseDatadir, parseGrastate, savedViewState} from './parse-datadir.ts';
+import {isListedAsLink, parseDatadir, parseGrastate, savedViewState} from './parse-datadir.ts';
 
 /**
  * Whether systemd's environment would make the next start bootstrap a new cluster. galera_new_cluster of MariaDB 10.5
@@ -55,7 +55,11 @@ export const galeraProbe: PerHostProbeDefinition<'mariadb'> = {
     const units = parseUnitShow(show, catalogue.galeraUnits, reader.host);
     const unit = unitOrNotFound(units, catalogue.serverUnit);
     const arbitrator = unitOrNotFound(units, catalogue.arbitratorUnit);
-    const listing = parseDatadir(requiredOutput(answers, catalogue.galeraFilesCommand(), reader.host), reader.host);
+    const files = requiredOutput(answers, catalogue.galeraFilesCommand(), reader.host);
+    const listing = parseDatadir(
+      isListedAsLink(files) ? await reader.read(catalogue.galeraLinkedFilesCommand(), signal) : files,
+      reader.host,
+    );
     if (unit.active === 'not-found' && arbitrator.active === 'not-found' && !listing.present) return 'not-deployed';
     const first = completeStdout(answers.get(catalogue.galeraOptionsCommand().name)) ?? '';
     const includeOptions = {

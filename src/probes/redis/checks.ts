@@ -153,6 +153,7 @@ async function dataIsOurs(context: CheckContext, args: Args, signal: AbortSignal
   const found = await inspector.inspect(
     [
       'find',
+      '-H',
       directory,
       '-maxdepth',
       '1',

@@ -115,7 +115,7 @@ export function surveyVolumesCommand(): ReadCommand {
 
 /** Lists the brick path. A `.glusterfs` entry means that a volume has used it. */
 export function surveyBrickCommand(config: ClusterConfig): ReadCommand {
-  const argv = ['find', config.storage.gluster.brick_path, '-maxdepth', '1', '-printf', '%y %p\\n'] as const;
+  const argv = ['find', '-H', config.storage.gluster.brick_path, '-maxdepth', '1', '-printf', '%y %p\\n'] as const;
   return defineCommand('survey-brick', argv, {privileged: true, answers: [0, 1]});
 }
 
@@ -143,7 +143,19 @@ export function surveySlurmPrefixCommand(prefix: string): ReadCommand {
 }
 
 export function surveyRedisFilesCommand(): ReadCommand {
-  const argv = ['find', '/var/lib/redis', '-maxdepth', '3', '-type', 'f', '-size', '+0', '-printf', '%p\\n'] as const;
+  const argv = [
+    'find',
+    '-H',
+    '/var/lib/redis',
+    '-maxdepth',
+    '3',
+    '-type',
+    'f',
+    '-size',
+    '+0',
+    '-printf',
+    '%p\\n',
+  ] as const;
   return defineCommand('survey-redis-files', argv, {privileged: true, answers: [0, 1]});
 }
 

@@ -27,6 +27,8 @@ export const probesPhrases = definePhrases(() => ({
   'systemctl reported no state for {unit}': 'systemctl 출력에 {unit}의 상태가 없습니다',
   'not installed: {names}': '미설치: {names}',
   '{path} exists': '{path} 있음',
+  '{path} is a symbolic link to a missing directory. Mount its disk.':
+    '{path} 심볼릭 링크가 가리키는 디렉터리가 없습니다. 해당 디스크를 마운트하십시오.',
 
   '{path} is {seconds} s old': '{path}은(는) {seconds}초 전에 갱신됨',
   'port {port} is open': '포트 {port} 열림',

@@ -84,6 +84,17 @@ describe('the data directory', () => {
     expect(facts === 'not-deployed' ? facts : facts.otherDatadir).toBe(otherDatadir);
   });
 
+  it('that is a symbolic link to another disk is probed with its databases', async () => {
+    const files = {'/var/lib/mysql': '-> /srv/db', '/srv/db/ibdata1': 'x', '/srv/db/shop/db.opt': ''};
+    const facts = await galeraProbe.read(stoppedServer(files), {config}, new AbortController().signal);
+    expect(facts).toMatchObject({datadir: 'data', databases: ['shop']});
+  });
+
+  it('that is a link to a disk that is not mounted does not count as empty', async () => {
+    const server = stoppedServer({'/var/lib/mysql': '-> /srv/db'});
+    await expect(galeraProbe.read(server, {config}, new AbortController().signal)).rejects.toThrow(/symbolic link/);
+  });
+
   it('prevents a join if it is elsewhere, because the state transfer could overwrite it', () => {
     const facts = stopped({datadir: 'absent', databases: null, otherDatadir: '/var/lib/mariadb'});
     const primary = {host: 'server2', kind: 'seen', facts: running()} as const;
