@@ -5,6 +5,7 @@ import {plannerOf} from '../../src/actions/registry.ts';
 import type {ActionInput} from '../../src/core/action-form.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
 import {slurmSuccessors} from '../../src/core/upgrade-compatibility.ts';
+import {scratchHost} from '../support/scratch-host.ts';
 import {bareSnapshot, planOf, seen, survey, withReadings} from './support/cluster.ts';
 import {configWith, servingCluster, withThirdDead} from './support/serving-cluster.ts';
 import {withVolume} from './support/volume.ts';
@@ -174,6 +175,24 @@ describe('restore from a snapshot', () => {
     expect(JSON.stringify(planOf(ask('restore-cluster', {}, bareSnapshot(config), config)).steps)).not.toContain(
       'generated.',
     );
+  });
+
+  it.each([
+    ['1a2b3c4d', 0, ''],
+    ['5e6f7a8b', 1, 'Continue it with --from 1a2b3c4d'],
+  ])('resumes a recovery from 1a2b3c4d with --from %s only if that is the same snapshot', (from, status, advice) => {
+    const surveys = config.nodes.controllers.map(({hostname, ip_address}) => [
+      hostname,
+      seen(survey(ip_address, {underWay: ['restore+all']})),
+    ]);
+    const unfinished = withReadings(bareSnapshot(config), 'survey', Object.fromEntries(surveys));
+    const {stages, steps} = planOf(ask('restore-cluster', {from}, unfinished, config));
+    const [, , program, , directory, id] = steps.find(({stage}) => stage === stages[0].id).operation.act.argv;
+    const host = scratchHost({}, {'/var/backups/hpcha/server1/fetched/id': '1a2b3c4d\n'});
+    expect(host.run(program, host.root + directory, id)).toMatchObject({
+      status,
+      stderr: expect.stringContaining(advice),
+    });
   });
 
   it.each(['/etc/passwd', '/mnt/glusterfs/../x', '/mnt/glusterfs', '/mnt/glusterfs/slurm'])(

@@ -12,7 +12,7 @@ import {t} from '../../text/phrases.ts';
 import {exitsZero} from '../command-operations.ts';
 import type {RootFile} from '../file-steps.ts';
 import {hostnames} from '../hostnames.ts';
-import {backupFunctions, backupIndex, backupScript} from '../mariadb/backup-files.ts';
+import {backupDirectory, backupFunctions, backupIndex, backupScript} from '../mariadb/backup-files.ts';
 import {packageStep} from '../package-step.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
 import {inSequence, stageFragment, unassignedStage} from '../plan-fragment.ts';
@@ -110,7 +110,7 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     skipped: skippedMounts(config),
     stateMount: mountPointOf(config, slurmPaths(config).state) ?? '',
     state: slurmPaths(config).state,
-    path: `${backup.path}/${on}`,
+    path: backupDirectory(config, on),
     restoring: `${inProgressDirectory}/${restoreMarker}`,
     instances: controllersWith(config, 'redis').flatMap((controller) =>
       (redis.mode === 'cluster' ? [6379, 6380] : [6379]).map((port) => `${replicationAddress(controller)}:${port}`),

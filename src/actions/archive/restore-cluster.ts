@@ -1,17 +1,19 @@
 // Plans `restore --all`, which rebuilds the whole cluster on new hosts from a snapshot.
 
 import {controllersWith, isController} from '../../config/hosts.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {runAlways} from '../command-operations.ts';
+import {runAlways, shellProgram, verifyCommand} from '../command-operations.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {extendSetup} from '../extension-points.ts';
 import {knownVolume} from '../glusterfs/volume-shape.ts';
-import {backupScript} from '../mariadb/backup-files.ts';
+import {backupDirectory, backupScript} from '../mariadb/backup-files.ts';
+import {fetchedBackup} from '../mariadb/restore.ts';
 import {withOfflineBundle} from '../offline-bundle.ts';
-import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
+import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {plannedComputeNodes} from '../platform.ts';
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import {allPhases, planSetup} from '../setup.ts';
@@ -54,7 +56,11 @@ export function planClusterRestore(context: Context): PlanResult {
       kind: 'plan',
       plan: {
         ...planFields,
-        ...inSequence(extendSetup(setup.plan, config, {beforeClientsStart: data}), removeProgressMarkers(hosts)),
+        ...inSequence(
+          requireFetched(first, from, config),
+          extendSetup(setup.plan, config, {beforeClientsStart: data}),
+          removeProgressMarkers(hosts),
+        ),
       },
     };
   }
@@ -91,6 +97,15 @@ export function planClusterRestore(context: Context): PlanResult {
     snapshot,
     config,
   );
+}
+
+/** A resumed recovery continues with the snapshot that its first run has fetched, whatever `--from` says now. */
+function requireFetched(on: HostName, from: string, config: ClusterConfig): PlanFragment {
+  if (from === 'latest') return noStages;
+  const title = t('check that this is the snapshot that was fetched');
+  const directory = `${backupDirectory(config, on)}/${fetchedBackup}`;
+  const operation = verifyCommand(shellProgram('backup/require-fetched', directory, from));
+  return stageFragment('restore-fetched', title, [{on, title, operation}]);
 }
 
 /**

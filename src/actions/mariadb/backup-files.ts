@@ -1,6 +1,8 @@
 // Paths and names of the backup script, its units and the backups that it makes.
 
 import {programText} from '../../assets.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {HostName} from '../../core/service.ts';
 
 export const backupScript = '/usr/local/lib/hpcha/backup';
 export const backupService = 'hpcha-backup.service';
@@ -8,6 +10,11 @@ export const backupTimer = 'hpcha-backup.timer';
 
 /** The host probe reads this. It has an empty file per backup, and per result (`src/core/backup-results.ts`). */
 export const backupIndex = '/var/lib/hpcha/backups';
+
+/** `backup.path` may be a shared mount, so each controller uses its own subdirectory. */
+export function backupDirectory(config: ClusterConfig, host: HostName): string {
+  return `${config.backup.path}/${host}`;
+}
 
 /** The database that the backup test creates, restores and drops. */
 export const backupTestDatabase = 'hpcha_backup_proof';

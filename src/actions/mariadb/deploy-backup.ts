@@ -10,6 +10,7 @@ import {leaseCommand} from '../slurm/lease/command.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {step} from '../step.ts';
 import {
+  backupDirectory,
   backupIndex,
   backupPrograms,
   backupScript,
@@ -21,11 +22,10 @@ import {databaseAccounts} from './deploy-accounts.ts';
 
 /** A plain script and a local timer, so that the nightly backup needs neither a console nor hpcha-tui. */
 export function backupScriptSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
-  const {path, keep, at} = config.backup;
+  const {keep, at} = config.backup;
   const slurmHosts = controllersWith(config, 'slurm');
   const data = {
-    // The path may be a shared mount, so each controller uses its own subdirectory.
-    path: `${path}/${on}`,
+    path: backupDirectory(config, on),
     keep,
     index: backupIndex,
     proof: backupTestDatabase,

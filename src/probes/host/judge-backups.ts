@@ -1,5 +1,6 @@
 // Judges the age, completeness and verification of backups, so that a useless backup is noticed before it is needed.
 
+import type {ClusterConfig} from '../../config/schema.ts';
 import {type BackupKind, type BackupResult, backupTime} from '../../core/backup-results.ts';
 import type {Finding} from '../../core/finding.ts';
 import {readingValue} from '../../core/reading.ts';
@@ -9,6 +10,8 @@ import type {JudgeInput} from '../judge-types.ts';
 
 /** One nightly backup may be missed because of an outage or maintenance. Two missed backups are reported. */
 const maxBackupAgeHours = 50;
+/** An hourly snapshot can take several hours after users have written much. */
+const maxHourlySnapshotAgeHours = 6;
 /** Verifications run weekly, and two nights may be missed. */
 const maxVerificationAgeDays = 9;
 
@@ -45,7 +48,21 @@ export function backupFindings({snapshot, config}: JudgeInput): readonly Finding
     if (verifications.length === 0) return Math.max(...ages) > maxBackupAgeHours;
     return verifications.every(({time}) => hoursSince(time) > maxVerificationAgeDays * 24);
   };
-  return [...failures, ...kinds.filter(isUnverified).map(unverifiedFinding)];
+  const oldSnapshots = areAllRead ? oldSnapshotFindings(results, config, hoursSince) : [];
+  return [...oldSnapshots, ...failures, ...kinds.filter(isUnverified).map(unverifiedFinding)];
+}
+
+/** A snapshot that hangs or is never started records no failure, so only the age of the last result shows it. */
+function oldSnapshotFindings(
+  results: readonly HostResult[],
+  {backup}: ClusterConfig,
+  hoursSince: (time: string) => number,
+): readonly Finding[] {
+  const finished = results.filter(({kind, aspect}) => kind === 'snapshot' && aspect === 'content');
+  if (finished.length === 0) return [];
+  const hours = Math.floor(Math.min(...finished.map(({time}) => hoursSince(time))));
+  const maxHours = backup.every === 'hourly' ? maxHourlySnapshotAgeHours : maxBackupAgeHours;
+  return hours > maxHours ? [{...warning, code: 'BackupSnapshotsOld', where: 'cluster', params: {hours}}] : [];
 }
 
 /** The controllers take turns with snapshots, so only the newest result counts. Each has its own dumps. */

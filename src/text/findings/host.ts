@@ -144,6 +144,16 @@ export const hostMessages = defineMessages({
       '컨트롤러에서 systemctl status hpcha-backup을 확인하십시오.',
     ],
   }),
+  BackupSnapshotsOld: withAdvice({
+    en: [
+      'No restic snapshot has finished for {hours} h, so newer files are not backed up.',
+      'Run systemctl status hpcha-archive.service hpcha-archive.timer on the controller that holds the VIP. A snapshot may be hanging there, or the timer may be stopped.',
+    ],
+    ko: [
+      '{hours}시간 동안 완료된 restic 스냅샷이 없어 그 이후의 파일은 백업되지 않았습니다.',
+      'VIP를 가진 컨트롤러에서 systemctl status hpcha-archive.service hpcha-archive.timer를 실행하십시오. 스냅샷이 멈춰 있거나 타이머가 중지되었을 수 있습니다.',
+    ],
+  }),
   BackupIncomplete: withAdvice({
     en: [
       'The last run of {unit} on {host} did not save everything.',

@@ -26,6 +26,7 @@ export const actionsArchivePhrases = definePhrases(() => ({
   'Nothing, because these hosts hold no cluster yet. Jobs that were pending in the snapshot will run.':
     '아직 클러스터가 없는 호스트이므로 없음. 스냅샷 당시 대기 중이던 작업은 실행됩니다.',
   'restore the data': '데이터 복원',
+  'check that this is the snapshot that was fetched': '가져온 스냅샷과 같은지 확인',
   'fetch the snapshot': '스냅샷 가져오기',
   '--from {id}: not a valid snapshot ID': '--from {id}: 올바른 스냅샷 ID가 아닙니다',
   'use only one of --path, --service and --database': '--path, --service, --database 중 하나만 지정하십시오',

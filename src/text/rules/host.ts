@@ -128,6 +128,10 @@ export const hostRules = {
     en: 'Warning if nightly backups are configured and the newest one in /var/lib/hpcha/backups on the reachable controllers is more than 50 h old.',
     ko: '경고: 야간 백업이 설정되어 있는데 접속 가능한 컨트롤러의 /var/lib/hpcha/backups에 있는 최신 백업이 50시간보다 오래된 경우.',
   },
+  BackupSnapshotsOld: {
+    en: 'Warning if snapshots are scheduled, and the last one finished more than 50 h ago, or more than 6 h ago with backup.every: hourly.',
+    ko: '경고: 스냅샷이 예약되어 있는데 마지막 스냅샷이 끝난 지 50시간(backup.every: hourly이면 6시간)이 넘은 경우.',
+  },
   BackupIncomplete: {
     en: 'Warning if the last dump of a controller skipped or lacks a part, or if the last snapshot failed or lacks a part.',
     ko: '경고: 컨트롤러의 마지막 덤프에서 일부가 빠졌거나, 마지막 스냅샷이 실패했거나 일부가 빠진 경우.',

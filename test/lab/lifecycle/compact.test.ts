@@ -94,8 +94,9 @@ it('upgrade --dry-run lists the packages of all hosts before the steps', async (
 });
 
 it('restore --all brings the data back after all controllers were lost', async () => {
+  const [id] = (await on(lab, 'server1', '/usr/local/lib/hpcha/archive list | tail -n 1')).split(' ');
   await reinstall(controllers);
-  await run('restore --all');
+  await run(`restore --all --from ${id}`);
   expect(await data('server1')).toEqual(before);
   await on(lab, 'node001', `scontrol release ${before[2]}`);
   const output = async () => (await lab.ssh('node001', 'cat /tmp/kept /mnt/glusterfs/kept')).stdout;

@@ -147,6 +147,17 @@ describe('the results that the backup scripts record', () => {
     ]);
   });
 
+  it.each([
+    ['daily', '20261216T130000Z', []],
+    ['daily', '20261216T023000Z', ['BackupSnapshotsOld cluster']],
+    ['hourly', '20261218T070000Z', []],
+    ['hourly', '20261218T023000Z', ['BackupSnapshotsOld cluster']],
+  ])('with %s snapshots, of which the last finished at %s, give %j', (every, time, findings) => {
+    const server1 = [verified, '.snapshot.restore.ok.20261214T030000Z', '.snapshot.content.ok.20261201T023000Z'];
+    const scheduled = {...withRepository, backup: {...withRepository.backup, every}};
+    expect(findingsFor({server1, server2: [`.snapshot.content.ok.${time}`]}, scheduled)).toEqual(findings);
+  });
+
   it('report a failed snapshot only until another controller has a newer result', () => {
     const server1 = [verified, '.snapshot.restore.failed.20261216T030000Z'];
     expect(findingsFor({server1}, withRepository)).toEqual(['BackupVerifyFailed server1']);
