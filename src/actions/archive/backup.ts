@@ -84,7 +84,9 @@ function planList(context: Context): PlanResult {
   const on = chooseSnapshotHost(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: on};
   const title = t('list the latest snapshots');
-  return planOf(context, title, snapshotStages(on, title, 'list'));
+  const {plan} = planOf(context, title, snapshotStages(on, title, 'list'));
+  // The note about controllers that make no dump does not apply to a list.
+  return {kind: 'plan', plan: {...plan, notes: []}};
 }
 
 /** For work that needs the database server of that controller. */
@@ -94,7 +96,11 @@ export function chooseSnapshotHostWithDatabase(context: Context): HostName | rea
   return [criticalFinding('BackupNowhere', {})];
 }
 
-function planOf(context: Context, title: Text, ...fragments: readonly PlanFragment[]): PlanResult {
+function planOf(
+  context: Context,
+  title: Text,
+  ...fragments: readonly PlanFragment[]
+): Extract<PlanResult, {kind: 'plan'}> {
   const {snapshot, config} = context;
   const usesRepository = typeof chooseSnapshotHost(context) === 'string';
   const decidedBy = usesRepository && {decidedBy: {repository: config.backup.repository ?? ''}};
