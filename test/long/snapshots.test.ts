@@ -150,3 +150,15 @@ it('files, Redis and the demanding database are restored while a dead process ho
   expect(await on(lab, 'server3', `cat ${file}`)).toBe('thesis');
   expect(await describeDemandingData(lab, 'server3')).toEqual(before);
 });
+
+it('Redis can be switched to a controller that the sentinels also list with port 0 after a snapshot', async () => {
+  const {master} = (await statusOf(config)).status.services['redis'].facts;
+  const target = controllers.find((host) => host !== master);
+  const redis = 'REDISCLI_AUTH=$(cat /etc/hpcha/archive/redis) redis-cli';
+  const {address} = (await lab.state()).machines.find(({name}) => name === target);
+  // A sentinel polls the master every 10 s, so it does not see every dump.
+  const dumpAndList = `${redis} -h ${master} --rdb /dev/null >/dev/null 2>&1; ${redis} -p 26379 sentinel replicas hpcha`;
+  await expect.poll(() => on(lab, target, dumpAndList), {timeout: 120_000}).toContain(`${address}:0`);
+  await acted(config, target, 'switch-redis', '--to', target);
+  expect((await statusOf(config)).status.services['redis'].facts['master']).toBe(target);
+});

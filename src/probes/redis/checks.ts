@@ -7,7 +7,7 @@ import {t} from '../../text/phrases.ts';
 import type {CheckContext} from '../../transport/host.ts';
 import {type CheckGroup, holds, listArg, no, numberArg, textArg, yes} from '../check-group.ts';
 import {redisClusterInfoQuery, redisClusterNodesQuery, redisInfoQuery, sentinelQuery} from './commands.ts';
-import {parseClusterNodes, parseInfo, parsePairs} from './parse.ts';
+import {parseClusterNodes, parseInfo, parsePairs, parsePeerList} from './parse.ts';
 
 type Args = Check['args'];
 
@@ -85,13 +85,14 @@ function replicationState(facts: Readonly<Record<string, string>>, replicas: num
 async function sentinelAgrees(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const name = textArg(args, 'name');
   const others = numberArg(args, 'others');
-  const query = (word: 'MASTER' | 'CKQUORUM') =>
+  const query = (word: 'MASTER' | 'REPLICAS' | 'CKQUORUM') =>
     context.reader(context.host).redis(26379, sentinelQuery(word, name), signal);
   const master = parsePairs(await query('MASTER'), context.host);
+  const replicas = parsePeerList(await query('REPLICAS'), context.host).length;
   const saw =
     `master ${master['ip'] ?? '?'} ${master['flags'] ?? '?'}, ${master['num-other-sentinels'] ?? '?'} other sentinels, ` +
-    `${master['num-slaves'] ?? '?'} replicas`;
-  const complete = Number(master['num-other-sentinels']) >= others && Number(master['num-slaves']) >= others;
+    `${replicas} replicas`;
+  const complete = Number(master['num-other-sentinels']) >= others && replicas >= others;
   if (master['flags'] !== 'master' || !complete) return no(saw);
   const quorum = String(await query('CKQUORUM'));
   return holds(confirmsQuorum(quorum), `${saw}; ${quorum}`);
@@ -134,7 +135,7 @@ async function sentinelSeesPriority(context: CheckContext, args: Args, signal: A
   const reply = await context
     .reader(context.host)
     .redis(26379, sentinelQuery('REPLICAS', textArg(args, 'name')), signal);
-  const replicas = Array.isArray(reply) ? reply.map((each) => parsePairs(each, context.host)) : [];
+  const replicas = parsePeerList(reply, context.host);
   const found = replicas.find(({ip}) => ip === textArg(args, 'address'))?.['slave-priority'];
   return holds(
     found === String(numberArg(args, 'priority')),

@@ -6,13 +6,21 @@ import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
 import type {RedisReply} from '../../transport/host.ts';
 
+/**
+ * `redis-cli --rdb`, with which snapshots save Redis, appears to the master as a replica with this port. A sentinel that
+ * sees it lists it as a failed replica from then on, under the address of a controller.
+ */
+const dumpClientPort = '0';
+
+type Field = readonly [key: string, value: string];
+
 /** Parses the `key:value` lines of INFO and CLUSTER INFO. Throws `parse` if there are none. */
 export function parseInfo(reply: RedisReply, where: string): Readonly<Record<string, string>> {
   const lines = replyText(reply, where)
     .split(/\r?\n/)
     .filter((line) => line !== '' && !line.startsWith('#'));
-  const info = Object.fromEntries(
-    lines.flatMap((line): readonly (readonly [string, string])[] => {
+  const info = withoutDumpClients(
+    lines.flatMap((line): readonly Field[] => {
       const at = line.indexOf(':');
       return at <= 0 ? [] : [[line.slice(0, at), line.slice(at + 1)]];
     }),
@@ -23,6 +31,13 @@ export function parseInfo(reply: RedisReply, where: string): Readonly<Record<str
   return uptime !== '' && Number(info['master_link_down_since_seconds']) > Number(uptime) + 1e9
     ? {...info, master_link_down_since_seconds: uptime}
     : info;
+}
+
+function withoutDumpClients(fields: readonly Field[]): Readonly<Record<string, string>> {
+  const isReplica = ([key]: Field): boolean => /^slave\d+$/.test(key);
+  const kept = fields.filter((field) => !isReplica(field) || !field[1].includes(`,port=${dumpClientPort},`));
+  const count = kept.length < fields.length && {connected_slaves: String(kept.filter(isReplica).length)};
+  return {...Object.fromEntries(kept), ...count};
 }
 
 /** Parses `[key, value, key, value …]`, as returned by CONFIG GET and SENTINEL MASTER, and for RESP3 maps. */
@@ -38,11 +53,14 @@ export function parsePairs(reply: RedisReply, where: string): Readonly<Record<st
 }
 
 /** Parses SENTINEL SENTINELS and SENTINEL REPLICAS, which return a list of maps. An empty list is valid. */
-export function parseSentinelPeers(reply: RedisReply, where: string): readonly SentinelPeerFacts[] {
+export function parsePeerList(reply: RedisReply, where: string): readonly Readonly<Record<string, string>>[] {
   if (!Array.isArray(reply)) throw unexpectedReply(where, 'expected a list of peers');
   const entries: readonly RedisReply[] = reply;
-  return entries.map((entry) => {
-    const pairs = parsePairs(entry, where);
+  return entries.map((entry) => parsePairs(entry, where)).filter(({port}) => port !== dumpClientPort);
+}
+
+export function parseSentinelPeers(reply: RedisReply, where: string): readonly SentinelPeerFacts[] {
+  return parsePeerList(reply, where).map((pairs) => {
     const {ip, port, flags} = pairs;
     if (ip === undefined || port === undefined || flags === undefined) {
       throw unexpectedReply(where, 'a peer has no address or no flags');

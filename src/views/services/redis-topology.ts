@@ -48,7 +48,7 @@ function sentinelCells(context: SectionContext, sentinel: SentinelFacts | null):
   const {style} = context;
   const dash: TableCell = {text: style.glyphs.dash, tone: 'dim'};
   if (sentinel === null) return [dash];
-  const {master, tilt, quorumCheck, unit: facts, error} = sentinel;
+  const {master, replicas, tilt, quorumCheck, unit: facts, error} = sentinel;
   if (master === null) {
     const word = isRunning(facts) ? style.read(error ?? style.text('redis.unknown-master')) : facts.active;
     return [{text: word, tone: 'warning'}];
@@ -62,7 +62,7 @@ function sentinelCells(context: SectionContext, sentinel: SentinelFacts | null):
     tilt === true ? {text: style.text('redis.tilt'), tone: 'warning'} : yesNo(able, style, false),
     orDash(master['quorum'], style),
     Number.isFinite(others) ? {text: String(others + 1)} : dash,
-    orDash(master['num-slaves'], style),
+    replicas === null ? dash : {text: String(replicas.length)},
     orDash(master['config-epoch'], style),
   ];
 }
