@@ -6,6 +6,7 @@ import {planReplaceBrick} from '../../src/actions/glusterfs/replace-brick.ts';
 import {planSettleEntry} from '../../src/actions/glusterfs/settle-entry.ts';
 import {planResolveSplitBrain} from '../../src/actions/mariadb/resolve-split-brain.ts';
 import {planRestartGalera} from '../../src/actions/mariadb/restart-galera.ts';
+import {programText} from '../../src/assets.ts';
 import type {GaleraFacts} from '../../src/core/facts/galera.ts';
 import type {GlusterBrickFacts} from '../../src/core/facts/gluster.ts';
 import type {Snapshot} from '../../src/core/snapshot.ts';
@@ -66,7 +67,10 @@ describe('resolve-split-brain', () => {
       'start mariadb and join the cluster',
     ]);
     expect(String(plan.mayLose)).toContain('/var/lib/hpcha-aside');
-    expect(JSON.stringify(plan.steps)).not.toMatch(/rm -rf/);
+    // mariadb/data-aside.test.ts shows that this program deletes only what it has copied.
+    const [stop, move, join] = plan.steps;
+    expect(move.operation.argv).toContain(programText('mariadb/data-aside.sh'));
+    expect(JSON.stringify([stop, join])).not.toMatch(/rm -rf/);
   });
 
   it('refers the operator to bootstrap-galera if the kept side is stopped', () => {
