@@ -3,23 +3,12 @@
 import {mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {expect, test} from 'vitest';
-import {prepareState} from '../../src/supervisor/active/prepare-state.ts';
-import {StateSaver} from '../../src/supervisor/active/state-saver.ts';
 import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
 import {readControlRecords, readLostJobs} from '../../src/supervisor/lease/records.ts';
 import {emptyState, readStateDirectory, replaceHead} from '../../src/supervisor/replace-head.ts';
 import {DamagedStateError} from '../../src/supervisor/state/damage.ts';
-import {jobIdRangeOf} from '../../src/supervisor/state/job-ids.ts';
 import {replicateHead, settleTails} from '../../src/supervisor/store/follow-head.ts';
-import {filesIn, saveJobState, submit, temporaryDirectory, threeHosts} from './support.ts';
-
-async function beginTerm(host) {
-  const lease = await HeldLease.acquire(host.etcd, host.settings.host, 4);
-  const prepared = await prepareState(host.replicas, lease.inheritedHead, host.live, jobIdRangeOf(''));
-  const saver = new StateSaver(host.replicas, lease, host.live, prepared);
-  await saver.beginTerm([]);
-  return {lease, prepared, save: (isFinal = false) => saver.save({thorough: true, isFinal})};
-}
+import {beginTerm, filesIn, saveJobState, submit, temporaryDirectory, threeHosts} from './support.ts';
 
 /** Host a is active and has saved the jobs 1 and 2. */
 async function serving() {

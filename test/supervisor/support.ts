@@ -4,9 +4,13 @@ import {linkSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {onTestFinished} from 'vitest';
+import {prepareState} from '../../src/supervisor/active/prepare-state.ts';
+import {StateSaver} from '../../src/supervisor/active/state-saver.ts';
 import type {ClusterAccess} from '../../src/supervisor/cluster-access.ts';
 import type {HttpClient} from '../../src/supervisor/https-client.ts';
 import type {Entry, Etcd} from '../../src/supervisor/lease/etcd.ts';
+import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
+import {jobIdRangeOf} from '../../src/supervisor/state/job-ids.ts';
 import {LocalStore} from '../../src/supervisor/store/local-store.ts';
 import {Replicas} from '../../src/supervisor/store/replicas.ts';
 import {handleStoreRequest} from '../../src/supervisor/store/server.ts';
@@ -105,11 +109,19 @@ export async function threeHosts() {
     };
     const peers = names.filter((name) => name !== host);
     const access = {
-      settings: {host, controllerTimeoutSeconds: 8},
+      settings: {host, controllerTimeoutSeconds: 8, slurmConf: '/dev/null'},
       etcd,
       replicas: new Replicas(stores[index], http, peers),
     };
     return {...(access as ClusterAccess), live: join(root, host, 'state')};
   });
   return {a, b, c, down, etcd, faults, expireLeases};
+}
+
+export async function beginTerm(host) {
+  const lease = await HeldLease.acquire(host.etcd, host.settings.host, 4);
+  const prepared = await prepareState(host.replicas, lease.inheritedHead, host.live, jobIdRangeOf(''));
+  const saver = new StateSaver(host.replicas, lease, host.live, prepared);
+  await saver.beginTerm([]);
+  return {lease, prepared, saver, save: (isFinal = false) => saver.save({thorough: true, isFinal})};
 }

@@ -9,7 +9,7 @@ import {errorText, log} from '../runtime.ts';
 import {withoutWaitingMarks} from '../state/accounting-index.ts';
 import type {JobPack} from '../state/capture.ts';
 import {type Generation, generationName} from '../state/generation.ts';
-import {type JobIdRange, skipJobIds} from '../state/job-ids.ts';
+import {idAfter, isIssuedSince, type JobIdRange, skipJobIds} from '../state/job-ids.ts';
 import {jobIdOf, readJobStateHeader, withNextJobId} from '../state/job-state.ts';
 import {type JobFiles, readJobs} from '../state/lost-jobs.ts';
 import {unpackGeneration} from '../state/unpack.ts';
@@ -18,6 +18,7 @@ import type {Replicas} from '../store/replicas.ts';
 export type PreparedState = {
   readonly source: Generation;
   readonly jobPacks: readonly JobPack[];
+  readonly jobIds: JobIdRange;
   /** What slurmctld must report once it has read job_state; null on a cluster that has no state yet. */
   readonly nextJobId: number | null;
   /** Jobs that were submitted after job_state was written. slurmctld deletes their directories when it starts. */
@@ -58,7 +59,8 @@ async function prepareFrom(
   jobIds: JobIdRange,
 ): Promise<PreparedState> {
   const jobPacks = await unpackGeneration(source, replicas.loadPack, directory);
-  if (source.statePack === null) return {source, jobPacks, nextJobId: null, unsavedJobs: new Map(), accountedUntil: 0};
+  if (source.statePack === null)
+    return {source, jobPacks, jobIds, nextJobId: null, unsavedJobs: new Map(), accountedUntil: 0};
 
   const jobState = await readFile(`${directory}/job_state`);
   const saved = readJobStateHeader(jobState).nextJobId;
@@ -70,9 +72,9 @@ async function prepareFrom(
 
   // Where the generation's own next ID is higher than that of job_state, the jobs in between have been reported
   // already.
-  const isUnsaved = (id: number): boolean => id >= source.nextJobId && id < source.nextJobId + jobIds.skipped;
+  const isUnsaved = (id: number): boolean => isIssuedSince(id, source.nextJobId, jobIds);
   const packs = jobPacks.filter(({jobs}) => jobs.some((job) => isUnsaved(jobIdOf(job) ?? -1))).map(({id}) => id);
   const unsavedJobs = await readJobs(packs, replicas.loadPack, isUnsaved);
-  const accountedUntil = [...unsavedJobs.keys()].reduce((until, id) => Math.max(until, id + 1), source.nextJobId);
-  return {source, jobPacks, nextJobId, unsavedJobs, accountedUntil};
+  const accountedUntil = idAfter([...unsavedJobs.keys()], source.nextJobId, jobIds);
+  return {source, jobPacks, jobIds, nextJobId, unsavedJobs, accountedUntil};
 }

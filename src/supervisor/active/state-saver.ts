@@ -19,11 +19,12 @@ export class StateSaver {
   #unsavedJob: {readonly job: string; readonly since: number} | null = null;
 
   constructor(replicas: Replicas, lease: HeldLease, directory: string, prepared: PreparedState) {
-    const {source, jobPacks, nextJobId, accountedUntil} = prepared;
+    const {source, jobPacks, jobIds, nextJobId, accountedUntil} = prepared;
     this.#replicas = replicas;
     this.#lease = lease;
     this.#capture = new StateCapture(directory, (pack) => replicas.local.writePack(pack), {
       jobPacks,
+      jobIds,
       startedEmpty: nextJobId === null,
     });
     this.#committed = lease.inheritedHead;

@@ -5,6 +5,7 @@
 
 import {readdir, readFile, stat} from 'node:fs/promises';
 import {mapConcurrently, unlessMissing} from '../files.ts';
+import {isIssuedSince, type JobIdRange, jobIdRangeOf} from './job-ids.ts';
 import {type JobStateHeader, jobIdOf, readJobStateHeader} from './job-state.ts';
 import {encodePack, type Pack, type StateFiles} from './pack.ts';
 
@@ -24,6 +25,14 @@ type Position = {
   readonly unsaved: ReadonlySet<string>;
 };
 
+type CaptureOptions = {
+  /** The packs from which the directory was made, so that their jobs need not be read again. */
+  readonly jobPacks?: readonly JobPack[];
+  readonly jobIds?: JobIdRange;
+  /** slurmctld started without a state, so job_state is absent until its first save. */
+  readonly startedEmpty?: boolean;
+};
+
 const fullPackBytes = 4 * 1024 ** 2;
 const maxSmallPacks = 32;
 const smallPacksPerMerge = 24;
@@ -32,21 +41,16 @@ const jobsPerBatch = 64;
 export class StateCapture {
   readonly #directory: string;
   readonly #storePack: (pack: Pack) => Promise<void>;
+  readonly #jobIds: JobIdRange;
   readonly #startedEmpty: boolean;
   #position: Position;
 
-  /**
-   * `jobPacks`: the packs from which the directory was made, so that their jobs need not be read again. `startedEmpty`:
-   * slurmctld started without a state, so job_state is absent until its first save.
-   */
   constructor(
     directory: string,
     storePack: (pack: Pack) => Promise<void>,
-    {
-      jobPacks = [],
-      startedEmpty = false,
-    }: {readonly jobPacks?: readonly JobPack[]; readonly startedEmpty?: boolean} = {},
+    {jobPacks = [], jobIds = jobIdRangeOf(''), startedEmpty = false}: CaptureOptions = {},
   ) {
+    this.#jobIds = jobIds;
     this.#startedEmpty = startedEmpty;
     this.#directory = directory;
     this.#storePack = storePack;
@@ -114,7 +118,7 @@ export class StateCapture {
     const known = new Set(before.jobPacks.flatMap(({jobs}) => jobs));
     const toRead = [...present].filter((job) => !packed.has(job));
     const unsaved = [...before.unsaved, ...toRead.filter((job) => !known.has(job))].filter(
-      (job) => present.has(job) && (jobIdOf(job) ?? 0) >= nextJobId,
+      (job) => present.has(job) && isIssuedSince(jobIdOf(job) ?? 0, nextJobId, this.#jobIds),
     );
     const rewritten = new Set(toRead);
     const remaining = kept.map((pack) => ({...pack, jobs: pack.jobs.filter((job) => !rewritten.has(job))}));

@@ -1,12 +1,11 @@
-// Which job ID a new slurmctld issues first, so that no ID of a job that was acknowledged and not saved is issued
-// again.
+// The order of job IDs. Slurm continues with FirstJobId when it reaches MaxJobId, so a newer job can have a lower ID.
 
 import {slurmLines} from '../../core/slurm-conf.ts';
 
 export type JobIdRange = {readonly first: number; readonly max: number; readonly skipped: number};
 
 /** More than slurmctld can accept between two saves. */
-export const maxSkippedJobIds = 100_000;
+const maxSkippedJobIds = 100_000;
 
 /**
  * slurmctld holds at most MaxJobCount jobs, so it cannot issue more IDs than that between two saves. The defaults are
@@ -24,7 +23,37 @@ export function jobIdRangeOf(slurmConf: string): JobIdRange {
   };
 }
 
-/** It wraps around as Slurm does. slurmctld itself steps over the IDs of jobs that it still has. */
-export function skipJobIds(nextJobId: number, {first, max, skipped}: JobIdRange): number {
-  return first + ((Math.max(nextJobId, first) - first + skipped) % (max - first));
+/**
+ * The ID that a successor issues first, so that the ID of a job that was acknowledged but not saved is not issued
+ * again. slurmctld itself steps over the IDs of jobs that it still has.
+ */
+export function skipJobIds(nextJobId: number, range: JobIdRange): number {
+  return advance(nextJobId, range.skipped, range);
+}
+
+/**
+ * Whether the job got its ID after the moment when `nextJobId` was the next one. An ID that is far ahead belongs to a
+ * job from before the last wrap.
+ */
+export function isIssuedSince(id: number, nextJobId: number, range: JobIdRange): boolean {
+  // MaxJobId was raised after the range was read.
+  if (id >= range.max) return id >= nextJobId;
+  return (
+    id >= range.first && distance(nextJobId, id, range) < Math.min(maxSkippedJobIds, (range.max - range.first) / 2)
+  );
+}
+
+/** The ID after the newest of `ids`, which were all issued since `nextJobId`. */
+export function idAfter(ids: readonly number[], nextJobId: number, range: JobIdRange): number {
+  const count = ids.reduce((most, id) => Math.max(most, distance(nextJobId, id, range) + 1), 0);
+  return advance(nextJobId, count, range);
+}
+
+function advance(id: number, count: number, {first, max}: JobIdRange): number {
+  return first + ((Math.max(id, first) - first + count) % (max - first));
+}
+
+function distance(from: number, to: number, {first, max}: JobIdRange): number {
+  const size = max - first;
+  return (((to - Math.max(from, first)) % size) + size) % size;
 }

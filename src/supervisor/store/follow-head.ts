@@ -1,12 +1,13 @@
 // Keeps this host's replica complete and small, and reports jobs that only this host knew of when it was replaced.
 
+import {readFile} from 'node:fs/promises';
 import type {GenerationSummary} from '../../core/facts/slurm-lease.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
 import {writeLostJobs} from '../lease/records.ts';
 import {log} from '../runtime.ts';
 import {type Generation, generationName, packsOf, summaryOf} from '../state/generation.ts';
-import {maxSkippedJobIds} from '../state/job-ids.ts';
-import {keepLostJobs, readJobs} from '../state/lost-jobs.ts';
+import {isIssuedSince, jobIdRangeOf} from '../state/job-ids.ts';
+import {type JobFiles, keepLostJobs, readJobs} from '../state/lost-jobs.ts';
 
 /** A replaced supervisor writes its tail once more when its slurmctld has stopped. */
 const tailSettleMs = 5000;
@@ -43,16 +44,16 @@ export async function summarizeGenerations({replicas: {local}}: ClusterAccess): 
   }));
 }
 
-export async function settleTails({settings, etcd, replicas}: ClusterAccess, head: Generation): Promise<void> {
+export async function settleTails(access: ClusterAccess, head: Generation): Promise<void> {
+  const {settings, etcd, replicas} = access;
   for (const {generation: tail, ageMs} of await replicas.local.tails()) {
     const ended = head.endedTerms.find(({termId}) => termId === tail.termId);
     const isDue = ended === undefined ? tail.termId !== head.termId && ageMs > tailLifetimeMs : ageMs > tailSettleMs;
     if (!isDue) continue;
     if (ended !== undefined) {
-      const {accountedUntil} = ended;
-      const isLost = (id: number): boolean => id >= accountedUntil && id < accountedUntil + maxSkippedJobIds;
+      const lost = await unreplicatedJobs(access, tail, head, ended.accountedUntil);
       const about = {cause: 'failover', host: settings.host, directory: replicas.local.lostJobsDirectory} as const;
-      const report = await keepLostJobs(await readJobs(tail.jobPacks, replicas.loadPack, isLost), about);
+      const report = await keepLostJobs(lost, about);
       if (report !== null) {
         await writeLostJobs(etcd, `${tail.termId}/unreplicated`, report);
         log(`${report.count} jobs were accepted here and never replicated; their scripts are in ${report.directory}`);
@@ -60,4 +61,18 @@ export async function settleTails({settings, etcd, replicas}: ClusterAccess, hea
     }
     await replicas.local.removeTail(tail);
   }
+}
+
+/** A job from before the last wrap of the IDs can look like a new one, but the head still has it. */
+async function unreplicatedJobs(
+  {settings, replicas}: ClusterAccess,
+  tail: Generation,
+  head: Generation,
+  accountedUntil: number,
+): Promise<JobFiles> {
+  const jobIds = jobIdRangeOf(await readFile(settings.slurmConf, 'utf8'));
+  const newer = await readJobs(tail.jobPacks, replicas.loadPack, (id) => isIssuedSince(id, accountedUntil, jobIds));
+  if (newer.size === 0) return newer;
+  const kept = await readJobs(head.jobPacks, replicas.loadPack, (id) => newer.has(id));
+  return new Map([...newer].filter(([id]) => !kept.has(id)));
 }
