@@ -1,4 +1,5 @@
-# Closes the open partitions until slurmctld restarts. If a job is in one of JOB-STATES, reopens them and fails.
+# Closes the open partitions until Slurm is stopped and started. If a job is in one of JOB-STATES, reopens them and
+# fails.
 # usage: BIN PARTITION-STATE JOB-STATES
 set -eu
 bin=$1

@@ -11,7 +11,8 @@ import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {type DiskFault, watchDisk} from './disk-watch.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {readLeaseRecords} from './lease/records.ts';
-import {createChangeLogger, errorText, log, pause, publishStatus, terminationSignal} from './runtime.ts';
+import {createChangeLogger, errorText, log, pause, publishStatus, repeatUntil, terminationSignal} from './runtime.ts';
+import {acceptsConnection} from './slurmd-reach.ts';
 
 const pollMs = 400;
 
@@ -27,11 +28,17 @@ export async function runSupervisor(): Promise<number> {
   for (const name of ['SIGHUP', 'SIGUSR2']) process.on(name, () => log(`received ${name}`));
   const access = await openClusterAccess();
   let status: SupervisorStatus = {role: 'standby', problem: null};
+  let hasSeenService = false;
   const report = (next: SupervisorStatus): void => {
     status = next;
+    hasSeenService ||= next.role === 'active';
   };
   const diskFault = watchDisk(leasePaths.data, stop);
   publishStatus(leasePaths.supervisorStatus, () => withDiskFault(status, diskFault()));
+
+  void repeatUntil(stop)('look for an active slurmctld', pollMs, async () => {
+    if (!hasSeenService && (await isHolderServing(access))) hasSeenService = true;
+  });
 
   const registration = new RegistrationWatch();
   const logChange = createChangeLogger();
@@ -43,7 +50,15 @@ export async function runSupervisor(): Promise<number> {
     const attempt = await tryToAcquire(access, diskFault());
     if ('lease' in attempt) {
       report({role: 'starting', problem: failure});
-      failure = await runTerm({...access, lease: attempt.lease, stop, report, registration, diskFault});
+      failure = await runTerm({
+        ...access,
+        lease: attempt.lease,
+        stop,
+        report,
+        registration,
+        diskFault,
+        isFailover: hasSeenService,
+      });
       if (failure !== null) log(`this host gave up the lease: ${failure.detail}`);
       if (failure?.kind === 'quorum') failure = null;
       logChange(null);
@@ -59,6 +74,13 @@ export async function runSupervisor(): Promise<number> {
     await pause(pollMs, stop);
   }
   return 0;
+}
+
+/** The holder's name alone proves nothing, because etcd still has it for some seconds after a power failure. */
+async function isHolderServing({settings, etcd}: ClusterAccess): Promise<boolean> {
+  const {holder} = await readLeaseRecords(etcd);
+  const address = settings.voters.find(({host}) => host === holder?.host)?.address;
+  return address !== undefined && acceptsConnection(address, 6817, 1000);
 }
 
 /** The term cannot report a hung disk, because it hangs too. */

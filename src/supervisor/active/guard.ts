@@ -3,6 +3,7 @@
 
 import {stat} from 'node:fs/promises';
 import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
+import {leasePaths} from '../../core/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
 import {errorText, log, pause, repeatUntil} from '../runtime.ts';
 import {unreachableFromHere} from '../slurmd-reach.ts';
@@ -12,6 +13,7 @@ import {refreshDaemonConf} from './daemon-conf.ts';
 import {undrainAfterDuplicateLaunch} from './duplicate-launch.ts';
 import type {NetworkGate} from './network-gate.ts';
 import {readRegistration} from './registration.ts';
+import {digestSlurmConf, forgetConfiguration} from './runtime-changes.ts';
 import {createCancellationSaver} from './save-cancellations.ts';
 import {decideServing, type ServeDecision} from './serve-decision.ts';
 import type {Slurmctld} from './slurmctld.ts';
@@ -23,6 +25,8 @@ export type GuardContext = TermContext & {
   readonly gate: NetworkGate;
   readonly saver: StateSaver;
   readonly clusterName: string;
+  /** The configuration with which slurmctld started. */
+  readonly confDigest: string;
 };
 
 const saveEveryMs = 200;
@@ -92,7 +96,10 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   // An edit of slurm.conf has to be in the daemon's own file before `scontrol reconfigure` arrives.
   void repeat('update the configuration of slurmctld', 100, async () => {
     const {ctimeMs} = await stat(settings.slurmConf);
-    if (ctimeMs !== confChangedAt) await refreshDaemonConf(settings);
+    if (ctimeMs === confChangedAt) return;
+    if ((await digestSlurmConf(settings.slurmConf)) !== context.confDigest)
+      await forgetConfiguration(leasePaths.liveState);
+    await refreshDaemonConf(settings);
     confChangedAt = ctimeMs;
   });
   void repeat('announce the term to the compute nodes', 60_000, gate.announceTerm);

@@ -53,9 +53,13 @@ export async function isAccountingUsable({bin, slurmConf}: SupervisorSettings): 
 }
 
 /** Options from /etc/default/slurmctld are left out on purpose: `-c` and `-i` discard the state. */
-export function startSlurmctld(settings: SupervisorSettings, account: SlurmAccount): Slurmctld {
+export function startSlurmctld(
+  settings: SupervisorSettings,
+  account: SlurmAccount,
+  keepsRuntimeChanges: boolean,
+): Slurmctld {
   const conf = daemonConfPath(settings);
-  const child = spawn(settings.slurmctld, ['-D', '-f', conf], {
+  const child = spawn(settings.slurmctld, ['-D', '-f', conf, ...(keepsRuntimeChanges ? ['-R'] : [])], {
     cwd: settings.logDirectory,
     env: {PATH: process.env['PATH'], SLURM_CONF: conf},
     stdio: ['ignore', 'inherit', 'pipe'],

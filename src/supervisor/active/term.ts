@@ -21,6 +21,7 @@ import {serveUntilEnd} from './guard.ts';
 import {installGate, type NetworkGate} from './network-gate.ts';
 import {type PreparedState, prepareState, retireState} from './prepare-state.ts';
 import type {RegistrationWatch} from './registration.ts';
+import {digestSlurmConf, prepareRecovery} from './runtime-changes.ts';
 import {isAccountingUsable, readSlurmAccount, type Slurmctld, startSlurmctld} from './slurmctld.ts';
 import {StateSaver} from './state-saver.ts';
 
@@ -31,6 +32,8 @@ export type TermContext = ClusterAccess & {
   readonly report: (status: SupervisorStatus) => void;
   readonly registration: RegistrationWatch;
   readonly diskFault: DiskWatch;
+  /** A slurmctld has served since this supervisor started. */
+  readonly isFailover: boolean;
 };
 
 /** Loading a large state, or waiting for a slurmdbd that hangs, takes a while. */
@@ -46,7 +49,11 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     lease.keepFor(startTimeoutMs);
     const head = lease.inheritedHead;
     if (head === null) throw new DamagedStateError('etcd names no saved state');
-    const [conf, account] = await Promise.all([refreshDaemonConf(settings), readSlurmAccount()]);
+    const [conf, confDigest, account] = await Promise.all([
+      refreshDaemonConf(settings),
+      digestSlurmConf(settings.slurmConf),
+      readSlurmAccount(),
+    ]);
     const [prepared, hasAccounting] = await Promise.all([
       prepareState(replicas, head, leasePaths.liveState, jobIdRangeOf(conf)),
       isAccountingUsable(settings),
@@ -55,12 +62,14 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     failure = 'start';
     const term = prepared.source.term + 1;
     log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
+    const keepsRuntimeChanges = await prepareRecovery(leasePaths.liveState, confDigest, context.isFailover);
+    if (!keepsRuntimeChanges) log('the partitions are taken from slurm.conf, without changes made with scontrol');
     await execa('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
     const gate = await installGate(term, account);
     const hasAccountingCache = prepared.nextJobId !== null;
     if (hasAccountingCache && !hasAccounting) await gate.hideAccounting();
     lease.keepFor(startTimeoutMs);
-    daemon = startSlurmctld(settings, account);
+    daemon = startSlurmctld(settings, account, keepsRuntimeChanges);
     const loading = confirmLoadedState(context, daemon, prepared);
     await (hasAccountingCache ? limitWaitForAccounting(context, gate, loading) : loading);
     const lostJobs = await reportLostJobs(context, daemon, prepared);
@@ -74,7 +83,7 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
     process.on('SIGHUP', forward).on('SIGUSR2', forward);
     ensureAccountingCache(daemon);
     const clusterName = slurmValue(slurmLines(conf).flat(), 'ClusterName') ?? '';
-    return await serveUntilEnd({...context, daemon, gate, saver, clusterName});
+    return await serveUntilEnd({...context, daemon, gate, saver, clusterName, confDigest});
   } catch (thrown) {
     return context.stop.aborted
       ? null
