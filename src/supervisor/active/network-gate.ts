@@ -9,10 +9,10 @@
 // compute nodes drop a term lower than one they have seen.
 
 import {readFile} from 'node:fs/promises';
-import {execa} from 'execa';
 import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
 import {mapConcurrently} from '../files.ts';
 import {type HeldLease, safetyMarginMs} from '../lease/held-lease.ts';
+import {nft} from '../nft.ts';
 import {errorText, log} from '../runtime.ts';
 import {acceptsConnection} from '../slurmd-reach.ts';
 
@@ -120,12 +120,4 @@ export async function installGate(term: number, account: SlurmAccount): Promise<
     refuseAccounting: (address, ms) => nft(`add element ${table} refused_accounting { ${address} timeout ${ms}ms }`),
     hideAccounting: () => nft(`add rule ${table} starting ${accountingRefusal(account.uid)}`),
   };
-}
-
-/**
- * As an argument, because nft before 1.0 cannot read a standard input that is a socket. It is one transaction all the
- * same.
- */
-async function nft(commands: string): Promise<void> {
-  await execa('nft', [commands], {timeout: 10_000});
 }

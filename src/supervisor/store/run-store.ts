@@ -13,6 +13,7 @@ import {type Generation, summaryOf} from '../state/generation.ts';
 import {adjustReserve} from './disk-reserve.ts';
 import {replicateHead, scrubHead, settleTails, summarizeGenerations, verifyGenerations} from './follow-head.ts';
 import {serveStore} from './server.ts';
+import {createControllerSkipper} from './skip-failed-controllers.ts';
 
 /** Older reports of lost jobs are dropped. Their scripts stay on disk. */
 const maxReports = 20;
@@ -76,6 +77,8 @@ export async function runStore(): Promise<number> {
   void repeat('count the votes', 1000, async () =>
     update({votingHosts: [...(await replicas.votingPeers()), ...vote()]}),
   );
+  const skipFailedControllers = createControllerSkipper(access.settings);
+  void repeat('let Slurm commands skip the failed controllers', 1000, () => skipFailedControllers(status));
   void repeat('complete the replica', 1000, completeReplica, (replicaError) => update({replicaError}));
   void repeat('delete old generations', 5000, tidyUp);
   void repeat('verify the replica', 600_000, async () => (known === null ? undefined : scrubHead(access, known.head)));
