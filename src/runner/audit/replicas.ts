@@ -27,9 +27,9 @@ function lastHashIn(text: string): string | null {
 
 /**
  * Appends the entry on stdin under a file lock. $1 is the expected last hash, and the exit code is 75 if it differs.
- * The file is rotated at 400 kB, and the chain continues in the new file.
+ * The file is rotated at 400 kB, and the chain continues in the new file. Older files are kept, but not read.
  */
-const appendScript = withConstants(programText('runner/append-audit.sh'), {tailScript, auditFile});
+export const appendScript = withConstants(programText('runner/append-audit.sh'), {tailScript, auditFile});
 
 /**
  * Returns the names of the replicas that could not be written. They are noted in the run log and never fail the

@@ -1,0 +1,28 @@
+// The audit log on a controller rotates itself, and no rotation deletes an entry.
+
+import {spawnSync} from 'node:child_process';
+import {mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join, matchesGlob} from 'node:path';
+import {expect, it, onTestFinished} from 'vitest';
+import {render} from '../../src/actions/render.ts';
+import {appendScript, auditFile} from '../../src/runner/audit/replicas.ts';
+
+it('keeps every entry through several rotations, and continues the hash chain', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'hpcha-audit-'));
+  onTestFinished(() => rmSync(directory, {recursive: true}));
+  const program = appendScript.replaceAll('/var/log/hpcha', directory);
+  const hashes = ['a1', 'b2', 'c3', 'd4', 'e5'];
+  for (const [index, hash] of hashes.entries()) {
+    const input = `{"padding":"${'x'.repeat(400_000)}","hash":"${hash}"}\n`;
+    const {status} = spawnSync('sh', ['-c', program, 'sh', hashes[index - 1] ?? 'genesis'], {input});
+    expect(status).toBe(0);
+  }
+  const kept = readdirSync(directory).map((name) => readFileSync(join(directory, name), 'utf8'));
+  expect(kept.flatMap((text) => text.match(/(?<="hash":")\w+/g) ?? []).sort()).toEqual(hashes);
+});
+
+it('is left alone by logrotate, whose compressed files the journal command does not read', () => {
+  const patterns = /^(\/.*) \{$/m.exec(render('prepare/logrotate.conf', {}))[1].split(' ');
+  expect(patterns.filter((pattern) => matchesGlob(auditFile, pattern))).toEqual([]);
+});
