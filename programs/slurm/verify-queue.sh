@@ -1,4 +1,4 @@
-# After a switchover, verifies that Slurm still knows the recorded jobs and that it accepts a new one.
+# After a switchover, verifies that Slurm still knows the recorded jobs.
 # usage: BIN-PREFIX FILE
 bin=$1 recorded=$2
 jobs=$("${bin}squeue" --noheader --all --states=all --format=%F) || exit 1
@@ -10,8 +10,4 @@ if [ -n "$missing" ]; then
   age=$("${bin}scontrol" show config | awk '$1 == "MinJobAge" { print $3 }')
   [ "${age:-0}" -gt 0 ] && [ "$age" -lt 120 ] || exit 1
 fi
-id=$("${bin}sbatch" --parsable --hold --job-name=hpcha-takeover --output=/dev/null --chdir=/tmp --wrap=true) || exit 1
-"${bin}squeue" --noheader --jobs="$id" --format=%i | grep -q . || { echo "the new job $id is not in the queue"; exit 1; }
-"${bin}scancel" "$id" || exit 1
 rm -f "$recorded"
-echo "test job $id was accepted and cancelled"

@@ -99,3 +99,8 @@ export function parseGpus(gres: string): readonly Gpus[] {
 export function slurmLineText(line: SlurmLine): string {
   return line.map(([key, value]) => slurmSetting(key, value)).join(' ');
 }
+
+/** The directory of Slurm's commands with a final slash, or '' if they are on the search path. */
+export function slurmBinDirectory(prefix: string | undefined): string {
+  return prefix === undefined ? '' : `${prefix}/bin/`;
+}

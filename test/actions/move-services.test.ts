@@ -269,6 +269,7 @@ describe('takeover-slurm', () => {
       'slurm-back server2',
       'slurm-back server3',
       'slurm-kept server1',
+      'slurm-kept server1',
     ]);
     expect(plan.steps[1]?.operation).toMatchObject({argv: ['systemctl', 'kill', '--signal=KILL', 'slurmctld.service']});
   });

@@ -13,12 +13,10 @@ function switchover({before = 'seq 7 9', after = 'seq 7 9', minJobAge = 300}) {
   const install = (name: string, body: string) => writeFileSync(bin + name, `#!/bin/sh\n${body}\n`, {mode: 0o755});
   const run = (name: string) =>
     spawnSync('sh', ['-c', programText(`slurm/${name}.sh`), 'sh', bin, `${bin}jobs`], {encoding: 'utf8'});
-  install('sbatch', 'echo 10');
-  install('scancel', 'true');
   install('scontrol', `echo 'MinJobAge = ${minJobAge} sec'`);
   install('squeue', before);
   const recorded = run('record-queue');
-  install('squeue', `case $* in *--jobs=10*) echo 10 ;; *) ${after} ;; esac`);
+  install('squeue', after);
   const {status, stdout} = run('verify-queue');
   return {status, output: recorded.stdout + stdout};
 }

@@ -3,6 +3,7 @@
 import {controllersWith} from '../../config/hosts.ts';
 import type {Injection} from '../../core/drill/drill.ts';
 import {quote} from '../../core/quoting.ts';
+import {slurmBinDirectory} from '../../core/slurm-conf.ts';
 import {sentinelFile} from '../redis/instances.ts';
 import {slurmControl} from '../slurm/control.ts';
 import {leaseCommand} from '../slurm/lease/command.ts';
@@ -19,7 +20,7 @@ const sentinelFailover = (name: string): string =>
   `{ sed -n 's/^requirepass "\\([^\\\\]*\\)"$/AUTH \\1/p;t;s/^requirepass /AUTH /p' ${sentinelFile} | head -n 1; echo 'SENTINEL FAILOVER ${name}'; } | redis-cli -p 26379 | tail -n 1 | grep -qx OK`;
 
 export function switchOver({snapshot, config, roles, target}: DrillContext): Fault {
-  const prefix = config.slurm.prefix === undefined ? '' : `${config.slurm.prefix}/bin/`;
+  const prefix = slurmBinDirectory(config.slurm.prefix);
   const successor = controllersWith(config, 'slurm').find(({hostname}) => hostname !== target)?.hostname ?? '';
   const move = slurmControl(snapshot, config).isLeased
     ? leaseCommand('switchover', successor)

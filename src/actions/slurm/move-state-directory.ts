@@ -7,6 +7,7 @@ import type {PlanResult} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
+import {acceptTestJob} from '../../core/test-job.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {idempotentProgram, shellProgram, verifyCommand, waitOnly} from '../command-operations.ts';
@@ -45,7 +46,6 @@ export function planMoveState(context: Context): PlanResult {
   const predicted = withConfiguredStateLocation(snapshot, config);
   const setup = planSetup({...context, snapshot: predicted, input: {from: 1, to: 4, skip: [2, 3]}});
   if (setup.kind !== 'plan') return setup;
-  const verifyTitle = t('submit a held job and cancel it');
   return {
     kind: 'plan',
     plan: {
@@ -55,8 +55,13 @@ export function planMoveState(context: Context): PlanResult {
       danger: setup.plan.danger === 'destructive' ? 'destructive' : 'disruptive',
       ...inSequence(
         extendSetup(setup.plan, config, {beforeSlurmFiles: moveStages(context, source)}),
-        stageFragment('slurm-move-kept', verifyTitle, [
-          {on, title: verifyTitle, operation: verifyCommand(shellProgram('slurm/verify-queue', bin, jobsFile))},
+        stageFragment('slurm-move-kept', t('verify the queue and job submission'), [
+          {
+            on,
+            title: t('find the recorded jobs in the queue'),
+            operation: verifyCommand(shellProgram('slurm/verify-queue', bin, jobsFile)),
+          },
+          {on, title: t('submit a held job and cancel it'), operation: verifyCommand(acceptTestJob(config))},
         ]),
       ),
       mayLose: t(

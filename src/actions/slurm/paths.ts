@@ -3,6 +3,7 @@
 import {hasSlurmLease} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {slurmStateDirectory} from '../../config/storage.ts';
+import {slurmBinDirectory} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {slurmConfigDirectory} from '../../core/written-files.ts';
 
@@ -27,7 +28,7 @@ export function slurmPaths(config: ClusterConfig): SlurmPaths {
   return {
     prefix,
     etc: slurmConfigDirectory(config.slurm.prefix),
-    bin: prefix === null ? '' : `${prefix}/bin/`,
+    bin: slurmBinDirectory(config.slurm.prefix),
     sbin: prefix === null ? '/usr/sbin/' : `${prefix}/sbin/`,
     state: slurmStateDirectory(config),
     spool: '/var/lib/slurm/slurmd',

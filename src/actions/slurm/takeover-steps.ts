@@ -7,8 +7,9 @@ import {withConstants} from '../../core/argv.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
+import {acceptTestJob} from '../../core/test-job.ts';
 import {t} from '../../text/phrases.ts';
-import {shellProgram} from '../command-operations.ts';
+import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {type SlurmControl, unresponsiveActive, unresponsiveControllers} from './control.ts';
 import {supervisorIsActive} from './lease/command.ts';
@@ -34,7 +35,7 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
       stage: 'slurm-count',
       on: to,
       title: t('record the jobs in the queue'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: shellProgram('slurm/record-queue', bin, jobsFile)}},
+      operation: verifyCommand(shellProgram('slurm/record-queue', bin, jobsFile)),
     }),
     ...(control.isLeased
       ? [switchoverStep('slurm-takeover', control.inControl, to, config)]
@@ -42,8 +43,15 @@ export function takeoverSteps(to: HostName, control: SlurmControl, config: Clust
     step({
       stage: 'slurm-kept',
       on: to,
+      title: t('find the recorded jobs in the queue'),
+      operation: verifyCommand(shellProgram('slurm/verify-queue', bin, jobsFile)),
+      timeoutMs: 60_000,
+    }),
+    step({
+      stage: 'slurm-kept',
+      on: to,
       title: t('submit a held job and cancel it'),
-      operation: {kind: 'verify', act: {via: 'exec', argv: shellProgram('slurm/verify-queue', bin, jobsFile)}},
+      operation: verifyCommand(acceptTestJob(config)),
       after: [
         control.isLeased ? supervisorIsActive(to) : check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index}),
       ],

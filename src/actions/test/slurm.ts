@@ -2,10 +2,10 @@
 
 import {controllersWith, slurmNodes} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {holdTestJob, runTestJob} from '../../core/test-job.ts';
 import {t} from '../../text/phrases.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
-import {jobScript} from '../verify/service-tests.ts';
 import {emptyScenario, type Scenario, stage, testStep} from './scenario.ts';
 
 /** Slurm is not tested if the configuration has no compute nodes. */
@@ -19,18 +19,17 @@ export function slurmScenario(config: ClusterConfig): Scenario {
   const clean = stage('slurm', 'clean', t('cancel the held jobs'));
   const steps = hosts.flatMap((on) => {
     const job = `hpcha-test-${on}`;
-    const held = ['--hold', `--job-name=${job}`, `--partition=${partition.name}`, '--output=/dev/null', '--wrap=true'];
     return [
       testStep(prove, {
         on,
         title: t('submit a held job on {host} and find it on every controller', {host: on}),
-        argv: [`${bin}sbatch`, ...held],
+        argv: [...holdTestJob(config), `--job-name=${job}`, `--partition=${partition.name}`],
         after: [check('slurm-queue-has', {bin, job, hosts, present: true})],
       }),
       testStep(run, {
         on,
         title: t('run a job from {host} on a compute node', {host: on}),
-        argv: ['sh', '-c', jobScript, 'hpcha-test-job', `${bin}sinfo`, `${bin}srun`, partition.name],
+        argv: runTestJob(config, partition.name),
         timeoutMs: 90_000,
       }),
       testStep(clean, {

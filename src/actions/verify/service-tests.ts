@@ -8,6 +8,7 @@ import type {Check} from '../../core/check.ts';
 import type {Text} from '../../core/message.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName, ManagedService} from '../../core/service.ts';
+import {runTestJob} from '../../core/test-job.ts';
 import {t} from '../../text/phrases.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check, step} from '../step.ts';
@@ -76,18 +77,12 @@ export function databaseTestSteps(config: ClusterConfig): readonly Step[] {
   ];
 }
 
-/** Runs a job if a node is idle. A cluster that is fully busy evidently works, and is not delayed. */
-export const jobScript =
-  '[ "$("$1" --noheader --states=idle --format=%D --partition="$3" | head -n 1)" -gt 0 ] 2>/dev/null ||' +
-  ' { echo "skipped the test job, because no node is idle"; exit 0; };' +
-  ' exec timeout 60 "$2" --partition="$3" --immediate=30 --time=1 --nodes=1 --ntasks=1 hostname';
-
 export function jobTestSteps(config: ClusterConfig, nodes: readonly ComputeNodeConfig[]): readonly Step[] {
   const [on] = hostsOfService(config, 'slurm');
   const partition = config.slurm.partitions.find((each) => each.default) ?? config.slurm.partitions[0];
   if (on === undefined || partition === undefined || nodes.length === 0) return [];
   const {bin} = slurmPaths(config);
-  const argv: Argv = ['sh', '-c', jobScript, 'hpcha-verify-job', `${bin}sinfo`, `${bin}srun`, partition.name];
+  const argv = runTestJob(config, partition.name);
   const usable = check('slurm-nodes-usable', {bin, nodes: nodes.map(({hostname}) => hostname)});
   return [testStep(proveStage, {on, title: t('run a job on a compute node'), argv, after: [usable]}, 90_000)];
 }

@@ -107,23 +107,25 @@ async function heartbeatBy(context: CheckContext, args: Args, signal: AbortSigna
 }
 
 /**
- * Holds if no node is unresponsive (`*`), down, unknown or invalid. Drained nodes pass, because draining is intended.
+ * Holds if no node is unresponsive (`*`), unknown, invalid or set down by Slurm. Nodes that are drained, or that an
+ * operator has set down, pass, because that is intended.
  */
 async function nodesUsable(context: CheckContext, args: Args, signal: AbortSignal): Promise<CheckResult> {
   const wanted = listArg(args, 'nodes');
-  const argv = [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%N|%T|%E'] as const;
+  const argv = [`${textArg(args, 'bin')}sinfo`, '--noheader', '--format=%N|%T|%u|%E'] as const;
   const output = await inspect(context, argv, signal);
   if (output.exitCode !== 0) return no(firstOutputLine(output));
   const states = new Map(
     output.stdout.split('\n').flatMap((line) => {
-      const [nodes = '', state = '', reason = ''] = line.split('|');
-      return expandHostlist(nodes).map(
-        (node) => [node, reason === '' || reason === 'none' ? state : `${state} (${reason})`] as const,
-      );
+      const [nodes = '', state = '', setBy = '', reason = ''] = line.split('|');
+      const isSetDownByOperator = state === 'down' && !['slurm', 'Unknown'].includes(setBy);
+      const isUsable = isSetDownByOperator || !/^$|^(down|inval|unk)|\*/.test(state);
+      const text = reason === '' || reason === 'none' ? state : `${state} (${reason})`;
+      return expandHostlist(nodes).map((node) => [node, {isUsable, text}] as const);
     }),
   );
-  const bad = wanted.filter((node) => /^$|^(down|unknown|inval|unk)|\*/.test(states.get(node) ?? ''));
-  const named = bad.slice(0, 5).map((node) => `${node} ${states.get(node) ?? 'not known to slurmctld'}`);
+  const bad = wanted.filter((node) => states.get(node)?.isUsable !== true);
+  const named = bad.slice(0, 5).map((node) => `${node} ${states.get(node)?.text ?? 'not known to slurmctld'}`);
   const rest = bad.length > named.length ? ` and ${bad.length - named.length} more` : '';
   return holds(
     bad.length === 0,

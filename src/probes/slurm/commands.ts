@@ -4,7 +4,7 @@ import {slurmClusterName} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {slurmStateDirectory} from '../../config/storage.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
-import {pingConfPath} from '../../core/slurm-conf.ts';
+import {pingConfPath, slurmBinDirectory} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {includedPath, slurmConfigDirectory} from '../../core/written-files.ts';
 import {grepTargets} from '../option-files.ts';
@@ -18,7 +18,7 @@ export const slurmUnits = ['slurmctld.service', 'slurmdbd.service', 'munge.servi
 
 /** Returns the path of a Slurm program: the distribution's, or the one under `slurm.prefix`. */
 export function slurmProgram(slurm: SlurmLocation, name: string): string {
-  return slurm.prefix === undefined ? name : `${slurm.prefix}/bin/${name}`;
+  return `${slurmBinDirectory(slurm.prefix)}${name}`;
 }
 
 /** Returns the path of slurm.conf: the distribution's, or the one under `slurm.prefix`. */

@@ -68,15 +68,14 @@ export function fileArgv(directory: string, seq: number): Argv {
   return script('hpcha-drill-file', 'set -eC; printf %s "$2" > "$1/$2"; sync "$1/$2" "$1"', directory, String(seq));
 }
 
-export function jobName(run: string): string {
-  return `hpcha-drill-${run}`;
+export function jobNamePrefix(run: string): string {
+  return `hpcha-drill-${run}-`;
 }
 
-/** The job is held and deferred for a week, so it never runs. Its comment identifies the attempt. */
-export function jobArgv(bin: string, run: string, index: number, seq: number): readonly [string, ...string[]] {
-  return [
-    `${bin}sbatch`,
-    ...['--parsable', '--hold', '--begin=now+7days', `--job-name=${jobName(run)}`],
-    ...[`--comment=${streamShortName(index)}#${seq}`, '--output=/dev/null', '--wrap=true'],
-  ];
+/**
+ * The job is held and deferred for a week, so it never runs. Its name identifies the attempt, because sites often
+ * prescribe the comment. `holdJob` is the command that submits a held job.
+ */
+export function jobArgv(holdJob: Argv, run: string, index: number, seq: number): Argv {
+  return [...holdJob, '--begin=now+7days', `--job-name=${jobNamePrefix(run)}${streamShortName(index)}#${seq}`];
 }

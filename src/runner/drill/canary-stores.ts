@@ -8,6 +8,7 @@ import type {CanaryService, DrillSpec} from '../../core/drill/drill.ts';
 import type {FinalReads} from '../../core/drill/write-loss.ts';
 import {toHpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
+import {slurmBinDirectory} from '../../core/slurm-conf.ts';
 import {t} from '../../text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
 import {
@@ -15,7 +16,7 @@ import {
   canaryDatabase,
   createSql,
   fileDirectory,
-  jobName,
+  jobNamePrefix,
   removeSql,
   streamShortName,
 } from './canary-data.ts';
@@ -97,8 +98,11 @@ async function readFiles(host: HostName, deps: DrillDeps, signal: AbortSignal): 
   return output.stdout.split('\n').filter((line) => line !== '');
 }
 
+/** Prints the rest of each job name that begins with $2. $1 is the directory of Slurm's programs. */
+const listJobs = 'names=$("$1"squeue --noheader --format=%j) && printf \'%s\\n\' "$names" | sed -n "s/^$2//p"';
+
 async function readJobs(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<readonly string[]> {
-  const argv = [`${slurmBin(deps)}squeue`, '--noheader', `--name=${jobName(deps.runId)}`, '--format=%k'] as const;
+  const argv = script('hpcha-drill-read-jobs', listJobs, slurmBin(deps), jobNamePrefix(deps.runId));
   const output = await deps.connection(host).inspector.inspect(argv, {timeoutMs: 30_000}, signal);
   if (output.exitCode !== 0) throw commandFailed(host, argv, output);
   return output.stdout.split('\n').filter((line) => line !== '');
@@ -163,7 +167,7 @@ export async function clearCanaryStores(
 }
 
 function slurmBin({support: {config}}: DrillDeps): string {
-  return config.slurm.prefix === undefined ? '' : `${config.slurm.prefix}/bin/`;
+  return slurmBinDirectory(config.slurm.prefix);
 }
 
 async function mustRun(

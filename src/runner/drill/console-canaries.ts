@@ -3,6 +3,7 @@
 import type {StreamSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {HostName} from '../../core/service.ts';
+import {holdTestJob} from '../../core/test-job.ts';
 import {commandFailed} from '../operations/contract.ts';
 import type {AttemptRecorder} from './attempt-recorder.ts';
 import {fileArgv, fileDirectory, insertSql, jobArgv, streamShortName} from './canary-data.ts';
@@ -61,10 +62,10 @@ function createCanary(stream: StreamSpec, index: number, locations: RedisLocatio
       };
     }
     case 'job': {
-      const bin = support.config.slurm.prefix === undefined ? '' : `${support.config.slurm.prefix}/bin/`;
+      const holdJob = holdTestJob(support.config);
       return {
         close,
-        write: (seq, signal) => runOrThrow(way.host, jobArgv(bin, runId, index, seq), timeoutMs, deps, signal),
+        write: (seq, signal) => runOrThrow(way.host, jobArgv(holdJob, runId, index, seq), timeoutMs, deps, signal),
       };
     }
     case 'knock':

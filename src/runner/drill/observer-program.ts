@@ -82,7 +82,7 @@ async function createCanary(request: ObserverRequest, {kind, index, timeoutMs}: 
     case 'job':
       return {
         close: () => undefined,
-        write: (seq, signal) => runCommand(jobArgv(request.bin, request.run, index, seq), signal),
+        write: (seq, signal) => runCommand(jobArgv(request.holdJob, request.run, index, seq), signal),
       };
     case 'knock':
     case 'web':

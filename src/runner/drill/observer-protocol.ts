@@ -4,7 +4,7 @@
 import * as z from 'zod';
 
 /** Both sides come from the same build. An observer from another build rejects the request. */
-export const observerVersion = 1;
+export const observerVersion = 2;
 
 const routeKinds = ['knock', 'web', 'sql', 'sql-vip', 'redis', 'file', 'job'] as const;
 
@@ -24,7 +24,8 @@ export const requestSchema = z.object({
     asked: z.array(z.string()),
   }),
   directory: z.string(),
-  bin: z.string(),
+  /** The command that submits a held job. */
+  holdJob: z.tuple([z.string()], z.string()),
   /** The observer's own log of attempts, which survives a lost connection. */
   journal: z.string(),
   /** The observer exits after this time. */

@@ -5,6 +5,7 @@ import {toHpchaError} from '../../core/error.ts';
 import {executablePath} from '../../core/executable-path.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
+import {holdTestJob} from '../../core/test-job.ts';
 import {t} from '../../text/phrases.ts';
 import {digestCommand, digestTimeoutMs, fileDigest, sendProgram} from '../send-file.ts';
 import type {AttemptRecorder} from './attempt-recorder.ts';
@@ -137,7 +138,7 @@ function buildRequest(
     account: {user: canaryUser, password},
     redis: {...places, hosts: [...places.hosts], asked: [...places.asked], password: secret?.reveal() ?? null},
     directory: fileDirectory(config, deps.runId),
-    bin: config.slurm.prefix === undefined ? '' : `${config.slurm.prefix}/bin/`,
+    holdJob: [...holdTestJob(config)],
     journal: `/var/lib/hpcha/drill/${deps.runId}/${host}.jsonl`,
     mostMs,
   };

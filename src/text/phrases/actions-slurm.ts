@@ -42,6 +42,8 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'verify the queue and job submission': '큐와 작업 제출 검증',
   'verify that slurmctld stays stopped': 'slurmctld가 중지 상태인지 확인',
   'keep slurmctld running as a standby': 'slurmctld를 대기로 유지',
+  'find the recorded jobs in the queue': '기록한 작업이 큐에 있는지 확인',
+  'check that the new slurm.conf kills no job': '새 slurm.conf 때문에 종료되는 작업이 없는지 확인',
   'submit a held job and cancel it': '보류 작업을 제출하고 취소',
   'kill the unresponsive slurmctld': '응답 없는 slurmctld 강제 종료',
   'mask slurmctld until failback': '페일백할 때까지 slurmctld mask',
