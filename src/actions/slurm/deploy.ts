@@ -49,7 +49,7 @@ import {firstController, primaryStaysMaskedNotes} from './first-controller.ts';
 import {leaseFileSteps, leaseServices} from './lease/deploy-lease.ts';
 import {resetFenceTerms, stateIntoStores, stateOutOfStores} from './lease/move-state.ts';
 import {slurmPaths} from './paths.ts';
-import {validationSteps} from './validate-settings.ts';
+import {jobProtectionSteps, validationSteps} from './validate-settings.ts';
 
 const validationStage: Stage = {id: 'slurm-try', title: t('Slurm: validate the settings'), mode: 'parallel'};
 
@@ -180,6 +180,7 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     ...validationSteps('slurm-try', texts, snapshot, config),
     ...noJobsOnLoginNodesSteps('slurm-try', allLoginNodes, snapshot, config),
     // These come before the units that run the supervisor.
+    ...jobProtectionSteps('slurm-try', texts, snapshot, config),
     ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
     // These come before the slurm.conf that names them.
     ...nodeHealthSteps(stage, snapshot, config, nodes),

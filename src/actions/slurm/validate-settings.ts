@@ -17,6 +17,7 @@ import {distributionOn} from '../platform.ts';
 import {siteFileText} from '../site-files.ts';
 import {step} from '../step.ts';
 import {timeouts} from '../timeouts.ts';
+import {slurmControl} from './control.ts';
 import {accountStep, accountsBeforePackages, defaultSlurmAccount} from './deploy-accounts.ts';
 import {slurmPaths} from './paths.ts';
 
@@ -51,6 +52,25 @@ export function validationSteps(
       shellProgram('slurm/try-start', `${sbin}slurmctld`, `${bin}scontrol`, etc),
       scratchFiles(conf, texts, snapshot, config),
     ),
+  ];
+}
+
+/** A host without Slurm's settings has no queue, so a first deployment needs no check. */
+export function jobProtectionSteps(
+  stage: string,
+  texts: SlurmTexts,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+): readonly Step[] {
+  const {inControl, nodes} = slurmControl(snapshot, config);
+  const on = inControl ?? nodes.find(({facts}) => facts?.conf != null)?.host;
+  if (on === undefined) return [];
+  const {bin, etc} = slurmPaths(config);
+  const argv = shellProgram('slurm/keeps-jobs', bin, `${etc}/slurm.conf`);
+  const stdin = withIncludedFiles(maskContent(texts.slurm), snapshot, config);
+  const title = t('check that the new slurm.conf kills no job');
+  return [
+    step({stage, on, title, operation: {kind: 'verify', act: {via: 'exec', argv, stdin}}, timeoutMs: timeouts.unit}),
   ];
 }
 
