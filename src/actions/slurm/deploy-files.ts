@@ -123,6 +123,11 @@ export function unitSteps(
   return [...prefixSteps, retry, ...guardSteps(stage, on, snapshot, config), dropIn];
 }
 
+export function reopenLogsStep(stage: string, on: HostName): Step {
+  const path = '/etc/systemd/system/logrotate.service.d/hpcha-slurm.conf';
+  return writeStep(stage, on, path, render('slurm/logrotate-unit.conf', {}), []);
+}
+
 /**
  * The unit goes under /usr/local/lib, and a unit in /etc is renamed. A runtime mask is in /run, which overrides units
  * under a lib directory but not those in /etc (systemd.unit(5), unit load path). A switchover lasts only if the mask

@@ -34,6 +34,7 @@ import {
   configurationSteps,
   type Daemon,
   directorySteps,
+  reopenLogsStep,
   slurmdbdConfStep,
   unitSteps,
   unmaskSteps,
@@ -175,12 +176,13 @@ function fileSteps(snapshot: Snapshot, config: ClusterConfig, nodes: readonly Co
     ...siteFileSteps(stage, host, snapshot, config, names),
     ...configurationSteps(stage, host, paths, texts, names),
     ...names.flatMap((name) => unitSteps(stage, host, snapshot, config, name)),
+    ...(names.length > 0 ? [reopenLogsStep(stage, host)] : []),
   ];
   return [
     ...validationSteps('slurm-try', texts, snapshot, config),
+    ...jobProtectionSteps('slurm-try', texts, snapshot, config),
     ...noJobsOnLoginNodesSteps('slurm-try', allLoginNodes, snapshot, config),
     // These come before the units that run the supervisor.
-    ...jobProtectionSteps('slurm-try', texts, snapshot, config),
     ...(hasSlurmLease(config) ? leaseFileSteps(stage, snapshot, config) : []),
     // These come before the slurm.conf that names them.
     ...nodeHealthSteps(stage, snapshot, config, nodes),
