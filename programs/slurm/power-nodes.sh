@@ -1,5 +1,5 @@
 #!/bin/sh
-# Takes nodes out of Slurm's service before they are powered off, and returns them afterwards. A node that was already
+# Takes nodes out of Slurm's service for a reason, such as a power-off, and returns them. A node that was already
 # drained or down keeps its reason, and is therefore not resumed.
 # usage: apply|check drain|resume BIN NODES REASON
 set -eu

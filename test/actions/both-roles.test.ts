@@ -6,6 +6,7 @@ import {planPhases} from '../../src/actions/setup.ts';
 import {planStop} from '../../src/actions/stop.ts';
 import {allHosts} from '../../src/config/hosts.ts';
 import type {Step} from '../../src/core/plan.ts';
+import {scratchHost} from '../support/scratch-host.ts';
 import {bareSnapshot, configOf, planOf} from './support/cluster.ts';
 import {healthy} from './support/healthy.ts';
 
@@ -83,6 +84,20 @@ describe('maintenance of a controller that runs jobs', () => {
     );
     const slurm = back.steps.filter(({stage}) => stage === 'return-slurm').map(({title}) => title);
     expect(slurm).toEqual(['unmask and start slurmctld', 'unmask and start slurmd', 'resume the node']);
+  });
+
+  it.each([
+    ['maintenance of the controller', 'update NodeName=server3 State=RESUME\n'],
+    ['faulty memory', ''],
+  ])('resumes a node with the reason "%s" only if maintenance has drained it', (reason, calls) => {
+    const back = planOf(
+      planMaintenance({snapshot, config: both, input: {host: 'server3', mode: 'off', hours: 1}, overrides: []}),
+    );
+    const [, , program, , ...args] = back.steps.find(({title}) => String(title) === 'resume the node').operation.argv;
+    const node = `NodeName=server3 State=IDLE+DRAIN Reason=${reason} [root@2027-01-02T10:00:00]`;
+    const host = scratchHost({scontrol: `[ $1 = update ] && echo "$*" >>calls || echo '${node}'`}, {calls: ''});
+    expect(host.run(program, ...args).status).toBe(0);
+    expect(host.read('calls')).toBe(calls);
   });
 
   it('adds no drain steps for a controller that runs no jobs', () => {

@@ -5,9 +5,11 @@ import {programText} from '../../assets.ts';
 import {isComputeNode} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {withConstants} from '../../core/argv.ts';
+import type {Operation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {idempotentProgram} from '../command-operations.ts';
 import {check, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {nodeOperation} from './nodes.ts';
@@ -19,6 +21,8 @@ export const leaveNodeStage: Stage = {
   mode: 'rolling',
 };
 
+const maintenanceReason = 'maintenance of the controller';
+
 /** If jobs run longer than this, the operator must drain the node beforehand. */
 const jobWaitSeconds = 600;
 
@@ -27,10 +31,7 @@ const awaitNoJobsScript = withConstants(programText('slurm/await-no-jobs.sh'), {
 /** Empty unless the controller is also a compute node. Its jobs would otherwise lose the volume and slurmd. */
 export function leaveNode(on: HostName, config: ClusterConfig): readonly Step[] {
   return isComputeNode(config, on)
-    ? [
-        ...drainSteps(on, on, 'maintenance of the controller', config),
-        stopAndMaskUnitStep(leaveNodeStage.id, on, 'slurmd.service'),
-      ]
+    ? [...drainSteps(on, on, maintenanceReason, config), stopAndMaskUnitStep(leaveNodeStage.id, on, 'slurmd.service')]
     : [];
 }
 
@@ -43,7 +44,7 @@ export function drainSteps(on: HostName, nodes: string, reason: string, config: 
     step({
       ...{stage, on, title: t('drain the node')},
       operation: nodeOperation(config, nodes, 'drain', reason),
-      undo: nodeOperation(config, nodes, 'resume', ''),
+      undo: resumeIfDrainedFor(config, nodes, reason),
     }),
     step({
       ...{stage, on, title: t('wait for running jobs to finish')},
@@ -64,8 +65,13 @@ export function returnNode(on: HostName, config: ClusterConfig): readonly Step[]
     unmaskAndStartUnitStep('return-slurm', on, 'slurmd.service', []),
     step({
       ...{stage: 'return-slurm', on, title: t('resume the node')},
-      operation: nodeOperation(config, on, 'resume', ''),
+      operation: resumeIfDrainedFor(config, on, maintenanceReason),
       before: [check('slurm-in-control', {bin})],
     }),
   ];
+}
+
+/** A node that was drained before has kept its own reason, and stays drained. */
+function resumeIfDrainedFor(config: ClusterConfig, nodes: string, reason: string): Operation {
+  return idempotentProgram('slurm/power-nodes', 'apply', 'resume', slurmPaths(config).bin, nodes, reason);
 }
