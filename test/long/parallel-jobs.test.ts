@@ -40,3 +40,14 @@ it('runs an MPI job on two nodes over the second network, through the managed fi
   );
   expect(await site.on('server1', 'cat /mnt/glusterfs/mpi.out')).toContain('node001 node002\nnode001 node002');
 });
+
+it('lets jobs use the ports of Redis and the portal over the second network, but not the port of slurmd', async () => {
+  const address = await site.on('node001', "ip -o -4 address show eth1 | awk '{print $4}' | cut -d/ -f1");
+  const connects = async (port: number) =>
+    (await site.lab.ssh('node002', `timeout 2 bash -c ': >/dev/tcp/${address}/${port}'`)).exitCode === 0;
+  for (const port of [6379, 5000, 5012]) {
+    await site.on('node001', `systemd-run --property=RuntimeMaxSec=60 systemd-socket-activate -al ${port} true`);
+    await expect.poll(() => connects(port), {timeout: 15_000}).toBe(true);
+  }
+  expect(await connects(6818)).toBe(false);
+});

@@ -1,6 +1,6 @@
 // Steps that load the nftables table which restricts the service ports to the cluster's own hosts.
 
-import {addressesOf, clusterAddresses, controllersWith, isComputeNode} from '../../config/hosts.ts';
+import {addressesOf, clusterAddresses, controllerNamed, controllersWith, isComputeNode} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {recoveryPeerPort} from '../../core/galera-recovery.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
@@ -17,6 +17,8 @@ import {sysctlSettingSteps} from './apply-sysctl.ts';
 const unit = 'hpcha-firewall.service';
 const mark = 'hpcha-firewall';
 
+const slurmPorts = '6817-6819';
+const ntpPort = '123';
 /**
  * The ports of MariaDB and Galera, Redis (with cluster bus and sentinels), glusterd, Slurm, the keepalived
  * witness, and the web services behind nginx with their helpers. No rule mentions the ports of SSH or nginx.
@@ -29,7 +31,7 @@ const peerTcpPorts: readonly string[] = [
   '16379-16380',
   '26379',
   '24007-24008',
-  '6817-6819',
+  slurmPorts,
   '7979',
   '5000-5003',
   '5010-5014',
@@ -44,19 +46,24 @@ const brickPorts = '49152-60999';
 /** Open to controllers only: the helper that runs as root, etcd, the Slurm state store, and Galera recovery. */
 const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer, leasePorts.store, recoveryPeerPort];
 /** NTP, Galera multicast, and Gluster management. */
-const peerUdpPorts: readonly string[] = ['123', '4567', '24007-24008'];
+const peerUdpPorts: readonly string[] = [ntpPort, '4567', '24007-24008'];
 
 const firewallRules = memoizeByObject((config: ClusterConfig) => {
   const withVip = (addresses: readonly string[]): readonly string[] => [...new Set([...addresses, config.network.vip])];
-  const rulesFor = (tcpPorts: readonly string[]) =>
+  const rulesFor = (tcp: readonly string[], udp: readonly string[], controllersOnly: readonly number[]) =>
     render('prepare/firewall.nft', {
       peers: withVip(clusterAddresses(config)),
       trusted: config.network.trusted ?? [],
       // Users' jobs run on the compute nodes, so those must not reach the helper that runs as root.
-      ...{controllers: withVip(addressesOf(config.nodes.controllers)), controllerPorts: controllerTcpPorts.join(', ')},
-      ...{tcp: tcpPorts.join(', '), udp: peerUdpPorts.join(', ')},
+      ...{controllers: withVip(addressesOf(config.nodes.controllers)), controllerPorts: controllersOnly.join(', ')},
+      ...{tcp: tcp.join(', '), udp: udp.join(', ')},
     });
-  return {withBricks: rulesFor([...peerTcpPorts, brickPorts]), withoutBricks: rulesFor(peerTcpPorts)};
+  return {
+    withBricks: rulesFor([...peerTcpPorts, brickPorts], peerUdpPorts, controllerTcpPorts),
+    withoutBricks: rulesFor(peerTcpPorts, peerUdpPorts, controllerTcpPorts),
+    // The other ports belong to the jobs there. Ray, for example, listens on the port of Redis.
+    computeNode: rulesFor([slurmPorts], [ntpPort], []),
+  };
 });
 
 /** Loads or replaces only our own table, in one transaction. Other rules are never touched. */
@@ -67,9 +74,10 @@ export function firewallSteps(
   {cloudInit}: {readonly cloudInit: boolean},
 ): readonly Step[] {
   if (config.network.firewall === 'off') return [unloadStep(stage, on)];
-  const {withBricks, withoutBricks} = firewallRules(config);
+  const {withBricks, withoutBricks, computeNode} = firewallRules(config);
   const runsGluster = controllersWith(config, 'glusterfs').some(({hostname}) => hostname === on);
-  const rules = runsGluster ? withBricks : withoutBricks;
+  const controllerRules = runsGluster ? withBricks : withoutBricks;
+  const rules = controllerNamed(config, on) === undefined ? computeNode : controllerRules;
   const owned = {owner: 'root', group: 'root', marks: [mark]};
   return [
     step({

@@ -163,6 +163,11 @@ describe('the firewall', () => {
     expect(Object.fromEntries(volumeOptions(config))['auth.allow'].split(',')).toContain('10.9.0.13');
   });
 
+  it('guards only the ports of Slurm on a compute node, where jobs may use those of Redis or the portal', () => {
+    const rules = fileOn(planOn(bookworm, configOf()), 'node001', '/etc/hpcha-firewall.nft');
+    expect(rules.match(/tcp dport \{.*\}/g)).toEqual(['tcp dport { 6817-6819 }']);
+  });
+
   it('guards no port that the kernel may give to a job, also on a controller that runs jobs', () => {
     const plain = configOf();
     const [node] = plain.nodes.compute_nodes;
