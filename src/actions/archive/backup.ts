@@ -1,11 +1,12 @@
 // Plans `backup`: the database backups and, if a restic repository is configured, a snapshot of the cluster. Also plans
 // `backup list` and `backup verify`.
 
+import type {ClusterConfig} from '../../config/schema.ts';
 import type {ActionInput} from '../../core/action-form.ts';
 import {script} from '../../core/argv.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
-import type {PlanResult} from '../../core/plan.ts';
+import type {Plan, PlanResult} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
@@ -13,7 +14,7 @@ import type {ActionContext} from '../action.ts';
 import {runAlways, verifyCommand} from '../command-operations.ts';
 import {criticalFinding, unreadControllerFindings} from '../common-findings.ts';
 import {inputError} from '../input-validation.ts';
-import {dumpPlan, installBackupScript, noSyncedDatabase} from '../mariadb/backup.ts';
+import {dumpStages, installBackupScript, leftOutNotes, noSyncedDatabase} from '../mariadb/backup.ts';
 import {backupsOn, syncedControllers} from '../mariadb/backup-steps.ts';
 import {checkBackupsComplete, verifyNewestBackups} from '../mariadb/verify-backups.ts';
 import type {PlanFragment} from '../plan-fragment.ts';
@@ -51,17 +52,20 @@ export function planClusterBackup(context: Context): PlanResult {
   throw inputError('backup', t('{given}: must be one of {names}', {given: String(mode), names: 'verify, list'}));
 }
 
-function planTake(context: Context): PlanResult {
-  const {snapshot, config} = context;
-  const on = chooseSnapshotHost(context);
+function planTake({snapshot, config}: Context): PlanResult {
+  const on = chooseSnapshotHost({snapshot, config});
   const synced = syncedControllers(snapshot, config);
-  const dumps = dumpPlan(snapshot, config);
+  const dumps = dumpStages(synced, config);
   const checkDumps = synced.length === 0 ? noStages : checkBackupsComplete(synced);
-  if (typeof on !== 'string')
-    return synced.length === 0 ? noSyncedDatabase(snapshot) : planOf(context, dumps.title, dumps, checkDumps);
+  const notes = leftOutNotes(synced, config);
+  if (typeof on !== 'string') {
+    if (synced.length === 0) return noSyncedDatabase(snapshot);
+    const title = t('back up the databases to {path}', {path: config.backup.path});
+    return planOf(config, {title, notes, decidedBy: {hosts: synced.join(' ')}, ...inSequence(dumps, checkDumps)});
+  }
   const title = t('take a snapshot of the cluster');
   const beforeSnapshot = synced.length === 0 ? installBackupScript([on], config) : dumps;
-  return planOf(context, title, beforeSnapshot, snapshotStages(on, title, 'take'), checkDumps);
+  return planOf(config, {title, notes, ...inSequence(beforeSnapshot, snapshotStages(on, title, 'take'), checkDumps)});
 }
 
 function planVerify(context: Context): PlanResult {
@@ -69,24 +73,24 @@ function planVerify(context: Context): PlanResult {
   const synced = syncedControllers(snapshot, config);
   if (synced.length === 0) return noSyncedDatabase(snapshot);
   const title = t('verify the newest backups');
+  const notes = leftOutNotes(synced, config);
   const hostsWithDumps = synced.filter((host) => backupsOn(snapshot, host).length > 0);
   const verifyDumps = verifyNewestBackups(hostsWithDumps, config);
   if (config.backup.repository === undefined) {
-    if (hostsWithDumps.length > 0) return planOf(context, title, verifyDumps);
-    return {kind: 'refusal', findings: [criticalFinding('BackupNoneToVerify', {})]};
+    if (hostsWithDumps.length === 0) return {kind: 'refusal', findings: [criticalFinding('BackupNoneToVerify', {})]};
+    return planOf(config, {title, notes, decidedBy: {hosts: synced.join(' ')}, ...verifyDumps});
   }
   const on = chooseSnapshotHostWithDatabase(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: on};
-  return planOf(context, title, verifyDumps, snapshotStages(on, t('verify the latest snapshot'), 'verify'));
+  const verifySnapshot = snapshotStages(on, t('verify the latest snapshot'), 'verify');
+  return planOf(config, {title, notes, ...inSequence(verifyDumps, verifySnapshot)});
 }
 
 function planList(context: Context): PlanResult {
   const on = chooseSnapshotHost(context);
   if (typeof on !== 'string') return {kind: 'refusal', findings: on};
   const title = t('list the latest snapshots');
-  const {plan} = planOf(context, title, snapshotStages(on, title, 'list'));
-  // The note about controllers that make no dump does not apply to a list.
-  return {kind: 'plan', plan: {...plan, notes: []}};
+  return planOf(context.config, {title, ...snapshotStages(on, title, 'list')});
 }
 
 /** For work that needs the database server of that controller. */
@@ -96,15 +100,15 @@ export function chooseSnapshotHostWithDatabase(context: Context): HostName | rea
   return [criticalFinding('BackupNowhere', {})];
 }
 
-function planOf(
-  context: Context,
-  title: Text,
-  ...fragments: readonly PlanFragment[]
-): Extract<PlanResult, {kind: 'plan'}> {
-  const {snapshot, config} = context;
-  const usesRepository = typeof chooseSnapshotHost(context) === 'string';
-  const decidedBy = usesRepository && {decidedBy: {repository: config.backup.repository ?? ''}};
-  return {kind: 'plan', plan: {...dumpPlan(snapshot, config), title, ...inSequence(...fragments), ...decidedBy}};
+type OwnFields = PlanFragment & Pick<Plan, 'title'> & Partial<Pick<Plan, 'notes' | 'decidedBy'>>;
+
+function planOf({cluster, backup}: ClusterConfig, fields: OwnFields): PlanResult {
+  const mayLose = t('Nothing. Each controller keeps its newest {keep} backups.', {keep: backup.keep});
+  const decidedBy = {repository: backup.repository ?? ''};
+  return {
+    kind: 'plan',
+    plan: {action: 'backup', danger: 'safe', target: cluster.name, mayLose, notes: [], decidedBy, ...fields},
+  };
 }
 
 function snapshotStages(on: HostName, title: Text, verb: 'take' | 'list' | 'verify'): PlanFragment {

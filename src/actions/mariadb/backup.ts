@@ -1,14 +1,16 @@
-// The plan of `backup`: each Synced controller backs up its databases and settings to its own disk.
+// The dumps of `backup`: each Synced controller backs up its databases and settings to its own disk.
 
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import type {Plan, PlanResult, Stage} from '../../core/plan.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {PlanResult, Stage} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import type {ProbeId, Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {unreadControllerFindings} from '../common-findings.ts';
-import type {PlanFragment} from '../plan-fragment.ts';
-import {backupFinding, syncedControllers, takeBackupStep} from './backup-steps.ts';
+import {hostnames} from '../hostnames.ts';
+import {inSequence, type PlanFragment} from '../plan-fragment.ts';
+import {backupFinding, takeBackupStep} from './backup-steps.ts';
 import {backupScriptSteps} from './deploy-backup.ts';
 
 export const backupNeeds: readonly ProbeId[] = ['reach', 'host', 'mariadb'];
@@ -26,24 +28,12 @@ export function noSyncedDatabase(snapshot: Snapshot): PlanResult {
 }
 
 /** Each controller makes its own complete backup, so losing one controller loses no backup. */
-export function dumpPlan(snapshot: Snapshot, config: ClusterConfig): Plan {
-  const hosts = syncedControllers(snapshot, config);
-  const skippedHosts = controllersWith(config, 'mariadb').flatMap(({hostname}) =>
-    hosts.includes(hostname) ? [] : [hostname],
-  );
-  return {
-    action: 'backup',
-    title: t('back up the databases to {path}', {path: config.backup.path}),
-    danger: 'safe',
-    target: config.cluster.name,
-    stages: [scriptStage, backupStage],
-    steps: [
-      ...installBackupScript(hosts, config).steps,
-      ...hosts.map((on) => takeBackupStep(backupStage.id, on, t('back up databases and settings'))),
-    ],
-    mayLose: t('Nothing. Each controller keeps its newest {keep} backups.', {keep: config.backup.keep}),
-    notes:
-      skippedHosts.length === 0 ? [] : [backupFinding('BackupLeftOut', 'warning', {hosts: skippedHosts.join(', ')})],
-    decidedBy: {hosts: hosts.join(' ')},
-  };
+export function dumpStages(hosts: readonly HostName[], config: ClusterConfig): PlanFragment {
+  const steps = hosts.map((on) => takeBackupStep(backupStage.id, on, backupStage.title));
+  return inSequence(installBackupScript(hosts, config), {stages: [backupStage], steps});
+}
+
+export function leftOutNotes(hosts: readonly HostName[], config: ClusterConfig): readonly Finding[] {
+  const skippedHosts = hostnames(controllersWith(config, 'mariadb')).filter((host) => !hosts.includes(host));
+  return skippedHosts.length === 0 ? [] : [backupFinding('BackupLeftOut', 'warning', {hosts: skippedHosts.join(', ')})];
 }

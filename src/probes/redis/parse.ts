@@ -8,7 +8,7 @@ import type {RedisReply} from '../../transport/host.ts';
 
 /**
  * `redis-cli --rdb`, with which snapshots save Redis, appears to the master as a replica with this port. A sentinel that
- * sees it lists it as a failed replica from then on, under the address of a controller.
+ * sees it lists it as a failed replica from then on, under the IP address of a controller.
  */
 const dumpClientPort = '0';
 
