@@ -57,3 +57,16 @@ it('running members are reloaded, after a check that the new VIP is free, before
   ]);
   expect(earlyReloads(serving)).toEqual([]);
 });
+
+it('a change of the VRRP router ID waits for one owner only after all reloads, also if it was interrupted', () => {
+  const serving = servingCluster();
+  const reloads = (snapshot) =>
+    keepalivedPhase
+      .plan(snapshot, configWith(3))
+      .steps.filter(({operation}) => operation.how === 'reload')
+      .map(({stage, after}) => `${stage} ${after.some(({name}) => name === 'vip-owned-once')}`);
+  expect(reloads(serving)).toEqual(['vip-reload false', 'vip-reload false', 'vip-reload true']);
+  const {server1} = serving.hosts.keepalived;
+  const twoOwners = withReadings(serving, 'keepalived', {...serving.hosts.keepalived, server3: server1});
+  expect(reloads(twoOwners).slice(0, 3)).toEqual(Array(3).fill('vip-peers false'));
+});

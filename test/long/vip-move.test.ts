@@ -36,6 +36,14 @@ it('setup moves the VIP to another subnet and interface, and removes the old add
   expect(await portalStatus()).toBe('200');
 });
 
+it('setup changes the VRRP router ID, and leaves the VIP on one controller', async () => {
+  site.edit((file) => file.setIn(['network', 'vrid'], 77));
+  await site.run('start --phase 5');
+  await site.calm();
+  expect(await holders(vip)).toHaveLength(1);
+  expect(await portalStatus()).toBe('200');
+});
+
 it('the VIP fails over if only its own network is lost', async () => {
   const [owner] = (await holders(vip))[0].split(' ');
   await site.on(owner, 'ip link set eth1 down');

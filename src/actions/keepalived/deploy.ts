@@ -52,7 +52,7 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...controllers.flatMap((controller) => fileSteps(snapshot, config, controller)),
       ...reloadsBeforeStart(snapshot, config, hostnames(reloadOrder)),
       ...controllers.map(({hostname}) => startStep(config, hostname, hostname === first)),
-      ...reloadOrder.map(({hostname}) => reloadStep(config, hostname)),
+      ...reloadOrder.map(({hostname}, index) => reloadStep(config, hostname, index === reloadOrder.length - 1)),
       ...additionalVipSteps(config, first),
     ],
     notes: [
@@ -66,7 +66,7 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
 /** The start steps wait for one VIP owner, which can depend on the configuration of a running member. */
 function reloadsBeforeStart(snapshot: Snapshot, config: ClusterConfig, members: readonly HostName[]): readonly Step[] {
   const running = members.filter((host) => isRunning(readingValue(readingOf(snapshot, 'keepalived', host))?.unit));
-  const reloads = running.map((on) => step({...reloadStep(config, on), stage: 'vip-peers'}));
+  const reloads = running.map((on) => step({...reloadStep(config, on, true), stage: 'vip-peers'}));
   const {owners, candidates} = vipView(snapshot, config);
   const hasOtherAddress = owners.length === 0 && candidates.some(({facts}) => facts?.vrrpState === 'MASTER');
   // After a change of network.vip, any member may take the new VIP as soon as it has been reloaded. So the VIP is
@@ -77,6 +77,8 @@ function reloadsBeforeStart(snapshot: Snapshot, config: ClusterConfig, members: 
       before: index === 0 ? [...each.before, vipIsFree(config)] : each.before,
       after: [],
     }));
+  // An interrupted change of network.vrid leaves two owners, until all members have been reloaded.
+  if (owners.length > 1) return reloads.map((each) => ({...each, after: []}));
   // A new member that receives no adverts from the owner would also take the VIP, so the others must know it first.
   return owners.length === 1 && running.length < members.length ? reloads : [];
 }
@@ -122,7 +124,11 @@ function startStep(config: ClusterConfig, on: HostName, isFirstOwner: boolean): 
   });
 }
 
-function reloadStep(config: ClusterConfig, on: HostName): Step {
+/**
+ * After a change of network.vrid, the reloaded controllers and the others ignore each other, and each group has a VIP
+ * owner. Waiting for a single owner would stop the run in that state, so only the last reload does so.
+ */
+function reloadStep(config: ClusterConfig, on: HostName, awaitsOneOwner: boolean): Step {
   return step({
     stage: 'vip-reload',
     on,
@@ -130,7 +136,7 @@ function reloadStep(config: ClusterConfig, on: HostName): Step {
     operation: {kind: 'restart', unit, mark: 'keepalived', how: 'reload'},
     // keepalived would skip the lines that it cannot parse, and run without them.
     before: [check('command-succeeds', {argv: ['keepalived', '--config-test']})],
-    after: [vipHasOneOwner(config), check('vrrp-takes-part')],
+    after: [...(awaitsOneOwner ? [vipHasOneOwner(config)] : []), check('vrrp-takes-part')],
     timeoutMs: 60_000,
   });
 }
