@@ -13,7 +13,8 @@ first_of() { head -n 10 "$1" | paste -sd , | sed 's/,/, /g'; }
 
 # Prints the settings of the file on stdin and of the files that it includes.
 settings() {
-  sed -E 's/(^|[^\\])#.*/\1/; /^[[:space:]]*$/d' | while read -r key rest; do
+  # grep also adds the final newline, without which `read` would drop the last line.
+  sed -E 's/(^|[^\\])#.*/\1/; s/\r$//' | grep '[^[:space:]]' | while read -r key rest; do
     case $key:$rest in
       [Ii]nclude:/*) [ ! -f "$rest" ] || settings <"$rest" ;;
       [Ii]nclude:*) [ ! -f "${conf%/*}/$rest" ] || settings <"${conf%/*}/$rest" ;;
@@ -25,6 +26,7 @@ values_of() { sed -nE "s/^$1=\"?([^[:space:]\"]+).*/\\1/Ip" "$2" | sort -u; }
 
 # The two consumable-resource plugins read each other's state, and switch/none is the default.
 plugin_of() { values_of "$1" "$2" | sed 's/cons_res/cons_tres/; /^switch\/none$/d'; }
+is_same_plugin() { [ "$(plugin_of "$1" old)" = "$(plugin_of "$1" new)" ]; }
 
 # Prints "HOSTLIST cores=N" for each line that defines nodes, and "HOSTLIST gpus=N" if they have GPUs.
 resources_of() {
@@ -63,9 +65,11 @@ settings >new
 settings <"$conf" >old
 if cmp -s old new; then exit 0; fi
 values_of PartitionName new >partitions
-for key in SelectType SwitchType; do
-  [ -z "$(values_of $key old)" ] && [ $key = SelectType ] || [ "$(plugin_of $key old)" = "$(plugin_of $key new)" ] || echo $key
-done >plugins
+{
+  # The default of SelectType depends on the version of Slurm, so only an explicit value can be compared.
+  [ -z "$(values_of SelectType old)" ] || is_same_plugin SelectType || echo SelectType
+  is_same_plugin SwitchType || echo SwitchType
+} >plugins
 
 if ! timeout 20 "${bin}squeue" --noheader --all --format='%T %P %N' >queue; then
   values_of PartitionName old | comm -23 - partitions >dropped

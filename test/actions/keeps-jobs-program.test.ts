@@ -18,7 +18,7 @@ function check(wanted: string, {partitions = 'normal', nodes = ''} = {}) {
       squeue: partitions === null ? 'exit 1' : `echo '${nodes === '' ? 'PENDING' : 'RUNNING'} ${partitions} ${nodes}'`,
       scontrol: `echo "$3" | tr , '\\n'`,
     },
-    {'slurm.conf': current, 'more.conf': 'partitionname="gpu" Nodes=n2 # ours\n', wanted},
+    {'slurm.conf': current, 'more.conf': 'partitionname="gpu" Nodes=n2 # ours', wanted},
   );
   const program = `exec <wanted\n${programText('slurm/keeps-jobs.sh')}`;
   const {status, stderr} = host.run(program, '', `${host.root}/slurm.conf`);
@@ -37,8 +37,9 @@ it('lets an empty partition and an idle node be removed', () => {
   expect(check(current.replace('n1,n2', 'n1').replace('Include', '#'), {nodes: 'n1'})).toBe('passes');
 });
 
-it('finds partitions in included files', () => {
+it('finds partitions in included files, also with CRLF and without a final newline', () => {
   expect(check(`${current}MinJobAge=60\n`, {partitions: 'gpu'})).toBe('passes');
+  expect(check(`${current}MinJobAge=60\n`.replaceAll('\n', '\r\n'), {partitions: 'gpu'})).toBe('passes');
 });
 
 it('protects a partition that was created with scontrol only if the settings change', () => {
