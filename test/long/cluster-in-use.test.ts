@@ -96,8 +96,9 @@ describe('the verification at the end of setup', () => {
     );
 
   it.each([
-    ['the other node is drained', 'NodeName=node002 State=DRAIN Reason=fan'],
+    // This comes first. A resumed node registers again, and ReturnToService=2 would then bring it back up.
     ['an operator has set the other node down', 'NodeName=node002 State=DOWN Reason=fan'],
+    ['the other node is drained', 'NodeName=node002 State=DRAIN Reason=fan'],
     ['the partition is closed', 'PartitionName=normal State=DOWN'],
   ])('passes while one node is busy and %s', async (_, change) => {
     onTestFinished(restoreNodes);
@@ -147,20 +148,6 @@ describe('partitions', () => {
   });
 });
 
-it('reads Slurm without waiting for a controller that is off and comes before the active one', async () => {
-  await slurmOn(site.lab).switchOver('server3');
-  await site.lab.poweroff('server1');
-  onTestFinished(async () => {
-    await site.lab.poweron('server1');
-    await site.calm();
-  }, 400_000);
-  const refusal = "timeout 1 bash -c ': >/dev/tcp/server1/6817' 2>&1; true";
-  for (const host of ['server2', 'server3']) await expect.poll(() => site.on(host, refusal), soon).toContain('refused');
-  await expect
-    .poll(async () => (await cli(['status', '--config', site.config])).stdout, soon)
-    .toContain('2 of 2 nodes');
-});
-
 it('keeps the daemons, their logs and the audit log through the rotations of three weeks', async () => {
   const onAll = (command: string) => Promise.all(controllers.map((host) => site.on(host, command)));
   const daemons = "pgrep -lx 'slurmctld|slurmdbd|mariadbd|glusterfsd|redis-server|munged'";
@@ -190,4 +177,19 @@ it('keeps the daemons, their logs and the audit log through the rotations of thr
   const journal = (...words) => cli(['journal', ...words, '--config', site.config], {env: {XDG_STATE_HOME: state}});
   expect((await journal()).stdout).toContain('set up');
   expect(await journal('verify')).toMatchObject({exitCode: 0});
+});
+
+// This comes last, because a brick may be restarted some time after its controller has booted.
+it('reads Slurm without waiting for a controller that is off and comes before the active one', async () => {
+  await slurmOn(site.lab).switchOver('server3');
+  await site.lab.poweroff('server1');
+  onTestFinished(async () => {
+    await site.lab.poweron('server1');
+    await site.calm();
+  }, 400_000);
+  const refusal = "timeout 1 bash -c ': >/dev/tcp/server1/6817' 2>&1; true";
+  for (const host of ['server2', 'server3']) await expect.poll(() => site.on(host, refusal), soon).toContain('refused');
+  await expect
+    .poll(async () => (await cli(['status', '--config', site.config])).stdout, soon)
+    .toContain('2 of 2 nodes');
 });
