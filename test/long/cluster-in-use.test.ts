@@ -127,7 +127,7 @@ describe('partitions', () => {
 
     const slurm = slurmOn(site.lab);
     const failed = await slurm.active();
-    await site.on(failed, 'pkill -KILL -x slurmctld');
+    await site.on(failed, 'kill -KILL $(cat /run/slurmctld.pid)');
     await slurm.active(controllers.filter((host) => host !== failed));
     expect([await partitions(), await stateOf(job)]).toEqual([changed, 'RUNNING']);
   });
