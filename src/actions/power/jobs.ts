@@ -12,6 +12,7 @@ import {idempotentProgram, shellProgram, waitOnly} from '../command-operations.t
 import {hostnames} from '../hostnames.ts';
 import {type HostStep, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {slurmControl} from '../slurm/control.ts';
+import {changeForReason} from '../slurm/nodes.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
 import {isKnownToRun, powerOf} from './host-power.ts';
@@ -66,7 +67,6 @@ export function emptyNodes(context: Context): PlanFragment {
   const nodes = compressHostlist(nodesToEmpty(context));
   if (on === undefined || nodes === '') return noStages;
   const {bin} = slurmPaths(config);
-  const drain = nodeChange(context, 'drain', nodes);
   const noJobs = check('command-succeeds', {argv: shellProgram('slurm/evict-jobs', 'check', bin, nodes)});
   const evict: HostStep = {
     on,
@@ -82,8 +82,8 @@ export function emptyNodes(context: Context): PlanFragment {
     {
       on,
       title: t('drain {nodes}: {why}', {nodes, why: poweredOffReason}),
-      operation: drain,
-      undo: nodeChange(context, 'resume', nodes),
+      operation: changeForReason(config, nodes, 'drain', poweredOffReason),
+      undo: changeForReason(config, nodes, 'resume', poweredOffReason),
     },
     mayEvict ? evict : confirm,
   ]);
@@ -94,9 +94,6 @@ export function resumeNodes(context: Context, hosts: readonly HostName[]): PlanF
   const nodes = compressHostlist(slurmNodesAmong(context, hosts));
   if (on === undefined || nodes === '') return noStages;
   const title = t('resume {nodes} if power off has drained them', {nodes});
-  return stageFragment('power-resume', title, [{on, title, operation: nodeChange(context, 'resume', nodes)}]);
-}
-
-function nodeChange({config}: Context, change: 'drain' | 'resume', nodes: string): HostStep['operation'] {
-  return idempotentProgram('slurm/power-nodes', 'apply', change, slurmPaths(config).bin, nodes, poweredOffReason);
+  const operation = changeForReason(context.config, nodes, 'resume', poweredOffReason);
+  return stageFragment('power-resume', title, [{on, title, operation}]);
 }

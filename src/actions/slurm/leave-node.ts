@@ -5,14 +5,12 @@ import {programText} from '../../assets.ts';
 import {isComputeNode} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {withConstants} from '../../core/argv.ts';
-import type {Operation} from '../../core/operation.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
-import {idempotentProgram} from '../command-operations.ts';
 import {check, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
-import {nodeOperation} from './nodes.ts';
+import {changeForReason, nodeOperation} from './nodes.ts';
 import {slurmPaths} from './paths.ts';
 
 export const leaveNodeStage: Stage = {
@@ -44,7 +42,7 @@ export function drainSteps(on: HostName, nodes: string, reason: string, config: 
     step({
       ...{stage, on, title: t('drain the node')},
       operation: nodeOperation(config, nodes, 'drain', reason),
-      undo: resumeIfDrainedFor(config, nodes, reason),
+      undo: changeForReason(config, nodes, 'resume', reason),
     }),
     step({
       ...{stage, on, title: t('wait for running jobs to finish')},
@@ -65,13 +63,8 @@ export function returnNode(on: HostName, config: ClusterConfig): readonly Step[]
     unmaskAndStartUnitStep('return-slurm', on, 'slurmd.service', []),
     step({
       ...{stage: 'return-slurm', on, title: t('resume the node')},
-      operation: resumeIfDrainedFor(config, on, maintenanceReason),
+      operation: changeForReason(config, on, 'resume', maintenanceReason),
       before: [check('slurm-in-control', {bin})],
     }),
   ];
-}
-
-/** A node that was drained before has kept its own reason, and stays drained. */
-function resumeIfDrainedFor(config: ClusterConfig, nodes: string, reason: string): Operation {
-  return idempotentProgram('slurm/power-nodes', 'apply', 'resume', slurmPaths(config).bin, nodes, reason);
 }

@@ -7,7 +7,6 @@ import type {PlanResult} from '../../core/plan.ts';
 import {readingValue} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
 import {readingOf, type Snapshot} from '../../core/snapshot.ts';
-import {acceptTestJob} from '../../core/test-job.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {idempotentProgram, shellProgram, verifyCommand, waitOnly} from '../command-operations.ts';
@@ -25,6 +24,7 @@ import {firstController} from './first-controller.ts';
 import {commandSucceeds, stateCopyTimeoutMs} from './lease/command.ts';
 import {slurmPaths} from './paths.ts';
 import {withConfiguredStateLocation} from './predicted-state-location.ts';
+import {queueSteps} from './queue-steps.ts';
 import {stopSlurmControllers} from './stop.ts';
 
 type Context = ActionContext<unknown>;
@@ -39,10 +39,11 @@ export function planMoveState(context: Context): PlanResult {
   const {snapshot, config} = context;
   if (hasSlurmLease(config) || slurmControl(snapshot, config).isLeased)
     return {kind: 'refusal', findings: [criticalFinding('SlurmStateInStores', {})]};
-  const {state: to, bin} = slurmPaths(config);
+  const to = slurmPaths(config).state;
   const source = findSource(snapshot, config);
   if (source === undefined) return {kind: 'refusal', findings: [criticalFinding('SlurmStateInPlace', {path: to})]};
   const {on, from} = source;
+  const {findRecorded, submit} = queueSteps(config, on, jobsFile);
   const predicted = withConfiguredStateLocation(snapshot, config);
   const setup = planSetup({...context, snapshot: predicted, input: {from: 1, to: 4, skip: [2, 3]}});
   if (setup.kind !== 'plan') return setup;
@@ -55,14 +56,7 @@ export function planMoveState(context: Context): PlanResult {
       danger: setup.plan.danger === 'destructive' ? 'destructive' : 'disruptive',
       ...inSequence(
         extendSetup(setup.plan, config, {beforeSlurmFiles: moveStages(context, source)}),
-        stageFragment('slurm-move-kept', t('verify the queue and job submission'), [
-          {
-            on,
-            title: t('find the recorded jobs in the queue'),
-            operation: verifyCommand(shellProgram('slurm/verify-queue', bin, jobsFile)),
-          },
-          {on, title: t('submit a held job and cancel it'), operation: verifyCommand(acceptTestJob(config))},
-        ]),
+        stageFragment('slurm-move-kept', t('verify the queue and job submission'), [findRecorded, submit]),
       ),
       mayLose: t(
         'Nothing. Running jobs continue, but no job can be submitted during the copy. If the copy fails, Slurm starts again from {from}.',
@@ -89,7 +83,7 @@ function findSource(snapshot: Snapshot, config: ClusterConfig): Source | undefin
 
 function moveStages(context: Context, {on, from, isShared}: Source): PlanFragment {
   const {snapshot, config} = context;
-  const {state: to, bin} = slurmPaths(config);
+  const to = slurmPaths(config).state;
   const hosts = hostnames(controllersWith(config, 'slurm'));
   const copyTitle = t('copy {from} to {to}', {from, to});
   const awaitTitle = t('wait until {path} is seen as a link', {path: from});
@@ -108,11 +102,7 @@ function moveStages(context: Context, {on, from, isShared}: Source): PlanFragmen
         operation: verifyCommand(shellProgram('slurm/move-state', 'try', from, to)),
         before: hosts.flatMap((host) => mountChecks(config, to, host)),
       },
-      {
-        on,
-        title: t('record the jobs in the queue'),
-        operation: verifyCommand(shellProgram('slurm/record-queue', bin, jobsFile)),
-      },
+      queueSteps(config, on, jobsFile).record,
     ]),
     stopSlurmControllers('slurm-move-stop', context),
     stageFragment('slurm-move-copy', copyTitle, [

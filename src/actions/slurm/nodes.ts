@@ -10,7 +10,7 @@ import type {PlanResult} from '../../core/plan.ts';
 import {expandHostlist} from '../../core/slurm-hostlist.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
-import {exitsZero, shellProgram} from '../command-operations.ts';
+import {exitsZero, idempotentProgram, shellProgram} from '../command-operations.ts';
 import {inputError, requiredText} from '../input-validation.ts';
 import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {slurmPaths} from './paths.ts';
@@ -45,6 +45,16 @@ export function nodeOperation(config: ClusterConfig, nodes: string, mode: NodeIn
     argv: [`${bin}scontrol`, 'update', `NodeName=${nodes}`, state, ...(drain ? [`Reason=${why}`] : [])],
     unless: exitsZero(shellProgram('slurm/nodes-are', `${bin}scontrol`, nodes, mode)),
   };
+}
+
+/** A node that was already drained or down keeps its own reason, and is therefore not resumed. */
+export function changeForReason(
+  config: ClusterConfig,
+  nodes: string,
+  change: 'drain' | 'resume',
+  reason: string,
+): Operation {
+  return idempotentProgram('slurm/drain-for-reason', 'apply', change, slurmPaths(config).bin, nodes, reason);
 }
 
 /** Each node reboots when its jobs have finished. Only the nodes that were in service are resumed afterwards. */

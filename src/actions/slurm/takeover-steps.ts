@@ -7,14 +7,14 @@ import {withConstants} from '../../core/argv.ts';
 import type {Stage, Step} from '../../core/plan.ts';
 import {type HostName, isRunning} from '../../core/service.ts';
 import {pingConfPath} from '../../core/slurm-conf.ts';
-import {acceptTestJob} from '../../core/test-job.ts';
 import {t} from '../../text/phrases.ts';
-import {shellProgram, verifyCommand} from '../command-operations.ts';
+import {shellProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import {type SlurmControl, unresponsiveActive, unresponsiveControllers} from './control.ts';
 import {supervisorIsActive} from './lease/command.ts';
 import {switchoverStep} from './lease/switchover.ts';
 import {slurmPaths} from './paths.ts';
+import {queueSteps} from './queue-steps.ts';
 
 export const takeoverStages: readonly Stage[] = [
   {id: 'slurm-count', title: t('record the jobs in the queue'), mode: 'parallel'},
@@ -28,30 +28,18 @@ export const takeoverStages: readonly Stage[] = [
 const jobsFile = '/run/hpcha/slurm-jobs-before';
 
 export function takeoverSteps(to: HostName, control: SlurmControl, config: ClusterConfig): readonly Step[] {
-  const {bin, state} = slurmPaths(config);
+  const {state} = slurmPaths(config);
   const index = control.order.indexOf(to);
+  const {record, findRecorded, submit} = queueSteps(config, to, jobsFile);
   return [
-    step({
-      stage: 'slurm-count',
-      on: to,
-      title: t('record the jobs in the queue'),
-      operation: verifyCommand(shellProgram('slurm/record-queue', bin, jobsFile)),
-    }),
+    step({...record, stage: 'slurm-count'}),
     ...(control.isLeased
       ? [switchoverStep('slurm-takeover', control.inControl, to, config)]
       : nativeTakeoverSteps(to, control, config)),
+    step({...findRecorded, stage: 'slurm-kept', timeoutMs: 60_000}),
     step({
+      ...submit,
       stage: 'slurm-kept',
-      on: to,
-      title: t('find the recorded jobs in the queue'),
-      operation: verifyCommand(shellProgram('slurm/verify-queue', bin, jobsFile)),
-      timeoutMs: 60_000,
-    }),
-    step({
-      stage: 'slurm-kept',
-      on: to,
-      title: t('submit a held job and cancel it'),
-      operation: verifyCommand(acceptTestJob(config)),
       after: [
         control.isLeased ? supervisorIsActive(to) : check('slurm-heartbeat-by', {path: `${state}/heartbeat`, index}),
       ],

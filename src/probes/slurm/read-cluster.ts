@@ -59,7 +59,7 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
   },
 };
 
-/** The active controller comes first, because no network fault can separate it from slurmctld. Running standbys come next. */
+/** The active controller comes first, because no network fault can separate it from slurmctld. Standbys come next. */
 function observers(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
   const view = slurmView({snapshot, config});
   const rank = (host: HostName): number => {
