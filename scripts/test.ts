@@ -11,12 +11,12 @@ import {
   expectedMinutes,
   overridingVariables,
   readResults,
+  readSources,
   recordResult,
   remainingShards,
   resultLine,
   resultsReport,
   type ShardResult,
-  sourcesDigest,
 } from './test/shard-results.ts';
 import {longProjects, type Shard} from './test/shards.ts';
 import {addFailures, check, run, say, secondsSinceStart, type Tally} from './test/step.ts';
@@ -34,14 +34,14 @@ function optionsOrExit(): TestOptions {
 const options = optionsOrExit();
 const {long, only} = options;
 const inCi = process.env['CI'] === 'true';
-const shards = options.remaining ? remainingShards(options.shards, readResults(), sourcesDigest()) : options.shards;
+const shards = options.remaining ? remainingShards(options.shards, readResults(), readSources()) : options.shards;
 if (options.list || options.results) {
   const names = shards.map(({name}) => `${name}\n`).join('');
-  process.stdout.write(options.list ? names : resultsReport(options.shards, readResults(), sourcesDigest()));
+  process.stdout.write(options.list ? names : resultsReport(options.shards, readResults(), readSources()));
   process.exit(0);
 }
 /** The build comes first, so this is what the shards test. */
-const builtSources = long ? sourcesDigest() : null;
+const builtSources = long ? readSources() : null;
 
 const shardResults: string[] = [];
 const tally: Tally = {passed: 0, failed: 0, failures: []};
@@ -192,14 +192,15 @@ async function runShard(shard: Shard): Promise<void> {
     outcome: tally.failed > failedBefore ? 'failed' : unsteady.length > unsteadyBefore ? 'unsteady' : 'passed',
     minutes: Math.ceil((performance.now() - start) / 60_000),
     finishedAt: new Date().toISOString(),
-    sources: sourcesDigest(),
+    sources: readSources()(shard),
   };
   const line = resultLine(shard.name, result);
   say(line);
   shardResults.push(line);
   const overrides = overridingVariables(process.env);
   if (overrides.length > 0) say(`The result is not recorded, because the environment sets ${overrides.join(', ')}.`);
-  else if (result.sources !== builtSources) say('The result is not recorded, because the sources have changed.');
+  else if (result.sources !== builtSources?.(shard))
+    say('The result is not recorded, because the sources have changed.');
   else recordResult(shard.name, result);
 }
 

@@ -2,7 +2,7 @@
 // this file records which shards are still to be run.
 
 import {execFileSync} from 'node:child_process';
-import {createHash} from 'node:crypto';
+import {hash} from 'node:crypto';
 import {existsSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import * as z from 'zod';
@@ -15,7 +15,7 @@ const resultSchema = z.strictObject({
   outcome: z.enum(['passed', 'unsteady', 'failed']),
   minutes: z.int().nonnegative(),
   finishedAt: z.iso.datetime(),
-  /** The `sourcesDigest` of the checkout that was tested. */
+  /** The digest of the sources that were tested. */
   sources: z.string(),
 });
 
@@ -39,19 +39,26 @@ function affectsShards(file: string): boolean {
   return isManual ? testedPages.includes(file) : file !== '' && file !== resultsPath;
 }
 
+/** Nothing imports a test file, so it affects only the shard that runs it. */
+function isForeignTest(file: string, {files}: Shard): boolean {
+  return /\.test\.tsx?$/.test(file) && !files.some((own) => file.startsWith(own));
+}
+
+/** Returns the digest of everything that can affect the shard. */
+export type SourcesDigest = (shard: Shard) => string;
+
 /**
- * Identifies everything in a checkout that can affect a shard, whether it is committed or not. A commit ID would not
- * do, because committing the results or editing the manual changes it.
+ * Reads a checkout, including what is not committed. A commit ID would not identify the sources, because committing the
+ * results or editing the manual changes it.
  */
-export function sourcesDigest(checkout = '.'): string {
+export function readSources(checkout = '.'): SourcesDigest {
   const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
-  const files = execFileSync('git', args, {cwd: checkout, encoding: 'utf8'}).split('\0');
-  const hash = createHash('sha256');
-  for (const file of files.filter((each) => affectsShards(each) && existsSync(join(checkout, each))).sort()) {
-    const content = readFileSync(join(checkout, file));
-    hash.update(`${file}\0${content.length}\0`).update(content);
-  }
-  return hash.digest('hex').slice(0, 12);
+  const files = execFileSync('git', args, {cwd: checkout, encoding: 'utf8'})
+    .split('\0')
+    .filter((file) => affectsShards(file) && existsSync(join(checkout, file)))
+    .sort()
+    .map((file) => ({file, digest: hash('sha256', readFileSync(join(checkout, file)))}));
+  return (shard) => hash('sha256', JSON.stringify(files.filter(({file}) => !isForeignTest(file, shard)))).slice(0, 12);
 }
 
 /** These variables select another lab, release or set of cases, so the result says nothing about the shard itself. */
@@ -63,15 +70,21 @@ export function overridingVariables(env: NodeJS.ProcessEnv): readonly string[] {
  * The shards that have not passed with these sources. Those that are most likely to fail come first, because a fix
  * changes the sources: known failures, then shards without a result, then the oldest results.
  */
-export function remainingShards(shards: readonly Shard[], results: ShardResults, sources: string): readonly Shard[] {
+export function remainingShards(
+  shards: readonly Shard[],
+  results: ShardResults,
+  sources: SourcesDigest,
+): readonly Shard[] {
   const urgency = ({name}: Shard): number => {
     const result = results[name];
     if (result === undefined) return 0;
     return result.outcome === 'passed' ? Date.parse(result.finishedAt) : -1;
   };
-  return shards
-    .filter(({name}) => results[name]?.outcome !== 'passed' || results[name].sources !== sources)
-    .sort((a, b) => urgency(a) - urgency(b));
+  const hasPassed = (shard: Shard): boolean => {
+    const result = results[shard.name];
+    return result?.outcome === 'passed' && result.sources === sources(shard);
+  };
+  return shards.filter((shard) => !hasPassed(shard)).sort((a, b) => urgency(a) - urgency(b));
 }
 
 /** A shard that failed may have ended early, so its time predicts nothing. */
@@ -84,11 +97,12 @@ export function resultLine(name: string, {outcome, minutes}: ShardResult): strin
   return `shard ${name}: ${outcome === 'passed' ? outcome : outcome.toUpperCase()} in ${minutes} min${excess}`;
 }
 
-export function resultsReport(shards: readonly Shard[], results: ShardResults, sources: string): string {
-  const lines = shards.map(({name}) => {
+export function resultsReport(shards: readonly Shard[], results: ShardResults, sources: SourcesDigest): string {
+  const lines = shards.map((shard) => {
+    const {name} = shard;
     const result = results[name];
     if (result === undefined) return `shard ${name}: no result`;
-    const tested = result.sources === sources ? 'these sources' : 'other sources';
+    const tested = result.sources === sources(shard) ? 'these sources' : 'other sources';
     return `${resultLine(name, result)} (${result.finishedAt.slice(0, 10)}, ${tested})`;
   });
   const passed = shards.length - remainingShards(shards, results, sources).length;

@@ -5,6 +5,7 @@ import {readdirSync} from 'node:fs';
 export type Shard = {
   readonly name: string;
   readonly project: string;
+  /** The test file, or the directory of the test files. */
   readonly files: readonly string[];
   readonly env: NodeJS.ProcessEnv;
 };
@@ -19,7 +20,10 @@ export const targetMinutes = 30;
 
 export function allShards(): readonly Shard[] {
   const names = readdirSync('test/long').flatMap((file) => /^(.+)\.test\.ts$/.exec(file)?.slice(1) ?? []);
-  return [...longProjects.map((name) => ({name, project: name, files: [], env: {}})), ...names.flatMap(shardsOfFile)];
+  return [
+    ...longProjects.map((name) => ({name, project: name, files: [`test/lab/${name}/`], env: {}})),
+    ...names.flatMap(shardsOfFile),
+  ];
 }
 
 function shardsOfFile(name: string): readonly Shard[] {

@@ -10,12 +10,12 @@ import {
   expectedMinutes,
   overridingVariables,
   readResults,
+  readSources,
   recordResult,
   remainingShards,
   resultLine,
   resultsPath,
   resultsReport,
-  sourcesDigest,
 } from '../../scripts/test/shard-results.ts';
 import {allShards} from '../../scripts/test/shards.ts';
 
@@ -27,6 +27,10 @@ const result = (more = {}) => ({
   sources: 'now',
   ...more,
 });
+
+const now = () => 'now';
+const sourcesDigest = (directory, name = 'adopt:1') =>
+  readSources(directory)(allShards().find((shard) => shard.name === name));
 
 function newCheckout() {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-shards-'));
@@ -47,17 +51,28 @@ function newCheckout() {
 test.each([
   ['src/a.ts', true],
   ['templates/untracked.eta', true],
-  ['test/long/new.test.ts', true],
+  ['test/long/adopt.test.ts', true],
+  ['test/long/support/parts.ts', true],
+  ['test/long/power.test.ts', false],
+  ['test/views/jobs.test.tsx', false],
   ['docs/configure/apps.md', true],
   ['README.md', false],
   ['docs/pictures/a.svg', false],
   ['dist/a.js', false],
   [resultsPath, false],
-])('a change to %s outdates the results: %s', (file, outdates) => {
+])('a change to %s outdates the result of adopt:1: %s', (file, outdates) => {
   const {directory, write} = newCheckout();
   const before = sourcesDigest(directory);
   write(file, 'changed');
   expect(sourcesDigest(directory) !== before).toBe(outdates);
+});
+
+test('a test file of a project outdates the result of that project only', () => {
+  const {directory, write} = newCheckout();
+  const digests = () => ['operations', 'faults'].map((name) => sourcesDigest(directory, name));
+  const [operations, faults] = digests();
+  write('test/lab/operations/stop.test.ts', 'changed');
+  expect(digests()).toEqual([expect.not.stringMatching(operations), faults]);
 });
 
 test('adding a new file and a deletion to git leaves the digest as it is', () => {
@@ -89,7 +104,7 @@ test('failures are run first, then shards without a result, then the oldest resu
     failed: result({outcome: 'failed'}),
   };
   const shards = shardsOf('done', 'newer', 'older', 'unknown', 'unsteady', 'failed');
-  expect(remainingShards(shards, results, 'now').map(({name}) => name)).toEqual([
+  expect(remainingShards(shards, results, now).map(({name}) => name)).toEqual([
     'unsteady',
     'failed',
     'unknown',
@@ -100,7 +115,7 @@ test('failures are run first, then shards without a result, then the oldest resu
 
 test('the report counts only the shards that passed with these sources', () => {
   const results = {a: result(), b: result({sources: 'old'}), removed: result()};
-  expect(resultsReport(shardsOf('a', 'b', 'c'), results, 'now').split('\n')).toEqual([
+  expect(resultsReport(shardsOf('a', 'b', 'c'), results, now).split('\n')).toEqual([
     'shard a: passed in 9 min (2026-03-02, these sources)',
     'shard b: passed in 9 min (2026-03-02, other sources)',
     'shard c: no result',
