@@ -14,7 +14,14 @@ export type Shard = {
 export const longProjects: readonly string[] = ['machines', 'faults', 'operations', 'deadlines'];
 
 /** These files would take too long, so they divide their cases (test/long/support/parts.ts). */
-const partCounts: Readonly<Record<string, number>> = {adopt: 2, 'chaos-scenarios': 3, drills: 8, variants: 2};
+const partCounts: Readonly<Record<string, number>> = {
+  adopt: 2,
+  'chaos-random': 5,
+  'chaos-scenarios': 3,
+  'chaos-site-storage': 3,
+  drills: 8,
+  variants: 2,
+};
 
 export const targetMinutes = 30;
 

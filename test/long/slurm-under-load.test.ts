@@ -1,17 +1,19 @@
-// The Slurm lease must not expire only because the controllers are busy.
+// The Slurm lease must not expire only because the controllers are busy. HPCHA_TEST_LOAD_MINUTES=30 makes the load
+// last longer than a shard may.
 
 import {expect, it, onTestFinished} from 'vitest';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
 
-const loadMs = 30 * 60_000;
+const minutes = Number(process.env['HPCHA_TEST_LOAD_MINUTES'] ?? 20);
+const loadMs = minutes * 60_000;
 const unit = 'hpcha-test-load';
 /** One busy loop per CPU, and a writer that keeps the disk of etcd and of Slurm's state full of unsynced data. */
 const load = `for cpu in $(seq $(nproc)); do while :; do :; done & done
 while dd if=/dev/zero of=/var/lib/${unit} bs=1M count=256 conv=fsync status=none; do :; done`;
 
 it(
-  'thirty minutes of full CPU and disk load on every controller cause no failover of Slurm',
+  `${minutes} minutes of full CPU and disk load on every controller cause no failover of Slurm`,
   async () => {
     const {lab} = await deployedLab();
     const slurm = slurmOn(lab);

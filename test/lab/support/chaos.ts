@@ -10,8 +10,8 @@ const HEALTHY_SAVE = 'before-chaos';
 const FAILED_SAVE = 'failed-chaos';
 const CAMPAIGN_MS = 3_000_000;
 
-/** The seeds of the long suite. HPCHA_CHAOS_SEEDS=4,5,6 selects others. */
-export const chaosSeeds = (process.env['HPCHA_CHAOS_SEEDS'] ?? '1').split(',');
+/** HPCHA_CHAOS_SEEDS=4,5,6 replaces the seeds of a shard. */
+export const seedsOr = (defaults: readonly string[]) => process.env['HPCHA_CHAOS_SEEDS']?.split(',') ?? defaults;
 
 /** Saves the healthy lab, so that a failed campaign does not also fail the ones after it. */
 export async function prepareChaosLab(): Promise<void> {
