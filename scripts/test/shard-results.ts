@@ -34,9 +34,12 @@ export function recordResult(name: string, result: ShardResult, file = resultsPa
 /** Some shards run the examples of these pages. */
 const testedPages = ['docs/configure/apps.md', 'docs/install/packages.md'];
 
+/** A digest includes its shard's own entry instead of the whole list, so dividing one shard outdates no other. */
+const listOfShards = 'scripts/test/shards.ts';
+
 function affectsShards(file: string): boolean {
   const isManual = file.startsWith('docs/') || file.endsWith('.md');
-  return isManual ? testedPages.includes(file) : file !== '' && file !== resultsPath;
+  return isManual ? testedPages.includes(file) : !['', resultsPath, listOfShards].includes(file);
 }
 
 /** Nothing imports a test file, so it affects only the shard that runs it. */
@@ -58,7 +61,8 @@ export function readSources(checkout = '.'): SourcesDigest {
     .filter((file) => affectsShards(file) && existsSync(join(checkout, file)))
     .sort()
     .map((file) => ({file, digest: hash('sha256', readFileSync(join(checkout, file)))}));
-  return (shard) => hash('sha256', JSON.stringify(files.filter(({file}) => !isForeignTest(file, shard)))).slice(0, 12);
+  return (shard) =>
+    hash('sha256', JSON.stringify([shard, files.filter(({file}) => !isForeignTest(file, shard))])).slice(0, 12);
 }
 
 /** These variables select another lab, release or set of cases, so the result says nothing about the shard itself. */

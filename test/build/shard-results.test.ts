@@ -60,6 +60,7 @@ test.each([
   ['docs/pictures/a.svg', false],
   ['dist/a.js', false],
   [resultsPath, false],
+  ['scripts/test/shards.ts', false],
 ])('a change to %s outdates the result of adopt:1: %s', (file, outdates) => {
   const {directory, write} = newCheckout();
   const before = sourcesDigest(directory);
@@ -73,6 +74,12 @@ test('a test file of a project outdates the result of that project only', () => 
   const [operations, faults] = digests();
   write('test/lab/operations/stop.test.ts', 'changed');
   expect(digests()).toEqual([expect.not.stringMatching(operations), faults]);
+});
+
+test('a shard that gets other cases has another digest', () => {
+  const sources = readSources(newCheckout().directory);
+  const [shard] = shardsOf('a');
+  expect(sources({...shard, env: {HPCHA_TEST_PART: '1/2'}})).not.toBe(sources(shard));
 });
 
 test('adding a new file and a deletion to git leaves the digest as it is', () => {
