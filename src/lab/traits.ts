@@ -75,6 +75,12 @@ const unusedGenerators = [
   ...['debug', 'run', 'getty', 'system-update', 'rc-local'],
 ];
 
+/** A security update can give the stable release a higher version of MariaDB than `NEWER_RELEASE` has. */
+const withoutStableMariadb = `Package: mariadb-* libmariadb*
+Pin: version /deb[0-9]+u[0-9]+/
+Pin-Priority: -1
+`;
+
 export const TRAITS = {
   'os-release': {
     ...nothing,
@@ -127,6 +133,7 @@ export const TRAITS = {
     newer: {installed: ['rust-coreutils', 'sudo-rs'], offered: ['mariadb-server', 'mariadb-backup', 'galera-4']},
     files: [
       {path: '/etc/apt/sources.list.d/newer.list', mode: 0o644, content: 'deb [trusted=yes] file:/srv/apt/newer ./\n'},
+      {path: '/etc/apt/preferences.d/newer', mode: 0o644, content: withoutStableMariadb},
     ],
     commands: [programText('lab/rust-tools.sh')],
   },

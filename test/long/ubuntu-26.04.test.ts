@@ -14,6 +14,9 @@ beforeAll(async () => {
     /uutils.*\nsudo-rs.*\n0077/,
   );
   await site.run('setup');
+  await sql(
+    'CREATE OR REPLACE DATABASE kept; CREATE TABLE kept.rows (id INT PRIMARY KEY); INSERT INTO kept.rows VALUES (7)',
+  );
 });
 afterAll(() => site.end());
 
@@ -22,9 +25,6 @@ it('keeps the databases in /var/lib/mysql, although the package defaults to anot
     '/var/lib/mariadb',
   );
   expect(await sql('SELECT @@datadir')).toBe('/var/lib/mysql/');
-  await sql(
-    'CREATE OR REPLACE DATABASE kept; CREATE TABLE kept.rows (id INT PRIMARY KEY); INSERT INTO kept.rows VALUES (7)',
-  );
 });
 
 it('verifies a backup and restores a database', async () => {
@@ -39,6 +39,7 @@ it('bootstraps Galera with its data after a stop', async () => {
   await site.run('stop --service mariadb');
   await site.run('bootstrap-galera');
   expect(await sql('SELECT * FROM kept.rows')).toBe('7');
+  await site.calm();
 });
 
 it('refuses to start a node whose data is in /var/lib/mariadb, and starts it after the data was moved', async () => {
