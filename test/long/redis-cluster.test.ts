@@ -1,50 +1,26 @@
 // Redis in cluster mode loses no key during a switchover, a rebalancing or maintenance.
 
-import {readFileSync, writeFileSync} from 'node:fs';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import type {Lab} from '../../src/lab/handle.ts';
 import {acted, refusedFor} from '../lab/support/acts.ts';
-import {cli, statusOf, untilCalm} from '../lab/support/cli.ts';
-import {deployedLab} from '../lab/support/deployed-lab.ts';
+import {cli, statusOf} from '../lab/support/cli.ts';
 import {untilHolds} from '../lab/support/drills.ts';
+import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 
-const hosts = ['server1', 'server2', 'server3'] as const;
-const units = 'redis-sentinel redis-server redis-server@6380';
-let lab: Lab;
+let site: OwnLab;
 let config = '';
-let password = '';
-
-/** Deploys Redis again on the same lab, in that mode. */
-async function deploy(path: string): Promise<void> {
-  const forget = `systemctl stop ${units} 2>/dev/null; rm -rf /var/lib/redis/* /etc/redis/redis-6379.conf /etc/redis/redis-6380.conf /etc/redis/sentinel-26379.conf; true`;
-  for (const host of hosts) await lab.ssh(host, forget);
-  const {exitCode, stdout, stderr} = await cli(['start', '--phase', '3', '--yes', '--config', path], {
-    timeoutMs: 600_000,
-  });
-  expect(exitCode, stdout + stderr).toBe(0);
-}
 
 beforeAll(async () => {
-  ({lab} = await deployedLab());
-  const text = readFileSync(lab.config, 'utf8');
-  password = /REDIS_PASSWORD: "([^"]+)"/.exec(text)?.[1] ?? '';
-  config = `${lab.config.replace(/\.yaml$/, '')}-redis-cluster.yaml`;
-  writeFileSync(config, text.replace('mode: sentinel', 'mode: cluster'), {mode: 0o600});
-  await deploy(config);
-  await untilCalm(config, 120_000);
+  site = await ownLab('redis-cluster', '--controllers', '3', '--compute', '1', '--traits', 'quick');
+  ({config} = site);
+  site.edit((file) => file.setIn(['redis', 'mode'], 'cluster'));
+  await site.run('setup');
+  await site.calm();
 });
 
-afterAll(async () => {
-  await deploy(lab.config);
-});
+afterAll(() => site.end());
 
-/** The input goes through stdin, so that no password appears in the process list. */
-async function redis(script: string): Promise<string> {
-  const command = `REDISCLI_AUTH='${password}' sh -c '${script}'`;
-  const {exitCode, stdout, stderr} = await lab.ssh('server1', command, {timeoutMs: 120_000});
-  if (exitCode !== 0) throw new Error(stdout + stderr);
-  return stdout.trim();
-}
+const redis = (script: string) =>
+  site.on('server1', `REDISCLI_AUTH='${site.variable('REDIS_PASSWORD')}' sh -c '${script}'`);
 
 const writeKeys = () =>
   redis('for i in $(seq 100); do redis-cli -c -h server2 set key$i value$i >/dev/null || exit 1; done');
@@ -83,10 +59,14 @@ describe('maintenance in cluster mode', () => {
     await writeKeys();
     await acted(config, 'server3', 'maintenance', 'on', 'server3');
     expect(await keysRead()).toBe('100');
-    const left = await lab.ssh('server3', 'pgrep -x redis-server || true');
+    const left = await site.lab.ssh('server3', 'pgrep -x redis-server || true');
     expect(left.stdout).toBe('');
     await acted(config, 'server3', 'maintenance', 'off', 'server3');
-    await untilCalm(config, 180_000);
+    await site.calm();
     expect(await keysRead()).toBe('100');
   });
+});
+
+it('the portal passes its test after the masters have moved', async () => {
+  expect(await site.run('test --test web')).toMatch(/\b0 failed/);
 });
