@@ -122,7 +122,7 @@ class StepRun {
     if (receives === undefined) return applyOperation(operation, context, this.signal);
     const report = (): void => {
       context.inspector.inspect(['du', '-sh', `${receives}/`], {timeoutMs: checkTimeoutMs}, this.signal).then(
-        ({stdout}) => this.progress(t('{size} received so far', {size: stdout.split('\t')[0] ?? ''})),
+        ({stdout}) => this.progress(t('{path} now holds {size}', {path: receives, size: stdout.split('\t')[0] ?? ''})),
         (thrown: unknown) => this.progress(toHpchaError(thrown, this.step.on).text),
       );
     };

@@ -109,6 +109,7 @@ export const retiredPhrases = (): Readonly<Record<string, string>> => ({
   'systemctl does not tell the state of {unit}': 'systemctl이 {unit}의 상태를 알려 주지 않음',
   '{path} is there': '{path} 있음',
   '{path} is not there': '{path} 없음',
+  '{size} received so far': '지금까지 {size} 수신',
   'nothing listens on port {port}': '포트 {port}에서 수신 중인 프로그램이 없음',
   'table inet hpcha is loaded': 'inet hpcha 테이블 적용됨',
   'no table inet hpcha: {output}': 'inet hpcha 테이블 없음: {output}',

@@ -187,7 +187,7 @@ export const runnerPhrases = definePhrases(() => ({
   'only a safe plan: {title}': '안전한 계획만 생성됨: {title}',
   'NOT refused: {title}': '거부되지 않음: {title}',
   'no run ID starts with {run}': '{run}(으)로 시작하는 실행 ID가 없습니다',
-  '{size} received so far': '지금까지 {size} 수신',
+  '{path} now holds {size}': '{path}의 현재 크기는 {size}',
   'missing or damaged in the bundle: {names}': '번들에 없거나 손상된 파일: {names}',
   'correct the source path under files: in the configuration file':
     '설정 파일의 files: 아래 source 경로를 수정하십시오',
