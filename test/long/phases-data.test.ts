@@ -1,4 +1,4 @@
-// Phases 0 to 2 on real controllers: bare to serving, again without a change, stop and start, and what they refuse to touch.
+// Phases 0 to 2 on real controllers: the first deployment, a repeated run, stop and start, and their refusals.
 
 import {readFileSync, writeFileSync} from 'node:fs';
 import {connect} from 'node:net';
@@ -54,7 +54,7 @@ async function mainPids(): Promise<Readonly<Record<string, string>>> {
   return Object.fromEntries(controllers.map((host, index) => [host, pids[index] ?? '']));
 }
 
-/** A copy of the lab's configuration, changed; beside the original, because its key files are named by path. */
+/** Writes a changed configuration. It goes beside the original, because the paths of the key files are relative. */
 function variant(tag: string, change: (yaml: string) => string): string {
   const path = join(lab.paths.dir, `${tag}.yaml`);
   writeFileSync(path, change(readFileSync(lab.config, 'utf8')), {mode: 0o600});
@@ -93,7 +93,7 @@ describe('phases 0 to 2 on bare hosts', () => {
       expect(await on(host, wsrep('wsrep_cluster_size'))).toBe('3');
       expect(await on(host, wsrep('wsrep_local_state_comment'))).toBe('Synced');
       expect(await on(host, 'findmnt -n -o FSTYPE /mnt/glusterfs')).toBe('fuse.glusterfs');
-      // Not to the login that mounted it: at a shutdown it would go before those who write there.
+      // In the cgroup of an ssh session, the client would be stopped at shutdown before the services that use it.
       expect(await on(host, 'cat /proc/$(pgrep -o -f process-name.fuse)/cgroup')).toMatch(
         /:name=systemd:\/system\.slice\/mnt-glusterfs\.mount|^0::\/system\.slice\/mnt-glusterfs\.mount/m,
       );
@@ -125,7 +125,7 @@ describe('phases 0 to 2 on bare hosts', () => {
   });
 
   it('close the service ports to hosts outside the cluster and leave ssh open', async () => {
-    // This host is on the machines' network and no member of the cluster.
+    // The host that runs this test is on the lab's network, but is not a member of the cluster.
     const address = (await lab.status()).find((machine) => machine.name === 'server1')?.address ?? '';
     const probe = (port: number) => reachable(address, port);
     expect(await probe(3306)).toBe(false);
@@ -220,7 +220,7 @@ describe('stop, then start', () => {
     await expectDone([...stopAll, '--service', 'mariadb']);
     const record = '/var/lib/mysql/grastate.dat';
     const seqno = Number(await on('server1', `awk '/^seqno/{print $2}' ${record}`));
-    // Its own record comes back afterwards: a position that its data does not have would keep it out of the cluster.
+    // The original file is restored afterwards, because the server could not join with a seqno that it does not have.
     await on('server2', `cp -a ${record} /root/grastate.dat && sed -i 's/^seqno:.*/seqno:   ${seqno + 10}/' ${record}`);
     const refused = await hpcha(['start', '--phase', '2', '--yes']);
     expect(refused.exitCode).toBe(77);
