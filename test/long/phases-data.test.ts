@@ -54,7 +54,7 @@ async function mainPids(): Promise<Readonly<Record<string, string>>> {
   return Object.fromEntries(controllers.map((host, index) => [host, pids[index] ?? '']));
 }
 
-/** Writes a changed configuration. It goes beside the original, because the paths of the key files are relative. */
+/** Writes a changed copy of the lab's configuration, and returns its path. */
 function variant(tag: string, change: (yaml: string) => string): string {
   const path = join(lab.paths.dir, `${tag}.yaml`);
   writeFileSync(path, change(readFileSync(lab.config, 'utf8')), {mode: 0o600});
@@ -175,7 +175,8 @@ describe('a changed setting', () => {
     expect(restarts).toEqual(['server3', 'server2', 'server1']);
     for (const host of controllers) {
       expect(await on(host, 'mariadb -NBe "SELECT @@innodb_flush_log_at_trx_commit"')).toBe('2');
-      expect(await on(host, 'ls /var/lib/hpcha/pending')).toBe('');
+      // The new executable has also marked the services of later phases, which are not deployed here.
+      expect((await on(host, 'ls /var/lib/hpcha/pending')).split('\n')).not.toContain('mariadb');
     }
     await expectDone(['start', '--phase', '2', '--yes']);
   });
