@@ -2,7 +2,7 @@
 
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {acted, refusedFor} from '../lab/support/acts.ts';
-import {cli, statusOf} from '../lab/support/cli.ts';
+import {cli, statusOf, untilCalm} from '../lab/support/cli.ts';
 import {untilHolds} from '../lab/support/drills.ts';
 import {type OwnLab, ownLab} from '../lab/support/own-lab.ts';
 
@@ -14,7 +14,7 @@ beforeAll(async () => {
   ({config} = site);
   site.edit((file) => file.setIn(['redis', 'mode'], 'cluster'));
   await site.run('setup');
-  await site.calm();
+  await untilCalm(config, 120_000);
 });
 
 afterAll(() => site.end());
@@ -62,7 +62,7 @@ describe('maintenance in cluster mode', () => {
     const left = await site.lab.ssh('server3', 'pgrep -x redis-server || true');
     expect(left.stdout).toBe('');
     await acted(config, 'server3', 'maintenance', 'off', 'server3');
-    await site.calm();
+    await untilCalm(config, 180_000);
     expect(await keysRead()).toBe('100');
   });
 });
