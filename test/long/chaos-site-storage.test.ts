@@ -1,9 +1,8 @@
 // Random faults on a cluster without GlusterFS.
 
 import {copyFileSync} from 'node:fs';
-import {afterAll, beforeAll, expect, it} from 'vitest';
-import {seedsOr} from '../lab/support/chaos.ts';
-import {cli} from '../lab/support/cli.ts';
+import {afterAll, beforeAll, it} from 'vitest';
+import {expectNoViolation, runCampaign, seedsOr} from '../lab/support/chaos.ts';
 import type {OwnLab} from '../lab/support/own-lab.ts';
 import {casesOfThisPart} from './support/parts.ts';
 import {deployOnSiteStorage, siteStorageLab} from './support/site-storage-lab.ts';
@@ -23,10 +22,7 @@ it.each(seeds)(
   async (seed) => {
     await site.calm();
     copyFileSync(site.config, site.lab.config);
-    const flags = ['--name', site.name, '--seed', seed, '--minutes', '10'];
-    const {exitCode, stdout, stderr} = await cli(['lab', 'chaos', ...flags], {timeoutMs: 3_000_000});
-    process.stdout.write(stdout);
-    expect({exitCode, stderr}).toEqual({exitCode: 0, stderr: ''});
+    expectNoViolation(await runCampaign(['--seed', seed, '--minutes', '10'], site.name));
   },
   3_600_000,
 );

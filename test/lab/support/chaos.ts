@@ -1,4 +1,4 @@
-// Runs `lab chaos` on the shared deployed lab.
+// Runs `lab chaos`, by default on the shared deployed lab.
 
 import {expect} from 'vitest';
 import {openLab} from '../../../src/lab/handle.ts';
@@ -19,13 +19,13 @@ export async function prepareChaosLab(): Promise<void> {
   await lab.save(HEALTHY_SAVE);
 }
 
-async function runCampaign(flags: readonly string[]) {
-  const result = await cli(['lab', 'chaos', '--name', labName, ...flags], {timeoutMs: CAMPAIGN_MS});
+export async function runCampaign(flags: readonly string[], name = labName) {
+  const result = await cli(['lab', 'chaos', '--name', name, ...flags], {timeoutMs: CAMPAIGN_MS});
   process.stdout.write(result.stdout + result.stderr);
   return result;
 }
 
-function expectNoViolation({exitCode, stdout, stderr}: Awaited<ReturnType<typeof runCampaign>>): void {
+export function expectNoViolation({exitCode, stdout, stderr}: Awaited<ReturnType<typeof runCampaign>>): void {
   expect({exitCode, stderr, violations: stdout.match(/^VIOLATION .*/gm) ?? []}).toEqual({
     exitCode: 0,
     stderr: '',
