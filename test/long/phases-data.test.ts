@@ -176,7 +176,8 @@ describe('a changed setting', () => {
     for (const host of controllers) {
       expect(await on(host, 'mariadb -NBe "SELECT @@innodb_flush_log_at_trx_commit"')).toBe('2');
       // The new executable has also marked the services of later phases, which are not deployed here.
-      expect((await on(host, 'ls /var/lib/hpcha/pending')).split('\n')).not.toContain('mariadb');
+      const pending = await on(host, 'ls /var/lib/hpcha/pending');
+      expect(pending.split('\n')).toEqual(['hpcha-slurm-store', 'hpcha-web', 'slurmctld']);
     }
     await expectDone(['start', '--phase', '2', '--yes']);
   });
