@@ -68,6 +68,22 @@ async function failOneAfterAnother(): Promise<void> {
   }
 }
 
+/** The recovery service is paused, so that it cannot kill the server before that has joined. */
+async function stopWhileJoining(host: string): Promise<void> {
+  await own.on(host, 'systemctl stop mariadb');
+  await write('server1');
+  await own.on(
+    host,
+    `has_open() { ls -l /proc/$(systemctl show --value -p MainPID mariadb)/fd 2>/dev/null | grep -q $1; }
+    systemctl kill --signal=STOP hpcha-galera-recovery; systemctl start --no-block mariadb
+    until has_open galera.cache; do sleep 0.02; done; systemctl stop --no-block mariadb
+    until has_open ibdata1; do sleep 0.2; done; systemctl kill --signal=CONT hpcha-galera-recovery`,
+  );
+  await expect
+    .poll(() => outputOf(host, 'systemctl is-active mariadb'), {...patience, timeout: 90_000})
+    .toBe('inactive');
+}
+
 async function automaticRuns(host: string): Promise<number> {
   return Number(await outputOf(host, 'grep -c \'"operator":"automatic@\' /var/log/hpcha/audit.jsonl'));
 }
@@ -133,20 +149,14 @@ describe('the automatic recovery of Galera', () => {
   });
 
   it('ends a server that is told to stop while it joins, which can then join again', async () => {
-    await own.on('server3', 'systemctl stop mariadb');
-    await write('server1');
-    // The service is held, so that it cannot kill the server before that has joined.
-    const stopWhileJoining = `has_open() { ls -l /proc/$(systemctl show --value -p MainPID mariadb)/fd 2>/dev/null | grep -q $1; }
-      systemctl kill --signal=STOP hpcha-galera-recovery; systemctl start --no-block mariadb
-      until has_open galera.cache; do sleep 0.02; done; systemctl stop --no-block mariadb
-      until has_open ibdata1; do sleep 0.2; done; systemctl kill --signal=CONT hpcha-galera-recovery`;
-    await own.on('server3', stopWhileJoining);
-    await expect
-      .poll(() => outputOf('server3', 'systemctl is-active mariadb'), {...patience, timeout: 90_000})
-      .toBe('inactive');
-    expect(await outputOf('server3', recoveryLog)).toContain('has not begun to shut down');
-    await own.on('server3', 'systemctl start mariadb');
-    await expectSynced('stop during a join');
+    // Whether MariaDB hangs depends on a race, so the stop is repeated until it does. Every attempt must end the server.
+    const wasKilled = async () => (await outputOf('server3', recoveryLog)).includes('has not begun to shut down');
+    for (let attempt = 1; attempt <= 5 && !(await wasKilled()); attempt++) {
+      await stopWhileJoining('server3');
+      await own.on('server3', 'systemctl start mariadb');
+      await expectSynced(`stop during a join, attempt ${attempt}`);
+    }
+    expect(await wasKilled()).toBe(true);
     await own.calm();
   });
 
