@@ -73,13 +73,16 @@ function environmentOf(name: string): NodeJS.ProcessEnv {
   return longProjects.includes(name) ? {XDG_STATE_HOME: join(states, name)} : {};
 }
 
+/** The tests of a long file share one lab. After a failure, the others would only time out on the damaged lab. */
+const optionsOf = (name: string): readonly string[] => (name === 'long' ? ['--bail=1'] : []);
+
 const toRetry = new Map<string, Report>();
 
 /** Runs one vitest project if it is selected, and adds its counts. */
 async function project(name: string, more: readonly string[] = [], env: NodeJS.ProcessEnv = {}): Promise<void> {
   if (!isSelected(name)) return;
   say(`tests: ${name}`);
-  const report = await vitest(name, [], more, {...environmentOf(name), ...env});
+  const report = await vitest(name, [], [...optionsOf(name), ...more], {...environmentOf(name), ...env});
   tally.passed += report.passed;
   times.push(...report.times);
   // A test without deadlines, or one that lost data, has found a defect even if a second run would pass.
@@ -98,7 +101,7 @@ async function project(name: string, more: readonly string[] = [], env: NodeJS.P
 async function retryFailedFiles(env: NodeJS.ProcessEnv = {}): Promise<void> {
   for (const [name, {failedFiles, failed, failures}] of toRetry) {
     say(`tests: ${name}, once more: ${failedFiles.join(' ')}`);
-    const second = await vitest(name, failedFiles, [], {...environmentOf(name), ...env});
+    const second = await vitest(name, failedFiles, optionsOf(name), {...environmentOf(name), ...env});
     tally.passed += Math.max(0, failed - second.failed);
     addFailures(tally, second);
     if (second.failed === 0) unsteady.push(...failures);
