@@ -77,7 +77,8 @@ async function stopWhileJoining(host: string): Promise<void> {
     `has_open() { ls -l /proc/$(systemctl show --value -p MainPID mariadb)/fd 2>/dev/null | grep -q $1; }
     systemctl kill --signal=STOP hpcha-galera-recovery; systemctl start --no-block mariadb
     until has_open galera.cache; do sleep 0.02; done; systemctl stop --no-block mariadb
-    until has_open ibdata1; do sleep 0.2; done; systemctl kill --signal=CONT hpcha-galera-recovery`,
+    until has_open ibdata1 || [ "$(systemctl is-active mariadb)" = inactive ]; do sleep 0.2; done
+    systemctl kill --signal=CONT hpcha-galera-recovery`,
   );
   await expect
     .poll(() => outputOf(host, 'systemctl is-active mariadb'), {...patience, timeout: 90_000})
