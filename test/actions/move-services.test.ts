@@ -428,11 +428,19 @@ describe('taking a controller out', () => {
     expect(drainEffects(snapshot, config, 'server1').map(({code}) => code)).not.toContain('PartLastServer');
   });
 
-  it('refuses to rely on a stalled database, but lets its own controller stop', () => {
+  it('refuses to rely on a stalled database, but tolerates the failure of its own controller', () => {
     const snapshot = {...healthy(), stalledDatabases: ['server1']};
     const refusals = (host) => drainEffects(snapshot, config, host).filter(({level}) => level === 'critical');
     expect(refusals('server2')).toMatchObject([{code: 'GaleraRemainingServerStalled', where: 'server1'}]);
     expect(refusals('server1')).toEqual([]);
+  });
+
+  it('refuses maintenance of a controller whose database is stalled, and warns of its failure', () => {
+    const snapshot = {...healthy(), stalledDatabases: ['server1']};
+    expect(codesOf(maintain(snapshot, 'server1'))).toEqual(['GaleraStoppingServerStalled@server1']);
+    expect(drainEffects(snapshot, config, 'server1')).toContainEqual(
+      expect.objectContaining({code: 'GaleraStoppingServerStalled', level: 'warning'}),
+    );
   });
 
   it('does not treat an unknown heal count as zero', () => {

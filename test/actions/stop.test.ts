@@ -57,6 +57,27 @@ describe('a full stop', () => {
     expect(nodes.at(-1)?.after.map(({name}) => name)).toEqual(['galera-at-rest', 'galera-safe-to-bootstrap']);
   });
 
+  it.each([
+    ['server1', 'GaleraRemainingServerStalled'],
+    ['server2', 'GaleraStoppingServerStalled'],
+    ['server3', 'GaleraStoppingServerStalled'],
+  ])('is refused while the database on %s is stalled', (host, code) => {
+    expect(codesOf(stop({...up(), stalledDatabases: [host]}))).toEqual([`${code}@${host}`]);
+  });
+
+  it('compares each database node with those that still run, in both directions, before it stops', () => {
+    const comparisons = plan.steps
+      .filter(({stage}) => stage === 'stop-mariadb')
+      .map(({before}) =>
+        before.filter(({name}) => name === 'galera-caught-up').map(({on, args}) => `${on} with ${args.with}`),
+      );
+    expect(comparisons).toEqual([
+      ['server1 with server3', 'server3 with server1', 'server2 with server3', 'server3 with server2'],
+      ['server1 with server2', 'server2 with server1'],
+      [],
+    ]);
+  });
+
   it('records the last database node on every controller', () => {
     const records = plan.steps.filter(({stage}) => stage === 'stop-mariadb-record');
     expect(records.map(({on}) => on)).toEqual(['server1', 'server2', 'server3']);

@@ -87,3 +87,33 @@ it('no server is stopped while the cluster would then depend on a stuck one', as
   expect((await cli(['can-stop', 'server2', '--config', lab.config])).exitCode).toBe(2);
   expect((await cli(['can-stop', 'server1', '--config', lab.config])).exitCode).toBe(1);
 });
+
+it('a stuck server is not told to stop, because its shutdown would hang', async () => {
+  await stall('server3');
+  for (const command of ['stop --service mariadb', 'maintenance on server3']) {
+    const {stdout, stderr} = await act(lab.config, (await lab.state()).name, ...command.split(' '));
+    expect(stdout + stderr).toContain('MariaDB on server3 applies no changes, so its shutdown may hang');
+    expect(await statusOf('server3', 'wsrep_cluster_size')).toBe(3);
+  }
+  expect(await cli(['can-stop', 'server3', '--config', lab.config])).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining('its shutdown may hang'),
+  });
+});
+
+it('phase 2 postpones the restart of a stuck server until it has caught up', async () => {
+  const runPhase = async () => act(lab.config, (await lab.state()).name, 'start', '--phase', '2');
+  const processId = () => on(lab, 'server3', 'systemctl show --value -p MainPID mariadb');
+  await stall('server3');
+  const stuckProcess = await processId();
+  await on(lab, 'server3', 'mkdir -p /var/lib/hpcha/pending && touch /var/lib/hpcha/pending/mariadb');
+
+  const {stdout, stderr} = await runPhase();
+  expect(stdout + stderr).toContain('server3 has applied the changes up to seqno');
+  expect(await processId()).toBe(stuckProcess);
+
+  const session = await sql('server3', "SELECT id FROM information_schema.processlist WHERE state = 'User sleep'");
+  await sql('server3', `KILL ${session.trim()}`);
+  expect(await runPhase()).toMatchObject({exitCode: 0});
+  expect(await processId()).not.toBe(stuckProcess);
+});

@@ -10,7 +10,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, step} from '../step.ts';
 import type {GaleraDecision} from './deploy-decide.ts';
-import {componentHasServers, isPrimaryAlready, mariadbMark, mariadbUnit} from './server.ts';
+import {componentHasServers, haveCaughtUp, isPrimaryAlready, mariadbMark, mariadbUnit} from './server.ts';
 import {bootstrapTimeoutMs, joinerLimits} from './timeouts.ts';
 
 /**
@@ -153,7 +153,13 @@ export function restartSteps(stage: string, runningHosts: readonly HostName[], c
         on,
         title: t('restart the database node if its settings changed'),
         operation: {kind: 'restart', unit: mariadbUnit, mark: mariadbMark, how: 'restart'},
-        before: allAreSynced,
+        before: [
+          ...allAreSynced,
+          ...haveCaughtUp(
+            hosts.filter((host) => host !== on),
+            on,
+          ),
+        ],
         after: [check('galera-synced'), check('galera-size', {size})],
         ...joinerLimits,
       }),

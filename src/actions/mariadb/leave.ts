@@ -8,10 +8,10 @@ import type {Step} from '../../core/plan.ts';
 import {type HostName, majorityOf} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import type {Drain, MakeFinding} from '../drain.ts';
+import type {Drain, DrainKind, MakeFinding} from '../drain.ts';
 import {check, checkOn, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
-import {haveCaughtUp, stalledAmong} from './server.ts';
+import {haveCaughtUp, shutdownMayHang, stalledAmong} from './server.ts';
 import {keepStoppedSteps} from './stop.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
@@ -51,6 +51,12 @@ function databaseEffects(
   const faultTolerance = componentTolerance(remaining, serving);
   if (faultTolerance < 0) return [make('mariadb', 'PartLastServer', 'critical')];
   return faultTolerance === 0 ? [make('mariadb', 'PartNoSpare', 'warning', {service: 'MariaDB'})] : [];
+}
+
+/** The cluster survives the failure of a stalled server, so only its clean shutdown is refused. */
+function ownStallEffects(snapshot: Snapshot, host: HostName, drain: DrainKind): readonly Finding[] {
+  const level = drain === 'orderly' ? 'critical' : 'warning';
+  return shutdownMayHang([host], snapshot).map((finding) => ({...finding, level}));
 }
 
 /**
@@ -103,7 +109,10 @@ export function returnDatabase(on: HostName, peer: DatabasePeer): Step {
 }
 
 export const mariadbDrain: Drain = {
-  effects: databaseEffects,
+  effects: (snapshot, config, host, make, drain) => [
+    ...ownStallEffects(snapshot, host, drain),
+    ...databaseEffects(snapshot, config, host, make),
+  ],
   hasVote: isArbitrator,
   leave: {
     stages: [{id: 'leave-mariadb', title: t('leave the Galera cluster'), mode: 'rolling'}],

@@ -24,9 +24,19 @@ export function stalledAmong(remaining: readonly HostName[], {stalledDatabases =
     .map((where) => ({code: 'GaleraRemainingServerStalled', level: 'critical', where, service: 'mariadb', params: {}}));
 }
 
-/** Detects a stall that begins after the plan was made. */
+/** A shutdown waits for the applier threads, so it hangs for as long as the server is stalled. */
+export function shutdownMayHang(stopping: readonly HostName[], {stalledDatabases = []}: Snapshot): readonly Finding[] {
+  return stopping
+    .filter((host) => stalledDatabases.includes(host))
+    .map((where) => ({code: 'GaleraStoppingServerStalled', level: 'critical', where, service: 'mariadb', params: {}}));
+}
+
+/** Detects a stall that the plan did not know of, both on the server that leaves and on those that remain. */
 export function haveCaughtUp(remaining: readonly HostName[], leaving: HostName): readonly Check[] {
-  return remaining.map((host) => checkOn(host, 'galera-caught-up', {with: leaving}));
+  return remaining.flatMap((host) => [
+    checkOn(host, 'galera-caught-up', {with: leaving}),
+    checkOn(leaving, 'galera-caught-up', {with: host}),
+  ]);
 }
 
 export const mariadbUnit = 'mariadb.service';

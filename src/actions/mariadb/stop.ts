@@ -12,7 +12,7 @@ import {idempotentProgram} from '../command-operations.ts';
 import {check, checkOn, step} from '../step.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';
-import {haveCaughtUp, stalledAmong} from './server.ts';
+import {haveCaughtUp, shutdownMayHang, stalledAmong} from './server.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
 const arbitratorStage: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
@@ -57,7 +57,10 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
       ...(arbitratorHost === undefined
         ? []
         : stopUnitSteps({stage: arbitratorStage, unit: 'garb.service', hosts: [arbitratorHost.hostname]})),
-      ...stoppedEarlier.map((host) => stopStep(host, last, primary.includes(host))),
+      ...stoppedEarlier.map((host, index) => {
+        const remainingMembers = primary.filter((member) => !stoppedEarlier.slice(0, index + 1).includes(member));
+        return stopStep(host, last, primary.includes(host) ? remainingMembers : []);
+      }),
       ...(last === undefined
         ? []
         : [
@@ -69,7 +72,11 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
           ]),
       ...evidence.flatMap((each) => keepStoppedSteps(keepStoppedStage.id, each)),
     ],
-    blockers: [...transferBlockers, ...stalledAmong(last === undefined ? [] : [last], snapshot)],
+    blockers: [
+      ...transferBlockers,
+      ...shutdownMayHang(stoppedEarlier, snapshot),
+      ...stalledAmong(last === undefined ? [] : [last], snapshot),
+    ],
     decidedBy: {mariadb: running.join(' '), lastOut: last ?? 'none'},
   };
 }
@@ -84,13 +91,13 @@ export function keepStoppedSteps(stage: string, evidence: GaleraEvidence): reado
   return [step({stage, on: evidence.host, title: t('prevent automatic recovery of mariadb'), operation})];
 }
 
-function stopStep(on: HostName, last: HostName | undefined, isMember: boolean): Step {
+function stopStep(on: HostName, last: HostName | undefined, peers: readonly HostName[]): Step {
   return step({
     stage: serversStage.id,
     on,
     title: t('stop mariadb'),
     operation: {kind: 'unit', unit, state: 'stopped'},
-    before: last === undefined ? [] : [checkOn(last, 'galera-synced'), ...(isMember ? haveCaughtUp([last], on) : [])],
+    before: last === undefined ? [] : [checkOn(last, 'galera-synced'), ...haveCaughtUp(peers, on)],
     after: [check('galera-at-rest'), ...(last === undefined ? [] : [checkOn(last, 'galera-primary')])],
     timeoutMs: serverStopTimeoutMs,
   });
