@@ -27,7 +27,7 @@ afterAll(async () => {
 async function inBackground(host: string, unit: string, command: string) {
   await on(lab, host, `systemd-run --collect --unit ${unit} ${command}`);
   onTestFinished(async () => {
-    await on(lab, host, `systemctl stop ${unit}`);
+    await on(lab, host, `systemctl stop ${unit} || ! systemctl is-active ${unit}`);
   });
 }
 
