@@ -4,7 +4,10 @@ import {mkdtempSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {beforeAll, describe, expect, it, onTestFinished, vi} from 'vitest';
+import {loadConfig} from '../../../src/config/load.ts';
 import type {Lab} from '../../../src/lab/handle.ts';
+import {readOneService} from '../../../src/monitor/one-service.ts';
+import {openTransport} from '../../../src/transport/open-transport.ts';
 import {cli, startCli, statusOf, untilCalm} from '../support/cli.ts';
 import {deployedLab} from '../support/deployed-lab.ts';
 import {expectRefused} from '../support/galera-cases.ts';
@@ -31,6 +34,18 @@ async function ownerNow(): Promise<string> {
   const [owner, ...more] = status.vip.owners;
   if (owner === undefined || more.length > 0) throw new Error(`owners: ${status.vip.owners.join(', ')}`);
   return owner;
+}
+
+/** Reads as `status` does, but without the program's start-up and logins, whose time depends on the host's load. */
+async function connectedReader() {
+  const {config, secrets} = await loadConfig(lab.config, process.env);
+  const transport = openTransport(config, {secrets});
+  onTestFinished(() => transport.close());
+  const deps = {config, transport, now: Date.now};
+  const read = async () =>
+    (await readOneService('keepalived', deps, AbortSignal.timeout(30_000), performance.now())).judgement;
+  await read();
+  return read;
 }
 
 /** Records when one controller adds or removes the VIP. All hosts of a lab share one clock. */
@@ -93,6 +108,7 @@ describe('failover-vip on real controllers', () => {
 
   it('reports the orphaned VIP of a killed keepalived within 3 s, and repair-vip removes it', async () => {
     const from = await ownerNow();
+    const readKeepalived = await connectedReader();
     onTestFinished(async () => {
       // This also runs after a failure, because the following tests need the daemon.
       await lab.ssh(
@@ -104,16 +120,11 @@ describe('failover-vip on real controllers', () => {
     const kill = ['STOP', 'KILL'].map((signal) => `systemctl kill --kill-whom=all -s ${signal} keepalived`);
     await lab.ssh(from, ['systemctl mask --runtime keepalived', ...kill].join('; '));
     const killed = Date.now();
-    let codes: readonly string[] = [];
-    let saidAfter = Number.POSITIVE_INFINITY;
-    while (Date.now() - killed < 15_000 && saidAfter === Number.POSITIVE_INFINITY) {
-      const {status} = await statusOf(lab.config, ['--service', 'keepalived']);
-      codes = status.findings.map(({code}) => code);
-      if (codes.includes('VipOrphaned') || codes.includes('VipDuplicate'))
-        // This measures the probes without the program's start-up, which is slow on a busy host.
-        saidAfter = Date.parse(status.at) - killed;
-    }
-    expect(saidAfter, codes.join(' ')).toBeLessThanOrEqual(3000);
+    const {at, findings} = await readKeepalived();
+    expect(findings).toContainEqual(expect.objectContaining({code: 'VipOrphaned', where: from}));
+    expect(at - killed).toBeLessThanOrEqual(3000);
+    const {status} = await statusOf(lab.config, ['--service', 'keepalived']);
+    expect(status.findings.map(({code}) => code)).toContain('VipOrphaned');
     const result = await cli([
       'repair-vip',
       '--config',
