@@ -10,7 +10,7 @@ import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {check, checkOn, step} from '../step.ts';
 import type {GaleraDecision} from './deploy-decide.ts';
-import {componentHasServers, haveCaughtUp, isPrimaryAlready, mariadbMark, mariadbUnit} from './server.ts';
+import {componentHasServers, isPrimaryAlready, mariadbMark, mariadbUnit, restartPreconditions} from './server.ts';
 import {bootstrapTimeoutMs, joinerLimits} from './timeouts.ts';
 
 /**
@@ -143,7 +143,6 @@ export function joinSteps(
 export function restartSteps(stage: string, runningHosts: readonly HostName[], config: ClusterConfig): readonly Step[] {
   const hosts = controllersWith(config, 'mariadb').map(({hostname}) => hostname);
   const size = galeraSize(config);
-  const allAreSynced = hosts.flatMap((host) => [checkOn(host, 'galera-synced'), checkOn(host, 'galera-size', {size})]);
   return [...hosts]
     .reverse()
     .filter((host) => runningHosts.includes(host))
@@ -153,13 +152,7 @@ export function restartSteps(stage: string, runningHosts: readonly HostName[], c
         on,
         title: t('restart the database node if its settings changed'),
         operation: {kind: 'restart', unit: mariadbUnit, mark: mariadbMark, how: 'restart'},
-        before: [
-          ...allAreSynced,
-          ...haveCaughtUp(
-            hosts.filter((host) => host !== on),
-            on,
-          ),
-        ],
+        before: restartPreconditions(on, hosts, size),
         after: [check('galera-synced'), check('galera-size', {size})],
         ...joinerLimits,
       }),

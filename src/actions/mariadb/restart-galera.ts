@@ -13,7 +13,7 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {check, checkOn, step} from '../step.ts';
-import {haveCaughtUp, mariadbUnit, stalledAmong} from './server.ts';
+import {mariadbUnit, restartPreconditions, stalledAmong} from './server.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
@@ -101,16 +101,14 @@ function sizeBlockers(hosts: readonly HostName[]): readonly Finding[] {
 }
 
 function restartSteps(on: HostName, hosts: readonly HostName[], size: number): readonly Step[] {
-  const others = hosts.filter((host) => host !== on);
-  const [other = on] = others;
-  const allAreSynced = hosts.flatMap((host) => [checkOn(host, 'galera-synced'), checkOn(host, 'galera-size', {size})]);
+  const other = hosts.find((host) => host !== on) ?? on;
   return [
     step({
       stage: stage.id,
       on,
       title: t('stop mariadb'),
       operation: {kind: 'unit', unit: mariadbUnit, state: 'stopped'},
-      before: [...allAreSynced, ...haveCaughtUp(others, on)],
+      before: restartPreconditions(on, hosts, size),
       after: [check('galera-at-rest'), checkOn(other, 'galera-size', {size: size - 1})],
       timeoutMs: serverStopTimeoutMs,
     }),

@@ -18,17 +18,23 @@ export function componentHasServers(size: number, config: ClusterConfig): Check 
 }
 
 /** A stalled server is still Synced. The cluster must not depend on it while another one is stopped. */
-export function stalledAmong(remaining: readonly HostName[], {stalledDatabases = []}: Snapshot): readonly Finding[] {
-  return remaining
-    .filter((host) => stalledDatabases.includes(host))
-    .map((where) => ({code: 'GaleraRemainingServerStalled', level: 'critical', where, service: 'mariadb', params: {}}));
+export function stalledAmong(remaining: readonly HostName[], snapshot: Snapshot): readonly Finding[] {
+  return stallFindings('GaleraRemainingServerStalled', remaining, snapshot);
 }
 
 /** A shutdown waits for the applier threads, so it hangs for as long as the server is stalled. */
-export function shutdownMayHang(stopping: readonly HostName[], {stalledDatabases = []}: Snapshot): readonly Finding[] {
-  return stopping
+export function shutdownMayHang(stopping: readonly HostName[], snapshot: Snapshot): readonly Finding[] {
+  return stallFindings('GaleraStoppingServerStalled', stopping, snapshot);
+}
+
+function stallFindings(
+  code: 'GaleraRemainingServerStalled' | 'GaleraStoppingServerStalled',
+  hosts: readonly HostName[],
+  {stalledDatabases = []}: Snapshot,
+): readonly Finding[] {
+  return hosts
     .filter((host) => stalledDatabases.includes(host))
-    .map((where) => ({code: 'GaleraStoppingServerStalled', level: 'critical', where, service: 'mariadb', params: {}}));
+    .map((where) => ({code, level: 'critical', where, service: 'mariadb', params: {}}));
 }
 
 /** Detects a stall that the plan did not know of, both on the server that leaves and on those that remain. */
@@ -37,6 +43,13 @@ export function haveCaughtUp(remaining: readonly HostName[], leaving: HostName):
     checkOn(host, 'galera-caught-up', {with: leaving}),
     checkOn(leaving, 'galera-caught-up', {with: host}),
   ]);
+}
+
+/** A rolling restart stops a server only while the whole cluster is Synced and has caught up. */
+export function restartPreconditions(on: HostName, hosts: readonly HostName[], size: number): readonly Check[] {
+  const allAreSynced = hosts.flatMap((host) => [checkOn(host, 'galera-synced'), checkOn(host, 'galera-size', {size})]);
+  const others = hosts.filter((host) => host !== on);
+  return [...allAreSynced, ...haveCaughtUp(others, on)];
 }
 
 export const mariadbUnit = 'mariadb.service';
