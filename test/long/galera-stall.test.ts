@@ -90,7 +90,7 @@ it('no server is stopped while the cluster would then depend on a stuck one', as
 
 it('a stuck server is not told to stop, because its shutdown would hang', async () => {
   await stall('server3');
-  for (const command of ['stop --service mariadb', 'maintenance on server3']) {
+  for (const command of ['stop --service mariadb', 'maintenance on server3', 'power off --all']) {
     const {stdout, stderr} = await act(lab.config, (await lab.state()).name, ...command.split(' '));
     expect(stdout + stderr).toContain('MariaDB on server3 applies no changes, so its shutdown may hang');
     expect(await statusOf('server3', 'wsrep_cluster_size')).toBe(3);
