@@ -4,7 +4,7 @@
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
 import {acted, refusedFor} from '../lab/support/acts.ts';
-import {statusOf, untilCalm} from '../lab/support/cli.ts';
+import {cli, statusOf, untilCalm} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
 import {untilHolds} from '../lab/support/drills.ts';
 import {nodes} from '../lab/support/galera-cases.ts';
@@ -37,6 +37,19 @@ async function on(host: string, command: string): Promise<string> {
 
 const historyOn = (host: string): Promise<string> =>
   on(host, `mariadb -N -B -e "SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'" | cut -f2`);
+
+const commandsForOneCluster = [
+  'bootstrap-galera',
+  'stop',
+  'power off --all',
+  'maintenance on server3',
+  'restart-galera',
+  'compare-galera',
+  'restore',
+  'rotate database',
+  'upgrade',
+  'uninstall',
+];
 
 describe('resolve-split-brain', () => {
   it('refuses when there is only one state UUID', async () => {
@@ -72,12 +85,13 @@ describe('resolve-split-brain', () => {
       async () => (await statusOf(lab.config)).status.findings.some(({code}) => code === 'GaleraSplitBrain'),
       60_000,
     );
-    await refusedFor(
-      lab.config,
-      cluster,
-      ['bootstrap-galera'],
-      [/two separate clusters accept writes/, /resolve-split-brain/],
-    );
+    const refusal = /two separate clusters accept writes \(server1, server2 \(\w{8}\); server3 \(\w{8}\)\)/;
+    for (const command of commandsForOneCluster)
+      await refusedFor(lab.config, cluster, command.split(' '), [refusal, /resolve-split-brain/]);
+    expect(await cli(['can-stop', 'server3', '--config', lab.config])).toMatchObject({
+      exitCode: 2,
+      stdout: expect.stringMatching(refusal),
+    });
     await refusedFor(
       lab.config,
       cluster,

@@ -1,5 +1,6 @@
 // The plan of `compare-galera` (docs/database-recovery.md#servers-with-different-data).
 
+import {galeraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
 import {comparingHost, serversNotSynced} from '../../cluster/galera-comparison.ts';
 import {script} from '../../core/argv.ts';
@@ -11,13 +12,17 @@ import type {ActionContext} from '../action.ts';
 import {verifyCommand} from '../command-operations.ts';
 import {type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {comparisonHours, comparisonServiceFile} from './deploy-comparison.ts';
+import {splitBrainBlockers} from './split-brain.ts';
 
 const title = t('compare the tables of all Galera servers');
 
 export function planCompareGalera({snapshot, config}: ActionContext<object>): PlanResult {
   const on = comparingHost(config);
   if (on === undefined) return {kind: 'refusal', findings: [galeraFinding('GaleraCannotCompare', 'cluster', {})]};
-  const findings = serversNotSynced({snapshot, config}).map((host) => galeraFinding('GaleraMustBeSynced', host, {}));
+  const findings = [
+    ...splitBrainBlockers(galeraEvidence(snapshot, config)),
+    ...serversNotSynced({snapshot, config}).map((host) => galeraFinding('GaleraMustBeSynced', host, {})),
+  ];
   if (findings.length > 0) return {kind: 'refusal', findings};
   return {
     kind: 'plan',

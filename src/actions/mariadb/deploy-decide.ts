@@ -18,11 +18,11 @@ import {joinBlockers} from '../../cluster/galera-bootstrap/join-blockers.ts';
 import {isJoining, outsideReason, rejoinCommand} from '../../cluster/galera-bootstrap/outside-primary.ts';
 import {hasSafeToBootstrapFlag} from '../../cluster/galera-bootstrap/position.ts';
 import {recoveryCommand} from '../../cluster/galera-bootstrap/recovery-command.ts';
-import {primarySides} from '../../cluster/galera-bootstrap/sides.ts';
 import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
 import type {Text} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {splitBrainBlockers} from './split-brain.ts';
 
 /**
  * Row B0 (the lock is held and the evidence is fresh) is the Runner's job: before it acts, it plans again with new
@@ -67,9 +67,8 @@ export function decideGalera(evidence: readonly GaleraEvidence[], clusterName: s
  * (docs/development/services.md#split-brain).
  */
 function refuseSplitBrain(primary: readonly Seen[]): GaleraDecision | undefined {
-  if (primarySides(primary).length < 2) return undefined;
-  const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(reportedStateUuid(facts))}`).join(', ');
-  return refuse('B2', [finding('GaleraStartSplitBrain', 'cluster', {sides})]);
+  const findings = splitBrainBlockers(primary);
+  return findings.length === 0 ? undefined : refuse('B2', findings);
 }
 
 /** A stopped server whose data is elsewhere would look empty, and a state transfer could overwrite that data. */

@@ -12,6 +12,7 @@ import type {Drain, DrainKind, MakeFinding} from '../drain.ts';
 import {check, checkOn, step} from '../step.ts';
 import {stopAndMaskUnitStep, unmaskAndStartUnitStep} from '../unit-steps.ts';
 import {haveCaughtUp, shutdownMayHang, stalledAmong} from './server.ts';
+import {splitBrainBlockers} from './split-brain.ts';
 import {keepStoppedSteps} from './stop.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
@@ -27,6 +28,8 @@ function databaseEffects(
   make: MakeFinding,
 ): readonly Finding[] {
   const evidence = galeraEvidence(snapshot, config);
+  const splitBrain = splitBrainBlockers(evidence);
+  if (splitBrain.length > 0) return splitBrain;
   const primary = evidence.flatMap((each) => (each.kind === 'seen' && isPrimary(each.facts) ? [each] : []));
   const own = evidence.find((each) => each.host === host);
   // An arbitrator has a vote but cannot be queried.
@@ -83,12 +86,15 @@ function leaveDatabase(on: HostName, config: ClusterConfig, snapshot: Snapshot):
 
 /**
  * The node that a returning database would join. `alone`: there is no other database node. `nobody`: there are others,
- * but none was observed in a Primary component.
+ * but none was observed in a Primary component, or they form several such components.
  */
 export type DatabasePeer = {readonly kind: 'alone' | 'nobody'} | {readonly kind: 'member'; readonly host: HostName};
 
 export function databasePeer(on: HostName, config: ClusterConfig, snapshot: Snapshot): DatabasePeer {
-  const others = galeraEvidence(snapshot, config).filter(({host}) => host !== on);
+  const evidence = galeraEvidence(snapshot, config);
+  // The server could join either side, and an SST from the wrong one would overwrite its data.
+  if (splitBrainBlockers(evidence).length > 0) return {kind: 'nobody'};
+  const others = evidence.filter(({host}) => host !== on);
   const member = others.find((each) => each.kind === 'seen' && isPrimary(each.facts));
   if (member !== undefined) return {kind: 'member', host: member.host};
   return {kind: others.length === 0 ? 'alone' : 'nobody'};
@@ -106,6 +112,16 @@ export function returnDatabase(on: HostName, peer: DatabasePeer): Step {
     ...unmaskAndStartUnitStep('return-mariadb', on, unit, [check('galera-synced'), ...sameClusterChecks]),
     ...joinerLimits,
   };
+}
+
+/** Says why a returning server stays stopped. */
+function returnNotes(where: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Finding[] {
+  const splitBrain = splitBrainBlockers(galeraEvidence(snapshot, config));
+  if (splitBrain.length > 0) return splitBrain.map((finding) => ({...finding, level: 'warning'}));
+  if (databasePeer(where, config, snapshot).kind !== 'nobody') return [];
+  return [
+    {code: 'ReturnNoPrimary', params: {}, level: 'warning', where, service: 'mariadb', remedy: 'bootstrap-galera'},
+  ];
 }
 
 export const mariadbDrain: Drain = {
@@ -126,18 +142,6 @@ export const mariadbDrain: Drain = {
   rejoin: {
     stages: [{id: 'return-mariadb', title: t('rejoin the Galera cluster'), mode: 'rolling', group: 'mariadb'}],
     steps: (on, config, snapshot) => [returnDatabase(on, databasePeer(on, config, snapshot))],
-    notes: (where, config, snapshot) =>
-      databasePeer(where, config, snapshot).kind === 'nobody'
-        ? [
-            {
-              code: 'ReturnNoPrimary',
-              params: {},
-              level: 'warning',
-              where,
-              service: 'mariadb',
-              remedy: 'bootstrap-galera',
-            },
-          ]
-        : [],
+    notes: returnNotes,
   },
 };

@@ -5,7 +5,7 @@ import {type BootstrapCase, bootstrapCase} from '../../cluster/galera-bootstrap/
 import {isPrimary, isUp, reportedStateUuid, type SeenNode, shortUuid} from '../../cluster/galera-bootstrap/evidence.ts';
 import {galeraFinding, overridable, poweredOffNotes} from '../../cluster/galera-bootstrap/findings.ts';
 import {positionOf} from '../../cluster/galera-bootstrap/position.ts';
-import {primarySides, type Side} from '../../cluster/galera-bootstrap/sides.ts';
+import {describeSides, primarySides, type Side} from '../../cluster/galera-bootstrap/sides.ts';
 import {comparingHost, lastComparison} from '../../cluster/galera-comparison.ts';
 import {highestSeqno} from '../../cluster/galera-seqno.ts';
 import {applyOverrides, type Finding} from '../../core/finding.ts';
@@ -47,7 +47,7 @@ function planResolveSides(
     // A controller that was not read may be the other side.
     ...(!isSplit && noUnreadNodeBlocks ? [galeraFinding('GaleraNotSplit', 'cluster', {count: sides.length})] : []),
     ...(isSplit && !namesOneSide
-      ? [galeraFinding('GaleraChooseHistory', 'cluster', {histories: sides.map(sideText).join('; ')})]
+      ? [galeraFinding('GaleraChooseHistory', 'cluster', {histories: describeSides(sides)})]
       : []),
   ];
   const [keptSide] = matchingSides;
@@ -121,14 +121,6 @@ function sidesMatching(keep: string | undefined, sides: readonly Side[]): readon
   const named = sides.filter(({nodes}) => nodes.some(({host}) => host === keep));
   const isUuidPrefix = named.length === 0 && keep.length >= 4;
   return isUuidPrefix ? sides.filter(({uuid}) => uuid.startsWith(keep)) : named;
-}
-
-function sideText({uuid, nodes}: Side): string {
-  return `${hostList(nodes)} (${shortUuid(uuid)})`;
-}
-
-function hostList(nodes: readonly SeenNode[]): string {
-  return nodes.map(({host}) => host).join(', ');
 }
 
 /** The state UUID of a node's data: from the running server, from galera_recovery, or from grastate.dat. */

@@ -14,6 +14,7 @@ import type {ActionContext} from '../action.ts';
 import {vipView} from '../keepalived/candidates.ts';
 import {check, checkOn, step} from '../step.ts';
 import {mariadbUnit, restartPreconditions, stalledAmong} from './server.ts';
+import {splitBrainBlockers} from './split-brain.ts';
 import {joinerLimits, serverStopTimeoutMs} from './timeouts.ts';
 
 export const restartGaleraNeeds: readonly ProbeId[] = ['reach', 'host', 'glusterfs', 'mariadb', 'keepalived'];
@@ -23,6 +24,8 @@ const stage = {id: 'galera-restart', title: t('restart the database nodes one at
 export function planRestartGalera(context: ActionContext<object>): PlanResult {
   const {snapshot, config} = context;
   const evidence = galeraEvidence(snapshot, config);
+  const splitBrain = splitBrainBlockers(evidence);
+  if (splitBrain.length > 0) return {kind: 'refusal', findings: splitBrain};
   const hosts = evidence.map(({host}) => host);
   const size = galeraSize(config);
   const findings = [

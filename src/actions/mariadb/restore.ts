@@ -1,5 +1,6 @@
 // The plan of `restore`: loads a backup into the running Galera cluster, after backing up the current data.
 
+import {galeraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding, FindingCode, FindingParams} from '../../core/finding.ts';
@@ -15,6 +16,7 @@ import {check, checkOn, step} from '../step.ts';
 import {backupScript} from './backup-files.ts';
 import {backupFinding, backupsOn, backupTimeoutMs, syncedControllers, takeBackupStep} from './backup-steps.ts';
 import {backupScriptSteps} from './deploy-backup.ts';
+import {splitBrainBlockers} from './split-brain.ts';
 
 export type RestoreInput = {
   /** The name of the backup. Default: the newest. */
@@ -40,9 +42,11 @@ const stages = {
 
 type Backup = {readonly on: HostName; readonly name: string};
 
-/** Refused if no database is Synced, or if no Synced controller has the backup. */
+/** Refused during a split-brain, if no database is Synced, or if no Synced controller has the backup. */
 export function planRestore(context: ActionContext<RestoreInput>): PlanResult {
   const {snapshot, config, input} = context;
+  const splitBrain = splitBrainBlockers(galeraEvidence(snapshot, config));
+  if (splitBrain.length > 0) return {kind: 'refusal', findings: splitBrain};
   const evidence = backupsTable(snapshot, config);
   const syncedHosts = syncedControllers(snapshot, config);
   const backup = chooseBackup(context, syncedHosts);

@@ -13,6 +13,7 @@ import {check, checkOn, step} from '../step.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';
 import {haveCaughtUp, shutdownMayHang, stalledAmong} from './server.ts';
+import {splitBrainBlockers} from './split-brain.ts';
 import {serverStopTimeoutMs} from './timeouts.ts';
 
 const arbitratorStage: Stage = {id: 'stop-arbitrator', title: t('stop the arbitrator'), mode: 'parallel'};
@@ -73,6 +74,7 @@ export function stopMariadb({snapshot, config}: ActionContext<StopInput>): StopP
       ...evidence.flatMap((each) => keepStoppedSteps(keepStoppedStage.id, each)),
     ],
     blockers: [
+      ...splitBrainBlockers(evidence),
       ...transferBlockers,
       ...shutdownMayHang(stoppedEarlier, snapshot),
       ...stalledAmong(last === undefined ? [] : [last], snapshot),

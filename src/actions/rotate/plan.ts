@@ -1,5 +1,6 @@
 // Plans `rotate`: replaces one group of secrets while the cluster serves (docs/operate/secrets.md).
 
+import {galeraEvidence} from '../../cluster/galera-bootstrap/evidence.ts';
 import {isBuiltByOthers} from '../../cluster/ownership.ts';
 import {isController, withoutHosts} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
@@ -15,6 +16,7 @@ import type {ActionContext} from '../action.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';
 import {inputError} from '../input-validation.ts';
+import {splitBrainBlockers} from '../mariadb/split-brain.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
 import {platformNotes, platformRefusals} from '../platform-findings.ts';
@@ -53,7 +55,10 @@ export function planRotate({snapshot, config: wholeConfig, input: {secret}}: Act
   const marker = rotationMarker(secret);
   const controllers = hostnames(wholeConfig.nodes.controllers);
   const isResumed = controllers.some((host) => progressMarkers(snapshot, host).includes(marker));
-  const findings = isResumed ? [] : blockers(snapshot, wholeConfig, rotation);
+  const findings = [
+    ...(rotation.services.includes('mariadb') ? splitBrainBlockers(galeraEvidence(snapshot, wholeConfig)) : []),
+    ...(isResumed ? [] : blockers(snapshot, wholeConfig, rotation)),
+  ];
   if (findings.length > 0) return {kind: 'refusal', findings};
   const unreachable = controllers.filter((host) => surveyOf(snapshot, host) === undefined);
   const config = withoutHosts(wholeConfig, unreachable);

@@ -5,11 +5,11 @@ import type {HostName} from '../../core/service.ts';
 import {decideAtRest} from './at-rest.ts';
 import {type BootstrapCase, bootstrapCaseFromEvidence} from './bootstrap-case.ts';
 import type {BootstrapDecision} from './decision.ts';
-import {type GaleraEvidence, isEmptyNode, reportedStateUuid, shortUuid} from './evidence.ts';
+import {type GaleraEvidence, isEmptyNode} from './evidence.ts';
 import {galeraFinding} from './findings.ts';
 import {decideJoin} from './join.ts';
 import {decideNonPrimary} from './non-primary.ts';
-import {primarySides} from './sides.ts';
+import {describeSides, primarySides} from './sides.ts';
 import {decideKillStalled} from './stalled.ts';
 import {decideStarting} from './starting.ts';
 import {decideRebuild} from './voted-out.ts';
@@ -39,8 +39,7 @@ function refuseOtherDatadir({seen}: BootstrapCase): BootstrapDecision | undefine
 function refuseSplitBrain({seen}: BootstrapCase): BootstrapDecision | undefined {
   const components = primarySides(seen);
   if (components.length < 2) return undefined;
-  const primary = components.flatMap(({nodes}) => nodes);
-  const sides = primary.map(({host, facts}) => `${host}: ${shortUuid(reportedStateUuid(facts))}`).join(', ');
+  const sides = describeSides(components);
   return {
     kind: 'refuse',
     row: 'B2',

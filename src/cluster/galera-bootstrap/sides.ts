@@ -1,7 +1,7 @@
 // Groups the Primary servers into the sides of a split-brain, by state UUID and by member list.
 
 import type {SeenNode} from './evidence.ts';
-import {isPrimary, reportedStateUuid} from './evidence.ts';
+import {isPrimary, reportedStateUuid, shortUuid} from './evidence.ts';
 
 export type Side = {readonly uuid: string; readonly nodes: readonly SeenNode[]};
 
@@ -17,6 +17,10 @@ export function primarySides(seen: readonly SeenNode[]): readonly Side[] {
       const merged = {uuid: reportedStateUuid(node.facts) ?? '', nodes: [...own.flatMap(({nodes}) => nodes), node]};
       return [...sides.filter((side) => !own.includes(side)), merged];
     }, []);
+}
+
+export function describeSides(sides: readonly Side[]): string {
+  return sides.map(({uuid, nodes}) => `${nodes.map(({host}) => host).join(', ')} (${shortUuid(uuid)})`).join('; ');
 }
 
 /**

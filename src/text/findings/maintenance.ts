@@ -65,11 +65,11 @@ export const maintenanceMessages = defineMessages({
   GaleraStoppingServerStalled: refusal({
     en: [
       'MariaDB on {host} applies no changes, so its shutdown may hang.',
-      'Run `SHOW PROCESSLIST` on that host. Wait for a large change, or kill the session that holds a lock. If neither helps, restart the stalled server as the manual describes.',
+      'Run `SHOW PROCESSLIST` on that host. Wait for a large change, or kill the session that holds a lock. If neither helps, follow "Restart a stalled server" in docs/database-recovery.md.',
     ],
     ko: [
       '{host}의 MariaDB가 변경을 적용하지 않고 있어 종료가 끝나지 않을 수 있습니다.',
-      '해당 호스트에서 `SHOW PROCESSLIST`를 실행하십시오. 큰 변경을 적용 중이면 기다리고, 잠금을 잡은 세션이 있으면 종료하십시오. 그래도 해결되지 않으면 설명서에 따라 멈춘 서버를 재시작하십시오.',
+      '해당 호스트에서 `SHOW PROCESSLIST`를 실행하십시오. 큰 변경을 적용 중이면 기다리고, 잠금을 잡은 세션이 있으면 종료하십시오. 그래도 해결되지 않으면 docs/database-recovery.md의 "Restart a stalled server" 절을 따르십시오.',
     ],
   }),
   PartVolume: refusal({
