@@ -24,6 +24,7 @@ GREETING = b"hpcha-session-1\n"
 SCROLLBACK_BYTES = 256 * 1024
 PR_SET_CHILD_SUBREAPER = 36
 CANCEL_GRACE_SECONDS = 2
+SHUTDOWN_SECONDS = 5
 # Terminal queries are not replayed, because the terminal would respond again and the shell would read that as input.
 QUESTIONS = re.compile(rb"\x1b\[[>=?]?[0-9;]*(?:[cnt]|\$p)|\x1b\][0-9;]+\?(?:\x07|\x1b\\)")
 
@@ -58,21 +59,33 @@ def descendants(pid):
                 yield from descendants(child)
 
 
-def processor_seconds():
-    ticks = 0
+def process_stats():
+    """Yields the fields of /proc/PID/stat that follow the name, for each process of the app."""
     for pid in descendants(os.getpid()):
+        with suppress(OSError):  # It has ended meanwhile.
+            yield Path("/proc/%d/stat" % pid).read_bytes().rpartition(b")")[2].split()
+
+
+def processor_seconds():
+    return sum(int(ticks) for stat in process_stats() for ticks in stat[11:15]) / os.sysconf("SC_CLK_TCK")
+
+
+def stop_app():
+    """Waits for the app, which may still write to its private directory. Slurm kills it when this script exits."""
+    for pid in list(descendants(os.getpid())):
         with suppress(OSError):
-            ticks += sum(map(int, Path("/proc/%d/stat" % pid).read_bytes().rpartition(b")")[2].split()[11:15]))
-    return ticks / os.sysconf("SC_CLK_TCK")
+            os.kill(pid, signal.SIGHUP)
+            os.kill(pid, signal.SIGTERM)
+    deadline = time.monotonic() + SHUTDOWN_SECONDS
+    # The main thread may no longer collect exit statuses, so a zombie counts as stopped.
+    while any(stat[0] != b"Z" for stat in process_stats()) and time.monotonic() < deadline:
+        time.sleep(0.05)
 
 
 def end(why):
     with ending:
         try:
-            for pid in list(descendants(os.getpid())):
-                with suppress(OSError):
-                    os.kill(pid, signal.SIGHUP)
-                    os.kill(pid, signal.SIGTERM)
+            stop_app()
             shutil.rmtree(private, ignore_errors=True)
             tell(ended=why)
         finally:
@@ -197,9 +210,9 @@ def failure_of(status, is_terminal):
 
 def fail(cause):
     # Slurm signals every process of a cancelled job, and the app may exit before this process gets its SIGTERM. In that
-    # case, and if `end` sent the signal, the session ends normally during this pause.
+    # case, and if `end` sent the signal, `end` takes the lock during this pause and the session ends normally.
     time.sleep(CANCEL_GRACE_SECONDS)
-    with suppress(OSError):  # A full volume must not keep the session from ending.
+    with ending, suppress(OSError):  # A full volume must not keep the session from ending.
         os.write(2, ("hpcha-tui: the app failed (앱이 비정상 종료되었습니다): %s\n" % cause).encode("utf-8"))
     end("failed")
 
