@@ -221,11 +221,11 @@ def main():
     # Detached processes remain children of this one, so that Slurm and `end` find them.
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     os.environ.update(SOCKET=app_socket, PRIVATE=private, BASE_PATH="/app/%s/" % folder.name, TERM="xterm-256color")
+    signal.signal(signal.SIGTERM, lambda *_: beside(end, "ended"))
     app, fd = pty.fork() if settings["serve"] == "terminal" else (os.fork(), None)
     if app == 0:
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
         os.execv("/bin/bash", ["bash", "-l", str(folder / "script")])
-    signal.signal(signal.SIGTERM, lambda *_: beside(end, "ended"))
     beside(listen, relay if fd is None else Terminal(fd).serve)
     if settings["idleSeconds"]:
         beside(watch_idleness, settings["idleSeconds"])
