@@ -13,6 +13,8 @@ import {redisEffects} from './effects.ts';
 import {agreedMaster, type RedisNode, redisNodes, serverInfo} from './masters.ts';
 import {defaultPriority, priorityStep} from './switch-sentinel-steps.ts';
 
+const syncTimeoutMs = 600_000;
+
 function leaveRedis(on: HostName, config: ClusterConfig): readonly Step[] {
   if (config.redis.mode === 'cluster') {
     // Stopping a master would make its slots unavailable. Earlier steps have moved the masters, and this check confirms
@@ -51,10 +53,10 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   const nodes = redisNodes(snapshot, config);
   const others = nodes.filter(({host}) => host !== on);
   const agrees = [check('sentinel-agrees', {name: config.redis.sentinel.master_name, others: others.length})];
-  if (hasRejoined(on, nodes)) {
+  if (rejoinsUnaided(on, nodes)) {
     const settled = [check('redis-settled', {port: 6379, replicas: 0})];
     return [
-      unmaskAndStartUnitStep(stage, on, 'redis-server.service', settled),
+      unmaskAndStartUnitStep(stage, on, 'redis-server.service', settled, syncTimeoutMs),
       unmaskAndStartUnitStep(stage, on, 'redis-sentinel.service', agrees),
     ];
   }
@@ -83,13 +85,19 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   ];
 }
 
-/** Whether this node is already the master, or a linked replica that may be promoted. */
-function hasRejoined(on: HostName, nodes: readonly RedisNode[]): boolean {
+/**
+ * A reboot removes the masks, and the replica then syncs with a running master without our help. The plan must not
+ * depend on how far that has got, or it would change between its confirmation and its run.
+ */
+function rejoinsUnaided(on: HostName, nodes: readonly RedisNode[]): boolean {
+  const {master} = agreedMaster(nodes);
+  if (master?.host === on) return true;
   const own = nodes.find(({host}) => host === on);
   const info = own === undefined ? null : serverInfo(own);
-  const isMaster = agreedMaster(nodes).master?.host === on;
-  const isPromotableReplica = info?.['master_link_status'] === 'up' && info['slave_priority'] !== '0';
-  return isMaster || isPromotableReplica;
+  const needsPriorityReset = info?.['slave_priority'] === '0';
+  const isInSync = info?.['master_link_status'] === 'up';
+  const startsAtBoot = own?.facts?.sentinel?.unit.enabled === 'enabled';
+  return !needsPriorityReset && (isInSync || (startsAtBoot && master !== undefined));
 }
 
 function awaitSyncStep(on: HostName, ports: readonly number[], replicas: number): Step {
@@ -99,7 +107,7 @@ function awaitSyncStep(on: HostName, ports: readonly number[], replicas: number)
     title: t('wait until Redis is in sync'),
     operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
     after: ports.map((port) => check('redis-settled', {port, replicas})),
-    timeoutMs: 600_000,
+    timeoutMs: syncTimeoutMs,
   });
 }
 
