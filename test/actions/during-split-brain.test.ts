@@ -1,4 +1,4 @@
-// Operations that treat the Galera servers as one cluster are refused during a split-brain, before they change anything.
+// Operations that treat the Galera servers as one cluster are refused during a split-brain, before any change.
 
 import {describe, expect, it} from 'vitest';
 import {drainEffects} from '../../src/actions/drain-effects.ts';

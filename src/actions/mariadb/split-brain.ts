@@ -6,8 +6,8 @@ import {describeSides, primarySides} from '../../cluster/galera-bootstrap/sides.
 import type {Finding} from '../../core/finding.ts';
 
 /**
- * Every server of a split-brain is Primary and Synced, so the checks of a run do not notice it. A write would reach only
- * one side, and a stop would erase the member lists, which alone distinguish two sides with the same state UUID.
+ * Every server of a split-brain is Primary and Synced, so the checks of a run do not notice it. A write would reach
+ * only one side, and a stop would erase the member lists, which alone distinguish two sides with the same state UUID.
  */
 export function splitBrainBlockers(evidence: readonly GaleraEvidence[]): readonly Finding[] {
   const sides = primarySides(evidence.filter((each) => each.kind === 'seen'));
