@@ -30,9 +30,12 @@ describe('a compute node that becomes a login node', () => {
     site.edit((file) =>
       file.setIn(['nodes', 'compute_nodes', 1], {hostname: login, ip_address: `${site.net}.202`, node_type: 'login'}),
     );
+    const slurmConf = () => site.on('server1', 'cat /etc/slurm/slurm.conf');
+    const before = await slurmConf();
     const {exitCode, stdout, stderr} = await site.attempt('start --phase 4');
-    expect(stdout + stderr).toContain(`These jobs still run: ${job} on ${login}.`);
+    expect(stdout + stderr).toMatch(new RegExp(`Slurm would kill the jobs on these nodes.*: ${login}\\.`));
     expect(exitCode).toBe(1);
+    expect(await slurmConf()).toBe(before);
     expect(await state()).toBe('RUNNING');
     await asKim('server1', `scancel ${job}`);
     await expect.poll(() => asKim('server1', 'squeue --noheader'), {timeout: 60_000}).toBe('');
