@@ -25,6 +25,7 @@ import {levelOverTime, withFindings} from './levels.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
 import {flickerMs, Sightings} from './sightings.ts';
 import {outagesAfter, stageOfRecovery, timelineWith} from './timeline.ts';
+import {isCauseUnread} from './unread-cause.ts';
 
 /** A cause that recurs within this time, such as a flapping link, continues the same incident. */
 const reopenMs = 60_000;
@@ -110,7 +111,8 @@ export class IncidentTracker {
         cause,
         observed,
       );
-      return tracked === undefined ? [] : (this.#advanceIncident(tracked, cause?.finding, remaining, raw) ?? []);
+      if (tracked === undefined) return [];
+      return this.#advanceIncident(tracked, cause?.finding, remaining, raw, observed.snapshot) ?? [];
     });
   }
 
@@ -182,6 +184,7 @@ export class IncidentTracker {
     found: Finding | undefined,
     remaining: Set<Finding>,
     raw: Judgement,
+    snapshot: Snapshot,
   ): Explained | undefined {
     const at = this.#at;
     const {kind, incident: old} = tracked;
@@ -191,12 +194,14 @@ export class IncidentTracker {
     const isOver = !isFound && effects.length === 0;
     if (isOver && !old.confirmed && kind !== 'ordered') return undefined;
     const before = currentStage(old);
-    const stage = isOver
-      ? 'over'
-      : found === undefined || found.code === 'ControllerReturning'
-        ? stageOfRecovery(kind, effects, before)
-        : 'holds';
-    const head = found ?? (kind === 'controller' ? controllerReturning(old.cause.where) : recovering(old));
+    // An incident does not advance while its cause cannot be read. One that only says that something could not be read
+    // may end, because a wider cause then says the same.
+    const isUnread = found === undefined && before !== 'over' && isCauseUnread(old, snapshot);
+    if (isOver && isUnread && old.cause.level !== 'unknown') return {tracked, findings: []};
+    const isRecovering = found === undefined || found.code === 'ControllerReturning';
+    const openStage = isUnread ? before : isRecovering ? stageOfRecovery(kind, effects, before) : 'holds';
+    const stage = isOver ? 'over' : openStage;
+    const head = found ?? headWithoutCause(old, stage);
     const marked = isOver
       ? []
       : [amendFinding(head, {heads: old.id}), ...effects.map((each) => amendFinding(each, {follows: old.id}))];
@@ -262,13 +267,13 @@ function incidentId(since: Instant, causeKey: string): string {
   return `${time}-${causeKey.replace('controller@', '').replaceAll(/\W+/g, '-')}`;
 }
 
-/** The finding that heads an incident whose cause has cleared while its consequences remain. */
-function recovering({kind, cause}: Incident): Finding {
+/** The finding that heads an incident whose cause has cleared or cannot be read, while its consequences remain. */
+function headWithoutCause({kind, cause}: Incident, stage: IncidentStage): Finding {
   if (kind === 'ordered') return cause;
   const {where, service = 'host'} = cause;
-  return kind === 'service'
-    ? {code: 'ServiceReturning', level: 'warning', where, service, params: {service}}
-    : controllerReturning(where);
+  if (kind !== 'service') return controllerReturning(where);
+  const code = stage === 'holds' ? 'ServiceStateUnknown' : 'ServiceReturning';
+  return {code, level: 'warning', where, service, params: {service}};
 }
 
 /** While the VIP's owner is unconfirmed, reports the new claimant if there is one, or else the previous owner. */

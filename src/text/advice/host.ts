@@ -165,6 +165,10 @@ export const hostAdvice = {
     en: 'Wait until the finding clears before you start any maintenance.',
     ko: '이 항목이 사라진 뒤에 유지보수를 시작하십시오.',
   },
+  ServiceStateUnknown: {
+    en: 'Assume that the service is still down. Run `hpcha-tui status` to see why its probe fails.',
+    ko: '서비스가 아직 중단된 상태라고 가정하십시오. `hpcha-tui status`로 프로브가 실패하는 이유를 확인하십시오.',
+  },
   OrderedChange: {
     en: 'Before you repair anything, run `hpcha-tui journal` to see who started the operation and why.',
     ko: '복구하기 전에 `hpcha-tui journal`로 누가 왜 실행했는지 확인하십시오.',

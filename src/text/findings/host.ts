@@ -202,6 +202,10 @@ export const hostMessages = defineMessages({
   }),
   ControllerReturning: {en: '{host} is recovering', ko: '{host}이(가) 복귀 중입니다'},
   ServiceReturning: {en: '{service} on {host} is recovering', ko: '{host}의 {service}이(가) 복귀 중입니다'},
+  ServiceStateUnknown: {
+    en: '{service} on {host} has failed. Its current state is unknown, because its probe fails',
+    ko: '{host}의 {service}에 장애가 발생했습니다. 프로브가 실패해 현재 상태는 알 수 없습니다',
+  },
   OrderedChange: {en: 'Planned operation: {action} on {hosts}', ko: '계획된 운영 작업: {hosts}에서 {action}'},
   FirewallFlushed: {
     en: 'The firewall table on {host} was flushed; database and storage ports are open to the whole network',

@@ -165,6 +165,10 @@ export const hostRules = {
     en: 'Warning if the service is running again and the effects of its failure have not cleared yet.',
     ko: '경고: 서비스가 다시 실행 중이지만 장애의 영향이 아직 남아 있는 경우.',
   },
+  ServiceStateUnknown: {
+    en: 'Warning if the service was last observed to be failing and its probe has failed since then.',
+    ko: '경고: 마지막으로 관측했을 때 서비스가 장애 상태였고 그 뒤로 프로브가 실패하는 경우.',
+  },
   OrderedChange: {
     en: 'Info if a run announced that it would change these services. The resulting findings keep their severity but raise no alert.',
     ko: '정보: 실행이 해당 서비스의 변경을 미리 알린 경우. 그로 인한 진단 항목은 심각도를 유지하지만 알림은 보내지 않습니다.',

@@ -1,0 +1,23 @@
+// Decides whether the cause of an incident is missing from the findings only because its probe has failed.
+
+import type {Incident} from '../core/incident.ts';
+import type {Reading} from '../core/reading.ts';
+import {serviceTable} from '../core/service.ts';
+import {readingOf, type Snapshot} from '../core/snapshot.ts';
+
+const isLost = ({kind}: Reading<unknown>): boolean => kind === 'lost';
+
+/**
+ * A cause that concerns the whole cluster or a compute node counts as read while any controller reports its service.
+ * Otherwise no such incident could end while one controller is down.
+ */
+export function isCauseUnread({kind, cause}: Incident, snapshot: Snapshot): boolean {
+  const {where, service = 'host'} = cause;
+  if (kind === 'controller') return isLost(readingOf(snapshot, 'reach', where));
+  if (kind !== 'service' && kind !== 'finding') return false;
+  if (where in snapshot.hosts.reach) return isLost(readingOf(snapshot, service, where));
+  const {clusterProbe} = serviceTable[service];
+  if (clusterProbe !== undefined && isLost(snapshot.shared[clusterProbe])) return true;
+  const readings = Object.keys(snapshot.hosts.reach).map((host) => readingOf(snapshot, service, host));
+  return readings.some(isLost) && !readings.some((reading) => reading.kind === 'seen');
+}
