@@ -78,8 +78,8 @@ export type Planner = {
   readonly needs: readonly ProbeId[];
   /** Whether the plan for this input needs `resticListing` in its snapshot. */
   needsResticListing?(input: ActionInput): boolean;
-  /** Set if the plan may stop a database server, and so needs `stalledDatabases` in its snapshot. */
-  readonly needsStalledDatabases?: true;
+  /** Whether the plan for this input may stop a database server, and so needs `stalledDatabases` in its snapshot. */
+  needsStalledDatabases?(input: ActionInput): boolean;
   /** The hosts whose power state the plan needs, given the readings of its probes. */
   needsPowerOf?(context: Omit<ActionContext<ActionInput>, 'overrides'>): readonly HostName[];
   /** The commands whose distinct lines the plan needs counted as `power.jobs`, given the power states. */
@@ -123,7 +123,7 @@ const planners: Readonly<
   undo: {needs: undoNeeds, plan: (context) => planUndo(context, context.run)},
   phases: planner(setupNeeds, readRange, planSetup),
   adopt: {needs: adoptNeeds, plan: planAdopt},
-  stop: {...planner(planningProbes, readStop, planStop), needsStalledDatabases: true},
+  stop: {...planner(planningProbes, readStop, planStop), needsStalledDatabases: () => true},
   drill: planner(drillNeeds, readDrill, planDrill),
   test: planner(testNeeds, readTest, planTest),
   'bootstrap-galera': {...planner(bootstrapNeeds, () => ({}), planBootstrap), needsPowerOf: unreachableWithBmc},
@@ -139,8 +139,8 @@ const planners: Readonly<
   'move-slurm-state': {needs: setupNeeds, plan: planMoveState},
   'acknowledge-lost-jobs': {needs: ['reach', 'slurm'], plan: planAcknowledgeLostJobs},
   'align-primary': planner(alignNeeds, readTarget, planAlign),
-  maintenance: {...planner(maintenanceNeeds, readMaintenance, planMaintenance), needsStalledDatabases: true},
-  'restart-galera': {...planner(restartGaleraNeeds, () => ({}), planRestartGalera), needsStalledDatabases: true},
+  maintenance: {...planner(maintenanceNeeds, readMaintenance, planMaintenance), needsStalledDatabases: () => true},
+  'restart-galera': {...planner(restartGaleraNeeds, () => ({}), planRestartGalera), needsStalledDatabases: () => true},
   'compare-galera': {needs: ['reach', 'mariadb'], plan: planCompareGalera},
   'resolve-split-brain': {
     ...planner(resolveNeeds, ({keep}) => (typeof keep === 'string' ? {keep} : {}), planResolveSplitBrain),
@@ -172,13 +172,13 @@ const planners: Readonly<
   'restore-cluster': {needs: setupNeeds, plan: planClusterRestore},
   node: {
     ...planner([...setupNeeds, 'slurmCluster'], readMembershipInput, planMembershipChange),
-    needsStalledDatabases: true,
+    needsStalledDatabases: () => true,
   },
-  upgrade: {...planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade), needsStalledDatabases: true},
+  upgrade: {...planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade), needsStalledDatabases: () => true},
   rotate: planner(rotateNeeds, readRotate, planRotate),
   power: powerPlanner,
   exec: planner([], readExec, planExec),
-  uninstall: {...planner(setupNeeds, readUninstall, planUninstall), needsStalledDatabases: true},
+  uninstall: {...planner(setupNeeds, readUninstall, planUninstall), needsStalledDatabases: () => true},
 };
 
 /**

@@ -98,7 +98,9 @@ async function collectSnapshot(
   const {needs, needsResticListing, needsStalledDatabases} = plannerOf(request.action);
   const deps = {config: withSelectedNodes(config, request), transport, now: () => Date.now()};
   const collected = await collect(needs, {...deps, progress}, signal);
-  const snapshot = needsStalledDatabases ? await withStalledDatabases(collected, deps, signal) : collected;
+  const snapshot = needsStalledDatabases?.(request.input)
+    ? await withStalledDatabases(collected, deps, signal)
+    : collected;
   const host = needsResticListing?.(request.input) ? chooseSnapshotHost({snapshot, config}) : undefined;
   if (typeof host !== 'string') return snapshot;
   return {...snapshot, resticListing: await listResticSnapshots(transport.connection(host).inspector, signal)};

@@ -66,7 +66,9 @@ describe.each([
     const input = {host: 'server1', mode: 'off'};
     const {steps, notes} = planOf(plannerOf('maintenance').plan({snapshot: returning, config, input, overrides: []}));
     expect(steps.filter(({stage}) => stage === 'return-mariadb').map(({title}) => title)).toEqual(['unmask mariadb']);
-    expect(notes).toContainEqual(expect.objectContaining({...splitBrain, level: 'warning'}));
+    expect(notes).toContainEqual(
+      expect.objectContaining({...splitBrain, code: 'ReturnDuringSplitBrain', level: 'warning', where: 'server1'}),
+    );
   });
 
   it('can-stop reports the split-brain instead of the quorum of one side', () => {

@@ -155,3 +155,11 @@ describe('bootstrap-galera with an unreachable server3', () => {
     expect(plannerOf('auto-recover-galera').needsPowerOf).toBeUndefined();
   });
 });
+
+it.each([
+  [{state: 'off', all: true}, true],
+  [{state: 'off', hosts: 'server1', force: true}, false],
+  [{state: 'on', all: true}, false],
+])('power %j waits for the check for stalled databases: %s', (input, expected) => {
+  expect(plannerOf('power').needsStalledDatabases(input)).toBe(expected);
+});

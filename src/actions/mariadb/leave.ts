@@ -1,6 +1,7 @@
 // Takes one controller out of Galera for maintenance, predicts the effect of that, and lets it rejoin.
 
 import {type GaleraEvidence, galeraEvidence, isPrimary, isUp} from '../../cluster/galera-bootstrap/evidence.ts';
+import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
 import {acceptsQueries, componentTolerance, galeraSize, isArbitrator} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -84,26 +85,30 @@ function leaveDatabase(on: HostName, config: ClusterConfig, snapshot: Snapshot):
   });
 }
 
-/**
- * The node that a returning database would join. `alone`: there is no other database node. `nobody`: there are others,
- * but none was observed in a Primary component, or they form several such components.
- */
-export type DatabasePeer = {readonly kind: 'alone' | 'nobody'} | {readonly kind: 'member'; readonly host: HostName};
+/** The node that a returning database would join. `alone` means that there is no other database node. */
+export type DatabasePeer =
+  | {readonly kind: 'alone'}
+  | {readonly kind: 'member'; readonly host: HostName}
+  | {readonly kind: 'cannot-join'; readonly reason: Finding};
 
 export function databasePeer(on: HostName, config: ClusterConfig, snapshot: Snapshot): DatabasePeer {
   const evidence = galeraEvidence(snapshot, config);
   // The server could join either side, and an SST from the wrong one would overwrite its data.
-  if (splitBrainBlockers(evidence).length > 0) return {kind: 'nobody'};
+  if (splitBrainBlockers(evidence).length > 0) return cannotJoin(on, 'ReturnDuringSplitBrain', 'resolve-split-brain');
   const others = evidence.filter(({host}) => host !== on);
   const member = others.find((each) => each.kind === 'seen' && isPrimary(each.facts));
   if (member !== undefined) return {kind: 'member', host: member.host};
-  return {kind: others.length === 0 ? 'alone' : 'nobody'};
+  return others.length === 0 ? {kind: 'alone'} : cannotJoin(on, 'ReturnNoPrimary', 'bootstrap-galera');
+}
+
+function cannotJoin(on: HostName, code: 'ReturnDuringSplitBrain' | 'ReturnNoPrimary', remedy: string): DatabasePeer {
+  return {kind: 'cannot-join', reason: {...galeraFinding(code, on, {}, remedy), level: 'warning'}};
 }
 
 export function returnDatabase(on: HostName, peer: DatabasePeer): Step {
   const unit = 'mariadb.service';
   // Without a component to join, a start would fail. The recovery of Galera starts this node later.
-  if (peer.kind === 'nobody') {
+  if (peer.kind === 'cannot-join') {
     const operation = {kind: 'unit', unit, masked: false} as const;
     return step({stage: 'return-mariadb', on, title: t('unmask mariadb'), operation});
   }
@@ -116,12 +121,8 @@ export function returnDatabase(on: HostName, peer: DatabasePeer): Step {
 
 /** Says why a returning server stays stopped. */
 function returnNotes(where: HostName, config: ClusterConfig, snapshot: Snapshot): readonly Finding[] {
-  const splitBrain = splitBrainBlockers(galeraEvidence(snapshot, config));
-  if (splitBrain.length > 0) return splitBrain.map((finding) => ({...finding, level: 'warning'}));
-  if (databasePeer(where, config, snapshot).kind !== 'nobody') return [];
-  return [
-    {code: 'ReturnNoPrimary', params: {}, level: 'warning', where, service: 'mariadb', remedy: 'bootstrap-galera'},
-  ];
+  const peer = databasePeer(where, config, snapshot);
+  return peer.kind === 'cannot-join' ? [peer.reason] : [];
 }
 
 export const mariadbDrain: Drain = {

@@ -1,5 +1,6 @@
 // Names and checks that all Galera plans share.
 
+import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
 import {arbitratorOf} from '../../cluster/mariadb.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Check} from '../../core/check.ts';
@@ -32,9 +33,7 @@ function stallFindings(
   hosts: readonly HostName[],
   {stalledDatabases = []}: Snapshot,
 ): readonly Finding[] {
-  return hosts
-    .filter((host) => stalledDatabases.includes(host))
-    .map((where) => ({code, level: 'critical', where, service: 'mariadb', params: {}}));
+  return hosts.filter((host) => stalledDatabases.includes(host)).map((where) => galeraFinding(code, where, {}));
 }
 
 /** Detects a stall that the plan did not know of, both on the server that leaves and on those that remain. */

@@ -16,7 +16,7 @@ function parsed(context: Omit<ActionContext<ActionInput>, 'overrides'>): ActionC
 
 export const powerPlanner: Planner = {
   needs: planningProbes,
-  needsStalledDatabases: true,
+  needsStalledDatabases: ({state, all}) => state !== 'on' && all === true,
   // The controllers are always read, because the cluster lock does not count those that are powered off.
   needsPowerOf: (context) => [
     ...new Set([...parsed(context).input.hosts, ...hostnames(context.config.nodes.controllers)]),

@@ -1,5 +1,6 @@
 // Takes one controller out of Redis for maintenance, and lets it rejoin.
 
+import {isLinked} from '../../cluster/redis.ts';
 import {replicationAddressOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Stage, Step} from '../../core/plan.ts';
@@ -95,9 +96,8 @@ function rejoinsUnaided(on: HostName, nodes: readonly RedisNode[]): boolean {
   const own = nodes.find(({host}) => host === on);
   const info = own === undefined ? null : serverInfo(own);
   const needsPriorityReset = info?.['slave_priority'] === '0';
-  const isInSync = info?.['master_link_status'] === 'up';
   const startsAtBoot = own?.facts?.sentinel?.unit.enabled === 'enabled';
-  return !needsPriorityReset && (isInSync || (startsAtBoot && master !== undefined));
+  return !needsPriorityReset && (isLinked(info) || (startsAtBoot && master !== undefined));
 }
 
 function awaitSyncStep(on: HostName, ports: readonly number[], replicas: number): Step {

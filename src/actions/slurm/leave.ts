@@ -36,7 +36,7 @@ export function returnSlurm(
   const {bin} = slurmPaths(config);
   const hasSlurmdbd = accountingHosts(config).some(({hostname}) => hostname === on);
   // Without its database, slurmdbd keeps retrying and does not respond yet.
-  const slurmdbdChecks = peer.kind === 'nobody' ? [] : [check('slurmdbd-runs', {bin})];
+  const slurmdbdChecks = peer.kind === 'cannot-join' ? [] : [check('slurmdbd-runs', {bin})];
   const controller = unmaskAndStartUnitStep('return-slurm', on, 'slurmctld.service', [
     isLeased ? supervisorIsReady : check('slurmctld-answers', {bin, host: on}),
     check('slurm-in-control', {bin}),

@@ -20,7 +20,7 @@ export function primarySides(seen: readonly SeenNode[]): readonly Side[] {
 }
 
 export function describeSides(sides: readonly Side[]): string {
-  return sides.map(({uuid, nodes}) => `${nodes.map(({host}) => host).join(', ')} (${shortUuid(uuid)})`).join('; ');
+  return sides.map(({uuid, nodes}) => `${nodes.map(({host}) => host).join(', ')} (UUID ${shortUuid(uuid)})`).join('; ');
 }
 
 /**

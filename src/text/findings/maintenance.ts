@@ -196,6 +196,16 @@ export const maintenanceMessages = defineMessages({
       '이어서 hpcha-tui bootstrap-galera를 실행하십시오. 이 노드도 함께 시작됩니다.',
     ],
   }),
+  ReturnDuringSplitBrain: notice({
+    en: [
+      'Galera has a split-brain, so MariaDB on {host} stays stopped. Joining the wrong side would overwrite its data.',
+      'Run hpcha-tui resolve-split-brain next.',
+    ],
+    ko: [
+      'Galera가 스플릿 브레인 상태이므로 {host}의 MariaDB는 중지된 채로 둡니다. 잘못된 쪽에 합류하면 이 서버의 데이터를 덮어쓰게 됩니다.',
+      '이어서 hpcha-tui resolve-split-brain을 실행하십시오.',
+    ],
+  }),
   ReturnHealUnseen: notice({
     en: [
       'The brick on {away} is offline, so it cannot be verified that {host} is fully healed.',
