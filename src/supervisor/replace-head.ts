@@ -2,16 +2,18 @@
 // an empty state.
 
 import {randomUUID} from 'node:crypto';
-import {readdir, stat} from 'node:fs/promises';
+import {readdir, readFile, stat} from 'node:fs/promises';
 import {leaseSeconds} from '../core/slurm-lease.ts';
 import type {ClusterAccess} from './cluster-access.ts';
 import {unlessMissing} from './files.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {lostJobsPut, nameSuccessor} from './lease/records.ts';
-import {errorText, log, pause} from './runtime.ts';
+import {pause} from './runtime.ts';
 import {StateCapture} from './state/capture.ts';
+import {droppedJobs} from './state/dropped-jobs.ts';
 import {type Generation, newestFirst, packsOf} from './state/generation.ts';
-import {type JobFiles, keepLostJobs, readJobs} from './state/lost-jobs.ts';
+import {jobIdRangeOf} from './state/job-ids.ts';
+import {type JobFiles, keepLostJobs} from './state/lost-jobs.ts';
 
 export type StateContent = Pick<Generation, 'savedAt' | 'nextJobId' | 'statePack' | 'jobPacks'>;
 
@@ -51,7 +53,7 @@ export async function replaceHead(access: ClusterAccess, content: StateContent):
         endedTerms: [],
       };
       await replicas.replicate(packsOf(generation));
-      const dropped = newest === undefined ? new Map() : await droppedJobs(access, newest, content);
+      const dropped = await jobsToReport(access, newest, content);
       const about = {cause: 'restore', host: settings.host, directory: replicas.local.lostJobsDirectory} as const;
       const report = await keepLostJobs(dropped, about);
       await lease.commit(generation, report === null ? [] : [lostJobsPut(generation.termId, report)]);
@@ -73,15 +75,14 @@ async function awaitLease({settings, etcd}: ClusterAccess): Promise<HeldLease> {
   throw new Error(`the active controller did not release the lease within ${handoverSeconds} s`);
 }
 
-/** The jobs that were submitted after the content was saved, as far as the replaced generation can still be read. */
-async function droppedJobs({replicas}: ClusterAccess, replaced: Generation, content: StateContent): Promise<JobFiles> {
-  const jobs: JobFiles[] = [];
-  for (const id of content.statePack === null ? [] : replaced.jobPacks) {
-    try {
-      jobs.push(await readJobs([id], replicas.loadPack, (jobId) => jobId >= content.nextJobId));
-    } catch (thrown) {
-      log(`the list of dropped jobs is incomplete: ${errorText(thrown)}`);
-    }
-  }
-  return new Map(jobs.flatMap((each) => [...each]));
+/** An empty state is only used on request, so the jobs that it drops are not reported. */
+async function jobsToReport(
+  {settings, replicas}: ClusterAccess,
+  replaced: Generation | undefined,
+  content: StateContent,
+): Promise<JobFiles> {
+  if (replaced === undefined || content.statePack === null) return new Map();
+  // A witness has no slurm.conf.
+  const slurmConf = (await unlessMissing(readFile(settings.slurmConf, 'utf8'))) ?? '';
+  return droppedJobs(replaced, content, replicas.loadPack, jobIdRangeOf(slurmConf));
 }
