@@ -55,10 +55,11 @@ it('the summary of a failed service whose probe then fails says that its state i
   const {hidden} = await judgeHiddenFault('mariadb-killed', 'GaleraNodeDown', hide);
 
   const moment = hidden.at(-1);
-  const summaries = headlines(moment)
-    .filter(({level}) => level !== 'info')
-    .map((head) => incidentSummary(head, moment, {language: 'en', zoneOffsetMinutes: 0}));
-  expect(summaries).toEqual([expect.stringContaining('mariadb on server3 has failed. Its current state is unknown')]);
+  const heads = headlines(moment).filter(({level}) => level !== 'info');
+  expect(heads).toMatchObject([{code: 'ServiceStateUnknown', where: 'server3'}]);
+  expect(incidentSummary(heads[0], moment, {language: 'en', zoneOffsetMinutes: 0})).toContain(
+    'mariadb on server3 has failed. Its current state is unknown',
+  );
 });
 
 it('an incident on one controller ends although another controller is unreachable', async () => {
