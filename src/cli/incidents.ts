@@ -22,8 +22,8 @@ export async function runIncidents(io: CliIo, options: CommandOptions, id: strin
   const loaded = await loadConfig(findConfig(oneConfig(options), io.env, io.cwd), io.env);
   const {config} = loaded;
   const own = await incidentLog(config.cluster.name, io.env).read();
-  const all =
-    options['local'] === true ? own : distinctIncidents([await readFromControllers(io, options, loaded), own]);
+  const fromControllers = options['local'] === true ? [] : await readFromControllers(io, options, loaded);
+  const all = distinctIncidents([fromControllers, own]);
   const shown = id === undefined ? all : [findIncident(all, id)];
   const voice = {language: languageOf(options, io.env), zoneOffsetMinutes: -new Date().getTimezoneOffset()};
   const incidentLines = (incident: Incident): readonly string[] => {

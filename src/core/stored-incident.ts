@@ -8,15 +8,16 @@ import {services} from './service.ts';
 
 export const storedLevel = z.enum(['ok', 'warning', 'critical', 'unknown']);
 const params = z.record(z.string(), z.union([z.custom<Text>(isText), z.number()]));
+const service = z.enum(services);
 export const storedFinding = z
   .object({
     code: z.string(),
     level: z.enum(['ok', 'warning', 'critical', 'unknown', 'info']),
     where: z.string(),
+    service: service.exactOptional(),
     params,
   })
   .transform(asFinding);
-const service = z.enum(services);
 export const storedIncident = z.object({
   id: z.string(),
   kind: z.enum(causeKinds),

@@ -1,9 +1,12 @@
 // Combines the histories of the controllers. Each lacks the time in which it was down, and may have been cut off.
 
 import type {History, ObservedPeriod, RecordedIncident} from '../core/cluster-history.ts';
-import {currentStage, incidentKey} from '../core/incident.ts';
+import {amendFinding, findingKey} from '../core/finding.ts';
+import {currentStage, incidentEndTime, incidentKey} from '../core/incident.ts';
 import {worstLevel} from '../core/level.ts';
 import type {Instant} from '../core/reading.ts';
+import {services} from '../core/service.ts';
+import {consequences} from './consequences.ts';
 
 /** Observers notice the same incident at slightly different times, and a restart interrupts their observation. */
 const slackMs = 30_000;
@@ -25,13 +28,27 @@ function joinRecords(first: RecordedIncident, later: RecordedIncident): Recorded
   return {...start, course, level, worst: worstLevel([start.worst, end.worst]), seenUntil};
 }
 
+/** Earlier builds dropped the service when they rewrote a history file. */
+function withService(incident: RecordedIncident): RecordedIncident {
+  const {kind, cause} = incident;
+  if (kind !== 'service' || cause.service !== undefined) return incident;
+  const service = services.find((each) => consequences[each].causes.includes(cause.code));
+  return service === undefined ? incident : {...incident, cause: amendFinding(cause, {service})};
+}
+
+/** All consoles of a user write to one log, so it can have several records of an incident. */
+function isConcurrentRecord(first: RecordedIncident, later: RecordedIncident): boolean {
+  const hadEnded = (incidentEndTime(first) ?? Number.POSITIVE_INFINITY) <= later.since;
+  return !hadEnded && findingKey(first.cause) === findingKey(later.cause);
+}
+
 /**
  * Joins the records of each incident, and sorts the incidents newest first. Each list comes from one observer. An
- * observer that saw an incident begin again saw a new one, however close the two are.
+ * observer that saw an incident end and begin again saw a new one, however close the two are.
  */
 export function distinctIncidents(observers: readonly (readonly RecordedIncident[])[]): readonly RecordedIncident[] {
   const records = observers
-    .flatMap((incidents, observer) => incidents.map((incident) => ({incident, observer})))
+    .flatMap((incidents, observer) => incidents.map((incident) => ({incident: withService(incident), observer})))
     .sort((a, b) => a.incident.since - b.incident.since);
   const joinedByKey = new Map<string, {incident: RecordedIncident; readonly observers: Set<number>}[]>();
   for (const {incident, observer} of records) {
@@ -40,7 +57,7 @@ export function distinctIncidents(observers: readonly (readonly RecordedIncident
     const twin = joined.find(
       (each) =>
         incident.since <= lastSightingOf(each.incident) + slackMs &&
-        !(incident.witnessed && each.observers.has(observer)),
+        (!(incident.witnessed && each.observers.has(observer)) || isConcurrentRecord(each.incident, incident)),
     );
     if (twin === undefined) joined.push({incident, observers: new Set([observer])});
     else {

@@ -112,6 +112,44 @@ describe('incidents', () => {
     expect(distinctIncidents([twice, twice, [incident('server2', 100, 110)]])).toHaveLength(3);
   });
 
+  it('appear once if two consoles on one host have recorded them', () => {
+    const log = [incident('server1', 100, 200), incident('server1', 102, 201)];
+    expect(distinctIncidents([[incident('server1', 101, 200)], log])).toHaveLength(1);
+    expect(distinctIncidents([[incident('server1', 100, null), incident('server1', 102, null)]])).toHaveLength(1);
+  });
+
+  describe('of a service', () => {
+    const ofService = (code, service, since, end) =>
+      incident('server1', since, end, {kind: 'service', cause: buildFinding(code, {where: 'server1', service})});
+    const stored = (...incidents) =>
+      parseHistory(JSON.stringify({format: 1, ...emptyHistory, incidents}), 'test').incidents;
+
+    it('appear once, although one record is live and the other was stored', () => {
+      const live = ofService('GaleraNodeDown', 'mariadb', 100, 200);
+      expect(distinctIncidents([stored(live), [live]])).toMatchObject([{cause: {service: 'mariadb'}}]);
+    });
+
+    it('keep their own end if two services fail on one host', () => {
+      const first = stored(
+        ofService('GaleraNodeDown', 'mariadb', 100, 900),
+        ofService('RedisNodeDown', 'redis', 103, 200),
+      );
+      const second = stored(
+        ofService('RedisNodeDown', 'redis', 101, 200),
+        ofService('GaleraNodeDown', 'mariadb', 104, 900),
+      );
+      expect(distinctIncidents([first, second]).map((each) => [each.cause.code, incidentEndTime(each)])).toEqual([
+        ['RedisNodeDown', at(200)],
+        ['GaleraNodeDown', at(900)],
+      ]);
+    });
+
+    it('appear once, although an earlier build has rewritten a record without its service', () => {
+      const records = ['mariadb', undefined].map((service) => stored(ofService('GaleraNodeDown', service, 100, 200)));
+      expect(distinctIncidents(records)).toHaveLength(1);
+    });
+  });
+
   it('of a controller that was cut off are left out, but those of the last survivor are kept', () => {
     const alone = {...observe([0, 300, 'critical', ['server1', 'server2']]), incidents: [incident('server1', 10, 290)]};
     const majority = {...observe([0, 300, 'ok', ['server3']]), incidents: [incident('server3', 10, 290)]};
