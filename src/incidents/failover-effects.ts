@@ -68,6 +68,7 @@ export const failoverGraceSeconds: ReadonlyMap<FindingCode, number> = new Map([
     'GlusterHealUnknown',
     'VipStaleNeighbour',
     // A failed check is repeated after 10 s, so its result outlasts the fault.
+    'UserCheckFailed',
     'UserCheckUnexplained',
   ]),
 ]);
