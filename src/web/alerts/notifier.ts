@@ -127,14 +127,18 @@ export class Notifier {
     return majority !== undefined && this.#deps.now() - majority.until < turnMs ? majority.since : null;
   }
 
-  /** An incident has ended when no controller has seen it for one turn. */
+  /**
+   * An incident has ended when no controller has seen it for one turn. A fault on a failed controller counts as seen,
+   * because a service that has restarted in the meantime can neither read nor remember it.
+   */
   #noteSightings(keys: ReadonlySet<string>, isWarm: boolean): void {
     const now = this.#deps.now();
     const open = this.#outbox.open();
     for (const entry of open) {
       const same = entriesAbout(open, entry);
       const canContinue = !entry.ended || now - entry.seenAt < recurrenceMs || same.length >= maxEntriesPerKey;
-      if (keys.has(entry.key) && entry === same.at(-1) && canContinue)
+      const isHiddenByOutage = !entry.ended && entry.key !== 'unseen' && keys.has(entry.where);
+      if ((keys.has(entry.key) || isHiddenByOutage) && entry === same.at(-1) && canContinue)
         this.#outbox.merge({...entry, seenAt: now, ended: false});
       else if (isWarm && now - entry.seenAt > turnMs) this.#outbox.merge({...entry, ended: true});
     }

@@ -105,6 +105,21 @@ it('does not hold back a new critical incident behind a message that has been fa
   expect(statesOf(arrived)).toEqual({[fault]: `${once} firing`});
 }, 300_000);
 
+describe('a fault on a controller that then fails, which a restarted service cannot see', () => {
+  const off = {server3: [[200, 600] as const]};
+
+  it('is resolved only after the controller has returned', async () => {
+    const {arrived} = await simulate({seconds: 900, off, incidents: faultDuring('critical', [120, 200])});
+    expect(statesOf(arrived)).toEqual({[fault]: once, server3: once});
+    expect(arrived.findLast(({key}) => key === fault)?.second).toBeGreaterThan(600);
+  });
+
+  it('is not reported again if the controller returns with it', async () => {
+    const {arrived} = await simulate({seconds: 900, off, incidents: faultDuring('critical', [120, 200], [605, 800])});
+    expect(statesOf(arrived)).toEqual({[fault]: once, server3: once});
+  });
+});
+
 describe('quiet hours', () => {
   const alerts = {quiet_hours: '00:00-00:30'};
 
