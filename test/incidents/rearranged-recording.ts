@@ -4,6 +4,7 @@ import {join} from 'node:path';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
 import {withHostReading} from '../../src/core/snapshot.ts';
+import {lost} from '../probes/support/readings.ts';
 import {shiftTimes} from './shift-times.ts';
 
 /** Marks a planned operation on every controller. */
@@ -12,6 +13,16 @@ export function duringOperation(snapshot, order) {
     const value = {...reading.value, orders: [order]};
     return withHostReading(each, 'host', host, {...reading, value});
   }, snapshot);
+}
+
+/** The reading of a probe that timed out at the time of the snapshot. */
+export function timedOut({at}) {
+  return {...lost('timed out'), at};
+}
+
+/** Makes probes of one controller time out, by default all of them. */
+export function withUnread(snapshot, host, probes = Object.keys(snapshot.hosts)) {
+  return probes.reduce((each, probe) => withHostReading(each, probe, host, timedOut(snapshot)), snapshot);
 }
 
 export async function openRecording(name: string) {

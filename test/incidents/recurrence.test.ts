@@ -4,13 +4,8 @@ import {join} from 'node:path';
 import {expect, it} from 'vitest';
 import {readRecording} from '../../src/cli/read-recording.ts';
 import {judgeRecording} from '../../src/cli/replay/rejudge.ts';
-import {withHostReading} from '../../src/core/snapshot.ts';
+import {withUnread} from './rearranged-recording.ts';
 import {shiftTimes} from './shift-times.ts';
-
-function unreachable(snapshot, host: string) {
-  const lost = {kind: 'lost', at: snapshot.at, error: {code: 'timeout', where: host, what: 'timed out'}};
-  return Object.keys(snapshot.hosts).reduce((each, probe) => withHostReading(each, probe, host, lost), snapshot);
-}
 
 it('an earlier short outage of the same controller does not lengthen the failover times', async () => {
   const recording = await readRecording(join(import.meta.dirname, 'recorded/power-off-quick-return.hpcha'));
@@ -19,7 +14,7 @@ it('an earlier short outage of the same controller does not lengthen the failove
   const events = recording.events.filter(({event}) => event.snapshot?.at >= healthyAt);
   const before = Array.from({length: 40}, (_, second) => {
     const healthy = shiftTimes(events[0].event.snapshot, (second - 40) * 1000);
-    const snapshot = second >= 5 && second < 20 ? unreachable(healthy, 'server1') : healthy;
+    const snapshot = second >= 5 && second < 20 ? withUnread(healthy, 'server1') : healthy;
     return {event: {...events[0].event, snapshot}};
   });
 

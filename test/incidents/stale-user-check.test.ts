@@ -3,7 +3,7 @@
 import {expect, it} from 'vitest';
 import {isAlarming} from '../../src/core/incident.ts';
 import {withHostReading} from '../../src/core/snapshot.ts';
-import {openRecording} from './rearranged-recording.ts';
+import {openRecording, withUnread} from './rearranged-recording.ts';
 
 const {healthy, judgeEachSecond} = await openRecording('slurmdbd-stopped');
 
@@ -32,4 +32,14 @@ it('a check that keeps failing raises a critical alert within 30 s', () => {
 
 it('a check that had failed before the first judgement is critical immediately', () => {
   expect(judgeEachSecond([withFailedCheck(healthy)])).toMatchObject([{level: 'critical'}]);
+});
+
+it('the alert of a failed check stays open while only the host probe, which reads its result, fails', () => {
+  const failing = Array(30).fill(withFailedCheck(healthy));
+  const unread = Array(20).fill(withUnread(healthy, 'server3', ['host']));
+
+  const moments = judgeEachSecond([healthy, ...failing, ...unread, healthy]);
+
+  expect(alertsIn(moments.slice(-2, -1))).toContain('UserCheckFailed critical');
+  expect(alertsIn(moments.slice(-1))).toEqual([]);
 });

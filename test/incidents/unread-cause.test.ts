@@ -2,16 +2,8 @@
 
 import {expect, it} from 'vitest';
 import {currentStage, isAlarming} from '../../src/core/incident.ts';
-import {withHostReading} from '../../src/core/snapshot.ts';
 import {headlines, incidentSummary} from '../../src/incidents/summary.ts';
-import {lost} from '../probes/support/readings.ts';
-import {openRecording} from './rearranged-recording.ts';
-
-const timedOut = ({at}) => ({...lost('timed out'), at});
-
-function withUnread(snapshot, host, probes = Object.keys(snapshot.hosts)) {
-  return probes.reduce((each, probe) => withHostReading(each, probe, host, timedOut(snapshot)), snapshot);
-}
+import {openRecording, timedOut, withUnread} from './rearranged-recording.ts';
 
 function withAllUnreachable(snapshot) {
   const shared = Object.fromEntries(Object.keys(snapshot.shared).map((probe) => [probe, timedOut(snapshot)]));
