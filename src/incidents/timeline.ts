@@ -1,9 +1,11 @@
 // The timeline of an incident: its stages and the outages of services.
 
 import type {Finding} from '../core/finding.ts';
-import {type CauseKind, type Incident, type IncidentStage, incidentStages} from '../core/incident.ts';
+import {type CauseKind, currentStage, type Incident, type IncidentStage, incidentStages} from '../core/incident.ts';
 import type {Instant} from '../core/reading.ts';
+import type {Snapshot} from '../core/snapshot.ts';
 import {outageOf} from './consequences.ts';
+import {isCauseUnread} from './unread-cause.ts';
 
 const signsOfStage: readonly (readonly [IncidentStage, RegExp])[] = [
   ['starts', /(Node|Sentinel|Slurmctld|Slurmdbd|Munge|Glusterd|Keepalived|Proxy|Service)Down$|Starting$|MountMissing$/],
@@ -11,8 +13,32 @@ const signsOfStage: readonly (readonly [IncidentStage, RegExp])[] = [
   ['heals', /^Gluster(Heal|Brick)/],
 ];
 
+/** What one judgement shows of an incident. A wider incident may have claimed `found`, and then it does not count. */
+type Evidence = {
+  readonly found: Finding | undefined;
+  readonly effects: readonly Finding[];
+  readonly hasFindings: boolean;
+};
+
+/**
+ * An incident does not advance while its cause cannot be read. One that only says that something could not be read may
+ * end, because a wider cause then says the same.
+ */
+export function nextStage(
+  incident: Incident,
+  {found, effects, hasFindings}: Evidence,
+  snapshot: Snapshot,
+): IncidentStage {
+  const before = currentStage(incident);
+  const isUnread = found === undefined && before !== 'over' && isCauseUnread(incident, snapshot);
+  if (isUnread && (hasFindings || incident.cause.level !== 'unknown')) return before;
+  if (!hasFindings) return 'over';
+  const isRecovering = found === undefined || found.code === 'ControllerReturning';
+  return isRecovering ? stageOfRecovery(incident.kind, effects, before) : 'holds';
+}
+
 /** The recovery stage after the cause has cleared, from the remaining findings. It never moves backwards. */
-export function stageOfRecovery(kind: CauseKind, remaining: readonly Finding[], before: IncidentStage): IncidentStage {
+function stageOfRecovery(kind: CauseKind, remaining: readonly Finding[], before: IncidentStage): IncidentStage {
   const isUnread = remaining.some(({code, params}) => code === 'ReadingLost' && params['service'] === 'host');
   const stage =
     isUnread && kind === 'controller'

@@ -24,8 +24,7 @@ import {consequences, isDiagnosedCause} from './consequences.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
 import {flickerMs, Sightings} from './sightings.ts';
-import {outagesAfter, stageOfRecovery, timelineWith} from './timeline.ts';
-import {isCauseUnread} from './unread-cause.ts';
+import {nextStage, outagesAfter, timelineWith} from './timeline.ts';
 
 /** A cause that recurs within this time, such as a flapping link, continues the same incident. */
 const reopenMs = 60_000;
@@ -191,20 +190,14 @@ export class IncidentTracker {
     const isFound = found !== undefined && remaining.delete(found);
     const effects = [...remaining].filter((each) => isConsequence(tracked, this.#candidate(each, old), at));
     for (const each of effects) remaining.delete(each);
-    const isOver = !isFound && effects.length === 0;
-    if (isOver && !old.confirmed && kind !== 'ordered') return undefined;
-    const before = currentStage(old);
-    // An incident does not advance while its cause cannot be read. One that only says that something could not be read
-    // may end, because a wider cause then says the same.
-    const isUnread = found === undefined && before !== 'over' && isCauseUnread(old, snapshot);
-    if (isOver && isUnread && old.cause.level !== 'unknown') return {tracked, findings: []};
-    const isRecovering = found === undefined || found.code === 'ControllerReturning';
-    const openStage = isUnread ? before : isRecovering ? stageOfRecovery(kind, effects, before) : 'holds';
-    const stage = isOver ? 'over' : openStage;
+    const hasFindings = isFound || effects.length > 0;
+    if (!hasFindings && !old.confirmed && kind !== 'ordered') return undefined;
+    const stage = nextStage(old, {found, effects, hasFindings}, snapshot);
+    if (!hasFindings && stage !== 'over') return {tracked, findings: []};
     const head = found ?? headWithoutCause(old, stage);
-    const marked = isOver
-      ? []
-      : [amendFinding(head, {heads: old.id}), ...effects.map((each) => amendFinding(each, {follows: old.id}))];
+    const marked = hasFindings
+      ? [amendFinding(head, {heads: old.id}), ...effects.map((each) => amendFinding(each, {follows: old.id}))]
+      : [];
     const findings = marked.map((each) =>
       amendFinding(each, {
         level: levelOverTime(each, raw, this.#sightings.isPassing(each) || isStillStarting(old, stage, each)),
@@ -218,7 +211,7 @@ export class IncidentTracker {
           ? confirmMs.path
           : confirmMs[kind];
     // A failover can be observed before its cause recurs. It is attributed when the cause is observed too.
-    const isDormant = before === 'over' && found === undefined;
+    const isDormant = currentStage(old) === 'over' && found === undefined;
     const moves = this.#moved.filter(
       ({service, from, at: then}) =>
         !isDormant &&
@@ -231,7 +224,7 @@ export class IncidentTracker {
       ...old,
       confirmed:
         old.confirmed ||
-        (!isOver &&
+        (hasFindings &&
           (!old.witnessed || at - tracked.changedAt >= delayMs) &&
           !(kind === 'finding' && this.#sightings.isPassing(head))),
       level,
