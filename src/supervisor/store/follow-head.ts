@@ -63,7 +63,10 @@ export async function settleTails(access: ClusterAccess, head: Generation): Prom
   }
 }
 
-/** A job from before the last wrap of the IDs can look like a new one, but the head still has it. */
+/**
+ * A job from before the last wrap of the IDs can look like a new one, but the head still has it. Unlike after a restore,
+ * the IDs suffice to compare the jobs, because the successor has skipped all that this host could have issued.
+ */
 async function unreplicatedJobs(
   {settings, replicas}: ClusterAccess,
   tail: Generation,
