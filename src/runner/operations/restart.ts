@@ -4,6 +4,7 @@
 import type {RestartOperation} from '../../core/operation.ts';
 import {type ApplyContext, type OperationKind, runOrThrow} from './contract.ts';
 import {hasRestartMarker} from './restart-markers.ts';
+import {startUnits} from './start-unit.ts';
 import {readUnitState, readUnitStates} from './unit-state.ts';
 
 export const restartKind: OperationKind<RestartOperation> = {
@@ -17,7 +18,7 @@ export const restartKind: OperationKind<RestartOperation> = {
     if (state.needReload) await runOrThrow(context, ['systemctl', 'daemon-reload'], signal);
     // A stopped unit stays stopped. It will read its new configuration whenever it is next started.
     const verb = restart.how === 'reload' ? 'try-reload-or-restart' : 'try-restart';
-    await runOrThrow(context, ['systemctl', verb, restart.unit], signal);
+    await startUnits(verb, [restart.unit], context, signal);
     await startFailedMembers(restart.members ?? [], context, signal);
     return {clears: [restart.mark]};
   },
@@ -32,5 +33,5 @@ async function startFailedMembers(
   if (first === undefined) return;
   const states = await readUnitStates([first, ...others], context.inspector, signal);
   const failed = members.filter((_name, index) => states[index]?.active === 'failed');
-  if (failed.length > 0) await runOrThrow(context, ['systemctl', 'start', ...failed], signal);
+  if (failed.length > 0) await startUnits('start', failed, context, signal);
 }

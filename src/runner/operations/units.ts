@@ -3,6 +3,7 @@
 import type {UnitOperation} from '../../core/operation.ts';
 import type {HostInspector} from '../../transport/host.ts';
 import {type ApplyContext, type OperationKind, runOrThrow} from './contract.ts';
+import {startUnits} from './start-unit.ts';
 import {readUnitStates, type UnitState} from './unit-state.ts';
 
 type Change = 'unmask' | 'enable' | 'start' | 'reload' | 'stop' | 'disable' | 'mask';
@@ -102,6 +103,10 @@ async function applyUnitChange(
       await runOrThrow(context, ['systemctl', ...runtime, 'mask', unit], signal);
       return;
     }
+    case 'start':
+    case 'reload':
+      await startUnits(change, [unit], context, signal);
+      return;
     default:
       await runOrThrow(context, ['systemctl', change, unit], signal);
   }

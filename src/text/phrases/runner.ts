@@ -131,6 +131,8 @@ export const runnerPhrases = definePhrases(() => ({
   '{where}: {what}': '{where}: {what}',
   '{name} ended with exit code {code}': '{name}이(가) 종료 코드 {code}(으)로 끝남',
   '{name} ended with exit code {code}: {said}': '{name}이(가) 종료 코드 {code}(으)로 끝남: {said}',
+  'from the systemd journal of {unit}:': '{unit}의 systemd 저널 발췌:',
+  'the systemd journal of {unit} could not be read: {why}': '{unit}의 systemd 저널을 읽지 못했습니다: {why}',
   'connection lost, reconnecting': '연결이 끊겨 다시 연결 중',
   'the observer on {host} failed: {why}': '{host}의 관측 프로세스 오류: {why}',
   'cannot read the canary data back on {host}: {why}': '{host}에서 카나리 데이터를 조회하지 못했습니다: {why}',
