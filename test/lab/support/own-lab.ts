@@ -8,6 +8,7 @@ import {expect, vi} from 'vitest';
 import {type Document, parseDocument} from 'yaml';
 import {openLab} from '../../../src/lab/handle.ts';
 import {cli, statusOf} from './cli.ts';
+import {saveJournals} from './journals.ts';
 
 export type OwnLab = Awaited<ReturnType<typeof ownLab>>;
 
@@ -15,7 +16,11 @@ export type OwnLab = Awaited<ReturnType<typeof ownLab>>;
 export async function ownLab(usual: string, ...kind: readonly string[]) {
   const kept = process.env['HPCHA_TEST_LAB'];
   const name = kept ?? usual;
-  const end = async () => kept ?? cli(['lab', 'down', '--wipe', '--name', name]);
+  const end = async () => {
+    if (kept !== undefined) return;
+    await saveJournals(name);
+    await cli(['lab', 'down', '--wipe', '--name', name]);
+  };
   await end();
   const up = await cli(['lab', 'up', '--install-host-packages', '--name', name, ...kind], {timeoutMs: 1_800_000});
   expect(up.exitCode, up.stderr).toBe(0);

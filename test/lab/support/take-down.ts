@@ -5,6 +5,7 @@ import type {TestProject} from 'vitest/node';
 import {labPaths, labRoot} from '../../../src/lab/paths.ts';
 import {takeDown} from '../../../src/lab/take-down.ts';
 import {cachePath, labName} from './deployed-lab.ts';
+import {saveJournals} from './journals.ts';
 import {machinesName} from './machines.ts';
 
 /** HPCHA_KEEP_LAB keeps the labs between runs. A lab that HPCHA_TEST_LAB names belongs to the developer. */
@@ -13,6 +14,7 @@ const keeps = process.env['HPCHA_KEEP_LAB'] === '1' || process.env['HPCHA_TEST_L
 export async function wipe(name: string): Promise<void> {
   if (keeps) return;
   if (name === labName) rmSync(cachePath, {recursive: true, force: true});
+  await saveJournals(name);
   const root = labRoot(process.env);
   if (existsSync(labPaths(root, name).dir)) await takeDown(root, name, true, () => undefined);
 }
