@@ -63,8 +63,8 @@ export const galeraAdvice = {
     ko: '투표 수가 홀수가 되도록 컨트롤러를 추가하십시오. 2대 구성이면 witness(`nodes.witness`)로 충분합니다.',
   },
   GaleraJoining: {
-    en: 'Wait, and do not restart the joiner or its donor. `journalctl -fu mariadb` on the host shows the progress.',
-    ko: '합류 중인 노드나 도너를 재시작하지 말고 기다리십시오. 진행 상황은 해당 호스트에서 `journalctl -fu mariadb`로 볼 수 있습니다.',
+    en: 'Wait, and do not restart the joiner or its donor. `journalctl -fu mariadb` on the host shows the progress. If MariaDB keeps exiting and joining again, fix the first [ERROR] in that log.',
+    ko: '합류 중인 노드나 도너를 재시작하지 말고 기다리십시오. 진행 상황은 해당 호스트에서 `journalctl -fu mariadb`로 볼 수 있습니다. MariaDB가 종료와 합류를 반복하면 그 로그의 첫 [ERROR]부터 해결하십시오.',
   },
   GaleraDonor: {
     en: 'Wait until the transfer has finished. Restarting the donor aborts it.',
