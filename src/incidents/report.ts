@@ -41,14 +41,22 @@ function preventionLines({kind, cause}: Incident, language: Language): readonly 
     : [incidentText(language, `prevent.${kind}`, {host: cause.where, code: cause.code})];
 }
 
-/** The start time, the severity and the duration. */
-export function summaryLine(incident: Incident, {language, zoneOffsetMinutes}: ReportLocale): string {
+/**
+ * The start time, the severity and the duration. A record without an end may be left over from an observer that has
+ * stopped, so only a caller that monitors the cluster can know that it `isOngoing`.
+ */
+export function summaryLine(
+  incident: Incident,
+  {language, zoneOffsetMinutes}: ReportLocale,
+  isOngoing = false,
+): string {
   const end = incidentEndTime(incident);
+  const withoutEnd = incidentText(language, isOngoing ? 'ongoing' : 'open');
   const when = formatDateTime(incident.since + zoneOffsetMinutes * 60_000);
   const level = isPlannedIncident(incident)
     ? incidentText(language, 'ordered')
     : uiText(language, `level.${incident.worst}`);
-  return `${when}  ${level}  ${end === null ? incidentText(language, 'open') : formatDuration(end - incident.since)}`;
+  return `${when}  ${level}  ${end === null ? withoutEnd : formatDuration(end - incident.since)}`;
 }
 
 export function reportSections(

@@ -51,10 +51,11 @@ export const incidentText = defineTexts({
   'title.followed': {en: 'Related findings', ko: '관련 항목'},
   unwitnessed: {en: 'It began before monitoring started', ko: '감시를 시작하기 전에 발생했습니다'},
   open: {en: 'end not observed', ko: '종료 미확인'},
+  ongoing: {en: 'ongoing', ko: '진행 중'},
   ordered: {en: 'planned', ko: '계획됨'},
   none: {
-    en: 'No incidents recorded. Incidents are stored on the host whose console observed them.',
-    ko: '기록된 장애가 없습니다. 장애 이력은 콘솔로 감시하던 호스트에 저장됩니다.',
+    en: 'No incidents recorded. The controllers and open consoles record them.',
+    ko: '기록된 장애가 없습니다. 장애 이력은 컨트롤러와 실행 중인 콘솔이 기록합니다.',
   },
   'lost.redis': {
     en: 'Writes that the Redis master had not yet replicated',

@@ -1,7 +1,7 @@
 // The list of incidents, and the page of one incident with its findings and its report.
 
 import type {Finding} from '../core/finding.ts';
-import {isPlannedIncident} from '../core/incident.ts';
+import {currentStage, type Incident, incidentKey, isPlannedIncident} from '../core/incident.ts';
 import {distinctIncidents} from '../incidents/merge-history.ts';
 import {reportSections, summaryLine} from '../incidents/report.ts';
 import type {ReportLocale} from '../incidents/summary.ts';
@@ -50,16 +50,29 @@ function listPage(title: string, entries: readonly ListEntry[], cursor: Cursor, 
   return {rows: [[span(` ${title}`, 'strong')], ruleRow(size.width, style), ...body], items, last: 0};
 }
 
+function listedIncidents({clusterIncidents, incidents}: ConsoleState): readonly Incident[] {
+  return distinctIncidents([clusterIncidents, incidents]);
+}
+
+/** Each observer gives an incident its own ID, so the newest listed record with the key of an open one stands for it. */
+function ongoingIds({judgement}: ConsoleState, listed: readonly Incident[]): ReadonlySet<string> {
+  const open = (judgement?.incidents ?? []).filter((each) => each.confirmed && currentStage(each) !== 'over');
+  const records = open.flatMap((live) => listed.find((each) => incidentKey(each) === incidentKey(live)) ?? []);
+  return new Set([...open, ...records].map(({id}) => id));
+}
+
 export function incidentsPage(context: PageContext, layer: LayerOf<'incidents'>): Page {
   const {state, style} = context;
-  const entries = distinctIncidents([state.clusterIncidents, state.incidents]).map(
+  const listed = listedIncidents(state);
+  const ongoing = ongoingIds(state, listed);
+  const entries = listed.map(
     (incident): ListEntry => ({
       key: `incident:${incident.id}`,
       rows: (selected) => [
         [
           cursorSpan(selected, style),
           span(`${style.glyphs.level[incident.worst]} `, isPlannedIncident(incident) ? 'dim' : incident.worst),
-          span(summaryLine(incident, reportLocale(state, style))),
+          span(summaryLine(incident, reportLocale(state, style), ongoing.has(incident.id))),
         ],
         [span(`     ${findingSentence(incident.cause, style)}`, 'dim')],
       ],
@@ -94,5 +107,6 @@ export function incidentPage(context: PageContext, layer: LayerOf<'incident'>): 
         }),
       ),
   );
-  return listPage(`${incident.id}  ${summaryLine(incident, voice)}`, [...findings, ...report], layer.cursor, context);
+  const summary = summaryLine(incident, voice, ongoingIds(state, listedIncidents(state)).has(incident.id));
+  return listPage(`${incident.id}  ${summary}`, [...findings, ...report], layer.cursor, context);
 }
