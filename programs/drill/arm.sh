@@ -11,6 +11,8 @@ printf '%s
 ' "$3" > "$d/until-restored.sh"
 chmod 0700 "$d/restore.sh" "$d/until-restored.sh"
 date +%s > /var/lib/hpcha/drill.last
+# A power failure would leave an empty restore script, which succeeds without undoing anything.
+sync "$d/restore.sh" /var/lib/hpcha/drill.last "$d" /var/lib/hpcha/drill /var/lib/hpcha
 systemd-run --quiet --collect --unit "hpcha-drill-$1-restore" --on-active="$2" --timer-property=AccuracySec=500ms sh "$d/until-restored.sh" "$d/restore.sh"
 systemctl is-active --quiet "hpcha-drill-$1-restore.timer"
 echo "$1" > "/run/hpcha/drill-$1"

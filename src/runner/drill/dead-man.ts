@@ -5,6 +5,7 @@ import {programText} from '../../assets.ts';
 import {script} from '../../core/argv.ts';
 import type {DrillSpec} from '../../core/drill/drill.ts';
 import {HpchaError} from '../../core/error.ts';
+import {joinTexts} from '../../core/message.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
 import {commandFailed} from '../operations/contract.ts';
@@ -57,12 +58,19 @@ export async function clearHost(host: HostName, deps: DrillDeps, signal: AbortSi
   if (output.exitCode !== 0) throw commandFailed(host, argv, output);
 }
 
+/** The modification time is read instead of the content, because a power failure can leave the file empty. */
+const lastDrillAgeScript =
+  'set -e; test -e "$1" || exit 0; modified=$(stat -c %Y "$1"); echo $(($(date +%s) - modified))';
+
 /** The seconds since the last drill on this controller, by its own clock, or null if none is recorded. */
 export async function lastDrillAge(host: HostName, deps: DrillDeps, signal: AbortSignal): Promise<number | null> {
-  const probeScript = 'test ! -e /var/lib/hpcha/drill.last || echo $(($(date +%s) - $(cat /var/lib/hpcha/drill.last)))';
-  const output = await deps.connection(host).inspector.inspect(['sh', '-c', probeScript], {timeoutMs: 10_000}, signal);
-  if (output.exitCode !== 0)
-    throw new HpchaError({code: 'command', where: host, what: t('cannot read the time of the last drill')});
+  const argv = script('hpcha-drill-age', lastDrillAgeScript, '/var/lib/hpcha/drill.last');
+  const output = await deps.connection(host).inspector.inspect(argv, {timeoutMs: 10_000}, signal);
+  if (output.exitCode !== 0) {
+    const why = commandFailed(host, argv, output).what;
+    const what = joinTexts([t('cannot read the time of the last drill'), why], ': ');
+    throw new HpchaError({code: 'command', where: host, what});
+  }
   const text = output.stdout.trim();
   return text === '' ? null : Number(text);
 }

@@ -1,6 +1,6 @@
 // Stores the latest 200 drill reports on the console's host, in $XDG_STATE_HOME/hpcha/drills/RUNID.
 
-import {mkdir, readdir, readFile, rm, writeFile} from 'node:fs/promises';
+import {mkdir, readdir, readFile, rm} from 'node:fs/promises';
 import {join} from 'node:path';
 import type {DrillReport} from '../../core/drill/report.ts';
 import {HpchaError} from '../../core/error.ts';
@@ -8,6 +8,7 @@ import {storedJson} from '../../core/json.ts';
 import {reportMarkdown} from '../../text/drills.ts';
 import {t} from '../../text/phrases.ts';
 import {parseAnyStored} from '../../text/stored.ts';
+import {writeDurably} from '../../write-durably.ts';
 import {storeLastDrill} from './last-drills.ts';
 
 const retainedReports = 200;
@@ -25,8 +26,8 @@ export function attemptsPath(directory: string): string {
 /** Writes the report as JSON and as Markdown. */
 export async function writeReport(state: string, report: DrillReport): Promise<string> {
   const directory = await makeDrillDirectory(state, report.runId);
-  await writeFile(join(directory, 'report.json'), `${storedJson(report, 1)}\n`, {mode: 0o600});
-  await writeFile(join(directory, 'report.md'), reportMarkdown(report), {mode: 0o600});
+  await writeDurably(join(directory, 'report.json'), `${storedJson(report, 1)}\n`);
+  await writeDurably(join(directory, 'report.md'), reportMarkdown(report));
   await storeLastDrill(state, report);
   await prune(state);
   return directory;

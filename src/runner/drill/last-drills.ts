@@ -1,7 +1,7 @@
 // Stores a summary of the latest drill of each kind in a small file. Every status check reads these summaries, because
 // the full reports are too long and too many.
 
-import {mkdir, readdir, readFile, rename, writeFile} from 'node:fs/promises';
+import {mkdir, readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import * as z from 'zod';
 import {earlierDrillFindings, type LastDrill} from '../../core/drill/last-drill.ts';
@@ -11,6 +11,7 @@ import {storedJson} from '../../core/json.ts';
 import {isText, type Text} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
 import {parseAnyStored} from '../../text/stored.ts';
+import {writeDurably} from '../../write-durably.ts';
 import {stateDirectory} from '../record/run-directory.ts';
 
 /** Enough for every kind of drill, including those of a later version. */
@@ -45,8 +46,7 @@ export async function storeLastDrill(state: string, report: DrillReport): Promis
   }));
   const path = join(directory, `${encodeURIComponent(drill)}.json`);
   const text = storedJson({schema: 1, drill, runId, startedAt, target, findings});
-  await writeFile(`${path}.${runId}`, `${text}\n`, {mode: 0o600});
-  await rename(`${path}.${runId}`, path);
+  await writeDurably(path, `${text}\n`);
 }
 
 /** The summaries for one cluster. Unreadable files are skipped, so that they cannot make a status check fail. */

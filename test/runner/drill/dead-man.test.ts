@@ -2,16 +2,17 @@
 // undone.
 
 import {spawnSync} from 'node:child_process';
-import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, expect, it} from 'vitest';
-import {armDeadMan, restoreHost} from '../../../src/runner/drill/dead-man.ts';
+import {armDeadMan, lastDrillAge, restoreHost} from '../../../src/runner/drill/dead-man.ts';
 import type {DrillDeps} from '../../../src/runner/drill/drill-deps.ts';
 import {makePermit} from '../../../src/runner/permit.ts';
 import type {HostWriter} from '../../../src/transport/host.ts';
 import {buildDrillSpec} from '../../state/builders/drill.ts';
 import {labConfig} from '../../support/lab-config.ts';
+import {isSynced, syncStandIn} from '../../support/synced-files.ts';
 import {never} from '../fake-cluster.ts';
 import {FakeHost} from '../fake-host.ts';
 
@@ -23,6 +24,7 @@ beforeEach(() => {
   mkdirSync(join(folder, 'bin'));
   program('systemctl', `echo "$*" >> ${folder}/systemctl`);
   program('sleep', 'true');
+  program('sync', syncStandIn(`${folder}/synced`));
   // Keeps what the timer would run, to be run when its time has come.
   program('systemd-run', `while [ "$1" != sh ]; do shift; done; echo "$*" > ${folder}/timer`);
 });
@@ -54,7 +56,8 @@ function shell(argv: readonly string[], input: string) {
 function deps(): DrillDeps {
   const host = new FakeHost('server3').connection();
   const run: HostWriter['run'] = async (argv, _permit, {stdin}) => shell(argv, inFolder(stdin ?? ''));
-  const connection = () => ({...host, writer: {...host.writer, run}});
+  const inspect = async (argv) => shell(argv, '');
+  const connection = () => ({...host, inspector: {...host.inspector, inspect}, writer: {...host.writer, run}});
   const unused = (): never => {
     throw new Error('not asked for here');
   };
@@ -86,4 +89,31 @@ it('retries automatically if the Runner is gone', async () => {
   expect(shell(timer.split(' '), '').exitCode).toBe(0);
   expect(existsSync(join(folder, 'restored'))).toBe(true);
   expect(existsSync(join(folder, 'run/drill-ab12'))).toBe(false);
+});
+
+it.each(['drill/ab12/restore.sh', 'drill.last'])('syncs %s before the fault is injected', async (name) => {
+  await armDeadMan('server3', {...buildDrillSpec(), restore}, deps(), never);
+  expect(isSynced(join(folder, 'lib', name), join(folder, 'synced'))).toBe(true);
+});
+
+it('reports no last drill on a controller that has had none', async () => {
+  expect(await lastDrillAge('server3', deps(), never)).toBeNull();
+});
+
+it.each([
+  ['is complete', '1000\n'],
+  ['was left empty by a power failure', ''],
+  ['was filled with zero bytes by a power failure', '\0\0\0\0\0'],
+])('reads the age of the last drill from a record that %s', async (_, content) => {
+  mkdirSync(join(folder, 'lib'));
+  writeFileSync(join(folder, 'lib/drill.last'), content);
+  utimesSync(join(folder, 'lib/drill.last'), 1000, 1000);
+  program('date', 'echo 1300');
+  expect(await lastDrillAge('server3', deps(), never)).toBe(300);
+});
+
+it("names the command's error if the record cannot be read", async () => {
+  await armDeadMan('server3', {...buildDrillSpec(), restore}, deps(), never);
+  program('stat', 'echo Input/output error >&2; exit 1');
+  await expect(lastDrillAge('server3', deps(), never)).rejects.toThrow('Input/output error');
 });

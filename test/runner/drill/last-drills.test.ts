@@ -13,6 +13,7 @@ import {readReports, writeReport} from '../../../src/runner/drill/drill-store.ts
 import {EarlierDrills, readEarlierDrills, readLastDrills} from '../../../src/runner/drill/last-drills.ts';
 import {findingText} from '../../../src/text/findings.ts';
 import {configOf, healthy} from '../../probes/support/readings.ts';
+import {watchOwnSyncs} from '../../support/synced-files.ts';
 
 const slow: Finding = {
   code: 'DrillRtoDisagrees',
@@ -47,6 +48,12 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await rm(home, {recursive: true, force: true});
+});
+
+it.each(['aaaa/report.json', 'aaaa/report.md', 'last/test/D08.json'])('syncs %s after a drill', async (name) => {
+  const isSynced = await watchOwnSyncs();
+  await writeReport(state(), report({findings: [slow]}));
+  expect(isSynced(join(state(), 'drills', name))).toBe(true);
 });
 
 describe('the findings of earlier drills', () => {
