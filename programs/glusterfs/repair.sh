@@ -212,8 +212,11 @@ find_logged_eio() {
 request_scan() {
   [ -d "$own_brick/.glusterfs" ] || return 0
   if [ ! -e "$work/booted" ]; then
-    [ ! -e "$state/running" ] || [ -e "$state/request" ] ||
+    if [ -e "$state/running" ] && [ ! -s "$state/request" ]; then
       echo "$(($(stat -c %Y "$state/running") - 300)) $(date +%s)" >"$state/request"
+      # The time of the last run is overwritten below, and the power may fail again before the volume is mounted.
+      sync -- "$state/request" "$state"
+    fi
     touch "$work/booted"
   fi
   touch "$state/running"
@@ -230,6 +233,7 @@ answer_scan_requests() {
     request=$(timeout -k 1 20 cat -- "$file" 2>/dev/null) since=${request%% *}
     [[ $since =~ ^[0-9]+$ ]] && [ "$request" != "$(cat "$state/${file##*/}" 2>/dev/null)" ] || continue
     find "$own_brick" -name '.glusterfs*' -prune -o -type d -newermt "@$since" -printf '/%P\0' >>"$state/suspects"
+    sync -- "$state/suspects"
     echo "$request" >"$state/${file##*/}"
   done
 }

@@ -17,10 +17,12 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {repairProgramText} from '../../src/actions/glusterfs/repair-program.ts';
+import {isSynced, syncStandIn} from '../support/synced-files.ts';
 
 const fakes = {
   findmnt: 'echo fuse.glusterfs',
   umount: '[ ! -L "$2" ] || rm "$2"',
+  sync: syncStandIn('"$ROOT/synced"'),
   sleep: 'exec /bin/sleep 0.02',
   glusterfs: 'for view; do :; done; rmdir "$view" && ln -s "$ROOT/brick$(printf %s "$view" | tail -c 1)" "$view"',
   gluster: `case "$*" in
@@ -182,6 +184,35 @@ describe('a pending GFID handle without a name', () => {
 
 it('a check also works without that time, as the loop of an earlier version calls it', () => {
   expect(run('check').status).toBe(0);
+});
+
+describe('the scan after a boot', () => {
+  const inState = (file: string) => join(root, 'state', file);
+  const survives = (file: string) => isSynced(inState(file), join(root, 'synced'));
+
+  beforeEach(() => {
+    for (const directory of ['state', 'brick0/.glusterfs']) mkdirSync(join(root, directory));
+    writeFileSync(inState('running'), '');
+    utimesSync(inState('running'), 1300, 1300);
+  });
+
+  it.each([
+    ['none', () => undefined],
+    ['an empty one', () => writeFileSync(inState('request'), '')],
+  ])('syncs its request while the volume is not mounted, if there was %s before', (_, prepare) => {
+    prepare();
+    writeFileSync(join(root, 'bin/findmnt'), '#!/bin/sh\nexit 1\n');
+    run('check');
+    expect(readFileSync(inState('request'), 'utf8')).toMatch(/^1000 \d+\n$/);
+    expect(survives('request')).toBe(true);
+  });
+
+  it('syncs the directories that it found, because the request is answered only once', () => {
+    writeFileSync(join(root, 'bin/gluster'), '#!/bin/sh\nexit 1\n');
+    run('check');
+    expect(readFileSync(inState('suspects'), 'utf8')).toBe('/\0');
+    expect(survives('suspects')).toBe(true);
+  });
 });
 
 describe('a check that fails', () => {
