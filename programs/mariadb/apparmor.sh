@@ -13,10 +13,16 @@ rule="\"$path/.part/{,**}\" rwk, $mark"
 
 mkdir -p "${rules%/*}"
 touch $rules
-cp -p $rules $rules.old
-{ grep -vF "$mark" $rules.old || [ $? = 1 ]; printf '%s\n' "$rule"; } >$rules
+rules=$(realpath $rules)
+cp -p "$rules" "$rules.old"
+cp -p "$rules" "$rules.new"
+{ grep -vF "$mark" "$rules.old" || [ $? = 1 ]; printf '%s\n' "$rule"; } >"$rules.new"
+# Either file may replace the site's rules, which a power failure must not leave empty.
+sync "$rules.old" "$rules.new"
+mv "$rules.new" "$rules"
 if grep -qs '^mariadbd ' /sys/kernel/security/apparmor/profiles && ! apparmor_parser --replace $profile; then
-  mv $rules.old $rules
+  mv "$rules.old" "$rules"
   exit 1
 fi
-rm $rules.old
+rm "$rules.old"
+sync "${rules%/*}"

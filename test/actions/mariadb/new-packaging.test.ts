@@ -11,6 +11,7 @@ import {galeraProbe} from '../../../src/probes/mariadb/read.ts';
 import type {HostReader, Output} from '../../../src/transport/host.ts';
 import {fileHost} from '../../support/file-host.ts';
 import {scratchHost} from '../../support/scratch-host.ts';
+import {isSynced, syncStandIn} from '../../support/synced-files.ts';
 import {bareSnapshot, configOf, planOf, running, stopped} from '../support/cluster.ts';
 
 const config = configOf();
@@ -105,18 +106,37 @@ describe('the data directory', () => {
   });
 });
 
-it("allows the backup directory in AppArmor, keeps the site's rules and reloads the profile", () => {
+describe('AppArmor', () => {
   const rules = '/etc/apparmor.d/local/mariadbd';
-  const {run, read, root} = scratchHost(
-    {apparmor_parser: 'echo "$1" >>reloads'},
-    {
-      '/etc/apparmor.d/mariadbd': 'profile mariadbd /usr/sbin/mariadbd {}\n',
-      '/sys/kernel/security/apparmor/profiles': 'mariadbd (enforce)\n',
-      [rules]: '/srv/import/** r,\n',
-    },
-  );
-  const exitCodeOf = (verb: string) => run(programText('mariadb/apparmor.sh'), verb, `${root}/backups`).status;
-  expect(['check', 'allow', 'check'].map(exitCodeOf)).toEqual([1, 0, 0]);
-  expect(read(rules)).toBe(`/srv/import/** r,\n"${root}/backups/.part/{,**}" rwk, # hpcha-tui backup verify\n`);
-  expect(read('/reloads')).toBe('--replace\n');
+  const siteRules = '/srv/import/** r,\n';
+  function enforcingHost(parser: string) {
+    const host = scratchHost(
+      {apparmor_parser: parser, sync: syncStandIn('synced')},
+      {
+        '/etc/apparmor.d/mariadbd': 'profile mariadbd /usr/sbin/mariadbd {}\n',
+        '/sys/kernel/security/apparmor/profiles': 'mariadbd (enforce)\n',
+        [rules]: siteRules,
+      },
+    );
+    return {
+      ...host,
+      exitCodeOf: (verb: string) => host.run(programText('mariadb/apparmor.sh'), verb, `${host.root}/backups`).status,
+      areRulesSynced: () => isSynced(`${host.root}${rules}`, `${host.root}/synced`),
+    };
+  }
+
+  it("allows the backup directory, keeps the site's rules and reloads the profile", () => {
+    const {exitCodeOf, areRulesSynced, read, root} = enforcingHost('echo "$1" >>reloads');
+    expect(['check', 'allow', 'check'].map(exitCodeOf)).toEqual([1, 0, 0]);
+    expect(read(rules)).toBe(`${siteRules}"${root}/backups/.part/{,**}" rwk, # hpcha-tui backup verify\n`);
+    expect(read('/reloads')).toBe('--replace\n');
+    expect(areRulesSynced()).toBe(true);
+  });
+
+  it("restores the site's rules if the profile cannot be loaded", () => {
+    const {exitCodeOf, areRulesSynced, read} = enforcingHost('exit 1');
+    expect(exitCodeOf('allow')).toBe(1);
+    expect(read(rules)).toBe(siteRules);
+    expect(areRulesSynced()).toBe(true);
+  });
 });
