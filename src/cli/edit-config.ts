@@ -1,11 +1,12 @@
 // Opens the configuration file for editing, for `config absorb` and the `node` commands.
 
-import {copyFile, readFile, realpath} from 'node:fs/promises';
+import {readFile, realpath} from 'node:fs/promises';
 import {decodeFile} from '../config/file-text.ts';
 import {reviewConfig} from '../config/load.ts';
 import {HpchaError} from '../core/error.ts';
 import type {Language} from '../core/message.ts';
 import {absorbText} from '../text/commands.ts';
+import {writeDurably} from '../write-durably.ts';
 import {writePrivate} from './config/write-private.ts';
 import type {CliIo} from './io.ts';
 
@@ -34,7 +35,7 @@ export async function editableConfig(io: CliIo, path: string, language: Language
     text,
     before,
     async write(next) {
-      await copyFile(file, before);
+      await writeDurably(before, await readFile(file));
       await writePrivate(file, next, true);
     },
   };

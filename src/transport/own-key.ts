@@ -55,8 +55,8 @@ async function writePair(path: string, pair: KeyPair): Promise<void> {
   try {
     await mkdir(dirname(path), {recursive: true, mode: 0o700});
     // Never overwrite a key that was created in the meantime.
-    await writeFile(path, pair.private, {mode: 0o600, flag: 'wx'});
-    await writeFile(`${path}.pub`, `${pair.public.trim()}\n`, {mode: 0o644});
+    await writeFile(path, pair.private, {mode: 0o600, flag: 'wx', flush: true});
+    await writeFile(`${path}.pub`, `${pair.public.trim()}\n`, {mode: 0o644, flush: true});
   } catch (cause) {
     const what = t('the new key cannot be written to {path}: {why}', {path, why: messageOf(cause)});
     throw new HpchaError({code: 'config', where: 'ssh', what, hint: t('set ssh.identity_file'), cause});

@@ -26,6 +26,7 @@ export async function writePrivate(
   });
   try {
     await handle.writeFile(text);
+    await handle.sync();
     await handle.close();
     if (force) await rename(partial, path);
   } catch (error) {

@@ -62,7 +62,7 @@ export async function writeAudit(
   const path = consolePath(state, body.cluster);
   await mkdir(join(state, 'audit'), {recursive: true, mode: 0o700});
   const ending = consoleLog === '' || consoleLog.endsWith('\n') ? '' : '\n';
-  await appendFile(path, `${ending}${JSON.stringify(auditLine(consoleHash, entry))}\n`, {mode: 0o600});
+  await appendFile(path, `${ending}${JSON.stringify(auditLine(consoleHash, entry))}\n`, {mode: 0o600, flush: true});
   return unwritten.flat();
 }
 
@@ -99,7 +99,7 @@ async function consoleReplicaName(state: string): Promise<string> {
   const path = join(state, 'audit', 'console-id');
   await mkdir(join(state, 'audit'), {recursive: true, mode: 0o700});
   try {
-    await writeFile(path, randomBytes(4).toString('hex'), {flag: 'wx', mode: 0o600});
+    await writeFile(path, randomBytes(4).toString('hex'), {flag: 'wx', mode: 0o600, flush: true});
   } catch (thrown) {
     if (!(thrown instanceof Error && 'code' in thrown && thrown.code === 'EEXIST')) throw thrown;
   }

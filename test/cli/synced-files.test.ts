@@ -1,0 +1,58 @@
+// The operator's configuration and key exist only on the console's host, which is often one of the controllers.
+
+import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {afterEach, beforeEach, expect, it, vi} from 'vitest';
+import {writePrivate} from '../../src/cli/config/write-private.ts';
+import {editableConfig} from '../../src/cli/edit-config.ts';
+import {writeAudit} from '../../src/runner/audit/replicas.ts';
+import {makePermit} from '../../src/runner/permit.ts';
+import {ownKey} from '../../src/transport/own-key.ts';
+import {labConfig} from '../support/lab-config.ts';
+import {watchOwnSyncs} from '../support/synced-files.ts';
+
+let home: string;
+let isSynced: (path: string) => boolean;
+
+beforeEach(async () => {
+  home = mkdtempSync(join(tmpdir(), 'hpcha-synced-'));
+  vi.stubEnv('HOME', home);
+  vi.stubEnv('SSH_AUTH_SOCK', '');
+  isSynced = await watchOwnSyncs();
+});
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(home, {recursive: true});
+});
+
+it('syncs a new configuration file', async () => {
+  await writePrivate(join(home, 'cluster.yaml'), '# new\n', false);
+  expect(isSynced(join(home, 'cluster.yaml'))).toBe(true);
+});
+
+it('syncs an edited configuration file and its previous version, which keeps its bytes', async () => {
+  const original = '\ufeff# old\r\n';
+  writeFileSync(join(home, 'cluster.yaml'), original);
+  const {file, before, write} = await editableConfig({env: {}}, join(home, 'cluster.yaml'), 'en');
+
+  await write('# new\n');
+
+  expect([file, before].map((path) => readFileSync(path, 'utf8'))).toEqual(['# new\n', original]);
+  expect([file, before].map(isSynced)).toEqual([true, true]);
+});
+
+it('syncs a generated SSH key before the hosts begin to depend on it', async () => {
+  const {generated} = await ownKey(labConfig().nodes.controllers[0]);
+  expect(generated.path).toBe(join(home, '.ssh/id_ed25519'));
+
+  await generated.write();
+
+  expect([generated.path, `${generated.path}.pub`].map(isSynced)).toEqual([true, true]);
+});
+
+it("syncs the console's audit log and its name", async () => {
+  await writeAudit({cluster: 'test'}, home, [], makePermit('test', 'hash'));
+  expect(['audit/test.jsonl', 'audit/console-id'].map((name) => isSynced(join(home, name)))).toEqual([true, true]);
+});
