@@ -62,3 +62,11 @@ it('leaves a broken connection as it is, because the outcome is then unknown', a
 
   expect([code, String(what)]).toEqual(['unreachable', 'Job for x failed.']);
 });
+
+it("does not take MariaDB's notes for errors, although they contain such words", async () => {
+  const harmless = Array.from({length: 6}, () => '[Note] WSREP: Failed to open gvwstate.dat');
+
+  const {what} = await failureOf(start, printing([...harmless, '[ERROR] unknown option', ...notes(4)]));
+
+  expect(String(what).split('\n').slice(2)).toEqual(['[ERROR] unknown option', ...notes(4)]);
+});

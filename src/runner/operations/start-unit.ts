@@ -9,6 +9,8 @@ type StartVerb = 'start' | 'reload' | 'try-restart' | 'try-reload-or-restart';
 
 /** systemd gives all output of a service the same priority, so errors are recognised by their text. */
 const errorPattern = /\b(error|fatal|emerg|failed|denied)\b/i;
+/** MariaDB logs harmless failures at this level during every start. */
+const noteMark = '[Note]';
 const maxErrorLines = 6;
 const finalLines = 4;
 const maxLinesRead = 2000;
@@ -56,7 +58,7 @@ async function describeJournal(
 /** The first errors name the cause, and the final lines say how the unit stopped. */
 function excerptOf(journal: string): string {
   const lines = journal.split('\n').filter((line) => line.trim() !== '');
-  const errors = lines.slice(0, -finalLines).filter((line) => errorPattern.test(line));
+  const errors = lines.slice(0, -finalLines).filter((line) => errorPattern.test(line) && !line.includes(noteMark));
   const chosen = [...errors.slice(0, maxErrorLines), ...lines.slice(-finalLines)];
   return lastLines(chosen.join('\n'), chosen.length);
 }
