@@ -43,6 +43,12 @@ function cursorSpan(selected: boolean, style: Style): Span {
   return span(selected ? ` ${style.glyphs.cursor} ` : '   ', 'accent');
 }
 
+/** A planned operation stops services on purpose, so the level of its findings would look like an outage. */
+function levelSpan(incident: Incident, {glyphs}: Style): Span {
+  if (isPlannedIncident(incident)) return span(`${glyphs.level.info} `, 'dim');
+  return span(`${glyphs.level[incident.worst]} `, incident.worst);
+}
+
 function listPage(title: string, entries: readonly ListEntry[], cursor: Cursor, {style, size}: PageContext): Page {
   const {rows, items} = filteredList(entries, cursor, size.height - 2);
   const nothing = entries.length === 0 ? incidentText(style.language, 'none') : style.text('filter.nothing');
@@ -71,7 +77,7 @@ export function incidentsPage(context: PageContext, layer: LayerOf<'incidents'>)
       rows: (selected) => [
         [
           cursorSpan(selected, style),
-          span(`${style.glyphs.level[incident.worst]} `, isPlannedIncident(incident) ? 'dim' : incident.worst),
+          levelSpan(incident, style),
           span(summaryLine(incident, reportLocale(state, style), ongoing.has(incident.id))),
         ],
         [span(`     ${findingSentence(incident.cause, style)}`, 'dim')],

@@ -38,3 +38,15 @@ it.each([
 ])('the page of the record %s says "%s"', (id, end) => {
   expect(draw(80, 24, 'en', command('open', [`incident:${id}`]))).toEqual([end]);
 });
+
+it('marks a planned operation as information, however severe its findings were', () => {
+  const incidents = [
+    {...fromController, worst: 'critical'},
+    {...yesterday, kind: 'ordered', worst: 'critical'},
+  ];
+  const events = [command('incidents'), {type: 'incidents-read', incidents, problems: []}];
+
+  const {lines} = drawFrame(buildState({columns: 80, rows: 24, events}));
+
+  expect(lines.flatMap((line) => /(\S) \d{4}-\d\d-\d\d \d\d:/.exec(line)?.[1] ?? [])).toEqual(['✖', 'i']);
+});
