@@ -6,7 +6,7 @@ import {type Fault, fillDisk, freezeUnit, killUnit, stopUnit} from '../../src/ac
 import {type Lab, openLab} from '../../src/lab/handle.ts';
 import {act} from '../lab/support/acts.ts';
 import {cli, statusOf, untilCalm, untilGreen} from '../lab/support/cli.ts';
-import {saveJournals} from '../lab/support/journals.ts';
+import {saveJournalsAndWipe} from '../lab/support/journals.ts';
 import {isInThisPart} from './support/parts.ts';
 
 const kept = process.env['HPCHA_TEST_LAB'];
@@ -24,8 +24,7 @@ async function on(host: string, command: string): Promise<string> {
 
 async function wipe(): Promise<void> {
   if (kept !== undefined) return;
-  await saveJournals(name);
-  await cli(['lab', 'down', '--wipe', '--name', name]);
+  await saveJournalsAndWipe(name);
 }
 
 async function build(like: string): Promise<void> {

@@ -4,9 +4,9 @@ import {readFileSync} from 'node:fs';
 import {setTimeout as holdFor} from 'node:timers/promises';
 import {afterAll, afterEach, beforeAll, describe, expect, it} from 'vitest';
 import {act, acted} from '../lab/support/acts.ts';
-import {cli, statusOf, untilGreen} from '../lab/support/cli.ts';
+import {statusOf, untilGreen} from '../lab/support/cli.ts';
 import {untilHolds} from '../lab/support/drills.ts';
-import {saveJournals} from '../lab/support/journals.ts';
+import {saveJournalsAndWipe} from '../lab/support/journals.ts';
 import {brick, controllers, deployGlusterLab, type GlusterLab, mount, node} from './support/gluster-lab.ts';
 
 const namedLab = process.env['HPCHA_TEST_LAB'];
@@ -22,8 +22,7 @@ afterEach(() => gluster.stopLoad());
 
 afterAll(async () => {
   if (namedLab !== undefined) return;
-  await saveJournals(name);
-  await cli(['lab', 'down', '--wipe', '--name', name]);
+  await saveJournalsAndWipe(name);
 });
 
 /** The writers run on the compute node, which keeps its power and so remembers what was acknowledged. */

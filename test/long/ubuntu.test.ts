@@ -7,7 +7,7 @@ import {type DrillReport, worstRto} from '../../src/core/drill/report.ts';
 import {type Lab, openLab} from '../../src/lab/handle.ts';
 import {acted} from '../lab/support/acts.ts';
 import {cli, statusOf, untilCalm, untilGreen} from '../lab/support/cli.ts';
-import {saveJournals} from '../lab/support/journals.ts';
+import {saveJournalsAndWipe} from '../lab/support/journals.ts';
 
 const name = 'release';
 const hosts = ['server1', 'server2', 'server3'] as const;
@@ -27,8 +27,7 @@ beforeAll(async () => {
 }, 5_600_000);
 
 afterAll(async () => {
-  await saveJournals(name);
-  await cli(['lab', 'down', '--wipe', '--name', name], {timeoutMs: 300_000});
+  await saveJournalsAndWipe(name);
 }, 320_000);
 
 describe('Debian 11 with the traits of Ubuntu, set up from a file of the earlier scripts', () => {

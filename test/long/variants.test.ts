@@ -4,14 +4,13 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {afterEach, describe, expect, it} from 'vitest';
 import {type Lab, openLab} from '../../src/lab/handle.ts';
 import {cli, untilGreen} from '../lab/support/cli.ts';
-import {saveJournals} from '../lab/support/journals.ts';
+import {saveJournalsAndWipe} from '../lab/support/journals.ts';
 import {isInThisPart} from './support/parts.ts';
 
 const name = 'hpchalong';
 
 afterEach(async () => {
-  await saveJournals(name);
-  await cli(['lab', 'down', '--wipe', '--name', name]);
+  await saveJournalsAndWipe(name);
 }, 120_000);
 
 /** Boots a bare lab, rewrites its file, deploys it, and proves that it is green and that a second run changes nothing. */

@@ -15,7 +15,7 @@ import type {Transport} from '../../../src/transport/host.ts';
 import {openTransport} from '../../../src/transport/open-transport.ts';
 import {applyContext} from '../support/acts.ts';
 import {cli, startCli, untilGreen} from '../support/cli.ts';
-import {saveJournals} from '../support/journals.ts';
+import {saveJournalsAndWipe} from '../support/journals.ts';
 import {withHungSshd} from '../support/machines.ts';
 
 const name = 'hpchabad';
@@ -56,8 +56,7 @@ beforeAll(async () => {
 }, 1_000_000);
 
 afterAll(async () => {
-  await saveJournals(name);
-  await cli(['lab', 'down', '--wipe', '--name', name]);
+  await saveJournalsAndWipe(name);
   rmSync(directory, {recursive: true, force: true});
 }, 120_000);
 

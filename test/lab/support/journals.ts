@@ -4,9 +4,15 @@ import {existsSync, mkdirSync, readdirSync, rmSync, writeFileSync} from 'node:fs
 import {join, resolve} from 'node:path';
 import {type Lab, openLab} from '../../../src/lab/handle.ts';
 import {labPaths, labRoot} from '../../../src/lab/paths.ts';
+import {cli} from './cli.ts';
 
 const journalsPath = resolve(import.meta.dirname, '../../../.cache/journals');
 const keptLabs = 20;
+
+export async function saveJournalsAndWipe(name: string): Promise<void> {
+  await saveJournals(name);
+  await cli(['lab', 'down', '--wipe', '--name', name], {timeoutMs: 300_000});
+}
 
 /** A damaged lab must still be wiped, so an error is only printed. */
 export async function saveJournals(name: string): Promise<void> {

@@ -8,7 +8,7 @@ import {expect, vi} from 'vitest';
 import {type Document, parseDocument} from 'yaml';
 import {openLab} from '../../../src/lab/handle.ts';
 import {cli, statusOf} from './cli.ts';
-import {saveJournals} from './journals.ts';
+import {saveJournalsAndWipe} from './journals.ts';
 
 export type OwnLab = Awaited<ReturnType<typeof ownLab>>;
 
@@ -18,8 +18,7 @@ export async function ownLab(usual: string, ...kind: readonly string[]) {
   const name = kept ?? usual;
   const end = async () => {
     if (kept !== undefined) return;
-    await saveJournals(name);
-    await cli(['lab', 'down', '--wipe', '--name', name]);
+    await saveJournalsAndWipe(name);
   };
   await end();
   const up = await cli(['lab', 'up', '--install-host-packages', '--name', name, ...kind], {timeoutMs: 1_800_000});
