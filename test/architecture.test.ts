@@ -99,7 +99,7 @@ const rooms: Readonly<Record<string, Room>> = {
   bundle: {rooms: ['core', 'text'], packages: ['execa', 'zod']},
   operate: {rooms: ['bundle', 'core', 'text', 'config', 'transport', 'monitor', 'actions', 'runner'], packages: []},
   runner: {
-    rooms: ['bundle', 'core', 'text', 'transport'],
+    rooms: ['bundle', 'core', 'text', 'transport', 'write-durably.ts'],
     types: ['config'],
     packages: ['execa', 'diff', 'zod', 'env-paths', '@peculiar/x509', 'reflect-metadata'],
   },
@@ -140,6 +140,7 @@ const rooms: Readonly<Record<string, Room>> = {
       'launch',
       'keep-heap-small.ts',
       'version.ts',
+      'write-durably.ts',
     ],
     packages: ['commander', 'zod', 'string-width', 'env-paths', 'diff'],
   },
