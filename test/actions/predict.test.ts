@@ -1,9 +1,11 @@
 // The predicted downtime of a drill follows the settings that the running members report.
 
 import {expect, it} from 'vitest';
+import {downtimeTargets, drillById} from '../../src/actions/drills/catalogue.ts';
 import {galeraViewChangeMs, predictControllerFailure} from '../../src/actions/drills/predictions.ts';
 import {currentRoles} from '../../src/actions/drills/roles.ts';
 import {members} from '../probes/support/galera-members.ts';
+import {labConfig} from '../support/lab-config.ts';
 import {recordedCluster} from '../support/recorded-cluster.ts';
 
 it.each([
@@ -22,10 +24,23 @@ it('in a Redis cluster, only the failure of a controller with a master interrupt
   const predicted = config.nodes.controllers.map(
     ({hostname}) => predictControllerFailure(config, snapshot, currentRoles(snapshot, config), hostname).redis,
   );
-  expect(predicted.toSorted()).toEqual([0, 6_500, 6_500]);
+  expect(predicted.toSorted()).toEqual([0, 8_000, 8_000]);
   const spread = await recordedCluster({mode: 'cluster', redis: 'cluster-healthy'});
   for (const {hostname} of spread.config.nodes.controllers) {
     const roles = currentRoles(spread.snapshot, spread.config);
-    expect(predictControllerFailure(spread.config, spread.snapshot, roles, hostname).redis).toBe(6_500);
+    expect(predictControllerFailure(spread.config, spread.snapshot, roles, hostname).redis).toBe(8_000);
   }
+});
+
+/** `slowestMs` is the slowest of 100 failovers of Redis 6.0 (docs/development/measurements.md#controller-failure). */
+it.each([
+  [5_000, 9_700, 11_500],
+  [3_000, 6_200, 7_500],
+])('with a node_timeout of %i ms, a Redis Cluster failover of %i ms meets the target', (timeout, slowestMs, target) => {
+  const config = labConfig({redis: {mode: 'cluster', cluster: {node_timeout: timeout}}});
+
+  const {redis} = downtimeTargets(drillById('D14'), {config});
+
+  expect(redis).toBeGreaterThan(slowestMs);
+  expect(redis).toBe(target);
 });

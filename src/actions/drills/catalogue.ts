@@ -10,6 +10,7 @@ import {
   galeraViewChangeMs,
   predictControllerFailure,
   redisFailoverMs,
+  slowestRedisClusterFailoverMs,
   slurmFailoverMs,
   vipFailoverMs,
 } from './predictions.ts';
@@ -29,7 +30,7 @@ const vrrpMaintenanceFlag = '/run/hpcha/vrrp.maint';
 const powerLossTargets = ({config}: DrillContext): Predictions => ({
   keepalived: 1_000,
   mariadb: 3_000,
-  redis: config.redis.mode === 'cluster' ? 8_000 : 4_000,
+  redis: config.redis.mode === 'cluster' ? slowestRedisClusterFailoverMs(config) : 4_000,
   glusterfs: 5_000,
   slurm: 15_000,
 });

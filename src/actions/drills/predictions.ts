@@ -62,11 +62,21 @@ function glusterPingTimeoutMs(config: ClusterConfig, snapshot: Snapshot): number
   return timeout * 1000 + 1_000;
 }
 
-/** On an idle network, agreement, election and promotion take 1 to 2 s after the timeout. */
-export function redisFailoverMs(config: ClusterConfig): number {
-  const detectionMs =
-    config.redis.mode === 'sentinel' ? config.redis.sentinel.down_after : config.redis.cluster.node_timeout;
-  return detectionMs + 1_500;
+/**
+ * Sentinel's agreement, election and promotion take 1 to 2 s after its timeout. For Redis Cluster, this is the middle of
+ * the range that ends at `slowestRedisClusterFailoverMs`.
+ */
+export function redisFailoverMs({redis}: ClusterConfig): number {
+  return redis.mode === 'sentinel' ? redis.sentinel.down_after + 1_500 : redis.cluster.node_timeout * 1.5 + 500;
+}
+
+/**
+ * Cluster nodes ping each other at least every half node_timeout (cluster.c, clusterCron). The timeout starts with the
+ * first unanswered ping, and the suspicion reaches the other masters with a later one. The replica then waits up to 1 s
+ * before its election.
+ */
+export function slowestRedisClusterFailoverMs({redis}: ClusterConfig): number {
+  return redis.cluster.node_timeout * 2 + 1_500;
 }
 
 /**
