@@ -35,6 +35,8 @@ export type Candidate = Sighting & {
   readonly isPassing: boolean;
   /** Whether it is a service failure that another incident has already reported. */
   readonly hasOwnAlert: boolean;
+  /** Whether it was attributed to this incident before, or to one whose cause has cleared since. */
+  readonly isInherited: boolean;
 };
 
 /**
@@ -56,7 +58,7 @@ function isLasting({kind, finding}: Cause): boolean {
 
 export function isConsequence(cause: Tracked, candidate: Candidate, at: Instant): boolean {
   const {kind, scopes, incident, lastPresentAt, changedAt} = cause;
-  const {finding, since, witnessed, isPassing, hasOwnAlert} = candidate;
+  const {finding, since, witnessed, isPassing, hasOwnAlert, isInherited} = candidate;
   const holds = lastPresentAt === at;
   if (kind === 'blind' && holds) return true;
   if (kind === 'finding')
@@ -75,7 +77,7 @@ export function isConsequence(cause: Tracked, candidate: Candidate, at: Instant)
   if (finding.code === 'NoTolerance')
     return (
       (holds || at - lastPresentAt < failoverMs || currentStage(incident) !== 'over') &&
-      since >= incident.since - leadMs
+      (since >= incident.since - leadMs || (holds && isInherited))
     );
   if (since < incident.since - leadMs || (incident.witnessed && !witnessed)) return false;
   // Neither a planned operation nor a boot explains a failed unit.

@@ -14,7 +14,7 @@ const signsOfStage: readonly (readonly [IncidentStage, RegExp])[] = [
 ];
 
 /** What one judgement shows of an incident. A wider incident may have claimed `found`, and then it does not count. */
-type Evidence = {
+export type Evidence = {
   readonly found: Finding | undefined;
   readonly effects: readonly Finding[];
   readonly hasFindings: boolean;

@@ -24,7 +24,7 @@ import {consequences, isDiagnosedCause} from './consequences.ts';
 import {levelOverTime, withFindings} from './levels.ts';
 import {holdersOf, lastSeen, type Roles, takenAt} from './roles.ts';
 import {flickerMs, Sightings} from './sightings.ts';
-import {nextStage, outagesAfter, timelineWith} from './timeline.ts';
+import {type Evidence, nextStage, outagesAfter, timelineWith} from './timeline.ts';
 
 /** A cause that recurs within this time, such as a flapping link, continues the same incident. */
 const reopenMs = 60_000;
@@ -101,17 +101,25 @@ export class IncidentTracker {
       .map((finding): Cause => ({key: findingKey(finding), kind: 'finding', finding, scopes: []}));
     const causes = [...causesOf([...remaining], observed), ...unexplained];
     const known = this.#tracked.filter(({incident}) => this.#at - (incidentEndTime(incident) ?? this.#at) < reopenMs);
-    return keysByPriority(known, causes, this.#at).flatMap((key) => {
-      const cause = causes.find(
-        (each) => each.key === key && (remaining.has(each.finding) || !raw.findings.includes(each.finding)),
-      );
-      const tracked = this.#openOrContinue(
+    const isUnclaimed = ({finding}: Cause): boolean => remaining.has(finding) || !raw.findings.includes(finding);
+    const incidentOf = (key: string, cause: Cause | undefined): Tracked | undefined =>
+      this.#openOrContinue(
         known.find((each) => each.key === key),
         cause,
         observed,
       );
+    return keysByPriority(known, causes, this.#at).flatMap((key) => {
+      const cause = causes.find((each) => each.key === key && isUnclaimed(each));
+      const tracked = incidentOf(key, cause);
       if (tracked === undefined) return [];
-      return this.#advanceIncident(tracked, cause?.finding, remaining, raw, observed.snapshot) ?? [];
+      const effects = [...remaining].filter((each) => each !== cause?.finding && this.#explains(tracked, each));
+      // Findings about the whole cluster would keep a recovered incident open for as long as the next fault lasts.
+      const successors = (cause === undefined ? causes : [])
+        .filter((each) => each.kind !== 'finding' && isUnclaimed(each) && !effects.includes(each.finding))
+        .flatMap((each) => incidentOf(each.key, each) ?? []);
+      const isSuperseded = effects.every((effect) => successors.some((each) => this.#explains(each, effect)));
+      const evidence = {found: cause?.finding, effects: isSuperseded ? [] : effects};
+      return this.#advanceIncident(tracked, evidence, remaining, raw, observed.snapshot) ?? [];
     });
   }
 
@@ -163,9 +171,23 @@ export class IncidentTracker {
     return Math.min(since, (key.startsWith('controller@') ? lastSeen(observed, finding.where) : undefined) ?? since);
   }
 
-  #candidate(finding: Finding, incident: Incident): Candidate {
-    const hasOwnAlert = this.#hasOwnAlert(finding, incident);
-    return {...this.#sightings.of(finding), finding, isPassing: this.#sightings.isPassing(finding), hasOwnAlert};
+  #explains(tracked: Tracked, finding: Finding): boolean {
+    const candidate: Candidate = {
+      ...this.#sightings.of(finding),
+      finding,
+      isPassing: this.#sightings.isPassing(finding),
+      hasOwnAlert: this.#hasOwnAlert(finding, tracked.incident),
+      isInherited: this.#isInherited(finding, tracked.incident),
+    };
+    return isConsequence(tracked, candidate, this.#at);
+  }
+
+  #isInherited(finding: Finding, {id}: Incident): boolean {
+    return this.#tracked.some(
+      ({incident}) =>
+        (incident.id === id || currentStage(incident) !== 'holds') &&
+        incident.consequences.includes(findingKey(finding)),
+    );
   }
 
   #hasOwnAlert(finding: Finding, {id}: Incident): boolean {
@@ -180,7 +202,7 @@ export class IncidentTracker {
 
   #advanceIncident(
     tracked: Tracked,
-    found: Finding | undefined,
+    {found, effects}: Pick<Evidence, 'found' | 'effects'>,
     remaining: Set<Finding>,
     raw: Judgement,
     snapshot: Snapshot,
@@ -188,7 +210,6 @@ export class IncidentTracker {
     const at = this.#at;
     const {kind, incident: old} = tracked;
     const isFound = found !== undefined && remaining.delete(found);
-    const effects = [...remaining].filter((each) => isConsequence(tracked, this.#candidate(each, old), at));
     for (const each of effects) remaining.delete(each);
     const hasFindings = isFound || effects.length > 0;
     if (!hasFindings && !old.confirmed && kind !== 'ordered') return undefined;
