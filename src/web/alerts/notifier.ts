@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {withoutField} from '../../core/finding.ts';
 import {currentStage, type Incident, incidentKey, isAlarming, isPlannedIncident} from '../../core/incident.ts';
 import {formatClock} from '../../core/quantity.ts';
 import type {Instant} from '../../core/reading.ts';
@@ -47,6 +48,17 @@ const maxEntriesPerKey = 5;
 
 function entriesAbout(entries: readonly Entry[], {channel, key}: Pick<Entry, 'channel' | 'key'>): readonly Entry[] {
   return entries.filter((each) => each.channel === channel && each.key === key);
+}
+
+/**
+ * A slow response soon after a controller failure reopens that incident, which keeps its first cause. A new alert must
+ * not repeat that cause, because the controller is not down.
+ */
+function withObservedCause(incident: Incident, {findings}: Judgement): Incident {
+  const head = findings.find(({heads}) => heads === incident.id);
+  if (incident.kind !== 'controller' || head === undefined) return incident;
+  const isOtherCause = head.code !== incident.cause.code && head.code !== 'ControllerReturning';
+  return isOtherCause ? {...incident, cause: withoutField(head, 'evidence')} : incident;
 }
 
 export class Notifier {
@@ -97,7 +109,8 @@ export class Notifier {
     const incidents = (judgement.incidents ?? []).filter(
       (each) => currentStage(each) !== 'over' && !isPlannedIncident(each),
     );
-    this.#noteSightings(new Set(incidents.map(incidentKey)), isWarm);
+    const observed = incidents.map((each) => withObservedCause(each, judgement));
+    this.#noteSightings(new Set([...incidents, ...observed].map(incidentKey)), isWarm);
     // A recovering controller does not alert: it sees problems whose cause only the others know.
     const recovering = this.#outbox.open().filter(({seenAt}) => now - seenAt < turnMs);
     const healthy = reached.filter((host) => !recovering.some(({key}) => key === host));
@@ -147,9 +160,11 @@ export class Notifier {
   #record(incidents: readonly Incident[], judgement: Judgement, turn: number): void {
     const ongoing = this.#outbox.open().filter(({ended}) => !ended);
     const unrecorded = (this.#deps.config.alerts?.channels ?? []).flatMap((_, channel) =>
-      incidents.flatMap((incident) => {
-        const known = entriesAbout(ongoing, {channel, key: incidentKey(incident)}).at(-1);
-        const entry = this.#entryFor(channel, incident, known, judgement);
+      incidents.flatMap((tracked) => {
+        const entryOf = (each: Incident): Entry | undefined =>
+          entriesAbout(ongoing, {channel, key: incidentKey(each)}).at(-1);
+        const incident = entryOf(tracked) === undefined ? withObservedCause(tracked, judgement) : tracked;
+        const entry = this.#entryFor(channel, incident, entryOf(incident));
         if (entry === undefined) return [];
         const patienceMs = entry.key === 'unseen' && entry.level === progress.warning ? unseenMs : 0;
         return [{id: `${channel} ${entry.key} ${entry.level}`, waitMs: turn * turnMs + patienceMs, entry, incident}];
@@ -160,7 +175,7 @@ export class Notifier {
   }
 
   /** The entry, still without its texts, if the incident is new or has become critical. */
-  #entryFor(channel: number, incident: Incident, known: Entry | undefined, judgement: Judgement): Entry | undefined {
+  #entryFor(channel: number, incident: Incident, known: Entry | undefined): Entry | undefined {
     const {cause, since} = incident;
     const key = incidentKey(incident);
     const level = incident.level === 'critical' ? progress.critical : progress.warning;
@@ -170,9 +185,6 @@ export class Notifier {
       cause.code === 'AlertChannelFailing' && String(cause.params.channels).split(', ').includes(String(channel));
     if (!isNews || isAboutThisChannel || this.#deps.isSilenced(cause.where)) return undefined;
     if (known !== undefined) return {...known, level};
-    // A slow response soon after a controller failure reopens that incident, although no controller is down.
-    const head = judgement.findings.find(({heads}) => heads === incident.id);
-    if (head?.code === 'ManagementPathLost' && key !== 'unseen') return undefined;
     const now = this.#deps.now();
     const recorded = {author: this.#deps.node, recordedAt: now, inMinority: this.#majority === undefined};
     const state = {seenAt: now, ended: false, level, delivered: progress.none};

@@ -42,6 +42,7 @@ export type Scene = {
   readonly alerts?: object;
   /** What a controller sees. It also sees each peer that it cannot reach as failed. */
   readonly incidents?: (second: number) => readonly Incident[];
+  readonly findings?: (second: number) => readonly Finding[];
   readonly off?: Readonly<Record<string, readonly Period[]>>;
   /** A controller that is cut off reaches neither its peers nor the mail server. */
   readonly cut?: Readonly<Record<string, readonly Period[]>>;
@@ -99,7 +100,8 @@ export async function simulate(scene: Scene): Promise<{arrived: Arrival[]; attem
           const periods = [scene.off?.[host], scene.cut?.[host], scene.cut?.[node]].flatMap((each) => each ?? []);
           return incident(host, periods.find((period) => during(second, period))?.[0] ?? second, 'warning');
         });
-      notifier.follow({...well.judgement, incidents: [...failed, ...(scene.incidents?.(second) ?? [])]}, reached);
+      const incidents = [...failed, ...(scene.incidents?.(second) ?? [])];
+      notifier.follow({...well.judgement, incidents, findings: scene.findings?.(second) ?? []}, reached);
     }
     for (const confirm of confirmations.get(second) ?? []) confirm();
     await new Promise(setImmediate);
