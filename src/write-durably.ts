@@ -14,6 +14,11 @@ export async function writeDurably(path: string, content: Buffer | string): Prom
     await rm(partial, {force: true});
     throw thrown;
   }
-  const directory = await open(dirname(path));
+  await syncDirectory(dirname(path));
+}
+
+/** A new or renamed file keeps its name after a power failure only if its directory is synced. */
+export async function syncDirectory(path: string): Promise<void> {
+  const directory = await open(path);
   await directory.sync().finally(() => directory.close());
 }

@@ -27,9 +27,9 @@ afterEach(() => {
   rmSync(home, {recursive: true});
 });
 
-it('syncs a new configuration file', async () => {
+it('syncs a new configuration file and its directory', async () => {
   await writePrivate(join(home, 'cluster.yaml'), '# new\n', false);
-  expect(isSynced(join(home, 'cluster.yaml'))).toBe(true);
+  expect([join(home, 'cluster.yaml'), home].map(isSynced)).toEqual([true, true]);
 });
 
 it('syncs an edited configuration file and its previous version, which keeps its bytes', async () => {
@@ -40,7 +40,7 @@ it('syncs an edited configuration file and its previous version, which keeps its
   await write('# new\n');
 
   expect([file, before].map((path) => readFileSync(path, 'utf8'))).toEqual(['# new\n', original]);
-  expect([file, before].map(isSynced)).toEqual([true, true]);
+  expect([file, before, home].map(isSynced)).toEqual([true, true, true]);
 });
 
 it('syncs a generated SSH key before the hosts begin to depend on it', async () => {

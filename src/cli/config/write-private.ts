@@ -1,10 +1,11 @@
 // Writes a file that contains passwords.
 
-import {randomBytes} from 'node:crypto';
-import {open, rename, rm} from 'node:fs/promises';
+import {open, rm} from 'node:fs/promises';
+import {dirname} from 'node:path';
 import {HpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
 import {t} from '../../text/phrases.ts';
+import {syncDirectory, writeDurably} from '../../write-durably.ts';
 
 /** Creates the file with mode 0600. With `force`, an existing file is replaced atomically. */
 export async function writePrivate(
@@ -13,9 +14,12 @@ export async function writePrivate(
   force: boolean,
   hintIfExists: Text = t('use --output OTHER.yaml, or --force to overwrite the file'),
 ): Promise<void> {
-  const partial = force ? `${path}.${randomBytes(4).toString('hex')}` : path;
-  const handle = await open(partial, 'wx', 0o600).catch((cause: unknown) => {
-    const exists = cause instanceof Error && 'code' in cause && cause.code === 'EEXIST';
+  try {
+    await (force ? writeDurably(path, text) : createDurably(path, text));
+  } catch (cause) {
+    const isOpenError = cause instanceof Error && 'syscall' in cause && cause.syscall === 'open';
+    if (!isOpenError) throw cause;
+    const exists = 'code' in cause && cause.code === 'EEXIST';
     throw new HpchaError({
       code: exists ? 'refused' : 'config',
       where: path,
@@ -23,14 +27,19 @@ export async function writePrivate(
       hint: exists ? hintIfExists : t('choose a directory for which you have write permission'),
       cause,
     });
-  });
+  }
+}
+
+async function createDurably(path: string, text: string): Promise<void> {
+  const handle = await open(path, 'wx', 0o600);
   try {
     await handle.writeFile(text);
     await handle.sync();
-    await handle.close();
-    if (force) await rename(partial, path);
   } catch (error) {
-    await rm(partial, {force: true});
+    await rm(path, {force: true});
     throw error;
+  } finally {
+    await handle.close();
   }
+  await syncDirectory(dirname(path));
 }
