@@ -6,6 +6,7 @@ import {join} from 'node:path';
 import {labName} from '../test/lab/support/deployed-lab.ts';
 import {wipe} from '../test/lab/support/take-down.ts';
 import {type Failure, failureList} from './test/failure-list.ts';
+import {takeLabLock} from './test/lab-lock.ts';
 import {parseTestOptions, type TestOptions} from './test/options.ts';
 import {
   expectedMinutes,
@@ -116,6 +117,11 @@ async function labIsPossible(): Promise<boolean> {
       '\n!!! THE LAB SUITE WAS SKIPPED: it needs root on Linux. Nothing was tested on real hosts. !!!\n',
     );
     if (inCi) tally.failed += 1;
+    return false;
+  }
+  if (!(await takeLabLock())) {
+    const message = 'Another run of the lab tests is in progress on this machine. Wait until it has finished.';
+    addFailures(tally, {passed: 0, failed: 1, failures: [{place: 'lab', message}]});
     return false;
   }
   say('lab: host packages');

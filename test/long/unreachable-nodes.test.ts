@@ -1,6 +1,6 @@
 // Running jobs survive if only the active controller loses its connection to the compute nodes.
 
-import {afterAll, beforeAll, expect, it, onTestFinished} from 'vitest';
+import {beforeAll, expect, it, onTestFinished} from 'vitest';
 import type {Lab} from '../../src/lab/handle.ts';
 import {untilCalm} from '../lab/support/cli.ts';
 import {deployedLab} from '../lab/support/deployed-lab.ts';
@@ -14,11 +14,10 @@ beforeAll(async () => {
   ({lab} = await deployedLab());
   slurm = slurmOn(lab);
   expectLongJobRuns = await slurm.startLongJob('unreachable');
-});
-
-afterAll(async () => {
-  await slurm.on('node001', 'scancel --name=unreachable');
-  await untilCalm(lab.config, 240_000);
+  return async () => {
+    await slurm.on('node001', 'scancel --name=unreachable');
+    await untilCalm(lab.config, 240_000);
+  };
 });
 
 async function blockSlurmdFrom(hosts: readonly string[]) {
