@@ -85,6 +85,26 @@ describe.runIf(canBrowse)('a session', () => {
     expect(await page.getByLabel('Job name').inputValue()).toBe('');
   });
 
+  it('that began and was signed out between two polls of a tab is cleared from that tab', async () => {
+    const {page, context} = await at.open('/submit');
+    await isLogin(page);
+    // Browsers delay the timers of a background tab. Timer IDs count upwards, so this stops the poll.
+    await page.evaluate(() => {
+      for (let id = window.setTimeout(() => undefined); id > 0; id -= 1) window.clearInterval(id);
+    });
+    await signIn(page, 'mina');
+    await page.getByLabel('Job name').fill('minas-job');
+    const beside = await at.tab(context);
+    await signOut(beside);
+    await isLogin(beside);
+
+    const reloaded = page.waitForEvent('load');
+    await page.evaluate(() => window.dispatchEvent(new Event('focus')));
+    await reloaded;
+
+    expect(await page.evaluate(() => JSON.stringify({...sessionStorage}))).toBe('{}');
+  });
+
   it('leaves nothing to the next person in the same tab, however it ended', async () => {
     const {page} = await at.visit('mina', '/submit');
     const write = async (): Promise<void> => {

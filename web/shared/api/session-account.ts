@@ -30,7 +30,15 @@ export function sessionMark(): string | null {
   return stored === '' ? null : stored;
 }
 
+let ownMark: string | null = null;
+
+/** The last token that this tab received itself, by a sign-in or a renewal. */
+export function ownSessionMark(): string | null {
+  return ownMark;
+}
+
 export function storeSessionMark(csrf: string | null): void {
+  ownMark = csrf ?? ownMark;
   window.localStorage.setItem(csrfStorageKey, csrf ?? '');
 }
 
