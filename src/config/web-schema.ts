@@ -87,8 +87,13 @@ export const webSchema = z.strictObject({
   rate_limits: z
     .strictObject({
       general: z.int().min(1).max(10_000).default(10).describe('Limit for pages.'),
-      auth: z.int().min(1).max(10_000).default(5).describe('Limit for the authentication API.'),
-      api: z.int().min(1).max(10_000).default(20).describe('Limit for the other APIs.'),
+      auth: z
+        .int()
+        .min(1)
+        .max(10_000)
+        .default(5)
+        .describe('Limit for the authentication API, except its session check.'),
+      api: z.int().min(1).max(10_000).default(20).describe('Limit for the other APIs and the session check.'),
     })
     .prefault({})
     .describe('Requests per second that one client address may send. Short bursts are allowed in addition.'),

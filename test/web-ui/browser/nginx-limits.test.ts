@@ -1,4 +1,4 @@
-// A real nginx passes request bodies on without storing them, and limits the requests to the port for apps.
+// A real nginx passes request bodies on without storing them, and limits the requests of each client.
 
 import {execFileSync, spawn} from 'node:child_process';
 import {once} from 'node:events';
@@ -11,7 +11,7 @@ import {siteOf} from '../../web/apps/nginx-site.ts';
 import {configureNginx, makeNginxDirectory, nginxProgram} from './site/nginx.ts';
 import {canBrowse} from './use-site.ts';
 
-/** Runs the generated configuration with Unix sockets in place of all ports, in front of a stand-in for Jobs. */
+/** Runs the generated configuration with Unix sockets in place of all ports, in front of a stand-in service. */
 async function startFront(web: object) {
   const folder = makeNginxDirectory();
   const jobs = createServer().listen(`${folder}/upstream`);
@@ -35,8 +35,27 @@ async function startFront(web: object) {
   });
   await expect.poll(() => existsSync(`${folder}/pid`), {timeout: 30_000}).toBe(true);
   const target = {socketPath: `${folder}/8443`, path: '/app/0123456789abcdef/', rejectUnauthorized: false};
-  return {jobs, target};
+  const portal = {socketPath: `${folder}/443`, rejectUnauthorized: false};
+  return {jobs, target, portal};
 }
+
+function statusesOf(count: number, options: object) {
+  const statusOf = async () => (await once(request(options).end(), 'response'))[0].resume().statusCode;
+  return Promise.all(Array.from({length: count}, statusOf));
+}
+
+describe.runIf(canBrowse)('a real nginx in front of the portal', () => {
+  it('admits the session checks of 30 restored tabs, but not 30 sign-ins', async () => {
+    const {jobs, portal} = await startFront({});
+    jobs.on('request', (_request, response) => response.end());
+    const signIns = () => statusesOf(30, {...portal, method: 'POST', path: '/api/auth/login'});
+    const checks = (count: number) => statusesOf(count, {...portal, path: '/api/auth/me'});
+
+    await expect.poll(signIns, {timeout: 40_000, interval: 0}).toContain(429);
+    expect(new Set(await checks(30))).toEqual(new Set([200]));
+    await expect.poll(() => checks(100), {timeout: 40_000, interval: 0}).toContain(429);
+  });
+});
 
 describe.runIf(canBrowse)('a real nginx on the port for apps', () => {
   it('lets the service refuse a request whose body is unfinished', {timeout: 40_000}, async () => {
@@ -52,8 +71,7 @@ describe.runIf(canBrowse)('a real nginx on the port for apps', () => {
   it('admits the burst of a page load and then refuses a flood', async () => {
     const {jobs, target} = await startFront({rate_limits: {general: 1}});
     jobs.on('request', (_request, response) => response.end());
-    const statusOf = async () => (await once(request(target).end(), 'response'))[0].resume().statusCode;
-    const batch = (count: number) => Promise.all(Array.from({length: count}, statusOf));
+    const batch = (count: number) => statusesOf(count, target);
     expect(new Set(await batch(100))).toEqual(new Set([200]));
     await expect.poll(() => batch(100), {timeout: 40_000, interval: 0}).toContain(429);
   });
