@@ -85,7 +85,7 @@ describe('resolve-split-brain', () => {
       async () => (await statusOf(lab.config)).status.findings.some(({code}) => code === 'GaleraSplitBrain'),
       60_000,
     );
-    const refusal = /two separate clusters accept writes \(server1, server2 \(\w{8}\); server3 \(\w{8}\)\)/;
+    const refusal = /two separate clusters accept writes \(server1, server2 \(UUID \w{8}\); server3 \(UUID \w{8}\)\)/;
     for (const command of commandsForOneCluster)
       await refusedFor(lab.config, cluster, command.split(' '), [refusal, /resolve-split-brain/]);
     expect(await cli(['can-stop', 'server3', '--config', lab.config])).toMatchObject({
