@@ -16,7 +16,10 @@ import {administrator, person} from '../lab/support/web-people.ts';
 let site: OwnLab;
 let stopMailServer: () => Promise<void>;
 const mails: Mail[] = [];
-const subjects = () => mails.map(({subject}) => subject);
+/** A sender that is powered off just after a delivery has not told its peers, which then repeat that mail. */
+const earlierMailIds = new Set<string>();
+const newMails = () => mails.filter(({id}) => !earlierMailIds.has(id));
+const subjects = () => newMails().map(({subject}) => subject);
 const asKim = (command: string) => site.on('server1', 'runuser -l kim', command);
 const activeController = () => slurmOn(site.lab).active(['server1', 'server2']);
 const soon = {timeout: 90_000, interval: 1000};
@@ -249,11 +252,11 @@ it('survives the failure of each host and sends one alert for it', async () => {
     ['server1', poweroff, poweron],
     ['server2', poweroff, poweron],
   ] as const) {
-    mails.length = 0;
+    for (const {id} of mails) earlierMailIds.add(id);
     const since = Date.now();
     await lose(host);
-    await expect.poll(() => mails.length, soon).toBeGreaterThan(0);
-    const tookMs = (mails[0]?.at ?? 0) - since;
+    await expect.poll(() => newMails().length, soon).toBeGreaterThan(0);
+    const tookMs = (newMails()[0]?.at ?? 0) - since;
     await load.serves();
     expect.soft(tookMs).toBeLessThan(30_000);
     await expect
@@ -288,6 +291,7 @@ it('survives the failure of each host and sends one alert for it', async () => {
       .toMatch(new RegExp(`^(warning: ${host} )?(critical: ${host} )?resolved: ${host} $`));
     for (const head of ['server1', 'server2']) await site.on(head, ': >/var/log/hpcha/vrrp-events.log');
   }
+  process.stdout.write(`${mails.length - new Set(mails.map(({id}) => id)).size} mails were repeated\n`);
   await load.withoutQuorum(async () => {
     for (const host of ['server1', 'server2']) await cut(host);
     await expect.poll(async () => (await statusOf(site.config)).status.verdict, soon).toBe('critical');
