@@ -2,6 +2,7 @@
 
 import {once} from 'node:events';
 import {createServer} from 'node:net';
+import {systemCode} from '../../src/core/system-code.ts';
 
 /**
  * Returns false if another process holds the lock. It is an abstract Unix socket, so the kernel releases it when this
@@ -12,7 +13,7 @@ export async function takeLabLock(name = 'hpcha-tui-lab-tests'): Promise<boolean
   try {
     await once(server.listen(`\0${name}`), 'listening');
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'EADDRINUSE') return false;
+    if (systemCode(thrown) === 'EADDRINUSE') return false;
     throw thrown;
   }
   server.unref();

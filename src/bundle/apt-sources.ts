@@ -2,6 +2,7 @@
 
 import {readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
+import {systemCode} from '../core/system-code.ts';
 
 export type AptEntry = {
   readonly uri: string;
@@ -96,7 +97,7 @@ export async function hostMirrors(etc = '/etc/apt'): Promise<Mirrors> {
 
 function fallbackIfMissing<T>(value: T): (error: unknown) => T {
   return (error) => {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return value;
+    if (systemCode(error) === 'ENOENT') return value;
     throw error;
   };
 }

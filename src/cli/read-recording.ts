@@ -11,6 +11,7 @@ import {jsonOrUndefined} from '../core/json.ts';
 import type {Text} from '../core/message.ts';
 import {isText} from '../core/message.ts';
 import type {Snapshot} from '../core/snapshot.ts';
+import {systemCode} from '../core/system-code.ts';
 import type {Judgement} from '../core/verdict.ts';
 import type {ConsoleSummary} from '../state/console-deps.ts';
 import type {ConsoleEvent} from '../state/console-event.ts';
@@ -174,7 +175,7 @@ async function readUpToLimit(path: string): Promise<Buffer | undefined> {
     if ((await stat(path)).size >= maxUnpackedBytes) return undefined;
     return await buffer(createReadStream(path, {end: maxUnpackedBytes - 1}));
   } catch (thrown) {
-    const absent = thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT';
+    const absent = systemCode(thrown) === 'ENOENT';
     throw new HpchaError({
       code: absent ? 'missing' : 'bad-data',
       where: path,

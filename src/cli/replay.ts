@@ -2,6 +2,7 @@
 
 import {readdir, stat} from 'node:fs/promises';
 import {join} from 'node:path';
+import {systemCode} from '../core/system-code.ts';
 import {stateDirectory} from '../runner/record/run-directory.ts';
 import {t} from '../text/phrases.ts';
 import {runConsole} from './console/run-console.ts';
@@ -41,7 +42,7 @@ export async function runReplay(io: CliIo, options: CommandOptions, path: string
 export async function listRecordings(io: CliIo, options: CommandOptions): Promise<number> {
   const root = join(stateDirectory(io.env), 'recordings');
   const entries = await readdir(root, {recursive: true, withFileTypes: true}).catch((thrown: unknown) => {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return [];
+    if (systemCode(thrown) === 'ENOENT') return [];
     throw thrown;
   });
   const files = entries.filter((entry) => entry.isFile() && entry.name.endsWith('.hpcha'));

@@ -3,6 +3,7 @@
 
 import {mkdir, readdir, readFile, rmdir, writeFile} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
+import {systemCode} from '../core/system-code.ts';
 import {fileExists, isMissing} from './missing.ts';
 import type {Mount} from './mounts.ts';
 import {waitUntil} from './wait-until.ts';
@@ -81,7 +82,7 @@ async function delegate(group: string): Promise<void> {
 }
 
 function refusedByKernel(error: unknown): void {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  const code = systemCode(error);
   if (code !== 'EBUSY' && code !== 'EINVAL' && code !== 'EOPNOTSUPP' && code !== 'ENOENT') throw error;
 }
 
@@ -160,7 +161,7 @@ async function exists(group: string): Promise<boolean> {
 
 async function removeIfEmpty(group: string): Promise<void> {
   await rmdir(group).catch((error: unknown) => {
-    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    const code = systemCode(error);
     if (!isMissing(error) && code !== 'EBUSY' && code !== 'ENOTEMPTY') throw error;
   });
 }

@@ -1,6 +1,7 @@
 // Finds and signals the processes of lab hosts through /proc.
 
 import {readdir, readFile} from 'node:fs/promises';
+import {systemCode} from '../core/system-code.ts';
 
 /** A process as recorded in state.json. The boot ID and the start time in clock ticks guard against PID reuse. */
 export type ProcessIdentity = {readonly pid: number; readonly start: string};
@@ -25,7 +26,7 @@ async function readStat(pid: number): Promise<Stat | undefined> {
 
 /** /proc reports a missing process as ENOENT or ESRCH. Any other error is rethrown. */
 function undefinedIfMissing(error: unknown): undefined {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  const code = systemCode(error);
   if (code === 'ENOENT' || code === 'ESRCH') return undefined;
   throw error;
 }

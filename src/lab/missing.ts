@@ -1,10 +1,11 @@
 // Distinguishes a missing file or process from other errors.
 
 import {stat} from 'node:fs/promises';
+import {systemCode} from '../core/system-code.ts';
 
 /** ENOENT, ENODEV (a file of a removed cgroup) and ESRCH all mean that the object no longer exists. */
 export function isMissing(error: unknown): boolean {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  const code = systemCode(error);
   return code === 'ENOENT' || code === 'ENODEV' || code === 'ESRCH';
 }
 

@@ -3,6 +3,7 @@
 import type {ActionContext} from '../actions/action.ts';
 import type {ActionInput} from '../core/action-form.ts';
 import {foldRunEvent, noProgress} from '../core/run-progress.ts';
+import {systemCode} from '../core/system-code.ts';
 import {systemClock} from '../runner/clock.ts';
 import {followJournal} from '../runner/record/follow-journal.ts';
 import {readMeta, runState} from '../runner/record/run-meta.ts';
@@ -25,7 +26,7 @@ export async function loadReferencedRun(
     }
     return {run, runIsOver};
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return {};
+    if (systemCode(thrown) === 'ENOENT') return {};
     throw thrown;
   }
 }

@@ -1,6 +1,7 @@
 // Reads the end of a file that may not exist yet.
 
 import {open} from 'node:fs/promises';
+import {systemCode} from '../core/system-code.ts';
 
 /** The last `bytes` bytes of the file, or '' if it is missing or empty. */
 export async function readTail(path: string, bytes: number): Promise<string> {
@@ -15,7 +16,7 @@ export async function readTail(path: string, bytes: number): Promise<string> {
       await file.close();
     }
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return '';
+    if (systemCode(thrown) === 'ENOENT') return '';
     throw thrown;
   }
 }

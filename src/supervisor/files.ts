@@ -1,5 +1,7 @@
 // Helpers for file operations: telling "does not exist" from "cannot be read", and limiting concurrency.
 
+import {systemCode} from '../core/system-code.ts';
+
 /**
  * Resolves to null only for ENOENT. Every other error is passed on, because an unreadable state is not an absent one.
  */
@@ -7,7 +9,7 @@ export async function unlessMissing<T>(operation: Promise<T>): Promise<T | null>
   try {
     return await operation;
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
+    if (systemCode(thrown) === 'ENOENT') return null;
     throw thrown;
   }
 }

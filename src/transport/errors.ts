@@ -34,12 +34,6 @@ export function lostError(where: string, why: Text): HpchaError {
   });
 }
 
-/** Returns the code of a system error (such as ECONNREFUSED), if it has one. */
-export function systemCode(error: unknown): string | undefined {
-  if (typeof error !== 'object' || error === null || !('code' in error)) return undefined;
-  return typeof error.code === 'string' ? error.code : undefined;
-}
-
 /** Returns the sanitised message of any thrown value. */
 export function messageOf(thrown: unknown): string {
   return cleanText(thrown instanceof Error ? thrown.message : String(thrown));

@@ -4,10 +4,11 @@ import {connect} from 'node:net';
 import {networkInterfaces, userInfo} from 'node:os';
 import type {Duplex} from 'node:stream';
 import {HpchaError} from '../core/error.ts';
+import {systemCode} from '../core/system-code.ts';
 import {t} from '../text/phrases.ts';
 import {exitNumber} from './channel-run.ts';
 import {bounded} from './deadlines.ts';
-import {abortError, messageOf, systemCode, timeoutError} from './errors.ts';
+import {abortError, messageOf, timeoutError} from './errors.ts';
 import {describeTarget, type ExecRequest, type Link, type RawOutput, type StreamTarget} from './link.ts';
 import {BoundedBytes} from './stream-buffers.ts';
 

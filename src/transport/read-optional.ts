@@ -2,8 +2,9 @@
 
 import {readFile} from 'node:fs/promises';
 import {HpchaError} from '../core/error.ts';
+import {systemCode} from '../core/system-code.ts';
 import {t} from '../text/phrases.ts';
-import {messageOf, systemCode} from './errors.ts';
+import {messageOf} from './errors.ts';
 
 /** Returns the file's text, or undefined if it does not exist. Throws `config` if it cannot be read. */
 export async function readOptional(path: string): Promise<string | undefined> {

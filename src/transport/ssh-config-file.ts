@@ -4,8 +4,9 @@ import {globSync, readFileSync} from 'node:fs';
 import {isAbsolute, join} from 'node:path';
 import SSHConfig from 'ssh-config';
 import {HpchaError} from '../core/error.ts';
+import {systemCode} from '../core/system-code.ts';
 import {t} from '../text/phrases.ts';
-import {messageOf, systemCode} from './errors.ts';
+import {messageOf} from './errors.ts';
 
 /** Lower-case keywords with their values in file order. The first value wins, except for IdentityFile. */
 export type SshOptions = Readonly<Record<string, readonly string[]>>;

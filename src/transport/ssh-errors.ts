@@ -3,9 +3,10 @@
 import {HpchaError, isHpchaError} from '../core/error.ts';
 import type {Text} from '../core/message.ts';
 import {joinTexts} from '../core/message.ts';
+import {systemCode} from '../core/system-code.ts';
 import type {PhraseId} from '../text/phrases.ts';
 import {phraseOf, t} from '../text/phrases.ts';
-import {inSeconds, messageOf, systemCode} from './errors.ts';
+import {inSeconds, messageOf} from './errors.ts';
 import type {Identities} from './identities.ts';
 
 /** The stage that a connection attempt has reached. */

@@ -9,6 +9,7 @@ import {setGlobalProxyFromEnv} from 'node:http';
 import {getCACertificates, setDefaultCACertificates} from 'node:tls';
 import {parseEnv} from 'node:util';
 import {HpchaError} from '../core/error.ts';
+import {systemCode} from '../core/system-code.ts';
 import {t} from '../text/phrases.ts';
 import type {AppDeps} from './app/web-app.ts';
 import type {WebSettings} from './settings.ts';
@@ -93,7 +94,7 @@ async function readEnvironment(file: string): Promise<NodeJS.Dict<string>> {
   try {
     return parseEnv(await readFile(file, 'utf8'));
   } catch (thrown) {
-    if (thrown instanceof Error && Reflect.get(thrown, 'code') === 'ENOENT') return {};
+    if (systemCode(thrown) === 'ENOENT') return {};
     throw thrown;
   }
 }

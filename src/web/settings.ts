@@ -7,6 +7,7 @@ import {appsSchema} from '../config/app-schema.ts';
 import {webSchema} from '../config/web-schema.ts';
 import {HpchaError} from '../core/error.ts';
 import {Secret} from '../core/secret.ts';
+import {systemCode} from '../core/system-code.ts';
 import type {CredentialName} from '../core/web/services.ts';
 
 export const webSettingsSchema = z.strictObject({
@@ -108,7 +109,7 @@ export async function ifGiven(requested: Promise<Secret>): Promise<Secret | unde
     return await requested;
   } catch (thrown) {
     const cause = thrown instanceof Error ? thrown.cause : undefined;
-    if (cause instanceof Error && Reflect.get(cause, 'code') === 'ENOENT') return undefined;
+    if (systemCode(cause) === 'ENOENT') return undefined;
     throw thrown;
   }
 }

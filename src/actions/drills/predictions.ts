@@ -63,8 +63,8 @@ function glusterPingTimeoutMs(config: ClusterConfig, snapshot: Snapshot): number
 }
 
 /**
- * Sentinel's agreement, election and promotion take 1 to 2 s after its timeout. For Redis Cluster, this is the middle of
- * the range that ends at `slowestRedisClusterFailoverMs`.
+ * Sentinel's agreement, election and promotion take 1 to 2 s after its timeout. For Redis Cluster, the formula is
+ * fitted to the measured medians.
  */
 export function redisFailoverMs({redis}: ClusterConfig): number {
   return redis.mode === 'sentinel' ? redis.sentinel.down_after + 1_500 : redis.cluster.node_timeout * 1.5 + 500;

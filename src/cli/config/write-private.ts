@@ -4,6 +4,7 @@ import {open, rm} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {HpchaError} from '../../core/error.ts';
 import type {Text} from '../../core/message.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {t} from '../../text/phrases.ts';
 import {syncDirectory, writeDurably} from '../../write-durably.ts';
 
@@ -19,7 +20,7 @@ export async function writePrivate(
   } catch (cause) {
     const isOpenError = cause instanceof Error && 'syscall' in cause && cause.syscall === 'open';
     if (!isOpenError) throw cause;
-    const exists = 'code' in cause && cause.code === 'EEXIST';
+    const exists = systemCode(cause) === 'EEXIST';
     throw new HpchaError({
       code: exists ? 'refused' : 'config',
       where: path,

@@ -2,6 +2,7 @@
 
 import {appendFile, mkdir, readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
+import {systemCode} from '../../core/system-code.ts';
 
 export type StoredLines = {
   /** The newest lines, oldest first. Empty if the file does not exist. */
@@ -45,7 +46,7 @@ async function readIfExists(path: string): Promise<string> {
   try {
     return await readFile(path, 'utf8');
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return '';
+    if (systemCode(thrown) === 'ENOENT') return '';
     throw thrown;
   }
 }

@@ -7,6 +7,7 @@ import {programText} from '../../assets.ts';
 import {script, withConstants} from '../../core/argv.ts';
 import {isHpchaError} from '../../core/error.ts';
 import type {Permit} from '../../core/permit.ts';
+import {systemCode} from '../../core/system-code.ts';
 import type {HostConnection} from '../../transport/host.ts';
 import {type AuditBody, auditLine} from './chain.ts';
 import type {AuditReplica} from './verify.ts';
@@ -101,7 +102,7 @@ async function consoleReplicaName(state: string): Promise<string> {
   try {
     await writeFile(path, randomBytes(4).toString('hex'), {flag: 'wx', mode: 0o600, flush: true});
   } catch (thrown) {
-    if (!(thrown instanceof Error && 'code' in thrown && thrown.code === 'EEXIST')) throw thrown;
+    if (systemCode(thrown) !== 'EEXIST') throw thrown;
   }
   return `console-${(await readFile(path, 'utf8')).trim()}`;
 }
@@ -114,7 +115,7 @@ async function readConsole(state: string, cluster: string): Promise<string> {
   try {
     return await readFile(consolePath(state, cluster), 'utf8');
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return '';
+    if (systemCode(thrown) === 'ENOENT') return '';
     throw thrown;
   }
 }

@@ -5,6 +5,7 @@ import {join} from 'node:path';
 import type {DrillReport} from '../../core/drill/report.ts';
 import {HpchaError} from '../../core/error.ts';
 import {storedJson} from '../../core/json.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {reportMarkdown} from '../../text/drills.ts';
 import {t} from '../../text/phrases.ts';
 import {parseAnyStored} from '../../text/stored.ts';
@@ -46,7 +47,7 @@ export async function readReport(state: string, runId: string): Promise<DrillRep
   try {
     return parseAnyStored(await readFile(path, 'utf8')) as DrillReport;
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
+    if (systemCode(thrown) === 'ENOENT') return null;
     throw new HpchaError({code: 'bad-data', where: path, what: t('cannot read this drill report'), cause: thrown});
   }
 }
@@ -55,7 +56,7 @@ async function drillNames(state: string): Promise<readonly string[]> {
   try {
     return (await readdir(join(state, 'drills'))).filter((name) => /^[0-9a-f]{4,16}$/.test(name));
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return [];
+    if (systemCode(thrown) === 'ENOENT') return [];
     throw thrown;
   }
 }

@@ -10,6 +10,7 @@ import {asFinding, type Finding} from '../../core/finding.ts';
 import {storedJson} from '../../core/json.ts';
 import {isText, type Text} from '../../core/message.ts';
 import {services} from '../../core/service.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {parseAnyStored} from '../../text/stored.ts';
 import {writeDurably} from '../../write-durably.ts';
 import {stateDirectory} from '../record/run-directory.ts';
@@ -87,7 +88,7 @@ async function readSummary(path: string): Promise<LastDrill | null> {
 }
 
 function isFileError(thrown: unknown): boolean {
-  return thrown instanceof Error && 'code' in thrown && typeof thrown.code === 'string';
+  return systemCode(thrown) !== undefined;
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;

@@ -4,9 +4,10 @@
 import {connect} from 'node:net';
 import type {Duplex} from 'node:stream';
 import {HpchaError} from '../../core/error.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {t} from '../../text/phrases.ts';
 import {bounded} from '../../transport/deadlines.ts';
-import {messageOf, systemCode, timeoutError} from '../../transport/errors.ts';
+import {messageOf, timeoutError} from '../../transport/errors.ts';
 import type {Link, RawOutput, StreamTarget} from '../../transport/link.ts';
 
 export class NetworkLink implements Link {

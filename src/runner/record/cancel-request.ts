@@ -3,6 +3,7 @@
 
 import {readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
+import {systemCode} from '../../core/system-code.ts';
 import {runDirectory} from './run-directory.ts';
 
 export async function requestCancel(state: string, runId: string, by: string): Promise<void> {
@@ -14,7 +15,7 @@ export async function cancelRequestedBy(state: string, runId: string): Promise<s
   try {
     return (await readFile(join(runDirectory(state, runId), 'cancel'), 'utf8')).trim() || 'somebody';
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
+    if (systemCode(thrown) === 'ENOENT') return null;
     throw thrown;
   }
 }

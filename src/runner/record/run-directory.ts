@@ -4,6 +4,7 @@ import {randomBytes} from 'node:crypto';
 import {chmod, mkdir, readdir, rm} from 'node:fs/promises';
 import {join} from 'node:path';
 import {HpchaError} from '../../core/error.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {t} from '../../text/phrases.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -40,7 +41,7 @@ export async function runIds(state: string): Promise<readonly string[]> {
   try {
     return (await readdir(join(state, 'runs'))).filter((name) => /^[0-9a-f]{4,16}$/.test(name));
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return [];
+    if (systemCode(thrown) === 'ENOENT') return [];
     throw thrown;
   }
 }

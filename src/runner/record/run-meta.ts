@@ -7,6 +7,7 @@ import * as z from 'zod';
 import {HpchaError} from '../../core/error.ts';
 import {jsonOrUndefined, storedJson} from '../../core/json.ts';
 import {isText, type Text} from '../../core/message.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {t} from '../../text/phrases.ts';
 import {parseAnyStored} from '../../text/stored.ts';
 import {removeRun, runDirectory, runIds} from './run-directory.ts';
@@ -63,7 +64,7 @@ async function loadMeta(state: string, runId: string): Promise<RunMeta | 'damage
   try {
     text = await readFile(join(runDirectory(state, runId), 'meta.json'), 'utf8');
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return null;
+    if (systemCode(thrown) === 'ENOENT') return null;
     throw thrown;
   }
   return metaSchema.safeParse(jsonOrUndefined(text, parseAnyStored)).data ?? 'damaged';
@@ -82,8 +83,7 @@ export async function processStart(pid: number): Promise<string | null> {
     // A zombie has already exited and is only waiting to be reaped.
     return fields[0] === 'Z' ? null : (fields[19] ?? null);
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && (thrown.code === 'ENOENT' || thrown.code === 'ESRCH'))
-      return null;
+    if (systemCode(thrown) === 'ENOENT' || systemCode(thrown) === 'ESRCH') return null;
     throw thrown;
   }
 }

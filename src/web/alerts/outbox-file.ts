@@ -2,6 +2,7 @@
 
 import {readFile} from 'node:fs/promises';
 import * as z from 'zod';
+import {systemCode} from '../../core/system-code.ts';
 import {writeDurably} from '../../write-durably.ts';
 import {type Entry, entrySchema} from './outbox.ts';
 
@@ -28,7 +29,7 @@ export class OutboxFile {
       this.#saved = fingerprint(entries);
       return entries;
     } catch (thrown) {
-      const isMissing = thrown instanceof Error && Reflect.get(thrown, 'code') === 'ENOENT';
+      const isMissing = systemCode(thrown) === 'ENOENT';
       if (!isMissing) this.#failed(thrown);
       return [];
     }

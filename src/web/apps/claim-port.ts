@@ -4,8 +4,8 @@
 import {randomInt} from 'node:crypto';
 import {mkdir, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
+import {systemCode} from '../../core/system-code.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
-import {errnoOf} from '../helpers/as/files/storage-errors.ts';
 import {listUserDirectory} from './user-files.ts';
 
 /** More than the number of starts that one user can have in progress on all controllers. */
@@ -37,7 +37,7 @@ async function createNew(path: string): Promise<boolean> {
     await writeFile(path, '', {flag: 'wx', mode: 0o600});
     return true;
   } catch (thrown) {
-    if (errnoOf(thrown) === 'EEXIST') return false;
+    if (systemCode(thrown) === 'EEXIST') return false;
     throw thrown;
   }
 }

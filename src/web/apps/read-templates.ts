@@ -6,9 +6,9 @@ import {lstat} from 'node:fs/promises';
 import {join} from 'node:path';
 import {type App, validateApp} from '../../config/app-schema.ts';
 import {asPhrase, concat, fillPlaceholders, type Message, type Params, type Text} from '../../core/message.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {fieldRules} from '../../text/web/field-rules.ts';
 import {templateLimits} from '../../text/web/template-limits.ts';
-import {errnoOf} from '../helpers/as/files/storage-errors.ts';
 import {disguiseFault, shapeFault, type TemplateFault} from './template-rules.ts';
 import {listUserDirectory, readUserFile} from './user-files.ts';
 
@@ -99,7 +99,7 @@ async function readTemplate({file, facts}: Candidate, uid: number): Promise<{app
 
 /** For `catch`: returns the code of an error that concerns one file, such as EIO after a split brain. */
 function storageError(thrown: unknown): string {
-  const code = errnoOf(thrown);
+  const code = systemCode(thrown);
   if (code === undefined) throw thrown;
   return code;
 }

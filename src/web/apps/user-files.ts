@@ -2,11 +2,11 @@
 
 import {constants, type Stats} from 'node:fs';
 import {open, opendir} from 'node:fs/promises';
-import {errnoOf} from '../helpers/as/files/storage-errors.ts';
+import {systemCode} from '../../core/system-code.ts';
 
 /** For `catch`: returns null if the file does not exist or this account cannot access it. */
 export function ifAbsent(thrown: unknown): null {
-  if (['ENOENT', 'ENOTDIR', 'ESTALE', 'EACCES', 'ELOOP', 'ENXIO'].includes(errnoOf(thrown) ?? '')) return null;
+  if (['ENOENT', 'ENOTDIR', 'ESTALE', 'EACCES', 'ELOOP', 'ENXIO'].includes(systemCode(thrown) ?? '')) return null;
   throw thrown;
 }
 

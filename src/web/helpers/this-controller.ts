@@ -5,6 +5,7 @@ import {publicConfigPath, readPublicConfig} from '../../config/public-config.ts'
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import {Secret} from '../../core/secret.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {t} from '../../text/phrases.ts';
 import {isLocalAddress} from '../../transport/local-link.ts';
 
@@ -52,7 +53,7 @@ export async function readRedisSecret(path = redisSecretPath): Promise<Secret | 
   try {
     return new Secret((await readFile(path, 'utf8')).replace(/\r?\n$/, ''));
   } catch (thrown) {
-    if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return undefined;
+    if (systemCode(thrown) === 'ENOENT') return undefined;
     throw thrown;
   }
 }

@@ -3,6 +3,7 @@
 import {once} from 'node:events';
 import {checkServerIdentity, connect, type PeerCertificate} from 'node:tls';
 import {HpchaError} from '../../core/error.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {type Site, siteError, tlsOptionsOf} from './site-client.ts';
 
 const dayMs = 24 * 3600 * 1000;
@@ -55,18 +56,13 @@ async function handshake(site: Site, signal: AbortSignal): Promise<Handshake> {
     // This is typed as Error, but at run time it is OpenSSL's error code (tls.TLSSocket, authorizationError).
     const fault: unknown = socket.authorizationError;
     const chainFault =
-      fault == null ? null : fault instanceof Error ? (errorCode(fault) ?? fault.message) : String(fault);
+      fault == null ? null : fault instanceof Error ? (systemCode(fault) ?? fault.message) : String(fault);
     return {certificate: socket.getPeerCertificate(), protocol: socket.getProtocol() ?? 'TLS', chainFault};
   } catch (thrown) {
     throw siteError(thrown, `TLS at ${site.address}:${site.port}`, timeout);
   } finally {
     socket.destroy();
   }
-}
-
-function errorCode(error: Error): string | null {
-  const code: unknown = Reflect.get(error, 'code');
-  return typeof code === 'string' ? code : null;
 }
 
 function badCertificate({address}: Site, what: string): HpchaError {

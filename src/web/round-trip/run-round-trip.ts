@@ -3,6 +3,7 @@
 import {randomBytes} from 'node:crypto';
 import {readFile} from 'node:fs/promises';
 import {HpchaError, toHpchaError} from '../../core/error.ts';
+import {systemCode} from '../../core/system-code.ts';
 import {testAccount, testJobName, testWorkPrefix} from '../../core/web/test-account.ts';
 import {t} from '../../text/phrases.ts';
 import {makeWebLog} from '../app/web-log.ts';
@@ -147,7 +148,7 @@ async function authority(): Promise<string> {
   try {
     return await readFile(caFile, 'utf8');
   } catch (cause) {
-    if (cause instanceof Error && Reflect.get(cause, 'code') === 'ENOENT') return '';
+    if (systemCode(cause) === 'ENOENT') return '';
     throw new HpchaError({code: 'config', where: caFile, what: t('cannot read the file'), cause});
   }
 }

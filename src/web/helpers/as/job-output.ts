@@ -1,5 +1,6 @@
 // Reads the end of a job's output as the user.
 
+import {systemCode} from '../../../core/system-code.ts';
 import {incompleteSequenceLength, splitMotions, terminalText} from '../../../core/terminal-text.ts';
 import {cleanText} from '../../../transport/output.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
@@ -7,7 +8,6 @@ import {parsePath} from '../../files/path-rules.ts';
 import {queryOwnJob} from '../../jobs/query-jobs.ts';
 import type {SlurmRun} from '../../jobs/run-slurm.ts';
 import {openFile} from './files/read-file.ts';
-import {errnoOf} from './files/storage-errors.ts';
 import type {Location} from './files/walk.ts';
 import type {AsRequestOf} from './protocol.ts';
 
@@ -36,7 +36,7 @@ export async function tailOutput(
   const path = requested.stream === 'stdout' ? job.stdout : job.stderr;
   if (path === null) throw new WebRefusal('output-missing', {id: requested.id});
   const handle = await openFile(location, parsePath(path)).catch((thrown: unknown) => {
-    if (errnoOf(thrown) === 'ENOENT') throw new WebRefusal('output-missing', {id: requested.id}, {cause: thrown});
+    if (systemCode(thrown) === 'ENOENT') throw new WebRefusal('output-missing', {id: requested.id}, {cause: thrown});
     throw thrown;
   });
   try {

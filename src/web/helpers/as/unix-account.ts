@@ -5,9 +5,9 @@ import {constants} from 'node:fs';
 import {chown, mkdir, open, readFile} from 'node:fs/promises';
 import {promisify} from 'node:util';
 import {HpchaError} from '../../../core/error.ts';
+import {systemCode} from '../../../core/system-code.ts';
 import {WebRefusal} from '../../app/web-refusal.ts';
 import {type PathNames, pathOf} from '../../files/path-rules.ts';
-import {errnoOf} from './files/storage-errors.ts';
 import {enterFolder, type HeldFolder, type Location, openMount} from './files/walk.ts';
 
 export type UnixAccount = {
@@ -142,7 +142,7 @@ async function makeOne(
   try {
     return await enterFolder(folder, Buffer.from(name));
   } catch (thrown) {
-    if (errnoOf(thrown) !== 'ENOENT') throw thrown;
+    if (systemCode(thrown) !== 'ENOENT') throw thrown;
   }
   await checkRootsOwn(folder, root);
   try {
@@ -150,7 +150,7 @@ async function makeOne(
     if (account !== null) await chown(folder.at(name), account.uid, account.gid);
   } catch (thrown) {
     // Another controller created it concurrently.
-    if (errnoOf(thrown) !== 'EEXIST') throw thrown;
+    if (systemCode(thrown) !== 'EEXIST') throw thrown;
   }
   return enterFolder(folder, Buffer.from(name));
 }

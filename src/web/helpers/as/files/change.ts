@@ -17,6 +17,7 @@ import {
 } from 'node:fs';
 import {link, lstat, mkdir, opendir, rename, rmdir, unlink} from 'node:fs/promises';
 import path from 'node:path';
+import {systemCode} from '../../../../core/system-code.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {
   checkNewPath,
@@ -27,7 +28,6 @@ import {
   pathOf,
   rootHolding,
 } from '../../../files/path-rules.ts';
-import {errnoOf} from './storage-errors.ts';
 import {enterFolder, findSpelled, type HeldFolder, type Location, openFolder, openParent} from './walk.ts';
 
 /** The destination of a new entry: its directory, the name it will get, and any existing entry of that name. */
@@ -129,7 +129,7 @@ async function makeOne(location: Location, names: PathNames, mayExist: boolean):
     if (there === null) {
       await mkdir(folder.at(name)).catch((thrown: unknown) => {
         // Concurrent uploads of one tree race to create its directories.
-        if (!mayExist || errnoOf(thrown) !== 'EEXIST') throw thrown;
+        if (!mayExist || systemCode(thrown) !== 'EEXIST') throw thrown;
       });
       return path;
     }
@@ -179,7 +179,7 @@ async function openDestination(location: Location, from: Held, to: string): Prom
   const into = to.endsWith('/') ? [...names, from.name] : names;
   const target = await openTarget(location, into).catch((thrown: unknown) => {
     // In `mv folder new/` the destination does not exist yet.
-    if (into === names || errnoOf(thrown) !== 'ENOENT') throw thrown;
+    if (into === names || systemCode(thrown) !== 'ENOENT') throw thrown;
     return openTarget(location, names);
   });
   return {...target, asked: into.at(-1) ?? ''};
@@ -199,7 +199,7 @@ function renameNoReplace(source: string, target: string): void {
     else closeSync(openSync(target, constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL, 0o600));
   } catch (thrown) {
     // A user who is out of space can still rename. Only a name created at this exact moment could be replaced.
-    const isFull = ['ENOSPC', 'EDQUOT'].includes(errnoOf(thrown) ?? '');
+    const isFull = ['ENOSPC', 'EDQUOT'].includes(systemCode(thrown) ?? '');
     if (!isFull || lstatSync(target, {throwIfNoEntry: false}) !== undefined) throw thrown;
     renameSync(source, target);
     return;
@@ -238,7 +238,7 @@ function copyPermissions(source: string, old: Stats): void {
   try {
     if (lstatSync(source).gid !== old.gid) chownSync(source, -1, old.gid);
   } catch (thrown) {
-    if (errnoOf(thrown) !== 'EPERM') throw thrown;
+    if (systemCode(thrown) !== 'EPERM') throw thrown;
     mode = (mode & 0o707) | ((mode & 0o007) << 3);
   }
   chmodSync(source, mode);

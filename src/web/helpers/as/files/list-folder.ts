@@ -2,11 +2,12 @@
 
 import {type BigIntStats, constants, lstatSync, opendirSync, readlinkSync, statSync} from 'node:fs';
 import {isHpchaError} from '../../../../core/error.ts';
+import {systemCode} from '../../../../core/system-code.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {type Entry, entryOf, type LinkEnd, type ListOrder} from '../../../files/entry.ts';
 import {linkTarget, parsePath, pathOf, uploadFolderName} from '../../../files/path-rules.ts';
 import {statEntry} from './stat-entry.ts';
-import {errnoOf, storageFailure} from './storage-errors.ts';
+import {storageFailure} from './storage-errors.ts';
 import {type HeldFolder, type Location, openFolder} from './walk.ts';
 
 /** These flags avoid blocking on a FIFO, acquiring a controlling terminal and following a final symlink. */
@@ -133,7 +134,7 @@ async function entryIn(location: Location, folder: HeldFolder, name: Buffer): Pr
     facts = lstatSync(at, {bigint: true});
     target = facts.isSymbolicLink() ? readlinkSync(at) : null;
   } catch (thrown) {
-    if (errnoOf(thrown) === 'ENOENT') return null;
+    if (systemCode(thrown) === 'ENOENT') return null;
     throw thrown;
   }
   const leadsTo = target === null ? null : await endOfLink(location, folder, target);

@@ -4,9 +4,9 @@
 // of a large directory would therefore take minutes and slow down running jobs.
 
 import {type BigIntStats, lstatSync, opendirSync, statfsSync, statSync} from 'node:fs';
+import {systemCode} from '../../../../core/system-code.ts';
 import type {DiskUsage} from '../../../files/disk-usage.ts';
 import {pathOf} from '../../../files/path-rules.ts';
-import {errnoOf} from './storage-errors.ts';
 import {enterFolder, type HeldFolder, type Location, openFolder} from './walk.ts';
 
 export type UsageLimits = {readonly ms: number; readonly entries: number; readonly depth: number};
@@ -80,7 +80,7 @@ class UsageWalk {
 
   /** An entry that was deleted meanwhile uses no space. A failure of the volume itself fails the measurement. */
   #skip(thrown: unknown): void {
-    const errno = errnoOf(thrown) ?? '';
+    const errno = systemCode(thrown) ?? '';
     if (errno === 'ENOENT') return;
     // Gluster reports EIO for a file in split-brain, and ESTALE for one that another client has replaced.
     if (!['EACCES', 'EPERM', 'ENOTDIR', 'ESTALE', 'EIO'].includes(errno)) throw thrown;

@@ -3,10 +3,10 @@
 import {createHash} from 'node:crypto';
 import {type FileHandle, lstat, unlink} from 'node:fs/promises';
 import {formatBytes} from '../../../../core/quantity.ts';
+import {systemCode} from '../../../../core/system-code.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {parsePath, pathOf} from '../../../files/path-rules.ts';
 import {openTarget, storeFile} from './change.ts';
-import {errnoOf} from './storage-errors.ts';
 import {
   dataName,
   openData,
@@ -164,7 +164,7 @@ async function digestOf(data: FileHandle): Promise<string> {
 async function isSameFile(one: string, other: string): Promise<boolean> {
   const facts = async (at: string): Promise<{ino: bigint; dev: bigint} | null> =>
     lstat(at, {bigint: true}).catch((thrown: unknown) => {
-      if (errnoOf(thrown) === 'ENOENT') return null;
+      if (systemCode(thrown) === 'ENOENT') return null;
       throw thrown;
     });
   const [a, b] = await Promise.all([facts(one), facts(other)]);

@@ -1,10 +1,10 @@
 // Reads the metadata of the user's roots and of single entries.
 
 import {type BigIntStats, lstatSync, readlinkSync} from 'node:fs';
+import {systemCode} from '../../../../core/system-code.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {type Entry, entryOf} from '../../../files/entry.ts';
 import {type PathNames, parsePath, pathOf} from '../../../files/path-rules.ts';
-import {errnoOf} from './storage-errors.ts';
 import {type Location, openFolder, openMount, openParent} from './walk.ts';
 
 export type Root = {readonly path: string; readonly exists: boolean};
@@ -18,7 +18,7 @@ export async function listRoots(location: Location): Promise<readonly Root[]> {
       const folder = await openFolder(location, root).catch((thrown: unknown) => {
         // A further root may be on a file system that is down, which must not hide the others.
         const isUnmounted = thrown instanceof WebRefusal && thrown.refusal === 'storage-missing';
-        if (isUnmounted || errnoOf(thrown) === 'ENOENT') return null;
+        if (isUnmounted || systemCode(thrown) === 'ENOENT') return null;
         throw thrown;
       });
       await folder?.close();

@@ -1,13 +1,9 @@
 // Maps file system errors to refusals that a user can understand.
 
 import {isHpchaError} from '../../../../core/error.ts';
+import {systemCode} from '../../../../core/system-code.ts';
 import type {RefusalCode} from '../../../../text/web/refusals.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
-
-/** Returns a code such as `ENOENT`, or undefined if the value is not a system error. */
-export function errnoOf(thrown: unknown): string | undefined {
-  return thrown instanceof Error && 'code' in thrown && typeof thrown.code === 'string' ? thrown.code : undefined;
-}
 
 const refusals: Readonly<Record<string, RefusalCode>> = {
   ENOENT: 'path-missing',
@@ -31,7 +27,7 @@ const refusals: Readonly<Record<string, RefusalCode>> = {
 /** Maps an error to a refusal. Gluster's own failures, such as ENOTCONN, EIO and ESTALE, become `storage-failed`. */
 export function storageFailure(thrown: unknown, account: string): Error {
   if (isHpchaError(thrown)) return thrown;
-  const errno = errnoOf(thrown);
+  const errno = systemCode(thrown);
   if (errno === undefined) return thrown instanceof Error ? thrown : new Error(String(thrown));
   const code = refusals[errno] ?? 'storage-failed';
   return new WebRefusal(code, {account, why: errno}, {where: 'hpcha-as', cause: thrown});

@@ -1,8 +1,8 @@
 // Removes expired uploads. It runs in the user's own process, with the user's permissions.
 
 import {lstat, opendir, unlink} from 'node:fs/promises';
+import {systemCode} from '../../../../core/system-code.ts';
 import {uploadLifeMs} from '../../../files/path-rules.ts';
-import {errnoOf} from './storage-errors.ts';
 import {dataName, infoName, offsetName, removeUpload} from './upload-folders.ts';
 import type {HeldFolder} from './walk.ts';
 
@@ -69,7 +69,7 @@ async function touchedAt(folder: HeldFolder, names: readonly string[]): Promise<
   const times: number[] = [];
   for (const name of names) {
     const facts = await lstat(folder.at(name)).catch((thrown: unknown) => {
-      if (errnoOf(thrown) === 'ENOENT') return null;
+      if (systemCode(thrown) === 'ENOENT') return null;
       throw thrown;
     });
     if (facts !== null) times.push(facts.mtimeMs);
@@ -94,6 +94,6 @@ async function namesIn(folder: HeldFolder): Promise<Found> {
 
 async function unlinkIfExists(folder: HeldFolder, name: string): Promise<void> {
   await unlink(folder.at(name)).catch((thrown: unknown) => {
-    if (errnoOf(thrown) !== 'ENOENT') throw thrown;
+    if (systemCode(thrown) !== 'ENOENT') throw thrown;
   });
 }

@@ -4,9 +4,9 @@ import {randomInt} from 'node:crypto';
 import {constants} from 'node:fs';
 import {type FileHandle, mkdir, open, rename, unlink} from 'node:fs/promises';
 import * as z from 'zod';
+import {systemCode} from '../../../../core/system-code.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {uploadFolderName} from '../../../files/path-rules.ts';
-import {errnoOf} from './storage-errors.ts';
 import {enterFolder, type HeldFolder, type Location, openFolder, outside} from './walk.ts';
 
 const infoSchema = z.strictObject({
@@ -36,7 +36,7 @@ export async function openUploads(location: Location): Promise<HeldFolder> {
   const home = await openFolder(location, root);
   try {
     await mkdir(home.at(uploadFolderName), 0o700).catch((thrown: unknown) => {
-      if (errnoOf(thrown) !== 'EEXIST') throw thrown;
+      if (systemCode(thrown) !== 'EEXIST') throw thrown;
     });
     return await enterFolder(home, Buffer.from(uploadFolderName));
   } finally {
@@ -54,7 +54,7 @@ export async function createUpload(folder: HeldFolder, id: string, info: UploadI
 
 export async function readInfo(folder: HeldFolder, id: string): Promise<UploadInfo> {
   const text = await readSmall(folder, infoName(id)).catch((thrown: unknown) => {
-    if (errnoOf(thrown) === 'ENOENT') throw new WebRefusal('upload-unknown', {}, {cause: thrown});
+    if (systemCode(thrown) === 'ENOENT') throw new WebRefusal('upload-unknown', {}, {cause: thrown});
     throw thrown;
   });
   // The user can edit this file, so invalid content is treated as an unknown upload.
@@ -92,7 +92,7 @@ export async function writeOffset(folder: HeldFolder, id: string, offset: number
 export async function removeUpload(folder: HeldFolder, id: string): Promise<void> {
   for (const name of [dataName(id), offsetName(id), infoName(id)]) {
     await unlink(folder.at(name)).catch((thrown: unknown) => {
-      if (errnoOf(thrown) !== 'ENOENT') throw thrown;
+      if (systemCode(thrown) !== 'ENOENT') throw thrown;
     });
   }
 }

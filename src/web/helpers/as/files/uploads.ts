@@ -2,10 +2,10 @@
 
 import {lstat, statfs} from 'node:fs/promises';
 import {formatBytes} from '../../../../core/quantity.ts';
+import {systemCode} from '../../../../core/system-code.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {parsePath, pathOf, uploadLifeMs} from '../../../files/path-rules.ts';
 import {checkWritable, openTarget} from './change.ts';
-import {errnoOf} from './storage-errors.ts';
 import {lastTouched, sweepUploads} from './sweep-uploads.ts';
 import {
   createUpload,
@@ -80,7 +80,7 @@ async function exists(at: string): Promise<boolean> {
     await lstat(at);
     return true;
   } catch (thrown) {
-    if (errnoOf(thrown) === 'ENOENT') return false;
+    if (systemCode(thrown) === 'ENOENT') return false;
     throw thrown;
   }
 }

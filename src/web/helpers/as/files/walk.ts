@@ -2,6 +2,7 @@
 
 import {closeSync, constants, fstatSync, lstatSync, openSync, readlinkSync, type Stats, statSync} from 'node:fs';
 import path from 'node:path';
+import {systemCode} from '../../../../core/system-code.ts';
 import {WebRefusal} from '../../../app/web-refusal.ts';
 import {
   isBelow,
@@ -12,7 +13,6 @@ import {
   rootHolding,
   spellingsOf,
 } from '../../../files/path-rules.ts';
-import {errnoOf} from './storage-errors.ts';
 
 /** Linux's O_PATH (asm-generic/fcntl.h), which Node does not export. It opens a directory without read permission. */
 const holdOnly = 0o10000000;
@@ -101,7 +101,7 @@ async function enter(folder: HeldFolder, name: string): Promise<HeldFolder | nul
   try {
     return new HeldFolder([...folder.names, name], openSync(folder.at(name), folderFlags));
   } catch (thrown) {
-    if (errnoOf(thrown) !== 'ENOTDIR' && errnoOf(thrown) !== 'ELOOP') throw thrown;
+    if (systemCode(thrown) !== 'ENOTDIR' && systemCode(thrown) !== 'ELOOP') throw thrown;
     if (lstatSync(folder.at(name)).isSymbolicLink()) return null;
     throw new WebRefusal('not-a-folder', {}, {cause: thrown});
   }
