@@ -56,6 +56,11 @@ export function incidentEndTime(incident: Incident): Instant | null {
   return currentStage(incident) === 'over' ? (incident.course.at(-1)?.at ?? null) : null;
 }
 
+/** When the cause last appeared. This is later than `since` if the cause has cleared and recurred. */
+export function latestOnset({since, course}: Incident): Instant {
+  return course.slice(1).findLast(({stage}) => stage === 'holds')?.at ?? since;
+}
+
 /** Identifies an incident in the same way on all controllers, which its ID does not. */
 export function incidentKey({kind, cause}: Incident): string {
   // Until the peers have been queried again, the incident only says that the management path is down.

@@ -2,7 +2,7 @@
 
 import type {Finding} from '../core/finding.ts';
 import type {Incident, RoleFailover} from '../core/incident.ts';
-import {currentStage, isPlannedIncident} from '../core/incident.ts';
+import {currentStage, isPlannedIncident, latestOnset} from '../core/incident.ts';
 import {compareLevels} from '../core/level.ts';
 import type {Language} from '../core/message.ts';
 import {formatClock, formatDuration} from '../core/quantity.ts';
@@ -58,7 +58,7 @@ function firstSentence(
 ): string {
   const what = findingText(head, language);
   const stage = currentStage(incident);
-  const clock = formatClock(incident.since, zoneOffsetMinutes);
+  const clock = formatClock(latestOnset(incident), zoneOffsetMinutes);
   if (stage !== 'holds') {
     const services = servicesOf(effects.filter(({service}) => service !== 'host')) || head.where;
     return incidentText(language, 'waits', {what, stage: incidentText(language, `stage.${stage}`), services});

@@ -113,10 +113,13 @@ export class IncidentTracker {
       const tracked = incidentOf(key, cause);
       if (tracked === undefined) return [];
       const effects = [...remaining].filter((each) => each !== cause?.finding && this.#explains(tracked, each));
-      // Findings about the whole cluster would keep a recovered incident open for as long as the next fault lasts.
-      const successors = (cause === undefined ? causes : [])
-        .filter((each) => each.kind !== 'finding' && isUnclaimed(each) && !effects.includes(each.finding))
+      // Findings about the whole cluster would keep a recovered incident open, or reopen it, for as long as the next
+      // fault and its recovery last.
+      const present = causes
+        .filter((each) => isUnclaimed(each) && !effects.includes(each.finding))
         .flatMap((each) => incidentOf(each.key, each) ?? []);
+      const later = known.filter(({lastPresentAt}) => lastPresentAt > tracked.lastPresentAt);
+      const successors = cause === undefined ? [...present, ...later].filter(({kind}) => kind !== 'finding') : [];
       const isSuperseded = effects.every((effect) => successors.some((each) => this.#explains(each, effect)));
       const evidence = {found: cause?.finding, effects: isSuperseded ? [] : effects};
       return this.#advanceIncident(tracked, evidence, remaining, raw, observed.snapshot) ?? [];

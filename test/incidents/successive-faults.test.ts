@@ -2,6 +2,8 @@
 
 import {expect, it} from 'vitest';
 import {currentStage, isAlarming} from '../../src/core/incident.ts';
+import {formatClock} from '../../src/core/quantity.ts';
+import {headlines, incidentSummary} from '../../src/incidents/summary.ts';
 import {openRecording} from './rearranged-recording.ts';
 
 const repeated = (snapshot, seconds: number) => Array.from({length: seconds}, () => snapshot);
@@ -38,4 +40,34 @@ it('a controller is not shown as recovering while the next one is in maintenance
   const {incidents} = await afterOutageOfServer1(await lastSnapshotWith('ordered-maintenance', 'NoTolerance'), 20);
 
   expect(openFailures(incidents)).toEqual([]);
+});
+
+it('the recovery from a second fault does not reopen the incident of the first', async () => {
+  const {healthy, snapshotsWith, judgeEachSecond} = await openRecording('power-off-owner');
+  const database = await openRecording('mariadb-killed');
+
+  const {incidents} = judgeEachSecond([
+    healthy,
+    ...repeated(snapshotsWith('ControllerLost').at(-1), 20),
+    ...repeated(healthy, 10),
+    ...repeated(database.snapshotsWith('GaleraNodeDown').at(-1), 20),
+    ...repeated(database.snapshotsWith('GaleraDonor').at(-1), 10),
+  ]).at(-1);
+
+  expect(openFailures(incidents).map((each) => [each.cause.where, currentStage(each)])).toEqual([
+    ['server3', 'transfers'],
+  ]);
+});
+
+it('the summary of a controller that has failed again names the time of the second failure', async () => {
+  const {healthy, snapshotsWith, judgeEachSecond} = await openRecording('power-off-owner');
+  const outage = repeated(snapshotsWith('ControllerLost').at(-1), 20);
+
+  const judgements = judgeEachSecond([healthy, ...outage, ...repeated(healthy, 40), ...outage]);
+
+  const last = judgements.at(-1);
+  const failedAgainAt = judgements.at(-outage.length).at;
+  expect(incidentSummary(headlines(last)[0], last, {language: 'en', zoneOffsetMinutes: 0})).toContain(
+    `server1 has been down or isolated since ${formatClock(failedAgainAt, 0)}.`,
+  );
 });

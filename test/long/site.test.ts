@@ -24,6 +24,14 @@ const asKim = (command: string) => site.on('server1', 'runuser -l kim', command)
 const activeController = () => slurmOn(site.lab).active(['server1', 'server2']);
 const soon = {timeout: 90_000, interval: 1000};
 
+/** The lab's clocks are in UTC. The time of day is taken to be the most recent one. */
+function startTimeIn(text: string) {
+  const clock = /since (\d\d:\d\d:\d\d)/.exec(text)?.[1];
+  if (clock === undefined) return undefined;
+  const today = Date.parse(`${new Date().toISOString().slice(0, 10)}T${clock}Z`);
+  return today > Date.now() ? today - 24 * 3_600_000 : today;
+}
+
 beforeAll(async () => {
   site = await ownLab('site');
   stopMailServer = await receiveMail(`${site.net}.1`, mails);
@@ -281,7 +289,12 @@ it('survives the failure of each host and sends one alert for it', async () => {
     process.stdout.write(
       `${host} ${lose === cut ? 'cut' : 'off'}: mail after ${tookMs} ms, over after ${Date.now() - since} ms: ${subjects().join(' | ')}\n`,
     );
-    // It is told once more where it turns critical; and a slurmctld that hangs while it hands control back is an incident of its own.
+    // A controller that was cut off in the round before saw this host as failed then. That is not when it failed.
+    for (const {text} of newMails().filter(({subject}) => subject.includes(`: ${host} `))) {
+      const start = startTimeIn(text);
+      if (start !== undefined) expect.soft(since - start, text).toBeLessThan(15_000);
+    }
+    // A second mail is sent if the incident becomes critical. Mails about single services are not counted.
     expect
       .soft(
         subjects()

@@ -5,7 +5,14 @@ import * as z from 'zod';
 import {observersOf} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {withoutField} from '../../core/finding.ts';
-import {currentStage, type Incident, incidentKey, isAlarming, isPlannedIncident} from '../../core/incident.ts';
+import {
+  currentStage,
+  type Incident,
+  incidentKey,
+  isAlarming,
+  isPlannedIncident,
+  latestOnset,
+} from '../../core/incident.ts';
 import {formatClock} from '../../core/quantity.ts';
 import type {Instant} from '../../core/reading.ts';
 import type {HostName} from '../../core/service.ts';
@@ -176,7 +183,7 @@ export class Notifier {
 
   /** The entry, still without its texts, if the incident is new or has become critical. */
   #entryFor(channel: number, incident: Incident, known: Entry | undefined): Entry | undefined {
-    const {cause, since} = incident;
+    const {cause} = incident;
     const key = incidentKey(incident);
     const level = incident.level === 'critical' ? progress.critical : progress.warning;
     const isNews =
@@ -188,7 +195,7 @@ export class Notifier {
     const now = this.#deps.now();
     const recorded = {author: this.#deps.node, recordedAt: now, inMinority: this.#majority === undefined};
     const state = {seenAt: now, ended: false, level, delivered: progress.none};
-    return {channel, key, where: cause.where, what: '', since, ...recorded, ...state};
+    return {channel, key, where: cause.where, what: '', since: latestOnset(incident), ...recorded, ...state};
   }
 
   /** Incidents with one key are sent in order. A critical one therefore releases the postponed warnings before it. */

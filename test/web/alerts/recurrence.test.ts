@@ -36,3 +36,20 @@ it('sends one alert for a lasting failure of ssh alone', async () => {
     expect.stringContaining('can still reach it'),
   ]);
 });
+
+it('the resolution of a second failure states the duration of that failure alone', async () => {
+  const first = incident('server3', 100, 'warning');
+  const course = [
+    {at: 100_000, stage: 'holds'},
+    {at: 130_000, stage: 'over'},
+    {at: 160_000, stage: 'holds'},
+  ];
+  const {arrived} = await simulate({
+    seconds: 300,
+    incidents: (second) =>
+      during(second, [100, 130]) ? [first] : during(second, [160, 181]) ? [{...first, course}] : [],
+  });
+
+  expect(arrived.map(({state}) => state)).toEqual(['firing', 'resolved', 'firing', 'resolved']);
+  expect(arrived.at(-1)?.text).toContain('Resolved after 20 s:');
+});
