@@ -41,6 +41,28 @@ describe('database backups', () => {
     await untilGreen(lab.config, 60_000);
   });
 
+  it('fail their verification if a grant names a role that they lack', async () => {
+    const name = /server1\/(\d{8}T\d{6}Z)/.exec(await done('backup'))?.[1];
+    // A copy is changed, so that no finding about the newest backup remains for later tests.
+    const copy = '/var/backups/hpcha/server1/lacks-role';
+    onTestFinished(() => on(lab, 'server1', `rm -rf ${copy}`).then(() => undefined));
+    const verifyCopy = () =>
+      lab.ssh('server1', '/usr/local/lib/hpcha/backup rehearse lacks-role', {timeoutMs: 300_000});
+    await on(lab, 'server1', `cp -r /var/backups/hpcha/server1/${name} ${copy}`);
+    expect(await verifyCopy()).toMatchObject({exitCode: 0});
+
+    await on(
+      lab,
+      'server1',
+      `set -e; cd ${copy}; cat >>accounts.sql; rm SHA256SUMS; sha256sum -- * >SHA256SUMS`,
+      'CREATE USER IF NOT EXISTS reader@localhost;\nGRANT absent_role TO reader@localhost;\n',
+    );
+    expect(await verifyCopy()).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringMatching(/accounts could not be created:\nERROR 1959 .*absent_role/),
+    });
+  });
+
   it('save everything except an invalid view, report it, and can still restore the table that it lacks', async () => {
     onTestFinished(() => sql('server1', 'DROP DATABASE IF EXISTS shop').then(() => undefined));
     await sql(
