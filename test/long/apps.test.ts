@@ -317,6 +317,8 @@ it('the desktop reconnects without a sign-in after its controller loses power', 
   const off = site.lab.poweroff(host);
   await page.getByRole('dialog').getByText('connecting').waitFor();
   await connected();
+  // The label changes at the start of the VNC handshake. The desktop appears, and accepts keys, only at its end.
+  await page.locator('canvas:not([width="0"])').first().waitFor();
   const tookMs = Date.now() - since;
   say(`desktop back ${tookMs} ms after ${host} lost its power`);
   await off;
