@@ -1,5 +1,6 @@
 // `npm test`: runs the checks and the test projects. The last line is `N passed, N failed`.
 
+import {execFileSync} from 'node:child_process';
 import {existsSync, mkdtempSync, rmSync} from 'node:fs';
 import {cpus, tmpdir} from 'node:os';
 import {join} from 'node:path';
@@ -12,7 +13,6 @@ import {
   expectedMinutes,
   overridingVariables,
   readResults,
-  readSources,
   recordResult,
   remainingShards,
   resultLine,
@@ -35,14 +35,14 @@ function optionsOrExit(): TestOptions {
 const options = optionsOrExit();
 const {long, only} = options;
 const inCi = process.env['CI'] === 'true';
-const shards = options.remaining ? remainingShards(options.shards, readResults(), readSources()) : options.shards;
+const shards = options.remaining ? remainingShards(options.shards, readResults()) : options.shards;
 if (options.list || options.results) {
   const names = shards.map(({name}) => `${name}\n`).join('');
-  process.stdout.write(options.list ? names : resultsReport(options.shards, readResults(), readSources()));
+  process.stdout.write(options.list ? names : resultsReport(options.shards, readResults()));
   process.exit(0);
 }
 /** The build comes first, so this is what the shards test. */
-const builtSources = long ? readSources() : null;
+const builtCommit = long ? execFileSync('git', ['describe', '--always', '--dirty'], {encoding: 'utf8'}).trim() : '';
 
 const shardResults: string[] = [];
 const tally: Tally = {passed: 0, failed: 0, failures: []};
@@ -201,15 +201,13 @@ async function runShard(shard: Shard): Promise<void> {
     outcome: tally.failed > failedBefore ? 'failed' : unsteady.length > unsteadyBefore ? 'unsteady' : 'passed',
     minutes: Math.ceil((performance.now() - start) / 60_000),
     finishedAt: new Date().toISOString(),
-    sources: readSources()(shard),
+    commit: builtCommit,
   };
   const line = resultLine(shard.name, result);
   say(line);
   shardResults.push(line);
   const overrides = overridingVariables(process.env);
   if (overrides.length > 0) say(`The result is not recorded, because the environment sets ${overrides.join(', ')}.`);
-  else if (result.sources !== builtSources?.(shard))
-    say('The result is not recorded, because the sources have changed.');
   else recordResult(shard.name, result);
 }
 
