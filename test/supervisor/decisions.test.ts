@@ -6,7 +6,7 @@ import {fullReserve, wantedReserve} from '../../src/supervisor/store/disk-reserv
 
 const healthy = {
   ...{hasLeaseExpired: false, leaseRemainingMs: 3000, renewalError: null, saveDelayMs: 0, saveError: null},
-  ...{diskFault: null, unsavedJobMs: 4000, unresponsiveMs: 2000, maxUnresponsiveMs: 32_000},
+  ...{diskFault: null, overdueSaveMs: 4000, unresponsiveMs: 2000, maxUnresponsiveMs: 32_000},
 };
 
 test.each([
@@ -19,8 +19,8 @@ test.each([
   [{saveDelayMs: 31_000}, 'resign', 'save'],
   [{diskFault: {ms: 20_000}}, 'serve', undefined],
   [{diskFault: {ms: 31_000}}, 'resign', 'save'],
-  [{unsavedJobMs: 25_000}, 'serve', 'save'],
-  [{unsavedJobMs: 100_000}, 'resign', 'save'],
+  [{overdueSaveMs: 25_000}, 'serve', 'save'],
+  [{overdueSaveMs: 100_000}, 'resign', 'save'],
   [{unresponsiveMs: 33_000}, 'resign', 'host'],
 ])('with %j the decision is to %s (%s)', (change, kind, problem) => {
   const decision = decideServing({...healthy, ...change});

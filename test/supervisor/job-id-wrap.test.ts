@@ -34,7 +34,7 @@ test('the job with the highest ID counts as saved when job_state continues with 
   await term.save();
   saveJobState(a.live, 1);
   await term.save(true);
-  expect(term.saver.unsavedJobMs()).toBe(0);
+  expect(term.saver.unsavedSince).toBeNull();
   await term.lease.release();
   expect((await beginTerm(b)).prepared.nextJobId).toBe(1);
 });

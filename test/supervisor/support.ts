@@ -29,9 +29,9 @@ export function jobState(nextJobId: number, savedAt = 1_800_000_000 + nextJobId)
   return Buffer.concat([Buffer.from('\0\0\0\x11PROTOCOL_VERSION\0'), numbers, Buffer.from(`jobs below ${nextJobId}`)]);
 }
 
-export function saveJobState(directory: string, nextJobId: number) {
+export function saveJobState(directory: string, nextJobId: number, savedAt?: number) {
   const path = join(directory, 'job_state');
-  writeFileSync(`${path}.new`, jobState(nextJobId));
+  writeFileSync(`${path}.new`, jobState(nextJobId, savedAt));
   rmSync(`${path}.old`, {force: true});
   if (readdirSync(directory).includes('job_state')) linkSync(path, `${path}.old`);
   rmSync(path, {force: true});

@@ -15,6 +15,7 @@ import type {NetworkGate} from './network-gate.ts';
 import {readRegistration} from './registration.ts';
 import {digestSlurmConf, forgetConfiguration} from './runtime-changes.ts';
 import {createCancellationSaver} from './save-cancellations.ts';
+import {SaveWatch, saveWatchMs} from './save-watch.ts';
 import {decideServing, type ServeDecision} from './serve-decision.ts';
 import type {Slurmctld} from './slurmctld.ts';
 import type {StateSaver} from './state-saver.ts';
@@ -81,6 +82,10 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     statistics = await daemon.statistics();
     await saveCancellations(statistics);
   });
+  const saveWatch = new SaveWatch(daemon, saver);
+  void repeat('request a save of the new jobs', saveWatchMs, async () => {
+    if (!isStopping) await saveWatch.requestIfDue(performance.now());
+  });
   // This does not wait for sdiag, which hangs if slurmctld holds its locks while it waits for slurmdbd.
   const guardAccounting = createAccountingGuard(gate.refuseAccounting, settings);
   void repeat('check the connection to slurmdbd', accountingCheckMs, () =>
@@ -122,7 +127,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       diskFault: context.diskFault(),
       saveDelayMs: saver.delayMs(),
       saveError,
-      unsavedJobMs: saver.unsavedJobMs(),
+      overdueSaveMs: saveWatch.overdueMs(performance.now()),
       unresponsiveMs: performance.now() - respondedAt,
       maxUnresponsiveMs: Math.max(30, 4 * settings.controllerTimeoutSeconds) * 1000,
     });

@@ -1,5 +1,5 @@
-// Makes slurmctld save its queue after scancel. It does not do so for a pending job, which would otherwise return to
-// the queue, and run, after a failover in the next five minutes.
+// Makes slurmctld save its queue after scancel or scrontab. It does not do so for a pending job that they cancel, which
+// would otherwise return to the queue, and run, after a failover in the next five minutes.
 
 import type {Slurmctld} from './slurmctld.ts';
 
@@ -9,13 +9,12 @@ export function createCancellationSaver(daemon: Pick<Slurmctld, 'requestSave'>):
   return async (statistics) => {
     const counts = cancellationCounts(statistics);
     if (counts === savedCounts) return;
-    await daemon.requestSave();
-    savedCounts = counts;
+    if (await daemon.requestSave()) savedCounts = counts;
   };
 }
 
 /** sdiag counts a request when it has been handled. Its order of the request types varies. */
 function cancellationCounts(statistics: string): string {
-  const counts = statistics.match(/REQUEST_(KILL_JOBS?|CANCEL_JOB_STEP) +\( *\d+\) count:\d+/g) ?? [];
+  const counts = statistics.match(/REQUEST_(KILL_JOBS?|CANCEL_JOB_STEP|UPDATE_CRONTAB) +\( *\d+\) count:\d+/g) ?? [];
   return counts.toSorted().join();
 }

@@ -12,7 +12,8 @@ export type Conditions = {
   readonly diskFault: DiskFault | null;
   readonly saveDelayMs: number;
   readonly saveError: string | null;
-  readonly unsavedJobMs: number;
+  /** The time since slurmctld was asked for a save that it has not made. */
+  readonly overdueSaveMs: number;
   readonly unresponsiveMs: number;
   readonly maxUnresponsiveMs: number;
 };
@@ -46,7 +47,7 @@ export function decideServing(now: Conditions): ServeDecision {
     const detail = `slurmctld did not respond for ${now.maxUnresponsiveMs / 1000} s`;
     return {kind: 'resign', problem: {kind: 'host', detail}};
   }
-  if (now.unsavedJobMs <= lateJobSaveMs) return {kind: 'serve', problem: null};
+  if (now.overdueSaveMs <= lateJobSaveMs) return {kind: 'serve', problem: null};
   const problem = {kind: 'save', detail: 'slurmctld accepts jobs but does not write job_state'} as const;
-  return {kind: now.unsavedJobMs > maxJobSaveMs ? 'resign' : 'serve', problem};
+  return {kind: now.overdueSaveMs > maxJobSaveMs ? 'resign' : 'serve', problem};
 }

@@ -25,8 +25,8 @@ export type Slurmctld = {
   ping(): Promise<void>;
   /** The output of sdiag. */
   statistics(): Promise<string>;
-  /** Makes it save the queue within 5 s. */
-  requestSave(): Promise<void>;
+  /** Makes it save the queue within 5 s. Resolves to false where no request was sent, because slurm.conf is invalid. */
+  requestSave(): Promise<boolean>;
   /** One line `USER|HOSTLIST|REASON` for each group of drained nodes. USER is who set the reason. */
   drainedNodes(): Promise<string>;
   /** Whether the node has reported a duplicate job ID to this process, and no other error that drains it. */
@@ -39,6 +39,11 @@ export type Slurmctld = {
 
 /** Job IDs wrap before they reach MaxJobId, and this is the largest MaxJobId that Slurm accepts. */
 const neverIssuedJobId = '67108863';
+
+/** scontrol has sent nothing. With such a file no successor could start, so this slurmctld must keep running. */
+function isInvalidConfiguration(thrown: unknown): boolean {
+  return String(thrown).includes('Unable to process configuration file');
+}
 
 export async function readSlurmAccount(): Promise<SlurmAccount> {
   const [, , uid, gid] = (await execa('getent', ['passwd', 'slurm'])).stdout.split(':');
@@ -110,8 +115,7 @@ export function startSlurmctld(
     },
     async ping() {
       const output = await query('scontrol', 'ping').catch((thrown: unknown) => {
-        // scontrol has sent nothing. With such a file no successor could start, so this slurmctld must keep running.
-        if (String(thrown).includes('Unable to process configuration file')) return null;
+        if (isInvalidConfiguration(thrown)) return null;
         throw thrown;
       });
       if (output !== null && !/ is UP/.test(output)) throw new Error(output);
@@ -119,11 +123,15 @@ export function startSlurmctld(
     statistics: () => query('sdiag'),
     // Slurm has no command for this, but it schedules a save after every requeue request, even a failed one
     // (proc_req.c, _slurm_rpc_requeue).
-    async requestSave() {
-      await query('scontrol', 'requeue', neverIssuedJobId).catch((thrown: unknown) => {
-        if (!String(thrown).includes('Invalid job id')) throw thrown;
-      });
-    },
+    requestSave: () =>
+      query('scontrol', 'requeue', neverIssuedJobId).then(
+        () => true,
+        (thrown: unknown) => {
+          if (isInvalidConfiguration(thrown)) return false;
+          if (String(thrown).includes('Invalid job id')) return true;
+          throw thrown;
+        },
+      ),
     drainedNodes: () => query('sinfo', '--noheader', '--all', '--states=drain', '--format=%u|%N|%E'),
     reportedOnlyDuplicates: duplicates.reportedOnlyDuplicates,
     nodeStates: (which) =>

@@ -16,7 +16,7 @@ export class StateSaver {
   #newest: Generation;
   #committed: Generation | null;
   #failingSince: number | null = null;
-  #unsavedJob: {readonly job: string; readonly since: number} | null = null;
+  #unsavedSince: number | null = null;
 
   constructor(replicas: Replicas, lease: HeldLease, directory: string, prepared: PreparedState) {
     const {source, jobPacks, jobIds, nextJobId, accountedUntil} = prepared;
@@ -51,10 +51,12 @@ export class StateSaver {
   async save({thorough = false, isFinal = false} = {}): Promise<void> {
     this.#failingSince ??= performance.now();
     const captured = await this.#capture.capture(thorough);
-    this.#noteUnsavedJob();
+    const isSameJobState = captured === null || captured.savedAt === this.#newest.savedAt;
+    if (this.#capture.oldestUnsavedJob === undefined) this.#unsavedSince = null;
+    else if (this.#unsavedSince === null || !isSameJobState) this.#unsavedSince = performance.now();
     if (captured !== null) {
       // slurmctld also exits with 0 where its last save failed.
-      const isComplete = isFinal && this.#unsavedJob === null;
+      const isComplete = isFinal && this.#unsavedSince === null;
       this.#newest = {...this.#newest, ...captured, sequence: this.#newest.sequence + 1, isFinal: isComplete};
       await this.#replicas.local.writeTail(this.#newest);
     }
@@ -67,14 +69,9 @@ export class StateSaver {
     return this.#failingSince === null ? 0 : performance.now() - this.#failingSince;
   }
 
-  /** For how long slurmctld itself has not written an accepted job to job_state. It normally does within 5 s. */
-  unsavedJobMs(): number {
-    return this.#unsavedJob === null ? 0 : performance.now() - this.#unsavedJob.since;
-  }
-
-  #noteUnsavedJob(): void {
-    const job = this.#capture.oldestUnsavedJob;
-    if (job !== this.#unsavedJob?.job) this.#unsavedJob = job === undefined ? null : {job, since: performance.now()};
+  /** Since when a job directory has been waiting for slurmctld's next job_state. */
+  get unsavedSince(): number | null {
+    return this.#unsavedSince;
   }
 
   async #commit(alongside: readonly Put[]): Promise<void> {

@@ -21,8 +21,9 @@ type Position = {
   readonly jobPacks: readonly JobPack[];
   /**
    * Jobs that slurmctld may still have been writing when they were read. They are read again with the next job_state.
+   * The number counts the versions of job_state since then.
    */
-  readonly unsaved: ReadonlySet<string>;
+  readonly unsaved: ReadonlyMap<string, number>;
 };
 
 type CaptureOptions = {
@@ -37,6 +38,12 @@ const fullPackBytes = 4 * 1024 ** 2;
 const maxSmallPacks = 32;
 const smallPacksPerMerge = 24;
 const jobsPerBatch = 64;
+
+/**
+ * The first new job_state may have been begun before a directory existed. The second one has the job if slurmctld has
+ * it, even where the ID is ahead of the header, as with a job of another cluster in a federation.
+ */
+const savesThatCoverAnyJob = 2;
 
 export class StateCapture {
   readonly #directory: string;
@@ -54,12 +61,12 @@ export class StateCapture {
     this.#startedEmpty = startedEmpty;
     this.#directory = directory;
     this.#storePack = storePack;
-    this.#position = {stateSignature: null, jobsSignature: '', state: null, jobPacks, unsaved: new Set()};
+    this.#position = {stateSignature: null, jobsSignature: '', state: null, jobPacks, unsaved: new Map()};
   }
 
   /** The oldest job that has a directory and is newer than the captured job_state. */
   get oldestUnsavedJob(): string | undefined {
-    return this.#position.unsaved.values().next().value;
+    return this.#position.unsaved.keys().next().value;
   }
 
   /**
@@ -79,7 +86,7 @@ export class StateCapture {
 
     const state = hasStateChanged ? await this.#captureState(stateNames) : before.state;
     if (state === null) return null;
-    const jobs = await this.#captureJobs(hashNames, state.nextJobId, hasStateChanged);
+    const jobs = await this.#captureJobs(hashNames, state, hasStateChanged);
     this.#position = {stateSignature, jobsSignature, state, ...jobs};
     return {...state, jobPacks: jobs.jobPacks.map(({id}) => id)};
   }
@@ -104,7 +111,7 @@ export class StateCapture {
 
   async #captureJobs(
     hashNames: readonly string[],
-    nextJobId: number,
+    {nextJobId, savedAt}: JobStateHeader,
     hasStateChanged: boolean,
   ): Promise<Pick<Position, 'jobPacks' | 'unsaved'>> {
     const before = this.#position;
@@ -117,12 +124,17 @@ export class StateCapture {
     const packed = new Set(kept.flatMap(({jobs}) => jobs.filter(isCurrent)));
     const known = new Set(before.jobPacks.flatMap(({jobs}) => jobs));
     const toRead = [...present].filter((job) => !packed.has(job));
-    const unsaved = [...before.unsaved, ...toRead.filter((job) => !known.has(job))].filter(
-      (job) => present.has(job) && isIssuedSince(jobIdOf(job) ?? 0, nextJobId, this.#jobIds),
+    const newSaves = savedAt === before.state?.savedAt ? 0 : 1;
+    const unsaved = [
+      ...[...before.unsaved].map(([job, saves]) => [job, saves + newSaves] as const),
+      ...toRead.filter((job) => !known.has(job)).map((job) => [job, 0] as const),
+    ].filter(
+      ([job, saves]) =>
+        saves < savesThatCoverAnyJob && present.has(job) && isIssuedSince(jobIdOf(job) ?? 0, nextJobId, this.#jobIds),
     );
     const rewritten = new Set(toRead);
     const remaining = kept.map((pack) => ({...pack, jobs: pack.jobs.filter((job) => !rewritten.has(job))}));
-    return {jobPacks: [...remaining, ...(await this.#packJobs(toRead))], unsaved: new Set(unsaved)};
+    return {jobPacks: [...remaining, ...(await this.#packJobs(toRead))], unsaved: new Map(unsaved)};
   }
 
   async #packJobs(jobs: readonly string[]): Promise<readonly JobPack[]> {
