@@ -12,11 +12,11 @@ export function addFailures(total: Tally, part: Tally): void {
   total.failures.push(...part.failures);
 }
 
-const started = Date.now();
+const started = performance.now();
 
 /** Seconds since the run began, in whole numbers. */
 export function secondsSinceStart(): number {
-  return Math.round((Date.now() - started) / 1000);
+  return Math.round((performance.now() - started) / 1000);
 }
 
 /** The CPU time that a hypervisor has withheld since the boot. It is the eighth number of /proc/stat, in 1/100 s. */

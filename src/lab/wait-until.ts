@@ -14,11 +14,11 @@ export type WaitOptions = {
 
 /** Calls `read` until it returns true. Throws `timeout` or `cancelled`. */
 export async function waitUntil(read: () => Promise<boolean>, options: WaitOptions): Promise<void> {
-  const end = Date.now() + options.timeoutMs;
+  const end = performance.now() + options.timeoutMs;
   for (;;) {
     throwIfCancelled(options.signal, options.where);
     if (await read()) return;
-    if (Date.now() > end) {
+    if (performance.now() > end) {
       throw new HpchaError({
         code: 'timeout',
         where: options.where,

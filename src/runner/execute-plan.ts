@@ -133,7 +133,7 @@ class PlanRun {
   }
 
   private async step(step: Step, deps: StepDeps = this.deps): Promise<void> {
-    const startedAt = this.deps.clock.now();
+    const startedAt = this.deps.clock.monotonicMs();
     this.deps.emit({type: 'step-started', step: step.id});
     const outcome = await executeStep(step, deps, (line) => this.reportProgress(step, line), this.signal);
     this.results.set(step.id, outcome.result);
@@ -142,7 +142,7 @@ class PlanRun {
       if (this.failAlone.has(step.on)) this.failedNodes.add(step.on);
       else this.fatalSteps.push(step);
     }
-    const tookMs = Math.round(this.deps.clock.now() - startedAt);
+    const tookMs = Math.round(this.deps.clock.monotonicMs() - startedAt);
     this.deps.emit({type: 'step-finished', step: step.id, tookMs, ...outcome});
   }
 

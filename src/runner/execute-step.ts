@@ -80,7 +80,7 @@ class StepRun {
     this.deps = deps;
     this.progress = progress;
     this.signal = signal;
-    this.deadline = deps.clock.now() + step.timeoutMs;
+    this.deadline = deps.clock.monotonicMs() + step.timeoutMs;
   }
 
   async run(): Promise<StepOutcome> {
@@ -131,7 +131,7 @@ class StepRun {
       return await applyOperation(operation, {...context, timeoutMs: stateTransferTimeoutMs}, this.signal);
     } finally {
       clearInterval(timer);
-      this.deadline = this.deps.clock.now() + timeoutMs;
+      this.deadline = this.deps.clock.monotonicMs() + timeoutMs;
     }
   }
 
@@ -145,7 +145,7 @@ class StepRun {
     if (leavesNoChange(this.step) || this.step.operation.kind === 'shell')
       return {result: 'unknown', saw: errorText(error)};
     this.progress(t('{what}; checking whether the change was applied anyway', {what: error.what}));
-    const until = this.deps.clock.now() + Math.min(reconnectTimeoutMs, Math.max(0, this.remainingMs()));
+    const until = this.deps.clock.monotonicMs() + Math.min(reconnectTimeoutMs, Math.max(0, this.remainingMs()));
     do {
       try {
         const inspection = await inspectOperation(this.step.operation, this.inspectContext(), this.signal);
@@ -164,7 +164,7 @@ class StepRun {
         this.progress(toHpchaError(thrown, this.step.on).text);
       }
       await this.deps.clock.sleep(1_000, this.signal);
-    } while (this.deps.clock.now() < until && !this.signal.aborted);
+    } while (this.deps.clock.monotonicMs() < until && !this.signal.aborted);
     return {
       result: 'unknown',
       saw: joinLines(
@@ -203,18 +203,18 @@ class StepRun {
   }
 
   private async remainingDifference(): Promise<Text | null> {
-    const until = this.deps.clock.now() + Math.min(settleTimeoutMs, Math.max(0, this.remainingMs()));
+    const until = this.deps.clock.monotonicMs() + Math.min(settleTimeoutMs, Math.max(0, this.remainingMs()));
     for (;;) {
       const inspection = await inspectOperation(this.step.operation, this.inspectContext(), this.signal);
       if (!inspection.needed) return null;
-      if (this.deps.clock.now() >= until || this.signal.aborted)
+      if (this.deps.clock.monotonicMs() >= until || this.signal.aborted)
         return inspection.diff ?? t('the host is still not in the expected state');
       await this.deps.clock.sleep(300, this.signal);
     }
   }
 
   private remainingMs(): number {
-    return this.deadline - this.deps.clock.now();
+    return this.deadline - this.deps.clock.monotonicMs();
   }
 
   private inspectContext() {

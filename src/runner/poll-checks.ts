@@ -77,12 +77,12 @@ export async function waitForChecks(
   deps: CheckDeps,
   signal: AbortSignal,
 ): Promise<CheckSummary> {
-  const start = deps.clock.now();
+  const start = deps.clock.monotonicMs();
   let reportedAt = start;
   let pause = firstPauseMs;
   for (;;) {
     const summary = await evaluateChecks(checks, defaultHost, deps, signal);
-    const now = deps.clock.now();
+    const now = deps.clock.monotonicMs();
     if (summary.holds === 'yes' || now - start >= options.timeoutMs || signal.aborted || options.shouldStop())
       return summary;
     if (now - reportedAt >= progressEveryMs) {

@@ -53,6 +53,7 @@ class Runner {
   private readonly journal: Journal;
   private readonly stops: StopReasons;
   private readonly startedAt: number;
+  private readonly startedMs: number;
   private meta: RunMeta | null = null;
   private lockStatus: Text = t('starting the run');
 
@@ -62,6 +63,7 @@ class Runner {
     this.signal = signal;
     this.secrets = new Map(deps.secrets);
     this.startedAt = deps.clock.now();
+    this.startedMs = deps.clock.monotonicMs();
     const redact = (text: string): string => createRedactor(this.secrets)(text);
     this.journal = openJournal(runDirectory(request.state, request.runId), deps.clock, redact);
     this.stops = new StopReasons(request, this.journal, signal);
@@ -185,7 +187,7 @@ class Runner {
     this.lockStatus = t('writing the audit log');
     const redact = createRedactor(this.secrets);
     const body = auditBody(this.request, this.journal.events(), redact);
-    const tookMs = Math.round(this.deps.clock.now() - this.startedAt);
+    const tookMs = Math.round(this.deps.clock.monotonicMs() - this.startedMs);
     const end = {epoch, result, counts, tookMs, stop: stop === null ? null : redact(String(stop.what))};
     const missed = await writeAudit({...body, ...end}, this.request.state, locked, permit).catch((thrown: unknown) => [
       `the console (${toHpchaError(thrown, 'audit').what})`,
@@ -197,7 +199,7 @@ class Runner {
     const {execution} = ended;
     const {counts, stop, result} = this.outcome(ended);
     const account = execution === null || result === 'done' ? {} : {account: await this.summarize(execution)};
-    const tookMs = Math.round(this.deps.clock.now() - this.startedAt);
+    const tookMs = Math.round(this.deps.clock.monotonicMs() - this.startedMs);
     this.journal.emit({
       type: 'run-finished',
       result,

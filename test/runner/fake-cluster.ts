@@ -14,7 +14,10 @@ import {FakeHost} from './fake-host.ts';
 /** Sleeping only moves its hands, and lets everything that waits take its turn. */
 export class FakeClock implements Clock {
   time = 1_000_000;
-  readonly now = (): number => this.time;
+  /** How far the wall clock has been set forward. */
+  correctionMs = 0;
+  readonly now = (): number => this.time + this.correctionMs;
+  readonly monotonicMs = (): number => this.time;
   readonly sleep = async (ms: number): Promise<void> => {
     this.time += ms;
     await new Promise((resolve) => setImmediate(resolve));

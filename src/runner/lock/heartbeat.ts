@@ -42,18 +42,19 @@ export function startHeartbeat(
   stops: Pick<StopReasons, 'lockLost' | 'reason'>,
 ): LockHeartbeat & {stop(): Promise<void>} {
   const stopping = new AbortController();
-  let confirmedAt = clock.now();
+  const readClocks = () => ({wall: clock.now(), monotonic: clock.monotonicMs()});
+  let confirmedAt = readClocks();
   let taken = false;
   const isConfirmed = (): boolean => {
-    // If the clock was set back, the age of the confirmation is unknown.
-    const age = clock.now() - confirmedAt;
-    return age >= 0 && age < confirmationValidMs;
+    // The wall clock can be set back, and the monotonic clock stops while the host is suspended, so both must agree.
+    const {wall, monotonic} = readClocks();
+    return Math.max(wall - confirmedAt.wall, monotonic - confirmedAt.monotonic) < confirmationValidMs;
   };
   const loop = async (): Promise<void> => {
     while (!stopping.signal.aborted) {
       await clock.sleep(heartbeatIntervalMs, stopping.signal);
       if (stopping.signal.aborted) return;
-      const sentAt = clock.now();
+      const sentAt = readClocks();
       const result = await lock.heartbeat(
         status(),
         isConfirmed() ? heartbeatTimeoutMs.confirmed : heartbeatTimeoutMs.unconfirmed,

@@ -29,7 +29,7 @@ export async function* followJournal(
   try {
     let position = 0;
     let rest = '';
-    let checkedAt = clock.now();
+    let checkedAt = clock.monotonicMs();
     let gone = false;
     let number = 0;
     let parse = parseAnyStored;
@@ -58,8 +58,8 @@ export async function* followJournal(
         return;
       }
       if (signal.aborted) return;
-      if (clock.now() - checkedAt >= aliveEveryMs) {
-        checkedAt = clock.now();
+      if (clock.monotonicMs() - checkedAt >= aliveEveryMs) {
+        checkedAt = clock.monotonicMs();
         const meta = await readMeta(state, runId);
         // The log is read once more after the process has died, because it may have written its last lines just before.
         gone = meta === null || (await runState(meta)) !== 'running';

@@ -112,7 +112,7 @@ describe('an attempt of the automatic recovery', () => {
   async function attempt(nodesAfter) {
     let now = 0;
     const clock = {
-      now: () => now,
+      monotonicMs: () => now,
       sleep: async (ms) => {
         now += ms;
       },

@@ -11,10 +11,10 @@ const pollMs = 3_000;
  * watch's pause and a program start on every controller, which takes up to 40 s on busy hosts.
  */
 export async function planAfterStart(plan: () => Promise<PlanResult>, clock: Clock): Promise<PlanResult> {
-  const deadline = clock.now() + startWindowSeconds * 1000;
+  const deadline = clock.monotonicMs() + startWindowSeconds * 1000;
   for (;;) {
     const result = await plan();
-    if (!isWaitingForStart(result) || clock.now() >= deadline) return result;
+    if (!isWaitingForStart(result) || clock.monotonicMs() >= deadline) return result;
     await clock.sleep(pollMs, new AbortController().signal);
   }
 }
