@@ -28,6 +28,11 @@ export type ErrorDetail = {
   readonly what: Text;
   /** What the operator should do next, with a command if one helps. */
   readonly hint?: Text;
+  /**
+   * How the program that failed identified the failure: MariaDB's error number, the first word of a Redis error, or
+   * `exit code N`. Callers compare this instead of `what`, whose wording may change.
+   */
+  readonly programCode?: string | undefined;
   readonly cause?: unknown;
 };
 
@@ -40,6 +45,7 @@ export class HpchaError extends Error {
   readonly where: string;
   readonly what: Text;
   readonly hint: Text | undefined;
+  declare readonly programCode?: string;
   readonly isHpchaError = true;
 
   constructor(detail: ErrorDetail) {
@@ -49,6 +55,7 @@ export class HpchaError extends Error {
     this.where = detail.where;
     this.what = detail.what;
     this.hint = detail.hint;
+    if (detail.programCode !== undefined) this.programCode = detail.programCode;
   }
 
   /** The same as `message`, but in both languages. */

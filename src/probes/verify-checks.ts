@@ -118,7 +118,7 @@ async function ownsKey(
   try {
     return typeof (await context.inspector(host).redis(port, ['GET', key], signal)) === 'string';
   } catch (thrown) {
-    if (isHpchaError(thrown) && thrown.code === 'command' && String(thrown.what).includes('MOVED')) return false;
+    if (isHpchaError(thrown) && thrown.programCode === 'MOVED') return false;
     throw thrown;
   }
 }

@@ -152,7 +152,8 @@ function clientFailure(exitCode: number, output: string, where: string): HpchaEr
       where,
       what: t('MariaDB is not accepting connections: {said}', {said: output}),
     });
-  return new HpchaError({code: 'command', where, what: t('MariaDB returned an error: {said}', {said: output})});
+  const what = t('MariaDB returned an error: {said}', {said: output});
+  return new HpchaError({code: 'command', where, what, programCode: /\bERROR (\d+)/.exec(output)?.[1]});
 }
 
 const rootLogin: Omit<SqlLogin, 'prepare'> = {

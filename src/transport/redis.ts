@@ -124,6 +124,7 @@ export class RedisClient {
         code: 'command',
         where,
         what: t('{name} returned an error: {said}', {name: this.#name(), said: message}),
+        programCode: /^[A-Z]+\b/.exec(message)?.[0],
       });
     }
     return lostError(where, `${this.#name()}: ${message}`);

@@ -114,6 +114,7 @@ export class SqlClient {
           name: cleanText(error.sqlState),
           what: message,
         }),
+        programCode: String(error.errno),
       });
     }
     return lostError(where, `SQL: ${message}`);

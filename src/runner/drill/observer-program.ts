@@ -136,9 +136,9 @@ async function fileCanary(directory: string): Promise<Canary> {
 function runCommand([program, ...args]: readonly [string, ...string[]], signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     execFile(program, args, {signal}, (error) => {
-      if (error === null) resolve();
-      else
-        reject(new HpchaError({code: 'command', where: program, what: `ended with exit code ${String(error.code)}`}));
+      if (error === null) return resolve();
+      const programCode = `exit code ${String(error.code)}`;
+      reject(new HpchaError({code: 'command', where: program, what: `ended with ${programCode}`, programCode}));
     });
   });
 }

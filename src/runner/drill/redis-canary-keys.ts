@@ -58,7 +58,7 @@ async function mget(host: HostName, port: number, names: readonly string[], deps
     const reply = await deps.connection(host).writer.redis(port, ['MGET', ...names], deps.permit, signal);
     return Array.isArray(reply) ? reply : null;
   } catch (thrown) {
-    if (String(toHpchaError(thrown, host).what).includes('MOVED')) return null;
+    if (toHpchaError(thrown, host).programCode === 'MOVED') return null;
     throw thrown;
   }
 }

@@ -60,7 +60,10 @@ export function redisCanary(send: SendRedisCommand, locations: RedisLocations, r
 
 /** The instance that a MOVED reply points to, or null for any other error. */
 function movedTo(thrown: unknown, {hosts}: RedisLocations): Location | null {
-  const moved = isHpchaError(thrown) ? /MOVED \d+ ([\d.]+):(\d+)/.exec(String(thrown.what)) : null;
+  const moved =
+    isHpchaError(thrown) && thrown.programCode === 'MOVED'
+      ? /MOVED \d+ ([\d.]+):(\d+)/.exec(String(thrown.what))
+      : null;
   const host = hosts.find(({address}) => address === moved?.[1])?.name;
   return host === undefined ? null : {host, port: Number(moved?.[2])};
 }

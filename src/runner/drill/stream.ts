@@ -62,14 +62,8 @@ async function attempt(canary: Canary, seq: number, timeoutMs: number, stop: Abo
 function classify(thrown: unknown): Outcome {
   if (!isHpchaError(thrown)) return {result: 'fail', why: 'other'};
   if (thrown.code === 'missing') return {result: 'fail', why: 'refused'};
-  if (thrown.code === 'command') return {result: 'fail', why: errorKeyword(String(thrown.what))};
+  if (thrown.code === 'command') return {result: 'fail', why: thrown.programCode ?? 'error'};
   return {result: 'info', why: thrown.code};
-}
-
-/** Extracts the SQL error number, the first word of a Redis error, or the exit code from an error message. */
-function errorKeyword(what: string): string {
-  const serverError = /(?:returned an error:|MariaDB error) (-?[A-Z]+|\d{4})/.exec(what)?.[1];
-  return serverError ?? /exit code (\d+)/.exec(what)?.[0] ?? 'error';
 }
 
 export function pause(ms: number, signal: AbortSignal): Promise<void> {

@@ -93,7 +93,7 @@ export function commandFailed(host: string, argv: Argv, output: Output): HpchaEr
     printed === ''
       ? t('{name} ended with exit code {code}', {name, code})
       : t('{name} ended with exit code {code}: {said}', {name, code, said: printed});
-  return new HpchaError({code: 'command', where: host, what});
+  return new HpchaError({code: 'command', where: host, what, programCode: `exit code ${code}`});
 }
 
 /** The last non-empty lines, each truncated to 300 characters. */

@@ -28,6 +28,7 @@ function cluster(dead: string | null) {
         code: 'command',
         where: host,
         what: `Redis returned an error: MOVED ${slotOf(key)} ${address}:6379`,
+        programCode: 'MOVED',
       });
     }
     written.push(host);

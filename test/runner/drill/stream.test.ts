@@ -1,19 +1,19 @@
-// A canary stream records why an attempt failed. The reason is parsed from the transport's error messages.
+// A canary stream records why an attempt failed.
 
 import {expect, test} from 'vitest';
 import {HpchaError} from '../../../src/core/error.ts';
 import {type RecordedAttempt, runStream} from '../../../src/runner/drill/stream.ts';
-import {t} from '../../../src/text/phrases.ts';
+import {commandFailed} from '../../../src/runner/operations/contract.ts';
 
 test.each([
-  ['READONLY', t('{name} returned an error: {said}', {name: 'Redis on port 6379', said: 'READONLY not writable'})],
-  ['1047', t('MariaDB error {code} ({name}): {what}', {code: 1047, name: 'ER_UNKNOWN_COM_ERROR', what: 'not ready'})],
-  ['exit code 1', t('{name} ended with exit code {code}', {name: 'sbatch', code: 1})],
-])('a rejected write is recorded as failed with the reason %s', async (why, what) => {
+  ['READONLY', new HpchaError({code: 'command', where: 'server1', what: 'any wording', programCode: 'READONLY'})],
+  ['exit code 1', commandFailed('server1', ['sbatch'], {exitCode: 1, stdout: '', stderr: 'returned an error: NO'})],
+  ['error', new HpchaError({code: 'command', where: 'server1', what: 'exit code 3 is only mentioned'})],
+])('a rejected write is recorded as failed with the reason %s', async (why, error) => {
   const stop = new AbortController();
   const attempts: RecordedAttempt[] = [];
   const canary = {
-    write: () => Promise.reject(new HpchaError({code: 'command', where: 'server1', what})),
+    write: () => Promise.reject(error),
     close: () => undefined,
   };
   const record = (attempt: RecordedAttempt): void => {
