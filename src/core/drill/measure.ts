@@ -16,7 +16,7 @@ export type StreamMeasure = {
   readonly acked: number;
   readonly failed: number;
   readonly indeterminate: number;
-  /** The recovery time. It is 0 if the stream was not interrupted, and null if it did not recover during the drill. */
+  /** The recovery time. It is 0 if the stream was not interrupted, and null if it did not answer at the end. */
   readonly rtoMs: number | null;
   /** The longest time between two acknowledgements after the fault. */
   readonly longestGapMs: number;
@@ -63,9 +63,12 @@ export function measureStream(
   const until = moments.restoreAt ?? moments.endAt;
   const during = interruptions.filter(({from}) => from < until);
   const failbacks = interruptions.filter(({from}) => from >= until);
+  // The end of the drill cuts off the last attempts, so only a long silence shows that the service has stopped answering.
+  const silenceLimitMs = Math.max(stabilityThreshold.spanMs, 2 * freshnessMs(periodMs));
+  const hasStoppedAnswering = failbacks.some((gap) => gap.to >= moments.endAt && durationMs(gap) > silenceLimitMs);
   return {
     ...counts,
-    rtoMs: recoveryTimeMs(ordered, during, injectAt, moments.endAt),
+    rtoMs: hasStoppedAnswering ? null : recoveryTimeMs(ordered, during, injectAt, moments.endAt),
     longestGapMs: Math.round(Math.max(0, ...gaps.map(durationMs))),
     unavailableMs: Math.round(during.reduce((sum, gap) => sum + durationMs(gap), 0)),
     interruptions: during.map(rounded),
@@ -135,6 +138,16 @@ function countErrors(ordered: readonly Attempt[]): Readonly<Record<string, numbe
   return counts;
 }
 
+function freshnessMs(periodMs: number): number {
+  return Math.max(1_500, 3 * periodMs);
+}
+
+/** Whether an attempt has just been acknowledged. */
+export function isAnswering(attempts: readonly Attempt[], now: number, periodMs: number): boolean {
+  const newest = attempts.findLast(({result}) => result === 'ok');
+  return newest !== undefined && now - newest.to <= freshnessMs(periodMs);
+}
+
 /** Whether the latest attempts, up to now, are at least ten consecutive successes over five seconds. */
 export function isStable(attempts: readonly Attempt[], now: number, periodMs: number): boolean {
   const run: Attempt[] = [];
@@ -144,7 +157,7 @@ export function isStable(attempts: readonly Attempt[], now: number, periodMs: nu
     if (run.length > 600) break;
   }
   const newest = run[0];
-  if (newest === undefined || now - newest.to > Math.max(1_500, 3 * periodMs)) return false;
+  if (newest === undefined || now - newest.to > freshnessMs(periodMs)) return false;
   const limit = Math.max(minInterruptionMs, 4 * periodMs);
   let stableCount = 1;
   while (stableCount < run.length && (run[stableCount - 1]?.to ?? 0) - (run[stableCount]?.to ?? 0) <= limit)

@@ -19,6 +19,8 @@ export type ServiceReport = {
   readonly rtoMs: {readonly console?: number | null; readonly controller?: number | null};
   /** The longest interruption that began while the fault was active. Reports of earlier versions lack it. */
   readonly longestInterruptionMs?: number;
+  /** The longest interruption that began after the fault was undone. Reports of earlier versions lack it. */
+  readonly longestFailbackMs?: number;
   readonly predictedMs: number | null;
   readonly aimMs: number | null;
   /** null if the service's canary writes nothing, as for the VIP, or if no node could be read at the end. */
@@ -98,6 +100,7 @@ export function serviceReports({spec, moments, attempts, reads, controllerWatche
       service,
       rtoMs: {...worstRtoByObserver(list, 'console'), ...worstRtoByObserver(list, 'controller')},
       longestInterruptionMs: Math.max(0, ...list.flatMap((each) => each.measure.interruptions.map(durationMs))),
+      longestFailbackMs: Math.max(0, ...list.flatMap((each) => each.measure.failbacks.map(durationMs))),
       predictedMs: spec.predicted[service] ?? null,
       aimMs: spec.aims[service] ?? null,
       loss: loss === null ? null : lossCounts(loss),
@@ -138,8 +141,11 @@ function serviceOfFindings(service: CanaryService): ServiceId {
   return service === 'ssh' ? 'keepalived' : service;
 }
 
+/** For a service without a target. */
+const toleratedFailbackMs = 5_000;
+
 function rtoFindings({drill, target}: DrillSpec, report: ServiceReport): readonly Finding[] {
-  const {service, predictedMs, aimMs, longestInterruptionMs = 0} = report;
+  const {service, predictedMs, aimMs, longestInterruptionMs = 0, longestFailbackMs = 0} = report;
   const rto = worstRto(report);
   const base = {where: target, service: serviceOfFindings(service)};
   if (rto === null) return [{code: 'DrillNotRecovered', level: 'critical', ...base, params: {service, drill}}];
@@ -156,8 +162,11 @@ function rtoFindings({drill, target}: DrillSpec, report: ServiceReport): readonl
   if (aimMs !== null && rto > aimMs) {
     found.push({code: 'DrillRtoOverAim', level: 'warning', ...base, params: {...params, aim: seconds(aimMs)}});
   }
-  if (isMuchLonger(longestInterruptionMs, rto)) {
-    const longest = seconds(longestInterruptionMs);
+  // A returning node may interrupt a service for as long as a failover may.
+  const isFailbackTooLong = longestFailbackMs > (aimMs ?? toleratedFailbackMs);
+  const laterOutageMs = Math.max(longestInterruptionMs, isFailbackTooLong ? longestFailbackMs : 0);
+  if (isMuchLonger(laterOutageMs, rto)) {
+    const longest = seconds(laterOutageMs);
     found.push({code: 'DrillInterruptedAgain', level: 'warning', ...base, params: {...params, longest}});
   }
   return found;

@@ -33,8 +33,8 @@ import {StreamStability} from './stream-stability.ts';
  */
 const firstStatusDelayMs = 8_000;
 const pollMs = 8_000;
-/** How long the canaries continue after the fault is undone. */
-const failbackWatchMs = {min: 12_000, max: 40_000} as const;
+/** How long the canaries continue after the fault is undone, if all are stable, if all answer, and at most. */
+const failbackWatchMs = {stable: 12_000, answering: 40_000, max: 120_000} as const;
 
 /**
  * Rejects if the drill could not start or could not be completed. Undoing the fault has then already been attempted.
@@ -225,8 +225,9 @@ class Drill {
     for (;;) {
       await pause(500, this.#signal);
       const since = this.#watch.now() - startedAt;
-      const steady = this.#stability.isStable;
-      if ((since >= failbackWatchMs.min && steady) || since >= failbackWatchMs.max) break;
+      if (since >= failbackWatchMs.stable && this.#stability.isStable) break;
+      if (since >= failbackWatchMs.answering && this.#stability.isAnswering) break;
+      if (since >= failbackWatchMs.max) break;
     }
     this.#endAt = this.#watch.now();
     await this.#stopCanaries();

@@ -1,6 +1,7 @@
 // Tracks which canary streams count and whether they are stable. No fault is injected until all of them are stable.
 
 import type {DrillSpec, StreamSpec} from '../../core/drill/drill.ts';
+import {isAnswering} from '../../core/drill/measure.ts';
 import {HpchaError} from '../../core/error.ts';
 import {t} from '../../text/phrases.ts';
 import type {AttemptRecorder} from './attempt-recorder.ts';
@@ -40,6 +41,10 @@ export class StreamStability {
 
   get isStable(): boolean {
     return this.#watch.unstable(this.streams).length === 0;
+  }
+
+  get isAnswering(): boolean {
+    return this.streams.every(({id, periodMs}) => isAnswering(this.#watch.of(id), this.#watch.now(), periodMs));
   }
 
   /**

@@ -97,6 +97,27 @@ describe('a report', () => {
     });
   });
 
+  const failingAfterRestore = (from: number, to: number) =>
+    attempts(1_000).map((each) => (each.from >= from && each.from < to ? {...each, result: 'fail'} : each));
+
+  it('fails a drill whose service stops answering after the fault was undone', () => {
+    expect(report({attempts: failingAfterRestore(33_000, 45_000)})).toMatchObject({
+      result: 'failed',
+      findings: [{code: 'DrillNotRecovered', level: 'critical'}],
+    });
+  });
+
+  it('warns of an interruption after the fault was undone that is longer than the target', () => {
+    expect(found(report({attempts: failingAfterRestore(31_000, 39_000)}))).toEqual([
+      `warning DrillInterruptedAgain ${spec.target}`,
+    ]);
+    expect(found(report({attempts: failingAfterRestore(31_000, 35_000)}))).toEqual([]);
+  });
+
+  it('passes although the last attempts were cut off by the end of the drill', () => {
+    expect(report({attempts: failingAfterRestore(44_000, 45_000)})).toMatchObject({result: 'passed', findings: []});
+  });
+
   it('fails a drill for lost writes only if the service must be lossless', () => {
     const list = attempts(1_000);
     const keys = list.filter(({result}) => result === 'ok').map((each) => `${each.stream}#${each.seq}`);
