@@ -164,7 +164,8 @@ async function testPlatform({release, traits, says, configure}: Platform): Promi
     process.stdout.write(`${outages}; ${report.findings.map(({code}) => code).join(' ')}; `);
     assert.notEqual(report.healMs, null);
     // Times are reported but not asserted, because the machine is shared.
-    for (const {service, loss} of report.services) if (service !== 'slurm') assert.equal(loss?.lost ?? 0, 0, service);
+    for (const name of ['mariadb', 'glusterfs', 'redis'])
+      assert.equal(report.services.find(({service}) => service === name)?.loss?.lost, 0, name);
   });
   const restore = await timed('backup and restore', async () => {
     await sql(

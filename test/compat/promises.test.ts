@@ -110,13 +110,19 @@ it('a journal with Korean beside its sentences opens in both languages', () => {
 });
 
 describe('`status --json`', () => {
+  const kindOf = (value: unknown): string => (value === null ? 'null' : typeof value);
+
   /** Every member of `then` is in `now` with the same kind of value; lists are compared by their first entry. */
   const missing = (then: unknown, now: unknown, path = ''): readonly string[] => {
-    if (typeof then !== 'object' || then === null) return typeof then === typeof now || now !== undefined ? [] : [path];
+    if (typeof then !== 'object' || then === null) return kindOf(then) === kindOf(now) ? [] : [path];
     if (typeof now !== 'object' || now === null) return [path];
     if (Array.isArray(then)) return then.length === 0 ? [] : missing(then[0], Reflect.get(now, 0), `${path}[0]`);
     return Object.entries(then).flatMap(([key, value]) => missing(value, Reflect.get(now, key), `${path}.${key}`));
   };
+
+  it('counts a number that became a string, or null, as missing', () => {
+    expect(missing({a: 1, b: [{c: true}], d: 2}, {a: '1', b: [{c: null}], d: 3})).toEqual(['.a', '.b[0].c']);
+  });
 
   it('has every member that its readers knew, and the same verdicts of the same readings', async () => {
     const then = pinned<Record<string, unknown>>('status.json');

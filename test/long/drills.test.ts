@@ -139,7 +139,7 @@ describe('every drill of the catalogue', () => {
       expect(findings.filter(({code}) => code === 'DrillAborted' || code === 'DrillNotHealed')).toEqual([]);
       expect(healMs).not.toBeNull();
       for (const {service, loss} of services)
-        if (service === 'mariadb' || service === 'glusterfs') expect(loss?.lost ?? 0).toBe(0);
+        if (service === 'mariadb' || service === 'glusterfs') expect(loss, service).toMatchObject({lost: 0});
       expect(findings.filter(({code}) => code === 'DrillUnexpectedWrites' || code === 'DrillNotRefused')).toEqual([]);
     });
   }
