@@ -20,6 +20,7 @@ import {
   type ShardResult,
 } from './test/shard-results.ts';
 import {longProjects, type Shard} from './test/shards.ts';
+import {type SkippedTest, skippedList, skipsAsFailures} from './test/skipped-tests.ts';
 import {addFailures, check, run, say, secondsSinceStart, type Tally} from './test/step.ts';
 import {type Report, type Timed, vitest} from './test/vitest.ts';
 
@@ -47,6 +48,7 @@ const builtCommit = long ? execFileSync('git', ['describe', '--always', '--dirty
 const shardResults: string[] = [];
 const tally: Tally = {passed: 0, failed: 0, failures: []};
 const unsteady: Failure[] = [];
+const skipped: SkippedTest[] = [];
 const times: Timed[] = [];
 
 /**
@@ -86,6 +88,8 @@ async function project(name: string, more: readonly string[] = [], env: NodeJS.P
   const report = await vitest(name, [], [...optionsOf(name), ...more], {...environmentOf(name), ...env});
   tally.passed += report.passed;
   times.push(...report.times);
+  // A shard skips the cases of its file that belong to other shards.
+  if (name !== 'long') skipped.push(...report.skipped);
   // A test without deadlines, or one that lost data, has found a defect even if a second run would pass.
   const mayRetry =
     !['pure', 'chaos', 'lifecycle'].includes(name) && !report.failedFiles.some((file) => file.includes('/chaos'));
@@ -110,13 +114,9 @@ async function retryFailedFiles(env: NodeJS.ProcessEnv = {}): Promise<void> {
   toRetry.clear();
 }
 
-/** The lab needs root on Linux. Elsewhere its tests are skipped with a warning, which is a failure in CI. */
 async function labIsPossible(): Promise<boolean> {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) {
-    process.stdout.write(
-      '\n!!! THE LAB SUITE WAS SKIPPED: it needs root on Linux. Nothing was tested on real hosts. !!!\n',
-    );
-    if (inCi) tally.failed += 1;
+    skipped.push({file: 'test/lab', title: 'all tests on real hosts, which need root on Linux'});
     return false;
   }
   if (!(await takeLabLock())) {
@@ -135,7 +135,7 @@ async function browserProject(): Promise<void> {
   if (!isSelected('browser')) return;
   const isInstalled = ['/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].every(existsSync);
   if (isInstalled || process.getuid?.() === 0) return project('browser', ['--maxWorkers=2']);
-  process.stdout.write('\n!!! THE PAGES WERE NOT TESTED: install chromium and chromium-headless-shell. !!!\n');
+  skipped.push({file: 'test/web-ui/browser', title: 'all tests, which need chromium and chromium-headless-shell'});
 }
 
 /** tsc runs single-threaded, because each thread would compute the same types and double the CPU time. */
@@ -235,6 +235,8 @@ process.stdout.write('\nThe 20 slowest tests:\n');
 for (const {file, title, tookMs} of times.sort((a, b) => b.tookMs - a.tookMs).slice(0, 20))
   process.stdout.write(`${(tookMs / 1000).toFixed(1).padStart(7)} s  ${file}: ${title}\n`);
 if (long) process.stdout.write(`\n${shardResults.join('\n')}\n`);
+process.stdout.write(skippedList(skipped, process.getuid?.() === 0));
+if (inCi) addFailures(tally, {passed: 0, failed: skipped.length, failures: [...skipsAsFailures(skipped)]});
 process.stdout.write(failureList('UNSTEADY, passed at the second try only', unsteady));
 process.stdout.write(`${failureList('FAILED', tally.failures)}\n`);
 process.stdout.write(`${tally.passed} passed, ${tally.failed} failed\n`);

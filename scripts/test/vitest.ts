@@ -5,6 +5,7 @@ import {tmpdir} from 'node:os';
 import {join, relative} from 'node:path';
 import * as z from 'zod';
 import type {Failure} from './failure-list.ts';
+import type {SkippedTest} from './skipped-tests.ts';
 import {run, type Tally} from './step.ts';
 
 /** The duration of a test, or of the hooks of a file (a deployment, for instance). */
@@ -12,6 +13,7 @@ export type Timed = {readonly file: string; readonly title: string; readonly too
 
 export type Report = Tally & {
   readonly failedFiles: readonly string[];
+  readonly skipped: readonly SkippedTest[];
   readonly times: readonly Timed[];
 };
 
@@ -36,6 +38,8 @@ const reportSchema = z.object({
     }),
   ),
 });
+
+type FileResult = z.infer<typeof reportSchema>['testResults'][number];
 
 /** The package tests have no deadlines, so they use the CPU time that the other projects leave. */
 const niceness: Readonly<Record<string, number>> = {package: 19};
@@ -79,7 +83,7 @@ export async function vitest(
 }
 
 /** A file that cannot be loaded, or whose hook fails, has a message of its own. */
-function failuresOf({name, message, assertionResults}: z.infer<typeof reportSchema>['testResults'][number]): Failure[] {
+function failuresOf({name, message, assertionResults}: FileResult): Failure[] {
   const file = relative('.', name);
   const tests = assertionResults
     .filter(({status}) => status === 'failed')
@@ -87,7 +91,15 @@ function failuresOf({name, message, assertionResults}: z.infer<typeof reportSche
   return message ? [{place: file, message}, ...tests] : tests;
 }
 
-function readReport(path: string): Report {
+/** A failed hook also makes vitest skip the tests of its file, and that is already reported as a failure. */
+function skippedOf({name, status, assertionResults}: FileResult): readonly SkippedTest[] {
+  if (status === 'failed') return [];
+  return assertionResults
+    .filter((test) => test.status !== 'passed')
+    .map(({fullName}) => ({file: relative('.', name), title: fullName}));
+}
+
+export function readReport(path: string): Report {
   try {
     const report = reportSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
     return {
@@ -95,6 +107,7 @@ function readReport(path: string): Report {
       failed: report.numFailedTests,
       failedFiles: report.testResults.filter(({status}) => status === 'failed').map(({name}) => relative('.', name)),
       failures: report.testResults.flatMap(failuresOf),
+      skipped: report.testResults.flatMap(skippedOf),
       times: report.testResults.flatMap(({name, startTime, endTime, assertionResults}) => {
         const file = relative('.', name);
         const tests = assertionResults.map(({fullName, duration}) => ({file, title: fullName, tookMs: duration ?? 0}));
@@ -104,6 +117,6 @@ function readReport(path: string): Report {
     };
   } catch (cause) {
     const failures = [{place: 'vitest wrote no report', message: String(cause)}];
-    return {passed: 0, failed: 1, failedFiles: [], failures, times: []};
+    return {passed: 0, failed: 1, failedFiles: [], failures, skipped: [], times: []};
   }
 }
