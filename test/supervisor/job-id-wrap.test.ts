@@ -84,3 +84,18 @@ test('a job from before the wrap is not reported as lost when the new IDs approa
   await settleOldTails(a, etcd);
   expect(await readLostJobs(etcd)).toEqual([]);
 });
+
+test("in a federation, the cluster's number in a job ID does not make the job look newer than job_state", async () => {
+  const {a, b, term, expireLeases} = await beforeWrap();
+  const federated = (id) => (3 << 26) + id;
+  submit(a.live, federated(1));
+  saveJobState(a.live, 2);
+  await term.save();
+  expect(term.saver.unsavedSince).toBeNull();
+  submit(a.live, federated(2));
+  await term.save();
+  expireLeases();
+  const {prepared} = await beginTerm(b);
+  expect([...prepared.unsavedJobs.keys()]).toEqual([federated(2)]);
+  expect(prepared.accountedUntil).toBe(3);
+});

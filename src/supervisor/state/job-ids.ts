@@ -35,7 +35,8 @@ export function skipJobIds(nextJobId: number, range: JobIdRange): number {
  * Whether the job got its ID after the moment when `nextJobId` was the next one. An ID that is far ahead belongs to a
  * job from before the last wrap.
  */
-export function isIssuedSince(id: number, nextJobId: number, range: JobIdRange): boolean {
+export function isIssuedSince(jobId: number, nextJobId: number, range: JobIdRange): boolean {
+  const id = localIdOf(jobId);
   // MaxJobId was raised after the range was read.
   if (id >= range.max) return id >= nextJobId;
   return (
@@ -45,8 +46,13 @@ export function isIssuedSince(id: number, nextJobId: number, range: JobIdRange):
 
 /** The ID after the newest of `ids`, which were all issued since `nextJobId`. */
 export function idAfter(ids: readonly number[], nextJobId: number, range: JobIdRange): number {
-  const count = ids.reduce((most, id) => Math.max(most, distance(nextJobId, id, range) + 1), 0);
+  const count = ids.reduce((most, id) => Math.max(most, distance(nextJobId, localIdOf(id), range) + 1), 0);
   return advance(nextJobId, count, range);
+}
+
+/** A federation puts the cluster's number above the low 26 bits. The header of job_state counts without it. */
+function localIdOf(id: number): number {
+  return id & 0x03ffffff;
 }
 
 function advance(id: number, count: number, {first, max}: JobIdRange): number {
