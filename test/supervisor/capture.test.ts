@@ -1,9 +1,9 @@
 // A captured state unpacks to the directory from which it was taken.
 
-import {linkSync, mkdirSync, rmSync, writeFileSync} from 'node:fs';
+import {appendFileSync, linkSync, mkdirSync, rmSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import fc from 'fast-check';
-import {expect, test} from 'vitest';
+import {expect, onTestFinished, test, vi} from 'vitest';
 import {StateCapture} from '../../src/supervisor/state/capture.ts';
 import {unpackGeneration} from '../../src/supervisor/state/unpack.ts';
 import {filesIn, jobDirectory, jobState, saveJobState, submit, temporaryDirectory} from './support.ts';
@@ -100,4 +100,30 @@ test.each([
   const {live, capture} = capturing();
   damage(join(live, 'job_state'));
   await expect(capture.capture()).rejects.toThrow(message);
+});
+
+test('the tables of scrontab are captured when they are written, appended to and removed', async () => {
+  const {live, capture, unpacked} = capturing();
+  const table = join(live, 'crontab/crontab.1000');
+  saveJobState(live, 1);
+  await capture.capture();
+  mkdirSync(join(live, 'crontab'));
+  writeFileSync(table, '@daily true\0');
+  expect((await unpacked(await capture.capture()))['crontab/crontab.1000']).toBe('@daily true\0');
+  appendFileSync(table, '0-0,');
+  expect((await unpacked(await capture.capture()))['crontab/crontab.1000']).toBe('@daily true\u{0}0-0,');
+  rmSync(table);
+  expect(Object.keys(await unpacked(await capture.capture()))).toEqual(['job_state']);
+});
+
+test('a directory that is not replicated is named in the log once', async () => {
+  const {live, capture} = capturing();
+  const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => written.mockRestore());
+  saveJobState(live, 1);
+  submit(live, 1);
+  mkdirSync(join(live, 'plugin'));
+  await capture.capture(true);
+  await capture.capture(true);
+  expect(written.mock.calls).toEqual([[`hpcha: these directories in ${live} are not replicated: plugin\n`]]);
 });

@@ -5,6 +5,7 @@
 
 import {readdir, readFile, stat} from 'node:fs/promises';
 import {mapConcurrently, unlessMissing} from '../files.ts';
+import {createChangeLogger} from '../runtime.ts';
 import {isIssuedSince, type JobIdRange, jobIdRangeOf} from './job-ids.ts';
 import {type JobStateHeader, jobIdOf, readJobStateHeader} from './job-state.ts';
 import {encodePack, type Pack, type StateFiles} from './pack.ts';
@@ -34,6 +35,9 @@ type CaptureOptions = {
   readonly startedEmpty?: boolean;
 };
 
+/** It has one file for each user of scrontab. slurmctld writes them in place. */
+const crontabDirectory = 'crontab';
+
 const fullPackBytes = 4 * 1024 ** 2;
 const maxSmallPacks = 32;
 const smallPacksPerMerge = 24;
@@ -50,6 +54,7 @@ export class StateCapture {
   readonly #storePack: (pack: Pack) => Promise<void>;
   readonly #jobIds: JobIdRange;
   readonly #startedEmpty: boolean;
+  readonly #logOmitted = createChangeLogger();
   #position: Position;
 
   constructor(
@@ -76,9 +81,7 @@ export class StateCapture {
    */
   async capture(thorough = false): Promise<Captured | null> {
     const before = this.#position;
-    const entries = await readdir(this.#directory, {withFileTypes: true});
-    const stateNames = stateFileNames(entries.filter((entry) => entry.isFile()).map(({name}) => name));
-    const hashNames = entries.map(({name}) => name).filter((name) => /^hash\.\d$/.test(name));
+    const {stateNames, hashNames} = await this.#list();
     const stateSignature = await this.#signatureOf(stateNames);
     const jobsSignature = await this.#signatureOf(hashNames);
     const hasStateChanged = thorough || stateSignature !== before.stateSignature;
@@ -89,6 +92,20 @@ export class StateCapture {
     const jobs = await this.#captureJobs(hashNames, state, hasStateChanged);
     this.#position = {stateSignature, jobsSignature, state, ...jobs};
     return {...state, jobPacks: jobs.jobPacks.map(({id}) => id)};
+  }
+
+  async #list(): Promise<{readonly stateNames: readonly string[]; readonly hashNames: readonly string[]}> {
+    const entries = await readdir(this.#directory, {withFileTypes: true});
+    const files = entries.filter((entry) => entry.isFile()).map(({name}) => name);
+    const directories = entries.filter((entry) => entry.isDirectory()).map(({name}) => name);
+    const hashNames = entries.map(({name}) => name).filter((name) => /^hash\.\d$/.test(name));
+    const omitted = directories.filter((name) => name !== crontabDirectory && !hashNames.includes(name)).join(', ');
+    this.#logOmitted(omitted === '' ? null : `these directories in ${this.#directory} are not replicated: ${omitted}`);
+    const tables = directories.includes(crontabDirectory)
+      ? await readdir(`${this.#directory}/${crontabDirectory}`, {withFileTypes: true})
+      : [];
+    const tableFiles = tables.filter((entry) => entry.isFile()).map(({name}) => `${crontabDirectory}/${name}`);
+    return {stateNames: stateFileNames([...files, ...tableFiles]), hashNames};
   }
 
   async #signatureOf(names: readonly string[]): Promise<string> {

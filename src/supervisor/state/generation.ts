@@ -16,7 +16,7 @@ export type Generation = {
   readonly nextJobId: number;
   /** True where slurmctld shut down in order after this state, so that it issued no further job ID. */
   readonly isFinal: boolean;
-  /** The files at the top of StateSaveLocation. Null only for a cluster on which slurmctld has never run. */
+  /** The files at the top of StateSaveLocation and in `crontab/`. Null only where slurmctld has never run. */
   readonly statePack: string | null;
   /** The job directories below `hash.*`. A later pack replaces the same path of an earlier one. */
   readonly jobPacks: readonly string[];
