@@ -43,14 +43,21 @@ it('after a crash, a cancelled job stays cancelled, and each acknowledged job is
   const before = await slurm.active();
   const [cancelled] = await slurm.submitHeld(name, 1);
   await slurm.untilSaved(cancelled);
-  const savedQueue = () => slurm.on(before, `stat -c %y ${leasePaths.liveState}/job_state`);
+  const printSaveTime = `stat -c %y ${leasePaths.liveState}/job_state`;
+  const savedQueue = () => slurm.on(before, printSaveTime);
   const beforeCancelling = await savedQueue();
   await slurm.on('node001', `scancel ${cancelled}`);
   await expect.poll(savedQueue, {timeout: 30_000, interval: 500}).not.toBe(beforeCancelling);
   // Slurm saves at most every 5 s, so of two jobs that follow a save the second is not saved at once.
   await slurm.untilSaved((await slurm.submitHeld(name, 1))[0]);
   const submit = `sbatch --parsable --hold --job-name=${name} --output=/dev/null --wrap 'echo lost'`;
-  const ids = (await slurm.on(before, `${submit}; ${submit}; ${submit}; kill -KILL $(pgrep -x slurmctld)`)).split('\n');
+  // On a slow host those 5 s may be over. So slurmctld is killed only after a submission that no save has followed.
+  const crash = `pid=$(pgrep -x slurmctld); ${submit}; ${submit}
+    while saved=$(${printSaveTime} 2>&1); ${submit} && kill -STOP $pid; do
+      [ "$(${printSaveTime} 2>&1)" != "$saved" ] || { kill -KILL $pid; exit; }
+      kill -CONT $pid
+    done; exit 1`;
+  const ids = (await slurm.on(before, crash)).split('\n');
   const after = await slurm.active(controllers.filter((host) => host !== before));
   const queued = await slurm.queued(name);
   const lost = ids.filter((id) => !queued.includes(id));
