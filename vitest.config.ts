@@ -109,6 +109,11 @@ export default defineConfig({
         test: {name: 'deadlines', include: ['test/lab/deadlines/**/*.test.ts'], ...onLab},
       },
       {
+        // Repeated measurements on such a cluster, for `npm run bench -- --failover`.
+        extends: true,
+        test: {name: 'timing', include: ['test/lab/timing/**/*.test.ts'], ...onLab, testTimeout: 1_800_000},
+      },
+      {
         // On the same cluster, last and alone: these faults stop it completely, and the checks depend on timing.
         extends: true,
         test: {name: 'chaos', include: ['test/lab/chaos/**/*.test.ts'], ...onLab, testTimeout: 1_800_000},

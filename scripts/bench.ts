@@ -1,6 +1,7 @@
 // `npm run bench` measures the table in docs/development/measurements.md#speed, and exits with 1 if a target is missed.
 // With `--name LAB` of a deployed lab, `--deployed` skips the deployment, `--console` measures the console under load,
 // `--web` the web services under load, and `--workload` the daily work with many jobs and hosts.
+// `--failover` deploys a lab of its own, and measures the downtime of each service after a power failure.
 
 import {mkdtempSync, rmSync} from 'node:fs';
 import {cpus} from 'node:os';
@@ -15,6 +16,8 @@ import {line, measure, row} from './bench/table.ts';
 import {webFigures} from './bench/web-figures.ts';
 import {loadKinds} from './bench/web-load/load-job.ts';
 import {installWorkloadTools, workloadFigures} from './bench/workload-figures.ts';
+import {takeLabLock} from './test/lab-lock.ts';
+import {vitest} from './test/vitest.ts';
 
 const {values: flags} = parseArgs({
   options: {
@@ -27,6 +30,7 @@ const {values: flags} = parseArgs({
     web: {type: 'boolean', default: false},
     /** Measures only sbatch, the services' memory, the jobs page, `report` and `exec`. It ruins the deployed lab. */
     workload: {type: 'boolean', default: false},
+    failover: {type: 'boolean', default: false},
     scale: {type: 'boolean', default: false},
     /** Builds the lab in an empty directory, as on a host that never had one. */
     'new-machine': {type: 'boolean', default: false},
@@ -125,6 +129,10 @@ process.stdout.write(
 if (flags.scale) {
   await import('./bench/scale.ts');
   process.exit(0);
+}
+if (flags.failover) {
+  if (!(await takeLabLock())) throw new Error('A run of the lab tests is in progress. Wait until it has finished.');
+  process.exit((await vitest('timing', [])).failed === 0 ? 0 : 1);
 }
 const ready = flags.deployed || flags.console || flags.web || flags.workload;
 // This variable makes every Node process read certificates at start-up, which would flatter each ratio.

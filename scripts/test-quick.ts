@@ -1,9 +1,9 @@
 // `npm run test:quick`: runs lint, types and the pure tests that the current change affects, nearest first, in about a
 // minute. It lists the tests that did not fit. `npm test` runs everything.
 
-import {execFileSync} from 'node:child_process';
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {dirname} from 'node:path';
+import {changedFiles} from './test/changed-files.ts';
 import {failureList} from './test/failure-list.ts';
 import {reachedTests} from './test/reach.ts';
 import {addFailures, check, say, secondsSinceStart, type Tally} from './test/step.ts';
@@ -13,18 +13,6 @@ const timesPath = 'node_modules/.cache/hpcha-test-times.json';
 /** The CPU seconds for tests that remain of a minute on two CPUs after lint and types. */
 const budgetSeconds = 60;
 const unknownSeconds = 1.5;
-
-function git(...args: readonly string[]): readonly string[] {
-  return execFileSync('git', args, {encoding: 'utf8'})
-    .split('\n')
-    .filter((line) => line !== '');
-}
-
-/** The uncommitted files, or those of the last commit if the tree is clean. */
-function changedFiles(): readonly string[] {
-  const uncommitted = [...git('diff', '--name-only', 'HEAD'), ...git('ls-files', '--others', '--exclude-standard')];
-  return uncommitted.length > 0 ? uncommitted : git('diff', '--name-only', 'HEAD~1', 'HEAD');
-}
 
 const isPure = (file: string): boolean => !/^test\/(lab|screen|long|package|web-ui\/browser)\//.test(file);
 

@@ -1,6 +1,6 @@
 #!/bin/sh
-# `npm test`: installs the dependencies and runs the tests. `npm run test:long` runs the long tests, and
-# `npm run test:quick` runs those that the current change affects.
+# `npm test`: installs the dependencies and runs the tests. `npm run test:long` runs the long tests.
+# `npm run test:quick` runs the pure tests that the current change affects, and `npm run test:changed` the long ones.
 set -eu
 cd "$(dirname "$0")/.."
 

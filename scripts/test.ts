@@ -6,9 +6,12 @@ import {cpus, tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {labName} from '../test/lab/support/deployed-lab.ts';
 import {wipe} from '../test/lab/support/take-down.ts';
+import {changedFiles} from './test/changed-files.ts';
 import {type Failure, failureList} from './test/failure-list.ts';
 import {takeLabLock} from './test/lab-lock.ts';
 import {parseTestOptions, type TestOptions} from './test/options.ts';
+import {reachedTests} from './test/reach.ts';
+import {fitInto, inRotation, reachedShards} from './test/select-shards.ts';
 import {
   expectedMinutes,
   overridingVariables,
@@ -24,22 +27,50 @@ import {type SkippedTest, skippedList, skipsAsFailures} from './test/skipped-tes
 import {addFailures, check, run, say, secondsSinceStart, type Tally} from './test/step.ts';
 import {type Report, type Timed, vitest} from './test/vitest.ts';
 
-function optionsOrExit(): TestOptions {
+/** In the order in which they run. */
+function selectShards({shards, changed, since, rotates, remaining}: TestOptions): readonly Shard[] {
+  const results = readResults();
+  if (rotates) return inRotation(shards, results, Math.floor(Date.now() / 86_400_000));
+  const candidates = remaining ? remainingShards(shards, results) : shards;
+  if (!changed) return candidates;
+  const paths = changedFiles(since);
+  const tests = reachedTests(
+    '.',
+    paths.filter((path) => /^test\/(lab|long)\//.test(path)),
+  );
+  return reachedShards(candidates, {paths, tests}, results);
+}
+
+function selectionOrExit(): {readonly options: TestOptions; readonly shards: readonly Shard[]} {
   try {
-    return parseTestOptions(process.argv.slice(2));
+    const options = parseTestOptions(process.argv.slice(2));
+    return {options, shards: selectShards(options)};
   } catch (thrown) {
     process.stderr.write(`${thrown instanceof Error ? thrown.message : thrown}\n`);
     process.exit(64);
   }
 }
 
-const options = optionsOrExit();
+const {options, shards} = selectionOrExit();
 const {long, only} = options;
 const inCi = process.env['CI'] === 'true';
-const shards = options.remaining ? remainingShards(options.shards, readResults()) : options.shards;
-if (options.list || options.results) {
-  const names = shards.map(({name}) => `${name}\n`).join('');
-  process.stdout.write(options.list ? names : resultsReport(options.shards, readResults()));
+
+const notRunLine = (postponed: readonly Shard[]): string =>
+  `not run within ${options.minutes} min: ${postponed.map(({name}) => name).join(' ')}`;
+
+if (options.results) {
+  process.stdout.write(resultsReport(options.shards, readResults()));
+  process.exit(0);
+}
+if (options.list) {
+  const fitting = fitInto(options.minutes, shards, readResults());
+  const postponed = shards.filter((shard) => !fitting.includes(shard));
+  process.stdout.write(fitting.map(({name}) => `${name}\n`).join(''));
+  if (postponed.length > 0) process.stderr.write(`${notRunLine(postponed)}\n`);
+  process.exit(0);
+}
+if (options.changed && shards.length === 0) {
+  process.stdout.write('The change reaches no long test.\n0 passed, 0 failed\n');
   process.exit(0);
 }
 /** The build comes first, so this is what the shards test. */
@@ -217,11 +248,10 @@ async function longRun(): Promise<void> {
   const results = readResults();
   const postponed: Shard[] = [];
   for (const shard of shards.filter(({project}) => isSelected(project))) {
-    if (secondsSinceStart() / 60 + expectedMinutes(results[shard.name]) <= options.minutes) await runShard(shard);
+    if (secondsSinceStart() / 60 + expectedMinutes(shard, results) <= options.minutes) await runShard(shard);
     else postponed.push(shard);
   }
-  if (postponed.length > 0)
-    shardResults.push(`not run within ${options.minutes} min: ${postponed.map(({name}) => name).join(' ')}`);
+  if (postponed.length > 0) shardResults.push(notRunLine(postponed));
 }
 
 if (await check(tally, 'build', 'build', 'node', ['scripts/build.ts'])) {

@@ -1,7 +1,7 @@
-// The command line of `npm test` and `npm run test:long`.
+// The command line of `npm test`, `npm run test:long` and `npm run test:changed`.
 
 import {parseArgs} from 'node:util';
-import {allShards, type Shard, shardsNamed} from './shards.ts';
+import {allShards, type Shard, shardsNamed, targetMinutes} from './shards.ts';
 
 export type TestOptions = {
   readonly long: boolean;
@@ -10,6 +10,11 @@ export type TestOptions = {
   readonly shards: readonly Shard[];
   /** Whether an option limits the run to some of the shards. */
   readonly isPartial: boolean;
+  /** Whether the shards are those that the change reaches, and the commit from which the change counts. */
+  readonly changed: boolean;
+  readonly since: string | undefined;
+  /** Whether the run takes only one shard of each rotation. */
+  readonly rotates: boolean;
   readonly list: boolean;
   readonly results: boolean;
   readonly remaining: boolean;
@@ -29,17 +34,34 @@ export function parseTestOptions(args: readonly string[]): TestOptions {
       results: {type: 'boolean', default: false},
       remaining: {type: 'boolean', default: false},
       minutes: {type: 'string'},
+      since: {type: 'string'},
+      all: {type: 'boolean', default: false},
     },
   });
-  const {only, shard: names, list, results, remaining} = values;
-  const unknownWord = positionals.find((word) => word !== 'long');
+  const {only, shard: names, list, results, remaining, since, all} = values;
+  const changed = positionals.includes('changed');
+  if (since !== undefined && !changed) throw new Error('--since is an option of npm run test:changed.');
+  const unknownWord = positionals.find((word) => word !== 'long' && word !== 'changed');
   if (unknownWord !== undefined) throw new Error(`Unexpected argument "${unknownWord}". Use --only= or --shard=.`);
   const unknownShard = names.find((name) => shardsNamed(name).length === 0);
   if (unknownShard !== undefined)
-    throw new Error(`There is no shard "${unknownShard}". Run npm run test:long -- --list to see the names.`);
-  const minutes = values.minutes === undefined ? Number.POSITIVE_INFINITY : Number(values.minutes);
+    throw new Error(`There is no shard "${unknownShard}". Run npm run test:long -- --list --all to see the names.`);
+  const minutes = Number(values.minutes ?? (changed ? targetMinutes : Number.POSITIVE_INFINITY));
   if (!(minutes > 0)) throw new Error(`--minutes needs a positive number, not "${values.minutes}".`);
   const shards = names.length === 0 ? allShards() : names.flatMap(shardsNamed);
-  const isPartial = names.length > 0 || remaining || values.minutes !== undefined;
-  return {long: positionals.length > 0, only, shards, isPartial, list, results, remaining, minutes};
+  const isPartial = names.length > 0 || remaining || changed || values.minutes !== undefined;
+  const rotates = names.length === 0 && !remaining && !changed && !all;
+  return {
+    long: positionals.length > 0,
+    only,
+    shards,
+    isPartial,
+    changed,
+    since,
+    rotates,
+    list,
+    results,
+    remaining,
+    minutes,
+  };
 }

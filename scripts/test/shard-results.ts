@@ -43,8 +43,9 @@ export function remainingShards(shards: readonly Shard[], results: ShardResults)
 }
 
 /** A shard that failed may have ended early, so its time predicts nothing. */
-export function expectedMinutes(result: ShardResult | undefined): number {
-  return result?.outcome === 'passed' ? result.minutes : targetMinutes;
+export function expectedMinutes({name, minutes}: Shard, results: ShardResults): number {
+  const result = results[name];
+  return result?.outcome === 'passed' ? result.minutes : minutes;
 }
 
 export function resultLine(name: string, {outcome, minutes}: ShardResult): string {

@@ -61,7 +61,8 @@ test('a result says when the shard took too long', () => {
 });
 
 test('only a passed run predicts the duration of a shard', () => {
-  expect([result(), result({outcome: 'failed'}), undefined].map(expectedMinutes)).toEqual([9, 30, 30]);
+  const known = [{a: result()}, {a: result({outcome: 'failed'})}, {}];
+  expect(known.map((results) => expectedMinutes({name: 'a', minutes: 14}, results))).toEqual([9, 14, 14]);
 });
 
 test('variables that change what a shard tests prevent its recording', () => {
@@ -74,6 +75,7 @@ test.each([
   ['--minutes=soon', /positive number, not "soon"/],
   ['--minutes=', /positive number/],
   ['--shards=adopt', /Unknown option '--shards'/],
+  ['--since=main', /option of npm run test:changed/],
   ['adopt', /Unexpected argument "adopt"/],
 ])('%s is refused, instead of starting the whole suite', (argument, message) => {
   expect(() => parseTestOptions(['long', argument])).toThrow(message);

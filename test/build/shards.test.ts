@@ -1,15 +1,24 @@
 // Running all shards must run every long test exactly once.
 
-import {globSync, readFileSync} from 'node:fs';
+import {existsSync, globSync, readFileSync} from 'node:fs';
 import {expect, test} from 'vitest';
-import {allShards, shardsNamed} from '../../scripts/test/shards.ts';
+import {allShards, shardsNamed, targetMinutes} from '../../scripts/test/shards.ts';
 import {isInThisPart} from '../long/support/parts.ts';
 
-test.each(globSync('test/long/**/*.test.ts'))('each case of %s belongs to exactly one shard', (file) => {
-  const shards = allShards().filter(({files}) => files.includes(file));
-  expect(shards.length > 1).toBe(readFileSync(file, 'utf8').includes('support/parts.ts'));
-  for (let index = 0; index < 20; index++)
-    expect(shards.filter(({env}) => isInThisPart(index, env['HPCHA_TEST_PART']))).toHaveLength(1);
+test.each(globSync('test/long/**/*.test.ts'))(
+  'each case of %s belongs to exactly one shard of scripts/test/coverage.ts',
+  (file) => {
+    const shards = allShards().filter(({files}) => files.includes(file));
+    expect(shards.length > 1).toBe(readFileSync(file, 'utf8').includes('support/parts.ts'));
+    for (let index = 0; index < 20; index++)
+      expect(shards.filter(({env}) => isInThisPart(index, env['HPCHA_TEST_PART']))).toHaveLength(1);
+  },
+);
+
+test('every declared shard has its tests, a subject, and a time within the target', () => {
+  const isSound = ({files, subjects, minutes}) =>
+    files.every(existsSync) && subjects.length > 0 && minutes <= targetMinutes;
+  expect(allShards().filter((shard) => !isSound(shard))).toEqual([]);
 });
 
 test.each([

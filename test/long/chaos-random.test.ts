@@ -1,10 +1,9 @@
 // One random campaign for each seed.
 
 import {beforeAll, it} from 'vitest';
-import {expectCampaignToPass, prepareChaosLab, seedsOr} from '../lab/support/chaos.ts';
-import {casesOfThisPart} from './support/parts.ts';
+import {chaosSeeds, expectCampaignToPass, prepareChaosLab} from '../lab/support/chaos.ts';
 
-const seeds = seedsOr(casesOfThisPart(['63', '64', '65', '66', '67']));
+const seeds = chaosSeeds();
 
 beforeAll(prepareChaosLab);
 

@@ -2,13 +2,15 @@
 
 import {beforeAll, describe, it} from 'vitest';
 import {SCENARIO_NAMES} from '../../src/lab/chaos/scenarios.ts';
-import {expectCampaignToPass, prepareChaosLab, seedsOr} from '../lab/support/chaos.ts';
+import {chaosSeeds, expectCampaignToPass, prepareChaosLab} from '../lab/support/chaos.ts';
 import {casesOfThisPart} from './support/parts.ts';
+
+const seeds = chaosSeeds();
 
 beforeAll(prepareChaosLab);
 
 describe.each(casesOfThisPart(SCENARIO_NAMES))('the scenario %s', (scenario) => {
-  it.each(seedsOr(['1']))('with seed %s loses nothing, and the cluster recovers without an operator', (seed) =>
+  it.each(seeds)('with seed %s loses nothing, and the cluster recovers without an operator', (seed) =>
     expectCampaignToPass(['--scenario', scenario, '--seed', seed]),
   );
 });

@@ -2,12 +2,11 @@
 
 import {copyFileSync} from 'node:fs';
 import {afterAll, beforeAll, it} from 'vitest';
-import {expectNoViolation, runCampaign, seedsOr} from '../lab/support/chaos.ts';
+import {chaosSeeds, expectNoViolation, runCampaign} from '../lab/support/chaos.ts';
 import type {OwnLab} from '../lab/support/own-lab.ts';
-import {casesOfThisPart} from './support/parts.ts';
 import {deployOnSiteStorage, siteStorageLab} from './support/site-storage-lab.ts';
 
-const seeds = seedsOr(casesOfThisPart(['1', '2', '3']));
+const seeds = chaosSeeds();
 let site: OwnLab;
 
 beforeAll(async () => {

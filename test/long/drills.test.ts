@@ -1,7 +1,9 @@
-// Runs every drill. Those of classes P and W also run with their console killed, and with ssh blocked.
+// Runs every drill. One of each class also runs with its console killed, and with ssh blocked.
 
+import {randomInt} from 'node:crypto';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {drills} from '../../src/actions/drills/catalogue.ts';
+import {gatherActiveRoles} from '../lab/support/active-roles.ts';
 import {cli, startCli} from '../lab/support/cli.ts';
 import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
 import {runnerPid, untilHolds} from '../lab/support/drills.ts';
@@ -24,9 +26,16 @@ const restored = (runId: string): string =>
   `test ! -e /run/hpcha/drill-${runId} && grep -q "restored: 0" /var/lib/hpcha/drill/${runId}/restore.log`;
 
 /** The drills whose targets undo the fault automatically. After D20, a node must be chosen for the bootstrap. */
-const scripted = casesOfThisPart(drills.filter(({id}) => !['D14', 'D19', 'D20'].includes(id))).map(
-  ({id, class: kind}) => ({id, kind}),
-);
+const selfRestoring = drills.filter(({id}) => !['D14', 'D19', 'D20'].includes(id));
+
+/**
+ * All drills share the restore timer, and the run of every drill proves its restore script. So each run draws one drill
+ * of each class for the interruptions. HPCHA_TEST_DRILLS=D01,D05 names them instead.
+ */
+const interrupted =
+  process.env['HPCHA_TEST_DRILLS']?.split(',').map((id) => selfRestoring.find((drill) => drill.id === id)) ??
+  [...Map.groupBy(selfRestoring, (drill) => drill.class).values()].map((list) => list[randomInt(list.length)]);
+const scripted = casesOfThisPart(interrupted).map(({id, class: kind}) => ({id, kind}));
 
 /** Starts the drill, and resolves while its fault is active. */
 async function inTheMiddle(id: string) {
@@ -57,6 +66,13 @@ async function targetsOf(runId: string): Promise<readonly string[]> {
   return found.flat();
 }
 
+const slurmctldCounts = () =>
+  Promise.all(
+    ['server1', 'server2', 'server3'].map(async (host) =>
+      (await world.lab.ssh(host, 'pgrep -cx slurmctld')).stdout.trim(),
+    ),
+  );
+
 describe('a drill whose console and Runner are killed in the middle', () => {
   it.each(scripted)('$id (class $kind) is rolled back by its target automatically', async ({id}) => {
     const {started, runId, pid, targets} = await inTheMiddle(id);
@@ -73,7 +89,7 @@ describe('a drill whose console and Runner are killed in the middle', () => {
     await untilWell();
   });
 
-  it.runIf(isInThisPart(6))('D14: a separate local process powers the controller on again', async () => {
+  it.runIf(isInThisPart(2))('D14: a separate local process powers the controller on again', async () => {
     await untilWell();
     const started = startCli(['drill', 'run', 'D14', ...(await confirmOf('D14'))]);
     await started.untilLine(/: observe/);
@@ -118,29 +134,19 @@ describe('a drill whose own ssh to its target is cut in the middle', () => {
   });
 });
 
-describe('a power-off while jobs are being submitted', () => {
-  it.runIf(isInThisPart(7))('leaves exactly one active slurmctld', async () => {
-    await untilWell();
-    await run('D14');
-    const daemons = await Promise.all(
-      ['server1', 'server2', 'server3'].map(async (host) =>
-        (await world.lab.ssh(host, 'pgrep -cx slurmctld')).stdout.trim(),
-      ),
-    );
-    expect(daemons.toSorted()).toEqual(['0', '0', '1']);
-  });
-});
-
 describe('every drill of the catalogue', () => {
   for (const {id} of casesOfThisPart(drills)) {
     it(`${id} is carried out, heals, and loses nothing of Galera or Gluster`, async () => {
       await untilWell();
+      // D14 powers off the owner of the VIP, which is worst if that controller has all active roles.
+      if (id === 'D14') await gatherActiveRoles(world.config).then(untilWell);
       const {healMs, services, findings} = await run(id);
       expect(findings.filter(({code}) => code === 'DrillAborted' || code === 'DrillNotHealed')).toEqual([]);
       expect(healMs).not.toBeNull();
       for (const {service, loss} of services)
         if (service === 'mariadb' || service === 'glusterfs') expect(loss, service).toMatchObject({lost: 0});
       expect(findings.filter(({code}) => code === 'DrillUnexpectedWrites' || code === 'DrillNotRefused')).toEqual([]);
+      if (id === 'D14') expect((await slurmctldCounts()).toSorted()).toEqual(['0', '0', '1']);
     });
   }
 });

@@ -1,5 +1,6 @@
 // Runs `lab chaos`, by default on the shared deployed lab.
 
+import {randomInt} from 'node:crypto';
 import {expect} from 'vitest';
 import {openLab} from '../../../src/lab/handle.ts';
 import {cli} from './cli.ts';
@@ -10,8 +11,12 @@ const HEALTHY_SAVE = 'before-chaos';
 const FAILED_SAVE = 'failed-chaos';
 const CAMPAIGN_MS = 3_000_000;
 
-/** HPCHA_CHAOS_SEEDS=4,5,6 replaces the seeds of a shard. */
-export const seedsOr = (defaults: readonly string[]) => process.env['HPCHA_CHAOS_SEEDS']?.split(',') ?? defaults;
+/** One new seed, or those of HPCHA_CHAOS_SEEDS=4,5,6. They are printed first, because a run may be killed. */
+export function chaosSeeds(): readonly string[] {
+  const seeds = process.env['HPCHA_CHAOS_SEEDS'] ?? String(randomInt(1, 1_000_000_000));
+  process.stdout.write(`To repeat these campaigns, set HPCHA_CHAOS_SEEDS=${seeds}\n`);
+  return seeds.split(',');
+}
 
 /** Saves the healthy lab, so that a failed campaign does not also fail the ones after it. */
 export async function prepareChaosLab(): Promise<void> {

@@ -1,11 +1,11 @@
 // Measures the downtime of each service when the controller with all active roles loses power (drill D14).
 
 import {afterAll, beforeAll, expect, it} from 'vitest';
-import {type DrillReport, worstRto} from '../../src/core/drill/report.ts';
-import {gatherActiveRoles} from '../lab/support/active-roles.ts';
-import {type DeployedLab, deployedLab} from '../lab/support/deployed-lab.ts';
-import {on} from '../lab/support/run-on.ts';
-import {drillsOn} from './support/drill-runs.ts';
+import {type DrillReport, worstRto} from '../../../src/core/drill/report.ts';
+import {drillsOn} from '../../long/support/drill-runs.ts';
+import {gatherActiveRoles} from '../support/active-roles.ts';
+import {type DeployedLab, deployedLab} from '../support/deployed-lab.ts';
+import {on} from '../support/run-on.ts';
 
 let world: DeployedLab;
 const {untilWell, run} = drillsOn(() => world.config);
