@@ -3,8 +3,8 @@
 // Saves cannot show that. If the disk hangs or is read-only, slurmctld changes no file, so nothing needs to be saved,
 // and it still responds to pings.
 
-import {rm, writeFile} from 'node:fs/promises';
 import {errorText, pause} from './runtime.ts';
+import type {System} from './system/system.ts';
 
 export type DiskFault = {
   /** The time since the first write that has not succeeded. */
@@ -23,26 +23,26 @@ const writeEveryMs = 2000;
 const toleratedMs = 5000;
 
 /** The file is new each time, because Slurm also needs free inodes. */
-async function writeTestFile(directory: string): Promise<void> {
+async function writeTestFile(system: System, directory: string): Promise<void> {
   const path = `${directory}/write-test`;
-  await writeFile(path, 'test\n', {flush: true});
-  await rm(path);
+  await system.files.writeFile(path, 'test\n', {flush: true});
+  await system.files.rm(path);
 }
 
-export function watchDisk(directory: string, stop: AbortSignal, write = writeTestFile): DiskWatch {
+export function watchDisk(system: System, directory: string, stop: AbortSignal): DiskWatch {
   let failingSince: number | null = null;
   let error: string | null = null;
   async function writeUntilStopped(): Promise<void> {
     while (!stop.aborted) {
-      failingSince ??= performance.now();
-      error = await write(directory).then(() => null, errorText);
+      failingSince ??= system.now();
+      error = await writeTestFile(system, directory).then(() => null, errorText);
       if (error === null) failingSince = null;
-      await pause(writeEveryMs, stop);
+      await pause(system, writeEveryMs, stop);
     }
   }
   void writeUntilStopped();
   return () => {
-    const ms = failingSince === null ? 0 : performance.now() - failingSince;
+    const ms = failingSince === null ? 0 : system.now() - failingSince;
     if (ms <= toleratedMs) return null;
     return {ms, isHung: error === null, detail: error ?? `a write to ${directory} does not finish`};
   };

@@ -2,6 +2,7 @@
 // do not hold the rest of the program in memory.
 
 import {runSupervisorCommand} from './commands.ts';
+import {linux} from './system/linux.ts';
 
 // Connections and timers of the services would keep the process alive.
-process.exit(await runSupervisorCommand(process.argv.slice(3)));
+process.exit(await runSupervisorCommand(linux, process.argv.slice(3)));

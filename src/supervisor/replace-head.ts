@@ -1,8 +1,6 @@
 // Replaces the last saved generation on an operator's request: by an imported directory, by an older generation, or by
 // an empty state.
 
-import {randomUUID} from 'node:crypto';
-import {readdir, readFile, stat} from 'node:fs/promises';
 import {leaseSeconds} from '../core/slurm-lease.ts';
 import type {ClusterAccess} from './cluster-access.ts';
 import {unlessMissing} from './files.ts';
@@ -22,18 +20,18 @@ export const emptyState: StateContent = {savedAt: 0, nextJobId: 0, statePack: nu
 const handoverSeconds = 90;
 
 /** Reads a state directory in which no slurmctld works. Only a directory without any trace of a job counts as empty. */
-export async function readStateDirectory({replicas}: ClusterAccess, directory: string): Promise<StateContent> {
-  if ((await unlessMissing(stat(directory))) === null) return emptyState;
-  if (!(await readdir(directory)).some((name) => /^(job_state|hash\.)/.test(name))) return emptyState;
-  const captured = await new StateCapture(directory, (pack) => replicas.local.writePack(pack)).capture(true);
+export async function readStateDirectory({system, replicas}: ClusterAccess, directory: string): Promise<StateContent> {
+  if ((await unlessMissing(system.files.stat(directory))) === null) return emptyState;
+  if (!(await system.files.readdir(directory)).some((name) => /^(job_state|hash\.)/.test(name))) return emptyState;
+  const captured = await new StateCapture(system, directory, (pack) => replicas.local.writePack(pack)).capture(true);
   if (captured === null) throw new Error(`${directory} changed while it was read: a slurmctld still uses it`);
   return captured;
 }
 
 /** Stops the active slurmctld, if there is one, and makes `content` the state from which the next one starts. */
 export async function replaceHead(access: ClusterAccess, content: StateContent): Promise<void> {
-  const {settings, etcd, replicas} = access;
-  const withdraw = await nameSuccessor(etcd, `operator-${randomUUID()}`, handoverSeconds);
+  const {system, settings, etcd, replicas} = access;
+  const withdraw = await nameSuccessor(etcd, `operator-${system.randomId()}`, handoverSeconds);
   try {
     const lease = await awaitLease(access);
     try {
@@ -55,7 +53,7 @@ export async function replaceHead(access: ClusterAccess, content: StateContent):
       await replicas.replicate(packsOf(generation));
       const dropped = await jobsToReport(access, newest, content);
       const about = {cause: 'restore', host: settings.host, directory: replicas.local.lostJobsDirectory} as const;
-      const report = await keepLostJobs(dropped, about);
+      const report = await keepLostJobs(system, dropped, about);
       await lease.commit(generation, report === null ? [] : [lostJobsPut(generation.termId, report)]);
     } finally {
       await lease.release();
@@ -65,24 +63,24 @@ export async function replaceHead(access: ClusterAccess, content: StateContent):
   }
 }
 
-async function awaitLease({settings, etcd}: ClusterAccess): Promise<HeldLease> {
-  const deadline = performance.now() + handoverSeconds * 1000;
-  while (performance.now() < deadline) {
-    const lease = await HeldLease.acquire(etcd, settings.host, leaseSeconds(settings.controllerTimeoutSeconds));
+async function awaitLease({system, settings, etcd}: ClusterAccess): Promise<HeldLease> {
+  const deadline = system.now() + handoverSeconds * 1000;
+  while (system.now() < deadline) {
+    const lease = await HeldLease.acquire(system, etcd, settings.host, leaseSeconds(settings.controllerTimeoutSeconds));
     if (lease !== null) return lease;
-    await pause(300);
+    await pause(system, 300);
   }
   throw new Error(`the active controller did not release the lease within ${handoverSeconds} s`);
 }
 
 /** An empty state is only used on request, so the jobs that it drops are not reported. */
 async function jobsToReport(
-  {settings, replicas}: ClusterAccess,
+  {system, settings, replicas}: ClusterAccess,
   replaced: Generation | undefined,
   content: StateContent,
 ): Promise<JobFiles> {
   if (replaced === undefined || content.statePack === null) return new Map();
   // A witness has no slurm.conf.
-  const slurmConf = (await unlessMissing(readFile(settings.slurmConf, 'utf8'))) ?? '';
-  return droppedJobs(replaced, content, replicas.loadPack, jobIdRangeOf(slurmConf));
+  const slurmConf = (await unlessMissing(system.files.readFile(settings.slurmConf, 'utf8'))) ?? '';
+  return droppedJobs(system, replaced, content, replicas.loadPack, jobIdRangeOf(slurmConf));
 }

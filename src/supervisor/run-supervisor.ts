@@ -1,18 +1,16 @@
 // The supervisor: the main process of slurmctld.service. It stands by, and runs slurmctld only while this host holds
 // the lease.
 
-import {execa} from 'execa';
 import type {SupervisorProblem, SupervisorStatus} from '../core/facts/slurm-lease.ts';
 import {leasePaths, leaseSeconds, maxDiskFaultSeconds} from '../core/slurm-lease.ts';
-import {keepHeapSmall} from '../keep-heap-small.ts';
 import {RegistrationWatch} from './active/registration.ts';
 import {runTerm} from './active/term.ts';
 import {type ClusterAccess, openClusterAccess} from './cluster-access.ts';
 import {type DiskFault, watchDisk} from './disk-watch.ts';
 import {HeldLease} from './lease/held-lease.ts';
 import {readLeaseRecords} from './lease/records.ts';
-import {createChangeLogger, errorText, log, pause, publishStatus, repeatUntil, terminationSignal} from './runtime.ts';
-import {acceptsConnection} from './slurmd-reach.ts';
+import {createChangeLogger, errorText, pause, repeatUntil, terminationSignal} from './runtime.ts';
+import type {System} from './system/system.ts';
 
 const pollMs = 400;
 
@@ -21,31 +19,31 @@ const retryAfterFailureMs = 5000;
 
 type Attempt = {readonly lease: HeldLease} | {readonly problem: SupervisorProblem | null; readonly isTaken: boolean};
 
-export async function runSupervisor(): Promise<number> {
-  keepHeapSmall();
-  const stop = terminationSignal();
+export async function runSupervisor(system: System): Promise<number> {
+  system.keepHeapSmall();
+  const stop = terminationSignal(system);
   // A reload or a log rotation concerns only an active slurmctld, to which the term forwards it.
-  for (const name of ['SIGHUP', 'SIGUSR2']) process.on(name, () => log(`received ${name}`));
-  const access = await openClusterAccess();
+  for (const name of ['SIGHUP', 'SIGUSR2'] as const) system.onSignal(name, () => system.log(`received ${name}`));
+  const access = await openClusterAccess(system);
   let status: SupervisorStatus = {role: 'standby', problem: null};
   let hasSeenService = false;
   const report = (next: SupervisorStatus): void => {
     status = next;
     hasSeenService ||= next.role === 'active';
   };
-  const diskFault = watchDisk(leasePaths.data, stop);
-  publishStatus(leasePaths.supervisorStatus, () => withDiskFault(status, diskFault()));
+  const diskFault = watchDisk(system, leasePaths.data, stop);
+  system.publishStatus(leasePaths.supervisorStatus, () => withDiskFault(status, diskFault()));
 
-  void repeatUntil(stop)('look for an active slurmctld', pollMs, async () => {
+  void repeatUntil(system, stop)('look for an active slurmctld', pollMs, async () => {
     if (!hasSeenService && (await isHolderServing(access))) hasSeenService = true;
   });
 
   const registration = new RegistrationWatch();
-  const logChange = createChangeLogger();
+  const logChange = createChangeLogger(system);
   // The reason for a failed term stays visible until another host holds the lease for longer than a failing start
   // takes.
   let failure: SupervisorProblem | null = null;
-  let freeAt = performance.now();
+  let freeAt = system.now();
   while (!stop.aborted) {
     const attempt = await tryToAcquire(access, diskFault());
     if ('lease' in attempt) {
@@ -59,28 +57,28 @@ export async function runSupervisor(): Promise<number> {
         diskFault,
         isFailover: hasSeenService,
       });
-      if (failure !== null) log(`this host gave up the lease: ${failure.detail}`);
+      if (failure !== null) system.log(`this host gave up the lease: ${failure.detail}`);
       if (failure?.kind === 'quorum') failure = null;
       logChange(null);
       report({role: 'standby', problem: failure});
-      await pause(failure === null ? pollMs : retryAfterFailureMs, stop);
-      freeAt = performance.now();
+      await pause(system, failure === null ? pollMs : retryAfterFailureMs, stop);
+      freeAt = system.now();
       continue;
     }
-    if (!attempt.isTaken) freeAt = performance.now();
-    if (performance.now() - freeAt > 2 * retryAfterFailureMs) failure = null;
+    if (!attempt.isTaken) freeAt = system.now();
+    if (system.now() - freeAt > 2 * retryAfterFailureMs) failure = null;
     logChange(attempt.problem === null ? 'standing by' : `cannot take the lease: ${attempt.problem.detail}`);
     report({role: 'standby', problem: attempt.problem ?? failure});
-    await pause(pollMs, stop);
+    await pause(system, pollMs, stop);
   }
   return 0;
 }
 
 /** The holder's name alone proves nothing, because etcd still has it for some seconds after a power failure. */
-async function isHolderServing({settings, etcd}: ClusterAccess): Promise<boolean> {
+async function isHolderServing({system, settings, etcd}: ClusterAccess): Promise<boolean> {
   const {holder} = await readLeaseRecords(etcd);
   const address = settings.voters.find(({host}) => host === holder?.host)?.address;
-  return address !== undefined && acceptsConnection(address, 6817, 1000);
+  return address !== undefined && system.acceptsConnection(address, 6817, 1000);
 }
 
 /** The term cannot report a hung disk, because it hangs too. */
@@ -90,15 +88,15 @@ function withDiskFault(status: SupervisorStatus, fault: DiskFault | null): Super
 }
 
 /** A held lease is never contested, so a controller that returns does not take control back. */
-async function tryToAcquire({settings, etcd}: ClusterAccess, diskFault: DiskFault | null): Promise<Attempt> {
+async function tryToAcquire({system, settings, etcd}: ClusterAccess, diskFault: DiskFault | null): Promise<Attempt> {
   try {
     const {holder, successor} = await readLeaseRecords(etcd);
     const isForAnother = successor !== null && successor !== settings.host;
     if (holder !== null || isForAnother) return {problem: null, isTaken: holder !== null};
     if (diskFault !== null) return {problem: {kind: 'save', detail: diskFault.detail}, isTaken: false};
-    const munge = await execa('munge', ['--no-input'], {reject: false, timeout: 5000});
+    const munge = await system.run('munge', ['--no-input'], {reject: false, timeout: 5000});
     if (munge.failed) return {problem: {kind: 'host', detail: munge.stderr || 'munge fails'}, isTaken: false};
-    const lease = await HeldLease.acquire(etcd, settings.host, leaseSeconds(settings.controllerTimeoutSeconds));
+    const lease = await HeldLease.acquire(system, etcd, settings.host, leaseSeconds(settings.controllerTimeoutSeconds));
     return lease === null ? {problem: null, isTaken: true} : {lease};
   } catch (thrown) {
     return {problem: {kind: 'quorum', detail: errorText(thrown)}, isTaken: false};

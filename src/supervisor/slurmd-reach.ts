@@ -1,12 +1,9 @@
 // Tests which compute nodes a controller can reach on slurmd's port: this controller, or a standby through its store.
 
-import {readFile} from 'node:fs/promises';
-import {connect} from 'node:net';
-import {uptime} from 'node:os';
 import type {SupervisorStatus} from '../core/facts/slurm-lease.ts';
 import {leasePaths, leasePorts, maxStatusAgeSeconds} from '../core/slurm-lease.ts';
 import {mapConcurrently, unlessMissing} from './files.ts';
-import type {HttpClient} from './https-client.ts';
+import type {HttpClient, System} from './system/system.ts';
 
 /** Resolves to those of the addresses that accept no connection. */
 export type FindUnreachable = (addresses: readonly string[]) => Promise<readonly string[]>;
@@ -16,28 +13,23 @@ export const unreachableNodesPath = '/unreachable-nodes';
 /** Slurm's default TCPTimeout. */
 const connectTimeoutMs = 2000;
 
-export function acceptsConnection(host: string, port: number, timeout: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect({host, port, timeout}, () => resolve(true));
-    for (const event of ['connect', 'timeout', 'error']) socket.on(event, () => socket.destroy());
-    socket.on('close', () => resolve(false));
-  });
+/** slurmd logs an error for each of these empty connections, so this must not run while nothing has changed. */
+export async function unreachableFromHere(system: System, addresses: readonly string[]): Promise<readonly string[]> {
+  const accepted = await mapConcurrently(addresses, 2048, (each) =>
+    system.acceptsConnection(each, 6818, connectTimeoutMs),
+  );
+  return addresses.filter((_, index) => !accepted[index]);
 }
 
-/** slurmd logs an error for each of these empty connections, so this must not run while nothing has changed. */
-export const unreachableFromHere: FindUnreachable = async (addresses) => {
-  const accepted = await mapConcurrently(addresses, 2048, (each) => acceptsConnection(each, 6818, connectTimeoutMs));
-  return addresses.filter((_, index) => !accepted[index]);
-};
-
 /** A store also runs where the supervisor is stopped or hangs. Such a host must not be chosen as the successor. */
-export const unreachableAsStandby: FindUnreachable = async (addresses) => {
-  const text = await unlessMissing(readFile(leasePaths.supervisorStatus, 'utf8'));
+export async function unreachableAsStandby(system: System, addresses: readonly string[]): Promise<readonly string[]> {
+  const text = await unlessMissing(system.files.readFile(leasePaths.supervisorStatus, 'utf8'));
   const status: (SupervisorStatus & {readonly uptime: number}) | null = text === null ? null : JSON.parse(text);
   const isReady = status?.role === 'standby' && status.problem === null;
-  if (!isReady || uptime() - status.uptime > maxStatusAgeSeconds) throw new Error('its supervisor is not standing by');
-  return unreachableFromHere(addresses);
-};
+  if (!isReady || system.uptime() - status.uptime > maxStatusAgeSeconds)
+    throw new Error('its supervisor is not standing by');
+  return unreachableFromHere(system, addresses);
+}
 
 export function unreachableFromStandby(http: HttpClient, address: string): FindUnreachable {
   return async (addresses) => {

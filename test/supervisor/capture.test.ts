@@ -6,19 +6,20 @@ import fc from 'fast-check';
 import {expect, onTestFinished, test, vi} from 'vitest';
 import {StateCapture} from '../../src/supervisor/state/capture.ts';
 import {unpackGeneration} from '../../src/supervisor/state/unpack.ts';
+import {linux} from '../../src/supervisor/system/linux.ts';
 import {filesIn, jobDirectory, jobState, saveJobState, submit, temporaryDirectory} from './support.ts';
 
 function capturing() {
   const live = temporaryDirectory();
   const packs = new Map<string, Buffer>();
   const faults = {isDiskFull: false};
-  const capture = new StateCapture(live, async ({id, bytes}) => {
+  const capture = new StateCapture(linux, live, async ({id, bytes}) => {
     if (faults.isDiskFull) throw new Error('ENOSPC');
     packs.set(id, bytes);
   });
   const unpacked = async (captured) => {
     const target = join(temporaryDirectory(), 'state');
-    await unpackGeneration(captured, async (id) => packs.get(id), target);
+    await unpackGeneration(linux, captured, async (id) => packs.get(id), target);
     return filesIn(target);
   };
   return {live, capture, unpacked, faults};

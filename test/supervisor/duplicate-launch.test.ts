@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import {expect, it, vi} from 'vitest';
 import {undrainAfterDuplicateLaunch} from '../../src/supervisor/active/duplicate-launch.ts';
 import {watchDuplicateLaunches} from '../../src/supervisor/active/slurmd-errors.ts';
+import {linux} from '../../src/supervisor/system/linux.ts';
 
 const undrainedAfter = (...lines) => undrainedWithLog([], ...lines);
 
@@ -11,7 +12,11 @@ async function undrainedWithLog(logLines, ...lines) {
   const {readLogLine, reportedOnlyDuplicates} = watchDuplicateLaunches();
   logLines.forEach(readLogLine);
   const undrain = vi.fn(async () => undefined);
-  await undrainAfterDuplicateLaunch({drainedNodes: async () => lines.join('\n'), reportedOnlyDuplicates, undrain});
+  await undrainAfterDuplicateLaunch(linux, {
+    drainedNodes: async () => lines.join('\n'),
+    reportedOnlyDuplicates,
+    undrain,
+  });
   return undrain.mock.calls.flat();
 }
 

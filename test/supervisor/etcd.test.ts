@@ -2,12 +2,14 @@
 
 import {expect, test} from 'vitest';
 import {connectEtcd} from '../../src/supervisor/lease/etcd.ts';
+import {linux} from '../../src/supervisor/system/linux.ts';
 
 const json = (body: object, status = 200) => ({status, body: Buffer.from(JSON.stringify(body))});
 
 test('a member that hangs does not hold a request up, and the one that responded is tried first next time', async () => {
   const asked: string[] = [];
   const etcd = connectEtcd(
+    linux,
     async ({address}) => {
       asked.push(address);
       return address === 'a' ? new Promise(() => undefined) : json({ID: '7'});
@@ -20,6 +22,7 @@ test('a member that hangs does not hold a request up, and the one that responded
 
 test('errors of all members reject the request, and never read as an empty list or an expired lease', async () => {
   const etcd = connectEtcd(
+    linux,
     async ({address}) => (address === 'a' ? json({message: 'no leader'}, 503) : json({error: {message: 'timed out'}})),
     ['a', 'b'],
   );
@@ -29,6 +32,7 @@ test('errors of all members reject the request, and never read as an empty list 
 
 test('etcd 3.3 is reached under /v3beta, and a renewal without a TTL means that the lease has expired', async () => {
   const etcd = connectEtcd(
+    linux,
     async ({path}) =>
       path.startsWith('/v3beta/') ? json({result: {ID: '7'}}) : {status: 404, body: Buffer.from('404')},
     ['a'],

@@ -8,6 +8,7 @@ import {readControlRecords, readLostJobs} from '../../src/supervisor/lease/recor
 import {emptyState, readStateDirectory, replaceHead} from '../../src/supervisor/replace-head.ts';
 import {DamagedStateError} from '../../src/supervisor/state/damage.ts';
 import {replicateHead, settleTails} from '../../src/supervisor/store/follow-head.ts';
+import {linux} from '../../src/supervisor/system/linux.ts';
 import {beginTerm, filesIn, saveJobState, submit, temporaryDirectory, threeHosts} from './support.ts';
 
 /** Host a is active and has saved the jobs 1 and 2. */
@@ -30,7 +31,7 @@ const scriptsIn = (directory: string) =>
 
 test('a held lease cannot be taken', async () => {
   const {b} = await serving();
-  expect(await HeldLease.acquire(b.etcd, 'b', 4)).toBeNull();
+  expect(await HeldLease.acquire(linux, b.etcd, 'b', 4)).toBeNull();
 });
 
 test('a new cluster has nothing to save until slurmctld first writes job_state', async () => {

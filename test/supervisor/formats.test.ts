@@ -12,6 +12,7 @@ import {readJobStateHeader, withNextJobId} from '../../src/supervisor/state/job-
 import {describeJob} from '../../src/supervisor/state/lost-jobs.ts';
 import {decodePack, encodePack} from '../../src/supervisor/state/pack.ts';
 import {unpackGeneration} from '../../src/supervisor/state/unpack.ts';
+import {linux} from '../../src/supervisor/system/linux.ts';
 import {filesIn, jobState, temporaryDirectory} from './support.ts';
 
 const seeded = {seed: 34, numRuns: 100};
@@ -22,7 +23,7 @@ test('a pack gives back any files unchanged', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.tuple(name, bytes)), async (entries) => {
       const files = new Map(entries);
-      expect(await decodePack((await encodePack(files)).bytes)).toEqual(files);
+      expect(await decodePack(linux, (await encodePack(linux, files)).bytes)).toEqual(files);
     }),
     seeded,
   );
@@ -33,14 +34,14 @@ test.each([
   ['[["/outside",1]]\nx', 'holds the path'],
   ['[["job_state",5]]\nx', 'its index describes'],
 ])('the pack %j is refused', async (plain, message) => {
-  await expect(decodePack(gzipSync(plain))).rejects.toThrow(message);
+  await expect(decodePack(linux, gzipSync(plain))).rejects.toThrow(message);
 });
 
 test('the stored sample of format 1 unpacks, and a later format is refused by its number', async () => {
   const sample = join(import.meta.dirname, 'format-1');
   const generation = parseGeneration(readFileSync(join(sample, 'generation.json'), 'utf8'));
   const target = join(temporaryDirectory(), 'state');
-  await unpackGeneration(generation, async (id) => readFileSync(join(sample, id)), target);
+  await unpackGeneration(linux, generation, async (id) => readFileSync(join(sample, id)), target);
   expect(readJobStateHeader(readFileSync(join(target, 'job_state'))).nextJobId).toBe(generation.nextJobId);
   expect(filesIn(target)['hash.1/job.1/script']).toContain('echo 1');
   expect(() => parseGeneration('{"format":2}')).toThrow('format 2');

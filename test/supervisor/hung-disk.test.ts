@@ -4,12 +4,14 @@ import {afterEach, beforeEach, expect, test, vi} from 'vitest';
 import {watchDisk} from '../../src/supervisor/disk-watch.ts';
 import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
 import {readLeaseRecords} from '../../src/supervisor/lease/records.ts';
+import {linux} from '../../src/supervisor/system/linux.ts';
 import {threeHosts} from './support.ts';
 
 beforeEach(() => void vi.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'performance']}));
 afterEach(() => void vi.useRealTimers());
 
-const watch = (write) => watchDisk('/state', new AbortController().signal, write);
+const watch = (writeFile) =>
+  watchDisk({...linux, files: {writeFile, rm: async () => undefined}}, '/state', new AbortController().signal);
 
 test('a write that hangs is a fault after 5 s, until it finishes', async () => {
   const {promise, resolve} = Promise.withResolvers();
@@ -31,7 +33,7 @@ test('writes that keep failing are one fault, which has their error', async () =
 
 test('a holder that makes no progress stops renewing its lease, and does not revoke it', async () => {
   const {etcd} = await threeHosts();
-  const lease = await HeldLease.acquire(etcd, 'a', 4);
+  const lease = await HeldLease.acquire(linux, etcd, 'a', 4);
   for (const _ of [1, 2]) {
     lease.keepFor(10_000);
     await vi.advanceTimersByTimeAsync(9000);

@@ -5,6 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {expect, it, onTestFinished, vi} from 'vitest';
 import {installGate} from '../../src/supervisor/active/network-gate.ts';
+import {linux} from '../../src/supervisor/system/linux.ts';
 
 /** Each argument is one renewal, and lists the remaining times that the lease reports during it. */
 async function commandsOf(...renewals) {
@@ -15,7 +16,7 @@ async function commandsOf(...renewals) {
     vi.unstubAllEnvs();
     rmSync(directory, {recursive: true});
   });
-  const gate = await installGate(1, {uid: 1, gid: 1});
+  const gate = await installGate(linux, 1, {uid: 1, gid: 1});
   for (const times of renewals) await gate.openDuring({remainingMs: () => times.shift()});
   return readFileSync(join(directory, 'nft.log'), 'utf8').match(/timer\d \{ tcp timeout \d+|@timer\d/g);
 }

@@ -7,13 +7,14 @@ import {onTestFinished} from 'vitest';
 import {prepareState} from '../../src/supervisor/active/prepare-state.ts';
 import {StateSaver} from '../../src/supervisor/active/state-saver.ts';
 import type {ClusterAccess} from '../../src/supervisor/cluster-access.ts';
-import type {HttpClient} from '../../src/supervisor/https-client.ts';
 import type {Entry, Etcd} from '../../src/supervisor/lease/etcd.ts';
 import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
 import {jobIdRangeOf} from '../../src/supervisor/state/job-ids.ts';
 import {LocalStore} from '../../src/supervisor/store/local-store.ts';
 import {Replicas} from '../../src/supervisor/store/replicas.ts';
 import {handleStoreRequest} from '../../src/supervisor/store/server.ts';
+import {linux} from '../../src/supervisor/system/linux.ts';
+import type {HttpClient} from '../../src/supervisor/system/system.ts';
 
 export function temporaryDirectory() {
   const directory = mkdtempSync(join(tmpdir(), 'hpcha-supervisor-'));
@@ -100,18 +101,19 @@ export async function threeHosts() {
   const names = ['a', 'b', 'c'];
   const root = temporaryDirectory();
   const down = new Set<string>();
-  const stores = await Promise.all(names.map((name) => LocalStore.open(join(root, name))));
+  const stores = await Promise.all(names.map((name) => LocalStore.open(linux, join(root, name))));
   const [a, b, c] = names.map((host, index) => {
     const http: HttpClient = async ({address, method, path, body = ''}) => {
       if (down.has(address) || down.has(host)) throw new Error(`${address}: unreachable`);
       const served = {store: stores[names.indexOf(address)], vote: () => [address]};
-      return handleStoreRequest(served, {method, path, body: Buffer.from(body)});
+      return handleStoreRequest(linux, served, {method, path, body: Buffer.from(body)});
     };
     const peers = names.filter((name) => name !== host);
     const access = {
+      system: linux,
       settings: {host, controllerTimeoutSeconds: 8, slurmConf: '/dev/null'},
       etcd,
-      replicas: new Replicas(stores[index], http, peers),
+      replicas: new Replicas(linux, stores[index], http, peers),
     };
     return {...(access as ClusterAccess), live: join(root, host, 'state')};
   });
@@ -119,9 +121,9 @@ export async function threeHosts() {
 }
 
 export async function beginTerm(host) {
-  const lease = await HeldLease.acquire(host.etcd, host.settings.host, 4);
-  const prepared = await prepareState(host.replicas, lease.inheritedHead, host.live, jobIdRangeOf(''));
-  const saver = new StateSaver(host.replicas, lease, host.live, prepared);
+  const lease = await HeldLease.acquire(linux, host.etcd, host.settings.host, 4);
+  const prepared = await prepareState(linux, host.replicas, lease.inheritedHead, host.live, jobIdRangeOf(''));
+  const saver = new StateSaver(linux, host.replicas, lease, host.live, prepared);
   await saver.beginTerm([]);
   return {lease, prepared, saver, save: (isFinal = false) => saver.save({thorough: true, isFinal})};
 }

@@ -4,9 +4,8 @@
 // the standby slurmdbd, and the thread that starts jobs and enforces time limits blocks at its next request. After a
 // broken connection it queues its records instead, and sends the unanswered ones again.
 
-import {execa} from 'execa';
 import type {SupervisorSettings} from '../../core/slurm-lease.ts';
-import {log} from '../runtime.ts';
+import type {System} from '../system/system.ts';
 import type {NetworkGate} from './network-gate.ts';
 
 export type AccountingConnection = {
@@ -62,26 +61,28 @@ export class AccountingWatch {
   }
 }
 
-async function listSockets(...options: readonly string[]): Promise<string> {
-  return (await execa('ss', ['--no-header', '--tcp', '--numeric', '--ipv4', ...options], {timeout: 10_000})).stdout;
+async function listSockets(system: System, ...options: readonly string[]): Promise<string> {
+  return (await system.run('ss', ['--no-header', '--tcp', '--numeric', '--ipv4', ...options], {timeout: 10_000}))
+    .stdout;
 }
 
 /** Returns a check that is told whether slurmctld has more to send. Only connections to the voters are reset. */
 export function createAccountingGuard(
+  system: System,
   refuse: NetworkGate['refuseAccounting'],
   {voters}: SupervisorSettings,
 ): (hasQueue: boolean) => Promise<void> {
   const watch = new AccountingWatch();
   return async (hasQueue) => {
-    const sockets = await listSockets('--info', '--processes', 'state', 'established', 'dport = :6819');
+    const sockets = await listSockets(system, '--info', '--processes', 'state', 'established', 'dport = :6819');
     const connection = parseConnections(sockets).find(
       ({peer}) => voters.some(({address}) => address === peer) || peer.startsWith('127.'),
     );
-    if (connection === undefined || !watch.observe(connection, hasQueue, performance.now())) return;
+    if (connection === undefined || !watch.observe(connection, hasQueue, system.now())) return;
     const {peer, localPort} = connection;
     await refuse(peer, refusalMs);
-    const closed = await listSockets('--kill', `dst ${peer}:6819 and sport = :${localPort}`);
+    const closed = await listSockets(system, '--kill', `dst ${peer}:6819 and sport = :${localPort}`);
     if (closed === '') throw new Error(`ss --kill did not close the connection to ${peer}`);
-    log(`slurmdbd on ${peer} does not respond, so slurmctld's connection to it was reset`);
+    system.log(`slurmdbd on ${peer} does not respond, so slurmctld's connection to it was reset`);
   };
 }

@@ -3,12 +3,12 @@
 // On any host but the first of the list, slurmctld would start as a backup controller and wait. Clients and slurmd keep
 // the whole list.
 
-import {readFile, rename, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {slurmLines} from '../../core/slurm-conf.ts';
 import type {SupervisorSettings} from '../../core/slurm-lease.ts';
 import {unlessMissing} from '../files.ts';
 import {ownAddress} from '../runtime.ts';
+import type {System} from '../system/system.ts';
 
 /** It is in the directory of slurm.conf, because Slurm looks for its other files beside it. */
 export function daemonConfPath({slurmConf}: SupervisorSettings): string {
@@ -30,12 +30,16 @@ export function daemonConfText(slurmConf: string, host: string, address: string)
 }
 
 /** Writes the file where it is out of date, and returns its text. */
-export async function refreshDaemonConf(settings: SupervisorSettings): Promise<string> {
+export async function refreshDaemonConf(system: System, settings: SupervisorSettings): Promise<string> {
   const path = daemonConfPath(settings);
-  const text = daemonConfText(await readFile(settings.slurmConf, 'utf8'), settings.host, ownAddress(settings));
-  if ((await unlessMissing(readFile(path, 'utf8'))) !== text) {
-    await writeFile(`${path}.new`, text, {mode: 0o644});
-    await rename(`${path}.new`, path);
+  const text = daemonConfText(
+    await system.files.readFile(settings.slurmConf, 'utf8'),
+    settings.host,
+    ownAddress(settings),
+  );
+  if ((await unlessMissing(system.files.readFile(path, 'utf8'))) !== text) {
+    await system.files.writeFile(`${path}.new`, text, {mode: 0o644});
+    await system.files.rename(`${path}.new`, path);
   }
   return text;
 }

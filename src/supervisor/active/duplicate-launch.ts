@@ -5,12 +5,12 @@
 // when slurmctld requeues or cancels it. The job can wait for hours before that launch, so this applies in every term.
 
 import {expandHostlist} from '../../core/slurm-hostlist.ts';
-import {log} from '../runtime.ts';
+import type {System} from '../system/system.ts';
 import type {Slurmctld} from './slurmctld.ts';
 
 type Daemon = Pick<Slurmctld, 'drainedNodes' | 'reportedOnlyDuplicates' | 'undrain'>;
 
-export async function undrainAfterDuplicateLaunch(daemon: Daemon): Promise<void> {
+export async function undrainAfterDuplicateLaunch(system: System, daemon: Daemon): Promise<void> {
   // An operator's drain replaces this user and reason, so it stays. The health check leaves Slurm's reason as it is,
   // and drains a faulty node at its next run.
   const groups = [...(await daemon.drainedNodes()).matchAll(/^slurm\|([^|\s]+)\|(.*)$/gm)];
@@ -23,5 +23,5 @@ export async function undrainAfterDuplicateLaunch(daemon: Daemon): Promise<void>
   ].join(',');
   if (nodes === '') return;
   await daemon.undrain(nodes);
-  log(`undrained ${nodes}, which Slurm had drained for a duplicate job ID`);
+  system.log(`undrained ${nodes}, which Slurm had drained for a duplicate job ID`);
 }

@@ -1,12 +1,12 @@
 // Guards a slurmctld that has started: opens its gate while it may serve, saves its state, and stops it when the term
 // ends.
 
-import {stat} from 'node:fs/promises';
 import type {SupervisorProblem} from '../../core/facts/slurm-lease.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import {nameSuccessor, readLeaseRecords} from '../lease/records.ts';
-import {errorText, log, pause, repeatUntil} from '../runtime.ts';
+import {errorText, pause, repeatUntil} from '../runtime.ts';
 import {unreachableFromHere} from '../slurmd-reach.ts';
+import type {System} from '../system/system.ts';
 import {accountingCheckMs, createAccountingGuard, hasQueuedRecords} from './accounting-connection.ts';
 import {createStandbyComparison, type Successor} from './better-standby.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
@@ -50,10 +50,10 @@ const reservationSeconds = 5;
 
 /** Resolves to what ended the term, after slurmctld has stopped; null after an orderly stop. */
 export async function serveUntilEnd(context: GuardContext): Promise<SupervisorProblem | null> {
-  const {settings, etcd, lease, daemon, gate, saver, stop, report, registration, clusterName} = context;
+  const {system, settings, etcd, lease, daemon, gate, saver, stop, report, registration, clusterName} = context;
   const ended = new AbortController();
   let saveError: string | null = null;
-  let respondedAt = performance.now();
+  let respondedAt = system.now();
   let isHandoverRequested = false;
   // The supervisor's own reason for an orderly stop. For a restart, the successor is this controller.
   let chosen = null as Successor | null;
@@ -61,7 +61,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   let confChangedAt = 0;
   let statistics = '';
 
-  const repeat = repeatUntil(ended.signal);
+  const repeat = repeatUntil(system, ended.signal);
   const saving = repeat('save the state', saveEveryMs, async () => {
     try {
       await saver.save();
@@ -74,7 +74,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   void repeat('ping slurmctld', 3000, async () => {
     if (isStopping) return;
     await daemon.ping();
-    respondedAt = performance.now();
+    respondedAt = system.now();
   });
   const saveCancellations = createCancellationSaver(daemon);
   void repeat('save the cancelled jobs', 2000, async () => {
@@ -84,15 +84,15 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   });
   const saveWatch = new SaveWatch(daemon, saver);
   void repeat('request a save of the new jobs', saveWatchMs, async () => {
-    if (!isStopping) await saveWatch.requestIfDue(performance.now());
+    if (!isStopping) await saveWatch.requestIfDue(system.now());
   });
   // This does not wait for sdiag, which hangs if slurmctld holds its locks while it waits for slurmdbd.
-  const guardAccounting = createAccountingGuard(gate.refuseAccounting, settings);
+  const guardAccounting = createAccountingGuard(system, gate.refuseAccounting, settings);
   void repeat('check the connection to slurmdbd', accountingCheckMs, () =>
     guardAccounting(hasQueuedRecords(statistics)),
   );
   void repeat('undrain the nodes that refused a duplicate job', 10_000, async () => {
-    if (!isStopping) await undrainAfterDuplicateLaunch(daemon);
+    if (!isStopping) await undrainAfterDuplicateLaunch(system, daemon);
   });
   void repeat('check for a switchover', 500, async () => {
     const {successor} = await readLeaseRecords(etcd);
@@ -100,21 +100,25 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   });
   // An edit of slurm.conf has to be in the daemon's own file before `scontrol reconfigure` arrives.
   void repeat('update the configuration of slurmctld', 100, async () => {
-    const {ctimeMs} = await stat(settings.slurmConf);
+    const {ctimeMs} = await system.files.stat(settings.slurmConf);
     if (ctimeMs === confChangedAt) return;
-    if ((await digestSlurmConf(settings.slurmConf)) !== context.confDigest)
-      await forgetConfiguration(leasePaths.liveState);
-    await refreshDaemonConf(settings);
+    if ((await digestSlurmConf(system, settings.slurmConf)) !== context.confDigest)
+      await forgetConfiguration(system, leasePaths.liveState);
+    await refreshDaemonConf(system, settings);
     confChangedAt = ctimeMs;
   });
   void repeat('announce the term to the compute nodes', 60_000, gate.announceTerm);
   registration.beginTerm();
   void repeat('check the registration with slurmdbd', 10_000, async () => {
-    const found = await readRegistration(settings, clusterName);
-    if (!isStopping && registration.observe(found, performance.now()))
+    const found = await readRegistration(system, settings, clusterName);
+    if (!isStopping && registration.observe(found, system.now()))
       chosen ??= {host: settings.host, reason: 'it has to register with slurmdbd again'};
   });
-  const findBetterStandby = createStandbyComparison(daemon, unreachableFromHere, context.standbys);
+  const findBetterStandby = createStandbyComparison(
+    daemon,
+    (addresses) => unreachableFromHere(system, addresses),
+    context.standbys,
+  );
   void repeat('compare which controllers reach the compute nodes', 5000, async () => {
     if (!isStopping) chosen = (await findBetterStandby()) ?? chosen;
   });
@@ -127,13 +131,13 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       diskFault: context.diskFault(),
       saveDelayMs: saver.delayMs(),
       saveError,
-      overdueSaveMs: saveWatch.overdueMs(performance.now()),
-      unresponsiveMs: performance.now() - respondedAt,
+      overdueSaveMs: saveWatch.overdueMs(system.now()),
+      unresponsiveMs: system.now() - respondedAt,
       maxUnresponsiveMs: Math.max(30, 4 * settings.controllerTimeoutSeconds) * 1000,
     });
 
   async function guard(): Promise<SupervisorProblem | null> {
-    log('slurmctld is active');
+    system.log('slurmctld is active');
     let isPaused = false;
     let gateRefreshedAt = Number.NEGATIVE_INFINITY;
     for (;;) {
@@ -145,17 +149,17 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       const shouldPause = kind === 'pause';
       // Behind a closed gate slurmctld would go on scheduling, and would mark the nodes that it cannot reach as down.
       if (shouldPause && !isPaused) daemon.signal('SIGSTOP');
-      if (shouldPause !== isPaused || performance.now() - gateRefreshedAt > gateRefreshMs) {
-        gateRefreshedAt = performance.now();
+      if (shouldPause !== isPaused || system.now() - gateRefreshedAt > gateRefreshMs) {
+        gateRefreshedAt = system.now();
         await (shouldPause ? gate.close() : gate.openDuring(lease));
       }
       if (isPaused && !shouldPause) daemon.signal('SIGCONT');
-      if (shouldPause) respondedAt = performance.now();
+      if (shouldPause) respondedAt = system.now();
       if (shouldPause !== isPaused)
-        log(kind === 'pause' ? `slurmctld is paused: ${problem.detail}` : 'slurmctld continues');
+        system.log(kind === 'pause' ? `slurmctld is paused: ${problem.detail}` : 'slurmctld continues');
       isPaused = shouldPause;
       report({role: isPaused ? 'paused' : 'active', problem});
-      await pause(100, lease.ended);
+      await pause(system, 100, lease.ended);
     }
   }
 
@@ -165,14 +169,14 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
     lease.keepFor(handoverLimitMs[manner]);
     isStopping = true;
     report({role: 'stopping', problem});
-    log(`stopping slurmctld: ${problem?.detail ?? chosen?.reason ?? 'requested by an operator'}`);
+    system.log(`stopping slurmctld: ${problem?.detail ?? chosen?.reason ?? 'requested by an operator'}`);
     // In an orderly stop slurmctld first finishes what it is sending to clients and nodes.
     if (problem === null) void repeat('keep the gate open', gateRefreshMs, () => gate.openDuring(lease));
     else await gate.close();
     const isFinal = await daemon.stop(stopPatienceMs[manner]);
     ended.abort();
     await saving;
-    await saveFinalState(saver, isFinal);
+    await saveFinalState(system, saver, isFinal);
     const isOverruled = problem !== null || stop.aborted || isHandoverRequested;
     if (chosen !== null && !isOverruled) await nameSuccessor(etcd, chosen.host, reservationSeconds);
     return problem;
@@ -181,10 +185,12 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
   }
 }
 
-async function saveFinalState(saver: StateSaver, isFinal: boolean): Promise<void> {
+async function saveFinalState(system: System, saver: StateSaver, isFinal: boolean): Promise<void> {
   try {
     await saver.save({thorough: true, isFinal});
   } catch (thrown) {
-    log(`the final state was not committed, so a successor finds it only while this host is up: ${errorText(thrown)}`);
+    system.log(
+      `the final state was not committed, so a successor finds it only while this host is up: ${errorText(thrown)}`,
+    );
   }
 }

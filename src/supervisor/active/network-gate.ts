@@ -8,13 +8,12 @@
 // A paused virtual machine has a paused kernel too. For that case each connection to slurmd carries the term, and
 // compute nodes drop a term lower than one they have seen.
 
-import {readFile} from 'node:fs/promises';
 import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
 import {mapConcurrently} from '../files.ts';
 import {type HeldLease, safetyMarginMs} from '../lease/held-lease.ts';
 import {nft} from '../nft.ts';
-import {errorText, log} from '../runtime.ts';
-import {acceptsConnection} from '../slurmd-reach.ts';
+import {errorText} from '../runtime.ts';
+import type {System} from '../system/system.ts';
 
 export type SlurmAccount = {readonly uid: number; readonly gid: number};
 
@@ -83,16 +82,16 @@ export type NetworkGate = {
 };
 
 /** Installs the gate, closed. */
-export async function installGate(term: number, account: SlurmAccount): Promise<NetworkGate> {
+export async function installGate(system: System, term: number, account: SlurmAccount): Promise<NetworkGate> {
   const rules = gateRules(term, account);
-  await nft(rules);
+  await nft(system, rules);
   const closing = `flush chain ${table} starting\nflush chain ${table} pass_if_open\n`;
   // A reload of the site's firewall with `flush ruleset` deletes the table. If that was not the cause, the second
   // attempt fails as well.
   const change = (commands: string): Promise<void> =>
-    nft(commands).catch((thrown: unknown) => {
-      log(`loading the nftables table ${table} again, because a change failed: ${errorText(thrown)}`);
-      return nft(rules + commands);
+    nft(system, commands).catch((thrown: unknown) => {
+      system.log(`loading the nftables table ${table} again, because a change failed: ${errorText(thrown)}`);
+      return nft(system, rules + commands);
     });
   let spare = 0;
   return {
@@ -113,11 +112,12 @@ export async function installGate(term: number, account: SlurmAccount): Promise<
     },
     close: () => change(closing),
     async announceTerm() {
-      const addresses = (await readFile(leasePaths.nodeAddresses, 'utf8')).split('\n').filter(Boolean);
+      const addresses = (await system.files.readFile(leasePaths.nodeAddresses, 'utf8')).split('\n').filter(Boolean);
       // The first packet is the whole message. Nothing listens on the port, so a refusal is the normal result.
-      await mapConcurrently(addresses, 256, (address) => acceptsConnection(address, leasePorts.fence, 200));
+      await mapConcurrently(addresses, 256, (address) => system.acceptsConnection(address, leasePorts.fence, 200));
     },
-    refuseAccounting: (address, ms) => nft(`add element ${table} refused_accounting { ${address} timeout ${ms}ms }`),
-    hideAccounting: () => nft(`add rule ${table} starting ${accountingRefusal(account.uid)}`),
+    refuseAccounting: (address, ms) =>
+      nft(system, `add element ${table} refused_accounting { ${address} timeout ${ms}ms }`),
+    hideAccounting: () => nft(system, `add rule ${table} starting ${accountingRefusal(account.uid)}`),
   };
 }

@@ -3,9 +3,8 @@
 // Invariant: slurmctld starts only in a directory that was just made from the verified packs of the last saved
 // generation, or from a newer tail of the same term. Whatever an earlier term left on this host is never used.
 
-import {readFile, rename, rm, stat, writeFile} from 'node:fs/promises';
 import {unlessMissing} from '../files.ts';
-import {errorText, log} from '../runtime.ts';
+import {errorText} from '../runtime.ts';
 import {withoutWaitingMarks} from '../state/accounting-index.ts';
 import type {JobPack} from '../state/capture.ts';
 import {type Generation, generationName} from '../state/generation.ts';
@@ -14,6 +13,7 @@ import {jobIdOf, readJobStateHeader, withNextJobId} from '../state/job-state.ts'
 import {type JobFiles, readJobs} from '../state/lost-jobs.ts';
 import {unpackGeneration} from '../state/unpack.ts';
 import type {Replicas} from '../store/replicas.ts';
+import type {System} from '../system/system.ts';
 
 export type PreparedState = {
   readonly source: Generation;
@@ -27,54 +27,56 @@ export type PreparedState = {
 };
 
 export async function prepareState(
+  system: System,
   replicas: Replicas,
   head: Generation,
   directory: string,
   jobIds: JobIdRange,
 ): Promise<PreparedState> {
-  await retireState(directory);
+  await retireState(system, directory);
   const tail = await replicas.newestTail(head);
   if (tail !== undefined) {
     try {
-      return await prepareFrom(replicas, tail, directory, jobIds);
+      return await prepareFrom(system, replicas, tail, directory, jobIds);
     } catch (thrown) {
-      log(`generation ${generationName(tail)} was never committed and is incomplete: ${errorText(thrown)}`);
-      await rm(directory, {recursive: true, force: true});
+      system.log(`generation ${generationName(tail)} was never committed and is incomplete: ${errorText(thrown)}`);
+      await system.files.rm(directory, {recursive: true, force: true});
     }
   }
-  return prepareFrom(replicas, head, directory, jobIds);
+  return prepareFrom(system, replicas, head, directory, jobIds);
 }
 
 /** Keeps the directory as `*.previous` for diagnosis, so that a slurmctld started by hand cannot find it. */
-export async function retireState(directory: string): Promise<void> {
-  if ((await unlessMissing(stat(directory))) === null) return;
-  await rm(`${directory}.previous`, {recursive: true, force: true});
-  await rename(directory, `${directory}.previous`);
+export async function retireState(system: System, directory: string): Promise<void> {
+  if ((await unlessMissing(system.files.stat(directory))) === null) return;
+  await system.files.rm(`${directory}.previous`, {recursive: true, force: true});
+  await system.files.rename(directory, `${directory}.previous`);
 }
 
 async function prepareFrom(
+  system: System,
   replicas: Replicas,
   source: Generation,
   directory: string,
   jobIds: JobIdRange,
 ): Promise<PreparedState> {
-  const jobPacks = await unpackGeneration(source, replicas.loadPack, directory);
+  const jobPacks = await unpackGeneration(system, source, replicas.loadPack, directory);
   if (source.statePack === null)
     return {source, jobPacks, jobIds, nextJobId: null, unsavedJobs: new Map(), accountedUntil: 0};
 
-  const jobState = await readFile(`${directory}/job_state`);
+  const jobState = await system.files.readFile(`${directory}/job_state`);
   const saved = readJobStateHeader(jobState).nextJobId;
   const nextJobId = source.isFinal ? saved : skipJobIds(source.nextJobId, jobIds);
   const batchJobs = new Set(jobPacks.flatMap(({jobs}) => jobs.flatMap((job) => jobIdOf(job) ?? [])));
   const cleared = withoutWaitingMarks(jobState, batchJobs);
-  if (cleared.jobs.length > 0) log(`jobs whose accounting index is requested again: ${cleared.jobs.join(', ')}`);
-  await writeFile(`${directory}/job_state`, withNextJobId(cleared.content, nextJobId));
+  if (cleared.jobs.length > 0) system.log(`jobs whose accounting index is requested again: ${cleared.jobs.join(', ')}`);
+  await system.files.writeFile(`${directory}/job_state`, withNextJobId(cleared.content, nextJobId));
 
   // Where the generation's own next ID is higher than that of job_state, the jobs in between have been reported
   // already.
   const isUnsaved = (id: number): boolean => isIssuedSince(id, source.nextJobId, jobIds);
   const packs = jobPacks.filter(({jobs}) => jobs.some((job) => isUnsaved(jobIdOf(job) ?? -1))).map(({id}) => id);
-  const unsavedJobs = await readJobs(packs, replicas.loadPack, isUnsaved);
+  const unsavedJobs = await readJobs(system, packs, replicas.loadPack, isUnsaved);
   const accountedUntil = idAfter([...unsavedJobs.keys()], source.nextJobId, jobIds);
   return {source, jobPacks, jobIds, nextJobId, unsavedJobs, accountedUntil};
 }

@@ -4,9 +4,9 @@
 // registers once for each connection, so it does not notice when that fails, or when a replaced slurmctld overwrites
 // the entry. A restart both registers it again and loads the changes that it missed.
 
-import {execa} from 'execa';
 import type {SupervisorSettings} from '../../core/slurm-lease.ts';
 import {parseClusterRow} from '../../core/slurm-registration.ts';
+import type {System} from '../system/system.ts';
 
 export type Registration = 'own' | 'other' | 'none' | 'unknown';
 
@@ -19,10 +19,14 @@ const patienceMs = {other: 60_000, none: 360_000};
 /** Where a restart did not help, the next one is unlikely to. */
 const retryAfterMs = 3_600_000;
 
-export async function readRegistration(settings: SupervisorSettings, clusterName: string): Promise<Registration> {
+export async function readRegistration(
+  system: System,
+  settings: SupervisorSettings,
+  clusterName: string,
+): Promise<Registration> {
   const args = ['--noheader', '--parsable2', 'list', 'cluster', `names=${clusterName}`, 'format=cluster,controlhost'];
   const options = {env: {SLURM_CONF: settings.slurmConf}, reject: false, timeout: 5000, killSignal: 'SIGKILL'} as const;
-  const {stdout} = await execa(`${settings.bin}sacctmgr`, args, options);
+  const {stdout} = await system.run(`${settings.bin}sacctmgr`, args, options);
   return classifyRegistration(stdout, clusterName, settings);
 }
 

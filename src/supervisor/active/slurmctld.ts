@@ -1,9 +1,7 @@
 // The slurmctld process, and the commands that the supervisor sends to it.
 
-import {spawn} from 'node:child_process';
-import {createInterface} from 'node:readline';
-import {execa} from 'execa';
 import type {SupervisorSettings} from '../../core/slurm-lease.ts';
+import type {DaemonExit, System} from '../system/system.ts';
 import {daemonConfPath} from './daemon-conf.ts';
 import type {SlurmAccount} from './network-gate.ts';
 import {watchDuplicateLaunches} from './slurmd-errors.ts';
@@ -45,65 +43,63 @@ function isInvalidConfiguration(thrown: unknown): boolean {
   return String(thrown).includes('Unable to process configuration file');
 }
 
-export async function readSlurmAccount(): Promise<SlurmAccount> {
-  const [, , uid, gid] = (await execa('getent', ['passwd', 'slurm'])).stdout.split(':');
+export async function readSlurmAccount(system: System): Promise<SlurmAccount> {
+  const [, , uid, gid] = (await system.run('getent', ['passwd', 'slurm'])).stdout.split(':');
   return {uid: Number(uid), gid: Number(gid)};
 }
 
 /** Whether slurmdbd responds promptly and can read its database. */
-export async function isAccountingUsable({bin, slurmConf}: SupervisorSettings): Promise<boolean> {
+export async function isAccountingUsable(system: System, {bin, slurmConf}: SupervisorSettings): Promise<boolean> {
   const options = {env: {SLURM_CONF: slurmConf}, reject: false, timeout: 1000, killSignal: 'SIGKILL'} as const;
-  const {stdout} = await execa(`${bin}sacctmgr`, ['--noheader', 'list', 'tres', 'format=type'], options);
+  const {stdout} = await system.run(`${bin}sacctmgr`, ['--noheader', 'list', 'tres', 'format=type'], options);
   return stdout.includes('cpu');
 }
 
 /** Options from /etc/default/slurmctld are left out on purpose: `-c` and `-i` discard the state. */
 export function startSlurmctld(
+  system: System,
   settings: SupervisorSettings,
   account: SlurmAccount,
   keepsRuntimeChanges: boolean,
 ): Slurmctld {
   const conf = daemonConfPath(settings);
-  const child = spawn(settings.slurmctld, ['-D', '-f', conf, ...(keepsRuntimeChanges ? ['-R'] : [])], {
-    cwd: settings.logDirectory,
-    env: {PATH: process.env['PATH'], SLURM_CONF: conf},
-    stdio: ['ignore', 'inherit', 'pipe'],
-  });
   const exit = new AbortController();
   let lastFatal = '';
+  let ending: DaemonExit | undefined;
   const duplicates = watchDuplicateLaunches();
-  createInterface({input: child.stderr}).on('line', (line) => {
-    process.stderr.write(`${line}\n`);
-    duplicates.readLogLine(line);
-    if (line.includes('fatal: ')) lastFatal = line.slice(line.indexOf('fatal: ')).slice(0, 300);
+  const child = system.startDaemon(settings.slurmctld, ['-D', '-f', conf, ...(keepsRuntimeChanges ? ['-R'] : [])], {
+    cwd: settings.logDirectory,
+    env: {SLURM_CONF: conf},
+    onLogLine(line) {
+      duplicates.readLogLine(line);
+      if (line.includes('fatal: ')) lastFatal = line.slice(line.indexOf('fatal: ')).slice(0, 300);
+    },
   });
-  const exited = new Promise<void>((resolve) => {
-    child.on('error', (error) => {
-      lastFatal = error.message;
-      resolve();
-    });
-    child.on('exit', () => resolve());
-  }).then(() => exit.abort());
+  const exited = child.exit.then((result) => {
+    ending = result;
+    lastFatal = result.error ?? lastFatal;
+    exit.abort();
+  });
 
   async function query(program: string, ...args: readonly string[]): Promise<string> {
     const options = {gid: account.gid, env: {SLURM_CONF: conf}, timeout: 20_000, cancelSignal: exit.signal};
-    return (await execa(`${settings.bin}${program}`, args, options)).stdout;
+    return (await system.run(`${settings.bin}${program}`, args, options)).stdout;
   }
 
   return {
     exited: exit.signal,
-    exitReason: () => `slurmctld exited (${child.signalCode ?? `code ${child.exitCode}`}) ${lastFatal}`.trimEnd(),
-    signal: (name) => void child.kill(name),
+    exitReason: () => `slurmctld exited (${ending?.signal ?? `code ${ending?.code}`}) ${lastFatal}`.trimEnd(),
+    signal: (name) => child.kill(name),
     async stop(patienceMs) {
       const wasRunning = !exit.signal.aborted;
       child.kill('SIGCONT');
       child.kill('SIGTERM');
-      const timer = setTimeout(() => child.kill('SIGKILL'), patienceMs);
+      const cancelKill = system.after(patienceMs, () => child.kill('SIGKILL'));
       await exited;
-      clearTimeout(timer);
-      return wasRunning && child.exitCode === 0;
+      cancelKill();
+      return wasRunning && ending?.code === 0;
     },
-    isListening: async () => (await execa('ss', ['-Hltn', 'sport = :6817'])).stdout !== '',
+    isListening: async () => (await system.run('ss', ['-Hltn', 'sport = :6817'])).stdout !== '',
     async nextJobId() {
       const id = /^NEXT_JOB_ID\s*= (\d+)$/m.exec(await query('scontrol', 'show', 'config'))?.[1];
       if (id === undefined) throw new Error('scontrol show config printed no NEXT_JOB_ID');

@@ -5,11 +5,13 @@ import type {HeldLease} from '../lease/held-lease.ts';
 import {StateCapture} from '../state/capture.ts';
 import {type Generation, packsOf} from '../state/generation.ts';
 import type {Replicas} from '../store/replicas.ts';
+import type {System} from '../system/system.ts';
 import type {PreparedState} from './prepare-state.ts';
 
 const rememberedTerms = 20;
 
 export class StateSaver {
+  readonly #system: System;
   readonly #replicas: Replicas;
   readonly #lease: HeldLease;
   readonly #capture: StateCapture;
@@ -18,11 +20,12 @@ export class StateSaver {
   #failingSince: number | null = null;
   #unsavedSince: number | null = null;
 
-  constructor(replicas: Replicas, lease: HeldLease, directory: string, prepared: PreparedState) {
+  constructor(system: System, replicas: Replicas, lease: HeldLease, directory: string, prepared: PreparedState) {
+    this.#system = system;
     const {source, jobPacks, jobIds, nextJobId, accountedUntil} = prepared;
     this.#replicas = replicas;
     this.#lease = lease;
-    this.#capture = new StateCapture(directory, (pack) => replicas.local.writePack(pack), {
+    this.#capture = new StateCapture(this.#system, directory, (pack) => replicas.local.writePack(pack), {
       jobPacks,
       jobIds,
       startedEmpty: nextJobId === null,
@@ -49,11 +52,11 @@ export class StateSaver {
 
   /** `isFinal`: slurmctld has shut down in order. */
   async save({thorough = false, isFinal = false} = {}): Promise<void> {
-    this.#failingSince ??= performance.now();
+    this.#failingSince ??= this.#system.now();
     const captured = await this.#capture.capture(thorough);
     const isSameJobState = captured === null || captured.savedAt === this.#newest.savedAt;
     if (this.#capture.oldestUnsavedJob === undefined) this.#unsavedSince = null;
-    else if (this.#unsavedSince === null || !isSameJobState) this.#unsavedSince = performance.now();
+    else if (this.#unsavedSince === null || !isSameJobState) this.#unsavedSince = this.#system.now();
     if (captured !== null) {
       // slurmctld also exits with 0 where its last save failed.
       const isComplete = isFinal && this.#unsavedSince === null;
@@ -66,7 +69,7 @@ export class StateSaver {
 
   /** For how long the saves have been unfinished or failing. */
   delayMs(): number {
-    return this.#failingSince === null ? 0 : performance.now() - this.#failingSince;
+    return this.#failingSince === null ? 0 : this.#system.now() - this.#failingSince;
   }
 
   /** Since when a job directory has been waiting for slurmctld's next job_state. */

@@ -1,20 +1,20 @@
 // One term: from taking the lease, through starting and guarding slurmctld, to its final save.
 
-import {existsSync} from 'node:fs';
-import {execa} from 'execa';
 import type {SupervisorProblem, SupervisorStatus} from '../../core/facts/slurm-lease.ts';
 import {slurmLines, slurmValue} from '../../core/slurm-conf.ts';
 import {leasePaths} from '../../core/slurm-lease.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
 import type {DiskWatch} from '../disk-watch.ts';
+import {unlessMissing} from '../files.ts';
 import type {Put} from '../lease/etcd.ts';
 import type {HeldLease} from '../lease/held-lease.ts';
 import {lostJobsPut} from '../lease/records.ts';
-import {errorText, log, pause, repeatUntil} from '../runtime.ts';
+import {errorText, pause, repeatUntil, timeoutSignal} from '../runtime.ts';
 import {DamagedStateError} from '../state/damage.ts';
 import {generationName} from '../state/generation.ts';
 import {jobIdRangeOf} from '../state/job-ids.ts';
 import {keepLostJobs} from '../state/lost-jobs.ts';
+import type {System} from '../system/system.ts';
 import {accountingCheckMs, createAccountingGuard} from './accounting-connection.ts';
 import {refreshDaemonConf} from './daemon-conf.ts';
 import {serveUntilEnd} from './guard.ts';
@@ -39,49 +39,52 @@ export type TermContext = ClusterAccess & {
 /** Loading a large state, or waiting for a slurmdbd that hangs, takes a while. */
 const startTimeoutMs = 300_000;
 
+const forwardedSignals = ['SIGHUP', 'SIGUSR2'] as const;
+
 /** Resolves to what ended the term; null after an orderly stop. It releases the lease in every case. */
 export async function runTerm(context: TermContext): Promise<SupervisorProblem | null> {
-  const {settings, replicas, lease} = context;
+  const {system, settings, replicas, lease} = context;
   let failure: SupervisorProblem['kind'] = 'host';
   let daemon: Slurmctld | undefined;
-  const forward = (name: NodeJS.Signals): void => daemon?.signal(name);
+  let forwarders: readonly (() => void)[] = [];
   try {
     lease.keepFor(startTimeoutMs);
     const head = lease.inheritedHead;
     if (head === null) throw new DamagedStateError('etcd names no saved state');
     const [conf, confDigest, account] = await Promise.all([
-      refreshDaemonConf(settings),
-      digestSlurmConf(settings.slurmConf),
-      readSlurmAccount(),
+      refreshDaemonConf(system, settings),
+      digestSlurmConf(system, settings.slurmConf),
+      readSlurmAccount(system),
     ]);
     const [prepared, hasAccounting] = await Promise.all([
-      prepareState(replicas, head, leasePaths.liveState, jobIdRangeOf(conf)),
-      isAccountingUsable(settings),
+      prepareState(system, replicas, head, leasePaths.liveState, jobIdRangeOf(conf)),
+      isAccountingUsable(system, settings),
     ]);
 
     failure = 'start';
     const term = prepared.source.term + 1;
-    log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
-    const keepsRuntimeChanges = await prepareRecovery(leasePaths.liveState, confDigest, context.isFailover);
-    if (!keepsRuntimeChanges) log('the partitions are taken from slurm.conf, without changes made with scontrol');
-    await execa('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
-    const gate = await installGate(term, account);
+    system.log(`term ${term}: starting slurmctld from generation ${generationName(prepared.source)}`);
+    const keepsRuntimeChanges = await prepareRecovery(system, leasePaths.liveState, confDigest, context.isFailover);
+    if (!keepsRuntimeChanges)
+      system.log('the partitions are taken from slurm.conf, without changes made with scontrol');
+    await system.run('chown', ['-R', `${account.uid}:${account.gid}`, leasePaths.liveState]);
+    const gate = await installGate(system, term, account);
     const hasAccountingCache = prepared.nextJobId !== null;
     if (hasAccountingCache && !hasAccounting) await gate.hideAccounting();
     lease.keepFor(startTimeoutMs);
-    daemon = startSlurmctld(settings, account, keepsRuntimeChanges);
+    daemon = startSlurmctld(system, settings, account, keepsRuntimeChanges);
     const loading = confirmLoadedState(context, daemon, prepared);
     await (hasAccountingCache ? limitWaitForAccounting(context, gate, loading) : loading);
     const lostJobs = await reportLostJobs(context, daemon, prepared);
 
     failure = 'save';
-    const saver = new StateSaver(replicas, lease, leasePaths.liveState, prepared);
+    const saver = new StateSaver(system, replicas, lease, leasePaths.liveState, prepared);
     await saver.beginTerm(lostJobs);
 
     failure = 'host';
     await gate.announceTerm();
-    process.on('SIGHUP', forward).on('SIGUSR2', forward);
-    ensureAccountingCache(daemon);
+    forwarders = forwardedSignals.map((name) => system.onSignal(name, () => daemon?.signal(name)));
+    await ensureAccountingCache(system, daemon);
     const clusterName = slurmValue(slurmLines(conf).flat(), 'ClusterName') ?? '';
     return await serveUntilEnd({...context, daemon, gate, saver, clusterName, confDigest});
   } catch (thrown) {
@@ -89,10 +92,10 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
       ? null
       : {kind: thrown instanceof DamagedStateError ? 'state' : failure, detail: errorText(thrown)};
   } finally {
-    process.off('SIGHUP', forward).off('SIGUSR2', forward);
+    for (const remove of forwarders) remove();
     await daemon?.stop(0);
     await lease.release();
-    await retireState(leasePaths.liveState);
+    await retireState(system, leasePaths.liveState);
   }
 }
 
@@ -101,13 +104,15 @@ export async function runTerm(context: TermContext): Promise<SupervisorProblem |
  * continues from its cache once that connection is reset.
  */
 async function limitWaitForAccounting(
-  {settings}: TermContext,
+  {system, settings}: TermContext,
   gate: NetworkGate,
   loading: Promise<void>,
 ): Promise<void> {
   const loaded = new AbortController();
-  const guardAccounting = createAccountingGuard(gate.hideAccounting, settings);
-  void repeatUntil(loaded.signal)('check the connection to slurmdbd', accountingCheckMs, () => guardAccounting(true));
+  const guardAccounting = createAccountingGuard(system, gate.hideAccounting, settings);
+  void repeatUntil(system, loaded.signal)('check the connection to slurmdbd', accountingCheckMs, () =>
+    guardAccounting(true),
+  );
   await loading.finally(() => loaded.abort());
 }
 
@@ -117,13 +122,13 @@ async function limitWaitForAccounting(
  * closed.
  */
 async function confirmLoadedState(
-  {lease, stop}: TermContext,
+  {system, lease, stop}: TermContext,
   daemon: Slurmctld,
   {nextJobId: expected}: PreparedState,
 ): Promise<void> {
-  const interrupted = AbortSignal.any([stop, lease.ended, daemon.exited, AbortSignal.timeout(startTimeoutMs)]);
+  const interrupted = AbortSignal.any([stop, lease.ended, daemon.exited, timeoutSignal(system, startTimeoutMs)]);
   while (!(await daemon.isListening())) {
-    await pause(50, interrupted);
+    await pause(system, 50, interrupted);
     if (interrupted.aborted) break;
   }
   let lastError = 'slurmctld does not listen';
@@ -134,7 +139,7 @@ async function confirmLoadedState(
       throw new Error(`slurmctld did not load job_state: its next job ID is ${result.value}, not ${expected}`);
     }
     lastError = errorText(result.reason);
-    await pause(200, interrupted);
+    await pause(system, 200, interrupted);
   }
   throw new Error(daemon.exited.aborted ? daemon.exitReason() : `the start did not finish: ${lastError}`);
 }
@@ -144,12 +149,12 @@ async function confirmLoadedState(
  * minutes, when it stops and when it is reconfigured. A new state has none, so a successor could not start during a
  * database outage.
  */
-function ensureAccountingCache(daemon: Slurmctld): void {
-  if (!existsSync(`${leasePaths.liveState}/last_tres`)) daemon.signal('SIGHUP');
+async function ensureAccountingCache(system: System, daemon: Slurmctld): Promise<void> {
+  if ((await unlessMissing(system.files.stat(`${leasePaths.liveState}/last_tres`))) === null) daemon.signal('SIGHUP');
 }
 
 async function reportLostJobs(
-  {settings, replicas}: TermContext,
+  {system, settings, replicas}: TermContext,
   daemon: Slurmctld,
   {source, unsavedJobs}: PreparedState,
 ): Promise<readonly Put[]> {
@@ -158,8 +163,8 @@ async function reportLostJobs(
   const known = await daemon.knownJobIds();
   const lost = new Map([...unsavedJobs].filter(([id]) => !known.has(id)));
   const directory = replicas.local.lostJobsDirectory;
-  const report = await keepLostJobs(lost, {cause: 'failover', host: settings.host, directory});
+  const report = await keepLostJobs(system, lost, {cause: 'failover', host: settings.host, directory});
   if (report === null) return [];
-  log(`${source.host} accepted jobs that it did not save: ${[...lost.keys()].join(' ')}; see ${directory}`);
+  system.log(`${source.host} accepted jobs that it did not save: ${[...lost.keys()].join(' ')}; see ${directory}`);
   return [lostJobsPut(source.termId, report)];
 }

@@ -1,8 +1,8 @@
 // The few calls of etcd's JSON gateway that the lease needs, for etcd 3.3 and later.
 
 import {leasePorts} from '../../core/slurm-lease.ts';
-import type {HttpClient} from '../https-client.ts';
 import {errorText} from '../runtime.ts';
+import type {HttpClient, System} from '../system/system.ts';
 
 export type Entry = {readonly key: string; readonly value: string; readonly revision: string};
 
@@ -48,7 +48,7 @@ function entriesOf({kvs = []}: RangeResponse): readonly Entry[] {
  * `addresses` in the order of preference. A request may reach several members, so all callers make theirs safe to
  * repeat.
  */
-export function connectEtcd(http: HttpClient, addresses: readonly string[]): Etcd {
+export function connectEtcd(system: System, http: HttpClient, addresses: readonly string[]): Etcd {
   const apiPaths = new Map<string, string>();
   let preferred = addresses;
 
@@ -75,9 +75,9 @@ export function connectEtcd(http: HttpClient, addresses: readonly string[]): Etc
       const tryNext = (): void => {
         const address = waiting.shift();
         if (address === undefined) return;
-        const hedge = setTimeout(tryNext, hedgeAfterMs);
+        const cancelHedge = system.after(hedgeAfterMs, tryNext);
         callMember<Result>(address, path, body)
-          .finally(() => clearTimeout(hedge))
+          .finally(cancelHedge)
           .then(
             (result) => {
               waiting.length = 0;

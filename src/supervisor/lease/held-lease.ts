@@ -4,9 +4,9 @@
 // replaced holder therefore cannot save anything, however long it was frozen and whatever its clock says. The timers
 // here decide only how soon it stops.
 
-import {randomUUID} from 'node:crypto';
-import {errorText, log, pause} from '../runtime.ts';
+import {errorText, pause} from '../runtime.ts';
 import type {Generation} from '../state/generation.ts';
+import type {System} from '../system/system.ts';
 import type {Etcd, Put} from './etcd.ts';
 import {type ControlRecords, controlPrefix, controlRecordsOf, type Holder, headKey, holderKey} from './records.ts';
 
@@ -16,6 +16,7 @@ const renewEveryMs = 700;
 export const safetyMarginMs = 500;
 
 export class HeldLease {
+  readonly #system: System;
   readonly holder: Holder;
   /** The last saved generation at the moment when the lease was taken. */
   readonly inheritedHead: Generation | null;
@@ -30,22 +31,24 @@ export class HeldLease {
   #headRevision: string;
 
   /** Resolves to null where another host holds the lease. */
-  static async acquire(etcd: Etcd, host: string, seconds: number): Promise<HeldLease | null> {
-    const holder = {host, termId: randomUUID()};
-    const grantedAt = performance.now();
+  static async acquire(system: System, etcd: Etcd, host: string, seconds: number): Promise<HeldLease | null> {
+    const holder = {host, termId: system.randomId()};
+    const grantedAt = system.now();
     const leaseId = await etcd.grantLease(seconds);
     const put = {key: holderKey, value: JSON.stringify(holder), leaseId};
     const records = controlRecordsOf(await etcd.transact([{key: holderKey, revision: '0'}], [put], controlPrefix));
     if (records.holder?.termId !== holder.termId) return null;
-    return new HeldLease(etcd, holder, {leaseId, seconds, grantedAt}, records);
+    return new HeldLease(system, etcd, holder, {leaseId, seconds, grantedAt}, records);
   }
 
   private constructor(
+    system: System,
     etcd: Etcd,
     holder: Holder,
     grant: {readonly leaseId: string; readonly seconds: number; readonly grantedAt: number},
     records: ControlRecords,
   ) {
+    this.#system = system;
     this.#etcd = etcd;
     this.holder = holder;
     this.#leaseId = grant.leaseId;
@@ -63,7 +66,7 @@ export class HeldLease {
 
   /** For how much longer no other host can hold the lease. Zero or less means that this is not known. */
   remainingMs(): number {
-    return this.ended.aborted ? 0 : this.#renewedAt + this.#trustMs - performance.now();
+    return this.ended.aborted ? 0 : this.#renewedAt + this.#trustMs - this.#system.now();
   }
 
   /**
@@ -71,7 +74,7 @@ export class HeldLease {
    * holder that hangs in the kernel would otherwise keep the lease forever.
    */
   keepFor(ms: number): void {
-    this.#renewsUntil = performance.now() + ms;
+    this.#renewsUntil = this.#system.now() + ms;
   }
 
   /** Makes the generation the last saved one. After a rejection it is safe to commit it, or a later one, again. */
@@ -98,26 +101,26 @@ export class HeldLease {
     try {
       await this.#etcd.revokeLease(this.#leaseId);
     } catch (thrown) {
-      log(`the lease could not be released and will expire: ${errorText(thrown)}`);
+      this.#system.log(`the lease could not be released and will expire: ${errorText(thrown)}`);
     }
   }
 
   /** A renewal does not wait for the one before it, which may be stuck on a member that is down. */
   async #renewUntilEnded(): Promise<void> {
     while (!this.ended.aborted) {
-      if (performance.now() > this.#renewsUntil) {
+      if (this.#system.now() > this.#renewsUntil) {
         // It is not revoked, because the gate may be open for the rest of the lease.
         this.#ended.abort();
-        log('the lease is left to expire, because this controller makes no progress');
+        this.#system.log('the lease is left to expire, because this controller makes no progress');
         return;
       }
       void this.#renew();
-      await pause(renewEveryMs, this.ended);
+      await pause(this.#system, renewEveryMs, this.ended);
     }
   }
 
   async #renew(): Promise<void> {
-    const sentAt = performance.now();
+    const sentAt = this.#system.now();
     try {
       if (await this.#etcd.renewLease(this.#leaseId)) this.#renewedAt = Math.max(this.#renewedAt, sentAt);
       else this.#ended.abort();

@@ -3,9 +3,9 @@
 // Invariant: every job in a captured job_state has its complete directory in the same capture. slurmctld writes a job's
 // directory before the job can be saved, and job_state is always read before the directories.
 
-import {readdir, readFile, stat} from 'node:fs/promises';
 import {mapConcurrently, unlessMissing} from '../files.ts';
 import {createChangeLogger} from '../runtime.ts';
+import type {System} from '../system/system.ts';
 import {isIssuedSince, type JobIdRange, jobIdRangeOf} from './job-ids.ts';
 import {type JobStateHeader, jobIdOf, readJobStateHeader} from './job-state.ts';
 import {encodePack, type Pack, type StateFiles} from './pack.ts';
@@ -50,18 +50,22 @@ const jobsPerBatch = 64;
 const savesThatCoverAnyJob = 2;
 
 export class StateCapture {
+  readonly #system: System;
   readonly #directory: string;
   readonly #storePack: (pack: Pack) => Promise<void>;
   readonly #jobIds: JobIdRange;
   readonly #startedEmpty: boolean;
-  readonly #logOmitted = createChangeLogger();
+  readonly #logOmitted: (message: string | null) => void;
   #position: Position;
 
   constructor(
+    system: System,
     directory: string,
     storePack: (pack: Pack) => Promise<void>,
     {jobPacks = [], jobIds = jobIdRangeOf(''), startedEmpty = false}: CaptureOptions = {},
   ) {
+    this.#system = system;
+    this.#logOmitted = createChangeLogger(system);
     this.#jobIds = jobIds;
     this.#startedEmpty = startedEmpty;
     this.#directory = directory;
@@ -95,28 +99,30 @@ export class StateCapture {
   }
 
   async #list(): Promise<{readonly stateNames: readonly string[]; readonly hashNames: readonly string[]}> {
-    const entries = await readdir(this.#directory, {withFileTypes: true});
+    const entries = await this.#system.files.readdir(this.#directory, {withFileTypes: true});
     const files = entries.filter((entry) => entry.isFile()).map(({name}) => name);
     const directories = entries.filter((entry) => entry.isDirectory()).map(({name}) => name);
     const hashNames = entries.map(({name}) => name).filter((name) => /^hash\.\d$/.test(name));
     const omitted = directories.filter((name) => name !== crontabDirectory && !hashNames.includes(name)).join(', ');
     this.#logOmitted(omitted === '' ? null : `these directories in ${this.#directory} are not replicated: ${omitted}`);
     const tables = directories.includes(crontabDirectory)
-      ? await readdir(`${this.#directory}/${crontabDirectory}`, {withFileTypes: true})
+      ? await this.#system.files.readdir(`${this.#directory}/${crontabDirectory}`, {withFileTypes: true})
       : [];
     const tableFiles = tables.filter((entry) => entry.isFile()).map(({name}) => `${crontabDirectory}/${name}`);
     return {stateNames: stateFileNames([...files, ...tableFiles]), hashNames};
   }
 
   async #signatureOf(names: readonly string[]): Promise<string> {
-    const stats = await Promise.all(names.map((name) => unlessMissing(stat(`${this.#directory}/${name}`))));
+    const stats = await Promise.all(
+      names.map((name) => unlessMissing(this.#system.files.stat(`${this.#directory}/${name}`))),
+    );
     return stats.map((each, index) => `${names[index]} ${each?.ino} ${each?.size} ${each?.mtimeMs}`).join();
   }
 
   async #captureState(names: readonly string[]): Promise<Position['state']> {
     const files = new Map<string, Buffer>();
     for (const name of names) {
-      const content = await unlessMissing(readFile(`${this.#directory}/${name}`));
+      const content = await unlessMissing(this.#system.files.readFile(`${this.#directory}/${name}`));
       if (content === null) return null;
       files.set(name.replace(/\.new$/, ''), content);
     }
@@ -133,7 +139,9 @@ export class StateCapture {
   ): Promise<Pick<Position, 'jobPacks' | 'unsaved'>> {
     const before = this.#position;
     const listed = await Promise.all(
-      hashNames.map(async (hash) => (await readdir(`${this.#directory}/${hash}`)).map((name) => `${hash}/${name}`)),
+      hashNames.map(async (hash) =>
+        (await this.#system.files.readdir(`${this.#directory}/${hash}`)).map((name) => `${hash}/${name}`),
+      ),
     );
     const present = new Set(listed.flat().filter((path) => jobIdOf(path) !== null));
     const isCurrent = (job: string): boolean => present.has(job) && !(hasStateChanged && before.unsaved.has(job));
@@ -175,15 +183,15 @@ export class StateCapture {
   /** slurmctld may delete the directory of a finished job at any moment. */
   async #readJob(job: string): Promise<readonly (readonly [string, Buffer])[]> {
     const files: [string, Buffer][] = [];
-    for (const name of (await unlessMissing(readdir(`${this.#directory}/${job}`))) ?? []) {
-      const content = await unlessMissing(readFile(`${this.#directory}/${job}/${name}`));
+    for (const name of (await unlessMissing(this.#system.files.readdir(`${this.#directory}/${job}`))) ?? []) {
+      const content = await unlessMissing(this.#system.files.readFile(`${this.#directory}/${job}/${name}`));
       if (content !== null) files.push([`${job}/${name}`, content]);
     }
     return files;
   }
 
   async #store(files: StateFiles): Promise<string> {
-    const pack = await encodePack(files);
+    const pack = await encodePack(this.#system, files);
     await this.#storePack(pack);
     return pack.id;
   }

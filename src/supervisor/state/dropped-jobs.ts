@@ -4,7 +4,8 @@
 // cluster issues the IDs of its backup again.
 
 import {hash} from 'node:crypto';
-import {errorText, log} from '../runtime.ts';
+import {errorText} from '../runtime.ts';
+import type {System} from '../system/system.ts';
 import type {Generation} from './generation.ts';
 import {isIssuedSince, type JobIdRange} from './job-ids.ts';
 import {type JobFiles, readJobs} from './lost-jobs.ts';
@@ -15,22 +16,23 @@ type Queue = Pick<Generation, 'nextJobId' | 'jobPacks'>;
 
 /** The list covers the packs of `replaced` that can still be read. Only one pack is in memory at a time. */
 export async function droppedJobs(
+  system: System,
   replaced: Queue,
   restored: Queue,
   loadPack: LoadPack,
   jobIds: JobIdRange,
 ): Promise<JobFiles> {
-  const kept = await digestSavedJobs(restored, loadPack, jobIds);
+  const kept = await digestSavedJobs(system, restored, loadPack, jobIds);
   const dropped = new Map<number, StateFiles>();
   for (const pack of replaced.jobPacks) {
     try {
-      for (const [id, files] of await readJobs([pack], loadPack, () => true)) {
+      for (const [id, files] of await readJobs(system, [pack], loadPack, () => true)) {
         // An earlier pack may have the job from a moment when slurmctld was still writing it.
         if (kept.get(id) === digestOf(files)) dropped.delete(id);
         else dropped.set(id, files);
       }
     } catch (thrown) {
-      log(`the list of dropped jobs is incomplete: ${errorText(thrown)}`);
+      system.log(`the list of dropped jobs is incomplete: ${errorText(thrown)}`);
     }
   }
   return dropped;
@@ -38,6 +40,7 @@ export async function droppedJobs(
 
 /** A job that was submitted after job_state was written has its files, but is not in the queue. */
 async function digestSavedJobs(
+  system: System,
   {nextJobId, jobPacks}: Queue,
   loadPack: LoadPack,
   jobIds: JobIdRange,
@@ -45,7 +48,7 @@ async function digestSavedJobs(
   const isSaved = (id: number): boolean => !isIssuedSince(id, nextJobId, jobIds);
   const digests = new Map<number, string>();
   for (const pack of jobPacks)
-    for (const [id, files] of await readJobs([pack], loadPack, isSaved)) digests.set(id, digestOf(files));
+    for (const [id, files] of await readJobs(system, [pack], loadPack, isSaved)) digests.set(id, digestOf(files));
   return digests;
 }
 

@@ -1,9 +1,8 @@
 // Keeps the scripts of jobs that Slurm acknowledged and no longer knows, and describes the jobs.
 
-import {mkdir} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import type {LostJob, LostJobsReport} from '../../core/facts/slurm-lease.ts';
-import {writeDurably} from '../../write-durably.ts';
+import type {System} from '../system/system.ts';
 import {jobIdOf} from './job-state.ts';
 import {decodePack, type StateFiles} from './pack.ts';
 import type {LoadPack} from './unpack.ts';
@@ -14,13 +13,14 @@ export type JobFiles = ReadonlyMap<number, StateFiles>;
 const maxListedJobs = 20;
 
 export async function readJobs(
+  system: System,
   packs: readonly string[],
   loadPack: LoadPack,
   isWanted: (jobId: number) => boolean,
 ): Promise<JobFiles> {
   const jobs = new Map<number, Map<string, Buffer>>();
   for (const id of packs) {
-    for (const [path, content] of await decodePack(await loadPack(id))) {
+    for (const [path, content] of await decodePack(system, await loadPack(id))) {
       const jobId = jobIdOf(path);
       if (jobId === null || !isWanted(jobId)) continue;
       const name = path.slice(dirname(path).length + 1);
@@ -43,18 +43,21 @@ export function describeJob(id: number, files: StateFiles): LostJob {
 
 /** Writes each job to `directory/JOBID/`. Resolves to null where there are no jobs. */
 export async function keepLostJobs(
+  system: System,
   jobs: JobFiles,
   about: Pick<LostJobsReport, 'cause' | 'host' | 'directory'>,
 ): Promise<LostJobsReport | null> {
   if (jobs.size === 0) return null;
   const sorted = [...jobs].toSorted(([a], [b]) => a - b);
   for (const [id, files] of sorted) {
-    await mkdir(`${about.directory}/${id}`, {recursive: true, mode: 0o700});
-    await Promise.all([...files].map(([name, content]) => writeDurably(`${about.directory}/${id}/${name}`, content)));
+    await system.files.mkdir(`${about.directory}/${id}`, {recursive: true, mode: 0o700});
+    await Promise.all(
+      [...files].map(([name, content]) => system.files.writeDurably(`${about.directory}/${id}/${name}`, content)),
+    );
   }
   return {
     ...about,
-    at: Math.floor(Date.now() / 1000),
+    at: Math.floor(system.wallClock() / 1000),
     count: jobs.size,
     jobs: sorted.slice(0, maxListedJobs).map(([id, files]) => describeJob(id, files)),
   };

@@ -1,9 +1,7 @@
 // A pack: files of Slurm's state in one compressed blob, named by its SHA-256
 // (docs/development/formats.md#slurm-state).
 
-import {subtle} from 'node:crypto';
-import {promisify} from 'node:util';
-import {gunzip, gzip} from 'node:zlib';
+import type {System} from '../system/system.ts';
 
 /** Contents by path relative to StateSaveLocation. */
 export type StateFiles = ReadonlyMap<string, Buffer>;
@@ -14,18 +12,18 @@ export function isPackId(text: string): boolean {
   return /^[0-9a-f]{64}$/.test(text);
 }
 
-export async function packIdOf(bytes: Buffer): Promise<string> {
-  return Buffer.from(await subtle.digest('SHA-256', new Uint8Array(bytes))).toString('hex');
+export function packIdOf(system: System, bytes: Buffer): Promise<string> {
+  return system.sha256(bytes);
 }
 
-export async function encodePack(files: StateFiles): Promise<Pack> {
+export async function encodePack(system: System, files: StateFiles): Promise<Pack> {
   const index = JSON.stringify([...files].map(([path, content]) => [path, content.length]));
-  const bytes = await promisify(gzip)(Buffer.concat([Buffer.from(`${index}\n`), ...files.values()]), {level: 1});
-  return {id: await packIdOf(bytes), bytes};
+  const bytes = await system.gzip(Buffer.concat([Buffer.from(`${index}\n`), ...files.values()]));
+  return {id: await packIdOf(system, bytes), bytes};
 }
 
-export async function decodePack(bytes: Buffer): Promise<StateFiles> {
-  const plain = await promisify(gunzip)(bytes);
+export async function decodePack(system: System, bytes: Buffer): Promise<StateFiles> {
+  const plain = await system.gunzip(bytes);
   let offset = plain.indexOf('\n') + 1;
   const index: readonly (readonly [string, number])[] = JSON.parse(plain.subarray(0, offset).toString());
   const files = new Map<string, Buffer>();

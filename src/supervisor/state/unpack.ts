@@ -1,8 +1,8 @@
 // Makes a state directory from a generation.
 
-import {mkdir, writeFile} from 'node:fs/promises';
 import {dirname} from 'node:path';
 import {mapConcurrently} from '../files.ts';
+import type {System} from '../system/system.ts';
 import type {JobPack} from './capture.ts';
 import type {Generation} from './generation.ts';
 import {readJobStateHeader} from './job-state.ts';
@@ -13,20 +13,21 @@ export type LoadPack = (id: string) => Promise<Buffer>;
 
 /** `directory` must not exist. It gets no `*.old` files, so slurmctld has nothing older to fall back to. */
 export async function unpackGeneration(
+  system: System,
   generation: Generation,
   loadPack: LoadPack,
   directory: string,
 ): Promise<readonly JobPack[]> {
-  await mkdir(directory, {mode: 0o755});
+  await system.files.mkdir(directory, {mode: 0o755});
   if (generation.statePack !== null) {
-    const files = await decodePack(await loadPack(generation.statePack));
+    const files = await decodePack(system, await loadPack(generation.statePack));
     readJobStateHeader(files.get('job_state') ?? Buffer.alloc(0));
-    await writeStateFiles(files, directory);
+    await writeStateFiles(system, files, directory);
   }
   const packs: JobPack[] = [];
   for (const id of generation.jobPacks) {
-    const files = await decodePack(await loadPack(id));
-    await writeStateFiles(files, directory);
+    const files = await decodePack(system, await loadPack(id));
+    await writeStateFiles(system, files, directory);
     const bytes = [...files.values()].reduce((sum, content) => sum + content.length, 0);
     packs.push({id, jobs: [...new Set([...files.keys()].map(dirname))], bytes});
   }
@@ -34,11 +35,11 @@ export async function unpackGeneration(
 }
 
 /** With the modes that slurmctld gives them. */
-export async function writeStateFiles(files: StateFiles, directory: string): Promise<void> {
+export async function writeStateFiles(system: System, files: StateFiles, directory: string): Promise<void> {
   const byDirectory = Map.groupBy(files, ([path]) => dirname(path));
   await mapConcurrently([...byDirectory], 8, async ([parent, contents]) => {
-    await mkdir(`${directory}/${parent}`, {recursive: true, mode: 0o700});
+    await system.files.mkdir(`${directory}/${parent}`, {recursive: true, mode: 0o700});
     for (const [path, content] of contents)
-      await writeFile(`${directory}/${path}`, content, {mode: path.endsWith('/script') ? 0o700 : 0o600});
+      await system.files.writeFile(`${directory}/${path}`, content, {mode: path.endsWith('/script') ? 0o700 : 0o600});
   });
 }

@@ -4,9 +4,8 @@
 // enough to stay below that limit, so the released space goes to Slurm and etcd and not to the user who filled the
 // volume.
 
-import {stat, statfs, truncate} from 'node:fs/promises';
-import {execa} from 'execa';
 import {unlessMissing} from '../files.ts';
+import type {System} from '../system/system.ts';
 
 const mib = 1024 ** 2;
 
@@ -26,13 +25,13 @@ export function wantedReserve({totalBytes, freeBytes, reservedBytes}: DiskUse): 
 }
 
 /** Resolves to whether a part of the reserve is in use. */
-export async function adjustReserve(directory: string): Promise<boolean> {
+export async function adjustReserve(system: System, directory: string): Promise<boolean> {
   const path = `${directory}/reserve`;
-  const {blocks, bavail, bsize} = await statfs(directory);
-  const reservedBytes = (await unlessMissing(stat(path)))?.size ?? 0;
+  const {blocks, bavail, bsize} = await system.files.statfs(directory);
+  const reservedBytes = (await unlessMissing(system.files.stat(path)))?.size ?? 0;
   const totalBytes = blocks * bsize;
   const wanted = wantedReserve({totalBytes, freeBytes: bavail * bsize, reservedBytes});
-  if (wanted < reservedBytes) await truncate(path, wanted);
-  if (wanted > reservedBytes) await execa('fallocate', ['--posix', '--length', String(wanted), path]);
+  if (wanted < reservedBytes) await system.files.truncate(path, wanted);
+  if (wanted > reservedBytes) await system.run('fallocate', ['--posix', '--length', String(wanted), path]);
   return wanted < fullReserve(totalBytes);
 }

@@ -1,10 +1,8 @@
 // Keeps this host's replica complete and small, and reports jobs that only this host knew of when it was replaced.
 
-import {readFile} from 'node:fs/promises';
 import type {GenerationSummary} from '../../core/facts/slurm-lease.ts';
 import type {ClusterAccess} from '../cluster-access.ts';
 import {writeLostJobs} from '../lease/records.ts';
-import {log} from '../runtime.ts';
 import {type Generation, generationName, packsOf, summaryOf} from '../state/generation.ts';
 import {isIssuedSince, jobIdRangeOf} from '../state/job-ids.ts';
 import {type JobFiles, keepLostJobs, readJobs} from '../state/lost-jobs.ts';
@@ -45,7 +43,7 @@ export async function summarizeGenerations({replicas: {local}}: ClusterAccess): 
 }
 
 export async function settleTails(access: ClusterAccess, head: Generation): Promise<void> {
-  const {settings, etcd, replicas} = access;
+  const {system, settings, etcd, replicas} = access;
   for (const {generation: tail, ageMs} of await replicas.local.tails()) {
     const ended = head.endedTerms.find(({termId}) => termId === tail.termId);
     const isDue = ended === undefined ? tail.termId !== head.termId && ageMs > tailLifetimeMs : ageMs > tailSettleMs;
@@ -53,10 +51,12 @@ export async function settleTails(access: ClusterAccess, head: Generation): Prom
     if (ended !== undefined) {
       const lost = await unreplicatedJobs(access, tail, head, ended.accountedUntil);
       const about = {cause: 'failover', host: settings.host, directory: replicas.local.lostJobsDirectory} as const;
-      const report = await keepLostJobs(lost, about);
+      const report = await keepLostJobs(system, lost, about);
       if (report !== null) {
         await writeLostJobs(etcd, `${tail.termId}/unreplicated`, report);
-        log(`${report.count} jobs were accepted here and never replicated; their scripts are in ${report.directory}`);
+        system.log(
+          `${report.count} jobs were accepted here and never replicated; their scripts are in ${report.directory}`,
+        );
       }
     }
     await replicas.local.removeTail(tail);
@@ -68,14 +68,16 @@ export async function settleTails(access: ClusterAccess, head: Generation): Prom
  * the IDs suffice to compare the jobs, because the successor has skipped all that this host could have issued.
  */
 async function unreplicatedJobs(
-  {settings, replicas}: ClusterAccess,
+  {system, settings, replicas}: ClusterAccess,
   tail: Generation,
   head: Generation,
   accountedUntil: number,
 ): Promise<JobFiles> {
-  const jobIds = jobIdRangeOf(await readFile(settings.slurmConf, 'utf8'));
-  const newer = await readJobs(tail.jobPacks, replicas.loadPack, (id) => isIssuedSince(id, accountedUntil, jobIds));
+  const jobIds = jobIdRangeOf(await system.files.readFile(settings.slurmConf, 'utf8'));
+  const newer = await readJobs(system, tail.jobPacks, replicas.loadPack, (id) =>
+    isIssuedSince(id, accountedUntil, jobIds),
+  );
   if (newer.size === 0) return newer;
-  const kept = await readJobs(head.jobPacks, replicas.loadPack, (id) => newer.has(id));
+  const kept = await readJobs(system, head.jobPacks, replicas.loadPack, (id) => newer.has(id));
   return new Map([...newer].filter(([id]) => !kept.has(id)));
 }

@@ -1,10 +1,8 @@
 // The replica of Slurm's state on this host's own disk: packs, the generations that name them, and the tails of its own
 // terms.
 
-import {mkdir, readdir, readFile, rename, rm, stat} from 'node:fs/promises';
-import {writeDurably} from '../../write-durably.ts';
 import {unlessMissing} from '../files.ts';
-import {errorText, log} from '../runtime.ts';
+import {errorText} from '../runtime.ts';
 import {
   type Generation,
   generationName,
@@ -14,6 +12,7 @@ import {
   parseGeneration,
 } from '../state/generation.ts';
 import {type Pack, packIdOf} from '../state/pack.ts';
+import type {System} from '../system/system.ts';
 
 /** A pack arrives before the generation that names it. A term ends long before a commit could be this late. */
 const unnamedPackLifetimeMs = 120_000;
@@ -22,16 +21,18 @@ const unnamedPackLifetimeMs = 120_000;
 export type Tail = {readonly generation: Generation; readonly ageMs: number};
 
 export class LocalStore {
+  readonly #system: System;
   readonly directory: string;
 
-  static async open(directory: string): Promise<LocalStore> {
-    await mkdir(directory, {recursive: true, mode: 0o755});
+  static async open(system: System, directory: string): Promise<LocalStore> {
+    await system.files.mkdir(directory, {recursive: true, mode: 0o755});
     for (const name of ['packs', 'generations', 'tails', 'damaged', 'lost-jobs'])
-      await mkdir(`${directory}/${name}`, {recursive: true, mode: 0o700});
-    return new LocalStore(directory);
+      await system.files.mkdir(`${directory}/${name}`, {recursive: true, mode: 0o700});
+    return new LocalStore(system, directory);
   }
 
-  private constructor(directory: string) {
+  private constructor(system: System, directory: string) {
+    this.#system = system;
     this.directory = directory;
   }
 
@@ -40,23 +41,23 @@ export class LocalStore {
   }
 
   writePack({id, bytes}: Pack): Promise<void> {
-    return writeDurably(`${this.directory}/packs/${id}`, bytes);
+    return this.#system.files.writeDurably(`${this.directory}/packs/${id}`, bytes);
   }
 
   /** Resolves to null where this host has no intact pack of that ID. A damaged one is kept under `damaged/`. */
   async readPack(id: string): Promise<Buffer | null> {
-    const bytes = await unlessMissing(readFile(`${this.directory}/packs/${id}`));
-    if (bytes === null || (await packIdOf(bytes)) === id) return bytes;
+    const bytes = await unlessMissing(this.#system.files.readFile(`${this.directory}/packs/${id}`));
+    if (bytes === null || (await packIdOf(this.#system, bytes)) === id) return bytes;
     await this.#keepDamaged('packs', id, 'its checksum is wrong');
     return null;
   }
 
   async packIds(): Promise<ReadonlySet<string>> {
-    return new Set(await readdir(`${this.directory}/packs`));
+    return new Set(await this.#system.files.readdir(`${this.directory}/packs`));
   }
 
   writeGeneration(generation: Generation): Promise<void> {
-    return writeDurably(this.#generationPath(generation), JSON.stringify(generation));
+    return this.#system.files.writeDurably(this.#generationPath(generation), JSON.stringify(generation));
   }
 
   /** Newest first. */
@@ -65,7 +66,7 @@ export class LocalStore {
   }
 
   writeTail(generation: Generation): Promise<void> {
-    return writeDurably(this.#tailPath(generation), JSON.stringify(generation));
+    return this.#system.files.writeDurably(this.#tailPath(generation), JSON.stringify(generation));
   }
 
   tails(): Promise<readonly Tail[]> {
@@ -73,20 +74,21 @@ export class LocalStore {
   }
 
   removeTail(generation: Generation): Promise<void> {
-    return rm(this.#tailPath(generation), {force: true});
+    return this.#system.files.rm(this.#tailPath(generation), {force: true});
   }
 
   /** `head` was the last saved generation at `headReadAt` (milliseconds since 1970) or later. */
   async prune(head: Generation, headReadAt: number): Promise<void> {
     const all = await this.generations();
     const kept = generationsToKeep(all);
-    for (const generation of all.filter((each) => !kept.includes(each))) await rm(this.#generationPath(generation));
+    for (const generation of all.filter((each) => !kept.includes(each)))
+      await this.#system.files.rm(this.#generationPath(generation));
     const tails = (await this.tails()).map(({generation}) => generation);
     const named = new Set([head, ...kept, ...tails].flatMap(packsOf));
     for (const id of [...(await this.packIds())].filter((each) => !named.has(each))) {
       const path = `${this.directory}/packs/${id}`;
-      const writtenAt = (await unlessMissing(stat(path)))?.mtimeMs ?? headReadAt;
-      if (headReadAt - writtenAt > unnamedPackLifetimeMs) await rm(path, {force: true});
+      const writtenAt = (await unlessMissing(this.#system.files.stat(path)))?.mtimeMs ?? headReadAt;
+      if (headReadAt - writtenAt > unnamedPackLifetimeMs) await this.#system.files.rm(path, {force: true});
     }
   }
 
@@ -100,12 +102,17 @@ export class LocalStore {
 
   async #readAll(kind: 'generations' | 'tails'): Promise<readonly Tail[]> {
     const found: Tail[] = [];
-    for (const name of (await readdir(`${this.directory}/${kind}`)).filter((each) => each.endsWith('.json'))) {
+    for (const name of (await this.#system.files.readdir(`${this.directory}/${kind}`)).filter((each) =>
+      each.endsWith('.json'),
+    )) {
       const path = `${this.directory}/${kind}/${name}`;
-      const [text, stats] = await Promise.all([unlessMissing(readFile(path, 'utf8')), unlessMissing(stat(path))]);
+      const [text, stats] = await Promise.all([
+        unlessMissing(this.#system.files.readFile(path, 'utf8')),
+        unlessMissing(this.#system.files.stat(path)),
+      ]);
       if (text === null || stats === null) continue;
       try {
-        found.push({generation: parseGeneration(text), ageMs: Date.now() - stats.mtimeMs});
+        found.push({generation: parseGeneration(text), ageMs: this.#system.wallClock() - stats.mtimeMs});
       } catch (thrown) {
         if (!(thrown instanceof SyntaxError)) throw thrown;
         await this.#keepDamaged(kind, name, errorText(thrown));
@@ -116,7 +123,7 @@ export class LocalStore {
 
   async #keepDamaged(kind: string, name: string, reason: string): Promise<void> {
     const target = `${this.directory}/damaged/${name}`;
-    await unlessMissing(rename(`${this.directory}/${kind}/${name}`, target));
-    log(`${kind}/${name} is damaged (${reason}) and was moved to ${target}`);
+    await unlessMissing(this.#system.files.rename(`${this.directory}/${kind}/${name}`, target));
+    this.#system.log(`${kind}/${name} is damaged (${reason}) and was moved to ${target}`);
   }
 }

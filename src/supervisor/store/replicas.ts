@@ -5,11 +5,11 @@
 
 import {majorityOf} from '../../core/service.ts';
 import {leasePorts} from '../../core/slurm-lease.ts';
-import type {HttpClient, HttpRequest} from '../https-client.ts';
 import {errorText} from '../runtime.ts';
 import {DamagedStateError} from '../state/damage.ts';
 import {type Generation, newestFirst} from '../state/generation.ts';
 import {type Pack, packIdOf} from '../state/pack.ts';
+import type {HttpClient, HttpRequest, System} from '../system/system.ts';
 import type {LocalStore} from './local-store.ts';
 
 const transferTimeoutMs = 20_000;
@@ -18,12 +18,14 @@ const transferTimeoutMs = 20_000;
 const tailTimeoutMs = 400;
 
 export class Replicas {
+  readonly #system: System;
   readonly local: LocalStore;
   readonly #http: HttpClient;
   readonly #peers: readonly string[];
 
   /** `peers`: the addresses of the other voters. */
-  constructor(local: LocalStore, http: HttpClient, peers: readonly string[]) {
+  constructor(system: System, local: LocalStore, http: HttpClient, peers: readonly string[]) {
+    this.#system = system;
     this.local = local;
     this.#http = http;
     this.#peers = peers;
@@ -38,7 +40,7 @@ export class Replicas {
     const fetchFrom = async (address: string): Promise<Buffer> => {
       const request = {address, port: leasePorts.store, path: `/packs/${id}`, timeoutMs: transferTimeoutMs};
       const {status, body} = await this.#http({...request, method: 'GET'});
-      if (status === 200 && (await packIdOf(body)) === id) return body;
+      if (status === 200 && (await packIdOf(this.#system, body)) === id) return body;
       if (status === 404) lacking += 1;
       throw new Error(`${address}: ${status === 200 ? 'wrong checksum' : body.toString().slice(0, 200)}`);
     };

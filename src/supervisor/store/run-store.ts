@@ -1,32 +1,33 @@
 // The state store: one service on every voter. It keeps a replica of Slurm's state, whether or not slurmctld may run
 // there.
 
-import {execa} from 'execa';
 import type {StoreStatus} from '../../core/facts/slurm-lease.ts';
-import {leasePaths} from '../../core/slurm-lease.ts';
-import {keepHeapSmall} from '../../keep-heap-small.ts';
+import {leasePaths, leasePorts} from '../../core/slurm-lease.ts';
 import {type ClusterAccess, openClusterAccess} from '../cluster-access.ts';
 import type {Etcd} from '../lease/etcd.ts';
 import {readControlRecords, readLeaseRecords, readLostJobs} from '../lease/records.ts';
-import {pause, publishStatus, repeatUntil, terminationSignal} from '../runtime.ts';
+import {pause, repeatUntil, terminationSignal} from '../runtime.ts';
 import {type Generation, summaryOf} from '../state/generation.ts';
+import type {System} from '../system/system.ts';
 import {adjustReserve} from './disk-reserve.ts';
 import {replicateHead, scrubHead, settleTails, summarizeGenerations, verifyGenerations} from './follow-head.ts';
-import {serveStore} from './server.ts';
+import {handleStoreRequest} from './server.ts';
 import {createControllerSkipper} from './skip-failed-controllers.ts';
 
 /** Older reports of lost jobs are dropped. Their scripts stay on disk. */
 const maxReports = 20;
 const shutdownGraceMs = 10_000;
 
-export async function runStore(): Promise<number> {
-  keepHeapSmall();
-  const stop = terminationSignal();
-  const access = await openClusterAccess();
+export async function runStore(system: System): Promise<number> {
+  system.keepHeapSmall();
+  const stop = terminationSignal(system);
+  const access = await openClusterAccess(system);
   const {etcd, replicas} = access;
   let isVoting = false;
   const vote = (): readonly string[] => (isVoting ? [access.settings.host] : []);
-  await serveStore({store: replicas.local, vote}, access.credentials);
+  await system.serveHttps(leasePorts.store, access.credentials, (request) =>
+    handleStoreRequest(system, {store: replicas.local, vote}, request),
+  );
   let known: {readonly head: Generation; readonly readAt: number} | null = null;
   let status: StoreStatus = {
     ...{votingHosts: [], quorumError: 'etcd has not been queried yet', leaseHolder: null, head: null},
@@ -35,13 +36,13 @@ export async function runStore(): Promise<number> {
   const update = (change: Partial<StoreStatus>): void => {
     status = {...status, ...change};
   };
-  publishStatus(leasePaths.storeStatus, () => status);
+  system.publishStatus(leasePaths.storeStatus, () => status);
 
   // The duties do not wait for each other: a peer that hangs must not delay the release of disk space.
-  const repeat = repeatUntil(stop);
+  const repeat = repeatUntil(system, stop);
 
   async function readRecords(): Promise<void> {
-    const readAt = Date.now();
+    const readAt = system.wallClock();
     const {holder, head} = await readControlRecords(etcd);
     known = head === null ? null : {head, readAt};
     const reports = await readLostJobs(etcd);
@@ -77,12 +78,14 @@ export async function runStore(): Promise<number> {
   void repeat('count the votes', 1000, async () =>
     update({votingHosts: [...(await replicas.votingPeers()), ...vote()]}),
   );
-  const skipFailedControllers = createControllerSkipper(access.settings);
+  const skipFailedControllers = createControllerSkipper(system, access.settings);
   void repeat('let Slurm commands skip the failed controllers', 1000, () => skipFailedControllers(status));
   void repeat('complete the replica', 1000, completeReplica, (replicaError) => update({replicaError}));
   void repeat('delete old generations', 5000, tidyUp);
   void repeat('verify the replica', 600_000, async () => (known === null ? undefined : scrubHead(access, known.head)));
-  await repeat('adjust the disk reserve', 500, async () => update({usesReserve: await adjustReserve(leasePaths.data)}));
+  await repeat('adjust the disk reserve', 500, async () =>
+    update({usesReserve: await adjustReserve(system, leasePaths.data)}),
+  );
   await awaitFinalSave(access);
   return 0;
 }
@@ -90,11 +93,11 @@ export async function runStore(): Promise<number> {
 /**
  * When all controllers shut down together, the active one needs a majority for a moment longer to save its final state.
  */
-async function awaitFinalSave({etcd}: ClusterAccess): Promise<void> {
-  const {stdout} = await execa('systemctl', ['is-system-running'], {reject: false, timeout: 2000});
+async function awaitFinalSave({system, etcd}: ClusterAccess): Promise<void> {
+  const {stdout} = await system.run('systemctl', ['is-system-running'], {reject: false, timeout: 2000});
   if (stdout !== 'stopping') return;
-  const deadline = performance.now() + shutdownGraceMs;
-  while (performance.now() < deadline && (await isLeaseHeld(etcd))) await pause(200);
+  const deadline = system.now() + shutdownGraceMs;
+  while (system.now() < deadline && (await isLeaseHeld(etcd))) await pause(system, 200);
 }
 
 /** Without a majority nothing can be saved, so there is nothing to wait for either. */

@@ -1,14 +1,9 @@
 // Serves this host's replica, its vote and its view of the compute nodes to the other controllers. Only a client with a
 // certificate of the cluster's CA can connect.
 
-import {once} from 'node:events';
-import {createServer, type Server} from 'node:https';
-import {buffer} from 'node:stream/consumers';
-import {leasePorts} from '../../core/slurm-lease.ts';
-import type {HttpResponse} from '../https-client.ts';
-import {type Credentials, errorText} from '../runtime.ts';
 import {unreachableAsStandby, unreachableNodesPath} from '../slurmd-reach.ts';
 import {isPackId, packIdOf} from '../state/pack.ts';
+import type {HttpResponse, ReceivedRequest, System} from '../system/system.ts';
 import type {LocalStore} from './local-store.ts';
 
 const respond = (status: number, body: Buffer | string): HttpResponse => ({status, body: Buffer.from(body)});
@@ -20,35 +15,23 @@ export type ServedStore = {
 };
 
 export async function handleStoreRequest(
+  system: System,
   {store, vote}: ServedStore,
-  {method, path, body}: {readonly method: string; readonly path: string; readonly body: Buffer},
+  {method, path, body}: ReceivedRequest,
 ): Promise<HttpResponse> {
   if (method === 'GET' && path === '/vote') return respond(200, JSON.stringify(vote()));
   if (method === 'GET' && path === '/generations') return respond(200, JSON.stringify(await store.generations()));
   if (method === 'GET' && path === '/tails')
     return respond(200, JSON.stringify((await store.tails()).map(({generation}) => generation)));
   if (method === 'POST' && path === unreachableNodesPath)
-    return respond(200, JSON.stringify(await unreachableAsStandby(JSON.parse(body.toString()))));
+    return respond(200, JSON.stringify(await unreachableAsStandby(system, JSON.parse(body.toString()))));
   const id = path.replace(/^\/packs\//, '');
   if (!isPackId(id)) return respond(404, 'no such path');
   if (method === 'GET') {
     const bytes = await store.readPack(id);
     return bytes === null ? respond(404, 'not there') : {status: 200, body: bytes};
   }
-  if ((await packIdOf(body)) !== id) return respond(400, 'wrong checksum');
+  if ((await packIdOf(system, body)) !== id) return respond(400, 'wrong checksum');
   await store.writePack({id, bytes: body});
   return respond(200, '');
-}
-
-/** It listens on all addresses, so that it can start before the network is configured. */
-export async function serveStore(served: ServedStore, credentials: Credentials): Promise<Server> {
-  const server = createServer({...credentials, requestCert: true, rejectUnauthorized: true}, (request, response) => {
-    buffer(request)
-      .then((body) => handleStoreRequest(served, {method: request.method ?? '', path: request.url ?? '', body}))
-      .catch((thrown: unknown) => respond(500, errorText(thrown)))
-      .then(({status, body}) => response.writeHead(status).end(body));
-  });
-  server.keepAliveTimeout = 120_000;
-  await once(server.listen(leasePorts.store, '0.0.0.0'), 'listening');
-  return server;
 }

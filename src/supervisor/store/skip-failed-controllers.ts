@@ -7,6 +7,7 @@
 import type {StoreStatus} from '../../core/facts/slurm-lease.ts';
 import type {SupervisorSettings} from '../../core/slurm-lease.ts';
 import {nft} from '../nft.ts';
+import type {System} from '../system/system.ts';
 
 const table = 'inet hpcha_clients';
 const entrySeconds = 3;
@@ -21,12 +22,15 @@ export function skippedAddresses({voters, host: own}: SupervisorSettings, view: 
 }
 
 /** Returns a function to call every second. It runs nft only while a controller is skipped, and once afterwards. */
-export function createControllerSkipper(settings: SupervisorSettings): (view: LeaseView) => Promise<void> {
+export function createControllerSkipper(
+  system: System,
+  settings: SupervisorSettings,
+): (view: LeaseView) => Promise<void> {
   let hasEntries = false;
   return async (view) => {
     const addresses = skippedAddresses(settings, view);
     if (addresses.length === 0 && !hasEntries) return;
-    await nft(`table ${table}\ndelete table ${table}\n${addresses.length === 0 ? '' : rulesFor(addresses)}`);
+    await nft(system, `table ${table}\ndelete table ${table}\n${addresses.length === 0 ? '' : rulesFor(addresses)}`);
     hasEntries = addresses.length > 0;
   };
 }

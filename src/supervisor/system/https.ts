@@ -1,20 +1,10 @@
 // HTTPS requests between controllers, authenticated in both directions by the cluster's own CA.
 
-import {Agent, request} from 'node:https';
-import type {Credentials} from './runtime.ts';
-
-export type HttpRequest = {
-  readonly address: string;
-  readonly port: number;
-  readonly method: 'GET' | 'PUT' | 'POST';
-  readonly path: string;
-  readonly body?: Buffer | string;
-  readonly timeoutMs: number;
-};
-
-export type HttpResponse = {readonly status: number; readonly body: Buffer};
-
-export type HttpClient = (request: HttpRequest) => Promise<HttpResponse>;
+import {once} from 'node:events';
+import {Agent, createServer, request} from 'node:https';
+import {buffer} from 'node:stream/consumers';
+import {errorText} from '../runtime.ts';
+import type {Credentials, HttpClient, HttpHandler} from './system.ts';
 
 export function createHttpsClient(credentials: Credentials): HttpClient {
   const agent = new Agent({...credentials, keepAlive: true, maxFreeSockets: 4});
@@ -34,4 +24,16 @@ export function createHttpsClient(credentials: Credentials): HttpClient {
       sent.on('error', fail);
       sent.end(body);
     });
+}
+
+/** It listens on all addresses, so that it can start before the network is configured. */
+export async function serveHttps(port: number, credentials: Credentials, handle: HttpHandler): Promise<void> {
+  const server = createServer({...credentials, requestCert: true, rejectUnauthorized: true}, (received, response) => {
+    buffer(received)
+      .then((body) => handle({method: received.method ?? '', path: received.url ?? '', body}))
+      .catch((thrown: unknown) => ({status: 500, body: Buffer.from(errorText(thrown))}))
+      .then(({status, body}) => response.writeHead(status).end(body));
+  });
+  server.keepAliveTimeout = 120_000;
+  await once(server.listen(port, '0.0.0.0'), 'listening');
 }
