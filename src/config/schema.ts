@@ -104,6 +104,23 @@ export const clusterSchema = z.strictObject({
   slurm: slurmSchema.prefault({}).describe('Slurm.'),
   backup: backupSchema.prefault({}).describe('Nightly local backups, and snapshots in a restic repository.'),
   ...siteKeys,
+  accept: z
+    .strictObject({
+      no_home_backup: z
+        .boolean()
+        .optional()
+        .describe(
+          'The home directories are backed up by other means, or need no backup. status then does not warn that the snapshots lack them. Default: false.',
+        ),
+      no_alerts: z
+        .boolean()
+        .optional()
+        .describe(
+          'The cluster is monitored by other means, or needs no alerts. status then does not warn that there is no alert channel. Default: false.',
+        ),
+    })
+    .optional()
+    .describe('Safeguards that the site has decided to do without.'),
   packages: z
     .strictObject({
       nodes: z

@@ -43,7 +43,12 @@ const siteMountSchema = z.strictObject({
     .boolean()
     .default(false)
     .describe('The file system survives the failure of one server. Otherwise it counts as a single point of failure.'),
-  backup: z.boolean().default(false).describe('Include the file system in the snapshots in backup.repository.'),
+  backup: z
+    .boolean()
+    .optional()
+    .describe(
+      'Include the file system in the snapshots in backup.repository. Default: true if it holds home directories, unless it has root_squash or contains the repository.',
+    ),
 });
 
 /** A file system that the site provides, such as an NFS export. */

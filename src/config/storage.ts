@@ -73,8 +73,30 @@ export function holdsSlurmState(config: ClusterConfig, mount: SiteMount): boolea
   return usesDirectory && siteMountOf(config, slurmStateDirectory(config)) === mount;
 }
 
+/** The site's file system that holds the directory of the homes, and those that are mounted below that directory. */
+function homeMounts(config: ClusterConfig): readonly SiteMount[] {
+  const homes = homesDirectory(config);
+  return siteMounts(config).filter((mount) => mount === siteMountOf(config, homes) || isWithin(mount.path, homes));
+}
+
+/** Home directories are included unless the file says otherwise, or the controllers cannot back them up. */
+function isBackedUp(config: ClusterConfig, mount: SiteMount): boolean {
+  if (mount.backup !== undefined) return mount.backup;
+  const isReadable = !mount.root_squash && mount.hosts !== 'nodes';
+  const holdsRepository = siteMountOf(config, config.backup.repository ?? '') === mount;
+  return homeMounts(config).includes(mount) && isReadable && !holdsRepository;
+}
+
+export function backedUpSiteMounts(config: ClusterConfig): readonly string[] {
+  return siteMounts(config).flatMap((mount) => (isBackedUp(config, mount) ? [mount.path] : []));
+}
+
+/** The site's file systems that hold home directories and are left out of the snapshots. */
+export function homeMountsLeftOut(config: ClusterConfig): readonly string[] {
+  return homeMounts(config).flatMap((mount) => (isBackedUp(config, mount) ? [] : [mount.path]));
+}
+
 /** The mount points whose files the snapshots contain. */
 export function backedUpMounts(config: ClusterConfig): readonly string[] {
-  const sitePaths = siteMounts(config).flatMap(({path, backup}) => (backup ? [path] : []));
-  return [...(hasGluster(config) ? [config.storage.gluster.mount_point] : []), ...sitePaths];
+  return [...(hasGluster(config) ? [config.storage.gluster.mount_point] : []), ...backedUpSiteMounts(config)];
 }

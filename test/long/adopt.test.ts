@@ -70,7 +70,10 @@ const redis = () => `REDISCLI_AUTH=${password('REDIS_PASSWORD')} redis-cli -c`;
 
 /** Adopts the cluster during writes, a job and a ping of the VIP, and checks that nothing was lost. */
 async function adoptUnderLoad(change: (text: string) => string): Promise<void> {
-  writeFileSync(config, `${change(readFileSync(config, 'utf8'))}lab: true\n`);
+  writeFileSync(
+    config,
+    `${change(readFileSync(config, 'utf8'))}lab: true\naccept: {no_home_backup: true, no_alerts: true}\n`,
+  );
   const loop = (host: string, unit: string, write: string) =>
     on(
       host,

@@ -25,7 +25,10 @@ it.each(['8ad6551', '7729b70'])('setup moves a cluster of %s to the Slurm lease 
   const remountRun = (option: string) =>
     Promise.all([...controllers, 'node001'].map((host) => site.on(host, `mount -o remount,bind,${option} /run`)));
   await remountRun('exec');
+  // Those versions reject keys that they do not know.
+  site.edit((file) => file.delete('accept'));
   await execa(await programOf(commit), ['setup', '--yes', '--config', site.config]);
+  site.edit((file) => file.set('accept', {no_home_backup: true, no_alerts: true}));
   await remountRun('noexec');
   const slurm = slurmOn(site.lab);
   const expectLongJobRuns = await slurm.startLongJob('long');

@@ -22,6 +22,7 @@ export function labConfig(changes: Changes = {}): ClusterConfig {
   const given = {
     cluster: {name: 'probesb'},
     lab: true,
+    accept: {no_home_backup: true, no_alerts: true},
     nodes: {
       controllers,
       compute_nodes: [{hostname: 'node001', ip_address: '10.77.1.201', cpus: 2, memory: 1024}],

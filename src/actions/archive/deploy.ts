@@ -3,7 +3,14 @@
 import {controllersWith} from '../../config/hosts.ts';
 import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {backedUpMounts, hasGluster, isWithin, mountPointOf, siteMounts} from '../../config/storage.ts';
+import {
+  backedUpMounts,
+  backedUpSiteMounts,
+  hasGluster,
+  isWithin,
+  mountPointOf,
+  siteMounts,
+} from '../../config/storage.ts';
 import type {FilesOperation} from '../../core/operation.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -106,7 +113,7 @@ function filesOn(on: HostName, config: ClusterConfig, redisKey: Content): FilesO
     repository: backup.repository,
     cluster: config.cluster.name,
     volume: hasGluster(config) ? config.storage.gluster.mount_point : '',
-    siteMounts: siteMounts(config).flatMap((mount) => (mount.backup ? [mount.path] : [])),
+    siteMounts: backedUpSiteMounts(config),
     skipped: skippedMounts(config),
     stateMount: mountPointOf(config, slurmPaths(config).state) ?? '',
     state: slurmPaths(config).state,

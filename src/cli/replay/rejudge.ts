@@ -1,6 +1,7 @@
 // `replay --judge`: evaluates the recorded readings with the current rules, and shows where the status differs.
 
 import {readPublicConfig} from '../../config/public-config.ts';
+import type {ClusterConfig} from '../../config/schema.ts';
 import {HpchaError} from '../../core/error.ts';
 import type {Incident} from '../../core/incident.ts';
 import {alarmsBetween, mergeIncidents} from '../../core/incident.ts';
@@ -40,13 +41,22 @@ export function judgeRecording({head, events}: Recording, path: string): Rejudge
   const config = readPublicConfig(head.config ?? JSON.stringify(inferConfig(first.recorded, first.snapshot)), path);
   const today = rejudge(
     judged.map(({snapshot}) => snapshot),
-    config,
+    {...config, accept: acceptedIn(judged.map(({recorded}) => recorded))},
   );
   const byMoment = today.map(({incidents = []}) => incidents);
   return {
     moments: judged.map(({recorded}, index) => ({recorded, today: today[index] ?? recorded})),
     incidents: byMoment.reduce(mergeIncidents, []).toReversed(),
     alarms: byMoment.flatMap((incidents, index) => alarmsBetween(byMoment[index - 1] ?? incidents, incidents)).length,
+  };
+}
+
+/** These warnings come from the file and not from readings. An older recording cannot say what the site accepts. */
+function acceptedIn(judgements: readonly Judgement[]): NonNullable<ClusterConfig['accept']> {
+  const codes = new Set(judgements.flatMap(({findings}) => findings.map(({code}) => code)));
+  return {
+    no_home_backup: !codes.has('HomesNotBackedUp') && !codes.has('HomesNotInSnapshots'),
+    no_alerts: !codes.has('NoAlertChannel'),
   };
 }
 

@@ -17,6 +17,7 @@ import {backupFindings} from './judge-backups.ts';
 import {clockFindings} from './judge-clocks.ts';
 import {diskFindings, fullestDisk, usedPercent} from './judge-disks.ts';
 import {networkFindings} from './judge-networks.ts';
+import {safeguardFindings} from './judge-safeguards.ts';
 import {singleServerFindings, siteMountFindings} from './judge-site-mounts.ts';
 import {unitFindings} from './judge-units.ts';
 
@@ -27,6 +28,7 @@ export function judgeHost(input: JudgeInput): ServiceJudgement {
     ...clockFindings(input),
     ...lockFindings(input),
     ...backupFindings(input),
+    ...safeguardFindings(input),
     ...singleServerFindings(input.config),
   ];
   for (const {hostname} of input.config.nodes.controllers) {

@@ -174,6 +174,36 @@ export const hostMessages = defineMessages({
       '검증을 다시 실행해 원인을 확인하십시오. 통과하기 전에는 이 백업에 의존하지 마십시오.',
     ],
   }),
+  HomesNotBackedUp: withAdvice({
+    en: [
+      'No scheduled backup contains the home directories in {path}.',
+      'Set backup.repository, leave backup.at enabled, and run setup. If they are backed up by other means or need no backup, set accept.no_home_backup: true.',
+    ],
+    ko: [
+      '{path}의 홈 디렉터리를 포함하는 예약 백업이 없습니다.',
+      'backup.repository를 지정하고 backup.at을 켜 둔 상태에서 setup을 실행하십시오. 다른 방법으로 백업하거나 백업이 필요 없다면 accept.no_home_backup: true로 설정하십시오.',
+    ],
+  }),
+  HomesNotInSnapshots: withAdvice({
+    en: [
+      'The snapshots leave out {path}, which holds home directories.',
+      'Set backup: true for it in storage.mounts. If it is backed up by other means or needs no backup, set accept.no_home_backup: true.',
+    ],
+    ko: [
+      '홈 디렉터리가 있는 {path} 파일 시스템이 스냅샷에서 빠져 있습니다.',
+      'storage.mounts의 해당 항목에 backup: true를 지정하십시오. 다른 방법으로 백업하거나 백업이 필요 없다면 accept.no_home_backup: true로 설정하십시오.',
+    ],
+  }),
+  NoAlertChannel: withAdvice({
+    en: [
+      'No alert channel is configured, so no failure is reported to an administrator.',
+      'Add one to alerts.channels and run setup. If the cluster is monitored by other means, set accept.no_alerts: true.',
+    ],
+    ko: [
+      '알림 채널이 없어 장애가 나도 관리자에게 알림이 가지 않습니다.',
+      'alerts.channels에 채널을 추가하고 setup을 실행하십시오. 다른 방법으로 모니터링한다면 accept.no_alerts: true로 설정하십시오.',
+    ],
+  }),
   BackupUnverified: withAdvice({
     en: [
       'No backup by {unit} has had a test restore in the last {days} days.',

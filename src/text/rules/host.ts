@@ -140,6 +140,18 @@ export const hostRules = {
     en: "Warning if the last verification of a controller's dump, or the last verification of a snapshot, failed.",
     ko: '경고: 컨트롤러 덤프의 마지막 검증이나 스냅샷의 마지막 검증이 실패한 경우.',
   },
+  HomesNotBackedUp: {
+    en: 'Warning if hpcha-tui set up the cluster and no snapshots are scheduled, unless accept.no_home_backup is set.',
+    ko: '경고: hpcha-tui로 구성한 클러스터에 예약된 스냅샷이 없는 경우. accept.no_home_backup을 설정하면 제외됩니다.',
+  },
+  HomesNotInSnapshots: {
+    en: 'Warning if a file system with home directories has backup: false or root_squash, is not mounted on the controllers or contains the repository, unless accept.no_home_backup is set.',
+    ko: '경고: 홈 디렉터리가 있는 파일 시스템이 backup: false 또는 root_squash이거나, 컨트롤러에 마운트되지 않거나, 저장소를 포함하는 경우. accept.no_home_backup을 설정하면 제외됩니다.',
+  },
+  NoAlertChannel: {
+    en: 'Warning if hpcha-tui set up the cluster and no web service sends alerts to a channel or an Alertmanager, unless accept.no_alerts is set.',
+    ko: '경고: hpcha-tui로 구성한 클러스터에서 채널이나 Alertmanager로 알림을 보내는 웹 서비스가 없는 경우. accept.no_alerts를 설정하면 제외됩니다.',
+  },
   BackupUnverified: {
     en: 'Warning if scheduled backups have existed for more than 50 h, and no controller has verified a dump, or a snapshot, for 9 days.',
     ko: '경고: 예약 백업이 생긴 지 50시간이 넘었는데 9일 동안 어느 컨트롤러도 덤프나 스냅샷을 검증하지 않은 경우.',

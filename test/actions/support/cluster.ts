@@ -31,6 +31,7 @@ export function configOf(controllers = 3, over: Tree = {}, services: readonly Tr
     database: {password: 'p-admin', auth_password: 'p-auth'},
     slurm: {db_password: 'p-slurm'},
     redis: {password: 'p-redis'},
+    accept: {no_home_backup: true, no_alerts: true},
     ...over,
   };
   return resolveConfig(clusterSchema.parse(raw), {});
