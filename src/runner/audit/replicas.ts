@@ -28,7 +28,7 @@ function lastHashIn(text: string): string | null {
 
 /**
  * Appends the entry on stdin under a file lock. $1 is the expected last hash, and the exit code is 75 if it differs.
- * The file is rotated at 400 kB, and the chain continues in the new file. Older files are kept, but not read.
+ * The file is rotated at 400 kB, and the chain continues in the new file. Older files are kept.
  */
 export const appendScript = withConstants(programText('runner/append-audit.sh'), {tailScript, auditFile});
 
@@ -127,8 +127,28 @@ export async function readAudit(
   controllers: readonly HostConnection[],
   signal: AbortSignal,
 ): Promise<readonly AuditReplica[]> {
-  // Together with the rotated file, a replica is smaller than 1 MiB.
-  return readReplicas(`cat ${auditFile}.1 ${auditFile} 2>/dev/null; true`, state, cluster, controllers, signal);
+  return readReplicas(readAllFiles, state, cluster, controllers, signal);
+}
+
+/** Runs a shell command on one controller. The result is null if its output is not complete. */
+type ReadOutput = (command: string, ...args: readonly string[]) => Promise<string | null>;
+
+/** Oldest first. A numbered backup is older than the file of the same name. */
+const listArchivesScript = `for f in ${auditFile}.until-*Z; do ls -dv "$f".~*~ 2>/dev/null; [ ! -e "$f" ] || echo "$f"; done`;
+
+/** The output of a command is limited to 1 MiB, which is enough for two files. */
+async function readAllFiles(read: ReadOutput): Promise<string | null> {
+  const newest = await read(`cat ${auditFile}.1 ${auditFile} 2>/dev/null; true`);
+  const paths = newest === null ? null : await read(listArchivesScript);
+  if (newest === null || paths === null) return null;
+  const archives: string[] = [];
+  for (const path of paths.match(/.+/g) ?? []) {
+    const text = await read('cat "$1"', 'hpcha-audit', path);
+    if (text === null) return null;
+    // A rotation after the first read has archived a file that was already read.
+    if (!newest.startsWith(text)) archives.push(text);
+  }
+  return archives.join('') + newest;
 }
 
 /** Reads only the latest entries of each controller's replica, which is fast even on a slow connection. */
@@ -139,22 +159,24 @@ export async function readRecentAudit(
   signal: AbortSignal,
 ): Promise<readonly AuditReplica[]> {
   const newest = `tail -q -n 40 ${auditFile}.1 ${auditFile} 2>/dev/null | tail -n 40; true`;
-  return readReplicas(newest, state, cluster, controllers, signal);
+  return readReplicas((read) => read(newest), state, cluster, controllers, signal);
 }
 
 async function readReplicas(
-  command: string,
+  readReplica: (read: ReadOutput) => Promise<string | null>,
   state: string,
   cluster: string,
   controllers: readonly HostConnection[],
   signal: AbortSignal,
 ): Promise<readonly AuditReplica[]> {
-  const argv = ['sh', '-c', command] as const;
   const remote = await Promise.all(
     controllers.map(async ({host, inspector}): Promise<AuditReplica> => {
+      const read: ReadOutput = async (command, ...args) => {
+        const {exitCode, stdout, truncated} = await inspector.inspect(['sh', '-c', command, ...args], {timeoutMs}, signal);
+        return exitCode === 0 && !truncated ? stdout : null;
+      };
       try {
-        const {exitCode, stdout, truncated} = await inspector.inspect(argv, {timeoutMs}, signal);
-        return {name: host, text: exitCode === 0 && !truncated ? stdout : null};
+        return {name: host, text: await readReplica(read)};
       } catch (thrown) {
         if (!isHpchaError(thrown)) throw thrown;
         return {name: host, text: null};

@@ -42,10 +42,16 @@ function findChainBreaks(replica: string, lines: readonly (AuditLine | null)[]):
     const {prev, hash, ...body} = line;
     if (auditHash(prev, body) !== hash)
       return [{...at, what: t('the entry of run {run} was modified after it was written', {run: line.opId})}];
-    const before = lines.slice(0, index).findLast((each) => each !== null);
+    const before = entryBefore(lines, index);
     if (before === undefined || before.hash === prev) return [];
     return [{...at, what: t('an entry before run {run} was removed or replaced', {run: line.opId})}];
   });
+}
+
+function entryBefore(lines: readonly (AuditLine | null)[], index: number): AuditLine | undefined {
+  let earlier = index - 1;
+  while (lines[earlier] === null) earlier -= 1;
+  return lines[earlier] ?? undefined;
 }
 
 /**
