@@ -26,15 +26,16 @@ function monthStart(ms: number, offset: number): number {
 
 /** The start and the end of `2026-03`, `2026-03-15` or `2026-03-15T09:00`. A time of day is an instant. */
 function parseSpan(text: string, flag: string): {readonly start: number; readonly end: number} {
-  const [, month, day, time] = /^(2\d{3}-\d\d)(?:(-\d\d)(?:[T ](\d\d:\d\d))?)?$/.exec(text.trim()) ?? [];
+  const [, month, day, time] = /^(\d{4}-\d\d)(?:(-\d\d)(?:[T ](\d\d:\d\d))?)?$/.exec(text.trim()) ?? [];
   const full = `${month}${day ?? '-01'}T${time ?? '00:00'}:00`;
   const start = Date.parse(`${full}Z`);
   if (Number.isNaN(start) || format(start) !== full)
     throw usage(t('{flag} {value} is not a date', {flag, value: text}), '2026-03, 2026-03-15, 2026-03-15T09:00');
+  if (start < 0) throw usage(t('{flag} {value} is before 1970, where the time of Slurm begins', {flag, value: text}));
   return {start, end: time !== undefined ? start : day === undefined ? monthStart(start, 1) : start + 86_400_000};
 }
 
-/** Throws a usage error for a date that does not exist. */
+/** Throws a usage error for a date that does not exist, or that Slurm cannot represent. */
 export function checkPeriod({from, to}: PeriodOptions): void {
   if (from !== undefined) parseSpan(from, '--from');
   if (to !== undefined) parseSpan(to, '--to');

@@ -23,6 +23,25 @@ function runWith(commands: Record<string, string>, name: string, args: (bin: str
   return {status, stdout, calls: readFileSync(`${bin}/calls`, 'utf8').split('\n').filter(Boolean)};
 }
 
+describe('the nodes of slurm-node', () => {
+  const drain = (nodes: string, file = config, nodesTotal = 1) => {
+    const snapshot = {...healthy(), shared: {...healthy().shared, slurmCluster: seen({nodesTotal})}};
+    return planNodes({config: file, snapshot, input: {nodes, mode: 'drain', why: 'x'}, overrides: []}).kind;
+  };
+
+  it.each(['node[001-1000000000]', 'node002', 'node001,server1', 'node[9-1]'])('%s is a usage error', (nodes) => {
+    expect(() => drain(nodes)).toThrow(/unknown compute node/);
+  });
+
+  it('may be ALL, or names that only Slurm knows', () => {
+    const withNodeSet = {...config, slurm: {...config.slurm, lines: ['NodeSet=big Feature=big']}};
+    expect([drain('node001'), drain('ALL'), drain('big', withNodeSet), drain('gpu[1-4]', config, 5)]).toEqual(
+      Array(4).fill('plan'),
+    );
+    expect(() => drain('gpu[1-1000000000]', config, 5)).toThrow(/more nodes than the 5/);
+  });
+});
+
 describe('a reboot', () => {
   const reboot = (states: readonly string[], nodes = 'n[1-9]') => {
     const shown = states.map((state, at) => `NodeName=n${at + 1} CPUTot=2 State=${state} NextState=RESUME Reason=DOWN`);
@@ -53,10 +72,10 @@ describe('a reboot', () => {
   it('is planned with that program, and the plan says that drained nodes stay drained', () => {
     const server1 = seen(controller({conf: {...controller().conf, reboots: true}}));
     const snapshot = withReadings(healthy(), 'slurm', {server1});
-    const input = {nodes: 'n[1-9]', mode: 'reboot', why: 'new kernel'} as const;
+    const input = {nodes: 'node001', mode: 'reboot', why: 'new kernel'} as const;
     const {steps, mayLose} = planOf(planNodes({config, snapshot, input, overrides: []}));
     expect(steps.map(({operation}) => operation.argv)).toEqual([
-      shellProgram('slurm/reboot-nodes', expect.stringMatching(/scontrol$/), 'n[1-9]', 'new kernel'),
+      shellProgram('slurm/reboot-nodes', expect.stringMatching(/scontrol$/), 'node001', 'new kernel'),
     ]);
     expect(String(mayLose)).toContain('already drained or down stay so');
   });

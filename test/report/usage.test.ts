@@ -77,6 +77,11 @@ describe('the period', () => {
     [{to: '2026-03'}, ['2026-01-01', '2026-02-01', '2026-03-01', '2026-04-01']],
   ])('%j is divided at the start of each month', (options, expected) => expect(days(options)).toEqual(expected));
 
+  it('refuses a date before 1970 for its age, and not as a wrong date', () => {
+    expect(() => days({from: '1527-01'})).toThrow('--from 1527-01 is before 1970');
+    expect(() => days({from: '1999-01'})).toThrow('must not exceed 120 months');
+  });
+
   it.each([
     {from: '2027-02-30'},
     {from: '2027-13'},

@@ -116,7 +116,7 @@ const asked: Readonly<Record<string, PlanResult>> = {
   backup: ask('backup', {}),
   restore: ask('restore', {}, copied()),
   'restore of one database': ask('restore', {database: 'auth_db'}, copied()),
-  'slurm-node': ask('slurm-node', {nodes: 'node1', mode: 'resume'}),
+  'slurm-node': ask('slurm-node', {nodes: 'node001', mode: 'resume'}),
   'slurm-job': ask('slurm-job', {job: '12', mode: 'cancel'}),
   ...Object.fromEntries(drills.map(({id}) => [`drill ${id}`, ask('drill', {drill: id})])),
 };

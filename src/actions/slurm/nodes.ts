@@ -7,10 +7,12 @@ import type {ActionInput} from '../../core/action-form.ts';
 import type {Finding} from '../../core/finding.ts';
 import type {Operation} from '../../core/operation.ts';
 import type {PlanResult} from '../../core/plan.ts';
-import {expandHostlist} from '../../core/slurm-hostlist.ts';
+import {readingValue} from '../../core/reading.ts';
+import {compressHostlist, expandHostlist, hostlistLength} from '../../core/slurm-hostlist.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {exitsZero, idempotentProgram, shellProgram} from '../command-operations.ts';
+import {hostnames} from '../hostnames.ts';
 import {inputError, requiredText} from '../input-validation.ts';
 import {alwaysRun, planSlurmCommand} from './command-plan.ts';
 import {slurmPaths} from './paths.ts';
@@ -21,6 +23,7 @@ export type NodeInput = {readonly nodes: string; readonly mode: 'drain' | 'resum
 export function planNodes(context: ActionContext<NodeInput>): PlanResult {
   const {nodes, mode, why} = context.input;
   if (mode === 'reboot') return planReboot(context);
+  checkNodeNames(context);
   const drain = mode === 'drain';
   return planSlurmCommand(context, {
     action: 'slurm-node',
@@ -33,6 +36,30 @@ export function planNodes(context: ActionContext<NodeInput>): PlanResult {
       : nodeOperation(context.config, nodes, 'drain', 'resume undone'),
     mayLose: drain ? t('Nothing. Running jobs finish normally, and no new jobs start on these nodes.') : t('Nothing.'),
   });
+}
+
+/**
+ * Throws a usage error for a list that Slurm would reject. The names can be compared only if the configuration has all
+ * of them. Slurm may know further nodes and node sets from the site's own files.
+ */
+function checkNodeNames({config, snapshot, input: {nodes}}: ActionContext<NodeInput>): void {
+  if (/^all$/i.test(nodes)) return;
+  const {include = [], lines = []} = config.slurm;
+  const listed = hostnames(slurmNodes(config));
+  const total = readingValue(snapshot.shared.slurmCluster)?.nodesTotal ?? 0;
+  const hasOwnNames = include.length > 0 || lines.some((line) => /^\s*(NodeName|NodeSet|Include)\b/i.test(line));
+  if (listed.length > 0 && total <= listed.length && !hasOwnNames) {
+    const known = new Set(listed);
+    const names = expandHostlist(nodes);
+    const unknown = names.length === 0 ? nodes : names.find((name) => !known.has(name));
+    if (unknown !== undefined)
+      throw inputError(
+        'slurm-node',
+        t('unknown compute node {name}', {name: `"${unknown}"`}),
+        t('one of: {names}', {names: compressHostlist(listed)}),
+      );
+  } else if (total > 0 && hostlistLength(nodes) > total)
+    throw inputError('slurm-node', t('{nodes} names more nodes than the {count} that Slurm has', {nodes, count: total}));
 }
 
 /** Drains or resumes nodes. It does nothing if all of them are already in that state. */
@@ -75,6 +102,7 @@ function planReboot(context: ActionContext<NodeInput>): PlanResult {
       : [{...base, code: 'SlurmNoRebootProgram', where: 'cluster'} as const]),
   ];
   if (findings.length > 0) return {kind: 'refusal', findings};
+  checkNodeNames(context);
   return planSlurmCommand(context, {
     action: 'slurm-node',
     title: t('reboot {nodes} after running jobs finish', {nodes}),

@@ -45,6 +45,8 @@ export const workloadPhrases = definePhrases(() => ({
   'incidents are recorded by the web services on the controllers, and by an open console':
     '장애는 컨트롤러의 웹 서비스와 열려 있는 콘솔이 기록합니다',
   '{flag} {value} is not a date': '{flag} {value}: 날짜가 아닙니다',
+  '{flag} {value} is before 1970, where the time of Slurm begins':
+    '{flag} {value}: Slurm이 다루는 시각은 1970년부터입니다',
   'the period must start before it ends, and not in the future': '기간의 시작은 끝보다 앞서야 하며 미래일 수 없습니다',
   'the period must not exceed {count} months': '기간은 {count}개월을 넘을 수 없습니다',
   'the controllers have no history yet; their web services record it':

@@ -149,7 +149,7 @@ export const samplePlans: Readonly<Record<string, () => Plan | Promise<Plan>>> =
   backup: () => plan('backup', {}, healthy(), withRepository),
   restore: () => plan('restore', {}, withReadings(healthy(), 'host', nightlyBackup)),
   'restore of Slurm': () => plan('restore', {service: 'slurm'}, healthy(), withRepository),
-  'slurm-node': () => plan('slurm-node', {nodes: 'node1', mode: 'resume'}),
+  'slurm-node': () => plan('slurm-node', {nodes: 'node001', mode: 'resume'}),
   'slurm-job': () => plan('slurm-job', {job: '12', mode: 'cancel'}),
   ...Object.fromEntries(drills.map(({id}) => [`drill ${id}`, () => plan('drill', {drill: id})])),
 };
