@@ -14,8 +14,9 @@ import {t} from '../text/phrases.ts';
 import {onAnyController, type SlurmClient, type WorkloadSource} from '../workload/slurm-client.ts';
 import {checkPeriod, type LocalMonth, monthsBetween, type PeriodOptions, periodBoundaries} from './period.ts';
 import {readHistories} from './read-history.ts';
-import {readUsage, type UsageOptions} from './read-usage.ts';
+import {type RunSacct, readUsage, type UsageOptions} from './read-usage.ts';
 import type {DrillResult, Report, Usage} from './report.ts';
+import {type KnownJobs, knownJobsArgs, RunawayJobs} from './runaway-jobs.ts';
 
 /** `state` is the directory with this host's replica of the audit log. */
 export type ReportSource = WorkloadSource & {readonly state: string};
@@ -93,14 +94,30 @@ async function usageOrProblem(
 ): Promise<{readonly usage: Usage | null; readonly problems: readonly Text[]}> {
   const missing = (why: Text) => ({usage: null, problems: [t('the usage is missing: {why}', {why})]});
   if (!source.config.slurm.accounting) return missing(t('this needs the accounting, but slurm.accounting is off'));
-  const read = (slurm: SlurmClient): Promise<Usage> =>
-    readUsage((args, onChunk) => slurm.run('sacct', args, {timeoutMs: monthTimeoutMs, onChunk}), months, options);
   try {
-    return {usage: await onAnyController(source, signal, read), problems: []};
+    return await onAnyController(source, signal, async (slurm) => {
+      const runaways = new RunawayJobs(await readKnownJobs(slurm));
+      const sacct: RunSacct = (args, onChunk) => slurm.run('sacct', args, {timeoutMs: monthTimeoutMs, onChunk});
+      const usage = await readUsage(sacct, months, {...options, runaways});
+      return {usage, problems: runaways.problems()};
+    });
   } catch (thrown) {
     const error = toHpchaError(thrown, 'report');
     if (error.code === 'usage' || error.code === 'cancelled' || error.code === 'bug') throw error;
     return missing(error.text);
+  }
+}
+
+/** The accounting can be read while slurmctld is down. */
+async function readKnownJobs(slurm: SlurmClient): Promise<KnownJobs> {
+  // With PrivateData=jobs, squeue would hide running jobs that sacct lists.
+  if (!slurm.source.maySudo) return {failure: t('it needs root privileges')};
+  try {
+    return {squeueOutput: await slurm.run('squeue', knownJobsArgs)};
+  } catch (thrown) {
+    const error = toHpchaError(thrown, slurm.host);
+    if (error.code === 'cancelled' || error.code === 'bug') throw error;
+    return {failure: error.text};
   }
 }
 

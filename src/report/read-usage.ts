@@ -3,6 +3,7 @@
 import {LineSplitter} from '../transport/stream-buffers.ts';
 import type {LocalMonth} from './period.ts';
 import type {Usage} from './report.ts';
+import type {RunawayJobs} from './runaway-jobs.ts';
 import {figuresBy, figuresOf, MonthUsage, type UsageRow, usageColumns} from './usage.ts';
 
 /** Names that are separated by commas. */
@@ -16,7 +17,9 @@ export type UsageOptions = Selection & {
 /** Runs sacct and passes on its output. Rejects if it fails. */
 export type RunSacct = (args: readonly string[], onChunk: (chunk: Buffer) => void) => Promise<unknown>;
 
-export async function readUsage(sacct: RunSacct, months: readonly LocalMonth[], options: UsageOptions): Promise<Usage> {
+type ReadOptions = UsageOptions & {readonly runaways?: RunawayJobs};
+
+export async function readUsage(sacct: RunSacct, months: readonly LocalMonth[], options: ReadOptions): Promise<Usage> {
   let rows: readonly UsageRow[] = [];
   // sacct holds a whole result in memory, so the months are read one after the other.
   for (const [index, month] of months.entries()) {
@@ -45,8 +48,8 @@ export function usageArgs(
   ];
 }
 
-async function readMonth(sacct: RunSacct, month: LocalMonth, selection: Selection): Promise<readonly UsageRow[]> {
-  const usage = new MonthUsage(month);
+async function readMonth(sacct: RunSacct, month: LocalMonth, options: ReadOptions): Promise<readonly UsageRow[]> {
+  const usage = new MonthUsage(month, (id) => options.runaways?.isRunaway(id) ?? false);
   // An exception must not escape into the connection's event handler, so it is kept until sacct has exited.
   const failures: unknown[] = [];
   const lines = new LineSplitter((line) => {
@@ -56,7 +59,7 @@ async function readMonth(sacct: RunSacct, month: LocalMonth, selection: Selectio
       failures.push(thrown);
     }
   });
-  await sacct(usageArgs(month, selection), (chunk) => lines.add(chunk));
+  await sacct(usageArgs(month, options), (chunk) => lines.add(chunk));
   lines.end();
   if (failures.length > 0) throw failures[0];
   return usage.rows();

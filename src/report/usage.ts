@@ -33,10 +33,13 @@ export type UsageRow = {readonly month: string; readonly account: string; readon
 /** Collects one month, with one row for each pair of account and user. */
 export class MonthUsage {
   readonly #month: Month;
+  readonly #isRunaway: (id: string) => boolean;
   readonly #rows = new Map<string, UsageRow>();
 
-  constructor(month: Month) {
+  /** `isRunaway` is asked about each job that has started and has no end. */
+  constructor(month: Month, isRunaway: (id: string) => boolean = () => false) {
     this.#month = month;
+    this.#isRunaway = isRunaway;
   }
 
   rows(): readonly UsageRow[] {
@@ -49,13 +52,14 @@ export class MonthUsage {
     if (line === '' || line.lastIndexOf('.', line.indexOf('|')) >= 0) return;
     const fields = line.split('|');
     if (fields.length !== usageColumns.length) throw new UnreadableOutput('sacct');
-    const [, account = '', user = '', tres = '', eligible, started, ended, suspended = '', cpuTime = '', limit] =
+    const [id = '', account = '', user = '', tres = '', eligible, started, ended, suspended = '', cpuTime = '', limit] =
       fields;
     const {from, until} = this.#month;
     const start = Number(started);
     const cpus = Number(tresValue(tres, 'cpu'));
     const end = Number(ended) || Number.POSITIVE_INFINITY;
     if (!(start > 0 && cpus > 0) || start >= until || end < from) return;
+    if (!Number.isFinite(end) && this.#isRunaway(id)) return;
     const row = this.#rowOf(account, user);
     const wallSeconds = Math.min(end, until) - start;
     // sacct gives only the total time of suspension, so it is spread evenly over the run.

@@ -158,6 +158,7 @@ const newer: ReadonlySet<string> = new Set([
   'host-firewall',
   'slurm-conf',
   'slurm-drains',
+  'slurm-open-records',
   'slurm-settings',
   'user-checks',
 ]);

@@ -59,7 +59,10 @@ function checkNodeNames({config, snapshot, input: {nodes}}: ActionContext<NodeIn
         t('one of: {names}', {names: compressHostlist(listed)}),
       );
   } else if (total > 0 && hostlistLength(nodes) > total)
-    throw inputError('slurm-node', t('{nodes} names more nodes than the {count} that Slurm has', {nodes, count: total}));
+    throw inputError(
+      'slurm-node',
+      t('{nodes} names more nodes than the {count} that Slurm has', {nodes, count: total}),
+    );
 }
 
 /** Drains or resumes nodes. It does nothing if all of them are already in that state. */

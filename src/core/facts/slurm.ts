@@ -136,6 +136,11 @@ export type SlurmClusterFacts = {
   readonly partitions: readonly {readonly name: string; readonly state: string; readonly nodes: number}[];
   /** The number of accounting messages that slurmctld has queued for slurmdbd, or null if it is not reported. */
   readonly dbdQueue: number | null;
+  /**
+   * The jobs that were running according to the accounting at that time, and unknown to slurmctld. `ids` has the first
+   * of them. It is absent if no comparison has been possible.
+   */
+  readonly runaways?: {readonly at: Instant; readonly count: number; readonly ids: readonly string[]};
   /** When slurmdbd last responded. It is absent if slurmdbd does not respond or was not queried. */
   readonly dbdAnsweredAt?: Instant;
   /** Whether sacctmgr reached slurmdbd, or null if accounting is not configured. */

@@ -192,6 +192,22 @@ export function slurmAccountingCommand(slurm: SlurmLocation): ReadCommand {
 }
 
 /**
+ * Lists the jobs that are running according to the accounting. `sacctmgr show runawayjobs` cannot serve as a probe,
+ * because it changes the database before it asks whether to commit. Both commands run as root, so that PrivateData
+ * hides no job from either.
+ */
+export function slurmOpenRecordsCommand(slurm: SlurmLocation): ReadCommand {
+  const argv = [slurmProgram(slurm, 'sacct'), '-n', '-P', '-a', '-X', '-s', 'RUNNING', '-o', 'JobIDRaw'] as const;
+  return defineCommand('slurm-open-records', argv, {privileged: true, timeoutMs: 1500});
+}
+
+/** Lists every job that slurmctld knows, including those that have just finished. */
+export function slurmJobIdsCommand(slurm: SlurmLocation): ReadCommand {
+  const argv = [slurmProgram(slurm, 'squeue'), '-h', '-a', '-t', 'all', '-o', '%A'] as const;
+  return defineCommand('slurm-job-ids', argv, {privileged: true, timeoutMs: 1000});
+}
+
+/**
  * A job name may contain newlines, and the command line is fixed, so no delimiter can separate jobs safely. Lengths do
  * that instead. squeue pads the state to its width and truncates the name to its width (print.c, _print_str). The text
  * before a name (`1|`, the state, `|u|`) is therefore longer than any line inside a name.
@@ -273,6 +289,8 @@ export function slurmCommands(config: ClusterConfig): readonly ReadCommand[] {
     slurmGpusCommand(slurm),
     slurmQueueCommand(slurm),
     slurmAccountingCommand(slurm),
+    slurmOpenRecordsCommand(slurm),
+    slurmJobIdsCommand(slurm),
     slurmJobsCommand(slurm),
     slurmBegunJobsCommand(slurm),
   ];

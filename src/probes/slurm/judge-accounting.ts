@@ -19,6 +19,7 @@ export function judgeAccounting(input: JudgeInput, view: SlurmView): readonly Fi
     ...down.map(dbdDown),
     ...judgeDbdResponse(view, cluster),
     ...judgeQueue(input, view, cluster),
+    ...judgeRunaways(cluster),
     ...judgeLayout(view),
   ];
 }
@@ -84,6 +85,23 @@ function judgeQueue(input: JudgeInput, view: SlurmView, cluster: SlurmClusterFac
       service: 'slurm',
       params: {queue, limit, percent: Math.round(share * 100)},
       evidence: {command: 'sdiag', raw: `DBD Agent queue size: ${queue}`},
+    },
+  ];
+}
+
+/** This is no fault of a service, and `report` leaves these jobs out. Slurm's own reports keep charging them. */
+function judgeRunaways(cluster: SlurmClusterFacts | null): readonly Finding[] {
+  const {count = 0, ids = []} = cluster?.runaways ?? {};
+  if (count === 0) return [];
+  return [
+    {
+      code: 'SlurmRunawayJobs',
+      level: 'info',
+      where: 'cluster',
+      service: 'slurm',
+      params: {count, jobs: `${ids.join(', ')}${count > ids.length ? ', …' : ''}`},
+      evidence: {command: 'sacct -a -X -s RUNNING; squeue -a -t all', raw: ids.join('\n')},
+      remedy: 'acknowledge-lost-jobs',
     },
   ];
 }

@@ -17,6 +17,7 @@ import type {PerClusterProbeDefinition} from '../probe.ts';
 import {slurmAccountingCommand, slurmLoadCommand, slurmNodesCommand, slurmPartitionsCommand} from './commands.ts';
 import {parseLoad, parseNodes, parsePartitions} from './parse-cluster.ts';
 import {readObstacles} from './read-obstacles.ts';
+import {beginRunawayCheck} from './read-runaways.ts';
 import {readUsage} from './read-usage.ts';
 
 export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
@@ -32,9 +33,10 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
     const commands = [slurmNodesCommand(slurm), slurmPartitionsCommand(slurm), slurmLoadCommand(slurm)] as const;
     const known = slurm.accounting ? cachedAccounting(before, reader.host, now()) : null;
     const accounting = slurm.accounting && known === null ? [slurmAccountingCommand(slurm)] : [];
-    const [[nodes, partitions, load, dbd], usage] = await Promise.all([
+    const [[nodes, partitions, load, dbd], usage, findRunaways] = await Promise.all([
       reader.readAll([...commands, ...accounting], signal),
       readUsage(reader, config, before, signal),
+      beginRunawayCheck(reader, {config, before, now: now()}, signal),
     ]);
     if (isMissing(nodes)) return 'not-deployed';
     const summary = parseNodes(completeText(nodes, commands[0], reader.host), reader.host);
@@ -47,13 +49,18 @@ export const slurmClusterProbe: PerClusterProbeDefinition<'slurmCluster'> = {
         what: t('the output of {command} is truncated', {command: commands[0].name}),
       });
     const counts = parseLoad(completeText(load, commands[2], reader.host), reader.host);
+    const [obstacles, runaways] = await Promise.all([
+      readObstacles(reader, {config, before}, {...summary, ...counts}, signal),
+      findRunaways(counts),
+    ]);
     return {
       askedOf: reader.host,
       ...summary,
       ...usage,
       partitions: parts,
       ...counts,
-      ...(await readObstacles(reader, {config, before}, {...summary, ...counts}, signal)),
+      ...obstacles,
+      ...runaways,
       ...(known ?? parseAccounting(config, dbd, now())),
     };
   },

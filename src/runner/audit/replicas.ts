@@ -172,7 +172,11 @@ async function readReplicas(
   const remote = await Promise.all(
     controllers.map(async ({host, inspector}): Promise<AuditReplica> => {
       const read: ReadOutput = async (command, ...args) => {
-        const {exitCode, stdout, truncated} = await inspector.inspect(['sh', '-c', command, ...args], {timeoutMs}, signal);
+        const {exitCode, stdout, truncated} = await inspector.inspect(
+          ['sh', '-c', command, ...args],
+          {timeoutMs},
+          signal,
+        );
         return exitCode === 0 && !truncated ? stdout : null;
       };
       try {

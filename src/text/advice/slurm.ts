@@ -126,6 +126,12 @@ export const slurmAdvice = {
     en: 'Restore slurmdbd and MariaDB before the queue is full. `sdiag` shows its size.',
     ko: '큐가 가득 차기 전에 slurmdbd와 MariaDB를 복구하십시오. 큐 크기는 `sdiag`로 볼 수 있습니다.',
   },
+  SlurmRunawayJobs: {
+    remedy: {
+      en: 'Run `hpcha-tui acknowledge-lost-jobs` to close their records.',
+      ko: '`hpcha-tui acknowledge-lost-jobs`를 실행해 해당 기록을 종료 처리하십시오.',
+    },
+  },
   SlurmAccountingLocalhost: {
     remedy: {en: 'Run `hpcha-tui start --phase 4`.', ko: '`hpcha-tui start --phase 4`를 실행하십시오.'},
   },

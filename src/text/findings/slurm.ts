@@ -113,6 +113,10 @@ export const slurmMessages = defineMessages({
     en: '{queue} accounting records are queued for slurmdbd ({percent} % of the limit, {limit}); records above the limit are discarded',
     ko: '어카운팅 기록 {queue}개가 slurmdbd 전송을 기다립니다(한도 {limit}의 {percent}%). 한도를 넘는 기록은 폐기됩니다',
   },
+  SlurmRunawayJobs: {
+    en: 'Runaway jobs are still running according to the accounting, although slurmctld does not know them ({count}): {jobs}. sreport keeps charging them',
+    ko: 'slurmctld에는 없는 runaway 작업이 어카운팅에 실행 중으로 남아 있습니다({count}개): {jobs}. sreport에는 사용량이 계속 집계됩니다',
+  },
   SlurmAccountingLocalhost: {
     en: 'AccountingStorageHost is localhost, so after a failover accounting goes to another slurmdbd or to none',
     ko: 'AccountingStorageHost가 localhost여서 페일오버 후에는 다른 slurmdbd에 기록되거나 기록되지 않습니다',

@@ -65,8 +65,8 @@ export const roleForms = [
     id: 'acknowledge-lost-jobs',
     title: {en: 'acknowledge lost jobs', ko: '유실 작업 확인 처리'},
     explain: {
-      en: 'List the jobs that were lost in a failover or a restore, with their owners and scripts, and clear their findings.',
-      ko: '페일오버나 복원으로 유실된 작업을 소유자, 스크립트와 함께 표시하고 해당 진단 항목을 해제합니다.',
+      en: 'List the jobs that were lost in a failover or a restore, with their owners and scripts, and clear their findings. Also close the accounting records of runaway jobs.',
+      ko: '페일오버나 복원으로 유실된 작업을 소유자, 스크립트와 함께 표시하고 해당 진단 항목을 해제합니다. runaway 작업의 어카운팅 기록도 종료 처리합니다.',
     },
     danger: 'safe',
     services: ['slurm'],

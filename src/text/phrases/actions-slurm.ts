@@ -129,7 +129,11 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   "restore Slurm's state as of {time} (generation {name})": '{time} 시점의 Slurm 상태 복원(세대 {name})',
   'Jobs submitted after {time} (ID {id} and higher) leave the queue, and are killed if they are running. Jobs that started after that time may run again. The replaced state is kept.':
     '{time} 이후에 제출된 작업(ID {id}부터)은 큐에서 사라지며 실행 중이면 종료됩니다. 그 이후에 시작된 작업은 다시 실행될 수 있습니다. 교체되는 상태는 보관됩니다.',
-  '{nodes} names more nodes than the {count} that Slurm has': '{nodes}의 노드 수가 Slurm의 전체 노드 {count}대보다 많습니다',
+  '{nodes} names more nodes than the {count} that Slurm has':
+    '{nodes}의 노드 수가 Slurm의 전체 노드 {count}대보다 많습니다',
+  'close the records of runaway jobs': 'runaway 작업 기록 종료 처리',
+  'Runaway jobs are recorded as completed, with no run time. Slurm recalculates the usage in sreport from the month of the oldest one, without jobs that were purged from the accounting.':
+    'runaway 작업은 실행 시간 없이 완료된 것으로 기록됩니다. Slurm이 가장 오래된 runaway 작업이 속한 달부터 sreport의 사용량을 다시 계산하며, 어카운팅에서 이미 삭제(purge)된 작업은 빠집니다.',
   'acknowledge {count} lost jobs': '유실 작업 {count}개 확인 처리',
   'Nothing. The scripts of the lost jobs are kept.': '없음. 유실된 작업의 스크립트는 그대로 보관됩니다.',
   'job ID': '작업 ID',

@@ -53,6 +53,11 @@ export const workloadPhrases = definePhrases(() => ({
     '컨트롤러에 아직 이력이 없습니다. 이력은 웹 서비스가 기록합니다',
   'the drills are missing, because the audit log was not read on any controller':
     '어느 컨트롤러에서도 감사 로그를 읽지 못해 훈련 결과가 빠졌습니다',
+  '{count} jobs without an end count as running, because the queue was not read: {why}':
+    '큐를 조회하지 못해 종료 기록이 없는 작업 {count}개를 실행 중으로 집계했습니다: {why}',
+  '{count} runaway jobs are not charged, because their end is unknown ({jobs}); hpcha-tui acknowledge-lost-jobs closes their records':
+    '종료 시각을 알 수 없는 runaway 작업 {count}개({jobs})는 집계하지 않았습니다. hpcha-tui acknowledge-lost-jobs로 해당 기록을 종료 처리할 수 있습니다',
+  'it needs root privileges': 'root 권한이 필요합니다',
   'the usage is missing: {why}': '사용량이 빠졌습니다: {why}',
   'give either --format or --json': '--format과 --json 중 하나만 지정하십시오',
   'reading the jobs of {month} ({number} of {count})': '{month}의 작업을 읽는 중 ({number}/{count})',

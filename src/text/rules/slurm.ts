@@ -103,6 +103,10 @@ export const slurmRules = {
     en: 'Warning if the queue is above 25 % of the limit or has not emptied for a minute. Critical above 75 %.',
     ko: '경고: 큐가 한도의 25%를 넘거나 1분 동안 비워지지 않은 경우. 심각: 75%를 넘는 경우.',
   },
+  SlurmRunawayJobs: {
+    en: 'Info if sacct lists a job as running that squeue does not list. They are compared every 5 minutes, while no accounting messages are queued and the queue has at most 10,000 jobs.',
+    ko: '정보: sacct에는 실행 중인 작업이 squeue에는 없는 경우. 대기 중인 어카운팅 메시지가 없고 큐의 작업이 10,000개 이하일 때 5분마다 비교합니다.',
+  },
   SlurmAccountingLocalhost: {
     en: 'Warning if AccountingStorageHost is localhost and there is more than one SlurmctldHost.',
     ko: '경고: SlurmctldHost가 둘 이상인데 AccountingStorageHost가 localhost인 경우.',

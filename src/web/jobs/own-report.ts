@@ -5,6 +5,7 @@ import {translate} from '../../core/message.ts';
 import {documentOf} from '../../report/document.ts';
 import {monthsBetween, periodBoundaries} from '../../report/period.ts';
 import {type RunSacct, readUsage} from '../../report/read-usage.ts';
+import {type KnownJobs, knownJobsArgs, RunawayJobs} from '../../report/runaway-jobs.ts';
 import type {ReportDocument} from '../../report/tables.ts';
 import type {ReportQuery} from '../app/report-query.ts';
 import {WebRefusal} from '../app/web-refusal.ts';
@@ -25,7 +26,8 @@ export async function readOwnReport(run: SlurmRun, cluster: string, query: Repor
     onChunk(Buffer.from(output.stdout));
   };
   const user = run.account.name;
-  const usage = await readUsage(sacct, months, {user}).catch((thrown: unknown) => {
+  const runaways = new RunawayJobs(await readKnownJobs(run));
+  const usage = await readUsage(sacct, months, {user, runaways}).catch((thrown: unknown) => {
     throw unreadableAsRefusal(thrown);
   });
   const report = {
@@ -39,9 +41,20 @@ export async function readOwnReport(run: SlurmRun, cluster: string, query: Repor
     incidents: null,
     verifications: null,
     drills: null,
-    problems: [],
+    problems: runaways.problems(),
   };
   return documentOf(report, query.language);
+}
+
+/** The accounting can be read while slurmctld is down. */
+async function readKnownJobs(run: SlurmRun): Promise<KnownJobs> {
+  try {
+    const {code, stdout, stderr} = await runSlurm(run, 'squeue', [...knownJobsArgs, `--user=${run.account.name}`]);
+    return code === 0 ? {squeueOutput: stdout} : {failure: stderr.trim()};
+  } catch (thrown) {
+    if (!(thrown instanceof WebRefusal)) throw thrown;
+    return {failure: thrown.message};
+  }
 }
 
 function boundariesOrRefusal(query: ReportQuery, wallClock: Date): readonly string[] {

@@ -1,25 +1,76 @@
 // The plan of `acknowledge-lost-jobs`: records that an operator has seen which jobs were lost, which clears their
-// findings.
+// findings, and closes the accounting records of runaway jobs.
 
 import {slurmView} from '../../../cluster/slurm.ts';
-import {timeText} from '../../../core/facts/slurm-lease.ts';
+import type {ClusterConfig} from '../../../config/schema.ts';
+import {type LostJobsReport, timeText} from '../../../core/facts/slurm-lease.ts';
 import type {PlanResult} from '../../../core/plan.ts';
+import {readingValue} from '../../../core/reading.ts';
+import type {HostName} from '../../../core/service.ts';
 import {t} from '../../../text/phrases.ts';
 import type {ActionContext} from '../../action.ts';
 import {runAlways} from '../../command-operations.ts';
 import {criticalFinding} from '../../common-findings.ts';
-import {stageFragment} from '../../plan-fragment.ts';
+import {inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
+import {slurmPaths} from '../paths.ts';
 import {leaseCommand} from './command.ts';
 
 export function planAcknowledgeLostJobs({snapshot, config}: ActionContext<unknown>): PlanResult {
   const {lease} = slurmView({snapshot, config});
-  if (lease === null) return {kind: 'refusal', findings: [criticalFinding('SlurmWithoutLease', {})]};
-  const on = lease.stores.find(({quorumError}) => quorumError === null)?.host;
-  if (on === undefined) return {kind: 'refusal', findings: [criticalFinding('SlurmLeaseNoQuorum', lease.votes)]};
-  if (lease.lostJobs.length === 0) return {kind: 'refusal', findings: [criticalFinding('SlurmNoLostJobs', {})]};
-  const until = Math.max(...lease.lostJobs.map(({at}) => at));
-  const title = t('acknowledge {count} lost jobs', {count: lease.lostJobs.reduce((sum, {count}) => sum + count, 0)});
-  const rows = lease.lostJobs.flatMap(({at, host, directory, count, jobs}) => [
+  const cluster = readingValue(snapshot.shared.slurmCluster);
+  const {count: runaways = 0, ids: runawayIds = []} = cluster?.runaways ?? {};
+  const reports = lease?.lostJobs ?? [];
+  const on = lease?.stores.find(({quorumError}) => quorumError === null)?.host;
+  if (lease !== null && on === undefined)
+    return {kind: 'refusal', findings: [criticalFinding('SlurmLeaseNoQuorum', lease.votes)]};
+  if (reports.length === 0 && runaways === 0)
+    return {kind: 'refusal', findings: [criticalFinding('SlurmNoLostJobs', {})]};
+  const until = Math.max(0, ...reports.map(({at}) => at));
+  const lost = reports.reduce((sum, {count}) => sum + count, 0);
+  const title = lost > 0 ? t('acknowledge {count} lost jobs', {count: lost}) : t('close the records of runaway jobs');
+  const rows = reports.flatMap(rowsOf);
+  const otherIds = runawayIds.filter((id) => !rows.some(([listed]) => listed === id));
+  const acknowledge = (host: HostName): PlanFragment =>
+    stageFragment('slurm-acknowledge', title, [
+      {on: host, title, ...runAlways(leaseCommand('acknowledge-lost-jobs', `${until}`))},
+    ]);
+  return {
+    kind: 'plan',
+    plan: {
+      action: 'acknowledge-lost-jobs',
+      title,
+      danger: 'safe',
+      target: config.cluster.name,
+      ...inSequence(
+        ...(on !== undefined && reports.length > 0 ? [acknowledge(on)] : []),
+        ...(cluster !== undefined && runaways > 0 ? [closeRunaways(cluster.askedOf, config)] : []),
+      ),
+      mayLose:
+        runaways === 0
+          ? t('Nothing. The scripts of the lost jobs are kept.')
+          : t(
+              'Runaway jobs are recorded as completed, with no run time. Slurm recalculates the usage in sreport from the month of the oldest one, without jobs that were purged from the accounting.',
+            ),
+      notes: [],
+      evidence: {
+        head: [t('job ID'), t('owner'), t('job name'), t('reported at'), t('job script')],
+        rows: [...rows, ...otherIds.map((id) => [id, '', '', '', ''])],
+      },
+      decidedBy: {until},
+    },
+  };
+}
+
+/** sacctmgr compares the accounting with the queue again, so it closes no job that slurmctld knows. */
+function closeRunaways(on: HostName, config: ClusterConfig): PlanFragment {
+  const title = t('close the records of runaway jobs');
+  return stageFragment('slurm-runaways', title, [
+    {on, title, ...runAlways([`${slurmPaths(config).bin}sacctmgr`, '--immediate', 'show', 'runawayjobs'])},
+  ]);
+}
+
+function rowsOf({at, host, directory, count, jobs}: LostJobsReport): readonly (readonly string[])[] {
+  return [
     ...jobs.map(({id, user, name}) => [
       `${id}`,
       user ?? '?',
@@ -28,21 +79,5 @@ export function planAcknowledgeLostJobs({snapshot, config}: ActionContext<unknow
       `${host}:${directory}/${id}/script`,
     ]),
     ...(count > jobs.length ? [[`+${count - jobs.length}`, '', '', timeText(at), `${host}:${directory}`]] : []),
-  ]);
-  return {
-    kind: 'plan',
-    plan: {
-      action: 'acknowledge-lost-jobs',
-      title,
-      danger: 'safe',
-      target: config.cluster.name,
-      ...stageFragment('slurm-acknowledge', title, [
-        {on, title, ...runAlways(leaseCommand('acknowledge-lost-jobs', `${until}`))},
-      ]),
-      mayLose: t('Nothing. The scripts of the lost jobs are kept.'),
-      notes: [],
-      evidence: {head: [t('job ID'), t('owner'), t('job name'), t('reported at'), t('job script')], rows},
-      decidedBy: {until},
-    },
-  };
+  ];
 }

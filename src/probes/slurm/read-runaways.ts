@@ -1,0 +1,49 @@
+// Finds runaway jobs: those that are running according to the accounting, although slurmctld does not know them.
+
+import type {ClusterConfig} from '../../config/schema.ts';
+import type {SlurmClusterFacts} from '../../core/facts/slurm.ts';
+import type {ReadCommand} from '../../core/read-command.ts';
+import type {Instant} from '../../core/reading.ts';
+import type {HostReader} from '../../transport/host.ts';
+import {completeStdout} from '../option-files.ts';
+import {slurmJobIdsCommand, slurmOpenRecordsCommand} from './commands.ts';
+import {countJobs} from './obstacles.ts';
+
+type Context = {readonly config: ClusterConfig; readonly before: SlurmClusterFacts | null; readonly now: Instant};
+type Summary = Pick<SlurmClusterFacts, 'jobsByState' | 'dbdQueue'>;
+type Runaways = Pick<SlurmClusterFacts, 'runaways'>;
+
+/** squeue makes slurmctld serialise every job, so a longer queue is not compared. `report` compares any queue. */
+const maxJobs = 10_000;
+const maxKeptIds = 20;
+const intervalMs = 300_000;
+/** A finding should disappear soon after the records were closed. */
+const intervalWhileFoundMs = 20_000;
+
+/**
+ * Reads the accounting, and returns a function that compares it with the queue once the summary is known. A job that
+ * finishes in between is still in the queue. The previous result is kept whenever no comparison is made.
+ */
+export async function beginRunawayCheck(
+  reader: HostReader,
+  {config: {slurm}, before, now}: Context,
+  signal: AbortSignal,
+): Promise<(summary: Summary) => Promise<Runaways>> {
+  const earlier = before?.runaways;
+  const unchanged = earlier === undefined ? {} : {runaways: earlier};
+  const isDue = earlier === undefined || now - earlier.at >= (earlier.count > 0 ? intervalWhileFoundMs : intervalMs);
+  if (!slurm.accounting || !isDue || (before !== null && countJobs(before) > maxJobs)) return async () => unchanged;
+  const readIds = async (command: ReadCommand): Promise<readonly string[] | undefined> =>
+    completeStdout((await reader.readAll([command], signal))[0])
+      ?.split('\n')
+      .filter((line) => /^\d+$/.test(line));
+  const open = await readIds(slurmOpenRecordsCommand(slurm));
+  return async (summary) => {
+    // The end of a job may still be among the messages that slurmctld has queued for slurmdbd.
+    if (open === undefined || (summary.dbdQueue ?? 0) > 0 || countJobs(summary) > maxJobs) return unchanged;
+    const known = open.length === 0 ? [] : await readIds(slurmJobIdsCommand(slurm));
+    if (known === undefined) return unchanged;
+    const ids = [...new Set(open).difference(new Set(known))];
+    return {runaways: {at: now, count: ids.length, ids: ids.slice(0, maxKeptIds)}};
+  };
+}
