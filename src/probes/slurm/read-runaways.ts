@@ -43,7 +43,8 @@ export async function beginRunawayCheck(
     if (open === undefined || (summary.dbdQueue ?? 0) > 0 || countJobs(summary) > maxJobs) return unchanged;
     const known = open.length === 0 ? [] : await readIds(slurmJobIdsCommand(slurm));
     if (known === undefined) return unchanged;
-    const ids = [...new Set(open).difference(new Set(known))];
+    const queued = new Set(known);
+    const ids = [...new Set(open)].filter((id) => !queued.has(id));
     return {runaways: {at: now, count: ids.length, ids: ids.slice(0, maxKeptIds)}};
   };
 }

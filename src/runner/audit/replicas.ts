@@ -133,13 +133,10 @@ export async function readAudit(
 /** Runs a shell command on one controller. The result is null if its output is not complete. */
 type ReadOutput = (command: string, ...args: readonly string[]) => Promise<string | null>;
 
-/** Oldest first. A numbered backup is older than the file of the same name. */
-const listArchivesScript = `for f in ${auditFile}.until-*Z; do ls -dv "$f".~*~ 2>/dev/null; [ ! -e "$f" ] || echo "$f"; done`;
-
 /** The output of a command is limited to 1 MiB, which is enough for two files. */
 async function readAllFiles(read: ReadOutput): Promise<string | null> {
   const newest = await read(`cat ${auditFile}.1 ${auditFile} 2>/dev/null; true`);
-  const paths = newest === null ? null : await read(listArchivesScript);
+  const paths = newest === null ? null : await read(programText('runner/list-audit-archives.sh'), 'hpcha-audit', auditFile);
   if (newest === null || paths === null) return null;
   const archives: string[] = [];
   for (const path of paths.match(/.+/g) ?? []) {
