@@ -27,7 +27,7 @@ const defaultLength = 32;
  * These secrets are not random text but a CA's key and certificate in PEM, which sign each controller's server
  * certificate.
  */
-const authorityNames = ['generated.web_ca', 'generated.slurm_ca'];
+const authorityNames = ['generated.web_ca', 'generated.slurm_ca', 'generated.galera_ca'];
 
 export type StoredSecrets = {
   /** The values that are stored on the controllers, by full name, such as `generated.vrrp`. */
@@ -37,6 +37,9 @@ export type StoredSecrets = {
   /** The secrets that no reachable controller has. */
   readonly absent: readonly string[];
 };
+
+/** Creates the value of an absent secret. `known` has the stored secrets, and the new ones that precede it by name. */
+export type SecretGenerator = (name: string, known: SecretValues) => Promise<Secret>;
 
 /** Every `generated.NAME` that the plan's operations refer to. */
 export function generatedSecretNames(plan: Plan): readonly string[] {
@@ -79,6 +82,7 @@ export async function ensureGeneratedSecrets(
   controllers: readonly HostConnection[],
   permit: Permit,
   signal: AbortSignal,
+  generate: SecretGenerator = generateSecret,
 ): Promise<SecretValues> {
   const secrets = await readGeneratedSecrets(
     names,
@@ -86,7 +90,7 @@ export async function ensureGeneratedSecrets(
     signal,
   );
   const values = new Map(secrets.found);
-  for (const name of secrets.absent) values.set(name, await generateSecret(name));
+  for (const name of secrets.absent) values.set(name, await generate(name, values));
   for (const {host, name} of secrets.lacking) {
     const writer = controllers.find((each) => each.host === host)?.writer;
     const value = values.get(name);
