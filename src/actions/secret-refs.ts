@@ -42,6 +42,7 @@ export function redisPassword(config: ClusterConfig, form?: SecretForm): SecretR
   return ref(config.redis.password === undefined ? 'generated.redis' : 'redis.password', form);
 }
 
+export const galeraCa = ref('generated.galera_ca');
 export const galeraRecoveryKey = ref('generated.galera_recovery');
 export const mungeKey = ref('generated.munge');
 export const slurmCa = ref('generated.slurm_ca');

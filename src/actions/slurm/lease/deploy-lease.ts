@@ -10,8 +10,9 @@ import type {HostName} from '../../../core/service.ts';
 import {leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../core/slurm-lease.ts';
 import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
-import {exitsZero, idempotentProgram, shellProgram} from '../../command-operations.ts';
+import {exitsZero, shellProgram} from '../../command-operations.ts';
 import {directoryStep, filesStep, type RootFile} from '../../file-steps.ts';
+import {issueHostCertificate} from '../../issue-certificate.ts';
 import {packageStep} from '../../package-step.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
 import {distributionOn} from '../../platform.ts';
@@ -60,8 +61,8 @@ export function issueCertificate(
   caPath: string,
   ...options: readonly 'keep-trusted'[]
 ): ExecOperation {
-  const args = [leasePaths.settingsDirectory, voter.ip_address, caPath, ...options];
-  return {...idempotentProgram('slurm/lease-certificate', 'issue', ...args), marks: certificateMarks(voter)};
+  const certificate = {directory: leasePaths.settingsDirectory, address: voter.ip_address, group: 'etcd'};
+  return {...issueHostCertificate(certificate, caPath, ...options), marks: certificateMarks(voter)};
 }
 
 /** Restarts etcd and the state store on one voter, if their restart markers are set. */

@@ -1,12 +1,13 @@
-# Issues this host's certificate for etcd and the state store from the cluster's CA, and makes that the only trusted CA.
+# Issues this host's certificate for mutual TLS from one of the cluster's CAs, and makes that the only trusted CA.
 # With `keep-trusted`, the list of trusted CAs stays as it is.
-# usage: check|issue DIRECTORY ADDRESS CA-FILE [keep-trusted]
+# usage: check|issue DIRECTORY ADDRESS KEY-GROUP CA-FILE [keep-trusted]
 set -eu
-verb=$1 address=$3 authority=$4 keeps_trusted=${5:-}
+verb=$1 address=$3 group=$4 authority=$5 keeps_trusted=${6:-}
 cd "$2"
 if [ "$verb" = check ]; then
   [ -n "$keeps_trusted" ] || [ "$(openssl x509 -in "$authority")" = "$(cat ca.crt)" ]
   [ "$(openssl x509 -in host.crt -noout -pubkey)" = "$(openssl pkey -in host.key -pubout)" ]
+  [ "$(stat -c %G:%a host.key)" = "$group:640" ]
   exec openssl verify -CAfile "$authority" -verify_ip "$address" host.crt
 fi
 umask 077
@@ -20,7 +21,7 @@ openssl x509 -req -in request -CA "$authority" -CAkey "$authority" -set_serial "
   -extfile extensions -out host.crt.new
 rm request extensions
 chmod 0644 ca.crt.new host.crt.new
-chgrp etcd host.key.new
+chgrp "$group" host.key.new
 chmod 0640 host.key.new
 sync ca.crt.new host.crt.new host.key.new
 for name in ca.crt host.crt host.key; do mv "$name.new" "$name"; done
