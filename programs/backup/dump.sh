@@ -159,11 +159,20 @@ dump_databases() {
 # usage: lacks BACKUP-DIRECTORY [START-OF-DESCRIPTION]
 lacks() { grep -qs "^missing: ${2:-}" "$1/PROBLEMS"; }
 
-# Adds everything other than the databases. $1 says whether Slurm's state belongs in the backup.
+pack_settings() { pack "$1" --ignore-failed-read -C / "${settings[@]}"; }
+
+# The plain archive stays in a pipe, because the backups may be on another host's disk.
+pack_encrypted_settings() { pack_settings - | cipher -e "$dump_password" >"$1"; }
+
+# Adds everything other than the databases. usage: finish_backup WITH-SLURM-STATE ENCRYPTED
 finish_backup() {
-  save_part 'the settings' "$work/settings.tar.gz" pack "$work/settings.tar.gz" --ignore-failed-read -C / "${settings[@]}"
+  if [ "$2" = true ]; then
+    save_part 'the settings' "$work/$encrypted_settings" pack_encrypted_settings "$work/$encrypted_settings"
+  else
+    save_part 'the settings' "$work/$plain_settings" pack_settings "$work/$plain_settings"
+  fi
   if [ "$1" = true ]; then save_part "Slurm's state" "$work/slurm-state.tar.gz" pack_slurm_state; fi
-  sums=$(cd "$work" && find . -maxdepth 1 -type f -printf '%P\0' | sort -z | xargs -0 sha256sum --)
+  sums=$(cd "$work" && find . -maxdepth 1 -type f ! -name "$encrypted_settings" -printf '%P\0' | sort -z | xargs -0 sha256sum --)
   echo "$sums" >"$work/SHA256SUMS"
   sync -f "$work"
 }
@@ -181,11 +190,16 @@ rotate() {
 
 # $1 names a backup that is about to be restored. The databases that it would replace must then be saved.
 take() {
-  local new
+  local new encrypts=true
   new=$path/$(now)
+  if [ ! -s "$dump_password" ]; then
+    encrypts=false
+    echo "the secrets in this dump are not encrypted, because $dump_password is missing. Run: hpcha-tui setup"
+  fi
   begin 1
   dump_databases
-  finish_backup "$host_has_slurm_state"
+  if [ "$encrypts" = true ]; then save_part 'the encryption of the older dumps' "$dump_password.new" encrypt_kept_dumps; fi
+  finish_backup "$host_has_slurm_state" "$encrypts"
   mv -T "$work" "$new"
   rotate "${1:-}"
   if [ -e "$new/PROBLEMS" ]; then record dump content 1; else record dump content 0; fi
@@ -206,7 +220,8 @@ dump_databases_if_possible() {
 hand_out() {
   empty_work
   save_part 'all databases' "$work/accounts.sql" dump_databases_if_possible
-  finish_backup "$cluster_has_slurm"
+  # restic encrypts the snapshot, and can change its password without rewriting it.
+  finish_backup "$cluster_has_slurm" false
   rm -rf "$path/cluster"
   mv "$work" "$path/cluster"
   if lacks "$path/cluster"; then exit 3; fi

@@ -47,6 +47,7 @@ load_into_temporary_server() {
 
 rehearse() {
   check "$1"
+  if has_settings "$path/$1"; then read_settings "$path/$1" | tar -tz >/dev/null; fi
   begin 3
   load_into_temporary_server "$path/$1"
   echo "$tables tables were restored into a temporary server: $(contents "$path/$1")"

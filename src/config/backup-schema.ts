@@ -25,7 +25,7 @@ export const backupSchema = z.strictObject({
   password: secret
     .optional()
     .describe(
-      'Password of the repository, required with repository. Store it outside the cluster too: nothing can be restored without it.',
+      'Password of the repository, required with repository. It also encrypts the secrets in local backups, for which the default is database.password. Store it outside the cluster too: nothing can be restored without it.',
     ),
   access_key: secret.optional().describe('Access key ID for an S3 repository.'),
   secret_key: secret.optional().describe('Secret access key for an S3 repository.'),

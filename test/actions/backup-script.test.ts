@@ -2,7 +2,7 @@
 
 import {execFile} from 'node:child_process';
 import {existsSync} from 'node:fs';
-import {chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile} from 'node:fs/promises';
+import {chmod, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {promisify} from 'node:util';
@@ -23,6 +23,7 @@ beforeEach(async () => {
     proof: 'proof',
     keep: 2,
     settings: ['etc/hostname'],
+    dumpPassword: join(place, 'password'),
     state: 'etc/hostname',
     exportState: [],
     clusterHasSlurm: true,
@@ -30,6 +31,7 @@ beforeEach(async () => {
     ownAccounts: ['root'],
     ...backupPrograms(),
   };
+  await writeFile(data.dumpPassword, 'first password');
   await program('backup', renderPlain('backup/backup.sh', data));
   await program(
     'mariadb',
@@ -87,7 +89,7 @@ it('makes a complete backup named after its time, and prints that name', async (
     'SHA256SUMS',
     'accounts.sql',
     'auth_db.sql.gz',
-    'settings.tar.gz',
+    'settings.tar.gz.enc',
     'slurm-state.tar.gz',
     'slurm_acct_db.sql.gz',
   ];
@@ -201,6 +203,60 @@ it('restores the databases of an older backup that has a dump of lost+found', as
   await run('cp', ['auth_db.sql.gz', '#mysql50#lost+found.sql.gz'], {cwd: directory});
   const {stdout} = await backup(['restore', await newestBackup()]);
   expect(stdout.match(/^restored .*/gm)).toEqual(['restored auth_db', 'restored slurm_acct_db']);
+});
+
+describe('the secrets in a dump', () => {
+  const usePassword = (password: string) => writeFile(join(place, 'password'), password);
+  const shell = async (name: string, command: string): Promise<string> =>
+    (await run('bash', ['-o', 'pipefail', '-c', command], {cwd: join(place, copiesName, name)})).stdout;
+  /** The command that the manual gives for a host without hpcha-tui. */
+  const listWith = (name: string, password: string) =>
+    shell(
+      name,
+      `openssl enc -d -aes-256-cbc -pbkdf2 -iter 600000 -md sha256 -in settings.tar.gz.enc -pass 'pass:${password}' | tar -tz`,
+    );
+  const listByScript = (name: string) => shell(name, `'${place}/backup' settings ${name} | tar -tz`);
+
+  async function takeAs(name: string): Promise<string> {
+    await backup(['take']);
+    await rename(join(place, copiesName, await newestBackup()), join(place, copiesName, name));
+    return name;
+  }
+
+  it('open with the password, and with no other', async () => {
+    const name = await takeAs('20260101T000000Z');
+    expect([await listWith(name, 'first password'), await listByScript(name)]).toEqual(Array(2).fill('etc/hostname\n'));
+    await rm(join(place, 'password.used'));
+    await usePassword('another password');
+    await expect(backup(['settings', name])).rejects.toMatchObject({
+      stdout: '',
+      stderr: expect.stringContaining('another password'),
+    });
+    await expect(backup(['verify'])).rejects.toThrow('another password');
+    expect((await backup(['restore', name, 'auth_db'])).stdout).toContain('restored auth_db');
+  }, 60_000);
+
+  it('stay readable after a change of the password, and the next backup encrypts them with the new one', async () => {
+    const name = await takeAs('20260101T000000Z');
+    await usePassword('second password');
+    expect(await listByScript(name)).toBe('etc/hostname\n');
+    await backup(['take']);
+    expect(await listWith(name, 'second password')).toBe('etc/hostname\n');
+    await expect(listWith(name, 'first password')).rejects.toThrow();
+    expect((await backup(['check', name])).stdout).toContain('is undamaged');
+  }, 60_000);
+
+  it('of an earlier version stay readable, and the next backup encrypts them', async () => {
+    await rm(join(place, 'password'));
+    const name = await takeAs('20260101T000000Z');
+    expect(await shell(name, 'grep -c settings.tar.gz SHA256SUMS')).toBe('1\n');
+    expect(await listByScript(name)).toBe('etc/hostname\n');
+    await usePassword('first password');
+    await backup(['take']);
+    expect(await shell(name, 'ls -A | grep settings')).toBe('settings.tar.gz.enc\n');
+    expect(await listWith(name, 'first password')).toBe('etc/hostname\n');
+    expect((await backup(['check', name])).stdout).toContain('is undamaged');
+  }, 60_000);
 });
 
 describe('the backup for a snapshot', () => {

@@ -29,5 +29,8 @@ export function backupFunctions(...names: readonly string[]): string {
 
 /** The program text that the template of the backup script needs. */
 export function backupPrograms(): {readonly functions: string; readonly splitDump: string} {
-  return {functions: backupFunctions('dump', 'load', 'verify'), splitDump: programText('backup/split-dump.pl')};
+  return {
+    functions: backupFunctions('dump', 'settings', 'load', 'verify'),
+    splitDump: programText('backup/split-dump.pl'),
+  };
 }

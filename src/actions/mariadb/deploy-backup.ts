@@ -19,6 +19,7 @@ import {
   backupTimer,
 } from './backup-files.ts';
 import {databaseAccounts} from './deploy-accounts.ts';
+import {dumpPasswordPath} from './dump-password.ts';
 
 /** A plain script and a local timer, so that the nightly backup needs neither a console nor hpcha-tui. */
 export function backupScriptSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
@@ -32,6 +33,7 @@ export function backupScriptSteps(stage: string, on: HostName, config: ClusterCo
     script: backupScript,
     at: at === false ? '02:30' : at,
     settings: backedUpDirectories(config),
+    dumpPassword: dumpPasswordPath,
     state: withoutLeadingSlash(slurmPaths(config).state),
     clusterHasSlurm: slurmHosts.length > 0,
     hostHasSlurmState: slurmHosts.some(({hostname}) => hostname === on),

@@ -21,6 +21,7 @@ import {decideGalera, type GaleraDecision} from './deploy-decide.ts';
 import {recoveryStage, recoverySteps} from './deploy-recovery.ts';
 import {serverSteps} from './deploy-server.ts';
 import {bootstrapSteps, joinSteps, restartSteps} from './deploy-start.ts';
+import {dumpPasswordNotes, dumpPasswordSteps} from './dump-password.ts';
 
 export function galeraNotes(config: ClusterConfig): readonly Finding[] {
   const servers = controllersWith(config, 'mariadb').length;
@@ -76,6 +77,7 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     steps: [
       ...controllers.flatMap((controller) => [
         ...serverSteps(stages.server.id, controller, evidence, snapshot, config),
+        ...dumpPasswordSteps(stages.server.id, controller.hostname, config),
         ...backupScriptSteps(stages.server.id, controller.hostname, config),
       ]),
       ...bootstrapSteps(stages.bootstrap.id, decision, config),
@@ -86,7 +88,7 @@ function planMariadb(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ...archive.steps,
       ...recoverySteps(config),
     ],
-    notes: galeraNotes(config),
+    notes: [...galeraNotes(config), ...dumpPasswordNotes(config)],
     decidedBy: {...decidedBy(decision), size: galeraSize(config), arbitrator: arbitratorOf(config)?.hostname ?? 'none'},
   };
 }

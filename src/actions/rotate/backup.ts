@@ -1,18 +1,23 @@
-// Rotates the password of the restic repository. restic keeps its master key, so no snapshot is rewritten.
+// Rotates the password of the restic repository and of the dumps. restic keeps its master key, so no snapshot is
+// rewritten. The next backup encrypts the kept dumps with the new password.
 
+import {controllersWith} from '../../config/hosts.ts';
 import {t} from '../../text/phrases.ts';
 import {archivePasswordFile, archiveProgram, snapshotHosts} from '../archive/deploy.ts';
 import {idempotentProgram} from '../command-operations.ts';
 import {filesStep} from '../file-steps.ts';
+import {hostnames} from '../hostnames.ts';
+import {dumpPasswordFile} from '../mariadb/dump-password.ts';
 import {inSequence, stageFragment, unassignedStage} from '../plan-fragment.ts';
-import {type Rotation, stagedPath, stageValue} from './rotation.ts';
+import {type Rotation, stagedPath, stageValue, writeNewValues} from './rotation.ts';
 
 const password = {secret: 'backup.password'};
 /** The change waits for a running snapshot. */
 const changeTimeoutMs = 3_600_000;
 
 export const backupRotation: Rotation = {
-  secrets: (config) => (snapshotHosts(config).length === 0 ? [] : [password]),
+  secrets: (config) =>
+    config.backup.password === undefined || controllersWith(config, 'mariadb').length === 0 ? [] : [password],
   services: [],
   interruption: () =>
     t('Nothing. Afterwards, only the new password opens the repository, including its older snapshots.'),
@@ -44,6 +49,13 @@ export const backupRotation: Rotation = {
         'rotate-restic-files',
         t('write the new values'),
         hosts.map((on) => filesStep(unassignedStage, on, t('write the new values'), files)),
+      ),
+      stageFragment(
+        'rotate-dump-password',
+        t('write the password of the dumps'),
+        hostnames(controllersWith(config, 'mariadb')).flatMap((on) =>
+          writeNewValues(on, [dumpPasswordFile(config)], [password]),
+        ),
       ),
     );
   },

@@ -9,8 +9,9 @@ import {idempotentProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {type Account, databaseAccounts} from '../mariadb/deploy-accounts.ts';
 import {recoveryKey} from '../mariadb/deploy-recovery.ts';
+import {dumpPasswordFile} from '../mariadb/dump-password.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
-import {authPassword, galeraRecoveryKey, slurmDatabasePassword} from '../secret-refs.ts';
+import {authPassword, databasePassword, galeraRecoveryKey, slurmDatabasePassword} from '../secret-refs.ts';
 import {accountingRestarts} from '../slurm/deploy-daemons.ts';
 import {slurmPaths} from '../slurm/paths.ts';
 import {check} from '../step.ts';
@@ -90,6 +91,13 @@ export const databaseRotation: Rotation = {
         'rotate-galera-recovery',
         t('replace the key of the automatic Galera recovery'),
         hostnames(config.nodes.controllers).flatMap((on) => writeNewValues(on, [recoveryKey], recoveryKeys(config))),
+      ),
+      stageFragment(
+        'rotate-dump-password',
+        t('write the password of the dumps'),
+        hostnames(controllersWith(config, 'mariadb')).flatMap((on) =>
+          writeNewValues(on, [dumpPasswordFile(config)], [databasePassword(config)]),
+        ),
       ),
       changeAccounts(config, accountsOf(config), 'retire'),
     ),

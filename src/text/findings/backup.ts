@@ -24,6 +24,16 @@ export const backupMessages = defineMessages({
       'hpcha-tui status로 원인을 확인하십시오.',
     ],
   }),
+  DumpPasswordNotConfigured: notice({
+    en: [
+      'The secrets in the database dumps are encrypted with a password that only the controllers have, so they cannot be restored after all controllers have failed.',
+      'Set backup.password, run hpcha-tui setup, and keep a copy of the configuration file outside the cluster.',
+    ],
+    ko: [
+      '데이터베이스 덤프의 비밀 값이 컨트롤러에만 있는 비밀번호로 암호화되므로, 모든 컨트롤러가 고장 나면 복원할 수 없습니다.',
+      'backup.password를 지정하고 hpcha-tui setup을 실행한 뒤, 설정 파일의 사본을 클러스터 밖에 보관하십시오.',
+    ],
+  }),
   BackupNoneToVerify: refusal({
     en: ['No controller whose database is Synced has a backup to verify.', 'Run hpcha-tui backup first.'],
     ko: ['데이터베이스가 Synced인 컨트롤러에 검증할 백업이 없습니다.', '먼저 hpcha-tui backup을 실행하십시오.'],

@@ -3,6 +3,7 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsWebPhrases = definePhrases(() => ({
+  'write the password of the dumps': '덤프 비밀번호 기록',
   'send a test alert': '테스트 알림 보내기',
   '--hours {hours}: must be from 0 to 720': '--hours {hours}: 0~720을 입력하십시오',
   'unknown controller {host}': '{host} 컨트롤러는 없습니다',
