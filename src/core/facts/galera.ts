@@ -90,5 +90,7 @@ export type GaleraRecoveryFacts = {
     readonly candidate: HostName | null;
     /** An upgrade or a restore that takes several runs has begun and is not finished. */
     readonly hasUnfinishedWork: boolean;
+    /** `maintenance on` keeps this server stopped, also after a reboot. */
+    readonly isInMaintenance?: true;
   };
 };
