@@ -134,7 +134,10 @@ export const siteKeys = {
             'UID with which the user is created on every host. Omit it for a user from LDAP or SSSD, whose IDs are then only checked for consistency.',
           ),
         gid: accountNumber.optional().describe('GID of the primary group. Default: the same as uid.'),
-        groups: z.array(unixName).optional().describe('Supplementary groups.'),
+        groups: z
+          .array(unixName)
+          .optional()
+          .describe('Supplementary groups. setup removes the user from a group that is deleted from this list.'),
         account: slurmName.optional().describe('Default Slurm account of the user.'),
       }),
     )

@@ -25,6 +25,7 @@ import {slurmMessages} from './findings/slurm.ts';
 import {slurmLeaseMessages} from './findings/slurm-lease.ts';
 import {slurmOperationMessages} from './findings/slurm-operations.ts';
 import {slurmSetupMessages} from './findings/slurm-setup.ts';
+import {userMessages} from './findings/users.ts';
 import {vipOperationMessages} from './findings/vip-operations.ts';
 import {webMessages} from './findings/web.ts';
 import {webOperationMessages} from './findings/web-operations.ts';
@@ -49,6 +50,7 @@ const messages = {
   ...vipOperationMessages,
   ...webOperationMessages,
   ...hostSetupMessages,
+  ...userMessages,
   ...doctorMessages,
   ...maintenanceMessages,
   ...lifecycleMessages,

@@ -19,11 +19,12 @@ import {directorySteps, logSteps} from './deploy-directories.ts';
 import {firewallSteps} from './deploy-firewall.ts';
 import {hostsFileSteps} from './deploy-hosts-file.ts';
 import {limitSteps} from './deploy-limits.ts';
-import {siteSteps, userFindings} from './deploy-site.ts';
+import {siteSteps} from './deploy-site.ts';
 import {siteFirewallSteps} from './deploy-site-firewall.ts';
 import {tcpTimeoutSteps} from './deploy-tcp-timeout.ts';
 import {timeSteps} from './deploy-time.ts';
 import {timezoneSteps} from './deploy-timezone.ts';
+import {userFindings} from './deploy-users.ts';
 import {minimumFindings} from './minimum-requirements.ts';
 import {hostMismatchFindings} from './preflight.ts';
 

@@ -1,5 +1,6 @@
 // What is installed and configured on a host. The survey is read on demand for planning and is never polled.
 
+import type {Membership} from '../memberships.ts';
 import type {Text} from '../message.ts';
 
 export type SurveyFacts = {
@@ -53,6 +54,8 @@ export type SurveyFacts = {
   readonly replicationAddresses?: readonly string[];
   /** The host uses cgroup v2, with the cgroup controllers that Slurm needs. */
   readonly cgroupControllersDelegated: boolean;
+  /** The host uses cgroup v1, and root can write to the cgroup controllers that Slurm needs. */
+  readonly cgroupV1Writable?: boolean;
   readonly firewallForeignTables: readonly string[];
   /**
    * The lines of `editableFiles` that differ from what hpcha-tui last wrote. If `isCompared` is false, the last written
@@ -61,6 +64,13 @@ export type SurveyFacts = {
   readonly edited?: readonly {readonly path: string; readonly isCompared: boolean; readonly text: string}[];
   /** The `uid:gid` of each user that the configuration names. */
   readonly users?: Readonly<Record<string, string>>;
+  /** The home directory of each of those users. */
+  readonly homes?: Readonly<Record<string, string>>;
+  readonly groups?: GroupFacts;
+  /** What the host's slurm.conf has chosen, or null if it has none. */
+  readonly deployedSlurm?: {readonly usesCgroups: boolean; readonly adoptsSessions: boolean} | null;
+  /** Present on controllers. */
+  readonly vipSsh?: VipSshFacts;
   readonly gpuDevices?: readonly string[];
   /** The marker files in `inProgressDirectory`. */
   readonly underWay?: readonly string[];
@@ -85,3 +95,25 @@ export type GrafanaStatus = 'ours' | 'foreign' | 'offered' | 'not-offered' | 'un
 
 /** `gid` belongs to the group of the same name, and is null if there is no such group. */
 export type AccountIds = {readonly uid: number; readonly gid: number | null};
+
+export type UnixGroup = {readonly name: string; readonly gid: number; readonly members: readonly string[]};
+
+export type GroupFacts = {
+  /** The groups in /etc/group that have members. */
+  readonly local: readonly UnixGroup[];
+  /** The GID of each group whose name or GID the configuration has, including those from a directory service. */
+  readonly ids: Readonly<Record<string, number>>;
+  /** The memberships that `setup` has granted. It is absent if the host has no record. */
+  readonly granted?: readonly Membership[];
+  /** On a controller without a record, the memberships in the configuration that the portal was last given. */
+  readonly grantedByPortalConfig?: readonly Membership[];
+};
+
+/**
+ * The ssh host key that a controller presents on the VIP. `undeployed` means that keepalived is not configured there.
+ * Its `port` is that of sshd, or null if sshd does not listen on all addresses.
+ */
+export type VipSshFacts =
+  | {readonly kind: 'shared-key'; readonly port: number}
+  | {readonly kind: 'own-key'}
+  | {readonly kind: 'undeployed'; readonly port: number | null};

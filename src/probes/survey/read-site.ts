@@ -1,4 +1,4 @@
-// Surveys what the site has added to a host: lines in managed files, users and GPUs. Requires root.
+// Surveys what the site has added to a host: lines in managed files, users, groups and GPUs. Requires root.
 
 import {basename} from 'node:path';
 import {userNames} from '../../config/hosts.ts';
@@ -9,8 +9,23 @@ import type {ReadCommand} from '../../core/read-command.ts';
 import {editableFiles, inProgressDirectory, lastWrittenDirectory} from '../../core/written-files.ts';
 import type {HostReader} from '../../transport/host.ts';
 import {defineCommand} from '../read-kit.ts';
+import {deployedPaths, readDeployed} from './read-deployed.ts';
+import {groupPaths, readGroups} from './read-groups.ts';
+import type {SiteReader} from './site-reader.ts';
 
-type SiteFacts = Pick<SurveyFacts, 'edited' | 'users' | 'gpuDevices' | 'underWay' | 'glusterOpVersion'>;
+type SiteFacts = Pick<
+  SurveyFacts,
+  | 'edited'
+  | 'users'
+  | 'homes'
+  | 'groups'
+  | 'gpuDevices'
+  | 'underWay'
+  | 'glusterOpVersion'
+  | 'deployedSlurm'
+  | 'vipSsh'
+  | 'cgroupV1Writable'
+>;
 
 const glusterInfo = '/var/lib/glusterd/glusterd.info';
 
@@ -26,6 +41,8 @@ export function siteFilesCommand({slurm}: ClusterConfig): ReadCommand {
       lastWrittenDirectory,
       inProgressDirectory,
       glusterInfo,
+      ...groupPaths,
+      ...deployedPaths,
       '/dev',
       '/dev/dri',
       '-maxdepth',
@@ -66,7 +83,16 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
     existingPaths.filter((path) => pattern.test(path)).sort((a, b) => a.length - b.length || a.localeCompare(b));
   const nvidia = devices(/^\/dev\/nvidia\d+$/);
   const passwd = names.length === 0 ? '' : await runAsRoot('users', 'getent', 'passwd', ...names);
+  const accounts = [...passwd.matchAll(/^([^:\n]+):[^:]*:(\d+:\d+):[^:]*:([^:]*):/gm)];
+  const site: SiteReader = {host: reader.host, has: (path) => existingPaths.includes(path), run: runAsRoot};
+  // Every host has /dev. An empty listing must not make a host count as undeployed.
+  const [groups, deployed] = await Promise.all([
+    readGroups(site, config),
+    site.has('/dev') ? readDeployed(site, config) : {},
+  ]);
   return {
+    ...deployed,
+    ...(groups && {groups}),
     edited: edited.flat(),
     underWay: existingPaths.filter((path) => path.startsWith(`${inProgressDirectory}/`)).map((path) => basename(path)),
     ...(existingPaths.includes(glusterInfo) && {
@@ -76,8 +102,7 @@ export async function readSite(reader: HostReader, config: ClusterConfig, signal
       ),
     }),
     gpuDevices: nvidia.length > 0 || !existingPaths.includes('/dev/kfd') ? nvidia : devices(/^\/dev\/dri\/renderD\d+$/),
-    users: Object.fromEntries(
-      [...passwd.matchAll(/^([^:\n]+):[^:]*:(\d+:\d+):/gm)].map(([, name, numbers]) => [name, numbers]),
-    ),
+    users: Object.fromEntries(accounts.map(([, name, numbers]) => [name, numbers])),
+    homes: Object.fromEntries(accounts.map(([, name, , home]) => [name, home])),
   };
 }

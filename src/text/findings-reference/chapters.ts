@@ -24,6 +24,7 @@ import {slurmMessages} from '../findings/slurm.ts';
 import {slurmLeaseMessages} from '../findings/slurm-lease.ts';
 import {slurmOperationMessages} from '../findings/slurm-operations.ts';
 import {slurmSetupMessages} from '../findings/slurm-setup.ts';
+import {userMessages} from '../findings/users.ts';
 import {vipOperationMessages} from '../findings/vip-operations.ts';
 import {webMessages} from '../findings/web.ts';
 import {webOperationMessages} from '../findings/web-operations.ts';
@@ -50,6 +51,7 @@ export const chapters: readonly Chapter[] = [
   {title: {en: 'Web services', ko: '웹 서비스'}, messages: {...webMessages, ...webOperationMessages}},
   {title: {en: 'Results of doctor', ko: 'doctor 점검 결과'}, messages: doctorMessages},
   {title: {en: 'Setup of hosts and packages', ko: '호스트와 패키지 설치'}, messages: hostSetupMessages},
+  {title: {en: 'Users and groups', ko: '사용자와 그룹'}, messages: userMessages},
   {title: {en: 'Maintenance', ko: '유지보수'}, messages: maintenanceMessages},
   {title: {en: 'Node changes and upgrades', ko: '노드 변경과 업그레이드'}, messages: lifecycleMessages},
   {title: {en: 'Power control', ko: '전원 제어'}, messages: powerMessages},

@@ -20,6 +20,10 @@ export const actionsHostPhrases = definePhrases(() => ({
   'unload the nftables rules': 'nftables 규칙 해제',
   'allow cluster traffic in {tool}': '{tool}에서 클러스터 통신 허용',
   'create the users': '사용자 생성',
+  'remove users from groups that the configuration no longer gives them': '설정에서 빠진 그룹에서 사용자 제거',
+  '{path} is damaged, or was written by a newer version':
+    '{path}이(가) 손상되었거나 더 새로운 버전이 기록한 파일입니다',
+  'delete it, and run hpcha-tui setup': '파일을 삭제하고 hpcha-tui setup을 실행하십시오',
   'copy files to {path}': '{path}에 파일 복사',
   'create the home directories': '사용자 홈 디렉터리 생성',
   'configure the NTP servers': 'NTP 서버 설정',
