@@ -8,6 +8,8 @@ export const leasePaths = {
   /** StateSaveLocation. It exists only on the host that runs slurmctld. */
   liveState: `${dataDirectory}/state`,
   etcdData: '/var/lib/hpcha-etcd',
+  /** Mounts and enlarges the images in which `data` and `etcdData` have file systems of their own. */
+  diskProgram: '/usr/local/lib/hpcha/slurm-disk',
   /** Settings and certificates. */
   settingsDirectory: '/etc/hpcha-slurm',
   settings: '/etc/hpcha-slurm/settings.json',
@@ -29,6 +31,9 @@ export const maxDiskFaultSeconds = 30;
 export const leasePorts = {etcdClient: 5012, etcdPeer: 5013, store: 5014, fence: 5015} as const;
 
 export const leaseUnits = {etcd: 'hpcha-etcd.service', store: 'hpcha-slurm-store.service'} as const;
+
+/** Mounts the images. Every service of the lease requires it. */
+export const diskUnit = 'hpcha-slurm-disks.service';
 
 /** The name of the internal command that only systemd and plans run. */
 export const supervisorCommand = 'slurm-ha';

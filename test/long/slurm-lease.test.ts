@@ -136,7 +136,7 @@ it('a node that refuses the second launch of a job with --no-requeue is undraine
 it('a voter that lost its etcd data and its replica joins again, and can then run slurmctld', async () => {
   await slurm.on(
     'server3',
-    'systemctl stop slurmctld hpcha-slurm-store hpcha-etcd; rm -r /var/lib/hpcha-etcd /var/lib/hpcha-slurm',
+    'systemctl stop slurmctld hpcha-slurm-store hpcha-etcd; systemctl stop hpcha-slurm-disks; rm -r /var/lib/hpcha-etcd* /var/lib/hpcha-slurm*',
   );
   await site.run('start --phase 4');
   await expect.poll(voters, {timeout: 20_000}).toBe(3);
@@ -146,7 +146,7 @@ it('a voter that lost its etcd data and its replica joins again, and can then ru
 });
 
 it('after all members lost their data, the steps of "Rebuilding etcd" keep the queue', async () => {
-  for (const host of controllers) await slurm.on(host, 'systemctl stop hpcha-etcd && rm -r /var/lib/hpcha-etcd');
+  for (const host of controllers) await slurm.on(host, 'systemctl stop hpcha-etcd && rm -r /var/lib/hpcha-etcd/*');
   // A plan is refused while the cluster changes, so wait until the active controller has given up its lease.
   for (const host of controllers)
     await slurm.untilSucceeds(host, `grep -q '"role":"standby"' /run/hpcha-slurm/supervisor.json`);

@@ -1,8 +1,7 @@
-// When slurmctld serves, pauses or gives way, and when the reserved disk space is released.
+// When slurmctld serves, pauses or gives way.
 
 import {expect, test} from 'vitest';
 import {decideServing} from '../../src/supervisor/active/serve-decision.ts';
-import {fullReserve, wantedReserve} from '../../src/supervisor/store/disk-reserve.ts';
 
 const healthy = {
   ...{hasLeaseExpired: false, leaseRemainingMs: 3000, renewalError: null, saveDelayMs: 0, saveError: null},
@@ -26,17 +25,3 @@ test.each([
   const decision = decideServing({...healthy, ...change});
   expect([decision.kind, decision.problem?.kind]).toEqual([kind, problem]);
 });
-
-test.each([8, 100, 10_000])(
-  'on a full disk of %i GiB, the released space stays below the 1 %% that Gluster keeps',
-  (gib) => {
-    const totalBytes = gib * 1024 ** 3;
-    const reserve = fullReserve(totalBytes);
-    expect(wantedReserve({totalBytes, freeBytes: totalBytes / 2, reservedBytes: 0})).toBe(reserve);
-    const reservedBytes = wantedReserve({totalBytes, freeBytes: 0, reservedBytes: reserve});
-    const freeBytes = reserve - reservedBytes;
-    expect(freeBytes).toBeGreaterThan(0);
-    expect(2 * freeBytes).toBeLessThan(totalBytes / 100);
-    expect(wantedReserve({totalBytes, freeBytes, reservedBytes})).toBe(reservedBytes);
-  },
-);

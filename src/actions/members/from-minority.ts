@@ -97,8 +97,10 @@ export function planLeaseRebuild(change: MembershipChange): LeaseRebuild {
 function discardEtcd({snapshot, input: {added}}: MembershipChange, voters: readonly HostName[]): PlanFragment {
   if (added.some((host) => readingValue(readingOf(snapshot, 'slurm', host))?.lease !== undefined)) return noStages;
   const title = t('move aside the etcd data that has lost its majority');
-  const hasNoEtcd = ['test', '!', '-e', leasePaths.etcdData] as const;
-  const moveAside = 'systemctl stop "$1" && mv -T "$2" "$2.lost-$(date -u +%Y%m%dT%H%M%SZ)"';
+  const hasNoEtcd = ['test', '!', '-e', `${leasePaths.etcdData}/cluster.env`] as const;
+  // The directory is a mount point, so it is copied and emptied.
+  const moveAside =
+    'systemctl stop "$1" && cp -a "$2" "$2.lost-$(date -u +%Y%m%dT%H%M%SZ)" && rm -rf "$2/data" "$2/cluster.env"';
   const argv = script('hpcha-etcd', moveAside, leaseUnits.etcd, leasePaths.etcdData);
   return stageFragment(
     'members-etcd',

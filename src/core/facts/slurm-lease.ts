@@ -63,8 +63,10 @@ export type StoreStatus = {
   /** The generations on this host's disk, newest first. */
   readonly generations: readonly GenerationSummary[];
   readonly lostJobs: readonly LostJobsReport[];
-  /** True while the disk is so full that the reserved space is in use. */
+  /** The file system of the state or of etcd is running out of space, and cannot grow. */
   readonly usesReserve: boolean;
+  /** The state or etcd has no file system of its own. */
+  readonly sharesDisk?: boolean;
 };
 
 /** A status is null where its service has not published one in the last seconds. */

@@ -83,9 +83,10 @@ export function judgeLeaseHealth(input: JudgeInput, view: SlurmView, lease: Leas
     ...unresponsiveSupervisors.map(
       ({host}): Finding => ({...base, code: 'SlurmSupervisorUnresponsive', where: host, params: {}}),
     ),
-    ...lease.stores.flatMap(({host: where, replicaError: detail, usesReserve}): readonly Finding[] => [
+    ...lease.stores.flatMap(({host: where, replicaError: detail, usesReserve, sharesDisk}): readonly Finding[] => [
       ...(detail === null ? [] : [{...base, code: 'SlurmReplicaIncomplete', where, params: {detail}} as const]),
       ...(usesReserve ? [{...base, code: 'SlurmDiskReserveInUse', where, params: {}} as const] : []),
+      ...(sharesDisk ? [{...base, code: 'SlurmDiskShared', where, params: {}} as const] : []),
     ]),
     ...lease.lostJobs.map(judgeLostJobs),
   ];

@@ -41,6 +41,7 @@ const storeSchema = z.object({
     }),
   ),
   usesReserve: z.boolean(),
+  sharesDisk: z.boolean().exactOptional(),
 });
 
 /** Parses the output of `slurmLeaseCommand`. An unparsable status throws; it never counts as an absent one. */

@@ -9,7 +9,7 @@ import {readControlRecords, readLeaseRecords, readLostJobs} from '../lease/recor
 import {pause, repeatUntil, terminationSignal} from '../runtime.ts';
 import {type Generation, summaryOf} from '../state/generation.ts';
 import type {System} from '../system/system.ts';
-import {adjustReserve} from './disk-reserve.ts';
+import {keepSpace} from './disk-space.ts';
 import {replicateHead, scrubHead, settleTails, summarizeGenerations, verifyGenerations} from './follow-head.ts';
 import {handleStoreRequest} from './server.ts';
 import {createControllerSkipper} from './skip-failed-controllers.ts';
@@ -38,7 +38,7 @@ export async function runStore(system: System): Promise<number> {
   };
   system.publishStatus(leasePaths.storeStatus, () => status);
 
-  // The duties do not wait for each other: a peer that hangs must not delay the release of disk space.
+  // The duties do not wait for each other: a peer that hangs must not delay the growth of a file system.
   const repeat = repeatUntil(system, stop);
 
   async function readRecords(): Promise<void> {
@@ -83,9 +83,10 @@ export async function runStore(system: System): Promise<number> {
   void repeat('complete the replica', 1000, completeReplica, (replicaError) => update({replicaError}));
   void repeat('delete old generations', 5000, tidyUp);
   void repeat('verify the replica', 600_000, async () => (known === null ? undefined : scrubHead(access, known.head)));
-  await repeat('adjust the disk reserve', 500, async () =>
-    update({usesReserve: await adjustReserve(system, leasePaths.data)}),
-  );
+  const enlargeDisks = async (): Promise<void> => update(await keepSpace(system));
+  await repeat('keep space for the state and for etcd', 1000, enlargeDisks, (error) => {
+    if (error !== null) update({usesReserve: true});
+  });
   await awaitFinalSave(access);
   return 0;
 }

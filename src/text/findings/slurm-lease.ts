@@ -56,12 +56,22 @@ export const slurmLeaseMessages = defineMessages({
   }),
   SlurmDiskReserveInUse: withAdvice({
     en: [
-      'The file system of /var/lib/hpcha-slurm on {host} is nearly full, and Slurm is using its reserved space.',
-      'Free some space there.',
+      'The space reserved for /var/lib/hpcha-slurm or /var/lib/hpcha-etcd on {host} is running out and cannot grow.',
+      'Free some space in the file system of /var/lib. If it has enough, see journalctl -u hpcha-slurm-store.',
     ],
     ko: [
-      '{host}에서 /var/lib/hpcha-slurm이 있는 파일 시스템이 거의 가득 차서 Slurm이 예약 공간을 사용 중입니다.',
-      '공간을 확보하십시오.',
+      '{host}에서 /var/lib/hpcha-slurm 또는 /var/lib/hpcha-etcd의 예약 공간이 부족하며 늘릴 수 없습니다.',
+      '/var/lib이 있는 파일 시스템의 공간을 확보하십시오. 공간이 충분하면 journalctl -u hpcha-slurm-store를 확인하십시오.',
+    ],
+  }),
+  SlurmDiskShared: withAdvice({
+    en: [
+      "Slurm's state or etcd on {host} has no file system of its own, so users can take its space.",
+      'Run setup. In a container without loop devices, mount volumes at /var/lib/hpcha-slurm and /var/lib/hpcha-etcd.',
+    ],
+    ko: [
+      '{host}에서 Slurm 상태 또는 etcd에 전용 파일 시스템이 없어 사용자가 그 공간을 차지할 수 있습니다.',
+      'setup을 실행하십시오. 루프 장치가 없는 컨테이너에서는 /var/lib/hpcha-slurm과 /var/lib/hpcha-etcd에 볼륨을 마운트하십시오.',
     ],
   }),
   SlurmJobsNotSaved: {

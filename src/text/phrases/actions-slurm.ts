@@ -111,6 +111,8 @@ export const actionsSlurmPhrases = definePhrases(() => ({
   'Slurm: start the existing members of etcd': 'Slurm: 기존 etcd 멤버 시작',
   'Slurm: update the etcd membership': 'Slurm: etcd 멤버 구성',
   'make this host a member of etcd': '이 호스트를 etcd 멤버로 등록',
+  'Slurm: file systems for the state and for etcd': 'Slurm: 상태와 etcd의 전용 파일 시스템',
+  'give {path} a file system of its own': '{path}에 전용 파일 시스템 생성',
   'Slurm: etcd and the state stores': 'Slurm: etcd와 상태 저장소',
   'Slurm: restart etcd and the state stores if their files changed': 'Slurm: 파일이 변경된 etcd와 상태 저장소 재시작',
   'Slurm: stop controllers that run without the lease': 'Slurm: 리스 없이 실행 중인 컨트롤러 중지',

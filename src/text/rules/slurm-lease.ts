@@ -36,8 +36,12 @@ export const slurmLeaseRules = {
     ko: '심각: Slurm 슈퍼바이저의 동기 쓰기 테스트가 30초 동안 끝나지 않는 경우(대기 컨트롤러 포함).',
   },
   SlurmDiskReserveInUse: {
-    en: 'Warning if the reserve file is smaller than its full size, which is 5 % of the file system and at most 2 GiB.',
-    ko: '경고: 예약 파일이 원래 크기(파일 시스템의 5%, 최대 2 GiB)보다 작은 경우.',
+    en: 'Warning if less than half of the usual free space is left in an image that cannot grow, or if enlarging it fails.',
+    ko: '경고: 늘릴 수 없는 이미지에 평소 여유 공간의 절반 미만이 남았거나, 이미지 확장에 실패한 경우.',
+  },
+  SlurmDiskShared: {
+    en: 'Warning if one of the two directories is on the same file system as /var/lib.',
+    ko: '경고: 두 디렉터리 중 하나가 /var/lib과 같은 파일 시스템에 있는 경우.',
   },
   SlurmJobsNotSaved: {
     en: 'Info if, after a failover, the directory of a job exists but the job is not in the saved state. It stays until it is acknowledged.',

@@ -74,6 +74,7 @@ test.each([
     {on: {server3: {supervisor: {isDiskHung: true}}}},
     ['critical SlurmDiskHung server3'],
   ],
+  ['a disk is shared', {on: {server3: {store: {sharesDisk: true}}}}, ['warning SlurmDiskShared server3']],
   ['a disk is full', {on: {server3: {store: {usesReserve: true}}}}, ['warning SlurmDiskReserveInUse server3']],
   ['a failover lost jobs', {store: {lostJobs: [lostJobs]}}, ['info SlurmJobsNotSaved cluster acknowledge-lost-jobs']],
   [

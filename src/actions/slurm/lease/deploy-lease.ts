@@ -7,11 +7,12 @@ import type {Check} from '../../../core/check.ts';
 import type {ExecOperation} from '../../../core/operation.ts';
 import type {Step} from '../../../core/plan.ts';
 import type {HostName} from '../../../core/service.ts';
-import {leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../core/slurm-lease.ts';
+import {diskUnit, leasePaths, leasePorts, leaseUnits, type SupervisorSettings} from '../../../core/slurm-lease.ts';
 import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
 import {exitsZero, shellProgram} from '../../command-operations.ts';
 import {directoryStep, filesStep, type RootFile} from '../../file-steps.ts';
+import {hostnames} from '../../hostnames.ts';
 import {issueHostCertificate} from '../../issue-certificate.ts';
 import {packageStep} from '../../package-step.ts';
 import {type HostStep, inSequence, type PlanFragment, stageFragment} from '../../plan-fragment.ts';
@@ -23,6 +24,7 @@ import {check, type StepSpec, step} from '../../step.ts';
 import {systemdDirectory} from '../../web/paths.ts';
 import {slurmPaths} from '../paths.ts';
 import {commandSucceeds, leaseCommand} from './command.ts';
+import {diskFiles, movedDisks, newDisks} from './deploy-disks.ts';
 
 const marks = {etcd: 'hpcha-etcd', store: 'hpcha-slurm-store'} as const;
 
@@ -30,7 +32,7 @@ const marks = {etcd: 'hpcha-etcd', store: 'hpcha-slurm-store'} as const;
 export const leaseUnitData = {
   paths: leasePaths,
   ports: leasePorts,
-  units: leaseUnits,
+  units: {...leaseUnits, disks: diskUnit},
   command: leaseCommand().join(' '),
 } as const;
 
@@ -114,6 +116,7 @@ export function leaseFileSteps(stage: string, snapshot: Snapshot, config: Cluste
         {path: leasePaths.settings, content: [settings], mode: '0644', marks: readers},
         {path: leasePaths.nodeAddresses, content: [nodeAddresses], mode: '0644', marks: []},
         leaseCaFile,
+        ...diskFiles(),
         unit(leaseUnits.etcd, 'slurm/etcd.service', marks.etcd),
         unit(leaseUnits.store, 'slurm/store.service', marks.store),
       ]),
@@ -142,6 +145,7 @@ export function leaseServices(config: ClusterConfig): PlanFragment {
   ];
   const isRunningOrNew = '[ ! -d "$1/data/member" ] || systemctl is-active --quiet "$2"';
   return inSequence(
+    newDisks(hostnames(voters)),
     stageFragment(
       'slurm-lease-resume',
       t('Slurm: start the existing members of etcd'),
@@ -185,5 +189,6 @@ export function leaseServices(config: ClusterConfig): PlanFragment {
       voters.flatMap(({hostname}) => leaseRestarts(hostname)),
       {mode: 'rolling'},
     ),
+    movedDisks(hostnames(voters)),
   );
 }

@@ -5,7 +5,7 @@ import {controllersWith, hasSlurmLease, leaseVoters} from '../../../config/hosts
 import type {ClusterConfig} from '../../../config/schema.ts';
 import {type Argv, script} from '../../../core/argv.ts';
 import {maxConcurrentHosts} from '../../../core/concurrency.ts';
-import {leasePaths, leaseUnits} from '../../../core/slurm-lease.ts';
+import {diskUnit, leasePaths, leaseUnits} from '../../../core/slurm-lease.ts';
 import type {Snapshot} from '../../../core/snapshot.ts';
 import {t} from '../../../text/phrases.ts';
 import {exitsZero, idempotentProgram} from '../../command-operations.ts';
@@ -134,6 +134,7 @@ export function stateOutOfStores(snapshot: Snapshot, config: ClusterConfig): Pla
           'leave',
           leasePaths.data,
           leasePaths.etcdData,
+          diskUnit,
           ...Object.values(leaseUnits),
         ),
       })),
