@@ -51,7 +51,8 @@ import {
   readUser,
 } from './read-input.ts';
 import {planSwitchRedis, switchNeeds} from './redis/switch-redis.ts';
-import {planRotate, readRotate, rotateNeeds} from './rotate/plan.ts';
+import {planRotateOnAllHosts} from './rotate/on-all-hosts.ts';
+import {readRotate, rotateNeeds} from './rotate/plan.ts';
 import {planSetup, setupNeeds} from './setup.ts';
 import {slurmCommandNeeds} from './slurm/command-plan.ts';
 import {planJobs, readJobsInput} from './slurm/jobs.ts';
@@ -76,6 +77,8 @@ import {planResetPassword, resetNeeds} from './web/reset-web-password.ts';
 export type Planner = {
   /** The probes whose readings must be at most 10 s old when the action is planned. */
   readonly needs: readonly ProbeId[];
+  /** Whether the plan compares the configuration with `deployed`. Every plan with the stages of `setup` does. */
+  readonly needsDeployed?: true;
   /** Whether the plan for this input needs `resticListing` in its snapshot. */
   needsResticListing?(input: ActionInput): boolean;
   /** Whether the plan for this input may stop a database server, and so needs `stalledDatabases` in its snapshot. */
@@ -121,8 +124,8 @@ const planners: Readonly<
   'first-contact': planner(firstContactNeeds, readFirstContact, planFirstContact),
   acknowledge: {needs: acknowledgeNeeds, plan: planAcknowledge},
   undo: {needs: undoNeeds, plan: (context) => planUndo(context, context.run)},
-  phases: planner(setupNeeds, readRange, planSetup),
-  adopt: {needs: adoptNeeds, plan: planAdopt},
+  phases: {...planner(setupNeeds, readRange, planSetup), needsDeployed: true},
+  adopt: {needs: adoptNeeds, needsDeployed: true, plan: planAdopt},
   stop: {...planner(planningProbes, readStop, planStop), needsStalledDatabases: () => true},
   drill: planner(drillNeeds, readDrill, planDrill),
   test: planner(testNeeds, readTest, planTest),
@@ -136,7 +139,7 @@ const planners: Readonly<
     ({generation}) => (typeof generation === 'string' && generation !== '' ? {generation} : {}),
     planRestoreState,
   ),
-  'move-slurm-state': {needs: setupNeeds, plan: planMoveState},
+  'move-slurm-state': {needs: setupNeeds, needsDeployed: true, plan: planMoveState},
   'acknowledge-lost-jobs': {needs: ['reach', 'slurm'], plan: planAcknowledgeLostJobs},
   'align-primary': planner(alignNeeds, readTarget, planAlign),
   maintenance: {...planner(maintenanceNeeds, readMaintenance, planMaintenance), needsStalledDatabases: () => true},
@@ -169,13 +172,18 @@ const planners: Readonly<
         ? planRestoreFromSnapshot(context, readRestore({...context.input, from: ''}).database)
         : planRestore({...context, input: readRestore(context.input)}),
   },
-  'restore-cluster': {needs: setupNeeds, plan: planClusterRestore},
+  'restore-cluster': {needs: setupNeeds, needsDeployed: true, plan: planClusterRestore},
   node: {
     ...planner([...setupNeeds, 'slurmCluster'], readMembershipInput, planMembershipChange),
+    needsDeployed: true,
     needsStalledDatabases: () => true,
   },
-  upgrade: {...planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade), needsStalledDatabases: () => true},
-  rotate: planner(rotateNeeds, readRotate, planRotate),
+  upgrade: {
+    ...planner([...setupNeeds, 'slurmCluster'], readUpgrade, planUpgrade),
+    needsDeployed: true,
+    needsStalledDatabases: () => true,
+  },
+  rotate: {...planner(rotateNeeds, readRotate, planRotateOnAllHosts), needsDeployed: true},
   power: powerPlanner,
   exec: planner([], readExec, planExec),
   uninstall: {...planner(setupNeeds, readUninstall, planUninstall), needsStalledDatabases: () => true},

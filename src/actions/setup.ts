@@ -16,10 +16,15 @@ import {preparePhase} from './host/deploy.ts';
 import {hostnames} from './hostnames.ts';
 import {maintenanceBlockers} from './maintenance-blockers.ts';
 import {withOfflineBundle} from './offline-bundle.ts';
+import type {Comparison} from './outdated-file/deployed.ts';
+import {withLossesStated} from './outdated-file/losses.ts';
+import {outdatedFileBlockers} from './outdated-file/refusals.ts';
+import {keepingUncomparedPassword} from './outdated-file/secrets.ts';
 import {mergePackageSteps} from './package-step.ts';
 import type {Phase, PhasePart} from './phase.ts';
-import {noStages} from './plan-fragment.ts';
+import {inSequence, noStages} from './plan-fragment.ts';
 import {platformNotes, platformRefusals} from './platform-findings.ts';
+import {withPreflight} from './preflight.ts';
 import {unfinishedWorkBlockers} from './progress-markers.ts';
 import {withReferenceCopies} from './reference-copies.ts';
 import {operatedServices} from './services.ts';
@@ -41,6 +46,8 @@ export type PhaseRange = {
   readonly degraded?: true;
 };
 
+type SetupContext = ActionContext<PhaseRange> & Comparison;
+
 export const allPhases: PhaseRange = {from: 0, to: 7};
 
 /** The probes whose readings must be fresh when phases are planned. */
@@ -58,17 +65,21 @@ function servicesIn(range: PhaseRange): readonly ManagedService[] {
  * Plans the phases `from` to `to` (inclusive) for every enabled service. The same plan works on new hosts and on a
  * deployed cluster, where every step finds nothing to change.
  */
-export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
+export function planPhases(context: SetupContext): PlanResult {
   const {snapshot, config, input, overrides} = context;
   const chosen = phasesIn(input);
   const platform = platformRefusals(snapshot, config, servicesIn(input));
   if (platform.length > 0) return {kind: 'refusal', findings: sortFindings(platform)};
+  // The phases would refuse an outdated file too, for reasons that hide the cause.
+  const outdated = applyOverrides(outdatedFileBlockers(context), overrides);
+  if (outdated.blockers.length > 0) return {kind: 'refusal', findings: outdated.blockers};
   const parts = chosen.map((phase) => ({phase, part: phase.plan(snapshot, config)}));
   const blockers = parts
     .flatMap(({part}) => (part.kind === 'refusal' ? part.findings : []))
     .filter((finding) => !isOverridden(finding, overrides));
   if (blockers.length > 0) return {kind: 'refusal', findings: sortFindings(blockers)};
-  return withOfflineBundle(buildPlan(context, parts, platformNotes(snapshot, config)), snapshot, config);
+  const plan = buildPlan(context, parts, [...outdated.accepted, ...platformNotes(snapshot, config)]);
+  return withOfflineBundle(withLossesStated(plan, context), snapshot, config);
 }
 
 /**
@@ -76,7 +87,7 @@ export function planPhases(context: ActionContext<PhaseRange>): PlanResult {
  * manual edits. It also refuses a cluster that was built with other tools, whose keepalived and Slurm would not survive
  * this order of changes.
  */
-export function planSetup(context: ActionContext<PhaseRange>, ownWork?: string): PlanResult {
+export function planSetup(context: SetupContext, ownWork?: string): PlanResult {
   const findings = unfinishedWorkBlockers(context.snapshot, context.config, ownWork).filter(
     (finding) => !isOverridden(finding, context.overrides),
   );
@@ -103,19 +114,14 @@ function refuseOverwritingHandEdits(result: PlanResult, {snapshot, overrides}: A
 
 type Planned = {readonly phase: Phase; readonly part: PhasePart};
 
-function buildPlan(
-  {config, input, overrides}: ActionContext<PhaseRange>,
-  planned: readonly Planned[],
-  platform: readonly Finding[],
-): Plan {
-  const steps = withReferenceCopies(
-    mergePackageSteps(planned.flatMap(({part}) => (part.kind === 'part' ? part.steps : []))),
-    config,
-  );
+function buildPlan(context: SetupContext, planned: readonly Planned[], notes: readonly Finding[]): Plan {
+  const {config, input, overrides} = context;
+  const phaseSteps = mergePackageSteps(planned.flatMap(({part}) => (part.kind === 'part' ? part.steps : [])));
+  const steps = withReferenceCopies(keepingUncomparedPassword(phaseSteps, context), config);
   const used = new Set(steps.map(({stage}) => stage));
   const stages = planned.flatMap(stagesOf).filter(({id}) => used.has(id));
   const opensRepository = planned.some(({phase}) => phase === operatedServices.mariadb.deploy);
-  const preflight = opensRepository ? checkSftpHostKey(config, planned[0]?.phase.number ?? 0) : noStages;
+  const firstPhase = planned[0]?.phase.number ?? 0;
   const hasAllPhases = planned.length === phases.length;
   return {
     action: hasAllPhases ? 'setup' : 'start',
@@ -125,12 +131,18 @@ function buildPlan(
     danger: dangerOf(steps, overrides),
     target: config.cluster.name,
     failAlone: hostnames(config.nodes.compute_nodes.filter((node) => !isController(config, node))),
-    stages: [...preflight.stages, ...(canRunPhasesConcurrently(planned) ? assignLanes(stages) : stages)],
-    steps: [...preflight.steps, ...steps],
+    ...inSequence(
+      opensRepository ? checkSftpHostKey(config, firstPhase) : noStages,
+      withPreflight(
+        {stages: canRunPhasesConcurrently(planned) ? assignLanes(stages) : stages, steps},
+        context,
+        firstPhase,
+      ),
+    ),
     mayLose: t(
       'Nothing. Existing data is kept, and services that need a restart are restarted on one controller at a time.',
     ),
-    notes: sortFindings([...platform, ...planned.flatMap(({part}) => notesOf(part))]),
+    notes: sortFindings([...notes, ...planned.flatMap(({part}) => notesOf(part))]),
     decidedBy: Object.assign({}, {from: input.from, to: input.to}, skipped(input), ...planned.map(decidedBy)),
   };
 }

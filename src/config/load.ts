@@ -26,6 +26,7 @@ import {secretValues} from './public-config.ts';
 import {environmentDefaults, resolveConfig} from './resolve.ts';
 import type {ClusterConfig} from './schema.ts';
 import {clusterSchema} from './schema.ts';
+import {overriddenVariableMessages, overriddenVariables} from './shell-variables.ts';
 import {withLocalPaths} from './site-files.ts';
 import type {Variables} from './substitute.ts';
 import {substitute} from './substitute.ts';
@@ -40,6 +41,8 @@ export type LoadedConfig = {
   readonly warnings: readonly ConfigMessage[];
   /** Warnings that only `setup` and `start` print. */
   readonly setupWarnings: readonly ConfigMessage[];
+  /** The variables of the file that the shell overrides. Plans name them. */
+  readonly shellVariables?: readonly string[];
   /** Only legacy files have it. Read it through `sshPasswordOf`. */
   readonly sshPassword?: Secret;
 };
@@ -73,6 +76,7 @@ export async function loadConfig(path: string, env: Variables, edited?: string):
     secrets: secretValues(config),
     warnings: [...decisionsSummary(path, groupMessages(decisions, source)), ...groupMessages(others, source)],
     setupWarnings: messages.filter(isForSetup),
+    shellVariables: overriddenVariables(source, env),
     ...(sshPassword === undefined ? {} : {sshPassword}),
   };
 }
@@ -81,7 +85,7 @@ type ReviewOptions = {
   /** Do not group similar errors. */
   readonly all?: boolean;
   readonly edited?: string | undefined;
-  /** Also reject a file that can be monitored but not deployed. */
+  /** Also reject a file that can be monitored but not deployed, and report what a plan would report about it. */
   readonly mustBeDeployable?: boolean;
 };
 
@@ -92,7 +96,8 @@ export async function reviewFile(path: string, env: Variables, options: ReviewOp
   const review = reviewConfig(path, edited ?? text, env);
   const {config, source} = review;
   const encodingProblems = source === undefined ? [] : encodingMessages(path, encoding, source);
-  const messages = [...encodingProblems, ...review.messages].map(
+  const overridden = mustBeDeployable && source !== undefined ? overriddenVariableMessages(source, env) : [];
+  const messages = [...encodingProblems, ...review.messages, ...overridden].map(
     (message): ConfigMessage =>
       !mustBeDeployable && config !== undefined && isAboutNodesOption(message)
         ? {...message, level: 'warning'}

@@ -4,6 +4,7 @@
 import type {ActionContext} from '../actions/action.ts';
 import {chooseSnapshotHost} from '../actions/archive/backup.ts';
 import {knownHosts} from '../actions/input-validation.ts';
+import {withShellVariableNote} from '../actions/outdated-file/shell-variables.ts';
 import {plannerOf} from '../actions/registry.ts';
 import {withBundle} from '../bundle/manifest.ts';
 import type {ClusterConfig} from '../config/schema.ts';
@@ -19,6 +20,7 @@ import type {Transport} from '../transport/host.ts';
 import {listResticSnapshots} from './list-restic-snapshots.ts';
 import {loadReferencedRun} from './named-run.ts';
 import {shouldProbeAgain} from './probe-again.ts';
+import {readDeployed} from './read-deployed.ts';
 import {countJobs, readPower} from './read-power.ts';
 
 export type {ActionRequest} from '../core/action-form.ts';
@@ -31,6 +33,8 @@ export type PlanActionDeps = {
   readonly transport: Transport;
   /** The state directory with this host's run logs, which an action may refer to. */
   readonly state: string;
+  /** The variables of the file that the operator's shell overrides. */
+  readonly shellVariables?: readonly string[] | undefined;
   readonly progress?: CollectDeps['progress'];
 };
 
@@ -71,7 +75,7 @@ export async function probeAndPlanWithSnapshot(
       siteFiles: await readSiteFiles(config),
     };
     const past = await pastOperationsRead;
-    const answer = runPlanner(request, snapshot, config, {past, ...run});
+    const answer = withShellVariableNote(runPlanner(request, snapshot, config, {past, ...run}), deps.shellVariables);
     const attempt = {isRefusal: answer.kind === 'refusal', reads, elapsedMs: performance.now() - startedAt};
     if (signal.aborted || !shouldProbeAgain(snapshot, config, attempt)) return {answer, snapshot};
     await pauseUnlessAborted(retryPauseMs, signal);
@@ -95,9 +99,12 @@ async function collectSnapshot(
   {config, transport, progress}: PlanActionDeps,
   signal: AbortSignal,
 ): Promise<Snapshot> {
-  const {needs, needsResticListing, needsStalledDatabases} = plannerOf(request.action);
+  const {needs, needsDeployed, needsResticListing, needsStalledDatabases} = plannerOf(request.action);
   const deps = {config: withSelectedNodes(config, request), transport, now: () => Date.now()};
-  const collected = await collect(needs, {...deps, progress}, signal);
+  const probed = await collect(needs, {...deps, progress}, signal);
+  const collected = needsDeployed
+    ? {...probed, deployed: await readDeployed(probed, {config, transport}, signal)}
+    : probed;
   const snapshot = needsStalledDatabases?.(request.input)
     ? await withStalledDatabases(collected, deps, signal)
     : collected;

@@ -69,7 +69,7 @@ describe('adopt', () => {
     if (answer.kind !== 'plan') throw new Error(JSON.stringify(answer));
     const {stages, steps, notes} = answer.plan;
     expect(stages.map(({id}) => id).join(' ')).toMatch(
-      /^adopt-begin adopt-mariadb .*vip-standbys adopt-vip-owner vip-first .*mariadb-restart .*adopt-slurm-control .*slurm-primary .*adopt-end$/,
+      /^preflight adopt-begin adopt-mariadb .*vip-standbys adopt-vip-owner vip-first .*mariadb-restart .*adopt-slurm-control .*slurm-primary .*adopt-end$/,
     );
     expect(new Set(steps.filter(({stage}) => stage === 'redis-ring').map(({title}) => String(title))).size).toBe(3);
     expect(new Set(steps.map(({id}) => id)).size).toBe(steps.length);

@@ -10,8 +10,10 @@ import type {ProbeId} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {extendSetup} from '../extension-points.ts';
+import {ignoringDeployed} from '../outdated-file/deployed.ts';
 import {inSequence, noStages, type PlanFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
+import {splitPreflight} from '../preflight.ts';
 import {firstInstance} from '../redis/instances.ts';
 import {planPhases, setupNeeds} from '../setup.ts';
 import {type Adoption, hostHasFile, hostsWith} from './adoption.ts';
@@ -60,7 +62,10 @@ export function planAdopt(context: ActionContext<unknown>): PlanResult {
   );
   const setup = planPhases({
     ...context,
-    snapshot: isAdoptionNeeded ? snapshotAfterAdoptionStages(adoption) : snapshot,
+    // Adoption replaces the passwords of the old cluster, and has its own account of what is lost.
+    snapshot: isAdoptionNeeded
+      ? ignoringDeployed(snapshotAfterAdoptionStages(adoption), Object.keys(snapshot.deployed ?? {}))
+      : snapshot,
     input: {from: 0, to: 7},
   });
   if (setup.kind === 'refusal' || blockers.length > 0)
@@ -101,10 +106,14 @@ function orderedStages(adoption: Adoption, setup: PlanFragment): PlanFragment {
   // The old slurmctld daemons must stop before their state is copied, or else before the new daemons start.
   const movesSlurmState = misplacedSlurmState(adoption) !== undefined;
   const stopOldControllers = stopOldSlurmctld(adoption);
+  const {preflight, rest} = splitPreflight(setup);
+  // The old cluster's Redis data is not foreign once it is adopted, so only the checks with a command come first.
+  const checks = preflight.steps.filter(({before}) => before.length === 0);
   const {stages, steps} = inSequence(
+    {stages: preflight.stages.filter(({id}) => checks.some(({stage}) => stage === id)), steps: checks},
     beginAdoption(adoption),
     makeGaleraRestartSafe(adoption),
-    extendSetup(adaptedSetup(setup), adoption.config, {
+    extendSetup(adaptedSetup(rest), adoption.config, {
       beforeGlusterVolume: addMissingBricks(adoption),
       beforeKeepalivedStart: replaceKeepalived(adoption),
       beforeRedisPhase: keepRedisRunning(adoption),

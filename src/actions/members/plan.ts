@@ -17,9 +17,13 @@ import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {extendSetup} from '../extension-points.ts';
+import {ignoringDeployed} from '../outdated-file/deployed.ts';
+import {withLossesStated} from '../outdated-file/losses.ts';
+import {outdatedFileBlockers} from '../outdated-file/refusals.ts';
 import {inSequence, noStages, type PlanFragment} from '../plan-fragment.ts';
 import {distributionOn, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
+import {splitPreflight} from '../preflight.ts';
 import {allPhases, planSetup} from '../setup.ts';
 import {describeChange, type MembershipChange, type MembershipInput} from './change.ts';
 import {type LeaseRebuild, planLeaseRebuild, promoteRedisReplica} from './from-minority.ts';
@@ -46,9 +50,11 @@ type PlannedParts = {
 
 /** An entry that does not apply to this change contributes no stages. */
 function orderedStages(change: MembershipChange, {maintenance, volume, setup, lease}: PlannedParts): PlanFragment {
+  const {preflight, rest} = splitPreflight(setup);
   return inSequence(
-    // 1. Let the jobs on removed compute nodes finish.
+    // 1. Let the jobs on removed compute nodes finish. Only then can the checks of `setup` find that no job is killed.
     drainRemovedComputeNodes(change),
+    preflight,
     // 2. With more than three Galera members, give them more time to agree on a new membership. `setup` writes
     //    the same timeouts to the settings, so they stay.
     raiseGaleraTimeouts(change),
@@ -59,7 +65,7 @@ function orderedStages(change: MembershipChange, {maintenance, volume, setup, le
     disableRemovedHosts(change),
     // 5. Run `setup` for the new list of hosts. This installs the new host and joins it to every service.
     //    MariaDB is not restarted for the new member list, which it reads only at startup.
-    extendSetup(withoutGaleraRestart(change, setup), change.target, {
+    extendSetup(withoutGaleraRestart(change, rest), change.target, {
       // 5a. Start glusterd on the new host, join it to the pool, add, replace or remove a brick, and wait for the heal.
       beforeGlusterfsPhase: volume.part,
       // 5b. Stop garbd on a controller that is no longer the arbitrator.
@@ -81,6 +87,8 @@ function orderedStages(change: MembershipChange, {maintenance, volume, setup, le
 export function planMembershipChange(context: ActionContext<MembershipInput>): PlanResult {
   const change = describeChange(context);
   const {input} = change;
+  const outdated = applyOverrides(outdatedFileBlockers(comparisonOf(change)), context.overrides).blockers;
+  if (outdated.length > 0) return {kind: 'refusal', findings: outdated};
   const volume = planVolumeChange(change);
   const lease = planLeaseRebuild(change);
   const promotion = promoteRedisReplica(change);
@@ -102,6 +110,11 @@ export function planMembershipChange(context: ActionContext<MembershipInput>): P
   return planWithSetup(change, {volume, lease, isFromMinority, warnings});
 }
 
+/** An added controller may have the files of an earlier cluster. */
+function comparisonOf({snapshot, target, input}: MembershipChange) {
+  return {snapshot: ignoringDeployed(snapshot, input.added), config: target, leaving: input.removed};
+}
+
 type Checked = {
   readonly volume: VolumeChange;
   readonly lease: LeaseRebuild;
@@ -110,10 +123,11 @@ type Checked = {
 };
 
 function planWithSetup(change: MembershipChange, {volume, lease, isFromMinority, warnings}: Checked): PlanResult {
-  const {snapshot, config, input, target, removedController} = change;
+  const {snapshot, config, input, removedController} = change;
   const maintenance = planMaintenanceOfRemovedController(change);
   if (maintenance?.kind === 'refusal') return maintenance;
-  const setup = planSetup({...change, snapshot: volume.snapshot, config: target, input: allPhases});
+  const comparison = comparisonOf({...change, snapshot: volume.snapshot});
+  const setup = planSetup({...change, ...comparison, input: allPhases});
   if (setup.kind !== 'plan') return setup;
   const hasUsableAddedHost = input.added.some((host) => distributionOn(snapshot, host) !== undefined);
   if (input.added.length > 0 && !hasUsableAddedHost)
@@ -123,24 +137,21 @@ function planWithSetup(change: MembershipChange, {volume, lease, isFromMinority,
   const deadControllers = isRemovedUnreachable ? [removedController] : [];
   const keepOff = deadControllers.map((host) => asWarning(criticalFinding('MembersKeepOff', {}, host)));
   const parts = {maintenance: maintenance?.plan ?? noStages, volume, setup: setup.plan, lease};
-  return {
-    kind: 'plan',
-    plan: {
-      ...setup.plan,
-      ...orderedStages(change, parts),
-      action: 'node',
-      title: planTitle(input),
-      danger: removedController === undefined ? 'disruptive' : 'destructive',
-      mayLose: change.changesControllers
-        ? t(
-            'No data. The cluster cannot tolerate another controller failure until the run finishes. Slurm accepts no new jobs for several seconds; running jobs continue.',
-          )
-        : setup.plan.mayLose,
-      notes: [...warnings, ...keepOff, ...setup.plan.notes],
-      without: deadControllers,
-      ...(isFromMinority && minorityRisk(input)),
-    },
+  const plan: Plan = {
+    ...setup.plan,
+    ...orderedStages(change, parts),
+    action: 'node',
+    title: planTitle(input),
+    danger: removedController === undefined ? 'disruptive' : 'destructive',
+    notes: [...warnings, ...keepOff, ...setup.plan.notes],
+    without: deadControllers,
   };
+  if (!change.changesControllers) return {kind: 'plan', plan};
+  const mayLose = t(
+    'No data. The cluster cannot tolerate another controller failure until the run finishes. Slurm accepts no new jobs for several seconds; running jobs continue.',
+  );
+  const risk = isFromMinority ? minorityRisk(input) : {mayLose};
+  return {kind: 'plan', plan: withLossesStated({...plan, ...risk}, comparison)};
 }
 
 /** The Redis phase is planned from the master that it finds, so the promotion is a run of its own. */

@@ -13,6 +13,7 @@ import {idempotentProgram, shellProgram, verifyCommand, waitOnly} from '../comma
 import {criticalFinding} from '../common-findings.ts';
 import {extendSetup} from '../extension-points.ts';
 import {hostnames} from '../hostnames.ts';
+import {withLossesStated} from '../outdated-file/losses.ts';
 import {inSequence, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {planSetup} from '../setup.ts';
 import {check} from '../step.ts';
@@ -49,21 +50,24 @@ export function planMoveState(context: Context): PlanResult {
   if (setup.kind !== 'plan') return setup;
   return {
     kind: 'plan',
-    plan: {
-      ...setup.plan,
-      action: 'move-slurm-state',
-      title: t("move Slurm's state from {from} to {to}", {from, to}),
-      danger: setup.plan.danger === 'destructive' ? 'destructive' : 'disruptive',
-      ...inSequence(
-        extendSetup(setup.plan, config, {beforeSlurmFiles: moveStages(context, source)}),
-        stageFragment('slurm-move-kept', t('verify the queue and job submission'), [findRecorded, submit]),
-      ),
-      mayLose: t(
-        'Nothing. Running jobs continue, but no job can be submitted during the copy. If the copy fails, Slurm starts again from {from}.',
-        {from},
-      ),
-      decidedBy: {...setup.plan.decidedBy, stateFrom: from},
-    },
+    plan: withLossesStated(
+      {
+        ...setup.plan,
+        action: 'move-slurm-state',
+        title: t("move Slurm's state from {from} to {to}", {from, to}),
+        danger: setup.plan.danger === 'destructive' ? 'destructive' : 'disruptive',
+        ...inSequence(
+          extendSetup(setup.plan, config, {beforeSlurmFiles: moveStages(context, source)}),
+          stageFragment('slurm-move-kept', t('verify the queue and job submission'), [findRecorded, submit]),
+        ),
+        mayLose: t(
+          'Nothing. Running jobs continue, but no job can be submitted during the copy. If the copy fails, Slurm starts again from {from}.',
+          {from},
+        ),
+        decidedBy: {...setup.plan.decidedBy, stateFrom: from},
+      },
+      context,
+    ),
   };
 }
 

@@ -10,6 +10,7 @@ import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {extendSetup} from '../extension-points.ts';
 import {hostnames} from '../hostnames.ts';
 import {backupTimeoutMs} from '../mariadb/backup-steps.ts';
+import {withLossesStated} from '../outdated-file/losses.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {progressMarkers, removeProgressMarkers, runOnce} from '../progress-markers.ts';
 import {allPhases, planSetup} from '../setup.ts';
@@ -24,16 +25,19 @@ export function planStartOnNewRelease(context: ReleaseContext, hosts: readonly H
   const upgradedHosts = hosts.filter((host) => progressMarkers(snapshot, host).includes(input.mark));
   return {
     kind: 'plan',
-    plan: {
-      ...setup.plan,
-      ...orderedStages(context, upgradedHosts, setup.plan),
-      action: 'upgrade',
-      title: t('start {cluster} on {to}', {cluster: config.cluster.name, to: input.to}),
-      danger: 'destructive',
-      mayLose: t(
-        'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time. Reboot the compute nodes too: GPU jobs fail until a new driver is loaded.',
-      ),
-    },
+    plan: withLossesStated(
+      {
+        ...setup.plan,
+        ...orderedStages(context, upgradedHosts, setup.plan),
+        action: 'upgrade',
+        title: t('start {cluster} on {to}', {cluster: config.cluster.name, to: input.to}),
+        danger: 'destructive',
+        mayLose: t(
+          'The services convert their data to the new formats. Afterwards, to load the new kernel, put each controller into maintenance and reboot it, one at a time. Reboot the compute nodes too: GPU jobs fail until a new driver is loaded.',
+        ),
+      },
+      context,
+    ),
   };
 }
 

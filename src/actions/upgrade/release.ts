@@ -13,6 +13,7 @@ import {idempotentProgram, shellProgram} from '../command-operations.ts';
 import {criticalFinding, notTriedYet} from '../common-findings.ts';
 import {unmountStep} from '../glusterfs/stop.ts';
 import {hostnames} from '../hostnames.ts';
+import {withLossesStated} from '../outdated-file/losses.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {plannedHosts, surveyOf} from '../platform.ts';
 import {platformNotes} from '../platform-findings.ts';
@@ -82,27 +83,30 @@ export function planRelease(context: ReleaseContext): PlanResult {
     .map((on) => downloadStep(on, from, to, acceptedSlurmSeries));
   return {
     kind: 'plan',
-    plan: {
-      action: 'upgrade',
-      title: t('upgrade {cluster} to {to}', {cluster: config.cluster.name, to}),
-      danger: 'destructive',
-      target: config.cluster.name,
-      continues: true,
-      ...inSequence(
-        stageFragment('upgrade-fetch', t('download the packages'), downloads),
-        isUnderWay ? noStages : prepareForRelease(context),
-        stopComputeNodes(context, runningNodes),
-        stop?.plan ?? noStages,
-        blockServices(context, pendingHosts),
-        installPackages(context, from, pendingHosts),
-      ),
-      mayLose: t(
-        'All services are down for 10 to 30 minutes, or longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.',
-      ),
-      notes: releaseNotes(context, hosts),
-      evidence: versionsTable(context),
-      decidedBy: {to},
-    },
+    plan: withLossesStated(
+      {
+        action: 'upgrade',
+        title: t('upgrade {cluster} to {to}', {cluster: config.cluster.name, to}),
+        danger: 'destructive',
+        target: config.cluster.name,
+        continues: true,
+        ...inSequence(
+          stageFragment('upgrade-fetch', t('download the packages'), downloads),
+          isUnderWay ? noStages : prepareForRelease(context),
+          stopComputeNodes(context, runningNodes),
+          stop?.plan ?? noStages,
+          blockServices(context, pendingHosts),
+          installPackages(context, from, pendingHosts),
+        ),
+        mayLose: t(
+          'All services are down for 10 to 30 minutes, or longer if Slurm has a large database to convert. After the packages are installed, the only rollback is a restore from the backup.',
+        ),
+        notes: releaseNotes(context, hosts),
+        evidence: versionsTable(context),
+        decidedBy: {to},
+      },
+      context,
+    ),
   };
 }
 

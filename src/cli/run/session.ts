@@ -60,7 +60,13 @@ export async function withSession<T>(
     const [asked, locks] = await Promise.all([
       probeAndPlanWithSnapshot(
         request,
-        {config: loaded.config, transport, state: stateDirectory(io.env), progress},
+        {
+          config: loaded.config,
+          transport,
+          state: stateDirectory(io.env),
+          progress,
+          shellVariables: loaded.shellVariables,
+        },
         io.signal,
       ),
       readLocks(controllers, io.signal),

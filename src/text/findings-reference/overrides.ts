@@ -88,6 +88,20 @@ export const overrides: Readonly<Record<string, Override>> = {
       ko: '`stop`과 `power off --all`에서만 사용할 수 있습니다. 다른 호스트가 중지되는 동안 해당 호스트의 서비스는 계속 실행될 수 있습니다.',
     },
   },
+  HostsDropped: {
+    scope: 'cluster',
+    risk: {
+      en: 'The hosts lose the volume and Slurm without being drained, and their services are not stopped. Use it only for a host that was never in service. `rotate` does not accept it.',
+      ko: '해당 호스트는 드레인 없이 볼륨과 Slurm에서 분리되며 서비스도 중지되지 않습니다. 운영에 투입된 적이 없는 호스트에만 사용하십시오. `rotate`에서는 사용할 수 없습니다.',
+    },
+  },
+  SecretChanged: {
+    scope: 'cluster',
+    risk: {
+      en: 'A leaked password can become valid again, and services fail until they have the same value. Redis and restic keep their passwords. Use it only if the first `setup` has not finished.',
+      ko: '유출된 비밀번호가 다시 유효해질 수 있고, 값이 일치할 때까지 서비스가 실패합니다. Redis와 restic의 비밀번호는 바뀌지 않습니다. 첫 `setup`이 끝나지 않은 경우에만 사용하십시오.',
+    },
+  },
   SettingsByHand: {
     scope: 'cluster',
     risk: {en: 'The listed manual changes are overwritten.', ko: '표시된 수동 변경 내용을 덮어씁니다.'},

@@ -172,6 +172,36 @@ export const hostSetupMessages = defineMessages({
       '인터넷이 없다면 먼저 hpcha-tui bundle을 실행하십시오.',
     ],
   }),
+  HostsDropped: refusal({
+    en: [
+      'The cluster has {hosts}, which the configuration file lacks. The file may be an older copy.',
+      'Use the newest file. To remove a host, list it in the file again and run hpcha-tui node remove HOST.',
+    ],
+    ko: [
+      '클러스터에 있는 {hosts}이(가) 설정 파일에는 없습니다. 이전 사본일 수 있습니다.',
+      '최신 파일을 사용하십시오. 호스트를 제거하려면 파일에 다시 넣은 뒤 hpcha-tui node remove HOST를 실행하십시오.',
+    ],
+  }),
+  SecretChanged: refusal({
+    en: [
+      'The cluster uses another value of {keys} than the configuration. The file may be a copy from before a rotation.',
+      'Use the newest file. To change the value, run hpcha-tui rotate {secret}, with --from-config if you have chosen it yourself.',
+    ],
+    ko: [
+      '클러스터가 사용하는 {keys} 값이 설정과 다릅니다. 비밀 값을 교체하기 전의 파일 사본일 수 있습니다.',
+      '최신 파일을 사용하십시오. 값을 바꾸려면 hpcha-tui rotate {secret} 명령을 실행하고, 직접 정한 값이면 --from-config를 추가하십시오.',
+    ],
+  }),
+  ShellOverridesFile: notice({
+    en: [
+      'These shell variables override the values in the configuration file: {names}.',
+      'To use the values in the file, run: unset {names}',
+    ],
+    ko: [
+      '다음 셸 변수가 설정 파일의 값보다 우선 적용됩니다: {names}.',
+      '파일의 값을 사용하려면 다음을 실행하십시오: unset {names}',
+    ],
+  }),
   SettingsByHand: refusal({
     en: [
       '{path} on {hosts} has manual changes that would be lost: {list}.',

@@ -11,6 +11,13 @@ export const actionsPhrases = definePhrases(() => ({
   'start the stopped services on {hosts}': '{hosts}에서 중지된 서비스 시작',
   'Redis loses any writes that only a missing controller has. No configuration is changed.':
     '다운된 컨트롤러에만 있는 Redis 쓰기는 유실됩니다. 설정은 변경하지 않습니다.',
+  'Apart from that: {rest}': '그 밖의 손실: {rest}',
+  'The hosts {hosts}, with their jobs.': '호스트 {hosts} 및 그 호스트의 작업.',
+  'The file lacks or disables {settings}.': '파일에 없거나 꺼져 있는 설정: {settings}.',
+  'The file replaces {settings}.': '파일이 값을 바꾸는 설정: {settings}.',
+  'run the checks that precede any change': '변경 전 사전 점검',
+  'check for foreign Redis data and foreign owners of the VIP':
+    '다른 Redis 데이터나 VIP를 쓰는 다른 호스트가 없는지 확인',
   'the host was not probed': '호스트를 조회하지 않음',
   'drill {drill} on {host}: {title}': '훈련 {drill}, 대상 {host}: {title}',
   'it is not a controller of this cluster': '이 클러스터의 컨트롤러가 아님',

@@ -7,6 +7,8 @@ export const configPhrases = definePhrases(() => ({
   "enclose the value in single quotes, and write '' for each ' inside it":
     "값을 작은따옴표로 묶고, 값 안의 '는 ''로 쓰십시오",
   'expected a key followed by a colon and a space': '키 뒤에 콜론과 공백이 필요합니다',
+  'the shell variable {name} overrides this value': '셸 변수 {name}이(가) 이 값보다 우선 적용됩니다',
+  'to use the value in the file, run: unset {name}': '파일의 값을 사용하려면 다음을 실행하십시오: unset {name}',
   'write it as key: value': 'key: value 형식으로 쓰십시오',
   'YAML does not allow tabs for indentation': 'YAML 들여쓰기에는 탭을 쓸 수 없습니다',
   'replace the tab with spaces': '탭을 공백으로 바꾸십시오',
