@@ -148,6 +148,7 @@ Bricks:
 Brick1: server1:${brick}
 Options Reconfigured:
 auth.allow: 127.0.0.1,10.0.0.101,10.0.0.102,10.0.0.103,10.0.0.201
+client.bind-insecure: off
 performance.open-behind: off
 performance.flush-behind: off
 performance.write-behind: off

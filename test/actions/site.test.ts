@@ -39,6 +39,7 @@ it.each([
   ['GpuFileKept', 'plan', gpus, edited('gres', 'AutoDetect=nvml')],
   ['GpusNotConfined', 'plan', gpus, {cgroupControllersDelegated: false}],
   ['FirewallRulesByHand', 'plan', {network: {vip: '10.0.0.100', firewall: 'off'}}, {firewall: 'ufw'}],
+  ['TrustedHostsNeedStamp', 'plan', {network: {vip: '10.0.0.100', trusted: ['10.9.0.5']}}, {}],
   ['RedisOtherProgram', 'refusal', {redis: {program: 'valkey'}}, {packages: {'redis-server': '7.0'}}],
   ['BundleUnreadable', 'refusal', offline, {bundle: {unreadable: 'ENOENT'}}],
   ['BundleNotUsed', 'plan', {packages: {offline: '/b', offline_optional: true}}, {}],

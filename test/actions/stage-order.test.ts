@@ -18,41 +18,41 @@ const uninstall = `uninstall-check uninstall-record uninstall-nodes stop-keepali
 
 const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
   'node add': `
-    members-galera prepare members-glusterd members-gluster-pool members-bricks members-heal ${glusterfs} ${mariadb}
+    members-galera prepare port-guard members-glusterd members-gluster-pool members-bricks members-heal ${glusterfs} ${mariadb}
     redis-files redis-start redis-sentinels redis-settings members-redis redis-restart slurm-try slurm-ground
     slurm-munge ${lease} ${stateImport} slurm-accounting slurm-cluster ${slurmDaemons} vip-files vip-peers vip-first
     vip-others vip-reload web-files ${web} ${verify} members-compare`,
   'node add, a compute node': `
-    prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings redis-restart
+    prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings redis-restart
     slurm-try slurm-ground slurm-munge ${lease} ${stateImport} slurm-accounting slurm-cluster ${slurmDaemons} vip-files
     vip-first vip-others vip-reload web-files ${web} ${verify}`,
   'node replace, a dead controller': `
-    prepare members-glusterd members-gluster-pool members-brick-place members-bricks members-heal ${glusterfs}
+    prepare port-guard members-glusterd members-gluster-pool members-brick-place members-bricks members-heal ${glusterfs}
     ${mariadb} redis-files redis-start redis-sentinels redis-settings members-redis redis-restart slurm-try slurm-ground
     slurm-munge ${lease} ${stateImport} members-slurmctld members-slurmdbd slurm-accounting slurm-cluster
     ${slurmDaemons} vip-files vip-peers vip-first vip-others vip-reload web-files ${web} ${verify} members-compare`,
   'node remove, a live controller': `
-    leave-vip leave-slurm leave-redis leave-mariadb leave-gluster members-retire prepare members-bricks members-heal
+    leave-vip leave-slurm leave-redis leave-mariadb leave-gluster members-retire prepare port-guard members-bricks members-heal
     ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings members-redis redis-restart
     slurm-try slurm-ground slurm-munge slurm-state members-slurmctld members-slurmdbd slurm-accounting slurm-cluster
     ${slurmDaemons} vip-files vip-first vip-others vip-reload web-files ${web} ${verify}`,
   'node remove, a compute node': `
-    members-drain prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
+    members-drain prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart slurm-try slurm-ground slurm-munge ${lease} ${stateImport} slurm-accounting slurm-cluster
     ${slurmDaemons} vip-files vip-first vip-others vip-reload web-files ${web} ${verify}`,
   'node remove, without accounting and with the primary slurmctld masked': `
-    leave-vip leave-slurm leave-redis leave-gluster members-retire prepare members-bricks members-heal ${glusterfs}
+    leave-vip leave-slurm leave-redis leave-gluster members-retire prepare port-guard members-bricks members-heal ${glusterfs}
     redis-files redis-start redis-sentinels redis-settings members-redis redis-restart slurm-try slurm-ground
     slurm-munge slurm-state
     members-slurmctld members-slurmdbd slurm-standbys slurm-nodes slurm-restart slurm-restart-nodes slurm-nodes-ready
     user-checks vip-files vip-first vip-others vip-reload ${verify} members-garb`,
   adopt: `
-    adopt-begin adopt-mariadb prepare ${glusterfs} vip-files adopt-vip-standbys adopt-vip-owner vip-first vip-others
+    adopt-begin adopt-mariadb prepare port-guard ${glusterfs} vip-files adopt-vip-standbys adopt-vip-owner vip-first vip-others
     vip-reload ${mariadb} adopt-redis redis-files redis-start redis-meet redis-gossip redis-ring redis-settings
     redis-restart slurm-try slurm-ground adopt-slurm-units slurm-munge ${lease} ${stateImport} adopt-slurm-control
     adopt-slurm-accounting slurm-accounting slurm-cluster ${slurmDaemons} ${verify} adopt-accounts adopt-end`,
   'adopt, with the Slurm state on a local disk': `
-    adopt-begin adopt-mariadb prepare ${glusterfs} vip-files adopt-vip-standbys adopt-vip-owner vip-first vip-others
+    adopt-begin adopt-mariadb prepare port-guard ${glusterfs} vip-files adopt-vip-standbys adopt-vip-owner vip-first vip-others
     vip-reload ${mariadb} adopt-redis redis-files redis-start redis-meet redis-gossip redis-ring redis-settings
     redis-restart slurm-try adopt-slurm-control adopt-slurm-state slurm-ground adopt-slurm-units slurm-munge
     ${lease} ${stateImport} adopt-slurm-accounting slurm-accounting slurm-cluster ${slurmDaemons} ${verify}
@@ -66,25 +66,25 @@ const expectedOrder: Readonly<Record<keyof typeof lifecyclePlans, string>> = {
     stop-redis-replicas stop-redis-masters stop-gluster-mounts stop-gluster-volume stop-glusterd upgrade-hold
     upgrade-packages`,
   'upgrade --to, start': `
-    upgrade-release prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
+    upgrade-release prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart slurm-try slurm-ground slurm-munge ${lease} upgrade-tables upgrade-empty ${stateImport}
     upgrade-empty-stores slurm-accounting slurm-cluster upgrade-name-qos slurm-primary slurm-standbys upgrade-import
     slurm-nodes slurm-restart-accounting slurm-restart slurm-restart-nodes slurm-nodes-ready user-checks vip-files
     vip-first vip-others vip-reload web-files ${web} ${verify} finished upgrade-compare`,
   'upgrade --to, start without Slurm': `
-    upgrade-release prepare ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
+    upgrade-release prepare port-guard ${glusterfs} ${mariadb} redis-files redis-start redis-sentinels redis-settings
     redis-restart vip-files vip-first vip-others vip-reload web-files ${web} ${verify} upgrade-tables finished`,
   uninstall,
   'uninstall --purge': `${uninstall} uninstall-purge`,
   'restore --all, secrets': `
     archive-tools archive-fetch restore-unmount restore-secrets`,
   'restore --all, data': `
-    prepare ${glusterfs} mariadb-server mariadb-bootstrap mariadb-accounts mariadb-join archive-tools archive-open
+    prepare port-guard ${glusterfs} mariadb-server mariadb-bootstrap mariadb-accounts mariadb-join archive-tools archive-open
     redis-files redis-start redis-sentinels redis-settings redis-restart web-files mariadb-recovery slurm-ground
     slurm-munge ${lease} restore-data ${stateImport} slurm-accounting slurm-cluster ${slurmDaemons} vip-files
     vip-first vip-others vip-reload ${web} ${verify} finished`,
   'restore --all, data without Slurm': `
-    prepare ${glusterfs} mariadb-server mariadb-bootstrap mariadb-accounts mariadb-join archive-tools archive-open
+    prepare port-guard ${glusterfs} mariadb-server mariadb-bootstrap mariadb-accounts mariadb-join archive-tools archive-open
     redis-files redis-start redis-sentinels redis-settings redis-restart web-files mariadb-recovery restore-data
     vip-files vip-first vip-others vip-reload ${web} ${verify} finished`,
 };

@@ -77,7 +77,7 @@ function replayReader(host: HostName, recorded: HostTranscript | undefined, give
       newerThan(recorded, look);
     if (said === undefined) throw new Error(`${host} was never asked ${look.argv.join(' ')}`);
     if ('error' in said) throw thrown(host, said);
-    return {...said, tookMs: 5, truncated: false};
+    return {...said, stdout: withPortGuard(look, said.stdout), tookMs: 5, truncated: false};
   };
   return {
     host,
@@ -104,6 +104,11 @@ function replayReader(host: HostName, recorded: HostTranscript | undefined, give
       throw thrown(host, recorded.ping);
     },
   };
+}
+
+/** The scenes were recorded before there was a port guard. */
+function withPortGuard(look: ReadCommand, stdout: string): string {
+  return look.name === 'host-tables' && stdout.includes('inet hpcha\n') ? `${stdout}table inet hpcha_guard\n` : stdout;
 }
 
 /** systemd's output for a unit does not depend on the other units in the same query. */

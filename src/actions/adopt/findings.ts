@@ -2,7 +2,7 @@
 // reported before anything changes.
 
 import {vipOwners} from '../../cluster/keepalived.ts';
-import {clusterAddresses, controllerNamed} from '../../config/hosts.ts';
+import {addressesOf, clusterAddresses, controllerNamed} from '../../config/hosts.ts';
 import {allVips} from '../../config/networks.ts';
 import {
   fixedSlurmSettings,
@@ -21,6 +21,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {webServices} from '../../core/web/services.ts';
 import {serverSettingsFile} from '../../core/written-files.ts';
 import {slurmMeaning} from '../hand-edits.ts';
+import {type PortSource, permittedSource} from '../host/service-ports.ts';
 import {derivedOptions, processTracking, slurmConf} from '../slurm/conf.ts';
 import {type Adoption, hostHasFile, hostsWith, oldWebUnitsOn} from './adoption.ts';
 
@@ -216,15 +217,22 @@ function changedSettings(conf: string, {snapshot, config}: Adoption): readonly s
   ];
 }
 
-/** Clients that would be locked out: the volume's auth.allow and the firewall admit only the configured hosts. */
+/** Clients that would be locked out by the port guard, or by the firewall if it is on. */
 function otherClients({config, inventories}: Adoption): readonly string[] {
-  const known = [config.network.vip, ...clusterAddresses(config)];
   const isTrusted = (peer: string): boolean => config.network.trusted?.some((block) => isInBlock(peer, block)) ?? false;
-  const restrictedPorts = config.network.firewall === 'off' ? [24007] : [24007, 3306, 4567, 6379, 26379, 6817, 6819];
+  const controllers = new Set([config.network.vip, ...addressesOf(config.nodes.controllers)]);
+  const cluster = new Set(clusterAddresses(config));
+  const isAdmitted = (peer: string, source: PortSource): boolean =>
+    controllers.has(peer) ||
+    /^127\.|^\[::1\]/.test(peer) ||
+    (source !== 'controllers' && isTrusted(peer)) ||
+    (source === 'cluster' && cluster.has(peer));
   return [...inventories.values()]
     .flatMap(({connections}) => connections)
-    .filter(({port, peer}) => restrictedPorts.includes(port) && !known.includes(peer) && !/^127\.|^\[::1\]/.test(peer))
-    .filter(({peer}) => !isTrusted(peer))
+    .filter(({port, peer}) => {
+      const source = permittedSource(config, port);
+      return source !== undefined && !isAdmitted(peer, source);
+    })
     .map(({peer, port}) => `${peer} → ${port}`)
     .sort();
 }

@@ -8,6 +8,7 @@ import type {Check} from '../../core/check.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
 import {t} from '../../text/phrases.ts';
+import {exitsZero, shellProgram} from '../command-operations.ts';
 import {hostnames} from '../hostnames.ts';
 import {check, checkOn, step} from '../step.ts';
 import {volumeOptions} from './volume-options.ts';
@@ -46,6 +47,7 @@ export function volumeSteps(
     ...(exists ? [] : [createStep(stage, on, config)]),
     ...(controllersWith(config, 'glusterfs').length >= 3 ? [quorumRatioStep(stage, on)] : []),
     optionStep(stage, on, config),
+    privilegedPortsStep(stage, on, config),
     startStep(stage, on, config, blank),
     // A blank brick stays offline until it is replaced. The other bricks serve without it.
     ...(blank ? [] : [startBricksStep(stage, on, config, {checked: owners, online: owners.length})]),
@@ -144,6 +146,21 @@ export function optionStep(stage: string, on: HostName, config: ClusterConfig): 
         argv: volumeInfo(volume),
         expect: containsLines(options.map(([name, value]) => `${name}: ${value}`)),
       },
+    },
+  });
+}
+
+/** With this option, the bricks refuse ordinary users even if the port guard is not loaded. */
+function privilegedPortsStep(stage: string, on: HostName, config: ClusterConfig): Step {
+  const volume = config.storage.gluster.volume_name;
+  return step({
+    stage,
+    on,
+    title: t('make the bricks require a privileged source port'),
+    operation: {
+      kind: 'exec',
+      argv: gluster('volume', 'set', volume, 'server.allow-insecure', 'off'),
+      unless: exitsZero(shellProgram('glusterfs/source-ports-settled', volume)),
     },
   });
 }

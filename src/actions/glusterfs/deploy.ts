@@ -1,7 +1,7 @@
 // Phase 1: creates one replicated GlusterFS volume with quorum, and mounts it on every controller and compute node.
 
 import {controllersWith, isLoginNode, isSameHost} from '../../config/hosts.ts';
-import {replicationAddress} from '../../config/networks.ts';
+import {glusterName, replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import {homesDirectory, isOnGluster} from '../../config/storage.ts';
 import {hasCapability} from '../../core/capabilities.ts';
@@ -12,6 +12,7 @@ import {readingValue} from '../../core/reading.ts';
 import {serviceTable} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
+import {proveStampStep} from '../host/deploy-port-guard.ts';
 import {homeSteps} from '../host/deploy-site.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
@@ -114,6 +115,9 @@ function nodeSteps(node: ComputeNodeConfig, snapshot: Snapshot, config: ClusterC
   const packages = distributionOn(snapshot, on)?.packages.glusterfsClient ?? [];
   return [
     packageStep(stages.daemon.id, on, packages),
+    ...controllersWith(config, 'glusterfs')
+      .slice(0, 1)
+      .map((controller) => proveStampStep(stages.nodes.id, on, glusterName(controller))),
     ...nodeMountSteps(stages.nodes.id, on, config),
     ...(isLoginNode(node) ? [] : slurmdGateSteps(stages.nodes.id, on, config)),
   ];

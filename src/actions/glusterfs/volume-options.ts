@@ -33,6 +33,8 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     ['performance.flush-behind', 'off'],
     ['performance.open-behind', 'off'],
     ...deadPeerTimeouts(ping_timeout),
+    // New mounts use privileged source ports, so that the bricks can require them.
+    ['client.bind-insecure', 'off'],
     // A value of 4081 bytes overruns a buffer in every glusterd (glusterd-store.c), and CIDR ranges are compared
     // incorrectly (GlusterFS issue 4108).
     ['auth.allow', ['127.0.0.1', ...addressPatterns(allowed, 100), ...trustedPatterns(config)].join(',')],

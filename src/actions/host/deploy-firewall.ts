@@ -1,68 +1,34 @@
-// Steps that load the nftables table which restricts the service ports to the cluster's own hosts.
+// Steps that load the nftables table which restricts the ports of services with credentials to the hosts that need
+// them. The other services are behind the port guard, which cannot be turned off (deploy-port-guard.ts).
 
-import {addressesOf, clusterAddresses, controllerNamed, controllersWith, isComputeNode} from '../../config/hosts.ts';
+import {addressesOf, clusterAddresses, controllerNamed} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {recoveryPeerPort} from '../../core/galera-recovery.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
 import type {HostName} from '../../core/service.ts';
-import {leasePorts} from '../../core/slurm-lease.ts';
 import {t} from '../../text/phrases.ts';
 import {writeStep} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {peerPort} from '../web/paths.ts';
-import {sysctlSettingSteps} from './apply-sysctl.ts';
+import {firewalledTcpPorts, ntpPort, slurmPorts} from './service-ports.ts';
 
 const unit = 'hpcha-firewall.service';
 const mark = 'hpcha-firewall';
 
-const slurmPorts = '6817-6819';
-const ntpPort = '123';
-/**
- * The ports of MariaDB and Galera, Redis (with cluster bus and sentinels), glusterd, Slurm, the keepalived
- * witness, and the web services behind nginx with their helpers. No rule mentions the ports of SSH or nginx.
- */
-const peerTcpPorts: readonly string[] = [
-  '3306',
-  '4444',
-  '4567-4568',
-  '6379-6380',
-  '16379-16380',
-  '26379',
-  '24007-24008',
-  slurmPorts,
-  '7979',
-  '5000-5003',
-  '5010-5014',
-  '5016',
-  '5173-5175',
-];
-/**
- * GlusterFS gives a brick any port in this range, which is also where Linux puts the listeners of MPI and NCCL. Those
- * connect from a node's second address, so the range is guarded only on the controllers that run GlusterFS.
- */
-const brickPorts = '49152-60999';
-/** Open to controllers only: the helper that runs as root, etcd, the Slurm state store, and Galera recovery. */
-const controllerTcpPorts = [peerPort, leasePorts.etcdClient, leasePorts.etcdPeer, leasePorts.store, recoveryPeerPort];
-/** NTP, Galera multicast, and Gluster management. */
-const peerUdpPorts: readonly string[] = [ntpPort, '4567', '24007-24008'];
-
 const firewallRules = memoizeByObject((config: ClusterConfig) => {
   const withVip = (addresses: readonly string[]): readonly string[] => [...new Set([...addresses, config.network.vip])];
-  const rulesFor = (tcp: readonly string[], udp: readonly string[], controllersOnly: readonly number[]) =>
+  const rulesFor = (tcp: typeof firewalledTcpPorts) =>
     render('prepare/firewall.nft', {
       peers: withVip(clusterAddresses(config)),
+      controllers: withVip(addressesOf(config.nodes.controllers)),
       trusted: config.network.trusted ?? [],
-      // Users' jobs run on the compute nodes, so those must not reach the helper that runs as root.
-      ...{controllers: withVip(addressesOf(config.nodes.controllers)), controllerPorts: controllersOnly.join(', ')},
-      ...{tcp: tcp.join(', '), udp: udp.join(', ')},
+      tcp,
+      ntpPort,
     });
   return {
-    withBricks: rulesFor([...peerTcpPorts, brickPorts], peerUdpPorts, controllerTcpPorts),
-    withoutBricks: rulesFor(peerTcpPorts, peerUdpPorts, controllerTcpPorts),
+    controller: rulesFor(firewalledTcpPorts),
     // The other ports belong to the jobs there. Ray, for example, listens on the port of Redis.
-    computeNode: rulesFor([slurmPorts], [ntpPort], []),
+    computeNode: rulesFor({controllers: [], trusted: [], cluster: [slurmPorts]}),
   };
 });
 
@@ -74,10 +40,7 @@ export function firewallSteps(
   {cloudInit}: {readonly cloudInit: boolean},
 ): readonly Step[] {
   if (config.network.firewall === 'off') return [unloadStep(stage, on)];
-  const {withBricks, withoutBricks, computeNode} = firewallRules(config);
-  const runsGluster = controllersWith(config, 'glusterfs').some(({hostname}) => hostname === on);
-  const controllerRules = runsGluster ? withBricks : withoutBricks;
-  const rules = controllerNamed(config, on) === undefined ? computeNode : controllerRules;
+  const rules = firewallRules(config)[controllerNamed(config, on) === undefined ? 'computeNode' : 'controller'];
   const owned = {owner: 'root', group: 'root', marks: [mark]};
   return [
     step({
@@ -118,16 +81,7 @@ export function firewallSteps(
       operation: {kind: 'restart', unit, mark, how: 'reload'},
       after: [check('firewall-loaded')],
     }),
-    ...(runsGluster && isComputeNode(config, on) ? reserveBrickPortSteps(stage, on) : []),
   ];
-}
-
-/** On a controller that runs jobs, the kernel must not give their listeners a port that the firewall guards. */
-function reserveBrickPortSteps(stage: string, on: HostName): readonly Step[] {
-  return sysctlSettingSteps(stage, on, t('reserve the port range of the Gluster bricks'), {
-    path: '/etc/sysctl.d/90-hpcha-brick-ports.conf',
-    setting: `net.ipv4.ip_local_reserved_ports = ${brickPorts}`,
-  });
 }
 
 /** Handles a rule set that was flushed while our unit is still active. */

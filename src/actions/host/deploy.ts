@@ -19,7 +19,10 @@ import {directorySteps, logSteps} from './deploy-directories.ts';
 import {firewallSteps} from './deploy-firewall.ts';
 import {hostsFileSteps} from './deploy-hosts-file.ts';
 import {limitSteps} from './deploy-limits.ts';
+
+import {guardSteps, stampSteps, trustedHostNotes} from './deploy-port-guard.ts';
 import {siteSteps} from './deploy-site.ts';
+
 import {siteFirewallSteps} from './deploy-site-firewall.ts';
 import {tcpTimeoutSteps} from './deploy-tcp-timeout.ts';
 import {timeSteps} from './deploy-time.ts';
@@ -29,6 +32,7 @@ import {minimumFindings} from './minimum-requirements.ts';
 import {hostMismatchFindings} from './preflight.ts';
 
 const stage: Stage = {id: 'prepare', title: t('prepare all hosts'), mode: 'parallel', atOnce: maxConcurrentHosts};
+const guardStage: Stage = {id: 'port-guard', title: t('close the internal ports to ordinary users'), mode: 'parallel'};
 
 export const preparePhase: Phase = {
   number: 0,
@@ -47,14 +51,19 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const withSlurm = new Set(accounts.length === 0 ? [] : mungeHosts(snapshot, config));
   return {
     kind: 'part',
-    stages: [stage],
+    stages: [stage, guardStage],
     steps: hosts
       .flatMap((host) => [
         ...(withSlurm.has(host) ? accounts.map((each) => accountStep(stage.id, host, each)) : []),
         ...hostSteps(host, snapshot, config),
       ])
-      .concat(siteSteps(stage.id, snapshot, config)),
-    notes: [...minimumFindings(snapshot, config), ...preflight],
+      .concat(
+        siteSteps(stage.id, snapshot, config),
+        config.nodes.controllers.flatMap(({hostname}) =>
+          distributionOn(snapshot, hostname) === undefined ? [] : guardSteps(guardStage.id, hostname, config),
+        ),
+      ),
+    notes: [...minimumFindings(snapshot, config), ...preflight, ...trustedHostNotes(config)],
     decidedBy: {
       hosts: compressHostlist(hosts),
       containers: compressHostlist(hosts.filter((host) => inContainer(snapshot, config, host))),
@@ -77,6 +86,7 @@ function hostSteps(host: HostName, snapshot: Snapshot, config: ClusterConfig): r
     ...timeSteps(stage.id, host, config, {controller, container, unit: distribution.units.chrony}),
     ...timezoneSteps(stage.id, host, config),
     ...firewallSteps(stage.id, host, config, {cloudInit}),
+    ...stampSteps(stage.id, host, config, {cloudInit}),
     ...automaticUpdateSteps(stage.id, host),
     ...limitSteps(stage.id, host, container),
     ...(controller ? tcpTimeoutSteps(stage.id, host) : []),

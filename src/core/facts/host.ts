@@ -87,6 +87,8 @@ export type HostFacts = {
   readonly backupResults?: readonly BackupResult[];
   /** The unit of hpcha-tui's firewall is active, but its nftables table is not loaded. */
   readonly firewallFlushed?: true;
+  /** No nftables table of the port guard is loaded. */
+  readonly portGuardMissing?: true;
   /** It is absent if the user checks do not run on this host. */
   readonly userChecks?: readonly UserCheckResult[];
 };

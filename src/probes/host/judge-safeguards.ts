@@ -1,10 +1,12 @@
-// Reports the safeguards that only the site can set up: a backup of the home directories, and a channel for alerts.
+// Reports missing safeguards: the port guard, a backup of the home directories, and a channel for alerts.
 
 import {isBuiltByUs} from '../../cluster/ownership.ts';
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {hasGluster, homeMountsLeftOut, homesDirectory} from '../../config/storage.ts';
+import type {HostFacts} from '../../core/facts/host.ts';
 import type {Finding} from '../../core/finding.ts';
+import type {HostName} from '../../core/service.ts';
 import type {JudgeInput} from '../judge-types.ts';
 
 const warning = {level: 'warning', service: 'host', where: 'cluster'} as const;
@@ -18,6 +20,11 @@ export function safeguardFindings({snapshot, config}: JudgeInput): readonly Find
       ? []
       : [{...warning, code: 'NoAlertChannel', params: {}} as const]),
   ];
+}
+
+export function portGuardFindings({snapshot}: JudgeInput, host: HostName, facts: HostFacts): readonly Finding[] {
+  if (!facts.portGuardMissing || !isBuiltByUs(snapshot)) return [];
+  return [{code: 'PortGuardMissing', level: 'critical', service: 'host', where: host, params: {}, remedy: 'setup'}];
 }
 
 function homeBackupFindings(config: ClusterConfig): readonly Finding[] {

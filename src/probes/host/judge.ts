@@ -17,7 +17,7 @@ import {backupFindings} from './judge-backups.ts';
 import {clockFindings} from './judge-clocks.ts';
 import {diskFindings, fullestDisk, usedPercent} from './judge-disks.ts';
 import {networkFindings} from './judge-networks.ts';
-import {safeguardFindings} from './judge-safeguards.ts';
+import {portGuardFindings, safeguardFindings} from './judge-safeguards.ts';
 import {singleServerFindings, siteMountFindings} from './judge-site-mounts.ts';
 import {unitFindings} from './judge-units.ts';
 
@@ -52,6 +52,7 @@ function hostFindings(input: JudgeInput, host: HostName, facts: HostFacts): read
     ...siteMountFindings(input.config, host, facts),
     ...memoryFindings(host, facts),
     ...unitFindings(host, facts),
+    ...portGuardFindings(input, host, facts),
     ...nameFindings(host, facts),
   ];
 }

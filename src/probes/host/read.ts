@@ -3,6 +3,8 @@
 import type {ClusterConfig} from '../../config/schema.ts';
 import {siteMountsOn} from '../../config/storage.ts';
 import type {HostFacts, UnitFacts} from '../../core/facts/host.ts';
+import {portGuardTable} from '../../core/port-guard.ts';
+import type {HostName} from '../../core/service.ts';
 import type {HostReader, Output} from '../../transport/host.ts';
 import {addressesCommand} from '../keepalived/commands.ts';
 import {completeStdout} from '../option-files.ts';
@@ -78,6 +80,7 @@ async function readHost(reader: HostReader, config: ClusterConfig, signal: Abort
     backups: markers.backups,
     backupResults: markers.backupResults,
     ...((await isFirewallFlushed(results, reader, signal)) ? {firewallFlushed: true as const} : {}),
+    ...(isPortGuardMissing(results, reader.host) ? {portGuardMissing: true as const} : {}),
     leftovers: [...markers.flags, ...(await leftovers(results, reader, signal))],
   };
 }
@@ -134,4 +137,10 @@ async function isFirewallFlushed(results: ResultsByName, reader: HostReader, sig
   const tables = outputIfInstalled(results, catalogue.hostTablesCommand(), reader.host);
   if (tables === null || parseTables(tables.stdout).includes('inet hpcha')) return false;
   return completeStdout((await reader.readAll([catalogue.hostFirewallCommand], signal))[0])?.trim() === 'active';
+}
+
+/** Without nft, no table can have been loaded. */
+function isPortGuardMissing(results: ResultsByName, host: HostName): boolean {
+  const tables = outputIfInstalled(results, catalogue.hostTablesCommand(), host);
+  return !parseTables(tables?.stdout ?? '').some((table) => table.startsWith(`inet ${portGuardTable}`));
 }

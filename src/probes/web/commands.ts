@@ -62,9 +62,8 @@ export const webFrontArgv: Argv = [
 export const webHealthCommand: ReadCommand = defineCommand(
   'web-health',
   webHealthArgv(webServices.map(({port}) => port)),
-  {
-    answers: curlResultCodes,
-  },
+  // The port guard admits root, but not a read-only account.
+  {answers: curlResultCodes, privileged: true},
 );
 
 export const webFrontCommand: ReadCommand = defineCommand('web-front', webFrontArgv, {answers: curlResultCodes});

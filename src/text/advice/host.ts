@@ -177,6 +177,10 @@ export const hostAdvice = {
     en: 'Run `systemctl restart hpcha-firewall` on the host. A common cause is `flush ruleset` in `/etc/nftables.conf`.',
     ko: '해당 호스트에서 `systemctl restart hpcha-firewall`을 실행하십시오. 흔한 원인은 `/etc/nftables.conf`의 `flush ruleset`입니다.',
   },
+  PortGuardMissing: {
+    en: 'Run `systemctl restart hpcha-port-guard` on the host. If that unit does not exist, run `hpcha-tui setup`.',
+    ko: '해당 호스트에서 `systemctl restart hpcha-port-guard`를 실행하십시오. 그 유닛이 없으면 `hpcha-tui setup`을 실행하십시오.',
+  },
   UserCheckFailed: {
     en: 'After the repair, this finding clears within 20 s. To repeat a check yourself, run `/usr/local/lib/hpcha/user-checks NAME` on that controller.',
     ko: '복구하면 이 진단 항목은 20초 안에 사라집니다. 직접 다시 점검하려면 해당 컨트롤러에서 `/usr/local/lib/hpcha/user-checks NAME`을 실행하십시오.',

@@ -84,12 +84,12 @@ export const adoptMessages = defineMessages({
   }),
   AdoptOtherClients: refusal({
     en: [
-      'Clients that are not in the configuration would be locked out: {list}.',
-      'If an address belongs to a configured host, add it to the aliases of that host. Add other hosts to nodes.compute_nodes. For ports other than 24007, network.firewall: off is enough.',
+      'These clients would be locked out: {list}.',
+      'If an address belongs to a configured host, add it to the aliases of that host. Add other hosts to nodes.compute_nodes. Clients of MariaDB and Redis belong in network.trusted. Only controllers may use the ports of Galera and of the portal.',
     ],
     ko: [
-      '설정에 없는 주소가 클러스터를 사용 중이며 차단됩니다: {list}.',
-      '설정에 있는 호스트의 주소이면 그 호스트의 aliases에, 다른 호스트이면 nodes.compute_nodes에 추가하십시오. 24007 이외의 포트는 network.firewall: off로 충분합니다.',
+      '다음 클라이언트가 차단됩니다: {list}.',
+      '설정에 있는 호스트의 주소이면 그 호스트의 aliases에, 다른 호스트이면 nodes.compute_nodes에 추가하십시오. MariaDB와 Redis의 클라이언트는 network.trusted에 추가하십시오. Galera와 포털의 포트는 컨트롤러만 사용할 수 있습니다.',
     ],
   }),
   AdoptOtherAddresses: refusal({

@@ -118,6 +118,16 @@ export const hostSetupMessages = defineMessages({
       '거기서도 포트를 허용하거나 쓰지 않는 테이블을 제거하십시오(nft list ruleset).',
     ],
   }),
+  TrustedHostsNeedStamp: notice({
+    en: [
+      'The hosts in network.trusted can mount the volume only if they stamp the connections of root.',
+      'On each one that mounts it, load {path} of a compute node with nft -f, also at every boot.',
+    ],
+    ko: [
+      'network.trusted의 호스트는 root의 연결에 스탬프를 붙여야 볼륨을 마운트할 수 있습니다.',
+      '볼륨을 마운트하는 호스트마다 계산 노드의 {path} 파일을 nft -f로 적용하고, 부팅할 때마다 적용되도록 하십시오.',
+    ],
+  }),
   FirewallRulesByHand: notice({
     en: [
       '{tool} is active on {host}, but network.firewall is off, so no rules are added to it.',

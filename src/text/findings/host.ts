@@ -238,8 +238,12 @@ export const hostMessages = defineMessages({
   },
   OrderedChange: {en: 'Planned operation: {action} on {hosts}', ko: '계획된 운영 작업: {hosts}에서 {action}'},
   FirewallFlushed: {
-    en: 'The firewall table on {host} was flushed; database and storage ports are open to the whole network',
-    ko: '{host}의 방화벽 테이블이 삭제되어 데이터베이스와 스토리지 포트가 네트워크 전체에 열려 있습니다',
+    en: 'The firewall table on {host} was flushed; the ports of MariaDB, Redis and Slurm are open to the whole network',
+    ko: '{host}의 방화벽 테이블이 삭제되어 MariaDB, Redis, Slurm 포트가 네트워크 전체에 열려 있습니다',
+  },
+  PortGuardMissing: {
+    en: "The port guard is not loaded on {host}; ordinary users can reach the internal ports of GlusterFS, Galera and the portal, and other users' data",
+    ko: '{host}에 포트 가드가 적용되어 있지 않아 일반 사용자가 GlusterFS, Galera, 포털의 내부 포트와 다른 사용자의 데이터에 접근할 수 있습니다',
   },
   UserCheckFailed: {
     en: '{effect}: {cause} ({hosts}). {fix} Error: "{error}"',

@@ -20,4 +20,12 @@ export const networksPhrases = definePhrases(() => ({
   'remove storage_address from this entry': '이 항목에서 storage_address를 지우십시오',
   'check that no other host uses {vip}': '다른 호스트가 {vip}을(를) 사용하지 않는지 확인',
   'wait until one controller holds {vip}': '컨트롤러 한 대가 {vip}을(를) 보유할 때까지 대기',
+  'close the internal ports to ordinary users': '내부 포트에 대한 일반 사용자의 접근 차단',
+  'install the port guard': '포트 가드 설치',
+  'start the port guard': '포트 가드 시작',
+  'load the stamping rules if they changed': '스탬프 규칙이 바뀌었으면 적용',
+  'write the rules of the port guard': '포트 가드 규칙 파일 생성',
+  'load the rules of the port guard if they changed': '포트 가드 규칙이 바뀌었으면 적용',
+  'check that the port guard admits this host': '포트 가드가 이 호스트를 허용하는지 확인',
+  'make the bricks require a privileged source port': '브릭이 특권 출발지 포트만 허용하도록 설정',
 }));

@@ -189,6 +189,10 @@ export const hostRules = {
     en: 'Warning if hpcha-firewall.service is active and nft lists no table inet hpcha.',
     ko: '경고: hpcha-firewall.service가 active인데 nft에 inet hpcha 테이블이 없는 경우.',
   },
+  PortGuardMissing: {
+    en: 'Critical if nft lists no table inet hpcha_guard or hpcha_guard_held on a controller that hpcha-tui has deployed.',
+    ko: '심각: hpcha-tui가 배포한 컨트롤러의 nft에 inet hpcha_guard와 hpcha_guard_held 테이블이 모두 없는 경우.',
+  },
   UserCheckFailed: {
     en: 'Critical if a user check has failed twice in a row, and its error, a dependency or a recent log line shows the cause. Warning for the checks login, accounting, completion, errors and replica. The check nodes has the severity of SlurmNodesDown.',
     ko: '심각: 사용자 점검이 두 번 연속 실패했고 오류, 의존 항목 또는 최근 로그에서 원인이 확인된 경우. 경고: login, accounting, completion, errors, replica 점검인 경우. nodes 점검은 SlurmNodesDown의 심각도를 따릅니다.',

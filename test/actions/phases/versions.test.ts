@@ -168,25 +168,9 @@ describe('the firewall', () => {
     expect(rules.match(/tcp dport \{.*\}/g)).toEqual(['tcp dport { 6817-6819 }']);
   });
 
-  it('guards no port that the kernel may give to a job, also on a controller that runs jobs', () => {
-    const plain = configOf();
-    const [node] = plain.nodes.compute_nodes;
-    const computingController = {...node, hostname: 'server1', ip_address: '10.0.0.101'};
-    const plan = planOn(bookworm, {...plain, nodes: {...plain.nodes, compute_nodes: [computingController, node]}});
-    const reservation = '/etc/sysctl.d/90-hpcha-brick-ports.conf';
-    expect(fileOn(plan, 'node001', '/etc/hpcha-firewall.nft')).not.toContain('49152');
-    expect(fileOn(plan, 'server1', '/etc/hpcha-firewall.nft')).toContain('49152-60999');
-    expect(fileOn(plan, 'server1', reservation)).toContain('ip_local_reserved_ports = 49152-60999');
-    expect(plan.steps.map(({operation}) => operation)).toContainEqual(
-      expect.objectContaining({
-        argv: ['sysctl', '-q', '-p', reservation],
-        unless: {
-          argv: ['sysctl', '-n', 'net.ipv4.ip_local_reserved_ports'],
-          expect: {kind: 'stdout-is', text: '49152-60999\n'},
-        },
-      }),
-    );
-    expect(fileOn(plan, 'server2', reservation)).toBeUndefined();
+  it('guards no port that the kernel may give to a job', () => {
+    for (const host of ['server1', 'node001'])
+      expect(fileOn(planOn(bookworm), host, '/etc/hpcha-firewall.nft')).not.toMatch(/\b[3-6]\d{4}\b/);
   });
 
   it('creates no dependency cycle with cloud-init, which runs before sysinit.target and after the network', () => {
