@@ -1,7 +1,7 @@
 // The plans that the controllers run without an operator. They are those of `bootstrap-galera`, limited to the rows of
 // its decision table that need no human judgment.
 
-import {decideAutomatically, recoveryDeferred} from '../../cluster/galera-bootstrap/automatic.ts';
+import {decideAutomatically, recoveringHosts, recoveryDeferred} from '../../cluster/galera-bootstrap/automatic.ts';
 import {bootstrapCase} from '../../cluster/galera-bootstrap/bootstrap-case.ts';
 import {galeraFinding} from '../../cluster/galera-bootstrap/findings.ts';
 import type {Finding} from '../../core/finding.ts';
@@ -31,7 +31,7 @@ export function planAutomaticRecovery(context: ActionContext<object>): PlanResul
   const blockers = [...operatorBlockers(context, decision), ...retryBlockers(context)];
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers, evidence: bootstrapTable(bootstrap)};
   const result = planDecision(decision, bootstrap, config);
-  const withIntent = inSequence(recordIntent(decision, bootstrap.hosts), result.plan);
+  const withIntent = inSequence(recordIntent(decision, recoveringHosts(bootstrap)), result.plan);
   return {...result, plan: {...result.plan, ...withIntent, action: automaticRecoveryAction}};
 }
 

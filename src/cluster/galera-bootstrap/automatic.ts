@@ -10,6 +10,7 @@ import {decideBootstrap} from './decide.ts';
 import type {BootstrapDecision} from './decision.ts';
 import type {SeenNode} from './evidence.ts';
 import {galeraFinding} from './findings.ts';
+import {leavesStopped, serversInMaintenance} from './maintenance.ts';
 import {positionOf} from './position.ts';
 
 /** Servers that boot a few seconds apart may still restore their component, which is faster than a bootstrap. */
@@ -20,7 +21,10 @@ export function decideAutomatically(evidence: BootstrapCase): BootstrapDecision 
   const given = {...evidence, overrides: []};
   const decision = decideBootstrap(given);
   if (decision.kind === 'refuse') return decision;
-  const stopped = given.seen.filter((node) => isStoppedOnPurpose(node, given));
+  const inMaintenance = serversInMaintenance(given);
+  const stopped = given.seen.filter((node) =>
+    inMaintenance.includes(node.host) ? !leavesStopped(decision, node.host) : isStoppedOnPurpose(node, given),
+  );
   const blockers = given.seen.flatMap(({host}) => markerBlockers(host, given));
   if (decision.kind === 'join') {
     // A server that is in maintenance does not keep another one from joining the Primary component.
@@ -90,11 +94,17 @@ function withoutPosition(candidate: HostName, running: readonly HostName[], give
  * Every server forgets the candidate when it starts. So a record that all of them still have belongs to a bootstrap
  * that failed.
  */
-function secondCandidate(candidate: HostName, {hosts, recovery}: BootstrapCase): readonly Finding[] {
-  const recorded = new Set(hosts.map((host) => recovery[host]?.automatic?.candidate ?? null));
+function secondCandidate(candidate: HostName, given: BootstrapCase): readonly Finding[] {
+  const recorded = new Set(recoveringHosts(given).map((host) => given.recovery[host]?.automatic?.candidate ?? null));
   const [first = null] = recorded;
   if (recorded.size > 1 || first === null || first === candidate) return [];
   return [galeraFinding('GaleraSecondCandidate', candidate, {first})];
+}
+
+/** The hosts on which an automatic bootstrap records its intent. */
+export function recoveringHosts(given: BootstrapCase): readonly HostName[] {
+  const inMaintenance = serversInMaintenance(given);
+  return given.hosts.filter((host) => !inMaintenance.includes(host));
 }
 
 function stillStarting(hosts: readonly HostName[]): Finding {

@@ -8,6 +8,7 @@ import type {BootstrapDecision} from './decision.ts';
 import {type GaleraEvidence, isEmptyNode} from './evidence.ts';
 import {galeraFinding} from './findings.ts';
 import {decideJoin} from './join.ts';
+import {withoutJoinersInMaintenance} from './maintenance.ts';
 import {decideNonPrimary} from './non-primary.ts';
 import {describeSides, primarySides} from './sides.ts';
 import {decideKillStalled} from './stalled.ts';
@@ -15,7 +16,7 @@ import {decideStarting} from './starting.ts';
 import {decideRebuild} from './voted-out.ts';
 
 export function decideBootstrap(given: BootstrapCase): BootstrapDecision {
-  return (
+  const decision =
     refuseSplitBrain(given) ??
     refuseOtherDatadir(given) ??
     decideRebuild(given) ??
@@ -23,8 +24,8 @@ export function decideBootstrap(given: BootstrapCase): BootstrapDecision {
     decideJoin(given) ??
     decideStarting(given) ??
     decideNonPrimary(given) ??
-    decideAtRest(given)
-  );
+    decideAtRest(given);
+  return withoutJoinersInMaintenance(decision, given);
 }
 
 /** If the data directory is elsewhere, stale files in /var/lib/mysql would be mistaken for the node's position. */

@@ -4,6 +4,7 @@ import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import {comparisonFile, comparisonTimerFile} from '../../core/galera-comparison.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
+import {maintenanceRecordFile} from '../../core/maintenance-record.ts';
 import type {ReadCommand} from '../../core/read-command.ts';
 import {inProgressDirectory} from '../../core/written-files.ts';
 import {nowFile} from '../glusterfs/commands.ts';
@@ -163,7 +164,8 @@ export function galeraServerAgeCommand(): ReadCommand {
 
 /** Lists the marker files that the automatic recovery respects. A missing directory is not an error. */
 export function galeraMarkerFilesCommand(): ReadCommand {
-  const argv = ['find', heldFile, candidateDirectory, inProgressDirectory, '-maxdepth', '1', '-type', 'f'] as const;
+  const markers = [heldFile, candidateDirectory, inProgressDirectory, maintenanceRecordFile];
+  const argv = ['find', ...markers, '-maxdepth', '1', '-type', 'f'] as const;
   return defineCommand('galera-marks', argv, {privileged: true, answers: [0, 1]});
 }
 

@@ -2,6 +2,7 @@
 
 import type {GaleraRecoveryFacts} from '../../core/facts/galera.ts';
 import {candidateDirectory, heldFile} from '../../core/galera-recovery.ts';
+import {maintenanceRecordFile} from '../../core/maintenance-record.ts';
 import {inProgressDirectory} from '../../core/written-files.ts';
 import type {ReadResult} from '../../transport/host.ts';
 import {nowFile} from '../glusterfs/commands.ts';
@@ -79,6 +80,7 @@ export function parseRecoveryMarkers(result: ReadResult | undefined): Pick<Galer
       isHeld: paths.includes(heldFile),
       candidate: namesIn(candidateDirectory)[0] ?? null,
       hasUnfinishedWork: namesIn(inProgressDirectory).some((name) => /^(upgrade|restore)(\+|$)/.test(name)),
+      ...(paths.includes(maintenanceRecordFile) && {isInMaintenance: true}),
     },
   };
 }
