@@ -149,6 +149,12 @@ describe('a stop of web', () => {
     expect(plan.danger).toBe('disruptive');
   });
 
+  it('makes every start of nginx restore the marker, before it removes it', () => {
+    const [{operation}] = planOf(stop(up(), 'web')).steps;
+    expect(operation).toMatchObject({kind: 'file', path: expect.stringContaining('/nginx.service.d/hpcha')});
+    expect(operation.content.join('')).toContain(`ExecStartPre=-/bin/touch ${mark}\n`);
+  });
+
   it('skips the removal if the marker is already absent', () => {
     for (const {operation} of marksIn(stop(up(), 'web'))) {
       expect(operation).toMatchObject({

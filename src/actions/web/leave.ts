@@ -8,6 +8,7 @@ import {readingOf} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import type {ActionContext} from '../action.ts';
 import {hostnames} from '../hostnames.ts';
+import {restoreMarkerStep} from '../keepalived/portal-check.ts';
 import {step} from '../step.ts';
 import type {StopInput, StopPart} from '../stop-part.ts';
 import {stopUnitSteps} from '../unit-steps.ts';
@@ -29,7 +30,7 @@ export function stopWeb(context: ActionContext<StopInput>): StopPart {
   return {
     stages: [removeMarkerStage, nginxStage, services],
     steps: [
-      ...(everywhere ? hosts.map(removeMarkerStep) : []),
+      ...(everywhere ? hosts.flatMap((on) => [restoreMarkerStep(removeMarkerStage.id, on), removeMarkerStep(on)]) : []),
       ...stopUnitSteps({stage: nginxStage, unit: proxyUnit, hosts}),
       ...backendUnits.flatMap((unit) =>
         stopUnitSteps({
@@ -54,10 +55,7 @@ function stopsOnlyWebEverywhere({snapshot, input}: ActionContext<StopInput>, hos
   return input.service === 'web' && hosts.every((host) => readingOf(snapshot, 'reach', host).kind === 'seen');
 }
 
-/**
- * This runs before nginx stops anywhere, so that no health check fails. The last step of phase 6 creates the marker
- * again.
- */
+/** This runs before nginx stops anywhere, so that no health check fails. The next start of nginx undoes it. */
 function removeMarkerStep(on: HostName): Step {
   return step({
     stage: removeMarkerStage.id,
