@@ -28,6 +28,15 @@ it('replaces a dead controller with one of another name', async () => {
   await members.change(`replace server2 --with server4 --address ${site.net}.104`);
 });
 
+it('the replaced controller starts no service when it is switched on again', async () => {
+  await site.lab.poweron('server2');
+  const verdict = () => site.on('server2', 'systemctl show --value -p StatusText hpcha-membership');
+  await expect.poll(verdict, {timeout: 60_000}).toMatch(/Waiting for a controller|was replaced/);
+  expect(await site.on('server2', 'pgrep -lx "keepalived|mariadbd|glusterd|redis-server|etcd" || true')).toBe('');
+  await members.load.serves();
+  await site.lab.poweroff('server2');
+});
+
 it('replaces a reinstalled controller under the same name', async () => {
   await site.reinstall('server4');
   await members.load.serves();

@@ -1,7 +1,5 @@
-// Steps that write keepalived's files on one controller: the configuration, the scripts, and the witness that peers
-// query.
+// Steps that write keepalived's configuration and scripts on one controller.
 
-import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
@@ -12,15 +10,12 @@ import {surveyOf} from '../platform.ts';
 import {render} from '../render.ts';
 import {step} from '../step.ts';
 import {inServiceMarker} from '../web/paths.ts';
+import {quorumCheck} from './quorum.ts';
 import {additionalVipsOn, healthChecksOf, instanceData, scriptDirectory, vrrpPeers} from './settings.ts';
-
-/** The port on which controllers query each other's health. No other managed service uses it. */
-export const witnessPort = 7979;
+import {witnessPort} from './witness.ts';
 
 /** The write check, which phase 1 installs on every controller that mounts the volume, updates this file. */
 const lastWriteFile = '/run/hpcha/checks/gluster-write';
-
-export const witnessSocket = 'hpcha-witness.socket';
 
 export function keepalivedFileSteps(
   stage: string,
@@ -40,18 +35,17 @@ export function keepalivedFileSteps(
   const checks = healthChecksOf(config, controller);
   const scripts = scriptDirectory(snapshot, on);
   const mountPoint = config.storage.gluster.mount_point;
-  const addresses = [...new Set([controller.ip_address, replicationAddress(controller)])];
   const otherDevices = additionalVipsOn(snapshot, config, on).flatMap((vip) => vip.device ?? []);
+  const devices = [...new Set([device, ...otherDevices])];
   const peers = vrrpPeers(config, on);
   const network = checks.includes('network') && {
     devices: otherDevices,
     management: peers.map(({ip_address}) => ip_address),
     storage: peers.flatMap(({storage_address}) => storage_address ?? []),
   };
-  const witness = {addresses, port: witnessPort, scripts, checks};
   const system = '/etc/systemd/system';
   return [
-    ...[...new Set([device, ...otherDevices])]
+    ...devices
       .flatMap((each) => networkdDropIns(snapshot, on, each))
       .map(({path, keep}) => file(path, '0644', render('keepalived/network.conf', {keep}))),
     file('/etc/tmpfiles.d/hpcha-vrrp.conf', '0644', render('keepalived/tmpfiles.conf', {})),
@@ -65,11 +59,9 @@ export function keepalivedFileSteps(
         port: witnessPort,
         webMark: inServiceMarker,
         network,
+        quorum: quorumCheck(config, controller, devices),
       }),
     ),
-    file(`${scripts}/witness`, '0755', render('keepalived/witness.sh', witness)),
-    file(`${system}/hpcha-witness@.service`, '0644', render('keepalived/witness.service', witness)),
-    file(`${system}/${witnessSocket}`, '0644', render('keepalived/witness.socket', witness), ['hpcha-witness']),
     file(`${system}/keepalived.service.d/hpcha.conf`, '0644', render('keepalived/unit.conf', {})),
     file(
       '/etc/keepalived/keepalived.conf',

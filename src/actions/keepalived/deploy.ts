@@ -16,14 +16,17 @@ import type {Phase, PhasePart} from '../phase.ts';
 import {distributionOn} from '../platform.ts';
 import {check, step} from '../step.ts';
 import {vipView} from './candidates.ts';
-import {keepalivedFileSteps, witnessSocket} from './deploy-files.ts';
+import {keepalivedFileSteps} from './deploy-files.ts';
 import {vipSshSteps} from './deploy-ssh.ts';
+import {membershipSteps, membersStage} from './membership.ts';
 import {firstOwner, interfaceRefusals, subnetRefusals, vipInterface, vrrpVersion} from './settings.ts';
+import {witnessSteps} from './witness.ts';
 
 const unit = 'keepalived.service';
 
 const stages: readonly Stage[] = [
   {id: 'vip-files', title: t('Keepalived: packages and configuration'), mode: 'parallel'},
+  membersStage,
   {id: 'vip-peers', title: t('Keepalived: reload if the configuration changed'), mode: 'rolling'},
   {id: 'vip-first', title: t('Keepalived: start the first VIP owner'), mode: 'parallel'},
   {id: 'vip-others', title: t('Keepalived: start the other controllers'), mode: 'parallel'},
@@ -49,7 +52,12 @@ function planKeepalived(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     kind: 'part',
     stages,
     steps: [
+      ...config.nodes.controllers.map(({hostname: on, services}) => packagesStep(snapshot, on, services.keepalived)),
       ...controllers.flatMap((controller) => fileSteps(snapshot, config, controller)),
+      ...config.nodes.controllers.flatMap((controller) => [
+        ...witnessSteps('vip-files', snapshot, config, controller),
+        ...membershipSteps('vip-files', config, controller),
+      ]),
       ...reloadsBeforeStart(snapshot, config, hostnames(reloadOrder)),
       ...controllers.map(({hostname}) => startStep(config, hostname, hostname === first)),
       ...reloadOrder.map(({hostname}, index) => reloadStep(config, hostname, index === reloadOrder.length - 1)),
@@ -83,29 +91,17 @@ function reloadsBeforeStart(snapshot: Snapshot, config: ClusterConfig, members: 
   return owners.length === 1 && running.length < members.length ? reloads : [];
 }
 
+/** The membership check needs ping and arping, also on a controller without keepalived. */
+function packagesStep(snapshot: Snapshot, on: HostName, runsKeepalived: boolean): Step {
+  const packages = distributionOn(snapshot, on)?.packages.keepalived ?? [];
+  return packageStep('vip-files', on, runsKeepalived ? packages : packages.filter((name) => name !== 'keepalived'));
+}
+
 function fileSteps(snapshot: Snapshot, config: ClusterConfig, controller: ControllerConfig): readonly Step[] {
   const stage = 'vip-files';
   const on = controller.hostname;
   const device = vipInterface(snapshot, config, controller) ?? '';
-  return [
-    packageStep(stage, on, distributionOn(snapshot, on)?.packages.keepalived ?? []),
-    ...keepalivedFileSteps(stage, snapshot, config, controller, device),
-    ...vipSshSteps(stage, on, config),
-    step({
-      stage,
-      on,
-      title: t('start the witness socket'),
-      operation: {kind: 'unit', unit: witnessSocket, state: 'started', enabled: true, clears: ['hpcha-witness']},
-      after: [check('unit-active', {unit: witnessSocket})],
-    }),
-    step({
-      stage,
-      on,
-      title: t('restart the witness socket if it changed'),
-      operation: {kind: 'restart', unit: witnessSocket, mark: 'hpcha-witness', how: 'restart'},
-      after: [check('unit-active', {unit: witnessSocket})],
-    }),
-  ];
+  return [...keepalivedFileSteps(stage, snapshot, config, controller, device), ...vipSshSteps(stage, on, config)];
 }
 
 /**

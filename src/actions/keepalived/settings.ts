@@ -39,6 +39,17 @@ export function healthChecksOf(
   ];
 }
 
+/** A single keepalived has no peer to which it could leave the VIP. */
+export function hasQuorumCheck(config: ClusterConfig): boolean {
+  return controllersWith(config, 'keepalived').length > 1;
+}
+
+/** With this added to its priority, any controller outranks all others. keepalived limits the sum to 254. */
+function establishedWeight(config: ClusterConfig): number {
+  const priorities = controllersWith(config, 'keepalived').map(({priority}) => priority);
+  return Math.min(253, Math.max(...priorities) - Math.min(...priorities) + 1);
+}
+
 /**
  * The interface for the VIP: the configured one if this host has it, otherwise the one with the controller's address
  * in the VIP's subnet. The configuration has only one name, but hosts may name their interfaces differently.
@@ -163,7 +174,8 @@ export function instanceData(
     additionalVips: additionalVipsOn(snapshot, config, controller.hostname),
     vip: config.network.vip,
     vipPrefix: config.network.vip_prefix,
-    checks: healthChecksOf(config, controller),
+    checks: [...healthChecksOf(config, controller), ...(hasQuorumCheck(config) ? ['quorum'] : [])],
+    establishedWeight: establishedWeight(config),
     scripts: scriptDirectory(snapshot, controller.hostname),
     startupDelay: startupDelaySeconds,
   };

@@ -3,6 +3,10 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsKeepalivedPhrases = definePhrases(() => ({
+  'Keepalived: record the members of the cluster': 'Keepalived: 클러스터 구성원 기록',
+  'give this installation an ID': '이 설치본에 ID 부여',
+  'record the IDs of the controllers': '컨트롤러 ID 기록',
+  'check the membership at each boot': '부팅할 때마다 구성원 여부 확인',
   'holds VIP': 'VIP 보유',
   priority: '우선순위',
   '{state} (maintenance)': '{state} (유지보수)',

@@ -38,10 +38,18 @@ test('VRRP version 3 with the configured interval, and weight 0 for every check 
   for (const text of files()) {
     expect(text).toContain('vrrp_version 3\n');
     expect(text).toContain('advert_int 0.2\n');
-    expect(new Set(text.match(/^ +weight .*$/gm)?.map((line) => line.trim()))).toEqual(new Set(['weight 0']));
+    const weights = text.replace(/track_file hpcha_established \{[^}]*/, '').match(/^ +weight .*$/gm);
+    expect(new Set(weights?.map((line) => line.trim()))).toEqual(new Set(['weight 0']));
     expect(text).toContain('file "/run/hpcha/vrrp.maint"');
     expect(text).toContain('enable_script_security\n');
   }
+});
+
+test('the established owner outranks every other controller', () => {
+  const texts = files(configOf(5));
+  const priorities = texts.map((text) => Number(/^ +priority (\d+)$/m.exec(text)?.[1]));
+  const weights = texts.map((text) => Number(/vrrp.established"\s+weight (\d+)/.exec(text)?.[1]));
+  expect(Math.min(...priorities) + Math.min(...weights)).toBeGreaterThan(Math.max(...priorities));
 });
 
 test('a controller is judged only by what runs on it', () => {

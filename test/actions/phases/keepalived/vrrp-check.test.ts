@@ -195,6 +195,14 @@ test('a mount whose last write is too old gives the address away', async () => {
   });
 });
 
+test('a mount that has accepted no write since the boot passes for a minute, and then releases the VIP', async () => {
+  mounted('/mnt', 'fuse.glusterfs');
+  expect((await run('gluster', null)).exit).toBe(0);
+  const since = join(directory, 'first-write-awaited');
+  writeFileSync(since, `${Number(readFileSync(since, 'utf8')) - 61}\n`);
+  expect(await run('gluster', null)).toMatchObject({exit: 1, said: expect.stringContaining('no write has succeeded')});
+});
+
 test.each([
   ['/mnt', 'ext4'],
   ['/mnt/below', 'fuse.glusterfs'],

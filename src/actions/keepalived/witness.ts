@@ -1,0 +1,63 @@
+// The socket through which a controller reports to its peers whether it could take the VIP, and who the members are.
+
+import {replicationAddress} from '../../config/networks.ts';
+import type {ClusterConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Step} from '../../core/plan.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {writeStep} from '../file-steps.ts';
+import {render} from '../render.ts';
+import {check, step} from '../step.ts';
+import {scriptsDirectory, systemdDirectory} from '../web/paths.ts';
+import {healthChecksOf, scriptDirectory} from './settings.ts';
+
+/** No other managed service uses this port. */
+export const witnessPort = 7979;
+
+/** The IDs of this installation, of the current controllers, and of those that were replaced or removed. */
+export const membersFile = '/var/lib/hpcha/members';
+
+const socket = 'hpcha-witness.socket';
+const mark = 'hpcha-witness';
+
+export function witnessAddresses(controller: ControllerConfig): readonly string[] {
+  return [...new Set([controller.ip_address, replicationAddress(controller)])];
+}
+
+/** One list of addresses for each of the other controllers. */
+export function peerWitnessAddresses(config: ClusterConfig, own: ControllerConfig): readonly (readonly string[])[] {
+  return config.nodes.controllers.filter(({hostname}) => hostname !== own.hostname).map(witnessAddresses);
+}
+
+/** Every controller has the socket, because one without keepalived is a member too, and counts for the majority. */
+export function witnessSteps(
+  stage: string,
+  snapshot: Snapshot,
+  config: ClusterConfig,
+  controller: ControllerConfig,
+): readonly Step[] {
+  const on = controller.hostname;
+  const scripts = controller.services.keepalived ? scriptDirectory(snapshot, on) : scriptsDirectory;
+  const checks = healthChecksOf(config, controller);
+  const data = {addresses: witnessAddresses(controller), port: witnessPort, scripts, checks, membersFile};
+  const after = [check('unit-active', {unit: socket})];
+  return [
+    writeStep(stage, on, `${scripts}/witness`, render('keepalived/witness.sh', data), [], '0755'),
+    writeStep(stage, on, `${systemdDirectory}/hpcha-witness@.service`, render('keepalived/witness.service', data)),
+    writeStep(stage, on, `${systemdDirectory}/${socket}`, render('keepalived/witness.socket', data), [mark]),
+    step({
+      stage,
+      on,
+      title: t('start the witness socket'),
+      operation: {kind: 'unit', unit: socket, state: 'started', enabled: true, clears: [mark]},
+      after,
+    }),
+    step({
+      stage,
+      on,
+      title: t('restart the witness socket if it changed'),
+      operation: {kind: 'restart', unit: socket, mark, how: 'restart'},
+      after,
+    }),
+  ];
+}
