@@ -44,6 +44,7 @@ export function redisPassword(config: ClusterConfig, form?: SecretForm): SecretR
 
 export const galeraCa = ref('generated.galera_ca');
 export const galeraRecoveryKey = ref('generated.galera_recovery');
+export const glusterCa = ref('generated.gluster_ca');
 export const mungeKey = ref('generated.munge');
 export const slurmCa = ref('generated.slurm_ca');
 export const webCa = ref('generated.web_ca');

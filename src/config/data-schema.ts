@@ -40,6 +40,12 @@ export const glusterSchema = z.strictObject({
     .describe(
       'Add the mount option acl on every host, so that POSIX ACLs apply from the next mount. setup never removes that option.',
     ),
+  tls: z
+    .boolean()
+    .optional()
+    .describe(
+      'Encrypt and authenticate all Gluster traffic with TLS. Run stop before you change it. If it is not set, setup leaves TLS as it is.',
+    ),
   ping_timeout: z
     .int()
     .min(1)

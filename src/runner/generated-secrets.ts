@@ -27,7 +27,7 @@ const defaultLength = 32;
  * These secrets are not random text but a CA's key and certificate in PEM, which sign each controller's server
  * certificate.
  */
-const authorityNames = ['generated.web_ca', 'generated.slurm_ca', 'generated.galera_ca'];
+const authorityNames = ['generated.web_ca', 'generated.slurm_ca', 'generated.galera_ca', 'generated.gluster_ca'];
 
 export type StoredSecrets = {
   /** The values that are stored on the controllers, by full name, such as `generated.vrrp`. */

@@ -1,6 +1,7 @@
 // The rules of the port guard, and the order in which `setup` loads them. A lab test shows their effect.
 
 import {expect, it} from 'vitest';
+import {tlsRefusals} from '../../src/actions/glusterfs/deploy-tls.ts';
 import {permittedSource} from '../../src/actions/host/service-ports.ts';
 import {allPhases, planSetup} from '../../src/actions/setup.ts';
 import {maskContent} from '../../src/core/secret.ts';
@@ -51,4 +52,21 @@ it('status is critical for each controller without the guard', async () => {
   expect(findings.filter(({code}) => code === 'PortGuardMissing')).toMatchObject([
     {level: 'critical', where: 'server2'},
   ]);
+});
+
+it("with Gluster's TLS, each host gets a certificate, and Gluster's ports need no stamp", () => {
+  const plan = planFor({storage: {gluster: {tls: true}}});
+  const hosts = plan.steps.filter(({title}) => String(title) === "turn Gluster's TLS on").map(({on}) => on);
+  expect(hosts).toEqual(['server1', 'server2', 'server3', 'node001']);
+  expect(written(plan, 'stamp').map(({on}) => on)).not.toContain('node001');
+  expect(maskContent(written(plan, 'guard')[0].file.content)).not.toMatch(/24007|49152/);
+});
+
+it.each([
+  [true, ['GlusterTlsNeedsStop']],
+  [false, []],
+  [undefined, []],
+])('tls: %s on a running volume without TLS is refused with %j', async (tls, codes) => {
+  const refusals = tlsRefusals((await recordedCluster()).snapshot, configOf(3, {storage: {gluster: {tls}}}));
+  expect(refusals.map(({code}) => code)).toEqual(codes);
 });

@@ -1,22 +1,9 @@
 // A cluster that an earlier version deployed is upgraded by setup, with its queue and a running job.
 
-import {mkdtempSync, rmSync} from 'node:fs';
-import {tmpdir} from 'node:os';
-import {join, resolve} from 'node:path';
-import {execa} from 'execa';
 import {expect, it, onTestFinished} from 'vitest';
 import {ownLab} from '../lab/support/own-lab.ts';
 import {controllers, slurmOn} from '../lab/support/slurm-lease.ts';
-
-/** Builds that commit from the history of this checkout. */
-async function programOf(commit: string) {
-  const directory = mkdtempSync(join(tmpdir(), `hpcha-${commit}-`));
-  onTestFinished(() => rmSync(directory, {recursive: true, force: true}));
-  const cwd = resolve(import.meta.dirname, '../..');
-  await execa('sh', ['-c', 'git archive "$1" | tar -x -C "$2"', 'sh', commit, directory], {cwd});
-  await execa('npm', ['run', 'build'], {cwd: directory});
-  return join(directory, 'bin/hpcha-tui');
-}
+import {deployWith} from './support/earlier-program.ts';
 
 it.each(['8ad6551', '7729b70'])('setup moves a cluster of %s to the Slurm lease and loses no job', async (commit) => {
   const site = await ownLab('hpchamigrate', '--controllers', '3', '--compute', '1', '--traits', 'quick');
@@ -25,10 +12,7 @@ it.each(['8ad6551', '7729b70'])('setup moves a cluster of %s to the Slurm lease 
   const remountRun = (option: string) =>
     Promise.all([...controllers, 'node001'].map((host) => site.on(host, `mount -o remount,bind,${option} /run`)));
   await remountRun('exec');
-  // Those versions reject keys that they do not know.
-  site.edit((file) => file.delete('accept'));
-  await execa(await programOf(commit), ['setup', '--yes', '--config', site.config]);
-  site.edit((file) => file.set('accept', {no_home_backup: true, no_alerts: true}));
+  await deployWith(commit, site);
   await remountRun('noexec');
   const slurm = slurmOn(site.lab);
   const expectLongJobRuns = await slurm.startLongJob('long');

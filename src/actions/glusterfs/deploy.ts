@@ -1,7 +1,7 @@
 // Phase 1: creates one replicated GlusterFS volume with quorum, and mounts it on every controller and compute node.
 
 import {controllersWith, isLoginNode, isSameHost} from '../../config/hosts.ts';
-import {glusterName, replicationAddress} from '../../config/networks.ts';
+import {replicationAddress} from '../../config/networks.ts';
 import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
 import {homesDirectory, isOnGluster} from '../../config/storage.ts';
 import {hasCapability} from '../../core/capabilities.ts';
@@ -12,7 +12,7 @@ import {readingValue} from '../../core/reading.ts';
 import {serviceTable} from '../../core/service.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
-import {proveStampStep} from '../host/deploy-port-guard.ts';
+import {proveStampSteps} from '../host/deploy-port-guard.ts';
 import {homeSteps} from '../host/deploy-site.ts';
 import {packageStep} from '../package-step.ts';
 import type {Phase, PhasePart} from '../phase.ts';
@@ -28,6 +28,7 @@ import {blankBricks, glusterNotes, glusterRefusals} from './deploy-refusals.ts';
 import {controllerRemountSteps} from './deploy-remount.ts';
 import {repairSteps, storeGuardSteps} from './deploy-repair.ts';
 import {slurmdGateSteps} from './deploy-slurmd-gate.ts';
+import {tlsRefusals, tlsSteps} from './deploy-tls.ts';
 import {brickSteps, type VolumeStatus, volumeSteps} from './deploy-volume.ts';
 import {writeCheckSteps} from './deploy-write-check.ts';
 import {knownVolume} from './volume-shape.ts';
@@ -63,7 +64,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
   const controllers = controllersWith(config, 'glusterfs');
   const [first] = controllers;
   if (first === undefined) return {kind: 'part', stages: [], steps: [], notes: [], decidedBy: {}};
-  const blockers = glusterRefusals(snapshot, config);
+  const blockers = [...glusterRefusals(snapshot, config), ...tlsRefusals(snapshot, config)];
   if (blockers.length > 0) return {kind: 'refusal', findings: blockers};
   const exists = knownVolume(snapshot, config) !== undefined;
   const blank = blankBricks(snapshot, config);
@@ -71,7 +72,7 @@ function planGlusterfs(snapshot: Snapshot, config: ClusterConfig): PhasePart {
     kind: 'part',
     stages: Object.values(stages),
     steps: [
-      ...controllers.flatMap((controller) => daemonSteps(controller, snapshot)),
+      ...controllers.flatMap((controller) => daemonSteps(controller, snapshot, config)),
       ...(exists ? [] : brickSteps(stages.daemon.id, config)),
       ...peerSteps(stages.peers.id, stages.names.id, config, peerNamesCommand(snapshot, controllers)),
       ...volumeSteps(stages.volume.id, first.hostname, config, {
@@ -115,21 +116,21 @@ function nodeSteps(node: ComputeNodeConfig, snapshot: Snapshot, config: ClusterC
   const packages = distributionOn(snapshot, on)?.packages.glusterfsClient ?? [];
   return [
     packageStep(stages.daemon.id, on, packages),
-    ...controllersWith(config, 'glusterfs')
-      .slice(0, 1)
-      .map((controller) => proveStampStep(stages.nodes.id, on, glusterName(controller))),
+    ...tlsSteps(stages.daemon.id, node, config),
+    ...proveStampSteps(stages.nodes.id, on, config),
     ...nodeMountSteps(stages.nodes.id, on, config),
     ...(isLoginNode(node) ? [] : slurmdGateSteps(stages.nodes.id, on, config)),
   ];
 }
 
-function daemonSteps(controller: ControllerConfig, snapshot: Snapshot): readonly Step[] {
+function daemonSteps(controller: ControllerConfig, snapshot: Snapshot, config: ClusterConfig): readonly Step[] {
   const on = controller.hostname;
   const distribution = distributionOn(snapshot, on);
   if (distribution === undefined) return [];
   const unit = distribution.units.glusterd;
   return [
     packageStep(stages.daemon.id, on, distribution.packages.glusterfs),
+    ...tlsSteps(stages.daemon.id, controller, config),
     ...(mayStartBeforeAddress(snapshot, on, distribution)
       ? [awaitAddressStep(on, replicationAddress(controller))]
       : []),

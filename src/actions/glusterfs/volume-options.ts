@@ -4,6 +4,7 @@ import {addressesOf, controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import {trustedPatterns} from '../../config/trusted-hosts.ts';
 import {addressPatterns} from '../../core/ipv4.ts';
+import {tlsOptions} from './deploy-tls.ts';
 
 /**
  * Client quorum (a write needs 2 of 3 bricks) prevents replicas from diverging and slurmctld from running twice. Server
@@ -35,6 +36,7 @@ export function volumeOptions(config: ClusterConfig): readonly (readonly [string
     ...deadPeerTimeouts(ping_timeout),
     // New mounts use privileged source ports, so that the bricks can require them.
     ['client.bind-insecure', 'off'],
+    ...tlsOptions(config),
     // A value of 4081 bytes overruns a buffer in every glusterd (glusterd-store.c), and CIDR ranges are compared
     // incorrectly (GlusterFS issue 4108).
     ['auth.allow', ['127.0.0.1', ...addressPatterns(allowed, 100), ...trustedPatterns(config)].join(',')],

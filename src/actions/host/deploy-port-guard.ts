@@ -4,9 +4,9 @@
 // permitted account opens it, and the controllers reject connections without the stamp. Only root can set the stamp. A
 // host that lacks its rules is therefore locked out instead of being a way in (docs/security.md#the-port-guard).
 
-import {addressesOf, clusterAddresses, controllerNamed} from '../../config/hosts.ts';
+import {addressesOf, clusterAddresses, controllerNamed, controllersWith} from '../../config/hosts.ts';
+import {glusterName} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
-import {hasGluster} from '../../config/storage.ts';
 import type {Finding} from '../../core/finding.ts';
 import {memoizeByObject} from '../../core/memoize.ts';
 import type {Step} from '../../core/plan.ts';
@@ -18,7 +18,7 @@ import {shellProgram, verifyCommand} from '../command-operations.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {check, step} from '../step.ts';
-import {brickPorts, glusterdPort, guardedServices} from './service-ports.ts';
+import {brickPorts, glusterdPort, guardedServices, guardsGluster} from './service-ports.ts';
 
 const mark = 'hpcha-port-guard';
 const script = '/usr/local/lib/hpcha/port-guard';
@@ -40,7 +40,7 @@ const uidsOf = (accounts: readonly string[]): readonly string[] => [
 const rules = memoizeByObject((config: ClusterConfig) => {
   const services = guardedServices(config).map((service) => ({...service, accounts: uidsOf(service.accounts)}));
   const controllers = [...addressesOf(config.nodes.controllers), config.network.vip];
-  const bricks = hasGluster(config) ? brickPorts : null;
+  const bricks = guardsGluster(config) ? brickPorts : null;
   const sending = {table: stampTable, stamp, controllers, bricks};
   const receiving = {
     table: portGuardTable,
@@ -61,7 +61,7 @@ const rules = memoizeByObject((config: ClusterConfig) => {
   };
 });
 
-/** Without GlusterFS, only controllers connect to guarded ports. */
+/** Gluster's are the only guarded ports that a compute node or a login node needs. */
 export function stampSteps(
   stage: string,
   on: HostName,
@@ -69,7 +69,7 @@ export function stampSteps(
   {cloudInit}: {readonly cloudInit: boolean},
 ): readonly Step[] {
   const isController = controllerNamed(config, on) !== undefined;
-  if (!isController && !hasGluster(config)) return [];
+  if (!isController && !guardsGluster(config)) return [];
   const {controllerStamp, nodeStamp} = rules(config);
   return [
     filesStep(stage, on, t('install the port guard'), [
@@ -113,18 +113,16 @@ function reloadStep(stage: string, on: HostName, title: Step['title'], table: st
  * A firewall appliance between two hosts may clear the stamp. An existing mount would not notice that until it has to
  * connect again, so a new connection is tried now.
  */
-export function proveStampStep(stage: string, on: HostName, controller: HostName): Step {
-  return step({
-    stage,
-    on,
-    title: t('check that the port guard admits this host'),
-    operation: verifyCommand(shellProgram('host/passes-guard', controller, glusterdPort)),
-  });
+export function proveStampSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
+  const [controller] = controllersWith(config, 'glusterfs');
+  if (controller === undefined || !guardsGluster(config)) return [];
+  const operation = verifyCommand(shellProgram('host/passes-guard', glusterName(controller), glusterdPort));
+  return [step({stage, on, title: t('check that the port guard admits this host'), operation})];
 }
 
 /** `setup` cannot reach the trusted hosts, and a mount there fails only when it next connects. */
 export function trustedHostNotes(config: ClusterConfig): readonly Finding[] {
-  if ((config.network.trusted ?? []).length === 0 || !hasGluster(config)) return [];
+  if ((config.network.trusted ?? []).length === 0 || !guardsGluster(config)) return [];
   const params = {path: stampRulesPath};
   return [{code: 'TrustedHostsNeedStamp', level: 'info', where: 'cluster', service: 'host', params}];
 }

@@ -2,6 +2,7 @@
 
 import {controllersWith} from '../../config/hosts.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
+import {hasGluster} from '../../config/storage.ts';
 import {recoveryPeerPort} from '../../core/galera-recovery.ts';
 import {leasePorts} from '../../core/slurm-lease.ts';
 import {webServices} from '../../core/web/services.ts';
@@ -39,10 +40,14 @@ export type GuardedService = {
   readonly accounts: readonly string[];
 };
 
+/** With TLS, Gluster authenticates its clients itself. */
+export function guardsGluster(config: ClusterConfig): boolean {
+  return hasGluster(config) && config.storage.gluster.tls !== true;
+}
+
 /** The ports of a service that the cluster does not run are left to other programs. */
 export function guardedServices(config: ClusterConfig): readonly GuardedService[] {
-  const runs = (service: 'glusterfs' | 'mariadb' | 'redis' | 'web'): boolean =>
-    controllersWith(config, service).length > 0;
+  const runs = (service: 'mariadb' | 'redis' | 'web'): boolean => controllersWith(config, service).length > 0;
   const hasArbitrator = config.nodes.controllers.some(({services}) => !services.mariadb);
   const glusterd: GuardedService = {ports: [glusterdPort], source: 'cluster', accounts: []};
   // The package's unit runs garbd as nobody.
@@ -63,7 +68,7 @@ export function guardedServices(config: ClusterConfig): readonly GuardedService[
     accounts: ['grafana', 'hpcha-web', 'prometheus'],
   };
   return [
-    ...(runs('glusterfs') ? [glusterd] : []),
+    ...(guardsGluster(config) ? [glusterd] : []),
     ...(runs('mariadb') ? [galera] : []),
     ...(runs('redis') && config.redis.mode === 'cluster' ? [redisBus] : []),
     ...(runs('web') ? [portal, metrics] : []),

@@ -134,6 +134,7 @@ export const ownData: readonly string[] = [
   generatedSecretsDirectory,
   '/etc/hpcha/vip_ssh_host_*',
   '/etc/hpcha/web',
+  '/etc/hpcha-gluster',
   '/etc/hpcha-slurm',
   '/var/lib/hpcha-aside',
   '/var/lib/hpcha-etcd',

@@ -64,6 +64,16 @@ export const glusterOperationMessages = defineMessages({
       '설정을 수정하거나 다른 volume_name을 사용하십시오.',
     ],
   }),
+  GlusterTlsNeedsStop: refusal({
+    en: [
+      'storage.gluster.tls differs from the running volume, and GlusterFS cannot switch while it runs.',
+      'Wait until no job uses the volume, run hpcha-tui stop, and then run setup again.',
+    ],
+    ko: [
+      'storage.gluster.tls가 실행 중인 볼륨의 설정과 다릅니다. GlusterFS는 실행 중에 이 설정을 바꿀 수 없습니다.',
+      '볼륨을 사용하는 작업이 없을 때 hpcha-tui stop을 실행한 뒤 setup을 다시 실행하십시오.',
+    ],
+  }),
   GlusterBrickUsed: refusal({
     en: [
       'The brick directory {path} on {host} is not empty ({brick}) and is not part of the volume. It will not be overwritten.',

@@ -28,4 +28,7 @@ export const networksPhrases = definePhrases(() => ({
   'load the rules of the port guard if they changed': '포트 가드 규칙이 바뀌었으면 적용',
   'check that the port guard admits this host': '포트 가드가 이 호스트를 허용하는지 확인',
   'make the bricks require a privileged source port': '브릭이 특권 출발지 포트만 허용하도록 설정',
+  "issue Gluster's certificate": 'Gluster 인증서 발급',
+  "turn Gluster's TLS on": 'Gluster TLS 켜기',
+  "turn Gluster's TLS off": 'Gluster TLS 끄기',
 }));

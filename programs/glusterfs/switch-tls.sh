@@ -1,0 +1,28 @@
+# Makes this host's glusterd and mounts use TLS, or plain text. Both read the setting only when they start, so they are
+# stopped here, and later steps start them again.
+# usage: check|apply on|off CERTIFICATE-DIRECTORY MOUNT-POINT
+set -eu
+verb=$1 wanted=$2 directory=$3 mount=$4
+flag=/var/lib/glusterd/secure-access
+if [ -e "$flag" ]; then current=on; else current=off; fi
+[ "$current" != "$wanted" ] || exit 0
+[ "$verb" = apply ] || exit 1
+
+if pgrep -x glusterfsd >/dev/null; then
+  echo 'a brick is running on this host. Run hpcha-tui stop first.' >&2
+  exit 1
+fi
+if grep -qF " $mount fuse.glusterfs " /proc/mounts; then systemctl stop "$(systemd-escape -p --suffix=mount "$mount")"; fi
+if systemctl is-active --quiet glusterd.service; then systemctl stop glusterd.service; fi
+
+mkdir -p "${flag%/*}"
+if [ "$wanted" = on ]; then
+  ln -sf "$directory/ca.crt" /etc/ssl/glusterfs.ca
+  ln -sf "$directory/host.crt" /etc/ssl/glusterfs.pem
+  ln -sf "$directory/host.key" /etc/ssl/glusterfs.key
+  sync /etc/ssl
+  touch "$flag"
+else
+  rm "$flag"
+fi
+sync "${flag%/*}"

@@ -1,0 +1,76 @@
+// Steps that turn Gluster's TLS on or off. If `storage.gluster.tls` is not set, TLS is left as it is.
+
+import {replicationAddress} from '../../config/networks.ts';
+import type {ClusterConfig, ComputeNodeConfig, ControllerConfig} from '../../config/schema.ts';
+import type {Finding} from '../../core/finding.ts';
+import type {Step} from '../../core/plan.ts';
+import {readingValue} from '../../core/reading.ts';
+import type {Snapshot} from '../../core/snapshot.ts';
+import {t} from '../../text/phrases.ts';
+import {idempotentProgram} from '../command-operations.ts';
+import {directoryStep, writeStep} from '../file-steps.ts';
+import {issueHostCertificate} from '../issue-certificate.ts';
+import {packageStep} from '../package-step.ts';
+import {glusterCa} from '../secret-refs.ts';
+import {step} from '../step.ts';
+
+const glusterTlsDirectory = '/etc/hpcha-gluster';
+const caPath = `${glusterTlsDirectory}/authority.pem`;
+
+export function tlsOptions(config: ClusterConfig): readonly (readonly [string, string])[] {
+  const {tls} = config.storage.gluster;
+  return tls === undefined ? [] : ['client.ssl', 'server.ssl'].map((name) => [name, tls ? 'on' : 'off']);
+}
+
+/** Bricks and mounts choose between TLS and plain text when they start, and cannot talk to the other kind. */
+export function tlsRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
+  const {tls} = config.storage.gluster;
+  const volume = readingValue(snapshot.shared.glusterVolume)?.volume;
+  if (tls === undefined || volume?.started !== true || tls === (volume.options['server.ssl'] === 'on')) return [];
+  return [
+    {
+      code: 'GlusterTlsNeedsStop',
+      level: 'critical',
+      where: 'cluster',
+      service: 'glusterfs',
+      params: {},
+      remedy: 'stop',
+    },
+  ];
+}
+
+/**
+ * Each host issues its own certificate, so each has the CA's key. That gives its root nothing more, because Gluster
+ * grants every valid certificate the same access.
+ */
+export function tlsSteps(
+  stage: string,
+  host: ControllerConfig | ComputeNodeConfig,
+  config: ClusterConfig,
+): readonly Step[] {
+  const {tls, mount_point} = config.storage.gluster;
+  if (tls === undefined) return [];
+  const on = host.hostname;
+  const certificate = {directory: glusterTlsDirectory, address: replicationAddress(host), group: 'root'};
+  const certificateSteps = [
+    packageStep(stage, on, ['openssl']),
+    directoryStep(stage, on, glusterTlsDirectory, '0700'),
+    writeStep(stage, on, caPath, [glusterCa, '\n'], [], '0600'),
+    step({stage, on, title: t("issue Gluster's certificate"), operation: issueHostCertificate(certificate, caPath)}),
+  ];
+  return [
+    ...(tls ? certificateSteps : []),
+    step({
+      stage,
+      on,
+      title: tls ? t("turn Gluster's TLS on") : t("turn Gluster's TLS off"),
+      operation: idempotentProgram(
+        'glusterfs/switch-tls',
+        'apply',
+        tls ? 'on' : 'off',
+        glusterTlsDirectory,
+        mount_point,
+      ),
+    }),
+  ];
+}
