@@ -6,7 +6,7 @@ import {hasGluster} from '../../config/storage.ts';
 import {recoveryPeerPort} from '../../core/galera-recovery.ts';
 import {leasePorts} from '../../core/slurm-lease.ts';
 import {webServices} from '../../core/web/services.ts';
-import {witnessPort} from '../keepalived/deploy-files.ts';
+import {witnessPort} from '../keepalived/witness.ts';
 import {peerPort, prometheus} from '../web/paths.ts';
 
 /** `controllers` includes the witness. `trusted` adds `network.trusted`, and `cluster` also all other hosts. */
