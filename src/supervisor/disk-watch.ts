@@ -19,7 +19,7 @@ export type DiskWatch = () => DiskFault | null;
 
 const writeEveryMs = 2000;
 
-/** A busy disk may take this long, and a full one gets a slice of the reserve within this time. */
+/** A busy disk may take this long, and a full one grows within this time. */
 const toleratedMs = 5000;
 
 /** The file is new each time, because Slurm also needs free inodes. */

@@ -30,6 +30,12 @@ test('errors of all members reject the request, and never read as an empty list 
   await expect(etcd.renewLease('7')).rejects.toThrow('no leader');
 });
 
+test('a lease that has already ended counts as revoked, and one that may still exist does not', async () => {
+  const failingWith = (error) => connectEtcd(linux, async () => json({error}, 404), ['a']);
+  await expect(failingWith('etcdserver: requested lease not found').revokeLease('7')).resolves.toBeUndefined();
+  await expect(failingWith('etcdserver: no leader').revokeLease('7')).rejects.toThrow('no leader');
+});
+
 test('etcd 3.3 is reached under /v3beta, and a renewal without a TTL means that the lease has expired', async () => {
   const etcd = connectEtcd(
     linux,

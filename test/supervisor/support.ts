@@ -59,7 +59,7 @@ export function filesIn(directory: string) {
 }
 
 export function memoryEtcd() {
-  const entries = new Map<string, Entry & {leaseId: string | undefined}>();
+  const entries = new Map<string, Entry>();
   const leases = new Set<string>();
   let revision = 0;
   const faults = {losesNextResponse: false};
@@ -77,7 +77,7 @@ export function memoryEtcd() {
           : (entries.get(each.key)?.revision ?? '0') === each.revision,
       );
       for (const {key, value, leaseId} of holds ? puts : [])
-        entries.set(key, {key, value, leaseId, revision: `${++revision}`});
+        entries.set(key, {key, value, leaseId: leaseId ?? null, revision: `${++revision}`});
       if (!faults.losesNextResponse) return list(prefix);
       faults.losesNextResponse = false;
       throw new Error('timed out');

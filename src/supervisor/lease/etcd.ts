@@ -4,7 +4,13 @@ import {leasePorts} from '../../core/slurm-lease.ts';
 import {errorText} from '../runtime.ts';
 import type {HttpClient, System} from '../system/system.ts';
 
-export type Entry = {readonly key: string; readonly value: string; readonly revision: string};
+export type Entry = {
+  readonly key: string;
+  readonly value: string;
+  readonly revision: string;
+  /** The key is deleted when this lease ends. */
+  readonly leaseId: string | null;
+};
 
 /** A key has that value, or was last changed at that revision. Revision '0' means that it does not exist. */
 export type Condition = {readonly key: string} & ({readonly value: string} | {readonly revision: string});
@@ -20,10 +26,11 @@ export type Etcd = {
   grantLease(seconds: number): Promise<string>;
   /** False where the lease has expired. */
   renewLease(leaseId: string): Promise<boolean>;
+  /** Also resolves where the lease has already ended. */
   revokeLease(leaseId: string): Promise<void>;
 };
 
-type RangeResponse = {readonly kvs?: readonly {key: string; value?: string; mod_revision: string}[]};
+type RangeResponse = {readonly kvs?: readonly {key: string; value?: string; mod_revision: string; lease?: string}[]};
 
 const requestTimeoutMs = 2500;
 
@@ -37,10 +44,11 @@ const decode = (text: string): string => Buffer.from(text, 'base64').toString();
 const rangeOf = (prefix: string): object => ({key: encode(prefix), range_end: encode(`${prefix.slice(0, -1)}0`)});
 
 function entriesOf({kvs = []}: RangeResponse): readonly Entry[] {
-  return kvs.map(({key, value = '', mod_revision}) => ({
+  return kvs.map(({key, value = '', mod_revision, lease = null}) => ({
     key: decode(key),
     value: decode(value),
     revision: mod_revision,
+    leaseId: lease,
   }));
 }
 
@@ -126,7 +134,9 @@ export function connectEtcd(system: System, http: HttpClient, addresses: readonl
       return Number(result.TTL ?? 0) > 0;
     },
     async revokeLease(leaseId) {
-      await call('kv/lease/revoke', {ID: leaseId});
+      await call('kv/lease/revoke', {ID: leaseId}).catch((thrown: unknown) => {
+        if (!errorText(thrown).includes('lease not found')) throw thrown;
+      });
     },
   };
 }

@@ -23,9 +23,10 @@ export class HeldLease {
   /** Why the last renewal failed; null after one that succeeded. */
   renewalError: string | null = null;
   readonly #etcd: Etcd;
-  readonly #leaseId: string;
-  readonly #trustMs: number;
+  readonly #seconds: number;
   readonly #ended = new AbortController();
+  #leaseId: string;
+  #retaking: Promise<void> | null = null;
   #renewedAt: number;
   #renewsUntil = Number.POSITIVE_INFINITY;
   #headRevision: string;
@@ -52,21 +53,21 @@ export class HeldLease {
     this.#etcd = etcd;
     this.holder = holder;
     this.#leaseId = grant.leaseId;
-    this.#trustMs = grant.seconds * 1000 - safetyMarginMs;
+    this.#seconds = grant.seconds;
     this.#renewedAt = grant.grantedAt;
     this.inheritedHead = records.head;
     this.#headRevision = records.headRevision;
     void this.#renewUntilEnded();
   }
 
-  /** Aborts when the lease was released or left to expire, or when etcd reported that it is no longer ours. */
+  /** Aborts when the lease was released or left to expire, or when another holder has followed this one. */
   get ended(): AbortSignal {
     return this.#ended.signal;
   }
 
   /** For how much longer no other host can hold the lease. Zero or less means that this is not known. */
   remainingMs(): number {
-    return this.ended.aborted ? 0 : this.#renewedAt + this.#trustMs - this.#system.now();
+    return this.ended.aborted ? 0 : this.#renewedAt + this.#seconds * 1000 - safetyMarginMs - this.#system.now();
   }
 
   /**
@@ -86,8 +87,9 @@ export class HeldLease {
     const puts = [{key: headKey, value: JSON.stringify(generation)}, ...alongside];
     const {holder, head, headRevision} = controlRecordsOf(await this.#etcd.transact(conditions, puts, controlPrefix));
     if (holder?.termId !== this.holder.termId) {
-      this.#ended.abort();
-      throw new Error('the lease has expired');
+      await this.#retake();
+      if (this.ended.aborted) throw new Error('the lease has expired');
+      return this.commit(generation, alongside);
     }
     this.#headRevision = headRevision;
     const isSaved = head?.termId === generation.termId && head.sequence >= generation.sequence;
@@ -99,6 +101,7 @@ export class HeldLease {
     if (this.ended.aborted) return;
     this.#ended.abort();
     try {
+      await this.#retaking;
       await this.#etcd.revokeLease(this.#leaseId);
     } catch (thrown) {
       this.#system.log(`the lease could not be released and will expire: ${errorText(thrown)}`);
@@ -122,11 +125,48 @@ export class HeldLease {
   async #renew(): Promise<void> {
     const sentAt = this.#system.now();
     try {
-      if (await this.#etcd.renewLease(this.#leaseId)) this.#renewedAt = Math.max(this.#renewedAt, sentAt);
-      else this.#ended.abort();
+      const leaseId = this.#leaseId;
+      if (await this.#etcd.renewLease(leaseId)) this.#renewedAt = Math.max(this.#renewedAt, sentAt);
+      else if (leaseId === this.#leaseId) await this.#retake();
       this.renewalError = null;
     } catch (thrown) {
       this.renewalError = errorText(thrown);
     }
+  }
+
+  /**
+   * Before etcd 3.4.31 and 3.5.13, a leader whose disk stalled revokes leases that its successor has been renewing. The
+   * term can go on under a new lease if there is no other holder and the head is still its own, because every other term
+   * commits before it serves. Otherwise this ends the lease.
+   */
+  #retake(): Promise<void> {
+    this.#retaking ??= this.#attachNewLease().finally(() => {
+      this.#retaking = null;
+    });
+    return this.#retaking;
+  }
+
+  async #attachNewLease(): Promise<void> {
+    const entries = await this.#etcd.list(controlPrefix);
+    const {holder, head, headRevision} = controlRecordsOf(entries);
+    const isOwnHead = headRevision === this.#headRevision || head?.termId === this.holder.termId;
+    const hasOtherHolder = holder !== null && holder.termId !== this.holder.termId;
+    if (!isOwnHead || hasOtherHolder) this.#ended.abort();
+    if (this.ended.aborted) return;
+
+    const grantedAt = this.#system.now();
+    const leaseId = await this.#etcd.grantLease(this.#seconds);
+    // The revision keeps an earlier attempt that arrives late from moving the key to a lease that is not renewed.
+    const conditions = [
+      {key: holderKey, revision: entries.find(({key}) => key === holderKey)?.revision ?? '0'},
+      {key: headKey, revision: headRevision},
+    ];
+    const put = {key: holderKey, value: JSON.stringify(this.holder), leaseId};
+    const afterwards = await this.#etcd.transact(conditions, [put], controlPrefix);
+    if (!afterwards.some((entry) => entry.key === holderKey && entry.leaseId === leaseId))
+      return this.#attachNewLease();
+    this.#leaseId = leaseId;
+    this.#renewedAt = grantedAt;
+    this.#system.log('etcd had dropped the lease, and this controller took it again');
   }
 }

@@ -46,7 +46,8 @@ export async function readControlRecords(etcd: Etcd): Promise<ControlRecords> {
 export async function nameSuccessor(etcd: Etcd, successor: string, seconds: number): Promise<() => Promise<void>> {
   const leaseId = await etcd.grantLease(seconds);
   await etcd.transact([], [{key: successorKey, value: successor, leaseId}], leasePrefix);
-  return () => etcd.remove(successorKey);
+  // Deleting the key would not stop a copy of the request that reaches another member late.
+  return () => etcd.revokeLease(leaseId);
 }
 
 /** One report for each ended term, cause and reporting host. Writing it again replaces it. */
