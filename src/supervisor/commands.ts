@@ -117,6 +117,8 @@ async function restoreGeneration(access: ClusterAccess, name: string): Promise<u
   const isWanted = (generation: Generation): boolean => generationName(generation) === name;
   const generation = (await access.replicas.generations()).find(isWanted);
   if (generation === undefined) throw new Error(`no reachable controller has generation ${name}`);
+  // slurmctld would start again at the first job ID, and no dropped job would be reported.
+  if (generation.statePack === null) throw new Error(`generation ${name} holds no state of Slurm`);
   await replaceHead(access, generation);
 }
 

@@ -10,7 +10,7 @@ import {pause} from './runtime.ts';
 import {StateCapture} from './state/capture.ts';
 import {droppedJobs} from './state/dropped-jobs.ts';
 import {type Generation, newestFirst, packsOf} from './state/generation.ts';
-import {jobIdRangeOf} from './state/job-ids.ts';
+import {type JobIdRange, jobIdRangeOf, laterNextId} from './state/job-ids.ts';
 import {type JobFiles, keepLostJobs} from './state/lost-jobs.ts';
 
 export type StateContent = Pick<Generation, 'savedAt' | 'nextJobId' | 'statePack' | 'jobPacks'>;
@@ -37,6 +37,7 @@ export async function replaceHead(access: ClusterAccess, content: StateContent):
     try {
       const head = lease.inheritedHead;
       const [newest] = newestFirst([...(head === null ? [] : [head]), ...(await replicas.generations())]);
+      const jobIds = await readJobIdRange(access);
       const generation: Generation = {
         format: 1,
         ...lease.holder,
@@ -44,14 +45,14 @@ export async function replaceHead(access: ClusterAccess, content: StateContent):
         sequence: 0,
         savedAt: content.savedAt,
         // The IDs that were issued since the content was saved must not be issued again.
-        nextJobId: Math.max(content.nextJobId, newest?.nextJobId ?? 0),
+        nextJobId: laterNextId(content.nextJobId, newest?.nextJobId ?? 0, jobIds),
         isFinal: false,
         statePack: content.statePack,
         jobPacks: content.jobPacks,
         endedTerms: [],
       };
       await replicas.replicate(packsOf(generation));
-      const dropped = await jobsToReport(access, newest, content);
+      const dropped = await jobsToReport(access, newest, content, jobIds);
       const about = {cause: 'restore', host: settings.host, directory: replicas.local.lostJobsDirectory} as const;
       const report = await keepLostJobs(system, dropped, about);
       await lease.commit(generation, report === null ? [] : [lostJobsPut(generation.termId, report)]);
@@ -73,14 +74,18 @@ async function awaitLease({system, settings, etcd}: ClusterAccess): Promise<Held
   throw new Error(`the active controller did not release the lease within ${handoverSeconds} s`);
 }
 
+async function readJobIdRange({system, settings}: ClusterAccess): Promise<JobIdRange> {
+  // A witness has no slurm.conf.
+  return jobIdRangeOf((await unlessMissing(system.files.readFile(settings.slurmConf, 'utf8'))) ?? '');
+}
+
 /** An empty state is only used on request, so the jobs that it drops are not reported. */
 async function jobsToReport(
-  {system, settings, replicas}: ClusterAccess,
+  {system, replicas}: ClusterAccess,
   replaced: Generation | undefined,
   content: StateContent,
+  jobIds: JobIdRange,
 ): Promise<JobFiles> {
   if (replaced === undefined || content.statePack === null) return new Map();
-  // A witness has no slurm.conf.
-  const slurmConf = (await unlessMissing(system.files.readFile(settings.slurmConf, 'utf8'))) ?? '';
-  return droppedJobs(system, replaced, content, replicas.loadPack, jobIdRangeOf(slurmConf));
+  return droppedJobs(system, replaced, content, replicas.loadPack, jobIds);
 }

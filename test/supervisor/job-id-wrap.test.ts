@@ -61,6 +61,16 @@ test('a successor finds the unsaved jobs on both sides of the wrap', async () =>
   expect(prepared).toMatchObject({accountedUntil: 3, nextJobId: 10_000});
 });
 
+test('after a restore of a generation from before the wrap, the IDs since the wrap are not issued again', async () => {
+  const {a, b, term, etcd} = await beforeWrap();
+  const {head: older} = await readControlRecords(etcd);
+  saveJobState(a.live, 50);
+  await term.save(true);
+  await term.lease.release();
+  await replaceHead(a, older);
+  expect((await beginTerm(b)).prepared.nextJobId).toBe(10_050);
+});
+
 test('a replaced holder reports the jobs that only it accepted, on both sides of the wrap', async () => {
   const {a, b, term, down, expireLeases, etcd} = await beforeWrap();
   expireLeases();

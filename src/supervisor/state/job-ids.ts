@@ -50,6 +50,12 @@ export function idAfter(ids: readonly number[], nextJobId: number, range: JobIdR
   return advance(nextJobId, count, range);
 }
 
+/** The later of two values of the next job ID. Where they are far apart, no wrap is assumed between them. */
+export function laterNextId(a: number, b: number, range: JobIdRange): number {
+  const [lower, higher] = [Math.min(a, b), Math.max(a, b)];
+  return higher < range.max && isIssuedSince(lower, higher, range) ? lower : higher;
+}
+
 /** A federation puts the cluster's number above the low 26 bits. The header of job_state counts without it. */
 function localIdOf(id: number): number {
   return id & 0x03ffffff;
