@@ -9,11 +9,11 @@ import {unpackGeneration} from '../../src/supervisor/state/unpack.ts';
 import {linux} from '../../src/supervisor/system/linux.ts';
 import {filesIn, jobDirectory, jobState, saveJobState, submit, temporaryDirectory} from './support.ts';
 
-function capturing() {
+function capturing(system = linux) {
   const live = temporaryDirectory();
   const packs = new Map<string, Buffer>();
   const faults = {isDiskFull: false};
-  const capture = new StateCapture(linux, live, async ({id, bytes}) => {
+  const capture = new StateCapture(system, live, async ({id, bytes}) => {
     if (faults.isDiskFull) throw new Error('ENOSPC');
     packs.set(id, bytes);
   });
@@ -22,7 +22,7 @@ function capturing() {
     await unpackGeneration(linux, captured, async (id) => packs.get(id), target);
     return filesIn(target);
   };
-  return {live, capture, unpacked, faults};
+  return {live, capture, unpacked, faults, packs};
 }
 
 test('after any sequence of submissions, saves and purges, the last capture has the current state and every job', async () => {
@@ -57,6 +57,41 @@ test('a script that was read while slurmctld wrote it is complete once its job i
   saveJobState(live, 2);
   expect((await unpacked(await capture.capture()))['hash.1/job.1/script']).toBe('#!/bin/sh\ntrue\n');
   expect(capture.oldestUnsavedJob).toBeUndefined();
+});
+
+test('a script that was read while slurmctld wrote it is read again before the next job_state', async () => {
+  const {live, capture, unpacked} = capturing();
+  saveJobState(live, 1);
+  submit(live, 1, '');
+  await capture.capture();
+  submit(live, 1, '#!/bin/sh\ntrue\n');
+  expect((await unpacked(await capture.capture()))['hash.1/job.1/script']).toBe('#!/bin/sh\ntrue\n');
+  expect(await capture.capture()).toBeNull();
+});
+
+test('a job that is saved during a capture has its script, also as the first job of its hash directory', async () => {
+  const readFile = (path, ...options) => {
+    if (path.endsWith('/job_state')) {
+      submit(live, 1);
+      saveJobState(live, 2);
+    }
+    return linux.files.readFile(path, ...options);
+  };
+  const {live, capture, unpacked} = capturing({...linux, files: {...linux.files, readFile}});
+  saveJobState(live, 1);
+  expect(await unpacked(await capture.capture())).toHaveProperty(['hash.1/job.1/script']);
+});
+
+test('large scripts are cut into packs of a few MiB, and are not packed again when their jobs are saved', async () => {
+  const {live, capture, packs} = capturing({...linux, gzip: async (bytes) => bytes});
+  saveJobState(live, 1);
+  for (let id = 1; id <= 10; id++) submit(live, id, 'x'.repeat(3_500_000));
+  const {jobPacks} = await capture.capture();
+  expect(jobPacks.map((id) => Math.round(packs.get(id).length / 1e6))).toEqual([7, 7, 7, 7, 7]);
+  packs.clear();
+  saveJobState(live, 11);
+  expect((await capture.capture()).jobPacks).toEqual(jobPacks);
+  expect(packs.size).toBe(1);
 });
 
 test('jobs that arrive one by one do not make one pack each', async () => {

@@ -4,7 +4,7 @@ import {mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync} from 'n
 import {join} from 'node:path';
 import {expect, test} from 'vitest';
 import {HeldLease} from '../../src/supervisor/lease/held-lease.ts';
-import {readControlRecords, readLostJobs} from '../../src/supervisor/lease/records.ts';
+import {nameSuccessor, readControlRecords, readLostJobs} from '../../src/supervisor/lease/records.ts';
 import {emptyState, readStateDirectory, replaceHead} from '../../src/supervisor/replace-head.ts';
 import {DamagedStateError} from '../../src/supervisor/state/damage.ts';
 import {replicateHead, settleTails} from '../../src/supervisor/store/follow-head.ts';
@@ -91,6 +91,39 @@ test('a holder that wakes after it was replaced changes nothing, and reports the
   expect(report).toMatchObject({cause: 'failover', host: 'a', count: 1, jobs: [{id: 3, user: '지수', name: 'job 3'}]});
   expect(readFileSync(`${report.directory}/3/script`, 'utf8')).toContain('echo 3');
   expect(await a.replicas.local.tails()).toEqual([]);
+});
+
+test('a holder whose lease was dropped goes on saving if no other term has begun', async () => {
+  const {a, b, term, expireLeases, head} = await serving();
+  expireLeases();
+  saveJobState(a.live, 7);
+  await term.save();
+  expect(await head()).toMatchObject({host: 'a', nextJobId: 7});
+  expect(await HeldLease.acquire(linux, b.etcd, 'b', 4)).toBeNull();
+});
+
+test('a holder does not take a free lease again after another term has begun and ended', async () => {
+  const {b, term, expireLeases, etcd} = await serving();
+  expireLeases();
+  await (await beginTerm(b)).lease.release();
+  await expect(term.save()).rejects.toThrow('the lease has expired');
+  expect(await readControlRecords(etcd)).toMatchObject({holder: null, head: {host: 'b'}});
+});
+
+test("withdrawing a request for a handover leaves another operator's later request", async () => {
+  const {etcd} = await threeHosts();
+  const withdraw = await nameSuccessor(etcd, 'b', 60);
+  await nameSuccessor(etcd, 'c', 60);
+  await withdraw();
+  expect((await readControlRecords(etcd)).successor).toBe('c');
+});
+
+test('a job whose script had not been written yet is left to the report of its own controller', async () => {
+  const {a, b, term, expireLeases} = await serving();
+  submit(a.live, 3, '');
+  await term.save();
+  expireLeases();
+  expect((await beginTerm(b)).prepared).toMatchObject({unsavedJobs: new Map(), accountedUntil: 3});
 });
 
 test('without a majority of stores nothing is committed, and a successor that reaches the host uses its last save', async () => {

@@ -76,7 +76,9 @@ async function prepareFrom(
   // already.
   const isUnsaved = (id: number): boolean => isIssuedSince(id, source.nextJobId, jobIds);
   const packs = jobPacks.filter(({jobs}) => jobs.some((job) => isUnsaved(jobIdOf(job) ?? -1))).map(({id}) => id);
-  const unsavedJobs = await readJobs(system, packs, replicas.loadPack, isUnsaved);
+  // slurmctld writes the script last. A job without one is left to its own controller, which may have all of it.
+  const found = await readJobs(system, packs, replicas.loadPack, isUnsaved);
+  const unsavedJobs = new Map([...found].filter(([, files]) => (files.get('script')?.length ?? 0) > 0));
   const accountedUntil = idAfter([...unsavedJobs.keys()], source.nextJobId, jobIds);
   return {source, jobPacks, jobIds, nextJobId, unsavedJobs, accountedUntil};
 }

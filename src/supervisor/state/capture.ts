@@ -20,11 +20,17 @@ type Position = {
   readonly jobsSignature: string;
   readonly state: (JobStateHeader & {readonly statePack: string}) | null;
   readonly jobPacks: readonly JobPack[];
-  /**
-   * Jobs that slurmctld may still have been writing when they were read. They are read again with the next job_state.
-   * The number counts the versions of job_state since then.
-   */
-  readonly unsaved: ReadonlyMap<string, number>;
+  /** Jobs that are newer than job_state. slurmctld may still have been writing them when they were read. */
+  readonly unsaved: ReadonlyMap<string, UnsavedJob>;
+};
+
+type UnsavedJob = {
+  /** Of its files, just before they were read. */
+  readonly signature: string;
+  /** The versions of job_state since it appeared. */
+  readonly saves: number;
+  /** No job has appeared after it. slurmctld writes one job at a time, so the others are complete. */
+  readonly isNewest: boolean;
 };
 
 type CaptureOptions = {
@@ -41,7 +47,7 @@ const crontabDirectory = 'crontab';
 const fullPackBytes = 4 * 1024 ** 2;
 const maxSmallPacks = 32;
 const smallPacksPerMerge = 24;
-const jobsPerBatch = 64;
+const concurrentJobs = 8;
 
 /**
  * The first new job_state may have been begun before a directory existed. The second one has the job if slurmctld has
@@ -89,11 +95,12 @@ export class StateCapture {
     const stateSignature = await this.#signatureOf(stateNames);
     const jobsSignature = await this.#signatureOf(hashNames);
     const hasStateChanged = thorough || stateSignature !== before.stateSignature;
-    if (!hasStateChanged && jobsSignature === before.jobsSignature) return null;
+    const isListingSame = !hasStateChanged && jobsSignature === before.jobsSignature;
+    if (isListingSame && (await this.#changedJobs(false)).size === 0) return null;
 
     const state = hasStateChanged ? await this.#captureState(stateNames) : before.state;
     if (state === null) return null;
-    const jobs = await this.#captureJobs(hashNames, state, hasStateChanged);
+    const jobs = await this.#captureJobs(state, hasStateChanged);
     this.#position = {stateSignature, jobsSignature, state, ...jobs};
     return {...state, jobPacks: jobs.jobPacks.map(({id}) => id)};
   }
@@ -133,59 +140,89 @@ export class StateCapture {
   }
 
   async #captureJobs(
-    hashNames: readonly string[],
     {nextJobId, savedAt}: JobStateHeader,
     hasStateChanged: boolean,
   ): Promise<Pick<Position, 'jobPacks' | 'unsaved'>> {
     const before = this.#position;
+    // A job that job_state already has may be the first in its hash directory, so those are listed again.
+    const {hashNames} = await this.#list();
     const listed = await Promise.all(
       hashNames.map(async (hash) =>
         (await this.#system.files.readdir(`${this.#directory}/${hash}`)).map((name) => `${hash}/${name}`),
       ),
     );
     const present = new Set(listed.flat().filter((path) => jobIdOf(path) !== null));
-    const isCurrent = (job: string): boolean => present.has(job) && !(hasStateChanged && before.unsaved.has(job));
+    const changed = await this.#changedJobs(hasStateChanged);
+    const isCurrent = (job: string): boolean => present.has(job) && !changed.has(job);
     const kept = packsToKeep(before.jobPacks, isCurrent);
     const packed = new Set(kept.flatMap(({jobs}) => jobs.filter(isCurrent)));
     const known = new Set(before.jobPacks.flatMap(({jobs}) => jobs));
     const toRead = [...present].filter((job) => !packed.has(job));
+    const isUnsaved = (job: string): boolean =>
+      present.has(job) && isIssuedSince(jobIdOf(job) ?? 0, nextJobId, this.#jobIds);
+    const appeared = toRead.filter((job) => !known.has(job) && isUnsaved(job));
     const newSaves = savedAt === before.state?.savedAt ? 0 : 1;
-    const unsaved = [
-      ...[...before.unsaved].map(([job, saves]) => [job, saves + newSaves] as const),
-      ...toRead.filter((job) => !known.has(job)).map((job) => [job, 0] as const),
-    ].filter(
-      ([job, saves]) =>
-        saves < savesThatCoverAnyJob && present.has(job) && isIssuedSince(jobIdOf(job) ?? 0, nextJobId, this.#jobIds),
-    );
+    const unsaved = new Map<string, UnsavedJob>();
+    for (const [job, {signature, saves, isNewest}] of before.unsaved) {
+      if (saves + newSaves >= savesThatCoverAnyJob || !isUnsaved(job)) continue;
+      const next = {saves: saves + newSaves, isNewest: isNewest && appeared.length === 0};
+      unsaved.set(job, {...next, signature: changed.get(job) ?? signature});
+    }
+    for (const [job, signature] of await this.#signaturesOf(appeared))
+      unsaved.set(job, {signature, saves: 0, isNewest: true});
     const rewritten = new Set(toRead);
     const remaining = kept.map((pack) => ({...pack, jobs: pack.jobs.filter((job) => !rewritten.has(job))}));
-    return {jobPacks: [...remaining, ...(await this.#packJobs(toRead))], unsaved: new Map(unsaved)};
+    return {jobPacks: [...remaining, ...(await this.#packJobs(toRead))], unsaved};
   }
 
+  /** The new signatures of the unsaved jobs that slurmctld has written to since they were read. */
+  async #changedJobs(checksAll: boolean): Promise<ReadonlyMap<string, string>> {
+    const {unsaved} = this.#position;
+    const suspects = [...unsaved].filter(([, {isNewest}]) => checksAll || isNewest).map(([job]) => job);
+    const signatures = await this.#signaturesOf(suspects);
+    return new Map(signatures.filter(([job, signature]) => signature !== unsaved.get(job)?.signature));
+  }
+
+  #signaturesOf(jobs: readonly string[]): Promise<(readonly [string, string])[]> {
+    return mapConcurrently(jobs, concurrentJobs, async (job) => [
+      job,
+      await this.#signatureOf(await this.#filesOf(job)),
+    ]);
+  }
+
+  /** A pack exceeds its full size by one job at most, because it is held in memory and sent whole. */
   async #packJobs(jobs: readonly string[]): Promise<readonly JobPack[]> {
     const packs: JobPack[] = [];
-    for (let next = 0; next < jobs.length; ) {
-      const first = next;
-      const files = new Map<string, Buffer>();
-      let bytes = 0;
-      for (; next < jobs.length && bytes < fullPackBytes; next += jobsPerBatch) {
-        const read = await mapConcurrently(jobs.slice(next, next + jobsPerBatch), 8, (job) => this.#readJob(job));
-        for (const [path, content] of read.flat()) {
-          files.set(path, content);
-          bytes += content.length;
+    let open = {jobs: [] as string[], files: new Map<string, Buffer>(), bytes: 0};
+    for (let next = 0; next < jobs.length; next += concurrentJobs) {
+      const batch = jobs.slice(next, next + concurrentJobs);
+      for (const {job, files} of await Promise.all(
+        batch.map(async (job) => ({job, files: await this.#readJob(job)})),
+      )) {
+        open.jobs.push(job);
+        for (const [path, content] of files) {
+          open.files.set(path, content);
+          open.bytes += content.length;
         }
+        if (open.bytes < fullPackBytes && job !== jobs.at(-1)) continue;
+        packs.push({id: await this.#store(open.files), jobs: open.jobs, bytes: open.bytes});
+        open = {jobs: [], files: new Map(), bytes: 0};
       }
-      packs.push({id: await this.#store(files), jobs: jobs.slice(first, next), bytes});
     }
     return packs;
   }
 
   /** slurmctld may delete the directory of a finished job at any moment. */
+  async #filesOf(job: string): Promise<readonly string[]> {
+    const names = await unlessMissing(this.#system.files.readdir(`${this.#directory}/${job}`));
+    return (names ?? []).map((name) => `${job}/${name}`);
+  }
+
   async #readJob(job: string): Promise<readonly (readonly [string, Buffer])[]> {
     const files: [string, Buffer][] = [];
-    for (const name of (await unlessMissing(this.#system.files.readdir(`${this.#directory}/${job}`))) ?? []) {
-      const content = await unlessMissing(this.#system.files.readFile(`${this.#directory}/${job}/${name}`));
-      if (content !== null) files.push([`${job}/${name}`, content]);
+    for (const path of await this.#filesOf(job)) {
+      const content = await unlessMissing(this.#system.files.readFile(`${this.#directory}/${path}`));
+      if (content !== null) files.push([path, content]);
     }
     return files;
   }
