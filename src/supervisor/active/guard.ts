@@ -130,6 +130,7 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
       renewalError: lease.renewalError,
       diskFault: context.diskFault(),
       saveDelayMs: saver.delayMs(),
+      sinceSaveProgressMs: system.now() - saver.progressAt,
       saveError,
       overdueSaveMs: saveWatch.overdueMs(system.now()),
       unresponsiveMs: system.now() - respondedAt,
@@ -154,7 +155,11 @@ export async function serveUntilEnd(context: GuardContext): Promise<SupervisorPr
         await (shouldPause ? gate.close() : gate.openDuring(lease));
       }
       if (isPaused && !shouldPause) daemon.signal('SIGCONT');
-      if (shouldPause) respondedAt = system.now();
+      // A paused slurmctld can neither respond nor save.
+      if (shouldPause) {
+        respondedAt = system.now();
+        saveWatch.forgetRequests();
+      }
       if (shouldPause !== isPaused)
         system.log(kind === 'pause' ? `slurmctld is paused: ${problem.detail}` : 'slurmctld continues');
       isPaused = shouldPause;

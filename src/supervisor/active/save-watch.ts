@@ -32,6 +32,10 @@ export class SaveWatch {
     if (!wasSent) this.#requests = {unsavedSince, firstAt: null, lastAt: now};
   }
 
+  forgetRequests(): void {
+    if (this.#requests !== null) this.#requests = {...this.#requests, firstAt: null};
+  }
+
   overdueMs(now: number): number {
     if (this.#requests?.unsavedSince !== this.#saver.unsavedSince) return 0;
     return now - (this.#requests.firstAt ?? now);

@@ -11,6 +11,8 @@ export type Conditions = {
   readonly renewalError: string | null;
   readonly diskFault: DiskFault | null;
   readonly saveDelayMs: number;
+  /** The time since a save last stored or replicated a further pack. */
+  readonly sinceSaveProgressMs: number;
   readonly saveError: string | null;
   /** The time since slurmctld was asked for a save that it has not made. */
   readonly overdueSaveMs: number;
@@ -41,7 +43,9 @@ export function decideServing(now: Conditions): ServeDecision {
   }
   if (now.saveDelayMs > maxSaveDelayMs) {
     const detail = now.saveError ?? `a save has taken more than ${maxSaveDelayMs / 1000} s`;
-    return {kind: now.saveDelayMs > maxPauseMs ? 'resign' : 'pause', problem: {kind: 'save', detail}};
+    // A successor would need as long for a large save, so only one that is stuck ends the term.
+    const isProgressing = now.sinceSaveProgressMs <= maxPauseMs;
+    return {kind: now.saveDelayMs > maxPauseMs && !isProgressing ? 'resign' : 'pause', problem: {kind: 'save', detail}};
   }
   if (now.unresponsiveMs > now.maxUnresponsiveMs) {
     const detail = `slurmctld did not respond for ${now.maxUnresponsiveMs / 1000} s`;

@@ -4,11 +4,16 @@ import type {Put} from '../lease/etcd.ts';
 import type {HeldLease} from '../lease/held-lease.ts';
 import {StateCapture} from '../state/capture.ts';
 import {type Generation, packsOf} from '../state/generation.ts';
+import type {Pack} from '../state/pack.ts';
+import {unnamedPackLifetimeMs} from '../store/local-store.ts';
 import type {Replicas} from '../store/replicas.ts';
 import type {System} from '../system/system.ts';
 import type {PreparedState} from './prepare-state.ts';
 
 const rememberedTerms = 20;
+
+/** The stores delete a pack that no generation names in time, so a commit must not rely on an older transfer. */
+const maxReplicationMs = unnamedPackLifetimeMs * 0.75;
 
 export class StateSaver {
   readonly #system: System;
@@ -18,6 +23,9 @@ export class StateSaver {
   #newest: Generation;
   #committed: Generation | null;
   #failingSince: number | null = null;
+  #progressAt = Number.NEGATIVE_INFINITY;
+  /** The work that was done for the unfinished save. Repeating it after a failure is no progress. */
+  readonly #done = new Set<string>();
   #unsavedSince: number | null = null;
 
   constructor(system: System, replicas: Replicas, lease: HeldLease, directory: string, prepared: PreparedState) {
@@ -25,7 +33,11 @@ export class StateSaver {
     const {source, jobPacks, jobIds, nextJobId, accountedUntil} = prepared;
     this.#replicas = replicas;
     this.#lease = lease;
-    this.#capture = new StateCapture(this.#system, directory, (pack) => replicas.local.writePack(pack), {
+    const storePack = async (pack: Pack): Promise<void> => {
+      await replicas.local.writePack(pack);
+      this.#noteProgress(`stored ${pack.id}`);
+    };
+    this.#capture = new StateCapture(this.#system, directory, storePack, {
       jobPacks,
       jobIds,
       startedEmpty: nextJobId === null,
@@ -65,6 +77,7 @@ export class StateSaver {
     }
     if (this.#newest !== this.#committed) await this.#commit([]);
     this.#failingSince = null;
+    this.#done.clear();
   }
 
   /** For how long the saves have been unfinished or failing. */
@@ -72,15 +85,31 @@ export class StateSaver {
     return this.#failingSince === null ? 0 : this.#system.now() - this.#failingSince;
   }
 
+  /** When a save last stored or replicated a further pack. */
+  get progressAt(): number {
+    return this.#progressAt;
+  }
+
   /** Since when a job directory has been waiting for slurmctld's next job_state. */
   get unsavedSince(): number | null {
     return this.#unsavedSince;
   }
 
+  #noteProgress(work: string): void {
+    if (!this.#done.has(work)) this.#progressAt = this.#system.now();
+    this.#done.add(work);
+  }
+
   async #commit(alongside: readonly Put[]): Promise<void> {
     const generation = this.#newest;
     const replicated = new Set(this.#committed === null ? [] : packsOf(this.#committed));
-    await this.#replicas.replicate(packsOf(generation).filter((id) => !replicated.has(id)));
+    const startedAt = this.#system.now();
+    for (const id of packsOf(generation).filter((each) => !replicated.has(each))) {
+      await this.#replicas.replicate([id]);
+      this.#noteProgress(`replicated ${id}`);
+    }
+    if (this.#system.now() - startedAt > maxReplicationMs)
+      throw new Error(`the replication took more than ${maxReplicationMs / 1000} s`);
     await this.#lease.commit(generation, alongside);
     this.#committed = generation;
   }

@@ -14,8 +14,8 @@ import {
 import {type Pack, packIdOf} from '../state/pack.ts';
 import type {System} from '../system/system.ts';
 
-/** A pack arrives before the generation that names it. A term ends long before a commit could be this late. */
-const unnamedPackLifetimeMs = 120_000;
+/** A pack arrives before the generation that names it. */
+export const unnamedPackLifetimeMs = 120_000;
 
 /** The newest generation that a term captured on this host, whether or not it reached a majority. */
 export type Tail = {readonly generation: Generation; readonly ageMs: number};
