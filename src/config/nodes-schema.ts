@@ -5,7 +5,7 @@ import type {ManagedService} from '../core/service.ts';
 import {managedServices} from '../core/service.ts';
 import {slurmOptions} from './slurm-schema.ts';
 import {slurmGres} from './spellings.ts';
-import {sshSchema} from './ssh-schema.ts';
+import {hostSshSchema} from './ssh-schema.ts';
 import {hostname, hostRange, ipv4} from './value-schemas.ts';
 
 /**
@@ -53,11 +53,10 @@ export const controllerSchema = z.strictObject({
     .describe(
       'VRRP priority; the highest is preferred, and all must differ. It also orders the controllers on screen and selects the hosts of the Gluster bricks. Default: 100, 90, 80 and so on, in file order.',
     ),
-  ssh: sshSchema
-    .partial()
+  ssh: hostSshSchema
     .optional()
     .describe(
-      'SSH settings for this controller, with the same keys as the top-level ssh section. An omitted key that has a default, such as user or port, takes that default and not the top-level value.',
+      'SSH settings for this controller, with the same keys as the top-level ssh section. An omitted key has the top-level value.',
     ),
 });
 
@@ -117,11 +116,10 @@ export const nodeKeys = z.strictObject({
     })
     .optional()
     .describe('Generic resources such as GPUs, as name:count or name:type:count, for example gpu:a100:4 (Gres).'),
-  ssh: sshSchema
-    .partial()
+  ssh: hostSshSchema
     .optional()
     .describe(
-      'SSH settings for these nodes, with the same keys as the top-level ssh section. An omitted key that has a default, such as user or port, takes that default and not the top-level value.',
+      'SSH settings for these nodes, with the same keys as the top-level ssh section. An omitted key has the top-level value.',
     ),
 });
 
@@ -152,11 +150,10 @@ export const nodesSchema = z.strictObject({
       hostname,
       ip_address: ipv4.describe('IPv4 address of the witness.'),
       storage_address: ipv4.optional().describe('IPv4 address in the storage network, if the controllers have one.'),
-      ssh: sshSchema
-        .partial()
+      ssh: hostSshSchema
         .optional()
         .describe(
-          'SSH settings for the witness, with the same keys as the top-level ssh section. An omitted key that has a default, such as user or port, takes that default and not the top-level value.',
+          'SSH settings for the witness, with the same keys as the top-level ssh section. An omitted key has the top-level value.',
         ),
     })
     .optional()

@@ -38,3 +38,23 @@ export const sshSchema = z.strictObject({
     .default(false)
     .describe('Accepted for compatibility and has no effect. Controllers need no SSH keys for each other.'),
 });
+
+/** `partial` alone would keep the defaults, which would then replace the values of the top-level section. */
+function inherited<Value extends z.ZodType>(key: z.ZodDefault<Value>): z.ZodOptional<Value> {
+  return key
+    .unwrap()
+    .optional()
+    .describe(key.description ?? '');
+}
+
+const {user, port: sshPort, become, host_key, connect_timeout, mesh} = sshSchema.shape;
+
+/** The section of one host. A key that it omits has the value of the top-level section. */
+export const hostSshSchema = sshSchema.extend({
+  user: inherited(user),
+  port: inherited(sshPort),
+  become: inherited(become),
+  host_key: inherited(host_key),
+  connect_timeout: inherited(connect_timeout),
+  mesh: inherited(mesh),
+});
