@@ -2,6 +2,7 @@
 // alerts.
 
 import * as z from 'zod';
+import {defaultLoginLimits} from '../core/login-limits.ts';
 import {Secret} from '../core/secret.ts';
 import {unixNamePattern} from '../core/unix-name.ts';
 import {isAccountingOption} from './slurm-options.ts';
@@ -123,6 +124,8 @@ const channelSchema = z.strictObject({
   password: secret.optional().describe('Password for SMTP authentication. Required with user.'),
 });
 
+const percent = z.int().min(1).max(100).optional();
+
 export const siteKeys = {
   users: z
     .array(
@@ -147,6 +150,25 @@ export const siteKeys = {
     .record(unixName, accountNumber)
     .optional()
     .describe('GIDs of supplementary groups, by group name. Default: a GID derived from the name.'),
+  login_limits: z
+    .strictObject({
+      memory_percent: percent.describe(
+        `Share of the controller's memory. 100 sets no limit. Default: ${defaultLoginLimits.memory_percent}.`,
+      ),
+      cpu_percent: percent.describe(
+        `Share of the controller's CPUs, but at least one CPU. 100 sets no limit. Default: ${defaultLoginLimits.cpu_percent}.`,
+      ),
+      tasks: z
+        .int()
+        .min(64)
+        .max(4_194_304)
+        .optional()
+        .describe(`Number of processes and threads. Default: ${defaultLoginLimits.tasks}.`),
+    })
+    .optional()
+    .describe(
+      "What one user's login sessions may use on a controller. root, ssh.user, the services and Slurm jobs are not limited.",
+    ),
   files: z
     .array(
       z.strictObject({

@@ -8,6 +8,7 @@ import {isAtLeast} from './package-version.ts';
 export type PackageSet =
   | 'base'
   | 'computeBase'
+  | 'loginLimits'
   | 'glusterfs'
   | 'glusterfsClient'
   | 'mariadb'
@@ -55,6 +56,8 @@ export type Distribution = {
 const packages: Distribution['packages'] = {
   base: ['chrony', 'nftables', 'logrotate'],
   computeBase: ['chrony', 'nftables'],
+  // pam_systemd puts a session into its user's slice. It needs the system bus.
+  loginLimits: ['libpam-systemd', 'dbus'],
 
   // Ubuntu's glusterfs-server only recommends the package that contains the `gluster` command.
   glusterfs: ['glusterfs-server', 'glusterfs-client', 'glusterfs-cli'],

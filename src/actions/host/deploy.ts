@@ -19,10 +19,9 @@ import {directorySteps, logSteps} from './deploy-directories.ts';
 import {firewallSteps} from './deploy-firewall.ts';
 import {hostsFileSteps} from './deploy-hosts-file.ts';
 import {limitSteps} from './deploy-limits.ts';
-
+import {loginLimitSteps} from './deploy-login-limits.ts';
 import {guardSteps, stampSteps, trustedHostNotes} from './deploy-port-guard.ts';
 import {siteSteps} from './deploy-site.ts';
-
 import {siteFirewallSteps} from './deploy-site-firewall.ts';
 import {tcpTimeoutSteps} from './deploy-tcp-timeout.ts';
 import {timeSteps} from './deploy-time.ts';
@@ -59,6 +58,7 @@ function planPrepare(snapshot: Snapshot, config: ClusterConfig): PhasePart {
       ])
       .concat(
         siteSteps(stage.id, snapshot, config),
+        config.nodes.controllers.flatMap((each) => loginLimitSteps(stage.id, each, snapshot, config)),
         config.nodes.controllers.flatMap(({hostname}) =>
           distributionOn(snapshot, hostname) === undefined ? [] : guardSteps(guardStage.id, hostname, config),
         ),

@@ -8,6 +8,7 @@ export const actionsHostPhrases = definePhrases(() => ({
   'list all hosts in {path}': '{path}에 모든 호스트 등록',
   'disable the 127.0.1.1 entry in {path}': '{path}의 127.0.1.1 항목 비활성화',
   'raise the resource limits of login sessions': '로그인 세션의 자원 한도 상향',
+  "limit the memory, CPU time and tasks of users' sessions": '사용자 세션의 메모리, CPU 시간, 태스크 수 제한',
   'write the sysctl settings': 'sysctl 설정 파일 생성',
   'shorten the TCP timeout for unreachable hosts': '접속할 수 없는 호스트에 대한 TCP 제한 시간 단축',
   'apply the sysctl settings': 'sysctl 설정 적용',
