@@ -86,7 +86,7 @@ function buildSpec(definition: DrillDefinition, context: DrillContext): DrillSpe
   const webUnwatched = whyWebUnwatched(config, context.snapshot, target);
   const predicted = withServicesBehindVip(definition.predict(context), {
     web: webUnwatched === null,
-    ssh: config.network.vip_ssh_port !== undefined,
+    ssh: typeof config.network.vip_ssh_port === 'number',
   });
   const slowest = Math.max(0, ...Object.values(predicted).map((value) => value ?? 0));
   const observeMs = Math.max(slowest + 6_000, (definition.lasts ?? 8) * 1000);

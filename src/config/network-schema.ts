@@ -35,10 +35,11 @@ export const networkSchema = z.strictObject({
   vip_prefix: prefixLength.describe(
     "Prefix length of the VIP's subnet. A netmask such as 255.255.255.0 is also accepted.",
   ),
-  vip_ssh_port: port
+  vip_ssh_port: z
+    .union([port, z.literal(false)])
     .optional()
     .describe(
-      'On this port of the VIP, usually 22, every controller presents the same SSH host key, so that a failover causes no warning. Default: the VIP presents the key of the controller that holds it.',
+      'On this port of the VIP, usually 22, every controller presents the same SSH host key, so that a failover causes no warning. With false, the VIP presents the key of the controller that holds it. Default: ssh.port for a new cluster whose sshd listens on all addresses. An existing cluster keeps what it has.',
     ),
   interface: interfaceName
     .optional()

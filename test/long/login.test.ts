@@ -125,8 +125,8 @@ describe('ssh through the VIP with StrictHostKeyChecking=yes', () => {
     expect(measure.errors).not.toHaveProperty('host key changed');
   });
 
-  it("presents the owner's own key again once the setting is removed", async () => {
-    site.edit((file) => file.deleteIn(['network', 'vip_ssh_port']));
+  it("presents the owner's own key again once the setting is false", async () => {
+    site.edit((file) => file.setIn(['network', 'vip_ssh_port'], false));
     await site.run('start --phase 5');
     expect(await hostNameBehind(`${site.net}.100`)).toContain('REMOTE HOST IDENTIFICATION HAS CHANGED');
   });

@@ -65,7 +65,7 @@ export function canaryStreams(
   if (client !== undefined) add('console', 'slurm', client, {kind: 'job', host: client});
   if (web) add('console', 'web', 'vip', {kind: 'web'});
   const {vip_ssh_port: port} = config.network;
-  if (port !== undefined && others('keepalived').length > 0) add('console', 'ssh', 'vip', {kind: 'ssh', port});
+  if (typeof port === 'number' && others('keepalived').length > 0) add('console', 'ssh', 'vip', {kind: 'ssh', port});
   if (observer === null) return streams;
   if (others('keepalived').length > 0) add('controller', 'keepalived', 'vip', {kind: 'knock'});
   if (sql.includes(observer)) add('controller', 'mariadb', observer, {kind: 'sql', host: observer});

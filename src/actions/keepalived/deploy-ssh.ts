@@ -7,6 +7,7 @@ import {allVips} from '../../config/networks.ts';
 import type {ClusterConfig} from '../../config/schema.ts';
 import type {Argv} from '../../core/argv.ts';
 import type {Check} from '../../core/check.ts';
+import {vipHostKeyPath, vipSshRulesPath} from '../../core/deployed-choices.ts';
 import type {Step} from '../../core/plan.ts';
 import type {Content} from '../../core/secret.ts';
 import type {HostName} from '../../core/service.ts';
@@ -26,8 +27,8 @@ const listener = `127.0.0.1:${listenerPort}`;
 const listRules: Argv = ['nft', 'list', 'table', 'ip', 'hpcha_vip_ssh'];
 
 const paths = {
-  key: '/etc/hpcha/vip_ssh_host_ed25519_key',
-  rules: '/etc/hpcha-vip-ssh.nft',
+  key: vipHostKeyPath,
+  rules: vipSshRulesPath,
   rulesUnit: `${systemdDirectory}/${rulesUnit}`,
   socket: `${systemdDirectory}/${socketUnit}`,
   session: `${systemdDirectory}/hpcha-vip-ssh@.service`,
@@ -36,9 +37,10 @@ const paths = {
 
 export const vipHostKeyFile: RootFile = {path: paths.key, content: [vipHostKey, '\n'], mode: '0600', marks: []};
 
+/** `config` comes from `withVipSshPort`. The key file tells a later run that the cluster has the shared key. */
 export function vipSshSteps(stage: string, on: HostName, config: ClusterConfig): readonly Step[] {
   const port = config.network.vip_ssh_port;
-  if (port === undefined) return [disableStep(stage, on)];
+  if (typeof port !== 'number') return [disableStep(stage, on)];
   const file = (path: string, content: Content, more: Partial<RootFile> = {}): RootFile => ({
     ...{path, content, mode: '0644', marks: []},
     ...more,

@@ -16,6 +16,7 @@ import type {ActionContext} from '../action.ts';
 import {criticalFinding} from '../common-findings.ts';
 import {hostnames} from '../hostnames.ts';
 import {inputError} from '../input-validation.ts';
+import {withVipSshPort} from '../keepalived/vip-ssh-port.ts';
 import {splitBrainBlockers} from '../mariadb/split-brain.ts';
 import {inSequence, noStages, type PlanFragment, stageFragment} from '../plan-fragment.ts';
 import {surveyOf} from '../platform.ts';
@@ -48,7 +49,8 @@ export function readRotate({secret}: ActionInput): RotateInput {
  * A rotation begins only on a complete cluster. One that has begun continues with the controllers that are left, because
  * `node replace` waits for it. A controller that returns still has the marker, so the same command then updates it.
  */
-export function planRotate({snapshot, config: wholeConfig, input: {secret}}: ActionContext<RotateInput>): PlanResult {
+export function planRotate({snapshot, config: written, input: {secret}}: ActionContext<RotateInput>): PlanResult {
+  const wholeConfig = withVipSshPort(snapshot, written);
   const rotation = rotationNamed(secret);
   const secrets = rotation.secrets(wholeConfig);
   if (secrets.length === 0) throw inputError('rotate', t('this cluster has no secret "{name}"', {name: secret}));
