@@ -1,5 +1,5 @@
 # Adds pam_slurm_adopt to sshd's PAM configuration, or removes it (docs/configure/login.md#ssh-to-compute-nodes).
-# usage: check|apply on USER:USER... GROUP...
+# usage: check|apply on USER:USER... sudoers|no-sudoers GROUP...
 #        check|apply off
 set -eu
 mode=$1 wanted=$2
@@ -13,26 +13,37 @@ fail() { echo "$*" >&2; exit 1; }
 
 is_masked() { [ "$(readlink /etc/systemd/system/systemd-logind.service)" = /dev/null ]; }
 
+# Prints a module with its arguments for each kind of user who needs no job.
+exemptions() {
+  echo "pam_succeed_if.so quiet user in $1"
+  sudoers=$2
+  shift 2
+  for group; do echo "pam_succeed_if.so quiet user ingroup $group"; done
+  # sudo exits with 0 if the user may start a shell as root.
+  [ "$sudoers" != sudoers ] || echo 'pam_exec.so quiet /bin/sh -c [exec /usr/bin/sudo -n -l -U "$PAM_USER" /bin/sh]'
+}
+
+# An exempt user jumps over the rest of the block, and is still subject to the site's own lines.
 block() {
   echo "$begin"
   ! $owns_mask || echo "$masked_by_us"
-  echo "account sufficient pam_succeed_if.so quiet user in $1"
-  shift
-  for group; do echo "account sufficient pam_succeed_if.so quiet user ingroup $group"; done
+  exemptions "$@" | awk '
+    { lines[NR] = $0 }
+    END { for (i = 1; i <= NR; i++) print "account [success=" NR - i + 1 " default=ignore] " lines[i] }'
   echo 'account required pam_slurm_adopt.so'
   echo "$end"
 }
 
-# The block comes last, because `sufficient` skips the lines after it.
+# The block comes first. A `sufficient` line, such as the one that SSSD adds to common-account, skips all that follow.
 content() {
-  awk -v begin="$begin" -v end="$end" '$0 == begin { skip = 1 } !skip; $0 == end { skip = 0 }' "$file"
   [ "$wanted" = off ] || block "$@"
+  awk -v begin="$begin" -v end="$end" '$0 == begin { skip = 1 } !skip; $0 == end { skip = 0 }' "$file"
 }
 
 require_own_access() {
-  users=$1
-  shift
-  case :$users: in *:"${SUDO_USER:-root}":*) return ;; esac
+  case :$1: in *:"${SUDO_USER:-root}":*) return ;; esac
+  [ "$2" != sudoers ] || ! sudo -n -l -U "$SUDO_USER" /bin/sh >/dev/null || return 0
+  shift 2
   for group; do
     case " $(id -Gn "$SUDO_USER") " in *" $group "*) return ;; esac
   done

@@ -68,8 +68,8 @@ export const slurmSchema = z.strictObject({
     .int()
     .min(10)
     .max(3600)
-    .default(60)
-    .describe('Seconds until an unresponsive compute node is marked DOWN (SlurmdTimeout).'),
+    .default(300)
+    .describe('Seconds until an unresponsive compute node is marked DOWN, which kills its jobs (SlurmdTimeout).'),
   accounting: z.boolean().default(true).describe('Run slurmdbd, with its database in the Galera cluster.'),
   db_password: secret
     .optional()
@@ -80,18 +80,20 @@ export const slurmSchema = z.strictObject({
     .enum(['auto', 'cgroup', 'linuxproc'])
     .default('auto')
     .describe(
-      'How Slurm tracks and confines job processes. auto uses cgroups if the nodes and their Slurm version support them, and linuxproc otherwise.',
+      'How Slurm tracks and confines job processes. auto uses cgroups, v1 or v2, if Slurm can use them on every node, and linuxproc otherwise. It changes an existing cluster to cgroups only while no job is running.',
     ),
   pam_adopt: z
     .boolean()
     .optional()
     .describe(
-      'true lets a user ssh to a compute node only while they have a job there, and puts the session into that job (pam_slurm_adopt). false undoes that. Default: leave PAM unchanged.',
+      'true lets a user ssh to a compute node only while they have a job there, and puts the session into that job (pam_slurm_adopt). false undoes that. Default: true for a new cluster with cgroups and packaged Slurm. An existing cluster keeps what it has.',
     ),
   pam_adopt_exempt: z
     .array(z.string().regex(/^[A-Za-z_][\w.@-]{0,63}$/, 'a Unix group name without spaces'))
     .optional()
-    .describe('Unix groups that may ssh to a compute node without a job, besides root and ssh.user. Default: sudo.'),
+    .describe(
+      'Unix groups that may ssh to a compute node without a job, besides root and ssh.user. Default: the group sudo, and every user whom sudo allows a root shell.',
+    ),
   options: slurmOptions,
   ...siteSlurmKeys,
   partitions: z

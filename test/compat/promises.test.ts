@@ -52,9 +52,15 @@ describe('what was written against 7729b70', () => {
 
   it('finds each key of the configuration, with its default', () => {
     const now = configurationKeys(jsonSchema());
-    const changed = Object.entries(pinned<Record<string, unknown>>('configuration-keys.json')).filter(
+    // The changelog gives the upgrade step for each of these.
+    const changedDefaults = {'slurm.slurmd_timeout': 300};
+    const promised = {...pinned<Record<string, unknown>>('configuration-keys.json'), ...changedDefaults};
+    // A host's ssh section has no defaults, because it inherits the top-level values.
+    const isInherited = (key: string): boolean => /^nodes\..*\.ssh\./.test(key);
+    const changed = Object.entries(promised).filter(
       // A key that had no default may have got one.
-      ([key, value]) => !(key in now) || (value !== null && JSON.stringify(now[key]) !== JSON.stringify(value)),
+      ([key, value]) =>
+        !(key in now) || (value !== null && !isInherited(key) && JSON.stringify(now[key]) !== JSON.stringify(value)),
     );
     expect(changed).toEqual([]);
   });

@@ -22,12 +22,13 @@ beforeAll(async () => {
   site = await ownLab('pam-adopt', '--controllers', '1', '--traits', 'quick', '--vm', 'node001');
   await offerPackages(site.lab, ['node001'], ['libpam-systemd']);
   await site.on('node001', 'apt-get -qy --no-install-recommends install libpam-systemd');
+  // libpam-sss adds this line, which must not let local accounts skip the module.
+  await site.on('node001', "echo 'account sufficient pam_localuser.so' >>/etc/pam.d/common-account");
   untouched = await pamState();
   site.edit((file) => {
     withoutGluster(file, 1);
     file.setIn(['storage', 'slurm_state'], '/var/lib/slurm/state');
     file.set('users', [{name: 'kim', uid: 2001}]);
-    file.setIn(['slurm', 'pam_adopt'], true);
   });
   await site.run('start --end-phase 4');
   for (const host of ['server1', 'node001']) await site.on(host, 'install -d -o kim ~kim ~kim/.ssh');
@@ -40,7 +41,7 @@ beforeAll(async () => {
 
 afterAll(() => site.end());
 
-it('admits a user only during their job, and puts the session into that job', async () => {
+it('a new cluster admits a user only during their job, and puts the session into that job', async () => {
   expect((await sshAsKim('true')).stderr).toContain('pam_slurm_adopt');
   const job = await site.on('server1', `runuser -l kim -c 'sbatch --parsable --wrap "sleep 900"'`);
   const cgroup = async () => (await sshAsKim('cat /proc/self/cgroup')).stdout;

@@ -34,7 +34,8 @@ it('slurmctld moves to the only controller that reaches the node, also after an 
   const victim = await slurm.active();
   const successor = controllers.findLast((host) => host !== victim);
   await blockSlurmdFrom(controllers.filter((host) => host !== successor));
-  await slurm.active([successor]);
+  // Slurm marks the node within two rounds of pings, which are 100 s apart.
+  await slurm.active([successor], 270_000);
   expect(await slurm.on(victim, 'journalctl --unit slurmctld --since -2min')).toContain(`${successor} reaches 1 of 1`);
   await slurm.untilSucceeds(successor, nodeResponds);
   await expectLongJobRuns();

@@ -10,6 +10,8 @@ let site: OwnLab;
 
 beforeAll(async () => {
   site = await ownLab('upgrade');
+  // apt must outlast this timeout in the first test.
+  site.edit((file) => file.setIn(['slurm', 'slurmd_timeout'], 60));
   await site.run('setup');
 });
 afterAll(() => site.end());

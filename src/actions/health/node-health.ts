@@ -12,31 +12,25 @@ import {
   nodeCheckNames,
 } from '../../core/node-health.ts';
 import type {Step} from '../../core/plan.ts';
-import {slurmGlobals, slurmValue} from '../../core/slurm-conf.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {t} from '../../text/phrases.ts';
 import {filesStep, type RootFile} from '../file-steps.ts';
 import {render} from '../render.ts';
 import {slurmUid} from '../slurm/deploy-accounts.ts';
 import {slurmPaths} from '../slurm/paths.ts';
-import {siteSlurmText} from '../slurm/site-text.ts';
+import {siteSlurmValue} from '../slurm/site-text.ts';
 import {scriptsDirectory} from '../web/paths.ts';
 
 const healthScript = `${scriptsDirectory}/node-health`;
 /** The path in slurm.conf shows whether the site's prolog runs too, so `discover` does not lose that. */
 const prologs = {alone: `${scriptsDirectory}/node-prolog`, withSite: `${scriptsDirectory}/node-and-site-prolog`};
 
-function siteValue(snapshot: Snapshot, config: ClusterConfig, key: string): string | undefined {
-  const options = Object.entries(config.slurm.options ?? {}).map(([name, value]) => [name, String(value)] as const);
-  return slurmValue([...options, ...slurmGlobals(siteSlurmText(snapshot, config))], key);
-}
-
 /** A setting that the site has made in any form is left to the site. */
 export function nodeHealthOptions(
   snapshot: Snapshot,
   config: ClusterConfig,
 ): Readonly<Record<string, string | number>> {
-  const isUnset = (key: string): boolean => siteValue(snapshot, config, key) === undefined;
+  const isUnset = (key: string): boolean => siteSlurmValue(snapshot, config, key) === undefined;
   const hasSiteProlog = config.slurm.prolog !== undefined;
   // slurmctld sends the request to all nodes at once.
   const interval = slurmNodes(config).length <= 1000 ? 30 : 300;
@@ -78,7 +72,7 @@ function script(path: string, content: RootFile['content']): RootFile {
 /** The data has no name or address of the node, so that all nodes of one kind share a step of a large plan. */
 function scriptData(snapshot: Snapshot, config: ClusterConfig, node: ComputeNodeConfig): object {
   const {bin, etc, spool} = slurmPaths(config);
-  const spoolDirectory = siteValue(snapshot, config, 'SlurmdSpoolDir') ?? spool;
+  const spoolDirectory = siteSlurmValue(snapshot, config, 'SlurmdSpoolDir') ?? spool;
   const skipped = new Set<string>([
     ...(config.health?.skip ?? []),
     // The hosts of a lab have the hardware of the machine that runs it.

@@ -10,49 +10,23 @@ import {
   slurmNodes,
 } from '../../config/hosts.ts';
 import type {ClusterConfig, SlurmNodeConfig} from '../../config/schema.ts';
+import {pamAdoptComment} from '../../core/deployed-choices.ts';
 import type {Content} from '../../core/secret.ts';
-import type {HostName} from '../../core/service.ts';
 import {sameKey, slurmSetting} from '../../core/slurm-conf.ts';
 import {compressHostlist} from '../../core/slurm-hostlist.ts';
 import type {Snapshot} from '../../core/snapshot.ts';
 import {includedPath} from '../../core/written-files.ts';
 import {nodeHealthOptions} from '../health/node-health.ts';
 import {hostnames} from '../hostnames.ts';
-import {allHostsSupport, surveyOf} from '../platform.ts';
+import {allHostsSupport} from '../platform.ts';
 import {renderPlain} from '../render.ts';
 import {defaultMemoryPerCpu} from './default-memory.ts';
+import {adoptsSessions} from './pam-adopt-choice.ts';
 import {slurmPaths, stateSaveLocation} from './paths.ts';
+import {jobHosts, type Tracking} from './process-tracking.ts';
+import {siteSlurmValue} from './site-text.ts';
 
-export type Tracking = 'cgroup' | 'linuxproc';
-
-/**
- * How slurmd tracks a job's processes. With `auto`, it uses cgroups if every compute node that was read can delegate
- * them, and the process tree otherwise. Nodes that are down are ignored. If no node was read, the controllers decide.
- */
-export function processTracking(snapshot: Snapshot, config: ClusterConfig): Tracking {
-  const wanted = config.slurm.process_tracking;
-  if (wanted === 'linuxproc' || cannotUseCgroups(snapshot, config)) return 'linuxproc';
-  if (wanted === 'cgroup') return wanted;
-  const supportsCgroups = jobHosts(snapshot, config).map((host) => hasUnifiedCgroups(snapshot, host));
-  return supportsCgroups.length > 0 && supportsCgroups.every((vote) => vote) ? 'cgroup' : 'linuxproc';
-}
-
-/** Whether a host has cgroup v2 and a Slurm that supports only v1. Its slurmd would not start with cgroup plugins. */
-export function cannotUseCgroups(snapshot: Snapshot, config: ClusterConfig): boolean {
-  const unified = jobHosts(snapshot, config).filter((host) => hasUnifiedCgroups(snapshot, host));
-  return !allHostsSupport(snapshot, unified, 'unifiedCgroups');
-}
-
-function jobHosts(snapshot: Snapshot, config: ClusterConfig): readonly HostName[] {
-  const surveyed = (hosts: readonly {readonly hostname: HostName}[]) =>
-    hosts.map(({hostname}) => hostname).filter((host) => surveyOf(snapshot, host) !== undefined);
-  const nodes = surveyed(slurmNodes(config));
-  return nodes.length > 0 ? nodes : surveyed(controllersWith(config, 'slurm'));
-}
-
-function hasUnifiedCgroups(snapshot: Snapshot, host: HostName): boolean {
-  return surveyOf(snapshot, host)?.cgroupControllersDelegated === true;
-}
+export {cannotUseCgroups, processTracking, type Tracking} from './process-tracking.ts';
 
 const plugins = {
   cgroup: {proctrack: 'proctrack/cgroup', task: 'task/affinity,task/cgroup', gather: 'jobacct_gather/cgroup'},
@@ -69,8 +43,20 @@ export function derivedOptions(snapshot: Snapshot, config: ClusterConfig): Optio
   return {
     AccountingStoreFlags: storesScripts ? 'job_script' : undefined,
     DefMemPerCPU: defaultMemoryPerCpu(snapshot, config),
+    // An ssh session is adopted into the step that this flag adds to every job.
+    PrologFlags: adoptsSessions(snapshot, config) ? 'Contain' : undefined,
+    ...rebootOptions(snapshot, config),
     ...nodeHealthOptions(snapshot, config),
   };
+}
+
+/** Slurm sets a node DOWN if its reboot outlasts ResumeTimeout, and a server needs more than the default of 60 s. */
+function rebootOptions(snapshot: Snapshot, config: ClusterConfig): Options {
+  const isUnset = (key: string): boolean => siteSlurmValue(snapshot, config, key) === undefined;
+  if (!isUnset('RebootProgram')) return {};
+  // The timeout also applies to a site's power saving, which must keep its timing.
+  const mayRaiseTimeout = isUnset('ResumeTimeout') && isUnset('ResumeProgram');
+  return {RebootProgram: '/sbin/reboot', ResumeTimeout: mayRaiseTimeout ? 900 : undefined};
 }
 
 export function slurmConf(config: ClusterConfig, tracking: Tracking, derived: Options = {}): Content {
@@ -118,6 +104,8 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, derived: Op
     ),
   });
   const trailingLines = [
+    // Only pam_slurm_adopt derives this setting.
+    ...(derived['PrologFlags'] === undefined ? [] : [pamAdoptComment]),
     ...lines.filter((line) => !/^Node/i.test(line)),
     ...include.map((path) => `Include ${includedPath(config, path)}`),
   ];
@@ -127,12 +115,10 @@ export function slurmConf(config: ClusterConfig, tracking: Tracking, derived: Op
 }
 
 function impliedOptions(config: ClusterConfig): Options {
-  const {prolog, epilog, job_submit, topology, pam_adopt} = config.slurm;
+  const {prolog, epilog, job_submit, topology} = config.slurm;
   const {etc} = slurmPaths(config);
   return {
     Prolog: prolog && `${etc}/prolog`,
-    // An ssh session is adopted into the step that this flag adds to every job.
-    PrologFlags: pam_adopt === true ? 'Contain' : undefined,
     Epilog: epilog && `${etc}/epilog`,
     JobSubmitPlugins: job_submit && 'lua',
     TopologyPlugin: topology && 'topology/tree',

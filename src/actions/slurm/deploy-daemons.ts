@@ -15,6 +15,7 @@ import type {Daemon} from './deploy-files.ts';
 import type {FirstController} from './first-controller.ts';
 import {supervisorIsReady} from './lease/command.ts';
 import {slurmPaths} from './paths.ts';
+import {nodesUsableTimeoutMs} from './ping-interval.ts';
 
 /** The first start creates the accounting tables, which takes a while on a slow disk. */
 const accountingTimeoutMs = 180_000;
@@ -139,7 +140,7 @@ export function nodeSteps(
       title: t('wait until the nodes accept jobs'),
       operation: {kind: 'verify', act: {via: 'exec', argv: ['true']}},
       after: [check('slurm-nodes-usable', {bin: slurmPaths(config).bin, nodes: awaited.map(({hostname}) => hostname)})],
-      timeoutMs: 90_000,
+      timeoutMs: nodesUsableTimeoutMs(config),
     }),
   ];
 }

@@ -11,17 +11,19 @@ import {criticalFinding} from '../common-findings.ts';
 import {packageStep} from '../package-step.ts';
 import {type HostStep, noStages, type PlanFragment, stageFragment, unassignedStage} from '../plan-fragment.ts';
 import {distributionOn, plannedComputeNodes} from '../platform.ts';
-import {processTracking} from './conf.ts';
+import {adoptsSessions, lacksContainFlag} from './pam-adopt-choice.ts';
+import {processTracking} from './process-tracking.ts';
 
 /** This runs last in phase 4, because the module rejects every user until slurmd has the new settings. */
 export function pamAdopt(snapshot: Snapshot, config: ClusterConfig): PlanFragment {
-  const {pam_adopt, prefix} = config.slurm;
-  if (pam_adopt === undefined) return noStages;
+  const {prefix} = config.slurm;
+  const isWanted = adoptsSessions(snapshot, config);
+  if (isWanted === undefined) return noStages;
   // Users log in to the controllers without a job, even to those that also compute.
   const nodes = plannedComputeNodes(snapshot, config).filter((node) => !isController(config, node));
   const steps = nodes.flatMap((node) => {
     const on = node.hostname;
-    if (!pam_adopt || isLoginNode(node)) return [removePamAdoptStep(on)];
+    if (!isWanted || isLoginNode(node)) return [removePamAdoptStep(on)];
     const packages = distributionOn(snapshot, on)?.packages.slurmPam ?? [];
     return [...(prefix === undefined ? [packageStep(unassignedStage, on, packages)] : []), addStep(node, config)];
   });
@@ -30,7 +32,9 @@ export function pamAdopt(snapshot: Snapshot, config: ClusterConfig): PlanFragmen
 
 function addStep({hostname: on, ssh}: ComputeNodeConfig, {slurm}: ClusterConfig): HostStep {
   const users = [...new Set(['root', ssh.user])].join(':');
-  const operation = idempotentProgram('slurm/pam-adopt', 'apply', 'on', users, ...(slurm.pam_adopt_exempt ?? ['sudo']));
+  const groups = slurm.pam_adopt_exempt;
+  const exempt = groups === undefined ? ['sudoers', 'sudo'] : ['no-sudoers', ...groups];
+  const operation = idempotentProgram('slurm/pam-adopt', 'apply', 'on', users, ...exempt);
   return {on, title: t('add pam_slurm_adopt to /etc/pam.d/sshd'), operation};
 }
 
@@ -40,6 +44,9 @@ export function removePamAdoptStep(on: HostName): HostStep {
 }
 
 export function pamAdoptRefusals(snapshot: Snapshot, config: ClusterConfig): readonly Finding[] {
-  const lacksCgroups = config.slurm.pam_adopt === true && processTracking(snapshot, config) !== 'cgroup';
-  return lacksCgroups ? [criticalFinding('SlurmPamNeedsCgroups', {})] : [];
+  if (!adoptsSessions(snapshot, config)) return [];
+  return [
+    ...(processTracking(snapshot, config) === 'cgroup' ? [] : [criticalFinding('SlurmPamNeedsCgroups', {})]),
+    ...(lacksContainFlag(snapshot, config) ? [criticalFinding('SlurmPamNeedsContain', {})] : []),
+  ];
 }

@@ -11,6 +11,7 @@ import type {HostName, ManagedService} from '../../core/service.ts';
 import {runTestJob} from '../../core/test-job.ts';
 import {t} from '../../text/phrases.ts';
 import {slurmPaths} from '../slurm/paths.ts';
+import {nodesUsableTimeoutMs} from '../slurm/ping-interval.ts';
 import {check, step} from '../step.ts';
 
 /** The first stage creates the test data, and the second removes it. */
@@ -84,7 +85,13 @@ export function jobTestSteps(config: ClusterConfig, nodes: readonly ComputeNodeC
   const {bin} = slurmPaths(config);
   const argv = runTestJob(config, partition.name);
   const usable = check('slurm-nodes-usable', {bin, nodes: nodes.map(({hostname}) => hostname)});
-  return [testStep(proveStage, {on, title: t('run a job on a compute node'), argv, after: [usable]}, 90_000)];
+  return [
+    testStep(
+      proveStage,
+      {on, title: t('run a job on a compute node'), argv, after: [usable]},
+      nodesUsableTimeoutMs(config),
+    ),
+  ];
 }
 
 /** The query needs the Slurm commands, slurm.conf, the munge key and the network path, as a user's `sbatch` does. */

@@ -68,7 +68,12 @@ export type SurveyFacts = {
   readonly homes?: Readonly<Record<string, string>>;
   readonly groups?: GroupFacts;
   /** What the host's slurm.conf has chosen, or null if it has none. */
-  readonly deployedSlurm?: {readonly usesCgroups: boolean; readonly adoptsSessions: boolean} | null;
+  readonly deployedSlurm?: {
+    readonly usesCgroups: boolean;
+    readonly adoptsSessions: boolean;
+    /** Job steps are running on this host, and slurm.conf has no cgroup plugin. */
+    readonly runsUnconfinedJobs: boolean;
+  } | null;
   /** Present on controllers. */
   readonly vipSsh?: VipSshFacts;
   readonly gpuDevices?: readonly string[];

@@ -65,14 +65,14 @@ export const SCENARIOS = {
     ];
   },
   'frozen-controller': (random) => freeze(random, 'active'),
-  // The partition outlasts SlurmdTimeout and the round of pings that follows it.
+  // The partition outlasts the default SlurmdTimeout of 300 s and the round of pings that follows it.
   'unreachable-node': (random) => [
     {
       kind: 'partition',
       host: 'active',
       peers: ['node'],
       drops: 'both',
-      during: [wait(random.between(100, 120)), {kind: 'expect', service: 'slurm'}],
+      during: [wait(random.between(420, 440)), {kind: 'expect', service: 'slurm'}],
     },
   ],
   'hung-disk': (random) => [

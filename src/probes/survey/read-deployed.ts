@@ -31,10 +31,11 @@ export async function readDeployed(site: SiteReader, config: ClusterConfig): Pro
 async function readSlurmConf(site: SiteReader, path: string): Promise<NonNullable<Facts['deployedSlurm']> | null> {
   if (!site.has(path)) return null;
   const lines = await site.run('slurm-choices', 'grep', '-iF', '-e', '/cgroup', '-e', pamAdoptComment, path);
-  return {
-    usesCgroups: /^[^#\n]*\/cgroup\b/im.test(lines),
-    adoptsSessions: lines.includes(pamAdoptComment),
-  };
+  const usesCgroups = /^[^#\n]*\/cgroup\b/im.test(lines);
+  // Each slurmstepd listens on a socket that is named NODE_JOB.STEP.
+  const sockets = usesCgroups ? '' : await site.run('step-sockets', 'ss', '-Hlx');
+  const runsUnconfinedJobs = /\/[^\s/]+_\d+\.\d+(\.\d+)?\s/.test(sockets);
+  return {usesCgroups, adoptsSessions: lines.includes(pamAdoptComment), runsUnconfinedJobs};
 }
 
 async function readVipSsh(site: SiteReader, sshPort: number): Promise<NonNullable<Facts['vipSsh']>> {

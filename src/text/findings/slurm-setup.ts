@@ -64,6 +64,36 @@ export const slurmSetupMessages = defineMessages({
       '제한하려면 Slurm 22.05 이상을 사용하십시오.',
     ],
   }),
+  SlurmNodesWithoutCgroups: notice({
+    en: [
+      'Slurm cannot use the cgroups of {nodes}. All nodes share one slurm.conf, so no job is confined to its cores, memory and GPUs.',
+      'With cgroup v2, install Slurm 22.05 or later, or boot those nodes with systemd.unified_cgroup_hierarchy=0. A container needs writable cgroups.',
+    ],
+    ko: [
+      'Slurm이 {nodes}의 cgroup을 사용할 수 없습니다. 모든 노드가 같은 slurm.conf를 쓰므로 어느 작업에도 코어, 메모리, GPU 제한이 적용되지 않습니다.',
+      'cgroup v2에서는 Slurm 22.05 이상을 설치하거나 해당 노드를 systemd.unified_cgroup_hierarchy=0으로 부팅하십시오. 컨테이너에는 쓰기 가능한 cgroup이 필요합니다.',
+    ],
+  }),
+  SlurmConfinementPostponed: notice({
+    en: [
+      'The nodes can confine jobs with cgroups, but jobs stay unconfined because the change could kill those that are running.',
+      'Drain the nodes or create a maintenance reservation, and run hpcha-tui setup when no job is running.',
+    ],
+    ko: [
+      '노드에서 cgroup으로 작업을 제한할 수 있지만, 전환하면 실행 중인 작업이 강제 종료될 수 있어 제한하지 않은 상태로 둡니다.',
+      '노드를 드레인하거나 유지보수 예약을 만든 뒤, 실행 중인 작업이 없을 때 hpcha-tui setup을 실행하십시오.',
+    ],
+  }),
+  SlurmConfinementBegins: notice({
+    en: [
+      'Jobs will be confined to their cores, memory and GPUs. A job that uses more memory than it requested will be killed.',
+      'Let no job start until the run has finished. To keep jobs unconfined, set slurm.process_tracking: linuxproc.',
+    ],
+    ko: [
+      '이제 작업에 코어, 메모리, GPU 제한이 적용됩니다. 요청한 것보다 메모리를 많이 쓰는 작업은 강제 종료됩니다.',
+      '실행이 끝날 때까지 작업이 시작되지 않게 하십시오. 제한하지 않으려면 slurm.process_tracking: linuxproc으로 설정하십시오.',
+    ],
+  }),
   SlurmDefaultMemoryAdded: notice({
     en: [
       'New jobs that request no memory will get {megabytes} MB per CPU (DefMemPerCPU) instead of a whole node. A job that uses more can be killed.',
@@ -107,11 +137,21 @@ export const slurmSetupMessages = defineMessages({
   SlurmPamNeedsCgroups: refusal({
     en: [
       'slurm.pam_adopt needs cgroups, but Slurm would track jobs with linuxproc here.',
-      'Check slurm.process_tracking and that every node has cgroup v2, or remove slurm.pam_adopt.',
+      'Check slurm.process_tracking and that Slurm can use the cgroups of every node, or set slurm.pam_adopt: false.',
     ],
     ko: [
       'slurm.pam_adopt에는 cgroup이 필요하지만 이 클러스터의 Slurm은 linuxproc으로 작업을 추적합니다.',
-      'slurm.process_tracking과 모든 노드의 cgroup v2 지원을 확인하거나 slurm.pam_adopt를 지우십시오.',
+      'slurm.process_tracking 값과 Slurm이 모든 노드에서 cgroup을 사용할 수 있는지 확인하거나 slurm.pam_adopt: false로 설정하십시오.',
+    ],
+  }),
+  SlurmPamNeedsContain: refusal({
+    en: [
+      'This cluster uses pam_slurm_adopt, but the configured PrologFlags lacks Contain. No user could log in to a compute node.',
+      'Add Contain to PrologFlags, or set slurm.pam_adopt: false.',
+    ],
+    ko: [
+      '이 클러스터는 pam_slurm_adopt를 사용하지만 설정된 PrologFlags에 Contain이 없습니다. 사용자가 계산 노드에 로그인할 수 없게 됩니다.',
+      'PrologFlags에 Contain을 추가하거나 slurm.pam_adopt: false로 설정하십시오.',
     ],
   }),
   SlurmStateInStores: refusal({
@@ -212,11 +252,11 @@ export const slurmSetupMessages = defineMessages({
   GpusNotConfined: notice({
     en: [
       '{nodes}: without cgroups, every job can access every GPU.',
-      'Use Slurm 22.05 or later with slurm.process_tracking: cgroup.',
+      'Leave slurm.process_tracking at auto, and run setup while no job is running. With cgroup v2, use Slurm 22.05 or later.',
     ],
     ko: [
       '{nodes}: cgroup이 없으면 모든 작업이 모든 GPU를 열 수 있습니다.',
-      'Slurm 22.05 이상에서 slurm.process_tracking: cgroup을 쓰십시오.',
+      'slurm.process_tracking을 auto로 두고 실행 중인 작업이 없을 때 setup을 실행하십시오. cgroup v2에서는 Slurm 22.05 이상을 사용하십시오.',
     ],
   }),
 });

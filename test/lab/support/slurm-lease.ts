@@ -11,14 +11,14 @@ export function slurmOn(lab: Lab) {
   const on = (host: string, command: string) => runOn(lab, host, command);
 
   /** Waits until exactly one of the hosts is active. */
-  async function active(hosts = controllers) {
+  async function active(hosts = controllers, timeoutMs = 90_000) {
     let found: string[] = [];
     const count = async () => {
       const results = await Promise.all(hosts.map((host) => lab.ssh(host, 'cat /run/hpcha-slurm/supervisor.json')));
       found = hosts.filter((_, index) => results[index].stdout.includes('"role":"active"'));
       return found.length;
     };
-    await untilHolds('one active slurmctld', async () => (await count()) === 1, 90_000);
+    await untilHolds('one active slurmctld', async () => (await count()) === 1, timeoutMs);
     return found[0];
   }
 
