@@ -16,6 +16,12 @@ import {drainEffects} from './drain-effects.ts';
 import {predictedWinner, vipView} from './keepalived/candidates.ts';
 import {clearMaintenanceFlagStep, setMaintenanceFlagStep} from './keepalived/maintenance-flag.ts';
 import {vipMoveStages, vipMoveSteps} from './keepalived/move-steps.ts';
+import {
+  deleteMaintenanceRecordStep,
+  deleteRecordStage,
+  recordMaintenanceStep,
+  recordStage,
+} from './maintenance-record.ts';
 import {onControllers, swapsAwayFrom, swapsToSpread} from './redis/cluster-swaps.ts';
 import {spreadStage} from './redis/leave.ts';
 import {agreedMaster, promotableReplicas, redisNodes} from './redis/masters.ts';
@@ -33,12 +39,19 @@ import {takeoverStages, takeoverSteps} from './slurm/takeover-steps.ts';
  * brick meanwhile.
  */
 export const returnStages: readonly Stage[] = [
+  deleteRecordStage,
   ...managedServices.flatMap((id) => operatedServices[id].drain?.rejoin?.stages ?? []),
   {id: 'return-vip', title: t('allow the controller to take the VIP again'), mode: 'rolling', group: 'vip'},
   {id: 'return-heal', title: t('wait for the volume to heal'), mode: 'rolling', group: 'gluster'},
 ];
 
-export type MaintenanceInput = {readonly host: HostName; readonly mode: 'on' | 'off'; readonly hours: number};
+export type MaintenanceInput = {
+  readonly host: HostName;
+  readonly mode: 'on' | 'off';
+  readonly hours: number;
+  /** The controller leaves the cluster, so no `maintenance off` could ever delete a record. */
+  readonly isRemoved?: true;
+};
 
 export const maintenanceNeeds: readonly ProbeId[] = [...planningProbes, 'glusterVolume'];
 
@@ -67,11 +80,11 @@ function planEnterMaintenance(context: ActionContext<MaintenanceInput>, controll
   const procedures = drainsOf(controller)
     .flatMap(({leave: out}) => out ?? [])
     .toReversed();
-  const steps = [
-    ...leaveNode(controller.hostname, config),
-    ...moves,
-    ...procedures.flatMap((procedure) => procedure.steps(input.host, config, snapshot)),
-  ];
+  const nodeSteps = leaveNode(controller.hostname, config);
+  const serviceSteps = procedures.flatMap((procedure) => procedure.steps(input.host, config, snapshot));
+  // The record follows the flag, so that it exists whenever `status` reports the maintenance.
+  const record = input.isRemoved ? [] : [recordMaintenanceStep(input.host, [...nodeSteps, ...serviceSteps], config)];
+  const steps = [...nodeSteps, ...moves, ...record, ...serviceSteps];
   return {
     kind: 'plan',
     plan: buildPlan(context, {
@@ -80,6 +93,7 @@ function planEnterMaintenance(context: ActionContext<MaintenanceInput>, controll
         leaveNodeStage,
         ...vipMoveStages,
         flagStage,
+        recordStage,
         ...takeoverStages,
         ...sentinelSwitchStages,
         swapStage,
@@ -115,6 +129,7 @@ function planLeaveMaintenance(context: ActionContext<MaintenanceInput>, controll
       title: t('return {host} to service', {host: input.host}),
       stages: returnStages,
       steps: [
+        deleteMaintenanceRecordStep(input.host),
         ...procedures.flatMap((procedure) => procedure.steps(input.host, config, snapshot)),
         ...returnNode(controller.hostname, config),
         ...redisRebalanceSteps(context, controller),

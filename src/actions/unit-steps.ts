@@ -30,7 +30,8 @@ export function stopUnitSteps({stage, unit, hosts, before, timeoutMs}: UnitStops
 }
 
 /**
- * The mask lasts until the next boot, so neither `Restart=` nor another administrator can start the unit by accident.
+ * With the mask, neither `Restart=` nor another administrator can start the unit by accident. maintenance-record.ts
+ * restores it after a reboot.
  */
 export function stopAndMaskUnitStep(
   stage: string,

@@ -1,4 +1,4 @@
-// A reboot removes the masks of maintenance, so Redis rejoins while `maintenance off` is being planned and confirmed.
+// After an interrupted `maintenance off` and a reboot, Redis rejoins while the command is planned and confirmed again.
 
 import {expect, it} from 'vitest';
 import {plannerOf} from '../../src/actions/registry.ts';
@@ -34,7 +34,7 @@ it.each([
 });
 
 it.each([
-  ['the controller was not rebooted', withReplica(null, 'masked-runtime')],
+  ['its units are still masked', withReplica(null, 'masked-runtime')],
   ['an interrupted run has left priority 0', withReplica({slave_priority: '0'})],
   ['the master has failed', withReadings(withReplica(unlinked), 'redis', {server1: lost('off')})],
   ['its Redis could not be read', withReadings(healthy(), 'redis', {server3: lost('timed out')})],

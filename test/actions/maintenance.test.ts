@@ -55,6 +55,7 @@ describe('maintenance off', () => {
   it('starts the services in reverse order and the VIP last, and no service waits for the heal', () => {
     const plan = planOf(maintain(healthy(), 'server2', 'off'));
     expect(plan.stages.map(({id}) => id)).toEqual([
+      'return-record',
       'return-gluster',
       'return-mariadb',
       'return-redis',

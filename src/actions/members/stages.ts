@@ -80,7 +80,7 @@ export function raiseGaleraTimeouts({snapshot, target, changesControllers}: Memb
 export function planMaintenanceOfRemovedController(change: MembershipChange): PlanResult | undefined {
   const {snapshot, removedController: host} = change;
   if (host === undefined || !runsAnyService(snapshot, host)) return undefined;
-  return planMaintenance({...change, input: {host, mode: 'on', hours: maintenanceHours}});
+  return planMaintenance({...change, input: {host, mode: 'on', hours: maintenanceHours, isRemoved: true}});
 }
 
 /** Keeps a removed host from rejoining after a reboot. */

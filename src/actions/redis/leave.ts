@@ -87,8 +87,8 @@ function returnReplica(on: HostName, config: ClusterConfig, snapshot: Snapshot):
 }
 
 /**
- * A reboot removes the masks, and the replica then syncs with a running master without our help. The plan must not
- * depend on how far that has got, or it would change between its confirmation and its run.
+ * After a reboot that follows an interrupted return, the replica syncs with a running master without our help. The plan
+ * must not depend on how far that has got, or it would change between its confirmation and its run.
  */
 function rejoinsUnaided(on: HostName, nodes: readonly RedisNode[]): boolean {
   const {master} = agreedMaster(nodes);

@@ -3,6 +3,8 @@
 import {definePhrases} from '../../core/message-catalogue.ts';
 
 export const actionsKeepalivedPhrases = definePhrases(() => ({
+  'keep maintenance after a reboot': '재부팅 후에도 유지보수 상태 유지',
+  'let the services start at boot again': '부팅 시 서비스가 다시 시작되도록 설정',
   'Keepalived: record the members of the cluster': 'Keepalived: 클러스터 구성원 기록',
   'give this installation an ID': '이 설치본에 ID 부여',
   'record the IDs of the controllers': '컨트롤러 ID 기록',
